@@ -84,10 +84,16 @@ impl Codec {
         }
     }
 
-    /// Converts `obj` to the storage version and clears its resourceVersion.
+    /// Converts `obj` to the storage version and clears its resourceVersion and selfLink.
     pub fn to_storage_version(&self, obj: &Object) -> Result<Object, ConversionError> {
         let mut obj = obj.clone();
         obj.set_resource_version(0);
+        obj.clear_self_link();
+        self.convert(obj)
+    }
+
+    /// Converts `obj` to the storage version, with all of its metadata.
+    pub fn convert(&self, obj: Object) -> Result<Object, ConversionError> {
         Ok(match (self, obj) {
             (Codec::Typed { stored, .. }, Object::Typed(s)) => {
                 Object::Typed(conversion::to_version(s, stored)?)

@@ -119,7 +119,9 @@ fn is_custom(walk: &Walk) -> bool {
 }
 
 /// Returns the new object in a version that can be compared with `old`.
-fn comparable(walk: &Walk, old: &Json, new: Json) -> Option<Json> {
+fn comparable(walk: &Walk, old: &Json, mut new: Json) -> Option<Json> {
+    // The storage layer drops it after this phase.
+    new.remove_at("metadata.selfLink");
     let has_version = |object: &Json| object.at("apiVersion") == old.at("apiVersion");
     let converted = || parse(walk.last(Phase::Encode, Stage::Convert)?.output());
     // A custom resource is read as it is stored, and converting it to the storage version can change it.

@@ -39,7 +39,6 @@ const CHECKS: &[(&str, CheckFn)] = &[
     ("ingress", network::ingress),
     ("ip_block", network::ip_block),
     ("job_completions", workloads::job_completions),
-    ("job_labels", workloads::job_labels),
     ("job_pod", workloads::job_pod),
     ("job_selector", workloads::job_selector),
     ("job_template", workloads::job_template),
@@ -91,10 +90,16 @@ const UPDATE_CHECKS: &[(&str, UpdateCheckFn)] = &[
     ("volume_again", config::volume_update),
 ];
 
+/// A check of a new or updated object, which tolerates what the old one already lacked.
+type RatchetingCheckFn = fn(&mut Errors, &Struct, Option<&Struct>);
+
+const RATCHETING_CHECKS: &[(&str, RatchetingCheckFn)] = &[("job_labels", workloads::job_labels)];
+
 /// A line of the table.
 enum Step {
     CrossField(CheckFn),
     OnUpdate(UpdateCheckFn),
+    Ratcheting(RatchetingCheckFn),
     Metadata {
         rule: NameFn,
         on_update: bool,
@@ -133,7 +138,13 @@ fn parse_step(ty: TypeId, line: &'static str) -> Option<Step> {
     let (field, name, arg) = (columns.next()?, columns.next()?, columns.next().unwrap_or(""));
     if field == "." {
         let on_update = UPDATE_CHECKS.iter().find(|c| c.0 == name).map(|c| Step::OnUpdate(c.1));
-        return CHECKS.iter().find(|c| c.0 == name).map(|c| Step::CrossField(c.1)).or(on_update);
+        let ratcheting = RATCHETING_CHECKS.iter().find(|c| c.0 == name).map(|c| Step::Ratcheting(c.1));
+        return CHECKS
+            .iter()
+            .find(|c| c.0 == name)
+            .map(|c| Step::CrossField(c.1))
+            .or(on_update)
+            .or(ratcheting);
     }
     field.split('.').try_fold(&Kind::Struct(ty), |kind, name| match kind {
         Kind::Struct(ty) => Some(&schema().ty(*ty).field(name)?.kind),
@@ -228,6 +239,8 @@ fn run(out: &mut Errors, s: &Struct, path: &Path, target: Target) {
         match (step, target) {
             (Step::CrossField(check), _) => check(out, s, path),
             (Step::OnUpdate(check), Target::Update(old, _)) => check(out, s, old),
+            (Step::Ratcheting(check), Target::Update(old, _)) => check(out, s, Some(old)),
+            (Step::Ratcheting(check), _) => check(out, s, None),
             (Step::Metadata { rule, definition, .. }, Target::Create(namespaced))
             | (Step::Metadata { rule, definition, on_update: true }, Target::Update(_, namespaced)) => {
                 object_meta(out, s, namespaced, *rule);

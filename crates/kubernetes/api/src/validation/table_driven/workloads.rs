@@ -258,7 +258,7 @@ pub(super) fn pod_template(out: &mut Errors, s: &Struct, _: &Path) {
     podspec::template(out, &template_at(s, "template"), &Path::new("template"), &Options::new(false, None));
 }
 
-pub(super) fn job_labels(out: &mut Errors, s: &Struct, _: &Path) {
+pub(super) fn job_labels(out: &mut Errors, s: &Struct, old: Option<&Struct>) {
     if s.bool_at("spec.manualSelector") == Some(true) || !s.has("spec.selector") {
         return;
     }
@@ -270,7 +270,12 @@ pub(super) fn job_labels(out: &mut Errors, s: &Struct, _: &Path) {
         ("batch.kubernetes.io/controller-uid", s.uid()),
         ("batch.kubernetes.io/job-name", s.name()),
     ];
-    for (key, wanted) in expected {
+    // A Job from before Kubernetes 1.27 has only the labels without a prefix.
+    let (legacy, prefixed) = expected.split_at(2);
+    let old_labels = old.map(|old| old.str_map_at("spec.template.metadata.labels"));
+    let is_legacy = old_labels.is_some_and(|old| prefixed.iter().any(|(key, _)| !old.contains_key(*key)));
+    let expected = if is_legacy { legacy } else { &expected };
+    for &(key, wanted) in expected {
         let m = format!("must be '{wanted}'");
         match labels.get(key) {
             None => out.push(FieldError::required(&path.key(key), m)),
@@ -281,7 +286,8 @@ pub(super) fn job_labels(out: &mut Errors, s: &Struct, _: &Path) {
             Some(_) => {}
         }
     }
-    let expected: BTreeMap<String, String> = expected.map(|(k, v)| (k.to_owned(), v.to_owned())).into();
+    let expected: BTreeMap<String, String> =
+        expected.iter().map(|&(k, v)| (k.to_owned(), v.to_owned())).collect();
     if Selector::from_label_selector(s.struct_at("spec.selector").and_then(Struct::downcast))
         .is_ok_and(|x| !x.matches(&expected))
     {
