@@ -16,8 +16,9 @@ pub struct Preconditions {
 }
 
 impl Preconditions {
-    /// Returns [`StorageError::InvalidObject`] if `obj` does not meet a condition.
-    pub fn check(&self, key: &str, obj: &Object) -> Result<(), StorageError> {
+    /// Returns [`StorageError::InvalidObject`] if `obj` does not meet a condition. A missing object has empty
+    /// fields, so a client that still holds a deleted object cannot create it again.
+    pub fn check(&self, key: &str, obj: Option<&Object>) -> Result<(), StorageError> {
         let check = |field: &str, expected: &Option<String>, actual: &str| match expected {
             Some(w) if w != actual => Err(StorageError::InvalidObject {
                 key: key.to_owned(),
@@ -27,8 +28,8 @@ impl Preconditions {
             }),
             _ => Ok(()),
         };
-        check("UID", &self.uid, obj.uid())?;
-        check("ResourceVersion", &self.resource_version, obj.resource_version_text())
+        check("UID", &self.uid, obj.map_or("", Object::uid))?;
+        check("ResourceVersion", &self.resource_version, obj.map_or("", Object::resource_version_text))
     }
 }
 

@@ -140,7 +140,9 @@ impl Registry {
             return self.delete_generic(&params, options).await;
         };
         let object = self.read_for_delete(&params).await?;
-        if let Err(StorageError::InvalidObject { reason, .. }) = options.preconditions.check(name, &object) {
+        if let Err(StorageError::InvalidObject { reason, .. }) =
+            options.preconditions.check(name, Some(&object))
+        {
             return Err(ApiError::conflict(&info.group, &info.resource, name, &reason));
         }
         let mut options = options.clone();

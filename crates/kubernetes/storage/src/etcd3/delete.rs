@@ -36,7 +36,7 @@ impl Store {
             let Some(obj) = state.object.clone() else {
                 return Err(StorageError::KeyNotFound { key: etcd_key });
             };
-            let checked = match preconditions.check(&etcd_key, &obj) {
+            let checked = match preconditions.check(&etcd_key, Some(&obj)) {
                 Ok(()) => validate(obj.clone()).await,
                 Err(e) => Err(e),
             };

@@ -59,9 +59,7 @@ impl Store {
         let (mut attempt, mut has_lost) = (0, false);
         loop {
             attempt += 1;
-            if let Some(obj) = &state.object
-                && let Err(e) = options.preconditions.check(&etcd_key, obj)
-            {
+            if let Err(e) = options.preconditions.check(&etcd_key, state.object.as_deref()) {
                 if is_current {
                     return Err(e);
                 }
