@@ -5,7 +5,6 @@
 
 use crate::options::{Files, Flags, StartError};
 use apimachinery::errors::aggregate;
-use apimachinery::klog;
 use encryption::envelope::{KmsEnv, KmsProvider, sha256_label};
 use encryption::{EncryptionConfiguration, TransformerMap};
 use std::cell::RefCell;
@@ -148,9 +147,7 @@ impl EncryptionConfig {
             if let Some(error) = &error {
                 self.count_reload("failure");
                 let text = format!("error processing encryption config file {}: {error}", self.path);
-                let text =
-                    format!("\"Unhandled Error\" err={} logger=\"UnhandledError\"", klog::value(&text));
-                self.files.log(&klog::line('E', sim.unix_nanos(), "controller.go:182", &text));
+                self.env.log_unhandled("controller.go:182", &text);
                 wake = wake.min(sim.now() + retry);
                 retry = (retry * 2).min(POLL_INTERVAL);
             }

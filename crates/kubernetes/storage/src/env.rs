@@ -1,9 +1,11 @@
-//! The runtime environment of an API server process: clock, randomness, tracing and metrics.
+//! The runtime environment of an API server process: clock, randomness, tracing, metrics and the log.
 
 use crate::object::Object;
 use api::hash::SAFE_LETTERS;
+use apimachinery::klog;
 use bytes::Bytes;
 use sim::{Ctx, Process, Rng, Sim, Span};
+use std::rc::Rc;
 use trace::{Attribute, Stage};
 
 /// Handles shared by all components of one API server. Cloning is cheap.
@@ -15,12 +17,28 @@ pub struct Env {
     pub process: Process,
     /// The registry behind `/metrics`.
     pub metrics: metrics::Registry,
+    /// Appends a line to the server's log.
+    pub log: Rc<dyn Fn(&str)>,
 }
 
 impl Env {
     /// Returns the process name used in spans.
     pub fn name(&self) -> &str {
         self.process.name()
+    }
+
+    /// Logs a line in klog's format. `severity` is `E` or `W`, and `place` is upstream's source location.
+    pub fn klog(&self, severity: char, place: &str, text: &str) {
+        (self.log)(&klog::line(severity, self.sim.unix_nanos(), place, text));
+    }
+
+    /// Logs an error as `runtime.HandleError` does.
+    pub fn log_unhandled(&self, place: &str, error: &str) {
+        self.klog(
+            'E',
+            place,
+            &format!("\"Unhandled Error\" err={} logger=\"UnhandledError\"", klog::value(error)),
+        );
     }
 
     /// Enters `stage` and opens its span. Returns `None` if the work is not traced.

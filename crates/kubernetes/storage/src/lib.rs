@@ -46,7 +46,7 @@
 //! let gvk = Gvk::new("", "v1", "ConfigMap");
 //! let store = Store {
 //!     client: etcd.client(&process),
-//!     env: Env { sim: sim.clone(), process, metrics: metrics::Registry::new(&[]) },
+//!     env: Env { sim: sim.clone(), process, metrics: metrics::Registry::new(&[]), log: Rc::new(|_| ()) },
 //!     group: "".into(),
 //!     resource: "configmaps".into(),
 //!     metric_labels: vec![("group", "".into()), ("resource", "configmaps".into())],

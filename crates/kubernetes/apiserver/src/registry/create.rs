@@ -124,8 +124,7 @@ impl Registry {
         let key = self.key(obj.namespace(), &name)?;
         if params.dry_run {
             let found = self.storage.store.get(params.ctx, &key).await;
-            let existing =
-                found.map_err(|e| e.interpret(Operation::Get, &info.group, &info.resource, &name))?;
+            let existing = found.map_err(|e| self.api_error(e, Operation::Get, &name))?;
             if existing.is_some() {
                 return Err(ApiError::already_exists(&info.group, &info.resource, &name));
             }
@@ -134,7 +133,7 @@ impl Registry {
         match self.storage.store.create(params.ctx, &key, &obj, self.ttl).await {
             Ok(stored) => Ok(stored),
             Err(e @ StorageError::KeyExists { .. }) => {
-                let mut e = e.interpret(Operation::Create, &info.group, &info.resource, &name);
+                let mut e = self.api_error(e, Operation::Create, &name);
                 if let Ok(Some(existing)) = self.storage.store.get(params.ctx, &key).await
                     && existing.deletion_timestamp().is_some()
                 {
@@ -142,7 +141,7 @@ impl Registry {
                 }
                 Err(e)
             }
-            Err(e) => Err(e.interpret(Operation::Create, &info.group, &info.resource, &name)),
+            Err(e) => Err(self.api_error(e, Operation::Create, &name)),
         }
     }
 }

@@ -210,7 +210,7 @@ impl Registry {
     async fn read_for_delete(&self, params: &DeleteParams<'_>) -> Result<Object, ApiError> {
         let (group, resource, name) = (&self.info.group, &self.info.resource, params.name);
         let found = self.storage.store.get(params.ctx, &self.key(params.namespace, name)?).await;
-        let found = found.map_err(|e| e.interpret(Operation::Delete, group, resource, name))?;
+        let found = found.map_err(|e| self.api_error(e, Operation::Delete, name))?;
         found.map(Rc::unwrap_or_clone).ok_or_else(|| ApiError::not_found(group, resource, name))
     }
 
@@ -220,7 +220,7 @@ impl Registry {
         params: &DeleteParams<'_>,
         preconditions: &Preconditions,
     ) -> Result<Object, ApiError> {
-        let (info, ctx) = (&self.info, params.ctx);
+        let ctx = params.ctx;
         let key = self.key(params.namespace, params.name)?;
         let cached = self.storage.cached_for_write(ctx, &key).await;
         let validate = async |old: Rc<Object>| params.admit(&old).await.map_err(StorageError::from);
@@ -229,7 +229,7 @@ impl Registry {
             .store
             .delete(ctx, &key, preconditions, cached, validate)
             .await
-            .map_err(|e| e.interpret(Operation::Delete, &info.group, &info.resource, params.name))?;
+            .map_err(|e| self.api_error(e, Operation::Delete, params.name))?;
         strategy::after_delete(params, &removed).await;
         Ok(removed)
     }
@@ -300,7 +300,7 @@ impl Registry {
         };
         let result = self.storage.store.guaranteed_update(ctx, &key, update, try_update).await;
         let result = unstored.take().map_or(result, Ok);
-        let object = result.map_err(|e| e.interpret(Operation::Update, &info.group, &info.resource, name))?;
+        let object = result.map_err(|e| self.api_error(e, Operation::Update, name))?;
         Ok((object, marking.get()))
     }
 }

@@ -19,7 +19,6 @@ pub fn wipe_system_fields(obj: &mut Object) {
     obj.set_deletion_timestamp(None);
     obj.set_deletion_grace(None);
     obj.clear_self_link();
-    obj.set_resource_version(0);
 }
 
 /// Removes duplicate owner references, and returns whether there were any.

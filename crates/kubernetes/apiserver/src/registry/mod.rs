@@ -34,9 +34,10 @@ use crate::admission;
 use crate::apiextensions::Crd;
 use crate::authorization::Authorizer;
 use apimachinery::catalog::{self, Gvk};
+use apimachinery::errors::ApiError;
 use service::Allocator;
 use std::rc::Rc;
-use storage::{CacheDelegator, Env};
+use storage::{CacheDelegator, Env, Operation, StorageError};
 
 /// The identity of a resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,6 +88,13 @@ pub(crate) struct WriteHooks {
 }
 
 impl Registry {
+    /// Converts the failure of `op` on the object `name` to an API status, and logs it if it is unexpected.
+    fn api_error(&self, error: StorageError, op: Operation, name: &str) -> ApiError {
+        let status = error.clone().interpret(op, &self.info.group, &self.info.resource, name);
+        self.storage.store.log_if_unexpected(&error, &status);
+        status
+    }
+
     /// Returns the group-qualified resource name, such as `deployments.apps`.
     pub fn qualified(&self) -> String {
         apimachinery::errors::qualified(&self.info.group, &self.info.resource)

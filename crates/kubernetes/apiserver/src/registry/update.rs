@@ -125,7 +125,7 @@ impl Registry {
             Ok(object) => Ok(UpdateResult { object, created: created.get() }),
             Err(e) => {
                 let op = if created.get() { Operation::Create } else { Operation::Update };
-                Err(e.interpret(op, &info.group, &info.resource, name))
+                Err(self.api_error(e, op, name))
             }
         }
     }

@@ -54,7 +54,9 @@ impl ApiServer {
                 "failed to create listener: failed to listen on {address}: listen tcp {address}: bind: address already in use"
             )));
         }
-        let env = Env { sim: sim.clone(), process: process.clone(), metrics: metrics::new_registry() };
+        let log_files = files.clone();
+        let log = Rc::new(move |line: &str| log_files.log(line));
+        let env = Env { sim: sim.clone(), process: process.clone(), metrics: metrics::new_registry(), log };
         let encryption =
             EncryptionConfig::start(&env, &controlplane::identity(&hostname), &flags, files.clone())?;
         let mut authenticator = load_authenticator(&flags, &*files)?;

@@ -184,6 +184,11 @@ impl Cacher {
         self.state.borrow_mut().ready = false;
     }
 
+    /// Returns the group-qualified resource, as the log names it.
+    fn name(&self) -> String {
+        apimachinery::errors::qualified(&self.store.group, &self.store.resource)
+    }
+
     fn labels(&self) -> &Labels {
         &self.store.metric_labels
     }
@@ -409,6 +414,13 @@ impl Cacher {
 
     fn terminate_all(&self) {
         let all: Vec<Rc<WatcherState>> = self.watchers.borrow().iter().cloned().collect();
+        if !all.is_empty() {
+            self.env.klog(
+                'W',
+                "cacher.go:184",
+                &format!("Terminating all watchers from cacher {}", self.name()),
+            );
+        }
         all.iter().for_each(|w| self.close(w, CloseReason::Reinitialized));
     }
 

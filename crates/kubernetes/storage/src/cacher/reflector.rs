@@ -3,10 +3,11 @@
 //! continues to serve its outdated objects.
 
 use super::{Cacher, Objects, PROGRESS_PERIOD, RingEvent};
-use crate::continue_token;
+use crate::codec::Codec;
 use crate::env::OptionalSpan;
 use crate::error::{Operation, StorageError};
 use crate::etcd3::{RangeOptions, RawEvent, RawWatch, ReadAt, Received};
+use crate::{continue_token, conversion};
 use apimachinery::errors::ApiError;
 use futures::channel::mpsc;
 use futures::{FutureExt, SinkExt, StreamExt, select_biased};
@@ -27,15 +28,21 @@ pub(super) async fn run(
     mut progress: mpsc::UnboundedReceiver<()>,
 ) {
     while !cacher.stopped.get() {
-        let result = match list_and_replace(&cacher).await {
-            Ok(mut watch) => {
-                process_events(&cacher, &mut watch, &mut incoming, &mut progress).await.map_err(|e| e.message)
+        let last_error = match list_and_replace(&cacher).await {
+            Ok(mut watch) => process_events(&cacher, &mut watch, &mut incoming, &mut progress)
+                .await
+                .err()
+                .map(|e| e.message),
+            Err(text) => {
+                let line = format!(
+                    "cacher ({}): unexpected ListAndWatch error: {text}; reinitializing...",
+                    cacher.name()
+                );
+                cacher.env.klog('E', "cacher.go:500", &line);
+                Some(text)
             }
-            Err(text) => Err(text),
         };
-        if let Err(text) = result {
-            cacher.state.borrow_mut().last_error = text;
-        }
+        cacher.state.borrow_mut().last_error = last_error.unwrap_or_default();
         if cacher.stopped.get() {
             return;
         }
@@ -53,6 +60,14 @@ pub(super) async fn run(
     }
 }
 
+/// Returns what upstream's reflector calls the objects: their internal Go type, or the kind of a custom resource.
+fn type_name(codec: &Codec) -> String {
+    match codec {
+        Codec::Typed { hub, .. } => format!("*{}", conversion::internal_type(hub)),
+        Codec::Custom { stored, .. } => format!("{}, Kind={}", stored.api_version(), stored.kind),
+    }
+}
+
 /// Lists all objects at one revision, replaces the cache's contents, and starts a watch from there.
 async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
     let store = &cacher.store;
@@ -60,14 +75,13 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
     let full = store.etcd_key(&root);
     let mut objects = Objects::new(cacher.trigger_field);
     let mut options = RangeOptions { limit: PAGE_SIZE, ..RangeOptions::all(&root, true) };
-    let kind = store.codec.stored().kind.clone();
     let revision = loop {
         let page = store.get_list(None, &options).await.map_err(|e| {
             let text = match e {
                 e @ StorageError::TransformKey { .. } => e.to_string(),
-                e => store.api_error(e, Operation::List, "").message,
+                e => e.interpret(Operation::List, &store.group, &store.resource, "").message,
             };
-            format!("failed to list *core.{kind}: {text}")
+            format!("failed to list {}: {text}", type_name(&store.codec))
         })?;
         for (obj, stored_size) in page.items.iter().zip(&page.stored_sizes) {
             let key = store.object_key(obj);

@@ -65,6 +65,7 @@ impl Store {
             self.record_transformations(&value.operations);
             let (data, stale) = value
                 .result
+                .inspect_err(|error| self.log_decryption(error))
                 .map_err(|error| (kv, self.unreadable(StorageError::Transform(error), kv.mod_revision)))?;
             let object = match self.decode(&data, kv.mod_revision) {
                 Ok(object) => object,

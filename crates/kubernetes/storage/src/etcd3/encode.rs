@@ -50,7 +50,7 @@ impl Store {
         }
         let value =
             encrypted.result.inspect_err(|error| span.record(|| Attribute::Failed(error.to_string())));
-        let value = value.map_err(StorageError::Transform)?;
+        let value = value.inspect_err(|error| self.log_encryption(error)).map_err(StorageError::Transform)?;
         let out: Bytes = if value == *data { data.clone() } else { value.into() };
         span.record_output(|| out.clone());
         Ok(out)

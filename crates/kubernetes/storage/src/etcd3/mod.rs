@@ -15,6 +15,7 @@ mod health_check;
 mod journal;
 mod lease_manager;
 mod list;
+mod log;
 mod recent;
 pub mod txn;
 mod watch;
@@ -157,9 +158,11 @@ impl Store {
         self.record_operation(span, op);
     }
 
-    /// Converts the failure of `op` on the object `name` to an API status.
+    /// Converts the failure of `op` on the object `name` to an API status, and logs it if it is unexpected.
     pub fn api_error(&self, e: StorageError, op: Operation, name: &str) -> ApiError {
-        e.interpret(op, &self.group, &self.resource, name)
+        let status = e.clone().interpret(op, &self.group, &self.resource, name);
+        self.log_if_unexpected(&e, &status);
+        status
     }
 
     fn matches(&self, predicate: &SelectionPredicate, obj: &Object) -> bool {

@@ -2,7 +2,7 @@
 
 use super::{ObjectState, Store};
 use crate::env::OptionalSpan;
-use crate::error::{Operation, etcd_error_message};
+use crate::error::etcd_error_message;
 use crate::interface::EventType;
 use crate::object::Object;
 use apimachinery::errors::ApiError;
@@ -103,14 +103,16 @@ impl RawWatch {
             }
             let resp = match self.watcher.recv().await {
                 Some(Ok(r)) => r,
-                Some(Err(s)) => return Err(ApiError::internal(&etcd_error_message(&s))),
+                Some(Err(s)) => return Err(self.store.watch_failed(&etcd_error_message(&s))),
                 None => return Err(ApiError::internal("etcdserver: watch canceled")),
             };
             if resp.canceled {
                 if resp.compact_revision != 0 {
+                    let text = format!("watch chan error: {}", wire::rpc::errors::COMPACTED.text);
+                    self.store.env.klog('W', "watcher.go:332", &text);
                     return Err(ApiError::expired("The resourceVersion for the provided watch is too old."));
                 }
-                return Err(ApiError::internal(&resp.cancel_reason));
+                return Err(self.store.watch_failed(&resp.cancel_reason));
             }
             self.ctx = self.watcher.last_ctx();
             if resp.events.is_empty() {
@@ -140,7 +142,7 @@ impl Store {
         let created = !deleted && kv.create_revision == revision;
         if !created && e.prev_kv.is_none() {
             let kind = if deleted { "DELETE" } else { "PUT" };
-            return Err(ApiError::internal(&format!(
+            return Err(self.watch_failed(&format!(
                 "etcd event received with PrevKv=nil (key={etcd_key:?}, modRevision={revision}, type={kind})"
             )));
         }
@@ -151,7 +153,14 @@ impl Store {
             *(if kv.mod_revision == revision { &mut current } else { &mut previous }) = state;
             ControlFlow::Continue(())
         };
-        self.read_values(ctx, &kvs, keep).await.map_err(|(_, e)| e.interpret(Operation::Get, "", "", ""))?;
+        self.read_values(ctx, &kvs, keep).await.map_err(|(_, e)| {
+            self.env.klog(
+                'E',
+                "watcher.go:575",
+                &format!("failed to prepare current and previous objects: {e}"),
+            );
+            ApiError::internal(&e.to_string())
+        })?;
         let ObjectState { object, data, .. } = if deleted {
             let last = previous.object.as_ref().map(|p| {
                 let mut last = (**p).clone();

@@ -25,7 +25,6 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let options = WriteOptions::parse(&call.query, "CreateOptions")?;
     let mut obj = decode::body(call, scope, &scope.gvk, options.field_validation).await?;
-    let versioned = obj.resource_version() != 0;
     wipe_system_fields(&mut obj);
     if let Some(warning) = strategy::not_modelled_warning(&scope.gvk) {
         call.warn(warning);
@@ -47,9 +46,6 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         dry_run: options.dry_run,
         warn: &|w| call.warn(w),
     };
-    if versioned && !options.dry_run {
-        return Err(ApiError::raw("resourceVersion should not be set on objects to be created"));
-    }
     let created = match scope.registry.create(&call.deps.hooks, &params, obj.clone()).await {
         Err(e) if is_too_large(&e) => {
             // Retry without managedFields.

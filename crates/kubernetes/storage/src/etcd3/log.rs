@@ -1,0 +1,48 @@
+//! What a store writes to the API server's log.
+
+use super::Store;
+use crate::error::StorageError;
+use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::klog;
+use encryption::TransformError;
+use gocompat::strconv::quote;
+
+impl Store {
+    /// Logs a failure for which the API has no reason, so that the client gets a bare 500 (`ErrorToAPIStatus`).
+    pub fn log_if_unexpected(&self, error: &StorageError, status: &ApiError) {
+        if status.code != 500 || status.reason != StatusReason::Unknown {
+            return;
+        }
+        // Upstream prints the Go value before its text. That of other errors has private types and addresses.
+        let text = quote(&status.message);
+        let value = match error {
+            StorageError::Etcd(s) if s.etcd_error().is_some() => {
+                format!("rpctypes.EtcdError{{code:{:#x}, desc:{text}}}: ", s.code as u32)
+            }
+            StorageError::ResourceVersionSetOnCreate => format!("&errors.errorString{{s:{text}}}: "),
+            _ => String::new(),
+        };
+        let text =
+            format!("apiserver received an error that is not an metav1.Status: {value}{}", status.message);
+        self.env.log_unhandled("status.go:71", &text);
+    }
+
+    /// Logs the failure of a provider whose prefix matched (`logTransformErr`).
+    pub(super) fn log_decryption(&self, error: &TransformError) {
+        if !matches!(error, TransformError::NoMatchingPrefix | TransformError::UnexpectedCiphertext) {
+            let text = format!("\"failed to decrypt data\" err={}", klog::value(&error.to_string()));
+            self.env.klog('E', "transformer.go:164", &text);
+        }
+    }
+
+    pub(super) fn log_encryption(&self, error: &TransformError) {
+        let text = format!("\"failed to encrypt data\" err={}", klog::value(&error.to_string()));
+        self.env.klog('E', "transformer.go:179", &text);
+    }
+
+    /// Logs the error that ends an etcd watch, and returns it as a 500 (`logWatchChannelErr`).
+    pub(super) fn watch_failed(&self, error: &str) -> ApiError {
+        self.env.klog('E', "watcher.go:336", &format!("watch chan error: {error}"));
+        ApiError::internal(error)
+    }
+}
