@@ -15,7 +15,10 @@ use crate::cacher::{CacheListOptions, CacheWatch, Cacher};
 use crate::env::OptionalSpan;
 use crate::error::Operation;
 use crate::etcd3::{FilteredWatch, RangeOptions, ReadAt, Store};
-use crate::interface::{ListOptions, ListResult, Stats, WatchEvent, WatchOptions};
+use crate::interface::{
+    ListOptions, ListResult, ResourceVersionMatch, Stats, WatchEvent, WatchOptions, invalid_resource_version,
+    parse_resource_version,
+};
 use crate::object::Object;
 use apimachinery::errors::ApiError;
 use sim::{Ctx, Span};
@@ -91,7 +94,8 @@ impl CacheDelegator {
     /// Reads the object at `key`.
     ///
     /// # Errors
-    /// 404 if it does not exist, 400 for a malformed `resource_version`, 504 for one in the future.
+    /// 404 if it does not exist, 504 for a `resource_version` in the future. As upstream, a malformed one is a 500
+    /// from the cache and a 400 from etcd.
     pub async fn get(
         &self,
         ctx: Option<Ctx>,
@@ -99,7 +103,10 @@ impl CacheDelegator {
         resource_version: &str,
     ) -> Result<Rc<Object>, ApiError> {
         let name = key.rsplit('/').next().unwrap_or(key);
-        let rv = crate::etcd3::parse_resource_version(resource_version)?;
+        let rv = parse_resource_version(resource_version).map_err(|text| match &self.cacher {
+            Some(cacher) if cacher.ready() => ApiError::raw(text),
+            _ => invalid_resource_version(text),
+        })?;
         let span = self.store.env.stage(ctx, Stage::Route).await;
         let ctx = span.inside(ctx);
         let reason = match &self.cacher {
@@ -117,19 +124,12 @@ impl CacheDelegator {
             cacher.get(ctx, key).await
         } else {
             self.store
-                .get_routed(ctx, key)
+                .get_routed(ctx, key, rv)
                 .await
                 .map_err(|e| self.store.api_error(e, Operation::Get, name))?
         };
         let object =
             found.ok_or_else(|| ApiError::not_found(&self.store.group, &self.store.resource, name))?;
-        // "Not older than N" constrains the store's revision, not the object's, which may not have changed since.
-        if cacher.is_none() && rv > object.resource_version() {
-            let current = self.store.current_revision(ctx).await.unwrap_or(0).unsigned_abs();
-            if rv > current {
-                return Err(ApiError::too_large_resource_version(rv, current, 0));
-            }
-        }
         record_served(&span, reason, None, Some(object.resource_version()));
         Ok(object)
     }
@@ -188,6 +188,12 @@ impl CacheDelegator {
         Ok(match range.at {
             ReadAt::Exact(rv) if range.recursive && cacher.can_list_at(rv) => RouteReason::Snapshot(rv),
             ReadAt::Exact(rv) => RouteReason::NoSnapshot(rv),
+            // The cache takes this for an exact list, and has no snapshots of single keys.
+            ReadAt::NotOlderThan(rv)
+                if options.limit > 0 && options.resource_version_match == ResourceVersionMatch::Unset =>
+            {
+                RouteReason::NoSnapshot(rv)
+            }
             ReadAt::NotOlderThan(rv) => RouteReason::NotOlderThan(rv),
             ReadAt::Latest if options.resource_version == "0" && !token_latest => RouteReason::AnyVersion,
             ReadAt::Latest => RouteReason::ConsistentList,
@@ -223,7 +229,7 @@ impl CacheDelegator {
             key: range.key.clone(),
             recursive: range.recursive,
             // `computeListLimit`: a list at resourceVersion 0 is returned whole, however large it is.
-            limit: if options.resource_version == "0" && range.from.is_none() { 0 } else { options.limit },
+            limit: if options.resource_version == "0" { 0 } else { options.limit },
             from: range
                 .from
                 .as_ref()

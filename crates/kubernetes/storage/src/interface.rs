@@ -3,6 +3,7 @@
 use crate::error::StorageError;
 use crate::object::Object;
 use crate::selection_predicate::SelectionPredicate;
+use apimachinery::errors::ApiError;
 use sim::{Ctx, Time};
 use std::rc::Rc;
 
@@ -50,6 +51,20 @@ pub struct UpdatedObject {
     pub object: Object,
     /// TTL in seconds, 0 for none.
     pub ttl: i64,
+}
+
+/// Parses the `resourceVersion` parameter of a read; an empty one is 0. The error is upstream's message.
+pub fn parse_resource_version(text: &str) -> Result<u64, String> {
+    if text.is_empty() {
+        return Ok(0);
+    }
+    gocompat::strconv::parse_uint(text, 10)
+        .map_err(|e| format!("resourceVersion: Invalid value: {text:?}: {e}"))
+}
+
+/// Returns the 400 for an error of [`parse_resource_version`].
+pub(crate) fn invalid_resource_version(error: String) -> ApiError {
+    ApiError::bad_request(format!("invalid resource version: {error}"))
 }
 
 /// The `resourceVersionMatch` parameter.

@@ -109,7 +109,7 @@ pub use env::{Env, OptionalSpan};
 pub use error::{Operation, StorageError, etcd_error_message, is_too_large};
 pub use interface::{
     EventType, ListOptions, ListResult, Preconditions, ResourceVersionMatch, Stats, UpdateOptions,
-    UpdatedObject, WatchEvent, WatchOptions,
+    UpdatedObject, WatchEvent, WatchOptions, parse_resource_version,
 };
 pub use object::Object;
 pub use selection_predicate::SelectionPredicate;

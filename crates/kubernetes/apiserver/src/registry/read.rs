@@ -9,12 +9,7 @@ use storage::{ListOptions, ListResult, Object, SelectionPredicate};
 
 /// Parses the resourceVersion of a watch. As upstream, a malformed one is a 500.
 pub fn parse_watch_version(text: &str) -> Result<Option<u64>, ApiError> {
-    if text.is_empty() {
-        return Ok(None);
-    }
-    gocompat::strconv::parse_uint(text, 10)
-        .map(Some)
-        .map_err(|e| ApiError::raw(format!("resourceVersion: Invalid value: {text:?}: {e}")))
+    (!text.is_empty()).then(|| storage::parse_resource_version(text).map_err(ApiError::raw)).transpose()
 }
 
 impl Registry {

@@ -38,6 +38,8 @@ impl ListQuery {
         {
             out.send_initial_events = Some(true);
             out.resource_version_match = ResourceVersionMatch::NotOlderThan;
+            // Upstream validates the defaults too, which excludes a continue token.
+            reject_invalid(&out.validate_watch("NotOlderThan", watch_list))?;
         }
         Ok(out)
     }
@@ -64,10 +66,7 @@ impl ListQuery {
             "NotOlderThan" => ResourceVersionMatch::NotOlderThan,
             _ => ResourceVersionMatch::Unset,
         };
-        let errors = validate(&out, given);
-        if !errors.is_empty() {
-            return Err(ApiError::invalid("meta.k8s.io", "ListOptions", "", &errors));
-        }
+        reject_invalid(&validate(&out, given))?;
         Ok(out)
     }
 
@@ -107,7 +106,9 @@ impl ListQuery {
     fn validate_watch(&self, given: &str, watch_list: bool) -> Vec<StatusCause> {
         let mut errors = Vec::new();
         let rule = "resourceVersionMatch";
-        if self.send_initial_events.is_some() && given.is_empty() {
+        if self.send_initial_events.is_some()
+            && self.resource_version_match != ResourceVersionMatch::NotOlderThan
+        {
             let text = "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan";
             errors.push(StatusCause::forbidden(rule, text));
         }
@@ -131,6 +132,10 @@ impl ListQuery {
         }
         errors
     }
+}
+
+fn reject_invalid(errors: &[StatusCause]) -> Result<(), ApiError> {
+    if errors.is_empty() { Ok(()) } else { Err(ApiError::invalid("meta.k8s.io", "ListOptions", "", errors)) }
 }
 
 fn number(q: &Query, name: &str) -> Result<Option<i64>, ApiError> {
@@ -249,7 +254,7 @@ mod tests {
             (
                 "sendInitialEvents=true&resourceVersionMatch=Exact",
                 true,
-                "resourceVersionMatch: Unsupported value: \"Exact\": supported values: \"NotOlderThan\"",
+                "[resourceVersionMatch: Forbidden: sendInitialEvents requires setting resourceVersionMatch to NotOlderThan, resourceVersionMatch: Unsupported value: \"Exact\": supported values: \"NotOlderThan\"]",
             ),
         ] {
             assert_eq!(list(q, watch), format!("{p}{text}"), "{q}");

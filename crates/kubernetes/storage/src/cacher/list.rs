@@ -98,8 +98,9 @@ impl Cacher {
         let revision = options.exact.unwrap_or(state.resource_version);
         let range =
             KeyRange { key: &options.key, recursive: options.recursive, from: options.from.as_deref() };
-        // As upstream, snapshots have no index.
-        let index = self.trigger(&options.predicate).filter(|_| options.exact.is_none());
+        // As upstream, only a first page of the current state uses the index.
+        let index =
+            self.trigger(&options.predicate).filter(|_| options.exact.is_none() && options.from.is_none());
         let mut in_scope: Box<dyn Iterator<Item = Entry<'_>>> = match index {
             Some((_, value)) => Box::new(state.objects.range(range, Some(value))),
             None => Box::new(state.range_at(range, revision)),

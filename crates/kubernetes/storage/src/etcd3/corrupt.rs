@@ -57,7 +57,7 @@ impl Store {
     /// Deletes `key` without decrypting or decoding its value. A missing key is not an error.
     pub async fn delete_unread(&self, ctx: Option<Ctx>, key: &str) -> Result<(), StorageError> {
         let key = self.prepare_key(key)?;
-        let mut current = self.read_unchecked(ctx, &key).await?;
+        let mut current = self.read_unchecked(ctx, &key).await?.kvs.pop();
         while let Some(kv) = current {
             let span = self.env.stage(ctx, Stage::Storage).await;
             self.record_operation(&span, || StorageOp::Delete {

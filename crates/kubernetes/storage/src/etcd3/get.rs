@@ -4,12 +4,12 @@ use super::{ObjectState, Store};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::object::Object;
+use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use sim::Ctx;
 use std::rc::Rc;
 use trace::{RouteReason, Stage, StorageOp};
-use wire::etcdserverpb::RangeRequest;
-use wire::mvccpb::KeyValue;
+use wire::etcdserverpb::{RangeRequest, RangeResponse};
 use wire::prefix_end;
 
 impl Store {
@@ -23,13 +23,15 @@ impl Store {
         Ok(state.map_err(|e| e.at_key(key))?.object)
     }
 
-    /// Like [`Store::get`], for a caller that has run the route stage.
+    /// Like [`Store::get`], for a caller that has run the route stage. Fails with 504 if etcd has not reached
+    /// `min_revision`, whether the object exists or not.
     pub(crate) async fn get_routed(
         &self,
         ctx: Option<Ctx>,
         key: &str,
+        min_revision: u64,
     ) -> Result<Option<Rc<Object>>, StorageError> {
-        Ok(self.read(ctx, &self.prepare_key(key)?).await.map_err(|e| e.at_key(key))?.object)
+        Ok(self.read(ctx, &self.prepare_key(key)?, min_revision).await.map_err(|e| e.at_key(key))?.object)
     }
 
     /// Returns etcd's current revision, from the response header for a key that never exists.
@@ -57,8 +59,18 @@ impl Store {
     }
 
     /// Reads one etcd key.
-    async fn read(&self, ctx: Option<Ctx>, key: &str) -> Result<ObjectState, StorageError> {
-        match self.read_unchecked(ctx, key).await? {
+    async fn read(
+        &self,
+        ctx: Option<Ctx>,
+        key: &str,
+        min_revision: u64,
+    ) -> Result<ObjectState, StorageError> {
+        let mut response = self.read_unchecked(ctx, key).await?;
+        let current = response.header.map_or(0, |h| h.revision.unsigned_abs());
+        if current < min_revision {
+            return Err(ApiError::too_large_resource_version(min_revision, current, 0).into());
+        }
+        match response.kvs.pop() {
             Some(kv) => self.read_value(ctx, &kv).await,
             None => Ok(ObjectState::absent()),
         }
@@ -69,13 +81,13 @@ impl Store {
         &self,
         ctx: Option<Ctx>,
         key: &str,
-    ) -> Result<Option<KeyValue>, StorageError> {
+    ) -> Result<RangeResponse, StorageError> {
         let req =
             RangeRequest { key: Bytes::copy_from_slice(key.as_bytes()), limit: 1, ..RangeRequest::default() };
         let start = self.env.sim.now();
         let result = self.client.range(ctx, req).await;
         self.record_request("get", start, &result);
-        Ok(result?.kvs.pop())
+        Ok(result?)
     }
 
     /// Runs the route stage and reads one etcd key. A missing key is an error if it `must_exist`.
@@ -88,7 +100,7 @@ impl Store {
     ) -> Result<ObjectState, StorageError> {
         let span = self.env.stage(ctx, Stage::Route).await;
         self.record_route(&span, reason, || StorageOp::Get { key: etcd_key.to_owned() });
-        let state = self.read(span.inside(ctx), etcd_key).await?;
+        let state = self.read(span.inside(ctx), etcd_key, 0).await?;
         if state.object.is_none() && must_exist {
             return Err(StorageError::KeyNotFound { key: etcd_key.to_owned() });
         }

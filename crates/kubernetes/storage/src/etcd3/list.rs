@@ -4,7 +4,9 @@ use super::corrupt::MAX_REPORTED;
 use super::{ObjectState, Store};
 use crate::continue_token;
 use crate::error::StorageError;
-use crate::interface::{ListOptions, ListResult, ResourceVersionMatch};
+use crate::interface::{
+    ListOptions, ListResult, ResourceVersionMatch, invalid_resource_version, parse_resource_version,
+};
 use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use bytes::Bytes;
@@ -50,18 +52,6 @@ const INCONSISTENT: &str = "The provided continue parameter is too old to displa
     remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were \
     created, modified, or deleted between the time the first chunk was returned and now may show up in the list.";
 
-/// Parses a list's resourceVersion; an empty one is 0.
-pub(crate) fn parse_resource_version(text: &str) -> Result<u64, ApiError> {
-    if text.is_empty() {
-        return Ok(0);
-    }
-    gocompat::strconv::parse_uint(text, 10).map_err(|e| {
-        ApiError::bad_request(format!(
-            "invalid resource version: resourceVersion: Invalid value: {text:?}: {e}"
-        ))
-    })
-}
-
 impl RangeOptions {
     /// Selects every object at or under `key`, at the latest revision.
     pub fn all(key: &str, recursive: bool) -> RangeOptions {
@@ -74,7 +64,6 @@ impl RangeOptions {
     /// # Errors
     /// 400 for a malformed resourceVersion or continue token, or if both are given.
     pub fn resolve(q: &ListOptions<'_>, full_prefix: &str) -> Result<RangeOptions, ApiError> {
-        let rv = parse_resource_version(q.resource_version)?;
         let mut out = RangeOptions {
             limit: q.limit,
             predicate: q.predicate.clone(),
@@ -94,6 +83,7 @@ impl RangeOptions {
             out.from = Some(token);
             return Ok(out);
         }
+        let rv = parse_resource_version(q.resource_version).map_err(invalid_resource_version)?;
         out.at = match q.resource_version_match {
             _ if rv == 0 => ReadAt::Latest,
             ResourceVersionMatch::Exact => ReadAt::Exact(rv),
@@ -145,7 +135,11 @@ impl Store {
             self.record_request(if options.recursive { "list" } else { "get" }, start, &result);
             let resp = match result {
                 Ok(r) => r,
-                Err(s) => return Err(self.list_error(s, options, &key, &prefix, at)),
+                Err(s) if s.is(wire::rpc::errors::FUTURE_REV) => {
+                    let current = self.current_revision(None).await.unwrap_or(0).unsigned_abs();
+                    return Err(ApiError::too_large_resource_version(at.unsigned_abs(), current, 0).into());
+                }
+                Err(s) => return Err(self.list_error(s, options, &key, &prefix)),
             };
             let header = resp.header.map_or(0, |h| h.revision);
             if let ReadAt::NotOlderThan(rv) = options.at
@@ -231,7 +225,6 @@ impl Store {
         options: &RangeOptions,
         key: &Bytes,
         prefix: &str,
-        at: i64,
     ) -> StorageError {
         if s.is(wire::rpc::errors::COMPACTED) {
             if options.from.is_none() {
@@ -246,9 +239,6 @@ impl Store {
                     .to_owned();
             }
             return e.into();
-        }
-        if s.is(wire::rpc::errors::FUTURE_REV) {
-            return ApiError::too_large_resource_version(at.unsigned_abs(), 0, 0).into();
         }
         s.into()
     }

@@ -6,6 +6,7 @@ use apimachinery::errors::{ApiError, StatusReason};
 use apimachinery::klog;
 use encryption::TransformError;
 use gocompat::strconv::quote;
+use std::fmt::Display;
 
 impl Store {
     /// Logs a failure for which the API has no reason, so that the client gets a bare 500 (`ErrorToAPIStatus`).
@@ -38,6 +39,28 @@ impl Store {
     pub(super) fn log_encryption(&self, error: &TransformError) {
         let text = format!("\"failed to encrypt data\" err={}", klog::value(&error.to_string()));
         self.env.klog('E', "transformer.go:179", &text);
+    }
+
+    /// Logs a value that a watch cannot read, and returns the 500 that ends the watch.
+    pub(super) fn unreadable_event(&self, error: &dyn Display) -> ApiError {
+        self.env.klog(
+            'E',
+            "watcher.go:575",
+            &format!("failed to prepare current and previous objects: {error}"),
+        );
+        ApiError::internal(&error.to_string())
+    }
+
+    /// Logs a failure of the list that starts a watch, and returns the 500 that ends the watch.
+    pub(super) fn initial_events_failed(&self, error: StorageError) -> ApiError {
+        match error {
+            StorageError::Etcd(_) => {
+                self.env.klog('E', "watcher.go:369", &format!("failed to sync with latest state: {error}"));
+                ApiError::internal(&error.to_string())
+            }
+            StorageError::TransformKey { source, .. } => self.unreadable_event(&source),
+            error => self.unreadable_event(&error),
+        }
     }
 
     /// Logs the error that ends an etcd watch, and returns it as a 500 (`logWatchChannelErr`).

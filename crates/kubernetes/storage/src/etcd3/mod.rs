@@ -24,7 +24,6 @@ pub use compact::Compactor;
 pub use filtered_watch::FilteredWatch;
 pub use health_check::HealthCheck;
 pub use lease_manager::LeaseManager;
-pub(crate) use list::parse_resource_version;
 pub use list::{RangeOptions, ReadAt};
 pub use recent::RecentObjects;
 pub use watch::{RawEvent, RawWatch, Received};

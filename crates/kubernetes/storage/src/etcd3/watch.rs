@@ -68,7 +68,7 @@ impl Store {
         let options = etcd_client::WatchOptions {
             range_end: if recursive { prefix_end(etcd_key.as_bytes()) } else { Bytes::new() },
             key: etcd_key.into_bytes().into(),
-            start_revision: revision + 1,
+            start_revision: revision.saturating_add(1),
             prev_kv: true,
             progress_notify: progress,
             ..etcd_client::WatchOptions::default()
@@ -153,14 +153,7 @@ impl Store {
             *(if kv.mod_revision == revision { &mut current } else { &mut previous }) = state;
             ControlFlow::Continue(())
         };
-        self.read_values(ctx, &kvs, keep).await.map_err(|(_, e)| {
-            self.env.klog(
-                'E',
-                "watcher.go:575",
-                &format!("failed to prepare current and previous objects: {e}"),
-            );
-            ApiError::internal(&e.to_string())
-        })?;
+        self.read_values(ctx, &kvs, keep).await.map_err(|(_, e)| self.unreadable_event(&e))?;
         let ObjectState { object, data, .. } = if deleted {
             let last = previous.object.as_ref().map(|p| {
                 let mut last = (**p).clone();
