@@ -11,8 +11,11 @@ use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::{self, Preconditions, StatusDetails};
 use gocompat::strconv::parse_int;
-use storage::{MediaType, Object};
+use storage::{ListResult, MediaType, Object};
 use wire::http::Response;
+
+/// Upstream's `deleteCollectionPageSize`.
+const COLLECTION_PAGE_SIZE: i64 = 10_000;
 
 /// Returns the DeleteOptions in the body. The query counts only if there is no body.
 fn raw_options(call: &Call) -> Result<metav1::DeleteOptions, ApiError> {
@@ -94,10 +97,33 @@ pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError
     let raw = raw_options(call)?;
     let options = DeleteOptions::validate(&raw)?;
     unsafe_delete::is_requested(call, &raw)?; // rejects the option
-    let query = ListQuery::parse_list(&call.query)?;
+    let mut query = ListQuery::parse_list(&call.query)?;
     let selectors = call.selectors(scope, &query)?;
-    let list = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors).await?;
+    // The limit also makes a resourceVersion exact, so objects that were created after it remain.
+    let all_pages = query.limit == 0;
+    if all_pages {
+        query.limit = COLLECTION_PAGE_SIZE;
+    }
+    let mut list = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors.clone()).await?;
     warn_about_orphans(call, &options);
+    delete_page(call, scope, &options, &list).await?;
+    let mut continue_token = list.continue_token.clone();
+    while all_pages && !continue_token.is_empty() {
+        let query = ListQuery { continue_token, limit: query.limit, ..ListQuery::default() };
+        let page = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors.clone()).await?;
+        delete_page(call, scope, &options, &page).await?;
+        list.items.extend(page.items);
+        continue_token = page.continue_token;
+    }
+    response::list(call, scope, output, &list).await
+}
+
+async fn delete_page(
+    call: &Call,
+    scope: &Scope,
+    options: &DeleteOptions,
+    list: &ListResult,
+) -> Result<(), ApiError> {
     for obj in &list.items {
         let (namespace, name) = (obj.namespace(), obj.name());
         let mut attributes = call.attributes(scope, Verb::Delete, name, options.dry_run);
@@ -109,11 +135,11 @@ pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError
             namespace,
             name,
         };
-        if let Err(e) = scope.registry.delete_generic(&params, &options).await
+        if let Err(e) = scope.registry.delete_generic(&params, options).await
             && e.code != 404
         {
             return Err(e);
         }
     }
-    response::list(call, scope, output, &list).await
+    Ok(())
 }
