@@ -76,7 +76,7 @@ pub enum StorageError {
     /// The object could not be converted to the storage version.
     #[error(transparent)]
     Conversion(#[from] ConversionError),
-    /// The update function chose not to write, for example in a dry run.
+    /// The update function chose not to write, for example because the object is to be deleted.
     #[error("update aborted")]
     Aborted,
     /// An API status, such as a rejection by the caller's update function or an expired list.

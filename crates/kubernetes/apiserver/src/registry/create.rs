@@ -34,17 +34,10 @@ impl Registry {
         loop {
             attempts += 1;
             match self.create_once(hooks, params, obj.clone()).await {
-                Err(e) if generated && e.reason == StatusReason::AlreadyExists => {
-                    if attempts < MAX_NAME_ATTEMPTS {
-                        continue;
-                    }
-                    let mut e = e;
-                    e.message.push_str(", the server was not able to generate a unique name for the object");
-                    if let Some(d) = e.details.as_mut() {
-                        d.retry_after_seconds = 1;
-                    }
-                    return Err(e);
-                }
+                Err(e)
+                    if generated
+                        && e.reason == StatusReason::AlreadyExists
+                        && attempts < MAX_NAME_ATTEMPTS => {}
                 other => return other,
             }
         }
@@ -118,22 +111,17 @@ impl Registry {
         params: &CreateParams<'_>,
         obj: Object,
     ) -> Result<Object, ApiError> {
-        let info = &self.info;
         hooks.admission.validate(params.ctx, params.attributes, Some(&obj), None, params.warn).await?;
         let name = obj.name().to_owned();
         let key = self.key(obj.namespace(), &name)?;
-        if params.dry_run {
-            let found = self.storage.store.get(params.ctx, &key).await;
-            let existing = found.map_err(|e| self.api_error(e, Operation::Get, &name))?;
-            if existing.is_some() {
-                return Err(ApiError::already_exists(&info.group, &info.resource, &name));
-            }
-            return self.dry_run_result(obj);
-        }
-        match self.storage.store.create(params.ctx, &key, &obj, self.ttl).await {
+        match self.store_new(params.ctx, &key, params.dry_run, &obj).await {
             Ok(stored) => Ok(stored),
             Err(e @ StorageError::KeyExists { .. }) => {
                 let mut e = self.api_error(e, Operation::Create, &name);
+                if !obj.generate_name().is_empty() {
+                    e.message.push_str(", the server was not able to generate a unique name for the object");
+                    e.details.get_or_insert_default().retry_after_seconds = 1;
+                }
                 if let Ok(Some(existing)) = self.storage.store.get(params.ctx, &key).await
                     && existing.deletion_timestamp().is_some()
                 {

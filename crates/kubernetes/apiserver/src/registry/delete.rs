@@ -291,14 +291,12 @@ impl Registry {
                     Attribute::Strategy(StrategyStep::Delete { finalizers: obj.finalizers(), grace_seconds })
                 });
                 span.record_output_object(&obj);
-                if !options.dry_run {
-                    return Ok(UpdatedObject { object: obj, ttl: 0 });
-                }
+                return Ok(UpdatedObject { object: obj, ttl: 0 });
             }
             unstored.set(Some(obj));
             Err(StorageError::Aborted)
         };
-        let result = self.storage.store.guaranteed_update(ctx, &key, update, try_update).await;
+        let result = self.store_update(ctx, &key, options.dry_run, update, try_update).await;
         let result = unstored.take().map_or(result, Ok);
         let object = result.map_err(|e| self.api_error(e, Operation::Update, name))?;
         Ok((object, marking.get()))

@@ -6,6 +6,7 @@ mod create;
 mod csr;
 mod delete;
 mod deletion_marks;
+mod dry_run;
 mod field_manager;
 mod informer;
 mod key;

@@ -59,11 +59,10 @@ impl Registry {
         let options = UpdateOptions {
             ignore_not_found: params.allow_create,
             preconditions: Preconditions { uid: params.uid.clone(), resource_version: None },
-            cached: self.storage.cached_for_write(params.ctx, &key).await,
+            cached: if params.dry_run { None } else { self.storage.cached_for_write(params.ctx, &key).await },
         };
         let created = Cell::new(false);
         let deleted: Cell<Option<Object>> = Cell::new(None);
-        let dry_run: Cell<Option<Object>> = Cell::new(None);
         let outdated = Cell::new(false);
         let try_update = async |existing: Option<Rc<Object>>, attempt: u32| {
             let api = StorageError::from;
@@ -91,22 +90,11 @@ impl Registry {
                 deleted.set(Some(obj.clone()));
                 return Err(StorageError::Aborted);
             }
-            if params.dry_run {
-                let mut displayed = obj;
-                if let Some(old) = &existing {
-                    displayed.set_resource_version_text(old.resource_version_text());
-                }
-                dry_run.set(Some(displayed));
-                return Err(StorageError::Aborted);
-            }
             Ok(UpdatedObject { object: obj, ttl: self.ttl })
         };
-        let result = self.storage.store.guaranteed_update(params.ctx, &key, options, try_update).await;
+        let result = self.store_update(params.ctx, &key, params.dry_run, options, try_update).await;
         if outdated.get() && !params.dry_run {
             self.storage.store.record_conflict(params.ctx, &key);
-        }
-        if let Some(object) = dry_run.take() {
-            return Ok(UpdateResult { object: self.dry_run_result(object)?, created: created.get() });
         }
         if let Some(object) = deleted.take() {
             if !params.dry_run {
@@ -139,7 +127,7 @@ impl Registry {
         let span = self.env.stage(params.ctx, Stage::Strategy).await;
         span.record_input_object(&obj);
         meta::fill_system_fields(&self.env, &mut obj);
-        obj.set_resource_version(0);
+        requested_version(&obj)?;
         let pool = hooks.allocator.begin(span.inside(params.ctx), params.dry_run);
         let pool = strategy::begin_create(pool, &span, &mut obj).await?;
         let attributes = &Attributes { verb: Verb::Create, ..params.attributes.clone() };
@@ -169,10 +157,7 @@ impl Registry {
         let span = self.env.stage(params.ctx, Stage::Strategy).await;
         span.record(|| Attribute::Attempt(attempt));
         span.record_input_object(&obj);
-        let given = match obj.resource_version_text() {
-            "" => 0,
-            text => gocompat::strconv::parse_uint(text, 10).map_err(ApiError::raw)?,
-        };
+        let given = requested_version(&obj)?;
         let current = old.resource_version();
         if given == 0 {
             if !strategy::allow_unconditional_update(info, self.crd.is_some()) {
@@ -240,6 +225,14 @@ impl Registry {
         restore_timestamps(&mut obj, old);
         hooks.admission.validate(params.ctx, params.attributes, Some(&obj), Some(old), params.warn).await?;
         Ok(obj)
+    }
+}
+
+/// Parses the resourceVersion in a request's object; an empty one is 0.
+fn requested_version(obj: &Object) -> Result<u64, ApiError> {
+    match obj.resource_version_text() {
+        "" => Ok(0),
+        text => gocompat::strconv::parse_uint(text, 10).map_err(ApiError::raw),
     }
 }
 

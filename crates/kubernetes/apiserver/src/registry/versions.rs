@@ -2,7 +2,6 @@
 
 use super::Registry;
 use apimachinery::catalog::Gvk;
-use apimachinery::errors::ApiError;
 use std::rc::Rc;
 use storage::conversion::{self, ConversionError};
 use storage::{CustomDefinition, Object};
@@ -33,17 +32,5 @@ impl Registry {
             return Ok(obj);
         }
         self.convert(&obj, &self.info.hub).map(Rc::new)
-    }
-
-    /// Returns the result of a dry run. A custom resource is pruned and defaulted as if it had been stored and read.
-    pub(super) fn dry_run_result(&self, obj: Object) -> Result<Object, ApiError> {
-        if self.crd.is_none() {
-            return Ok(obj);
-        }
-        let codec = &self.storage.store.codec;
-        let mut read =
-            codec.decode(&codec.encode(&codec.to_storage_version(&obj)?)).map_err(ApiError::raw)?;
-        read.set_resource_version_text(obj.resource_version_text());
-        Ok(read)
     }
 }
