@@ -91,17 +91,17 @@ impl CacheDelegator {
         self.cacher.as_ref()?.get(span.inside(ctx), key).await
     }
 
-    /// Reads the object at `key`.
+    /// Reads the object at `key`. Returns `None` if there is none.
     ///
     /// # Errors
-    /// 404 if it does not exist, 504 for a `resource_version` in the future. As upstream, a malformed one is a 500
+    /// 504 for a `resource_version` in the future. As upstream, a malformed one is a 500
     /// from the cache and a 400 from etcd.
     pub async fn get(
         &self,
         ctx: Option<Ctx>,
         key: &str,
         resource_version: &str,
-    ) -> Result<Rc<Object>, ApiError> {
+    ) -> Result<Option<Rc<Object>>, ApiError> {
         let name = key.rsplit('/').next().unwrap_or(key);
         let rv = parse_resource_version(resource_version).map_err(|text| match &self.cacher {
             Some(cacher) if cacher.ready() => ApiError::raw(text),
@@ -128,10 +128,7 @@ impl CacheDelegator {
                 .await
                 .map_err(|e| self.store.api_error(e, Operation::Get, name))?
         };
-        let object =
-            found.ok_or_else(|| ApiError::not_found(&self.store.group, &self.store.resource, name))?;
-        record_served(&span, reason, None, Some(object.resource_version()));
-        Ok(object)
+        Ok(found.inspect(|object| record_served(&span, reason, None, Some(object.resource_version()))))
     }
 
     /// Reads one page of a list.

@@ -57,6 +57,8 @@ pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, Api
                 (s.kind.clone(), s.verbs.clone())
             }
         };
+        let registry =
+            if registry.info.group == r.group { registry } else { Rc::new(registry.for_group(&r.group)) };
         return Ok(Scope { registry, gvk: r.gvk(), subresource_gvk, verbs });
     }
     let registry = registries.get(&info.group, &info.resource).ok_or_else(ApiError::no_such_resource)?;

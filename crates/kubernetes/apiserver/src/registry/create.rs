@@ -119,6 +119,7 @@ impl Registry {
             Err(e @ StorageError::KeyExists { .. }) => {
                 let mut e = self.api_error(e, Operation::Create, &name);
                 if !obj.generate_name().is_empty() {
+                    e = ApiError::already_exists(&self.info.hub.group, &self.info.resource, &name);
                     e.message.push_str(", the server was not able to generate a unique name for the object");
                     e.details.get_or_insert_default().retry_after_seconds = 1;
                 }

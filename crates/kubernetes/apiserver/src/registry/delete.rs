@@ -4,7 +4,7 @@ use super::deletion_marks::Marking;
 use super::{Registry, ResourceInfo, WriteHooks, strategy};
 use crate::admission::Attributes;
 use crate::request::validate_dry_run;
-use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json;
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
@@ -236,14 +236,8 @@ impl Registry {
 
     fn check_preconditions(&self, obj: &Object, options: &DeleteOptions) -> Result<(), ApiError> {
         let p = &options.preconditions;
-        let conflict = |detail: String| ApiError {
-            details: Some(Box::new(StatusDetails {
-                name: obj.name().to_owned(),
-                group: self.info.group.clone(),
-                kind: self.info.hub.kind.clone(),
-                ..Default::default()
-            })),
-            ..ApiError::conflict(&self.info.group, &self.info.hub.kind, obj.name(), &detail)
+        let conflict = |detail: String| {
+            ApiError::conflict(&self.info.hub.group, &self.info.hub.kind, obj.name(), &detail)
         };
         if let Some(uid) = p.uid.as_ref().filter(|params| *params != obj.uid()) {
             return Err(conflict(format!(

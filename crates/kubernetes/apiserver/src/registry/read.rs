@@ -29,7 +29,8 @@ impl Registry {
         name: &str,
         resource_version: &str,
     ) -> Result<Rc<Object>, ApiError> {
-        self.storage.get(ctx, &self.key(namespace, name)?, resource_version).await
+        let found = self.storage.get(ctx, &self.key(namespace, name)?, resource_version).await?;
+        found.ok_or_else(|| ApiError::not_found(&self.info.group, &self.info.resource, name))
     }
 
     /// Lists one page of the objects in `namespace`, or in all namespaces if it is empty.

@@ -106,7 +106,7 @@ pub fn allow_create_on_update(info: &ResourceInfo) -> bool {
     matches!(
         (info.group.as_str(), info.resource.as_str()),
         ("node.k8s.io", "runtimeclasses")
-            | ("rbac.authorization.k8s.io", _)
+            | ("rbac.authorization.k8s.io" | "events.k8s.io", _)
             | ("coordination.k8s.io", "leases" | "leasecandidates")
             | ("", "limitranges" | "events" | "services" | "endpoints")
     )
@@ -264,7 +264,7 @@ pub(super) fn grace_period(obj: &Object, requested: Option<i64>) -> Option<i64> 
 /// Returns the default policy, or `None` if the kind supports none (`DefaultGarbageCollectionPolicy`).
 pub(super) fn default_propagation(info: &ResourceInfo) -> Option<Propagation> {
     match (info.group.as_str(), info.resource.as_str()) {
-        ("", "events") => None,
+        ("" | "events.k8s.io", "events") => None,
         ("", "replicationcontrollers") | ("batch", "jobs") => Some(Propagation::Orphan),
         _ => Some(Propagation::Background),
     }

@@ -14,6 +14,13 @@ impl Registry {
         registry
     }
 
+    /// Returns the registry of Events for another API group, which its errors then name.
+    pub(crate) fn for_group(&self, group: &str) -> Registry {
+        let mut registry = self.clone();
+        group.clone_into(&mut registry.info.group);
+        registry
+    }
+
     /// Converts an object of this resource to the version `to`.
     pub(crate) fn convert(&self, obj: &Object, to: &Gvk) -> Result<Object, ConversionError> {
         Ok(match (obj.clone(), &self.crd) {
