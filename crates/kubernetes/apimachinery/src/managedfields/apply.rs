@@ -1,8 +1,7 @@
 //! Server-side apply: merges a manifest into the live object and prunes fields that its manager no longer
 //! applies and no other manager owns. Changing another manager's field is a conflict unless forced.
 //!
-//! Follows `merge.Updater` in `sigs.k8s.io/structured-merge-diff`. All entries are interpreted in the
-//! request's API version.
+//! Follows `merge.Updater` in `sigs.k8s.io/structured-merge-diff`.
 
 use super::set::{PathElement, Set};
 use super::shape::Shape;
@@ -12,7 +11,7 @@ use super::{
 };
 use crate::json::Json;
 use gocompat::strconv::quote;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 
 /// This manager may take over fields set by client-side apply without a conflict.
@@ -137,14 +136,13 @@ fn merge_into(
     managers.insert(id.clone(), VersionedSet { api_version: r.api_version.to_owned(), time, set });
     let merged = merge(Some(live), Some(r.new), r.shape).unwrap_or_default();
     let new = match last {
-        Some(last) if !last.set.is_empty() => prune(merged, &managers, &last.set, r.shape),
+        Some(last) if !last.set.is_empty() => prune(&merged, &managers, &last, r).unwrap_or(merged),
         _ => merged,
     };
-    let diff = compare(live, &new, r.shape).without(r.reset_fields);
-    let changed = diff.modified.union(diff.added);
+    let changes = r.changes(live.into(), (&new).into(), &mut managers);
     let others = managers.iter().filter(|(other, _)| *other != id);
     let conflicts: BTreeMap<ManagerId, Set> = others
-        .map(|(other, o)| (other.clone(), o.set.intersection(&changed)))
+        .map(|(other, o)| (other.clone(), o.set.intersection(&changes[&o.api_version].changed)))
         .filter(|(_, set)| !set.is_empty())
         .collect();
     if !force && !conflicts.is_empty() {
@@ -154,7 +152,7 @@ fn merge_into(
         if let Some(lost) = conflicts.get(other) {
             owned.set = take(&mut owned.set).difference(lost);
         }
-        owned.set = take(&mut owned.set).difference(&diff.removed);
+        owned.set = take(&mut owned.set).difference(&changes[&owned.api_version].removed);
     }
     if new != *live
         && let Some(own) = managers.get_mut(id)
@@ -164,16 +162,29 @@ fn merge_into(
     Ok((new, managers))
 }
 
-/// Removes the previously applied fields (`last`) that no longer have any owner.
-fn prune(merged: Json, managers: &Managers, last: &Set, shape: &Shape<'_>) -> Json {
-    let all_paths = |v: &Json| with_parents(&field_set(v, shape), shape);
-    let prune_set = |set: &Set| without(&merged, set, shape).unwrap_or_else(Json::obj);
-    let last = with_parents(last, shape);
-    let owned = managers.values().fold(Set::default(), |all, o| all.union(o.set.clone()));
-    let all = all_paths(&merged);
-    let kept = all_paths(&prune_set(&last)).union(with_parents(&owned, shape));
-    let kept = all_paths(&prune_set(&all.clone().difference(&kept)));
-    prune_set(&all.difference(&kept).intersection(&last))
+/// Removes the previously applied fields (`last`) that no longer have any owner. Returns `None` if their
+/// version no longer exists.
+fn prune(merged: &Json, managers: &Managers, last: &VersionedSet, r: &Update<'_>) -> Option<Json> {
+    let paths = |object: &Json, shape: &Shape<'_>| with_parents(&field_set(object, shape), shape);
+    let remove =
+        |object: &Json, set: &Set, shape: &Shape<'_>| without(object, set, shape).unwrap_or_else(Json::obj);
+    let (merged, shape) = r.in_version(merged.clone(), &last.api_version)?;
+    let applied = with_parents(&last.set, &shape);
+    let mut pruned = remove(&merged, &applied, &shape);
+    // Add back what has an owner, starting in the version of the last apply.
+    let versions: BTreeSet<_> =
+        managers.values().map(|o| (o.api_version != last.api_version, &o.api_version)).collect();
+    for (_, version) in versions {
+        let Some((whole, shape)) = r.in_version(merged.clone(), version) else { continue };
+        let owners = managers.values().filter(|o| o.api_version == *version);
+        let owned = owners.fold(Set::default(), |all, o| all.union(o.set.clone()));
+        let kept = paths(&r.in_version(pruned, version)?.0, &shape).union(with_parents(&owned, &shape));
+        pruned = remove(&whole, &paths(&whole, &shape).difference(&kept), &shape);
+    }
+    // Add back what the manager never applied.
+    let kept = paths(&r.in_version(pruned, &last.api_version)?.0, &shape);
+    let pruned = remove(&merged, &paths(&merged, &shape).difference(&kept).intersection(&applied), &shape);
+    Some(r.in_version(pruned, r.api_version)?.0)
 }
 
 /// Returns the fields set by client-side apply that have not changed since.

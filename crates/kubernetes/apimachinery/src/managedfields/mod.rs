@@ -10,6 +10,7 @@ mod set;
 mod shape;
 mod typed;
 mod validate;
+mod versions;
 
 pub use apply::{Apply, Conflicts, apply};
 pub use compare::{Comparison, compare};
@@ -17,6 +18,7 @@ pub use node::Node;
 pub use set::{PathElement, Scalar, Set};
 pub use shape::{ListRule, Shape};
 pub use validate::validate;
+pub use versions::Versions;
 
 use crate::json::{Json, parse_node};
 use crate::object::Struct;
@@ -130,6 +132,8 @@ pub struct Update<'a, T = Json> {
     pub now: Option<Time>,
     /// Paths that the strategy resets, which this request therefore cannot own.
     pub reset_fields: &'a Set,
+    /// Without this, every version is taken to have the same fields.
+    pub versions: Option<&'a dyn Versions>,
 }
 
 /// An in-memory form of an object whose fields can be tracked.
@@ -205,13 +209,14 @@ pub fn update<T: Tracked>(update: &Update<'_, T>) -> Option<Vec<Entry>> {
 }
 
 fn apply_update<T: Tracked>(mut managers: Managers, u: &Update<'_, T>) -> Managers {
-    let diff = compare(u.live.node(), u.new.node(), u.shape).without(u.reset_fields);
-    let changed = diff.modified.union(diff.added);
+    let mut changes = u.changes(u.live.node(), u.new.node(), &mut managers);
     for owned in managers.values_mut() {
-        owned.set = take(&mut owned.set).difference(&changed).difference(&diff.removed);
+        let diff = &changes[&owned.api_version];
+        owned.set = take(&mut owned.set).difference(&diff.changed).difference(&diff.removed);
     }
     managers.retain(|_, o| !o.set.is_empty());
-    let set = changed.difference(&NEVER_TRACKED);
+    let set =
+        changes.remove(u.api_version).map(|own| own.changed.difference(&NEVER_TRACKED)).unwrap_or_default();
     if !set.is_empty() {
         let id = ManagerId {
             manager: u.manager.to_owned(),

@@ -3,9 +3,10 @@
 use super::{Registry, strategy};
 use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason};
 use apimachinery::json::Json;
-use apimachinery::managedfields::{self, Entry, Set, Shape, Tracked, Update};
+use apimachinery::managedfields::{self, Entry, Set, Shape, Tracked, Update, Versions};
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use apimachinery::types::RawJson;
@@ -33,12 +34,12 @@ impl<'a> FieldManager<'a> {
                 // If a conversion fails, so does that of the response, which reports it.
                 let (Ok(live), Ok(wanted)) = (live, self.in_request_version(wanted)) else { return };
                 let live = live.unwrap_or_else(|| Struct::new(wanted.type_id()));
-                self.entries(&live, &wanted, &self.shape(Some(&wanted)), manager)
+                self.entries(&live, &wanted, &Shape::Struct(wanted.ty()), manager)
             }
             Object::Custom(wanted) => {
                 let empty = Json::obj();
                 let live = if let Some(Object::Custom(live)) = old { live } else { &empty };
-                self.entries(live, wanted, &self.shape(None), manager)
+                self.entries(live, wanted, &self.shape(self.api_version), manager)
             }
         };
         store_entries(new, &entries);
@@ -47,7 +48,17 @@ impl<'a> FieldManager<'a> {
     fn entries<T: Tracked>(&self, live: &T, new: &T, shape: &Shape<'_>, manager: &str) -> Vec<Entry> {
         let FieldManager { api_version, subresource, .. } = *self;
         let (now, reset_fields) = (self.now(), &self.reset());
-        let update = Update { live, new, shape, api_version, subresource, manager, now, reset_fields };
+        let update = Update {
+            live,
+            new,
+            shape,
+            api_version,
+            subresource,
+            manager,
+            now,
+            reset_fields,
+            versions: Some(self),
+        };
         managedfields::update(&update).unwrap_or_default()
     }
 
@@ -69,7 +80,7 @@ impl<'a> FieldManager<'a> {
             (None, Some(s)) => apimachinery::codec::json::encode(s),
             (None, None) => Json::obj(),
         };
-        let shape = self.shape(empty.as_ref());
+        let shape = self.shape(self.api_version);
         managedfields::validate(manifest, &shape).map_err(|e| {
             let name =
                 format!("{}/{}", manifest.str_at("metadata.namespace"), manifest.str_at("metadata.name"));
@@ -87,6 +98,7 @@ impl<'a> FieldManager<'a> {
                 manager: &options.field_manager,
                 now: self.now(),
                 reset_fields: &self.reset(),
+                versions: Some(self),
             },
             force: options.force,
         };
@@ -116,16 +128,8 @@ impl<'a> FieldManager<'a> {
         })
     }
 
-    /// Returns the schema of `typed`, or of the custom resource if it is `None`.
-    fn shape(&self, typed: Option<&Struct>) -> Shape<'_> {
-        match (typed, &self.registry.crd) {
-            (Some(s), _) => Shape::Struct(s.ty()),
-            (None, Some(crd)) => match crd.version(&self.registry.info.hub.version) {
-                Some(v) if !v.schema.is_null() => Shape::Custom(&v.schema),
-                _ => Shape::Deduced,
-            },
-            _ => Shape::Deduced,
-        }
+    fn kind_in(&self, api_version: &str) -> Gvk {
+        Gvk::from_api_version(api_version, &self.registry.info.hub.kind)
     }
 
     /// Returns the fields that the strategy resets.
@@ -147,6 +151,47 @@ impl<'a> FieldManager<'a> {
     }
 }
 
+impl Versions for FieldManager<'_> {
+    fn convert(&self, object: &Json, api_version: &str) -> Option<Json> {
+        let to = self.kind_in(api_version);
+        if let Some(crd) = &self.registry.crd {
+            crd.version(&to.version)?;
+            let mut converted = object.clone();
+            converted.set_at("apiVersion", api_version);
+            return Some(converted);
+        }
+        let from = self.kind_in(object.str_at("apiVersion"));
+        // Upstream converts only within a group, so an Event forgets the managers that used the other one.
+        if from.group != to.group {
+            return None;
+        }
+        let (mut typed, _) =
+            apimachinery::codec::json::decode(&from, object, FieldValidation::Ignore).ok()?;
+        typed.set_gvk(&from);
+        Some(self.registry.convert(&Object::Typed(typed), &to).ok()?.to_json())
+    }
+
+    fn shape(&self, api_version: &str) -> Shape<'_> {
+        let gvk = self.kind_in(api_version);
+        let shape = match &self.registry.crd {
+            Some(crd) => {
+                crd.version(&gvk.version).filter(|v| !v.schema.is_null()).map(|v| Shape::Custom(&v.schema))
+            }
+            None => Struct::of_kind(&gvk).map(|empty| Shape::Struct(empty.ty())),
+        };
+        shape.unwrap_or(Shape::Deduced)
+    }
+
+    /// Except for `/status`, a custom resource has reset fields only in the request's version.
+    fn reset_fields(&self, _: &str) -> Set {
+        if self.registry.crd.is_some() && self.subresource != "status" {
+            Set::default()
+        } else {
+            self.reset()
+        }
+    }
+}
+
 /// Sets the managedFields of an object that is returned but never stored.
 pub fn track_unstored(env: &Env, s: &mut Struct, manager: &str, api_version: &str) {
     let entries = managedfields::update(&Update {
@@ -158,6 +203,7 @@ pub fn track_unstored(env: &Env, s: &mut Struct, manager: &str, api_version: &st
         manager,
         now: Some(Time::from_unix(env.unix_seconds())),
         reset_fields: &Set::default(),
+        versions: None,
     });
     if let Some(metadata) = s.object_meta_mut() {
         metadata.set_managed_fields(entries.iter().flatten().map(encode_entry));
