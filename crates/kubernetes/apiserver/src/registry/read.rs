@@ -41,7 +41,12 @@ impl Registry {
         query: &ListQuery,
         predicate: SelectionPredicate,
     ) -> Result<ListResult, ApiError> {
-        let (key, recursive) = self.key_range(namespace, &predicate);
+        // As upstream, selectors narrow only the first page, although its token is relative to the narrower prefix.
+        let (key, recursive) = if query.continue_token.is_empty() {
+            self.key_range(namespace, &predicate)
+        } else {
+            (self.root(namespace), true)
+        };
         let options = ListOptions {
             key,
             recursive,
