@@ -2,7 +2,7 @@
 //! Includes small per-kind additions.
 
 use super::pod::drop_disabled;
-use super::{keep, same};
+use super::{keep, keep_meta_for_status, same, status_keeps_metadata};
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
 
@@ -61,13 +61,8 @@ fn drop_template_fields(kind: &str, new: &mut Struct, old: Option<&Struct>) {
 
 pub(super) fn create(kind: &str, s: &mut Struct, now: Time) {
     s.remove("status");
-    match generation(kind).0 {
-        0 => {
-            s.remove_at("metadata.generation");
-        }
-        n => {
-            s.set_at("metadata.generation", n);
-        }
+    if let (first @ 1.., _) = generation(kind) {
+        s.set_at("metadata.generation", first);
     }
     drop_template_fields(kind, s, None);
     match kind {
@@ -97,7 +92,12 @@ pub(super) fn create(kind: &str, s: &mut Struct, now: Time) {
 pub(super) fn update(kind: &str, new: &mut Struct, old: &Struct, subresource: &str) {
     match subresource {
         "" => {}
-        "status" => return keep(new, old, "spec"),
+        "status" => {
+            if status_keeps_metadata(kind) {
+                keep_meta_for_status(new, old);
+            }
+            return keep(new, old, "spec");
+        }
         _ => return,
     }
     keep(new, old, "status");

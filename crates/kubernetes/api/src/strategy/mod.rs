@@ -97,6 +97,20 @@ fn keep(new: &mut Struct, old: &Struct, path: &str) {
     }
 }
 
+/// Returns whether an update of a kind's status ignores its labels, annotations, finalizers and owners.
+pub fn status_keeps_metadata(kind: &str) -> bool {
+    matches!(
+        kind,
+        "APIService"
+            | "FlowSchema"
+            | "PriorityLevelConfiguration"
+            | "ResourceClaim"
+            | "ServiceCIDR"
+            | "ValidatingAdmissionPolicy"
+            | "VolumeAttachment"
+    )
+}
+
 /// Restores the metadata that a status update may not change (`ResetObjectMetaForStatus`).
 fn keep_meta_for_status(new: &mut Struct, old: &Struct) {
     for f in [

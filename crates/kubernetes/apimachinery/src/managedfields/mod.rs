@@ -144,7 +144,7 @@ pub trait Tracked {
     fn has_uid(&self) -> bool;
     /// Returns `metadata.managedFields`, or `None` if an entry is malformed.
     fn entries(&self) -> Option<Vec<ManagedFieldsEntry>>;
-    /// Returns whether the client requests a reset by sending `[{}]` or, in a custom resource, `[]`.
+    /// Returns whether the client requests a reset by sending `[{}]` or `[]`.
     fn requests_reset(&self) -> bool;
 }
 
@@ -188,7 +188,8 @@ impl Tracked for Struct {
 
     fn requests_reset(&self) -> bool {
         let entries = self.metadata().managed_fields();
-        entries.len() == 1
+        self.at("metadata.managedFields").is_some()
+            && entries.len() <= 1
             && entries.iter().flat_map(|e| e.as_struct().iter()).all(|(f, v)| v.is_zero(&f.kind))
     }
 }

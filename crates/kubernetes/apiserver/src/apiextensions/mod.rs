@@ -147,9 +147,7 @@ impl Crd {
         if subresource == "status" {
             let requested = std::mem::replace(new, old.clone());
             new.copy_status(&requested);
-            if !requested.metadata().managed_fields().is_empty() {
-                new.copy_managed_fields(&requested);
-            }
+            new.copy_managed_fields(&requested);
             return;
         }
         if self.has_status(old) {

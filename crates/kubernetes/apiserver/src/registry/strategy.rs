@@ -221,6 +221,11 @@ pub fn reset_fields(info: &ResourceInfo, subresource: &str) -> apimachinery::man
     let paths: &[&str] = match (subresource, key) {
         ("status", ("", "pods")) => &["spec", "metadata.deletionTimestamp", "metadata.ownerReferences"],
         ("status", ("apps", "deployments")) => &["spec", "metadata.labels"],
+        ("status", _) if api::strategy::status_keeps_metadata(&info.hub.kind) => &["spec", "metadata"],
+        ("", (_, "certificatesigningrequests")) => &["spec", "status"],
+        ("status", (_, "certificatesigningrequests")) => &["spec", "status.conditions"],
+        ("approval", _) => &["spec", "status.certificate"],
+        ("finalize", _) => &["status"],
         ("status", _) => &["spec"],
         ("", ("", "nodes")) => &["status"],
         ("", _) if has_status(info) => &["status"],
