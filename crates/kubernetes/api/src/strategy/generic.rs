@@ -35,7 +35,8 @@ const GENERATIONS: &[(&str, i64, &str)] = &[
     ("ValidatingWebhookConfiguration", 1, "webhooks"),
 ];
 
-const TEMPLATE_GENERATION: &str = "metadata.annotations[\"deprecated.daemonset.template.generation\"]";
+pub(super) const TEMPLATE_GENERATION: &str =
+    "metadata.annotations[\"deprecated.daemonset.template.generation\"]";
 
 fn generation(kind: &str) -> (i64, &'static str) {
     GENERATIONS.iter().find(|g| g.0 == kind).map_or((0, ""), |g| (g.1, g.2))

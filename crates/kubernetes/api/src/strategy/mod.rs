@@ -51,6 +51,18 @@ fn strategy(gvk: &Gvk) -> Option<&'static Strategy> {
     TABLE.iter().find(|s| s.group == gvk.group && s.version == gvk.version && s.kind == gvk.kind)
 }
 
+/// Returns the empty object of a built-in kind (`NewFunc`). Upstream converts it from the internal version, in which
+/// a few fields are not optional.
+pub fn zero_value(gvk: &Gvk) -> Option<Struct> {
+    let mut empty = Struct::of_kind(gvk)?;
+    if matches!(gvk.kind.as_str(), "Deployment" | "ReplicaSet" | "StatefulSet") {
+        empty.set_at("spec.replicas", 0);
+    } else if gvk.kind == "DaemonSet" {
+        empty.set_at(generic::TEMPLATE_GENERATION, "0");
+    }
+    Some(empty)
+}
+
 /// Prepares a new object. `now` is used for condition timestamps.
 pub fn prepare_for_create(gvk: &Gvk, obj: &mut Struct, now: Time) {
     match strategy(gvk) {

@@ -10,9 +10,7 @@ use apimachinery::errors::{ApiError, StatusReason};
 use apimachinery::json::{Json, indent_text};
 use apimachinery::object::{Struct, Value};
 use apimachinery::types::flowcontrolv1::FlowSchema;
-use apimachinery::types::metav1::{
-    ListMeta, ObjectMeta, PartialObjectMetadata, PartialObjectMetadataList, Status,
-};
+use apimachinery::types::metav1::{ListMeta, PartialObjectMetadata, PartialObjectMetadataList, Status};
 use bytes::Bytes;
 use gocompat::strconv::quote;
 use std::rc::Rc;
@@ -316,11 +314,14 @@ fn frame_event(output: Output, kind: &str, object: &[u8]) -> Bytes {
 }
 
 fn bookmark(scope: &Scope, e: &WatchEvent) -> Object {
-    let metadata = ObjectMeta::new()
-        .with_resource_version(e.revision.to_string())
-        .with_annotations(e.initial_events_end.then_some(("k8s.io/initial-events-end", "true")));
-    if scope.registry.crd.is_none()
-        && let Some(mut s) = Struct::of_kind(&scope.registry.info.hub)
+    let gvk = &scope.registry.info.hub;
+    let zero = api::strategy::zero_value(gvk).filter(|_| scope.registry.crd.is_none());
+    let mut metadata = zero.as_ref().map(|s| s.metadata().clone()).unwrap_or_default();
+    metadata.set_resource_version(e.revision.to_string());
+    if e.initial_events_end {
+        metadata.annotations_mut().insert("k8s.io/initial-events-end", "true");
+    }
+    if let Some(mut s) = zero
         && let Some(empty) = s.object_meta_mut()
     {
         *empty = metadata;

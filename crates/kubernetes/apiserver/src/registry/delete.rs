@@ -7,7 +7,6 @@ use crate::request::validate_dry_run;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json;
 use apimachinery::json::Json;
-use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use apimachinery::types::{OrZero, metav1};
 use gocompat::strconv::quote;
@@ -300,12 +299,8 @@ impl Registry {
 /// Returns an object that has only the kind of `obj`.
 fn empty_like(obj: &Object) -> Object {
     let gvk = obj.gvk();
-    match obj {
-        Object::Typed(s) => {
-            let mut empty = Struct::new(s.type_id());
-            empty.set_gvk(&gvk);
-            Object::Typed(empty)
-        }
-        Object::Custom(_) => Object::Custom(json!({"apiVersion": (gvk.api_version()), "kind": (gvk.kind)})),
+    match obj.typed().and(api::strategy::zero_value(&gvk)) {
+        Some(empty) => Object::Typed(empty),
+        None => Object::Custom(json!({"apiVersion": (gvk.api_version()), "kind": (gvk.kind)})),
     }
 }
