@@ -24,12 +24,13 @@ use crate::json::{Json, parse_node};
 use crate::object::Struct;
 use crate::time::Time;
 use crate::types::metav1::ManagedFieldsEntry;
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::mem::take;
 use std::sync::LazyLock;
 
 /// Identifies a managedFields entry. Sorts like upstream's manager identifiers.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ManagerId {
     /// Field manager name, such as `kubectl-create`.
     pub manager: String,
@@ -39,6 +40,22 @@ pub struct ManagerId {
     pub api_version: String,
     /// Subresource of the request, such as `status`; may be empty.
     pub subresource: String,
+}
+
+impl Ord for ManagerId {
+    fn cmp(&self, other: &ManagerId) -> Ordering {
+        // Upstream compares JSON, in which the comma before a subresource precedes the closing brace.
+        let [a, b] = [self, other].map(|id| {
+            (&id.manager, &id.operation, &id.api_version, id.subresource.is_empty(), &id.subresource)
+        });
+        a.cmp(&b)
+    }
+}
+
+impl PartialOrd for ManagerId {
+    fn partial_cmp(&self, other: &ManagerId) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
 }
 
 /// The fields owned by one manager.

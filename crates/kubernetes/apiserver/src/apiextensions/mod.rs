@@ -180,6 +180,13 @@ impl Crd {
             let name = apimachinery::meta::name_is_dns_subdomain;
             let found = apimachinery::meta::validate_object_meta(&m, self.namespaced, name, &path);
             errors.extend(found.into_iter().map(StatusCause::from));
+            if let Some(Object::Custom(old)) = old
+                && let Some(old) = metadata_of(old)
+            {
+                // The registry and the strategy each report these.
+                let found = apimachinery::meta::validate_object_meta_update(&m, &old, &path);
+                errors.extend(found.iter().chain(&found).cloned().map(StatusCause::from));
+            }
         }
         let schema = self.schema(&gvk.version);
         if !schema.is_null() {
@@ -203,16 +210,7 @@ impl Crd {
 
     /// Validates an update, including immutable metadata and transition rules.
     pub fn validate_update(&self, new: &Object, old: &Object) -> Vec<StatusCause> {
-        let mut errors = Vec::new();
-        if let (Object::Custom(n), Object::Custom(o)) = (new, old)
-            && let (Some(n), Some(o)) = (metadata_of(n), metadata_of(o))
-        {
-            let path = apimachinery::field::Path::new("metadata");
-            let found = apimachinery::meta::validate_object_meta_update(&n, &o, &path);
-            errors.extend(found.into_iter().map(StatusCause::from));
-        }
-        errors.extend(self.validate_object(new, Some(old)));
-        errors
+        self.validate_object(new, Some(old))
     }
 }
 

@@ -1,5 +1,6 @@
 //! Resolves a request's group, version and resource to the registry that serves it.
 
+use crate::apiextensions::Crd;
 use crate::registry::{Registries, Registry};
 use crate::request::RequestInfo;
 use apimachinery::catalog::{self, Gvk, StorageForm};
@@ -17,11 +18,20 @@ pub struct Scope {
     pub verbs: Vec<String>,
 }
 
-/// Returns whether the request is for a custom resource version that is not served.
+/// Returns whether the request is for a custom resource that is not served in this version or scope.
 pub fn is_unserved(registries: &Registries, info: &RequestInfo) -> bool {
     let definition = registries.get(&info.group, &info.resource).and_then(|r| r.crd.clone());
     catalog::enabled().all(|r| r.group != info.group)
-        && definition.is_none_or(|crd| crd.served(&info.version).is_none())
+        && definition.is_none_or(|crd| crd.served(&info.version).is_none() || !is_in_scope(&crd, info))
+}
+
+/// Returns whether the path has a namespace where the resource needs one, and only there.
+fn is_in_scope(crd: &Crd, info: &RequestInfo) -> bool {
+    if info.namespace.is_empty() {
+        !crd.namespaced || ["list", "watch"].contains(&info.verb.as_str())
+    } else {
+        crd.namespaced
+    }
 }
 
 /// Resolves a request's resource.
@@ -63,12 +73,10 @@ pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, Api
     }
     let registry = registries.get(&info.group, &info.resource).ok_or_else(ApiError::no_such_resource)?;
     let crd = registry.crd.clone().ok_or_else(ApiError::no_such_resource)?;
-    let version = crd.served(&info.version).ok_or_else(ApiError::no_such_resource)?;
-    if crd.namespaced == info.namespace.is_empty()
-        && !(crd.namespaced && ["list", "watch"].contains(&info.verb.as_str()))
-    {
-        return Err(ApiError::no_such_resource());
-    }
+    let version = crd
+        .served(&info.version)
+        .filter(|_| is_in_scope(&crd, info))
+        .ok_or_else(ApiError::no_such_resource)?;
     let verbs: &[&str] = match info.subresource.as_str() {
         "" => &["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"],
         "status" if version.status => &["get", "patch", "update"],

@@ -220,20 +220,24 @@ pub(super) fn claim_update(out: &mut Errors, new: &Struct, old: &Struct) {
         }
     };
     let bound = new.str_at("status.phase") == "Bound";
-    if o.str_at("volumeName").is_empty() {
-        take("volumeName");
-    }
+
     if !o.has("storageClassName") {
         take("storageClassName");
     }
     if bound {
         take("volumeAttributesClassName");
-        if let (Some(v), Some(m)) = (size(o), changed.ensure_map("resources.requests")) {
+        if n.map_at("resources.requests").is_some()
+            && let (Some(v), Some(m)) = (size(o), changed.ensure_map("resources.requests"))
+        {
             m.insert("storage".to_owned(), v);
         }
     }
-    if changed != *o {
-        let d = apimachinery::diff::unified(&internal::pretty(o), &internal::pretty(&changed));
+    let mut before = o.clone();
+    if o.str_at("volumeName").is_empty() {
+        before.set("volumeName", n.str_at("volumeName"));
+    }
+    if changed != before {
+        let d = apimachinery::diff::unified(&internal::pretty(&before), &internal::pretty(&changed));
         let m = format!(
             "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n{d}"
         );

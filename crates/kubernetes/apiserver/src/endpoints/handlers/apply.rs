@@ -61,6 +61,7 @@ impl Apply<'_> {
     /// Merges the manifest into the current object and updates its managedFields.
     fn merged(&self, existing: Option<&Object>) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
+        check_manifest(self.manifest, scope)?;
         let version = call.info.group_version();
         let manager = FieldManager::new(&scope.registry, &version, &call.info.subresource);
         let (json, entries) = manager.apply(&scope.gvk, existing, self.manifest, self.options)?;
@@ -84,11 +85,14 @@ impl Apply<'_> {
     }
 }
 
-/// Parses the body and checks that it has the request's kind.
-fn manifest(call: &Call, scope: &Scope) -> Result<Json, ApiError> {
+fn manifest(call: &Call) -> Result<Json, ApiError> {
     decode::check_body_size(&call.req.body)?;
-    let json = apimachinery::yaml::to_json(&call.req.body)
-        .map_err(|e| ApiError::bad_request(format!("error decoding YAML: {}", e.converting())))?;
+    apimachinery::yaml::to_json(&call.req.body)
+        .map_err(|e| ApiError::bad_request(format!("error decoding YAML: {}", e.converting())))
+}
+
+/// Checks that a manifest has the request's kind, and no managedFields.
+fn check_manifest(json: &Json, scope: &Scope) -> Result<(), ApiError> {
     let found = Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
     if found != scope.gvk {
         let kind = format!("{}/{}, Kind={}", found.group, found.version, found.kind);
@@ -97,7 +101,7 @@ fn manifest(call: &Call, scope: &Scope) -> Result<Json, ApiError> {
     if json.at("metadata.managedFields").is_some_and(|m| !m.is_null()) {
         return Err(ApiError::bad_request("metadata.managedFields must be nil"));
     }
-    Ok(json)
+    Ok(())
 }
 
 pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
@@ -107,7 +111,7 @@ pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         let error = StatusCause::required("fieldManager", "is required for apply patch");
         return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[error]));
     }
-    let manifest = manifest(call, scope)?;
+    let manifest = manifest(call)?;
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
     let params = UpdateParams {
         ctx: call.ctx,

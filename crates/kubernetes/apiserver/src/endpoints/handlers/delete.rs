@@ -94,11 +94,11 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
 
 pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
+    let mut query = ListQuery::parse_list(&call.query)?;
+    let selectors = call.selectors(scope, &query)?;
     let raw = raw_options(call)?;
     let options = DeleteOptions::validate(&raw)?;
     unsafe_delete::is_requested(call, &raw)?; // rejects the option
-    let mut query = ListQuery::parse_list(&call.query)?;
-    let selectors = call.selectors(scope, &query)?;
     // The limit also makes a resourceVersion exact, so objects that were created after it remain.
     let all_pages = query.limit == 0;
     if all_pages {
