@@ -3,6 +3,7 @@
 
 use super::{CreateParams, DeleteParams, Registry, WriteHooks, meta, rbac_escalation, strategy, warnings};
 use crate::admission::{Attributes, Verb};
+use crate::authorization::{self, Action};
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::types::metav1::ManagedFieldsEntry;
 use sim::Ctx;
@@ -133,14 +134,13 @@ impl Registry {
         let attributes = &Attributes { verb: Verb::Create, ..params.attributes.clone() };
         let creation =
             CreateParams { ctx: params.ctx, attributes, dry_run: params.dry_run, warn: params.warn };
-        let result = match self.prepare_and_validate(&creation, span, obj).await {
-            Ok(obj) => hooks
-                .admission
-                .validate(params.ctx, attributes, Some(&obj), None, params.warn)
-                .await
-                .map(|()| obj),
-            Err(e) => Err(e),
+        let admitted = async {
+            let obj = self.prepare_and_validate(&creation, span, obj).await?;
+            authorize_create(hooks, attributes).await?;
+            hooks.admission.validate(params.ctx, attributes, Some(&obj), None, params.warn).await?;
+            Ok(obj)
         };
+        let result = admitted.await;
         pool.finish(result.is_ok()).await;
         result
     }
@@ -226,6 +226,15 @@ impl Registry {
         hooks.admission.validate(params.ctx, params.attributes, Some(&obj), Some(old), params.warn).await?;
         Ok(obj)
     }
+}
+
+/// Checks that the user of an update or apply may also create the object (`withAuthorization`).
+async fn authorize_create(hooks: &WriteHooks, attributes: &Attributes) -> Result<(), ApiError> {
+    let Attributes { namespace, group, resource, subresource, name, user, .. } = attributes.clone();
+    let action =
+        Action { verb: "create".to_owned(), namespace, group, resource, subresource, name, path: None };
+    let decision = hooks.authorizer.authorize(&user, &action).await;
+    if decision.allowed { Ok(()) } else { Err(authorization::forbidden(&user, &action, &decision.reason)) }
 }
 
 /// Parses the resourceVersion in a request's object; an empty one is 0.
