@@ -97,7 +97,8 @@ impl Registry {
         if outdated.get() && !params.dry_run {
             self.storage.store.record_conflict(params.ctx, &key);
         }
-        if let Some(object) = deleted.take() {
+        // An earlier attempt may have chosen to delete an outdated object from the watch cache.
+        if let (Err(StorageError::Aborted), Some(object)) = (&result, deleted.take()) {
             if !params.dry_run {
                 // The update has been admitted, and a concurrent removal is as good as this one.
                 let removal = DeleteParams { hooks, ctx: params.ctx, attributes: None, namespace, name };
