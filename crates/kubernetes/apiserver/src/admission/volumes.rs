@@ -7,12 +7,14 @@ use apimachinery::types::corev1::PersistentVolumeClaim;
 use apimachinery::types::storagev1::StorageClass;
 use storage::Object;
 
-/// Adds the protection finalizer to new claims and volumes.
+/// Adds the protection finalizer to new claims, volumes and VolumeAttributesClasses.
 pub(super) fn protect(a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
     let finalizer = if a.core("persistentvolumeclaims") {
         "kubernetes.io/pvc-protection"
     } else if a.core("persistentvolumes") {
         "kubernetes.io/pv-protection"
+    } else if a.group == "storage.k8s.io" && a.resource == "volumeattributesclasses" {
+        "kubernetes.io/vac-protection"
     } else {
         return Ok(());
     };

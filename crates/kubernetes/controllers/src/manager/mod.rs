@@ -181,6 +181,7 @@ impl Manager {
                 for account in OTHER_ACCOUNTS {
                     c.client(account).await;
                 }
+                volumes::class_protection::run(&c).await;
             });
         }
         Manager { context, switches }
@@ -210,7 +211,7 @@ impl Manager {
 }
 
 /// ServiceAccounts of upstream's controllers that are not modelled here; a cluster has them all the same.
-const OTHER_ACCOUNTS: [&str; 12] = [
+const OTHER_ACCOUNTS: [&str; 11] = [
     "attachdetach-controller",
     "certificate-controller",
     "device-taint-eviction-controller",
@@ -222,7 +223,6 @@ const OTHER_ACCOUNTS: [&str; 12] = [
     "resource-claim-controller",
     "service-cidrs-controller",
     "validatingadmissionpolicy-status-controller",
-    "volumeattributesclass-protection-controller",
 ];
 
 /// Spawns a controller: it logs in, waits for its informers, then runs.

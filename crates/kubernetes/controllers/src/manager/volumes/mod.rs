@@ -1,8 +1,9 @@
-//! The PersistentVolume binder and the PV and PVC protection controllers (`pkg/controller/volume`).
+//! The PersistentVolume binder and the protection controllers (`pkg/controller/volume`).
 //!
 //! Not modelled here: dynamic provisioning, deleting or recycling released volumes, and
 //! `WaitForFirstConsumer` binding.
 
+pub(super) mod class_protection;
 mod matching;
 mod protection;
 
