@@ -4,8 +4,9 @@
 //! | | metadata | prune | default |
 //! |---|---|---|---|
 //! | request | rejected if malformed | by the request's version | by the request's version |
+//! | server-side apply | rejected if malformed, but not normalized | | by the request's version |
 //! | read | malformed fields are dropped | by the stored version | by the stored version |
-//! | conversion | | by the target version | |
+//! | conversion | normalized | by the target version | |
 
 use super::pruning::{apply_defaults, prune};
 use super::{Crd, embedded};
@@ -32,6 +33,11 @@ impl Crd {
         );
         apply_defaults(object, self.schema(version));
         Ok(unknown)
+    }
+
+    /// Defaults the result of a server-side apply. Empty metadata fields and nulls stay as they were applied.
+    pub fn default_applied(&self, version: &str, object: &mut Json) {
+        apply_defaults(object, self.schema(version));
     }
 
     fn prune(&self, version: &str, object: &mut Json) -> Vec<String> {
@@ -76,6 +82,9 @@ impl CustomDefinition for Crd {
             return Err(ConversionError::Webhook(versions));
         }
         object.set_at("apiVersion", versions.to.api_version());
+        if let Some(metadata) = object.get_mut("metadata") {
+            *metadata = repair_metadata(std::mem::take(metadata));
+        }
         self.prune(version, object);
         Ok(())
     }

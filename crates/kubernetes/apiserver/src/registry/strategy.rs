@@ -163,8 +163,12 @@ fn keep_metadata(new: &mut Object, old: &Object) {
     if let Some(created) = old.creation_timestamp() {
         new.set_creation_timestamp(Some(created));
     }
-    new.set_deletion_timestamp(old.deletion_timestamp().or(new.deletion_timestamp()));
-    new.set_deletion_grace(new.deletion_grace().or(old.deletion_grace()));
+    if let Some(deleted) = old.deletion_timestamp() {
+        new.set_deletion_timestamp(Some(deleted));
+    }
+    if let (None, Some(grace)) = (new.deletion_grace(), old.deletion_grace()) {
+        new.set_deletion_grace(Some(grace));
+    }
 }
 
 /// Normalizes an object after validation.

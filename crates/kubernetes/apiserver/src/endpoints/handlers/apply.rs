@@ -42,7 +42,7 @@ impl UpdatedObjectInfo for Apply<'_> {
             Err(e) => span.record(|| Attribute::Rejected(e.message.clone())),
         }
         drop(span);
-        let mut obj = decode::defaults(call, scope, &scope.gvk, obj?).await?;
+        let mut obj = self.with_defaults(obj?).await?;
         match_namespace(&scope.registry.info, &call.info.namespace, &mut obj)?;
         check_name(&obj, &call.info.name)?;
         dedup_owner_references(&mut obj);
@@ -58,6 +58,21 @@ impl UpdatedObjectInfo for Apply<'_> {
 }
 
 impl Apply<'_> {
+    /// Runs the defaulting stage. Unlike that of other requests, it does not prune a custom resource.
+    async fn with_defaults(&self, mut obj: Object) -> Result<Object, ApiError> {
+        let (call, scope) = (self.call, self.scope);
+        let Some(crd) = &scope.registry.crd else {
+            return decode::defaults(call, scope, &scope.gvk, obj).await;
+        };
+        let span = call.deps.env.stage(call.ctx, Stage::Default).await;
+        span.record_input_object(&obj);
+        if let Object::Custom(json) = &mut obj {
+            crd.default_applied(&scope.gvk.version, json);
+        }
+        span.record_output_object(&obj);
+        Ok(obj)
+    }
+
     /// Merges the manifest into the current object and updates its managedFields.
     fn merged(&self, existing: Option<&Object>) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
@@ -72,6 +87,9 @@ impl Apply<'_> {
         }
         let displayed = || json.to_text();
         let mut obj = decode_patched(call, scope, &json, validation, duplicates, &displayed)?;
+        if let Object::Custom(pruned) = &mut obj {
+            *pruned = json;
+        }
         store_entries(&mut obj, &entries);
         if existing.is_none() && !obj.uid().is_empty() {
             let text = format!(
