@@ -8,6 +8,14 @@ use_upstream_programs() {
   PATH=$tmp/bin:$oracle/bin:$PATH
 }
 
+# Builds the program to test, unless $ETCDSCOPE names one.
+use_etcdscope() {
+  if [ -z "${ETCDSCOPE-}" ]; then
+    ETCDSCOPE=$(cargo build --release -p etcdscope-cli --message-format json-render-diagnostics |
+      jq -r 'select(.target.name == "etcdscope") | .executable // empty')
+  fi
+}
+
 # Succeeds if program $1 in the oracle cache is missing, or older than a file in the other arguments.
 outdated() {
   [ ! -x "$oracle/bin/$1" ] || [ -n "$(find "${@:2}" -type f -newer "$oracle/bin/$1")" ]
@@ -62,10 +70,7 @@ compare() {
     LC_ALL=C sort "$kept/upstream/results" > "$baseline"
   fi
 
-  if [ -z "${ETCDSCOPE-}" ]; then
-    ETCDSCOPE=$(cargo build --release -p etcdscope-cli --message-format json-render-diagnostics |
-      jq -r 'select(.target.name == "etcdscope") | .executable // empty')
-  fi
+  use_etcdscope
   logs=$kept/simulated
   rm -rf "$logs"
   mkdir "$logs"
