@@ -17,6 +17,12 @@ pub struct Preconditions {
 }
 
 impl Preconditions {
+    /// Requires the given fields, except for those that are empty.
+    pub fn new(uid: &str, resource_version: &str) -> Preconditions {
+        let given = |value: &str| (!value.is_empty()).then(|| value.to_owned());
+        Preconditions { uid: given(uid), resource_version: given(resource_version) }
+    }
+
     /// Returns [`StorageError::InvalidObject`] if `obj` does not meet a condition. A missing object has empty
     /// fields, so a client that still holds a deleted object cannot create it again.
     pub fn check(&self, key: &str, obj: Option<&Object>) -> Result<(), StorageError> {

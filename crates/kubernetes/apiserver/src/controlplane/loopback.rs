@@ -50,7 +50,7 @@ impl LoopbackClient {
             subresource,
             allow_create: false,
             dry_run: false,
-            uid: None,
+            preconditions: Default::default(),
             warn: &|_| {},
         };
         let (ns, name) = (obj.namespace().to_owned(), obj.name().to_owned());

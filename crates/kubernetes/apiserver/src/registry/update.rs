@@ -30,8 +30,8 @@ pub struct UpdateParams<'a> {
     /// Whether a missing object is created.
     pub allow_create: bool,
     pub dry_run: bool,
-    /// The UID precondition from the request body.
-    pub uid: Option<String>,
+    /// Conditions from the request body.
+    pub preconditions: Preconditions,
     /// Receives warnings for the client.
     pub warn: &'a dyn Fn(String),
 }
@@ -59,7 +59,7 @@ impl Registry {
         let key = self.key(namespace, name)?;
         let options = UpdateOptions {
             ignore_not_found: params.allow_create,
-            preconditions: Preconditions { uid: params.uid.clone(), resource_version: None },
+            preconditions: params.preconditions.clone(),
             cached: if params.dry_run { None } else { self.storage.cached_for_write(params.ctx, &key).await },
         };
         let created = Cell::new(false);
@@ -102,8 +102,7 @@ impl Registry {
             if !params.dry_run {
                 // The update has been admitted, and a concurrent removal is as good as this one.
                 let removal = DeleteParams { hooks, ctx: params.ctx, attributes: None, namespace, name };
-                let preconditions = Preconditions { uid: params.uid.clone(), resource_version: None };
-                if let Err(e) = self.remove(&removal, &preconditions).await
+                if let Err(e) = self.remove(&removal, &params.preconditions).await
                     && e.code != 404
                 {
                     return Err(e);

@@ -137,7 +137,7 @@ pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         subresource: &call.info.subresource,
         allow_create: call.info.subresource.is_empty(),
         dry_run: options.dry_run,
-        uid: None,
+        preconditions: Default::default(),
         warn: &|w| call.warn(w),
     };
     let mut new = Apply { call, scope, attributes: &attributes, manifest: &manifest, options: &options };

@@ -266,7 +266,7 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         subresource: &call.info.subresource,
         allow_create: false,
         dry_run: options.dry_run,
-        uid: None,
+        preconditions: Default::default(),
         warn: &|w| call.warn(w),
     };
     let mut new =

@@ -1,10 +1,10 @@
 //! The `scale` subresource: presents an object's replica count as a Scale.
 
-use super::{decode, patch};
+use super::{decode, patch, update};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{FieldManager, UpdateParams, UpdatedObjectInfo};
+use crate::registry::{FieldManager, UpdateParams, UpdatedObjectInfo, match_namespace};
 use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
@@ -16,7 +16,7 @@ use apimachinery::types::appsv1::{Deployment, ReplicaSet, StatefulSet};
 use apimachinery::types::autoscalingv1::{Scale, ScaleSpec, ScaleStatus};
 use apimachinery::types::corev1::ReplicationController;
 use apimachinery::types::metav1::ObjectMeta;
-use storage::Object;
+use storage::{Object, Preconditions, StorageError};
 use wire::http::Response;
 
 /// Returns the paths of a custom resource's desired replicas, current replicas and selector.
@@ -87,7 +87,7 @@ impl UpdatedObjectInfo for SetReplicas<'_> {
         let Some(old) = existing else {
             return Err(ApiError::not_found(&info.group, &info.resource, &self.call.info.name));
         };
-        let scale = match &self.source {
+        let mut scale = match &self.source {
             Source::Body(b) => (*b).clone(),
             Source::Patch(kind, body) => {
                 let current = scale_of(self.scope, old);
@@ -99,8 +99,14 @@ impl UpdatedObjectInfo for SetReplicas<'_> {
                 Object::Typed(s)
             }
         };
+        match_namespace(info, &self.call.info.namespace, &mut scale)?;
+        update::check_name(&scale, &self.call.info.name)?;
         let mut obj = old.clone();
-        obj.set_resource_version_text(scale.resource_version_text());
+        // Unlike the custom resource itself, its Scale can be updated without a version.
+        let is_built_in = self.scope.registry.crd.is_none();
+        if is_built_in || !scale.resource_version_text().is_empty() {
+            obj.set_resource_version_text(scale.resource_version_text());
+        }
         let wanted = scale.downcast::<Scale>().or_zero().spec().replicas();
         if wanted < 0 {
             let error = StatusCause::invalid(
@@ -109,6 +115,17 @@ impl UpdatedObjectInfo for SetReplicas<'_> {
                 "must be greater than or equal to 0",
             );
             return Err(ApiError::invalid("autoscaling", "Scale", self.call.info.name.as_str(), &[error]));
+        }
+        if is_built_in
+            && let Err(StorageError::InvalidObject { reason, .. }) =
+                Preconditions::new(scale.uid(), "").check("", existing)
+        {
+            return Err(ApiError::conflict(
+                &info.group,
+                &format!("{}/scale", info.resource),
+                old.name(),
+                &reason,
+            ));
         }
         set_replicas(self.scope, &mut obj, wanted);
         let manager = self.call.manager(&self.options.field_manager);
@@ -157,7 +174,10 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         subresource: "",
         allow_create: false,
         dry_run: options.dry_run,
-        uid: None,
+        preconditions: match source {
+            Source::Body(body) => Preconditions::new(body.uid(), ""),
+            Source::Patch(..) => Preconditions::default(),
+        },
         warn: &|w| call.warn(w),
     };
     let mut new = SetReplicas { call, scope, attributes: &attributes, options: &options, source };

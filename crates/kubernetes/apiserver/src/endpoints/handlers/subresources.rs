@@ -12,7 +12,7 @@ use apimachinery::time::Time;
 use apimachinery::types::OrZero;
 use apimachinery::types::corev1::{Binding, Pod, PodCondition};
 use apimachinery::types::policyv1::{Eviction, PodDisruptionBudget};
-use storage::Object;
+use storage::{Object, Preconditions};
 use wire::http::Response;
 
 /// Serves a subresource. Returns `None` for those that use the parent's handlers, such as `status`.
@@ -61,6 +61,11 @@ impl UpdatedObjectInfo for Bind<'_> {
         if !assigned.is_empty() {
             return Err(conflict(format!("pod {name} is already assigned to node {assigned:?}")));
         }
+        if !pod.spec().scheduling_gates().is_empty() {
+            return Err(conflict(format!("pod {name} has non-empty .spec.schedulingGates")));
+        }
+        pod.status_mut().set_nominated_node_name("");
+        pod.metadata_mut().labels_mut().extend(self.binding.metadata().labels());
         pod.spec_mut().set_node_name(self.binding.target().name());
         pod.metadata_mut().annotations_mut().extend(self.binding.metadata().annotations());
         set_scheduled(&mut pod, Time::from_unix(self.call.deps.env.unix_seconds()));
@@ -101,7 +106,7 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         subresource: "binding",
         allow_create: false,
         dry_run: options.dry_run,
-        uid: Some(binding.uid().to_owned()).filter(|u| !u.is_empty()),
+        preconditions: Preconditions::new(binding.uid(), binding.resource_version()),
         warn: &|w| call.warn(w),
     };
     let mut new = Bind { call, binding };
@@ -112,6 +117,9 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
 async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let (eviction, options) = subresource_body(call, scope).await?;
+    if eviction.name() != call.info.name {
+        return Err(ApiError::bad_request("name in URL does not match name in Eviction object"));
+    }
     let raw = eviction.downcast::<Eviction>().or_zero().delete_options().or_zero();
     let mut delete = DeleteOptions::validate(raw)?;
     delete.dry_run |= options.dry_run;

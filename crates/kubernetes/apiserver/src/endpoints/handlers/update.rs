@@ -7,7 +7,7 @@ use crate::endpoints::{Call, response};
 use crate::registry::{UpdateParams, UpdatedObjectInfo, dedup_owner_references, match_namespace};
 use crate::request::WriteOptions;
 use apimachinery::errors::ApiError;
-use storage::{Object, is_too_large};
+use storage::{Object, Preconditions, is_too_large};
 use wire::http::Response;
 
 /// Supplies a fresh copy of the PUT body to each attempt.
@@ -61,16 +61,14 @@ pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     match_namespace(&scope.registry.info, &call.info.namespace, &mut body)?;
     call.dedup_owner_references(&mut body);
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
-    let uid = Some(body.uid().to_owned()).filter(|u| !u.is_empty());
     let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
         subresource: &call.info.subresource,
-        allow_create: call.info.subresource.is_empty()
-            && scope.registry.crd.is_none()
+        allow_create: scope.registry.crd.is_none()
             && crate::registry::strategy::allow_create_on_update(&scope.registry.info),
         dry_run: options.dry_run,
-        uid,
+        preconditions: Preconditions::new(body.uid(), ""),
         warn: &|w| call.warn(w),
     };
     let mut new = Replacement {
