@@ -10,7 +10,7 @@ use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use apimachinery::types::batchv1::Job;
-use apimachinery::types::corev1::{Namespace, Pod};
+use apimachinery::types::corev1::{Namespace, PersistentVolume, Pod};
 use sim::Span;
 use std::borrow::Cow;
 use storage::{Object, OptionalSpan, conversion};
@@ -36,7 +36,11 @@ impl Registry {
             }
             None => before_update(&self.info, subresource, new, old),
         }
-        csr::updated(&self.info, new, old, subresource, Time::from_unix(self.env.unix_seconds()));
+        let now = Time::from_unix(self.env.unix_seconds());
+        csr::updated(&self.info, new, old, subresource, now);
+        if let (Some(new), Some(old)) = (new.downcast_mut(), old.downcast()) {
+            date_phase(new, old, now);
+        }
     }
 
     /// Validates a prepared new object. `group` is the request's API group.
@@ -152,6 +156,15 @@ pub fn prepare_for_create(info: &ResourceInfo, obj: &mut Object, unix_seconds: i
 pub fn before_update(info: &ResourceInfo, subresource: &str, new: &mut Object, old: &Object) {
     if let (Object::Typed(n), Object::Typed(o)) = (new, old) {
         api::strategy::prepare_for_update(&info.hub, n, o, subresource);
+    }
+}
+
+/// Records when a volume's phase changed, unless the client gives a new time.
+fn date_phase(new: &mut PersistentVolume, old: &PersistentVolume, now: Time) {
+    let before = old.status().last_phase_transition_time();
+    if [None, before].contains(&new.status().last_phase_transition_time()) {
+        let time = if new.status().phase() == old.status().phase() { before } else { Some(now) };
+        new.status_mut().set_last_phase_transition_time(time);
     }
 }
 
