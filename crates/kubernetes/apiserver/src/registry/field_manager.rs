@@ -2,7 +2,7 @@
 
 use super::{Registry, strategy};
 use crate::request::WriteOptions;
-use apimachinery::catalog::Gvk;
+use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason};
 use apimachinery::json::Json;
@@ -39,7 +39,19 @@ impl<'a> FieldManager<'a> {
             Object::Custom(wanted) => {
                 let empty = Json::obj();
                 let live = if let Some(Object::Custom(live)) = old { live } else { &empty };
-                self.entries(live, wanted, &self.shape(self.api_version), manager)
+                // An update does not fail for the sake of managedFields, but loses them (`UpdateNoErrors`).
+                let owned = if self.subresource.is_empty() && wanted.at("metadata.managedFields").is_some() {
+                    wanted
+                } else {
+                    live
+                };
+                if self.subresource == "scale"
+                    || [live, wanted].iter().all(|object| self.check_versions(owned, object).is_ok())
+                {
+                    self.entries(live, wanted, &self.shape(self.api_version), manager)
+                } else {
+                    Vec::new()
+                }
             }
         };
         store_entries(new, &entries);
@@ -88,6 +100,7 @@ impl<'a> FieldManager<'a> {
             let kind = format!("{}/{}, Kind={}", gvk.group, gvk.version, gvk.kind);
             ApiError::raw(format!("failed to create typed patch object ({name}; {kind}): {e}"))
         })?;
+        self.check_versions(&live, &live).map_err(ApiError::raw)?;
         let apply = managedfields::Apply {
             request: Update {
                 live: &live,
@@ -102,6 +115,8 @@ impl<'a> FieldManager<'a> {
             },
             force: options.force,
         };
+        self.check_versions(&live, manifest)
+            .map_err(|e| ApiError::raw(format!("failed to convert new object: {e}")))?;
         managedfields::apply(&apply).map_err(|c| {
             let mut e = ApiError::new(409, StatusReason::Conflict, c.message());
             let cause =
@@ -125,6 +140,20 @@ impl<'a> FieldManager<'a> {
         Ok(match obj {
             Object::Typed(s) => apimachinery::codec::json::encode(&self.in_request_version(s)?),
             Object::Custom(_) => obj.to_json(),
+        })
+    }
+
+    /// Checks that a custom resource fits each other version in the managedFields of `owned`. The field manager's
+    /// conversion does not prune.
+    fn check_versions(&self, owned: &Json, object: &Json) -> Result<(), String> {
+        let Some(crd) = &self.registry.crd else { return Ok(()) };
+        let versions =
+            owned.items_at("metadata.managedFields").iter().map(|entry| entry.str_at("apiVersion"));
+        versions.filter(|version| !["", self.api_version].contains(version)).try_for_each(|version| match crd
+            .version(&self.kind_in(version).version)
+        {
+            Some(_) => managedfields::validate(object, &self.shape(version)),
+            None => Err(format!("request to convert CR to an invalid group/version: {version}")),
         })
     }
 
@@ -154,15 +183,15 @@ impl<'a> FieldManager<'a> {
 impl Versions for FieldManager<'_> {
     fn convert(&self, object: &Json, api_version: &str) -> Option<Json> {
         let to = self.kind_in(api_version);
-        if let Some(crd) = &self.registry.crd {
-            crd.version(&to.version)?;
+        if self.registry.crd.is_some() {
             let mut converted = object.clone();
             converted.set_at("apiVersion", api_version);
             return Some(converted);
         }
         let from = self.kind_in(object.str_at("apiVersion"));
-        // Upstream converts only within a group, so an Event forgets the managers that used the other one.
-        if from.group != to.group {
+        // Upstream converts only to the served versions of the request's group. An Event thus forgets the managers
+        // that used its other group.
+        if from.group != to.group || catalog::enabled().all(|served| served.gvk() != to) {
             return None;
         }
         let (mut typed, _) =
