@@ -26,6 +26,11 @@ impl Gvk {
         let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
         Gvk::new(group, version, kind)
     }
+    /// Returns the GVK that a JSON object names. Missing fields are empty.
+    pub fn of_json(object: &crate::json::Json) -> Gvk {
+        let [api_version, kind] = ["apiVersion", "kind"].map(|field| object.str_at(field));
+        Gvk::from_api_version(api_version, kind)
+    }
     /// Returns the `apiVersion`, such as `v1` or `apps/v1`.
     pub fn api_version(&self) -> String {
         if self.group.is_empty() { self.version.clone() } else { format!("{}/{}", self.group, self.version) }

@@ -40,7 +40,7 @@ impl Object {
     pub fn gvk(&self) -> Gvk {
         match self {
             Object::Typed(s) => s.gvk(),
-            Object::Custom(j) => Gvk::from_api_version(j.str_at("apiVersion"), j.str_at("kind")),
+            Object::Custom(j) => Gvk::of_json(j),
         }
     }
 

@@ -4,7 +4,7 @@ use crate::request_trace::info;
 use crate::steps::{has_failed, wrote};
 use crate::walk::Walk;
 use crate::{diff, ending, subject};
-use apimachinery::catalog::{self, Gvr};
+use apimachinery::catalog::{self, Gvk, Gvr};
 use apimachinery::json::Json;
 use bytes::Bytes;
 use inspect::provenance::{LAST_APPLIED, leaves};
@@ -122,7 +122,7 @@ fn is_custom(walk: &Walk) -> bool {
 fn comparable(walk: &Walk, old: &Json, mut new: Json) -> Option<Json> {
     // The storage layer drops it after this phase.
     new.remove_at("metadata.selfLink");
-    let has_version = |object: &Json| object.at("apiVersion") == old.at("apiVersion");
+    let has_version = |object: &Json| Gvk::of_json(object).api_version() == Gvk::of_json(old).api_version();
     let converted = || parse(walk.last(Phase::Encode, Stage::Convert)?.output());
     // A custom resource is read as it is stored, and converting it to the storage version can change it.
     if is_custom(walk)

@@ -10,20 +10,20 @@ const METHODS: &str = "at at_mut bool_at ensure_map ensure_struct has int_at ite
 /// The calls that each crate may have outside its tests. Lower a number when calls are removed.
 const LIMITS: &[(&str, usize)] = &[
     ("app/cluster", 36),
-    ("app/explain", 34),
+    ("app/explain", 33),
     ("app/inspect", 18),
     ("app/lesson", 8),
     ("app/session", 23),
     ("dev/explain-check", 24),
     ("dev/fuzz", 3),
     ("dev/golden", 1),
-    ("kubernetes/api", 1467),
+    ("kubernetes/api", 1461),
     ("kubernetes/apimachinery", 68),
-    ("kubernetes/apiserver", 99),
+    ("kubernetes/apiserver", 98),
     ("kubernetes/client", 9),
     ("kubernetes/controllers", 2),
     ("kubernetes/soak", 9),
-    ("kubernetes/storage", 39),
+    ("kubernetes/storage", 37),
     ("terminal/kubectl", 1271),
 ];
 

@@ -9,6 +9,7 @@ use super::typed::{field_set, merge, with_parents, without};
 use super::{
     Entry, ManagerId, Managers, NEVER_TRACKED, Update, VersionedSet, apply_update, compare, decode, encode,
 };
+use crate::catalog::Gvk;
 use crate::json::Json;
 use gocompat::strconv::quote;
 use std::collections::{BTreeMap, BTreeSet};
@@ -191,7 +192,7 @@ fn prune(merged: &Json, managers: &Managers, last: &VersionedSet, r: &Update<'_>
 fn client_side_applied(live: &Json, r: &Update<'_>) -> Set {
     let text = live.at("metadata.annotations").and_then(|a| a.get(LAST_APPLIED)).and_then(Json::as_str);
     let Some(Ok(last)) = text.map(|t| Json::parse(t.as_bytes())) else { return Set::default() };
-    if last.str_at("apiVersion") != r.api_version {
+    if Gvk::of_json(&last).api_version() != r.api_version {
         return Set::default();
     }
     let diff = compare(&last, live, r.shape);

@@ -205,7 +205,7 @@ impl Tracked for Struct {
 
     fn requests_reset(&self) -> bool {
         let entries = self.metadata().managed_fields();
-        self.at("metadata.managedFields").is_some()
+        self.metadata().as_struct().get("managedFields").is_some()
             && entries.len() <= 1
             && entries.iter().flat_map(|e| e.as_struct().iter()).all(|(f, v)| v.is_zero(&f.kind))
     }

@@ -1,6 +1,7 @@
 //! The paths of an entry refer to the API version that its manager used, so objects are compared in that version.
 
 use super::{Comparison, Managers, Node, Set, Shape, Update, compare};
+use crate::catalog::Gvk;
 use crate::json::Json;
 use std::collections::BTreeMap;
 
@@ -31,7 +32,7 @@ impl<T> Update<'_, T> {
     /// Returns an object in `api_version`, and its shape there.
     pub(super) fn in_version(&self, object: Json, api_version: &str) -> Option<(Json, Shape<'_>)> {
         let Some(versions) = self.versions else { return Some((object, self.shape.clone())) };
-        let is_converted = ["", api_version].contains(&object.str_at("apiVersion"));
+        let is_converted = ["", api_version].contains(&Gvk::of_json(&object).api_version().as_str());
         Some((
             if is_converted { object } else { versions.convert(&object, api_version)? },
             versions.shape(api_version),

@@ -47,7 +47,7 @@ impl Crd {
 
     /// Returns the kind of `object` and its kind in `version`, if the definition has the object's group and version.
     fn versions_of(&self, object: &Json, version: &str) -> Result<Box<Versions>, ConversionError> {
-        let from = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
+        let from = Gvk::of_json(object);
         let versions = Box::new(Versions { from, to: Gvk::new(&self.group, version, &self.kind) });
         match self.version(&versions.from.version) {
             _ if versions.from.group != self.group => Err(ConversionError::OtherGroup(versions)),

@@ -12,6 +12,8 @@ use apimachinery::meta::{
 };
 use apimachinery::object::{Struct, Value};
 use apimachinery::quantity::Quantity;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::PersistentVolumeClaim;
 use std::collections::BTreeSet;
 
 const RBAC: &str = "rbac.authorization.k8s.io";
@@ -208,36 +210,26 @@ pub(super) fn claim(out: &mut Errors, s: &Struct, _: &Path) {
 
 /// A claim's spec is immutable, except for expanding a bound claim and first setting its volume or class.
 pub(super) fn claim_update(out: &mut Errors, new: &Struct, old: &Struct) {
-    let (Some(n), Some(o)) = (new.struct_at("spec"), old.struct_at("spec")) else { return };
-    let size = |s: &Struct| s.map_at("resources.requests").and_then(|m| m.get("storage")).cloned();
-    let mut changed = n.clone();
-    let mut take = |f: &str| match o.get(f).cloned() {
-        Some(v) => {
-            changed.set(f, v);
-        }
-        None => {
-            changed.remove(f);
-        }
-    };
-    let bound = new.str_at("status.phase") == "Bound";
-
-    if !o.has("storageClassName") {
-        take("storageClassName");
+    let [new, old] = [new, old].map(|claim| claim.downcast::<PersistentVolumeClaim>().or_zero());
+    let size = |claim: &PersistentVolumeClaim| claim.spec().resources().requests().get("storage").cloned();
+    let (mut before, mut changed) = (old.spec().clone(), new.spec().clone());
+    if before.volume_name().is_empty() {
+        before.set_volume_name(changed.volume_name());
     }
-    if bound {
-        take("volumeAttributesClassName");
-        if n.map_at("resources.requests").is_some()
-            && let (Some(v), Some(m)) = (size(o), changed.ensure_map("resources.requests"))
-        {
-            m.insert("storage".to_owned(), v);
-        }
+    if before.storage_class_name().is_none() {
+        changed.set_storage_class_name(None::<&str>);
     }
-    let mut before = o.clone();
-    if o.str_at("volumeName").is_empty() {
-        before.set("volumeName", n.str_at("volumeName"));
+    if new.status().phase() == "Bound" {
+        changed.set_volume_attributes_class_name(before.volume_attributes_class_name());
+        if let Some(size) = size(old).filter(|_| !changed.resources().requests().is_empty()) {
+            changed.resources_mut().requests_mut().insert("storage", size);
+        }
     }
     if changed != before {
-        let d = apimachinery::diff::unified(&internal::pretty(&before), &internal::pretty(&changed));
+        let d = apimachinery::diff::unified(
+            &internal::pretty(before.as_struct()),
+            &internal::pretty(changed.as_struct()),
+        );
         let m = format!(
             "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n{d}"
         );
@@ -245,9 +237,9 @@ pub(super) fn claim_update(out: &mut Errors, new: &Struct, old: &Struct) {
     }
     let path = Path::new("spec").child("resources").child("requests").child("storage");
     let zero = || Quantity::from_canonical("0".into());
-    let of = |v: Option<Value>| v.and_then(|v| v.as_quantity().cloned()).unwrap_or_else(zero);
-    let capacity = old.map_at("status.capacity").and_then(|m| m.get("storage")).cloned();
-    if of(size(n)) < of(size(o)) && of(size(n)) <= of(capacity) {
+    let of = |size: Option<Quantity>| size.unwrap_or_else(zero);
+    let capacity = old.status().capacity().get("storage").cloned();
+    if of(size(new)) < of(size(old)) && of(size(new)) <= of(capacity) {
         out.push(FieldError::forbidden(&path, "field can not be less than status.capacity"));
     }
 }

@@ -111,7 +111,7 @@ fn manifest(call: &Call) -> Result<Json, ApiError> {
 
 /// Checks that a manifest has the request's kind, and no managedFields.
 fn check_manifest(json: &Json, scope: &Scope) -> Result<(), ApiError> {
-    let found = Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
+    let found = Gvk::of_json(json);
     if found != scope.gvk {
         let kind = format!("{}/{}, Kind={}", found.group, found.version, found.kind);
         return Err(ApiError::bad_request(format!("invalid object type: {kind}")));

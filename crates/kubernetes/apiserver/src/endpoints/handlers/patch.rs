@@ -217,7 +217,7 @@ pub(super) fn decode_patched(
         enforce(crd.coerce_request(&gvk.version, &mut j).map_err(rejected)?)?;
         return Ok(Object::Custom(j));
     }
-    let found = Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
+    let found = Gvk::of_json(json);
     if found != *gvk {
         return Err(ApiError::bad_request(format!(
             "the API version in the data ({}) does not match the expected API version ({})",
