@@ -164,10 +164,10 @@ impl Crd {
 
     /// Validates a new object's metadata, schema and CEL rules.
     pub fn validate(&self, obj: &Object) -> Vec<StatusCause> {
-        self.validate_object(obj, None)
+        self.validate_object(obj, None, "")
     }
 
-    fn validate_object(&self, obj: &Object, old: Option<&Object>) -> Vec<StatusCause> {
+    fn validate_object(&self, obj: &Object, old: Option<&Object>, subresource: &str) -> Vec<StatusCause> {
         let mut errors = Vec::new();
         let Object::Custom(j) = obj else { return errors };
         let gvk = obj.gvk();
@@ -191,7 +191,10 @@ impl Crd {
         let schema = self.schema(&gvk.version);
         if !schema.is_null() {
             let old = old.and_then(|o| if let Object::Custom(j) = o { Some(j) } else { None });
-            let mut found = schema_validation::check(j, old, schema);
+            let mut found = match (subresource, old) {
+                ("status", Some(old)) => schema_validation::check_status(j, old, schema),
+                _ => schema_validation::check(j, old, schema),
+            };
             found.extend(embedded::validate(j.clone(), schema).into_iter().map(StatusCause::from));
             // An object that already has duplicates can still be updated.
             if old.is_none_or(|old| list_type::check(old, schema).is_empty()) {
@@ -209,8 +212,8 @@ impl Crd {
     }
 
     /// Validates an update, including immutable metadata and transition rules.
-    pub fn validate_update(&self, new: &Object, old: &Object) -> Vec<StatusCause> {
-        self.validate_object(new, Some(old))
+    pub fn validate_update(&self, new: &Object, old: &Object, subresource: &str) -> Vec<StatusCause> {
+        self.validate_object(new, Some(old), subresource)
     }
 }
 

@@ -43,6 +43,22 @@ pub(crate) fn check(object: &Json, old: Option<&Json>, schema: &Json) -> Vec<Sta
     Node { value: object, old, path: "", depth: 0 }.check(schema).errors
 }
 
+/// Validates only the status, as a document of its own. A missing old status counts as null (`ValidateStatusUpdate`).
+pub(crate) fn check_status(object: &Json, old: &Json, schema: &Json) -> Vec<StatusCause> {
+    let schema = schema.get("properties").and_then(|properties| properties.get("status"));
+    let Some((value, schema)) = object.get("status").zip(schema) else { return Vec::new() };
+    let old = old.get("status").unwrap_or(&Json::Null);
+    if value == old {
+        return Vec::new();
+    }
+    let mut errors = Node { value, old: Some(old), path: "", depth: 1 }.check(schema).errors;
+    for error in &mut errors {
+        error.field =
+            if error.field == "<nil>" { "status".to_owned() } else { format!("status.{}", error.field) };
+    }
+    errors
+}
+
 fn display(v: &Json) -> String {
     match v {
         Json::Str(s) => quote(s),

@@ -203,7 +203,7 @@ impl Registry {
         span.record(|| Attribute::Attempt(attempt));
         span.record_input_object(&obj);
         let errors = match &self.crd {
-            Some(crd) => crd.validate_update(&obj, old),
+            Some(crd) => crd.validate_update(&obj, old, params.subresource),
             None => strategy::validate_update(info, &params.attributes.group, params.subresource, &obj, old),
         };
         span.record(|| Attribute::Validate { errors: errors.len() });
