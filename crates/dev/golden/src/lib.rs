@@ -10,6 +10,7 @@
 #![warn(missing_docs)]
 
 mod commands;
+mod differential;
 pub mod expected;
 mod fork;
 mod hexdump;

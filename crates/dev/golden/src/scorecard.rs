@@ -2,7 +2,7 @@
 
 use crate::commands::{self, Status};
 use crate::replay::Replay;
-use crate::{kinds, semantics, suites};
+use crate::{differential, kinds, semantics, suites};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
@@ -57,8 +57,15 @@ impl Scorecard {
     /// An input file cannot be read, or a command is listed as implemented without a recorded success.
     pub fn documents(&self) -> Result<[(PathBuf, String); 2], String> {
         let docs = crate::folder().join("../../docs");
-        let scorecard =
-            [self.summary(), self.commands()?, self.topics()?, kinds::table()?, suites::section()?].concat();
+        let scorecard = [
+            self.summary(),
+            self.commands()?,
+            self.topics()?,
+            kinds::table()?,
+            suites::section()?,
+            differential::section()?,
+        ]
+        .concat();
         Ok([(docs.join("SCORECARD.md"), scorecard), (docs.join("DIFFERENCES.md"), self.differences())])
     }
 
@@ -78,7 +85,8 @@ impl Scorecard {
             out += &format!("| {program} | {implemented} | {partial} | {count}:{} |\n", missing.join(","));
         }
         out + "\nDetails by [command](#commands), [topic](#topics) and [kind](#kinds) follow, then the verdicts of\n\
-               [upstream test suites](#upstream-test-suites). Server features that are missing are listed in\n\
+               [upstream test suites](#upstream-test-suites) and of [generated requests](#generated-requests).\n\
+               Server features that are missing are listed in \
                [ARCHITECTURE.md](../ARCHITECTURE.md#not-modelled).\n"
     }
 
