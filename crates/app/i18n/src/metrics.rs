@@ -87,6 +87,9 @@ fn texts(name: &str) -> Option<(Msg, Msg)> {
         "etcd_request_duration_seconds" => {
             (msg::METRIC_ETCD_REQUEST_DURATION_SECONDS, msg::METRIC_ETCD_REQUEST_DURATION_SECONDS_ABOUT)
         }
+        "etcd_request_errors_total" => {
+            (msg::METRIC_ETCD_REQUEST_ERRORS_TOTAL, msg::METRIC_ETCD_REQUEST_ERRORS_TOTAL_ABOUT)
+        }
         "etcd_requests_total" => (msg::METRIC_ETCD_REQUESTS_TOTAL, msg::METRIC_ETCD_REQUESTS_TOTAL_ABOUT),
         "etcd_server_is_leader" => {
             (msg::METRIC_ETCD_SERVER_IS_LEADER, msg::METRIC_ETCD_SERVER_IS_LEADER_ABOUT)

@@ -75,13 +75,14 @@ pub const STORAGE_SIZE: &str = "apiserver_storage_size_bytes";
 
 /// All metrics that have a chart, in the order shown.
 #[rustfmt::skip]
-pub const METRICS: [Metric; 26] = {
+pub const METRICS: [Metric; 27] = {
     use {Aggregation::*, MetricsTab::*, Program::*};
     const fn metric(tab: MetricsTab, program: Program, aggregation: Aggregation, name: &'static str) -> Metric {
         Metric { name, tab, program, aggregation }
     }
     [
         metric(Overview, ApiServer, Percentiles, "etcd_request_duration_seconds"),
+        metric(Overview, ApiServer, Rate, "etcd_request_errors_total"),
         metric(Overview, ApiServer, ByResource, "apiserver_resource_objects"),
         metric(Overview, ApiServer, Size, STORAGE_SIZE),
         metric(Overview, ApiServer, Percentiles, "apiserver_request_duration_seconds"),

@@ -37,9 +37,9 @@ impl Store {
     /// Returns etcd's current revision, from the response header for a key that never exists.
     pub async fn current_revision(&self, ctx: Option<Ctx>) -> Result<i64, StorageError> {
         let key = self.etcd_key(&self.resource_prefix).into_bytes().into();
-        let start = self.env.sim.now();
+        let timed = self.time_request("get");
         let result = self.client.range(ctx, RangeRequest { key, ..RangeRequest::default() }).await;
-        self.record_request("get", start, &result);
+        timed.finish(&result);
         Ok(result?.header.map_or(0, |h| h.revision))
     }
 
@@ -52,9 +52,9 @@ impl Store {
             count_only: true,
             ..RangeRequest::default()
         };
-        let start = self.env.sim.now();
+        let timed = self.time_request("listWithCount");
         let result = self.client.range(None, req).await;
-        self.record_request("listWithCount", start, &result);
+        timed.finish(&result);
         Ok(result?.count)
     }
 
@@ -84,9 +84,9 @@ impl Store {
     ) -> Result<RangeResponse, StorageError> {
         let req =
             RangeRequest { key: Bytes::copy_from_slice(key.as_bytes()), limit: 1, ..RangeRequest::default() };
-        let start = self.env.sim.now();
+        let timed = self.time_request("get");
         let result = self.client.range(ctx, req).await;
-        self.record_request("get", start, &result);
+        timed.finish(&result);
         Ok(result?)
     }
 

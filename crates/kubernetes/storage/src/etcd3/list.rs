@@ -130,9 +130,9 @@ impl Store {
                 revision: at,
                 ..RangeRequest::default()
             };
-            let start = self.env.sim.now();
+            let timed = self.time_request(if options.recursive { "list" } else { "get" });
             let result = self.client.range(ctx, req).await;
-            self.record_request(if options.recursive { "list" } else { "get" }, start, &result);
+            timed.finish(&result);
             let resp = match result {
                 Ok(r) => r,
                 Err(s) if s.is(wire::rpc::errors::FUTURE_REV) => {

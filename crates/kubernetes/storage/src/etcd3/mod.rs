@@ -17,6 +17,7 @@ mod lease_manager;
 mod list;
 mod log;
 mod recent;
+mod request_metrics;
 pub mod txn;
 mod watch;
 
@@ -38,7 +39,7 @@ use bytes::Bytes;
 use encryption::TransformerMap;
 use etcd_client::Client;
 use metrics::Labels;
-use sim::{Ctx, Span, Time};
+use sim::{Ctx, Span};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::{Attribute, RouteReason, Stage, StorageOp, TxnKind};
@@ -176,17 +177,6 @@ impl Store {
         ]
     }
 
-    /// Counts and times one etcd request.
-    fn record_request<T>(&self, operation: &str, start: Time, result: &Result<T, Status>) {
-        let (m, labels) = (&self.env.metrics, self.labels(operation));
-        m.inc("etcd_requests_total", &labels);
-        if result.is_err() {
-            m.inc("etcd_request_errors_total", &labels);
-        }
-        let took = self.env.sim.now().since(start);
-        m.observe_duration("etcd_request_duration_seconds", &labels, took);
-    }
-
     /// Sends a transaction and records its request and response.
     async fn transact(
         &self,
@@ -202,9 +192,9 @@ impl Store {
         }
         span.record_input(|| req.encode_to_vec().into());
         span.pass();
-        let start = self.env.sim.now();
+        let timed = self.time_request(operation.label());
         let result = self.client.txn(span.inside(ctx), req).await;
-        self.record_request(operation.label(), start, &result);
+        timed.finish(&result);
         match &result {
             Ok(resp) => {
                 span.record(|| Attribute::TxnResult {
