@@ -25,7 +25,7 @@ mod raft_loop;
 mod read_index;
 mod shared;
 mod slot;
-mod slow_requests;
+mod slow_operations;
 mod status;
 mod trace_attributes;
 
@@ -75,6 +75,8 @@ pub(crate) struct RaftState {
     pub elected_at: Cell<Option<Time>>,
     /// The simulation event in which this member last became leader.
     pub elected_in: Cell<u64>,
+    /// When this leader last sent a heartbeat to each peer.
+    pub heartbeats_sent: RefCell<BTreeMap<u64, Time>>,
     pub committed: Cell<u64>,
     pub applied: Cell<u64>,
     /// Term of the last applied entry.

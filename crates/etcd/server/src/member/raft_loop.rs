@@ -125,6 +125,7 @@ async fn handle_ready(
         let new_leader = soft.lead != raft::NONE && soft.lead != m.raft.lead.get();
         m.raft.lead.set(soft.lead);
         m.raft.role.set(soft.role);
+        m.raft.heartbeats_sent.borrow_mut().clear();
         if new_leader {
             m.metrics.leader_changes.inc();
         }
@@ -263,6 +264,7 @@ async fn sync_wal(m: Rc<Member>, file: String) {
     let start = m.sim.now();
     m.sim.disk(m.name()).fsync(&file).await;
     m.registry.observe_duration(WAL_FSYNC, vec![], m.sim.now() - start);
+    m.report_sync(m.sim.now() - start);
 }
 
 fn save_snap_file(m: &Member, snapshot: &SnapshotMetadata) {
@@ -309,6 +311,9 @@ fn send(m: &Member, messages: Vec<Message>) {
         let kind = msg.kind();
         if kind == MessageType::MsgAppResp && Some(i) != last_ack {
             continue;
+        }
+        if kind == MessageType::MsgHeartbeat {
+            m.report_heartbeat(msg.to);
         }
         let mut ctx: Option<Ctx> = None;
         if kind == MessageType::MsgApp {
