@@ -11,8 +11,8 @@ const finished = (app: App, run: number) => outcome(app, `[data-run="${run}"][da
 
 test("a run is measured, projected, compared and exported", JOURNEY, async ({ open }) => {
   const app = await open({ path: "#view=sizing&nodes=10&pods=20&duration-minutes=1&compaction-minutes=0" });
-  await app.fill(field("members"), "4");
-  await app.expectText(".sz-refusal", "Enter an odd number from 1 to 5.");
+  await app.fill(field("members"), "6");
+  await app.expectText(".sz-refusal", "Enter a whole number from 1 to 5.");
   await app.do("sizing-run");
   await expect(app.locator(field("members"))).toBeFocused();
   await app.fill(field("members"), "1");

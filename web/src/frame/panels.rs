@@ -191,11 +191,9 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                         onchange={number(|c, n| c.seed = n)}
                     />
                 </label>
-                <label>
-                    { t.s(msg::CLUSTER_SIZE) }
-                    <select onchange={number(|c, n| c.members = n as u8)}>
-                        for n in [1u8, 3, 5] {
-                            <option value={n.to_string()} selected={config.members == n}>{ n }</option>
+                <label class="wide"> { t.s(msg::CLUSTER_SIZE) } <select data-do="members" onchange={number(|c, n| c.members = n as u8)}>
+                        for n in 1..=protocol::MAX_MEMBERS {
+                            <option value={n.to_string()} selected={config.members == n}>{ i18n::raft::size(t, n.into()) }</option>
                         }
                     </select>
                 </label>

@@ -9,8 +9,8 @@ pub struct ClusterFlags {
     /// Random seed; the same seed and script give the same output
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
-    /// Number of etcd members
-    #[arg(long, value_name = "1|3|5", default_value_t = 3)]
+    /// Number of etcd members, from 1 to 5
+    #[arg(long, value_name = "N", default_value_t = 3)]
     members: u8,
     /// Number of API servers; inside the cluster, the second is 127.0.0.2:6443 and the third 127.0.0.3:6443
     #[arg(long, value_name = "1|2|3", default_value_t = 1)]

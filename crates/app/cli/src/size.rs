@@ -43,7 +43,7 @@ pub struct Options {
     /// The size of the data in each custom resource [default: 4096]
     #[arg(long, value_name = "N")]
     custom_resource_bytes: Option<String>,
-    /// etcd members: 1, 3 or 5 [default: 3, or 5 in the large tier]
+    /// etcd members: 1 to 5 [default: 3, or 5 in the large tier]
     #[arg(long, value_name = "N")]
     members: Option<String>,
     /// The duration of an fsync [default: 1]

@@ -9,7 +9,7 @@ use apiserver::ApiServer;
 use controllers::{Controllers, kubelet};
 use etcd_server::{Cluster, ClusterConfig};
 use protocol::samples::SAMPLES;
-use protocol::{Config, MAX_APISERVERS, MAX_NODES, Profile};
+use protocol::{Config, MAX_APISERVERS, MAX_MEMBERS, MAX_NODES, Profile};
 use shell::{Commands, Fs, Host, NoHost, Session, SessionEvent};
 use sim::{Duration, Process, Sim};
 use std::cell::{Cell, RefCell};
@@ -103,8 +103,8 @@ impl World {
 
     /// Like [`World::start`], but does not advance the simulation.
     pub fn boot(config: Config, saved: Option<SavedCluster>) -> Result<World, String> {
-        if ![1, 3, 5].contains(&config.members) {
-            return Err(format!("{} members: a cluster here has 1, 3 or 5", config.members));
+        if !(1..=MAX_MEMBERS).contains(&config.members) {
+            return Err(format!("{} members: a cluster here has 1 to {MAX_MEMBERS}", config.members));
         }
         if !(1..=MAX_APISERVERS).contains(&config.apiservers) {
             return Err(format!(

@@ -74,6 +74,12 @@ pub fn election(t: T, network: Network) -> Option<String> {
     })
 }
 
+/// Describes a cluster size: its quorum, and how many failures it survives.
+pub fn size(t: T, members: usize) -> String {
+    let quorum = protocol::query::quorum(members);
+    say!(t, msg::CLUSTER_SIZE_OPTION, members, n = members - quorum, quorum)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -291,13 +291,10 @@ fn config(node: &Node) -> Config {
         "apiserver_flags",
         "etcd_flags",
     ]);
-    let members = node.get("members").number(1, 5, Some(u64::from(default.members))) as u8;
-    if ![1, 3, 5].contains(&members) {
-        node.get("members").report("must be 1, 3 or 5");
-    }
     Config {
         seed: node.get("seed").number(0, i64::MAX as u64, Some(default.seed)),
-        members,
+        members: node.get("members").number(1, protocol::MAX_MEMBERS.into(), Some(default.members.into()))
+            as u8,
         apiservers: node.get("apiservers").number(1, protocol::MAX_APISERVERS.into(), Some(1)) as u8,
         profile: Profile::from_name(&node.get("profile").one_of(&Profile::NAMES)).unwrap_or_default(),
         topology: Topology::from_name(&node.get("topology").one_of(&Topology::NAMES)),

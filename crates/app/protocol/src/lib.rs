@@ -58,7 +58,7 @@ pub enum Command {
 pub struct Config {
     /// Seed for all randomness. The same seed and inputs produce the same bytes.
     pub seed: u64,
-    /// etcd members: 1, 3 or 5.
+    /// etcd members: 1 to [`MAX_MEMBERS`].
     pub members: u8,
     /// Number of nodes, each with a kubelet: 0 to [`MAX_NODES`].
     pub nodes: u16,
@@ -85,6 +85,9 @@ pub struct Config {
     /// The date at which the cluster starts, in seconds since the Unix epoch. The default is 2026-01-01.
     pub start_date: Option<u32>,
 }
+
+/// The largest number of etcd members that a cluster starts with.
+pub const MAX_MEMBERS: u8 = 5;
 
 /// The largest number of API servers.
 pub const MAX_APISERVERS: u8 = 3;

@@ -23,7 +23,7 @@ pub mod versions;
 
 pub use cluster::{
     ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, ProcessState, Program,
-    RaftRole, Setting, Standing, Startup,
+    RaftRole, Setting, Standing, Startup, quorum,
 };
 pub use data_source::{DataSource, Staleness, StoreCopy};
 pub use entry_state::EntryState;

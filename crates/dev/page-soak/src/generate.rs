@@ -88,7 +88,7 @@ impl Generator {
     }
 
     fn cluster(&mut self) {
-        self.config.members = self.pick(&[1, 3, 3, 3, 5]);
+        self.config.members = self.pick(&[1, 2, 3, 3, 3, 4, 5]);
         self.config.kube = self.percent(75);
         self.config.apiservers =
             if self.config.kube && self.config.members > 1 && self.percent(15) { 2 } else { 1 };

@@ -34,7 +34,7 @@ impl Scenario {
         faults.sort_by_key(|fault| fault.at_ms);
         Scenario {
             seed,
-            members: pick(rng, &[1, 3, 3, 3, 3, 3, 5, 5]),
+            members: pick(rng, &[1, 2, 3, 3, 3, 4, 5, 5]),
             flags: flags.join(" "),
             workload,
             faults,

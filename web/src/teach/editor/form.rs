@@ -69,7 +69,7 @@ fn cluster(form: &Form, recorder: &Recorder) -> Html {
         <details data-cell="setup">
             <summary>{ say!(t, msg::EXERCISE_SETUP, n = form.exercise.count("setup")) }</summary>
             <div class="field-row">
-                { count(msg::EXERCISE_MEMBERS, "world.members", &[1, 3, 5]) }
+                { count(msg::EXERCISE_MEMBERS, "world.members", &[1, 2, 3, 4, 5]) }
                 { count(msg::EXERCISE_APISERVERS, "world.apiservers", &[1, 2, 3]) }
                 { count(msg::EXERCISE_NODES, "world.nodes", &[0, 1, 2, 3]) }
             </div>

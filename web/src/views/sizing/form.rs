@@ -89,13 +89,8 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
 
 fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
     let (t, refused) = (ui.t, form.is_refused(parameter));
-    let Limit { min, max, step } = parameter.limit();
-    let limit = say!(
-        t,
-        if step == 2 { msg::SIZING_LIMIT_ODD } else { msg::SIZING_LIMIT },
-        min = num(min),
-        max = num(max)
-    );
+    let Limit { min, max } = parameter.limit();
+    let limit = say!(t, msg::SIZING_LIMIT, min = num(min), max = num(max));
     let id = format!("sizing-limit-{}", parameter.name());
     let oninput = {
         let ui = ui.clone();

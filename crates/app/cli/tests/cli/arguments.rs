@@ -19,7 +19,7 @@ fn exit_codes() {
     for args in ["lesson check missing.yaml", "lesson solve missing.yaml"] {
         assert_eq!(exit_code(args), Some(1), "{args}");
     }
-    for args in ["typo", "run a b", "run --seed x", "run --members 2", "run missing", "lesson", "grade"] {
+    for args in ["typo", "run a b", "run --seed x", "run --members 6", "run missing", "lesson", "grade"] {
         assert_eq!(exit_code(args), Some(2), "{args}");
     }
 }

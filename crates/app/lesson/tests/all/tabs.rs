@@ -54,5 +54,5 @@ fn sizing_parameters_start_from_a_tier() {
     let expected =
         Parameters { nodes: 300, configmap_updates: 30, watch_cache: false, ..Tier::Medium.parameters() };
     assert_eq!(sizing("tier: medium, nodes: 300, watch-cache: false"), Ok(Some(expected)));
-    assert_eq!(sizing("members: 4"), Err("members must be an odd number from 1 to 5".into()));
+    assert_eq!(sizing("members: 6"), Err("members must be a whole number from 1 to 5".into()));
 }

@@ -45,6 +45,11 @@ pub struct Program {
     pub watch_delay: u64,
 }
 
+/// Returns the smallest majority of this many voters. The rest may fail.
+pub fn quorum(voters: usize) -> usize {
+    voters / 2 + 1
+}
+
 impl Cluster {
     /// Returns the voters, running or not.
     pub fn voters(&self) -> impl Iterator<Item = &Member> {
@@ -58,7 +63,7 @@ impl Cluster {
 
     /// Returns the smallest majority of the voters.
     pub fn quorum(&self) -> usize {
-        self.voters().count() / 2 + 1
+        quorum(self.voters().count())
     }
 
     /// Returns the leader of the highest term. A partitioned member can still be the leader of an earlier one.

@@ -93,12 +93,11 @@ pub enum Parameter {
     DurationMinutes,
 }
 
-/// The accepted values of a parameter: `min`, `min + step` and so on, up to `max`.
+/// The accepted values of a parameter: the whole numbers from `min` to `max`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limit {
     pub min: u32,
     pub max: u32,
-    pub step: u32,
 }
 
 impl Parameter {
@@ -126,7 +125,7 @@ impl Parameter {
     /// Returns the accepted values. Those of nodes and Pods end at the largest cluster that Kubernetes supports.
     pub fn limit(self) -> Limit {
         let (_, min, max) = self.definition();
-        Limit { min, max, step: if self == Parameter::Members { 2 } else { 1 } }
+        Limit { min, max }
     }
 
     fn definition(self) -> (&'static str, u32, u32) {
@@ -154,9 +153,8 @@ pub struct OutOfRange(pub Parameter);
 
 impl fmt::Display for OutOfRange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Limit { min, max, step } = self.0.limit();
-        let kind = if step == 2 { "an odd number" } else { "a whole number" };
-        write!(f, "{} must be {kind} from {min} to {max}", self.0.name())
+        let Limit { min, max } = self.0.limit();
+        write!(f, "{} must be a whole number from {min} to {max}", self.0.name())
     }
 }
 
@@ -175,8 +173,8 @@ impl Parameters {
 
     /// Sets a parameter, unless the value is outside its limit.
     pub fn set(&mut self, parameter: Parameter, value: i64) -> Result<(), OutOfRange> {
-        let Limit { min, max, step } = parameter.limit();
-        let accepted = |value: &u32| (min..=max).contains(value) && (value - min).is_multiple_of(step);
+        let Limit { min, max } = parameter.limit();
+        let accepted = |value: &u32| (min..=max).contains(value);
         *self.field(parameter) = u32::try_from(value).ok().filter(accepted).ok_or(OutOfRange(parameter))?;
         Ok(())
     }
@@ -226,8 +224,8 @@ mod tests {
             let error = parameters.parse(Parameter::Nodes, text).unwrap_err();
             assert_eq!(error.to_string(), "nodes must be a whole number from 1 to 5000");
         }
-        let error = parameters.set(Parameter::Members, 4).unwrap_err();
-        assert_eq!(error.to_string(), "members must be an odd number from 1 to 5");
+        let error = parameters.set(Parameter::Members, 6).unwrap_err();
+        assert_eq!(error.to_string(), "members must be a whole number from 1 to 5");
         assert_eq!(parameters, Tier::Small.parameters());
         assert_eq!(Parameters { pods: 150_001, ..parameters }.validate(), Err(OutOfRange(Parameter::Pods)));
         assert!(Tier::ALL.iter().all(|tier| tier.parameters().validate().is_ok()));
