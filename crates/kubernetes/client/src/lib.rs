@@ -45,6 +45,11 @@ pub fn now(sim: &Sim) -> Time {
     Time::from_unix_nanos(sim.unix_nanos())
 }
 
+/// Attributes the task's next writes to a timer that followed this version of an object.
+pub fn set_timer_cause(sim: &Sim, object: &apimachinery::object::Struct) {
+    sim.set_cause(sim.caused_by(object.resource_version().parse().unwrap_or(0), sim::Origin::Timer));
+}
+
 /// Builds a JSON object, omitting null members.
 pub fn object<const N: usize>(members: [(&str, Json); N]) -> Json {
     members.into_iter().filter(|(_, v)| !v.is_null()).map(|(k, v)| (k.to_owned(), v)).collect()

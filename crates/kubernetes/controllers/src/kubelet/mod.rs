@@ -69,7 +69,8 @@ pub struct Kubelet {
     settings: Settings,
     recorder: Option<CoreRecorder>,
     images: Images,
-    images_changed: Signal,
+    /// Raised when the Node's stored status is out of date.
+    status_changed: Signal,
     /// The pulls that the Node's status has yet to report.
     pulls: RefCell<Cause>,
     workers: RefCell<BTreeMap<String, Rc<Worker>>>,
@@ -101,7 +102,7 @@ impl Kubelet {
             settings,
             recorder: full.then(|| CoreRecorder::new(&api.with_rate_limit(RATE_LIMIT), "kubelet", name)),
             images,
-            images_changed: Signal::default(),
+            status_changed: Signal::default(),
             pulls: RefCell::default(),
             workers: RefCell::default(),
             pod_addresses: RefCell::new(addresses::PodAddresses::new(index)),

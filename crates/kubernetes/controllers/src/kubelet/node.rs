@@ -8,7 +8,7 @@ use apimachinery::types::corev1::{
 };
 use apimachinery::types::metav1::{ObjectMeta, OwnerReference};
 use apimachinery::types::storagev1::CSINode;
-use kube_client::{Body, RequestError, Resource, now};
+use kube_client::{Body, Informer, RequestError, Resource, now};
 use sim::{Cause, Duration, Origin};
 use std::rc::Rc;
 
@@ -73,10 +73,11 @@ impl Kubelet {
         }
         self.registered.set(self.host.is_none());
         self.pods.start();
+        self.watch_node();
         let mut last_report = self.api.sim().now();
         loop {
             let left = REPORT.saturating_sub(self.api.sim().now().since(last_report));
-            if self.api.sim().timeout(left, self.images_changed.wait()).await.is_ok() {
+            if self.api.sim().timeout(left, self.status_changed.wait()).await.is_ok() {
                 self.api.sim().sleep(TICK).await;
             }
             let mut cause = Cause::from_origin(Origin::Periodic);
@@ -84,11 +85,24 @@ impl Kubelet {
             self.api.sim().set_cause(cause.clone());
             if self.report().await.is_err() {
                 self.pulls.borrow_mut().merge(&cause);
-                self.images_changed.raise(); // again after a tick
+                self.status_changed.raise(); // again after a tick
             } else {
                 last_report = self.api.sim().now();
             }
         }
+    }
+
+    /// Reports again whenever the stored Node is not Ready, as after missed heartbeats.
+    fn watch_node(self: &Rc<Kubelet>) {
+        let (nodes, me) =
+            (Informer::<Node>::new(&self.api, &format!("metadata.name={}", self.name)), self.clone());
+        nodes.add_handler(move |change| {
+            let is_down = |c: &NodeCondition| c.r#type() == "Ready" && c.status() != "True";
+            if change.object().status().conditions().iter().any(is_down) {
+                me.status_changed.raise();
+            }
+        });
+        nodes.start();
     }
 
     async fn register(&self) -> Result<(), RequestError> {

@@ -8,7 +8,7 @@ use apimachinery::time::Time;
 use apimachinery::types::corev1::{Container, Pod};
 use apimachinery::types::metav1::{DeleteOptions, Preconditions};
 use apimachinery::types::{ApiKind, OrZero};
-use kube_client::{RequestError, now, reference};
+use kube_client::{RequestError, now, reference, set_timer_cause};
 use sim::{Duration, Origin};
 use std::rc::Rc;
 
@@ -35,6 +35,15 @@ pub(super) struct Interrupted;
 impl Worker {
     pub(super) fn pod(&self) -> Pod {
         self.pod.borrow().clone()
+    }
+
+    /// Reports whether the node controller has overwritten the Ready condition. The kubelet always gives a reason.
+    fn is_marked_not_ready(&self) -> bool {
+        self.pod()
+            .status()
+            .conditions()
+            .iter()
+            .any(|c| (c.r#type(), c.status(), c.reason()) == ("Ready", "False", ""))
     }
 
     fn ending(&self) -> bool {
@@ -86,10 +95,14 @@ impl Kubelet {
         self.stop_pod(&w, &mut rt).await;
     }
 
-    /// Handles spec changes until the Pod terminates.
+    /// Handles spec changes, and keeps the Ready condition true to `rt`, until the Pod terminates.
     async fn live(&self, w: &Worker, rt: &mut PodRuntime) {
         let mut generation = w.pod().metadata().generation();
         while !w.ending() {
+            if w.is_marked_not_ready() {
+                set_timer_cause(self.api.sim(), &w.pod());
+                self.push(w, rt).await;
+            }
             w.signal.wait().await;
             let latest = w.pod().metadata().generation();
             if latest != generation && !w.ending() {
@@ -268,7 +281,7 @@ impl Kubelet {
         }
         if self.images.borrow_mut().insert(full) {
             self.pulls.borrow_mut().merge(&self.api.sim().cause());
-            self.images_changed.raise();
+            self.status_changed.raise();
         }
         Ok(())
     }

@@ -14,6 +14,7 @@ mod history;
 mod indexes;
 mod job;
 mod namespace;
+mod node_health;
 mod node_lifecycle;
 mod owners;
 mod pod_gc;
@@ -128,6 +129,7 @@ impl Manager {
         }
         if switches.node_lifecycle {
             node_lifecycle::start(&context);
+            node_health::start(&context);
             taint_eviction::start(&context);
         }
         if switches.replica_set {

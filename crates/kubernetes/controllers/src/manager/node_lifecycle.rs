@@ -1,24 +1,24 @@
-//! Taints nodes by condition and sets the TTL annotation.
-//!
-//! Not modelled here: missed node heartbeats and the resulting evictions.
+//! Announces Nodes, gives them `NoSchedule` taints by condition, and sets their TTL annotation.
 
 use super::{Context, spawn};
 use apimachinery::json;
 use apimachinery::json::Json;
-use apimachinery::types::corev1::{Node, Taint};
+use apimachinery::types::corev1::{Node, NodeCondition, Taint};
 use kube_client::{Change, Client, CoreRecorder, RequestError, WorkQueue, now, reference};
 use sim::Duration;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Upstream's node monitor period, at which new nodes are announced.
+/// Upstream's node monitor period, at which new and deleted nodes are announced.
 const MONITOR: Duration = Duration::from_secs(5);
 const TTL: &str = "node.alpha.kubernetes.io/ttl";
 
+pub(super) const NOT_READY: &str = "node.kubernetes.io/not-ready";
+pub(super) const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 /// Condition, its status, and the taint that it brings.
 const TAINTS: [(&str, &str, &str); 6] = [
-    ("Ready", "False", "node.kubernetes.io/not-ready"),
-    ("Ready", "Unknown", "node.kubernetes.io/unreachable"),
+    ("Ready", "False", NOT_READY),
+    ("Ready", "Unknown", UNREACHABLE),
     ("MemoryPressure", "True", "node.kubernetes.io/memory-pressure"),
     ("DiskPressure", "True", "node.kubernetes.io/disk-pressure"),
     ("NetworkUnavailable", "True", "node.kubernetes.io/network-unavailable"),
@@ -35,7 +35,7 @@ pub(super) fn start(context: &Rc<Context>) {
     nodes.add_handler(move |c| {
         let name = c.object().name();
         match c {
-            Change::Deleted(_) => return,
+            Change::Deleted(_) => return n.add_after(name, MONITOR),
             Change::Added(_) => n.add_after(name, MONITOR),
             Change::Updated(..) => {}
         }
@@ -77,16 +77,23 @@ fn ignore_gone(r: Result<Node, RequestError>) -> Result<(), RequestError> {
 }
 
 async fn announce(context: Rc<Context>, news: WorkQueue, recorder: CoreRecorder) {
-    let mut known = BTreeSet::new();
+    let mut known = BTreeMap::new();
     loop {
         let name = news.next().await;
-        if let Some(node) = context.informer::<Node>().get(&name)
-            && known.insert(node.uid().to_owned())
-        {
-            let about = reference(&node).with_resource_version("");
-            let text = format!("Node {name} event: Registered Node {name} in Controller");
-            recorder.event(about, true, "RegisteredNode", &text);
+        let about =
+            context.informer::<Node>().get(&name).map(|node| reference(&node).with_resource_version(""));
+        match (known.remove(&name), about.clone()) {
+            (old, Some(new)) if old != about => {
+                let text = format!("Node {name} event: Registered Node {name} in Controller");
+                recorder.event(new, true, "RegisteredNode", &text);
+            }
+            (Some(old), None) => {
+                let text = format!("Node {name} event: Removing Node {name} from Controller");
+                recorder.event(old, true, "RemovingNode", &text);
+            }
+            _ => {}
         }
+        known.extend(about.map(|about| (name.clone(), about)));
         news.done(&name);
     }
 }
@@ -94,19 +101,29 @@ async fn announce(context: Rc<Context>, news: WorkQueue, recorder: CoreRecorder)
 /// Reconciles the taints derived from a node's conditions and spec.
 async fn taint(context: &Context, api: &Client, name: &str) -> Result<(), RequestError> {
     let Some(node) = context.informer::<Node>().get(name) else { return Ok(()) };
-    let status = |kind: &str| {
-        let c = node.status().conditions().iter().find(|c| c.r#type() == kind);
-        c.map_or("", |c| c.status())
-    };
+    let status = |kind| condition(&node, kind).map_or("", NodeCondition::status);
     let mut wanted: Vec<&str> =
         TAINTS.iter().filter(|(c, s, _)| status(c) == *s).map(|(_, _, taint)| *taint).collect();
     if node.spec().unschedulable() {
         wanted.push(UNSCHEDULABLE);
     }
-    let ours = |t: &Taint| {
-        let key = t.key();
-        t.effect() == "NoSchedule" && (key == UNSCHEDULABLE || TAINTS.iter().any(|(_, _, k)| *k == key))
-    };
+    let managed: Vec<_> = TAINTS.iter().map(|(.., key)| *key).chain([UNSCHEDULABLE]).collect();
+    set_taints(api, &node, "NoSchedule", &managed, &wanted).await
+}
+
+pub(super) fn condition<'a>(node: &'a Node, kind: &str) -> Option<&'a NodeCondition> {
+    node.status().conditions().iter().find(|c| c.r#type() == kind)
+}
+
+/// Among the taints with `effect` and one of the `managed` keys, leaves a Node with exactly the `wanted` ones.
+pub(super) async fn set_taints(
+    api: &Client,
+    node: &Node,
+    effect: &str,
+    managed: &[&str],
+    wanted: &[&str],
+) -> Result<(), RequestError> {
+    let ours = |t: &Taint| t.effect() == effect && managed.contains(&t.key());
     let old = node.spec().taints();
     let has: Vec<&str> = old.iter().filter(|t| ours(t)).map(Taint::key).collect();
     if has.len() == wanted.len() && wanted.iter().all(|w| has.contains(w)) {
@@ -115,11 +132,11 @@ async fn taint(context: &Context, api: &Client, name: &str) -> Result<(), Reques
     let mut taints: Vec<Json> =
         old.iter().filter(|t| !ours(t) || wanted.contains(&t.key())).map(Taint::to_json).collect();
     for key in wanted.iter().filter(|k| !has.contains(*k)) {
-        let taint = Taint::new().with_key(*key).with_effect("NoSchedule").with_time_added(now(api.sim()));
+        let taint = Taint::new().with_key(*key).with_effect(effect).with_time_added(now(api.sim()));
         taints.push(taint.to_json());
     }
     let taints = if taints.is_empty() { Json::Null } else { Json::Arr(taints) };
     let patch =
         json!({"metadata": {"resourceVersion": (node.resource_version())}, "spec": {"taints": taints}});
-    ignore_gone(api.patch(&node, "", &patch).await)
+    ignore_gone(api.patch(node, "", &patch).await)
 }
