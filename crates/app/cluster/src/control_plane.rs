@@ -6,6 +6,7 @@ use crate::StaticPod;
 use controllers::Controllers;
 use etcd_server::Cluster;
 use protocol::Profile;
+use shell::signal::{CONT, STOP};
 use shell::{Daemons, ProcessInfo};
 use sim::{Process, Sim};
 use std::cell::{Cell, RefCell};
@@ -122,36 +123,46 @@ impl ControlPlane {
             ))
         })
     }
-}
 
-impl Daemons for ControlPlane {
-    fn list(&self) -> Vec<ProcessInfo> {
-        let mut all: Vec<_> = self.running_pods().map(|(_, process)| process).collect();
+    /// Returns each daemon and its process. The kubelet of a host that is not a Node has none.
+    fn daemons(&self) -> Vec<(ProcessInfo, Option<Process>)> {
+        let mut all: Vec<_> = self.running_pods().map(|(pod, info)| (info, Some(pod.process()))).collect();
         for index in (0..self.etcd.len()).filter(|_| self.profile == Profile::Basic) {
             let process = self.etcd.process(index);
             if let Some(config) = self.etcd.config(index).filter(|_| process.alive()) {
                 let args: Vec<_> =
                     config.flags.names().map(|flag| format!("--{flag}={}", config.flags.get(flag))).collect();
-                all.push(info(pid(10 + index, process.starts()), "etcd", &args, self.started));
+                all.push((
+                    info(pid(10 + index, process.starts()), "etcd", &args, self.started),
+                    Some(process),
+                ));
             }
         }
         for (slot, name) in [(20, "kube-controller-manager"), (21, "kube-scheduler")] {
             let process = self.component(name).filter(Process::alive);
-            all.extend(process.map(|process| info(pid(slot, process.starts()), name, &[], self.started)));
+            all.extend(process.map(|p| (info(pid(slot, p.starts()), name, &[], self.started), Some(p))));
         }
-        all.extend(self.kubelet());
+        all.extend(self.kubelet().map(|info| (info, self.component("kubelet@cp1"))));
         all
+    }
+}
+
+impl Daemons for ControlPlane {
+    fn list(&self) -> Vec<ProcessInfo> {
+        self.daemons().into_iter().map(|(info, _)| info).collect()
     }
 
     fn signal(&self, pid: u32, signal: i32) -> Result<(), String> {
-        let name = self
-            .list()
-            .into_iter()
-            .find(|process| process.pid == pid)
-            .map(|process| process.name)
-            .unwrap_or_default();
+        let found = self.daemons().into_iter().find(|(info, _)| info.pid == pid);
+        let (name, process) = found.map(|(info, process)| (info.name, process)).unwrap_or_default();
         let gap = Err(format!("signal {signal} to {name}"));
         match self.running_pods().find(|(_, process)| process.pid == pid) {
+            _ if signal == CONT => process.iter().for_each(Process::resume),
+            _ if signal == STOP
+                && let Some(process) = process =>
+            {
+                process.pause()
+            }
             _ if !FATAL_SIGNALS.contains(&signal) => return gap,
             Some((pod, _)) => pod.terminate(signal == SIGKILL),
             None if name == "kubelet" => self.restart_kubelets(),

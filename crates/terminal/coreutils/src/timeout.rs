@@ -31,6 +31,9 @@ pub(crate) async fn timeout(cmd: Cmd) -> CommandResult {
     let Some(signal) = signal::number(name_of) else {
         return OptError(format!("‘{name_of}’: invalid signal")).report(&cmd, 125).await;
     };
+    if signal == signal::STOP {
+        return cmd.fail(125, signal::STOP_GAP).await;
+    }
     let group = Group::default();
     let run = group.run(cmd.run_in(&group, name, args.to_vec(), &cmd.io));
     futures::pin_mut!(run);

@@ -11,7 +11,14 @@ use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::{Rc, Weak};
 
-pub(crate) const SIGNALS: [(&str, i32); 9] = [
+/// SIGCONT.
+pub const CONT: i32 = 18;
+/// SIGSTOP. Only a daemon can be suspended.
+pub const STOP: i32 = 19;
+/// The message for SIGSTOP to anything else.
+pub const STOP_GAP: &str = "not modelled here: SIGSTOP to a program in a terminal";
+
+pub(crate) const SIGNALS: [(&str, i32); 10] = [
     ("HUP", 1),
     ("INT", 2),
     ("QUIT", 3),
@@ -20,7 +27,8 @@ pub(crate) const SIGNALS: [(&str, i32); 9] = [
     ("USR2", 12),
     ("ALRM", 14),
     ("TERM", 15),
-    ("CONT", 18),
+    ("CONT", CONT),
+    ("STOP", STOP),
 ];
 
 /// Parses a signal number, or a name with or without `SIG`.

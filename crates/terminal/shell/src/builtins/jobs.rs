@@ -2,7 +2,7 @@
 
 use crate::exec::{Flow, Job, Shell};
 use crate::io::Io;
-use crate::signal::{SIGNALS, number};
+use crate::signal::{CONT, SIGNALS, STOP, STOP_GAP, number};
 
 impl Shell {
     pub(super) async fn jobs(&self, option: Option<&str>, io: &Io) -> Result<i32, Flow> {
@@ -232,6 +232,12 @@ impl Shell {
         for a in &targets {
             let by_number = self.job_number(a);
             let id = by_number.unwrap_or_else(|| a.parse().unwrap_or(0));
+            let is_job = by_number.is_some() || self.shared.jobs.borrow().iter().any(|job| job.pid == id);
+            if signal == STOP && (is_job || id == self.pid()) {
+                let _ = io.stderr.line(STOP_GAP).await; // the reader may have closed
+                status = 1;
+                continue;
+            }
             let found = {
                 let jobs = self.shared.jobs.borrow();
                 let job = jobs.iter().find(|j| {
@@ -239,11 +245,11 @@ impl Shell {
                 });
                 job.inspect(|j| {
                     // Signal 0 only tests for existence; others kill a job that has no handler.
-                    if signal != 0 && signal != 18 && (signal == 9 || !j.group.send(signal)) {
+                    if signal != 0 && signal != CONT && (signal == 9 || !j.group.send(signal)) {
                         j.task.abort();
                         j.done.set(Some(128 + signal));
                     }
-                    if signal != 0 && signal != 18 {
+                    if signal != 0 && signal != CONT {
                         j.killed.set(Some(self.shared.sim.now()));
                     }
                 })
@@ -254,7 +260,7 @@ impl Shell {
             status |= i32::from(sent == Some(false));
             let found = found || sent.is_some();
             let own = id == self.pid() && by_number.is_none();
-            if own && signal != 0 && signal != 18 {
+            if own && signal != 0 && signal != CONT {
                 self.signalled(signal, io).await?;
             }
             if !found && !own {

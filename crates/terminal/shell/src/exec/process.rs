@@ -2,6 +2,7 @@
 
 use super::Shell;
 use crate::signal::Group;
+use crate::signal::{CONT, STOP, STOP_GAP};
 use crate::{Cmd, CommandFn, CommandResult, Io};
 use sim::Sim;
 use std::cell::RefCell;
@@ -84,7 +85,12 @@ impl Shell {
     /// Signals a program. Returns `None` if it does not exist, and false after reporting a gap to `io`.
     pub async fn signal_program(&self, pid: u32, signal: i32, io: &Io) -> Option<bool> {
         match self.programs().into_iter().find(|p| p.pid == pid)?.group {
-            _ if signal == 0 || signal == 18 => {}
+            _ if signal == 0 => {}
+            Some(_) if signal == CONT => {}
+            Some(_) if signal == STOP => {
+                let _ = io.stderr.line(STOP_GAP).await; // the reader may have closed
+                return Some(false);
+            }
             Some(group) => drop(group.send(signal)),
             None => {
                 if let Err(gap) = self.daemons()?.signal(pid, signal) {
