@@ -59,4 +59,14 @@ impl Rng {
     pub fn fill(&self, out: &mut [u8]) {
         self.0.borrow_mut().fill_bytes(out);
     }
+
+    /// Returns a version 4 UUID.
+    pub fn uuid(&self) -> String {
+        let mut b = [0u8; 16];
+        self.fill(&mut b);
+        b[6] = b[6] & 0x0f | 0x40;
+        b[8] = b[8] & 0x3f | 0x80;
+        let hex = format!("{:032x}", u128::from_be_bytes(b));
+        format!("{}-{}-{}-{}-{}", &hex[..8], &hex[8..12], &hex[12..16], &hex[16..20], &hex[20..])
+    }
 }

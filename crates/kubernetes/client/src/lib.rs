@@ -11,6 +11,7 @@ mod discovery;
 mod events;
 mod informer;
 pub mod jwt;
+pub mod leader_election;
 mod rate_limit;
 mod reflector;
 pub mod remotecommand;

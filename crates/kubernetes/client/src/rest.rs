@@ -191,6 +191,11 @@ impl Client {
         &self.0.process
     }
 
+    /// Returns the URL of a path and query.
+    pub(crate) fn url(&self, target: &str) -> String {
+        format!("https://{}{target}", self.0.http.addr())
+    }
+
     /// Returns the User-Agent prefix, which is also the field manager name.
     pub fn name(&self) -> &str {
         &self.0.name

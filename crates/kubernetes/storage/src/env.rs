@@ -66,12 +66,7 @@ impl Env {
 
     /// Generates a version 4 UUID.
     pub fn uuid(&self) -> String {
-        let mut b = [0u8; 16];
-        self.rng("uuid").fill(&mut b);
-        b[6] = b[6] & 0x0f | 0x40;
-        b[8] = b[8] & 0x3f | 0x80;
-        let hex = format!("{:032x}", u128::from_be_bytes(b));
-        format!("{}-{}-{}-{}-{}", &hex[..8], &hex[8..12], &hex[12..16], &hex[16..20], &hex[20..])
+        self.rng("uuid").uuid()
     }
 
     /// Generates the five-character suffix for `generateName`.
