@@ -202,7 +202,7 @@ export enum Op {
   LinesSinceCommand = 19,
   TakeReplies = 20,
 }
-export const REPLAY_VERSION = 7;
+export const REPLAY_VERSION = 8;
 export const HEAD = 40;
 export const PASS_STOPS = 1;
 export const KEEP_EVENTS = 2;

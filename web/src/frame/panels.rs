@@ -126,11 +126,13 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
             }
         })
     };
-    let check = {
+    let check = |f: fn(&mut Config, bool)| {
         let config = config.clone();
         Callback::from(move |e: Event| {
             if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
-                config.set(Config { controllers: input.checked(), ..(*config).clone() });
+                let mut next = (*config).clone();
+f(&mut next, input.checked());
+config.set(next);
             }
         })
     };
@@ -216,9 +218,8 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                     />
                 </label>
                 <label class="check">
-                    <input type="checkbox" checked={config.controllers} onchange={check} />
-                    { t.s(msg::CLUSTER_CONTROLLERS) }
-                </label>
+                    <input type="checkbox" checked={config.controllers} onchange={check(|c, on| c.controllers = on)} /> { t.s(msg::CLUSTER_CONTROLLERS) } </label>
+if config.can_elect_leaders() { <label class="check"><input type="checkbox" data-do="leader-elect" checked={config.leader_elect} onchange={check(|c, on| c.leader_elect = on)} />{ t.s(msg::CLUSTER_LEADER_ELECT) }</label> }
             </div>
             <div class="row gap wrap">
                 <button class="btn" onclick={begin} data-do="reset">{ t.s(msg::CLUSTER_RESET) }</button>

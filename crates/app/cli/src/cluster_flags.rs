@@ -20,7 +20,11 @@ pub struct ClusterFlags {
     world: String,
     /// basic: plaintext etcd on 127.0.0.1; kubeadm: etcd in static Pods, with data directories and TLS
     #[arg(long, value_parser = Profile::NAMES, default_value = "basic")]
+    #[arg(default_value_if("leader_elect", "true", "kubeadm"))]
     profile: String,
+    /// Run the scheduler and the controller manager as static Pods with leader election; implies --profile kubeadm
+    #[arg(long)]
+    leader_elect: bool,
     /// Whether etcd shares the API servers' hosts or has its own [default with --profile kubeadm: stacked]
     #[arg(long, value_parser = Topology::NAMES)]
     topology: Option<String>,
@@ -50,7 +54,7 @@ impl ClusterFlags {
             let bytes = std::fs::read(path).map_err(|e| format!("{path}: {e}"))?;
             String::from_utf8(bytes).map_err(|_| format!("{path}: not UTF-8 text"))
         };
-        Ok(Config {
+        let config = Config {
             seed: self.seed,
             members: self.members,
             apiservers: self.apiservers,
@@ -63,8 +67,13 @@ impl ClusterFlags {
             encryption: self.encryption_config.as_ref().map(read).transpose()?,
             apiserver_flags: self.apiserver_flags.clone().unwrap_or_default(),
             etcd_flags: self.etcd_flags.clone().unwrap_or_default(),
+            leader_elect: self.leader_elect,
             ..Config::default()
-        })
+        };
+        if config.leader_elect && !config.can_elect_leaders() {
+            return Err("--leader-elect needs --profile kubeadm, --world kube and --controllers on".into());
+        }
+        Ok(config)
     }
 }
 

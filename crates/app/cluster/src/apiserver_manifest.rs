@@ -1,7 +1,7 @@
 //! kube-apiserver's static Pod manifest, and the files that it names.
 
 use crate::apiserver_instance::{ApiServerInstance, PORT};
-use crate::static_pod::{add_volume, command_items};
+use crate::static_pod::{add_volume, command_items, control_plane_pod};
 use apimachinery::json::Json;
 use protocol::{Config, Profile};
 
@@ -72,32 +72,9 @@ spec:
     )
 }
 
-/// Returns the Pod as kubeadm writes it (`phases/controlplane/manifests.go`), without its probes.
+/// Returns kubeadm's Pod with its volumes.
 fn kubeadm_pod(instance: ApiServerInstance, config: &Config, flags: Vec<String>) -> Json {
-    let mut pod = apimachinery::json!({
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {
-            "labels": {"component": "kube-apiserver", "tier": "control-plane"},
-            "name": "kube-apiserver",
-            "namespace": "kube-system"
-        },
-        "spec": {
-            "containers": [{
-                "image": "registry.k8s.io/kube-apiserver:v1.36.2",
-                "imagePullPolicy": "IfNotPresent",
-                "name": "kube-apiserver",
-                "resources": {"requests": {"cpu": "250m"}}
-            }],
-            "hostNetwork": true,
-            "priority": 2000001000,
-            "priorityClassName": "system-node-critical",
-            "securityContext": {"seccompProfile": {"type": "RuntimeDefault"}}
-        },
-        "status": {}
-    });
-    let command = core::iter::once("kube-apiserver".to_owned()).chain(flags);
-    pod.set_at("spec.containers[0].command", command.map(Json::from).collect::<Json>());
+    let mut pod = control_plane_pod("kube-apiserver", "250m", flags);
     for (name, directory) in VOLUMES {
         add_volume(&mut pod, name, directory);
     }

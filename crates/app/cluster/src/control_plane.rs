@@ -3,7 +3,7 @@
 //! The hosts share one machine, so these commands show the processes of all of them.
 
 use crate::StaticPod;
-use controllers::Controllers;
+use controllers::{Controllers, Daemon};
 use etcd_server::Cluster;
 use protocol::Profile;
 use shell::signal::{CONT, STOP};
@@ -138,7 +138,8 @@ impl ControlPlane {
                 ));
             }
         }
-        for (slot, name) in [(20, "kube-controller-manager"), (21, "kube-scheduler")] {
+        let daemons = (20..).zip(Daemon::ALL.map(Daemon::name));
+        for (slot, name) in daemons.filter(|(_, name)| self.pods.iter().all(|pod| pod.name() != *name)) {
             let process = self.component(name).filter(Process::alive);
             all.extend(process.map(|p| (info(pid(slot, p.starts()), name, &[], self.started), Some(p))));
         }

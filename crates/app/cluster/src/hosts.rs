@@ -6,7 +6,8 @@
 //! ```
 //!
 //! The scheduler, the controllers and the KMS plugin exist once and stand in for the replicas of every control plane
-//! host, so they belong to none. A control plane host that is a Node also loses its kubelet.
+//! host, so they belong to none. With leader election, the first two do run on a host, and move to another when it
+//! stops. A control plane host that is a Node also loses its kubelet.
 
 use crate::World;
 use protocol::Topology;
@@ -35,7 +36,23 @@ impl World {
                 }
             }
         }
+        for host in &mut hosts {
+            let daemons = self.daemon_pods().filter(|pod| pod.host() == host.name);
+            host.processes.extend(daemons.map(|pod| pod.name().to_owned()));
+        }
         hosts
+    }
+
+    /// Moves the daemons of a stopped host to the first control plane host that runs. There they wait for their
+    /// Leases to expire, as a standby replica would.
+    fn move_daemons(&self) {
+        let is_control_plane = |host: &Host| {
+            self.config().effective_topology() == Some(Topology::Stacked)
+                || self.apiservers().iter().any(|server| server.instance().host() == host.name)
+        };
+        if let Some(host) = self.hosts().into_iter().find(|host| host.running && is_control_plane(host)) {
+            self.daemon_pods().filter(|pod| pod.is_host_stopped()).for_each(|pod| pod.move_to(&host.name));
+        }
     }
 
     /// Crashes the processes of a host and keeps them down, or starts them again. Returns their names, or none if the
@@ -66,6 +83,7 @@ impl World {
                 (None, None) => {}
             }
         }
+        self.move_daemons();
         Ok(host.processes)
     }
 }

@@ -31,7 +31,7 @@ fn a_dropped_cluster_leaves_no_component_behind() {
     let left = [
         handles(Config { kube: false, ..Config::default() }, "etcdctl put a 1; etcdctl watch a &"),
         handles(Config::default(), rollout),
-        handles(Config { profile: protocol::Profile::Kubeadm, ..Config::default() }, rollout),
+        handles(Config::page(), rollout),
     ];
     assert_eq!(left, [1, 1, 1]);
 }

@@ -3,10 +3,12 @@
 use crate::apiserver_manifest::SERVICE_ACCOUNT_KEY;
 use crate::commands::commands;
 use crate::control_plane::ControlPlane;
+use crate::kubeadm::daemon_program;
 use crate::save::SavedCluster;
+use crate::static_pod::KUBELET;
 use crate::{ApiServerInstance, ApiServerSupervisor, StaticPod, kubeadm};
 use apiserver::ApiServer;
-use controllers::{Controllers, kubelet};
+use controllers::{Controllers, Daemon, kubelet};
 use etcd_server::{Cluster, ClusterConfig};
 use protocol::samples::SAMPLES;
 use protocol::{Config, MAX_APISERVERS, MAX_MEMBERS, MAX_NODES, Profile};
@@ -52,10 +54,6 @@ pub struct World {
 
 impl Drop for World {
     fn drop(&mut self) {
-        // A static Pod's handler holds its host, which holds the Pod.
-        for pod in self.etcd_pods.iter().chain(self.apiservers.iter().map(ApiServerSupervisor::pod)) {
-            pod.on_change(|| {});
-        }
         self.sim.shut_down();
     }
 }
@@ -64,6 +62,7 @@ fn controllers_config(config: &Config, fs: &Fs) -> controllers::Config {
     controllers::Config {
         nodes: u32::from(config.nodes),
         controllers: config.controllers,
+        supervised: config.elects_leaders(),
         kubelet: if config.hollow { kubelet::Profile::Hollow } else { kubelet::Profile::Full },
         service_account_key: fs.read(SERVICE_ACCOUNT_KEY).unwrap_or_default().to_vec(),
         ..controllers::Config::default()
@@ -173,8 +172,18 @@ impl World {
             controllers = Some(Controllers::start(&sim, controllers_config(&config, &fs), address));
             sim.net().add_virtual_address(VIRTUAL_ADDRESS, addresses);
         }
-        let pods: Vec<_> =
+        let mut pods: Vec<_> =
             etcd_pods.iter().chain(apiservers.iter().map(ApiServerSupervisor::pod)).cloned().collect();
+        if let Some(controllers) = controllers.as_ref().filter(|_| config.elects_leaders()) {
+            let install = |daemon| daemon_program::install(&sim, &fs, controllers, daemon, restored);
+            let daemons = Daemon::ALL.into_iter().map(install).collect::<Result<Vec<_>, _>>()?;
+            pods.extend(daemons.clone());
+            sim.process(KUBELET).spawn(daemon_program::start_when_ready(
+                sim.clone(),
+                daemons,
+                apiservers.clone(),
+            ));
+        }
         if let Some(controllers) =
             controllers.as_ref().filter(|_| config.profile == Profile::Kubeadm && config.nodes > 0)
         {
@@ -243,6 +252,11 @@ impl World {
     /// Returns the static Pods.
     pub fn static_pods(&self) -> impl Iterator<Item = &Rc<StaticPod>> {
         self.control_plane.pods.iter()
+    }
+
+    /// Returns the static Pods of the controller manager and the scheduler; none without leader election.
+    pub(crate) fn daemon_pods(&self) -> impl Iterator<Item = &Rc<StaticPod>> {
+        Daemon::ALL.into_iter().filter_map(|daemon| self.static_pod(daemon.name()))
     }
 
     /// Returns the static Pod that runs a process, if one does.
@@ -402,6 +416,7 @@ impl World {
     pub fn save(&self) -> SavedCluster {
         let names = (0..self.etcd.len()).map(|i| self.etcd.process(i).name().to_owned());
         let names = names.chain(self.kms_plugin().map(|plugin| plugin.process().name().to_owned()));
+        let names = names.chain(self.daemon_pods().map(|pod| pod.name().to_owned()));
         let disks = names
             .filter(|n| !self.fs.is_mounted(n))
             .map(|n| (n.clone(), self.sim.disk(&n).export()))

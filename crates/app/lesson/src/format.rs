@@ -284,6 +284,7 @@ fn config(node: &Node) -> Config {
         "apiservers",
         "profile",
         "topology",
+        "leader_elect",
         "nodes",
         "controllers",
         "kube",
@@ -291,7 +292,7 @@ fn config(node: &Node) -> Config {
         "apiserver_flags",
         "etcd_flags",
     ]);
-    Config {
+    let config = Config {
         seed: node.get("seed").number(0, i64::MAX as u64, Some(default.seed)),
         members: node.get("members").number(1, protocol::MAX_MEMBERS.into(), Some(default.members.into()))
             as u8,
@@ -304,8 +305,13 @@ fn config(node: &Node) -> Config {
         encryption: (!node.get("encryption").is_missing()).then(|| node.get("encryption").string()),
         apiserver_flags: node.get("apiserver_flags").string(),
         etcd_flags: node.get("etcd_flags").string(),
+        leader_elect: node.get("leader_elect").boolean(false),
         ..default
+    };
+    if config.leader_elect && !config.can_elect_leaders() {
+        node.get("leader_elect").report("needs the kubeadm profile, Kubernetes and its controllers");
     }
+    config
 }
 
 fn step(node: &Node) -> Step {

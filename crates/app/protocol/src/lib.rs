@@ -40,7 +40,7 @@ pub const VERSION: u32 = 1;
 /// Identifies the behaviour of the simulation. Inputs replay exactly only under the version that recorded them.
 ///
 /// Raise it whenever the same inputs can give other events, bytes or grades, or an [`Input`] is encoded differently.
-pub const REPLAY_VERSION: u32 = 7;
+pub const REPLAY_VERSION: u32 = 8;
 
 /// A message from the page to the engine.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -84,6 +84,10 @@ pub struct Config {
     pub topology: Option<Topology>,
     /// The date at which the cluster starts, in seconds since the Unix epoch. The default is 2026-01-01.
     pub start_date: Option<u32>,
+    /// Whether the scheduler and the controller manager are static Pods that hold Leases. See
+    /// [`Config::elects_leaders`]. The clusters and links of version 0.1.0 lack this field.
+    #[serde(default)]
+    pub leader_elect: bool,
 }
 
 /// The largest number of etcd members that a cluster starts with.
@@ -98,12 +102,22 @@ pub const MAX_NODES: u16 = 1000;
 impl Config {
     /// Returns the configuration for a first visit to the page.
     pub fn page() -> Config {
-        Config { samples: true, profile: Profile::Kubeadm, ..Config::default() }
+        Config { samples: true, profile: Profile::Kubeadm, leader_elect: true, ..Config::default() }
     }
 
     /// Returns a kubeadm cluster with one control plane host, as in minikube and the CKA and CKS exams.
     pub fn single_control_plane() -> Config {
         Config { members: 1, ..Config::page() }
+    }
+
+    /// Reports whether `leader_elect` applies to this cluster: it needs the kubeadm profile and the controllers.
+    pub fn can_elect_leaders(&self) -> bool {
+        self.profile == Profile::Kubeadm && self.kube && self.controllers
+    }
+
+    /// Reports whether `leader_elect` is set and applies.
+    pub fn elects_leaders(&self) -> bool {
+        self.leader_elect && self.can_elect_leaders()
     }
 
     /// Returns the topology. If none is set, a kubeadm cluster is stacked and a basic one has no hosts.
@@ -129,6 +143,7 @@ impl Default for Config {
             profile: Profile::Basic,
             topology: None,
             start_date: None,
+            leader_elect: false,
         }
     }
 }

@@ -1,19 +1,20 @@
 //! The scheduler, controller manager and kubelets, each an ordinary API client in its own process.
 //!
 //! They use the same identities, User-Agents and field managers as upstream. An idle cluster does no polling:
-//! its only traffic is node lease renewals and watch bookmarks.
+//! its only traffic is lease renewals and watch bookmarks.
 
 #![warn(missing_docs)]
 
+mod daemon;
 pub mod kubelet;
 mod manager;
 mod patch;
 pub mod scheduler;
 
+pub use daemon::{Daemon, Election, Instance};
+
 use kube_client::{Client, Identity};
 use kubelet::{Host, Images, Kubelet, Profile, Settings};
-use manager::Manager;
-use scheduler::Scheduler;
 use sim::{Duration, Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -117,6 +118,8 @@ pub struct Config {
     pub controllers: bool,
     /// Whether the scheduler runs, if controllers do.
     pub scheduler: bool,
+    /// Whether the controller manager and the scheduler wait for [`Controllers::launch`].
+    pub supervised: bool,
     /// Which controllers run, if controllers do.
     pub manager: EnabledControllers,
     /// How kubelets behave.
@@ -137,6 +140,7 @@ impl Default for Config {
             nodes: 1,
             controllers: true,
             scheduler: true,
+            supervised: false,
             manager: EnabledControllers::ALL,
             kubelet: Profile::default(),
             image_pull: Duration::from_millis(1500),
@@ -148,24 +152,13 @@ impl Default for Config {
 }
 
 enum Component {
-    Scheduler(Option<Rc<Scheduler>>),
-    Manager(Option<Manager>),
+    Daemon(Daemon, Option<Rc<Instance>>),
     Kubelet { index: u32, images: Images, host: Option<Rc<dyn Host>>, running: Option<Rc<Kubelet>> },
 }
 
 struct Running {
     process: Process,
     component: Component,
-}
-
-/// Listens on the health port that `kubectl get componentstatuses` probes.
-fn serve_health(process: &Process, addr: &str) {
-    let port = process.sim().net().listen(process, addr);
-    process.spawn(async move {
-        while let Some(conn) = port.accept().await {
-            conn.close();
-        }
-    });
 }
 
 /// A shared handle to the running components.
@@ -184,10 +177,10 @@ impl Controllers {
             |name: &str, component| components.push(Running { process: sim.process(name), component });
         if config.controllers {
             if config.manager != EnabledControllers::NONE {
-                push("kube-controller-manager", Component::Manager(None));
+                push(Daemon::Manager.name(), Component::Daemon(Daemon::Manager, None));
             }
             if config.scheduler {
-                push("kube-scheduler", Component::Scheduler(None));
+                push(Daemon::Scheduler.name(), Component::Daemon(Daemon::Scheduler, None));
             }
         }
         for index in 1..=config.nodes {
@@ -207,6 +200,30 @@ impl Controllers {
             me.boot(i);
         }
         me
+    }
+
+    /// Starts a [supervised](Config::supervised) daemon on `host`, and ends what is left of its last run.
+    pub fn launch(&self, daemon: Daemon, host: &str, election: Option<Election>) {
+        let mut components = self.components.borrow_mut();
+        if let Some(Running { process, component }) =
+            components.iter_mut().find(|c| c.process.name() == daemon.name())
+        {
+            process.stop();
+            process.restart();
+            let config = Config { host: host.to_owned(), ..Config::clone(&self.config) };
+            *component = Component::Daemon(
+                daemon,
+                Some(Instance::start(daemon, process, &self.addr, config, election)),
+            );
+        }
+    }
+
+    /// Returns the latest run of a daemon, which may have ended.
+    pub fn instance(&self, daemon: Daemon) -> Option<Rc<Instance>> {
+        self.components.borrow().iter().find_map(|c| match &c.component {
+            Component::Daemon(found, instance) if *found == daemon => instance.clone(),
+            _ => None,
+        })
     }
 
     /// Starts the kubelet of a control plane host, unless it has one. Its process is `kubelet@HOST`.
@@ -265,8 +282,7 @@ impl Controllers {
     pub fn ready(&self) -> bool {
         let nodes = self.config.nodes as usize;
         self.components.borrow().iter().all(|c| match &c.component {
-            Component::Scheduler(s) => s.as_ref().is_some_and(|s| s.sees_ready_nodes(nodes)),
-            Component::Manager(m) => m.as_ref().is_some_and(Manager::settled),
+            Component::Daemon(_, instance) => instance.as_ref().is_some_and(|instance| instance.ready(nodes)),
             Component::Kubelet { running, .. } => running.as_ref().is_some_and(|k| k.registered()),
         })
     }
@@ -275,8 +291,7 @@ impl Controllers {
     /// without a clock.
     pub fn objects_listed(&self) -> u64 {
         let listed = |c: &Running| match &c.component {
-            Component::Scheduler(s) => s.as_deref().map(Scheduler::objects_listed),
-            Component::Manager(m) => m.as_ref().map(Manager::objects_listed),
+            Component::Daemon(_, instance) => instance.as_deref().map(Instance::objects_listed),
             Component::Kubelet { .. } => None,
         };
         self.components.borrow().iter().filter_map(listed).sum()
@@ -286,19 +301,10 @@ impl Controllers {
         let mut components = self.components.borrow_mut();
         let Running { process, component } = &mut components[i];
         match component {
-            Component::Scheduler(_) => serve_health(process, "127.0.0.1:10259"),
-            Component::Manager(_) => serve_health(process, "127.0.0.1:10257"),
-            Component::Kubelet { .. } => {}
-        }
-        match component {
-            Component::Scheduler(s) => {
-                let agent = "kube-scheduler/v1.36.2 (linux/amd64) kubernetes/scheduler";
-                let identity = Identity::Certificate("CN=system:kube-scheduler".to_owned());
-                let api = Client::new(process, &self.addr, agent, identity);
-                *s = Some(Scheduler::start(&api, &self.config.host));
-            }
-            Component::Manager(m) => {
-                *m = Some(Manager::start(process, &self.addr, &self.config));
+            Component::Daemon(..) if self.config.supervised => process.stop(),
+            Component::Daemon(daemon, instance) => {
+                *instance =
+                    Some(Instance::start(*daemon, process, &self.addr, Config::clone(&self.config), None));
             }
             Component::Kubelet { index, images, host, running } => {
                 let (name, profile) = match host {

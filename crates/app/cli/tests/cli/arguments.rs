@@ -23,3 +23,11 @@ fn exit_codes() {
         assert_eq!(exit_code(args), Some(2), "{args}");
     }
 }
+
+#[test]
+fn leader_election_is_refused_where_it_would_have_no_effect() {
+    assert_eq!(exit_code("run --leader-elect --members 2 -"), Some(0));
+    for flag in ["--profile basic", "--world etcd", "--controllers off"] {
+        assert_eq!(exit_code(&format!("run --leader-elect {flag} -")), Some(2), "{flag}");
+    }
+}

@@ -123,7 +123,7 @@ async fn logs(cmd: &Cmd, flags: &Flags, id: &str, mut containers: Vec<Rc<Attempt
         since: None,
         timestamps: flags.on("timestamps"),
     });
-    // Both programs log to standard error, and crictl keeps the streams apart.
+    // These programs log to standard error, and crictl keeps the streams apart.
     while let Some(text) = log.next().await {
         cmd.err(text).await?;
     }

@@ -22,7 +22,7 @@ pub(super) async fn systemctl(cmd: Cmd) -> CommandResult {
             Ok(0)
         }
         ["status", "kubelet"] => status(&cmd, &control_plane).await,
-        [_, unit @ ("etcd" | "kube-apiserver")] => {
+        [_, unit] if control_plane.pods.iter().any(|pod| pod.program() == unit) => {
             let hint = format!(
                 "it is a static Pod: see crictl ps, and move /etc/kubernetes/manifests/{unit}.yaml away to stop it"
             );

@@ -1,7 +1,7 @@
 //! Runs a command in a static Pod's container, for `kubectl exec`.
 //!
 //! The command sees the container's volumes and variables. It has none of the terminal's, so etcdctl needs its
-//! certificate flags. etcd's image has no Unix tools, and kube-apiserver's has no shell either.
+//! certificate flags. etcd's image has no Unix tools, and the others have no shell either.
 
 use super::etcdctl::with_hints;
 use crate::static_pod::{Attempt, KILLED, StaticPod};
@@ -69,7 +69,7 @@ fn container_shell(process: &Process, fs: &Fs, pod: &StaticPod, attempt: &Attemp
     let shell = Shell::new(process, fs, Rc::new(commands), Rc::new(NoHost));
     let container = attempt.container.clone();
     container.create_root(fs);
-    shell.export("HOSTNAME", pod.host());
+    shell.export("HOSTNAME", &pod.host());
     container.env.iter().for_each(|(name, value)| shell.export(name, value));
     shell.enter_container(move |path| container.host_path(path));
     shell
@@ -98,7 +98,10 @@ async fn run(shell: &Shell, pod: &StaticPod, query: &Query, io: &Io) -> CommandR
     let program = path.rsplit('/').next().unwrap_or_default();
     if pod.program() != "etcd" {
         io.stderr
-            .line("not modelled here: kubectl exec in kube-apiserver's Pod (its image has no shell)")
+            .line(&format!(
+                "not modelled here: kubectl exec in {}'s Pod (its image has no shell)",
+                pod.program()
+            ))
             .await?;
         return Ok(127);
     }

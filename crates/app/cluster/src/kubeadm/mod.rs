@@ -7,6 +7,8 @@
 //! | `m1` | `etcd1` | `127.0.0.1` | `etcd.yaml` | `/var/lib/etcd` | `/var/log/etcd.log` |
 //! | `m2` | `etcd2` | `127.0.0.2` | `etcd-2.yaml` | `/var/lib/etcd-2` | `/var/log/etcd-2.log` |
 
+mod daemon_flags;
+pub(crate) mod daemon_program;
 mod etcd_instance;
 mod etcd_program;
 pub(crate) mod etcdctl;

@@ -13,14 +13,26 @@ use kube_client::Signal;
 use protocol::{Config, Topology};
 use shell::Fs;
 use sim::{Process, Sim};
-use std::rc::Rc;
+use std::collections::BTreeSet;
+use std::rc::{Rc, Weak};
 
 struct ControlPlaneHost {
     /// The API server that has its name and address, whether or not it exists.
     instance: ApiServerInstance,
     fs: Fs,
-    pods: Vec<Rc<StaticPod>>,
+    /// Those of all hosts, because some can move.
+    pods: Vec<Weak<StaticPod>>,
     changed: Signal,
+}
+
+impl ControlPlaneHost {
+    /// Returns the Pods that have a manifest on this host.
+    fn own_pods(&self) -> impl Iterator<Item = Rc<StaticPod>> {
+        self.pods
+            .iter()
+            .filter_map(Weak::upgrade)
+            .filter(|pod| pod.host() == self.name() && pod.has_manifest())
+    }
 }
 
 impl Host for ControlPlaneHost {
@@ -33,10 +45,10 @@ impl Host for ControlPlaneHost {
     }
 
     fn static_pods(&self) -> Vec<StaticPodStatus> {
-        let mut all: Vec<_> =
-            self.pods.iter().filter(|pod| pod.has_manifest()).filter_map(|pod| status(pod)).collect();
+        let mut all: Vec<_> = self.own_pods().filter_map(|pod| status(&pod)).collect();
         // Two manifests with one name would replace each other's mirror Pod forever.
-        all.dedup_by_key(|status| kube_client::key_of(&status.pod));
+        let mut names = BTreeSet::new();
+        all.retain(|status| names.insert(kube_client::key_of(&status.pod)));
         all
     }
 
@@ -45,8 +57,9 @@ impl Host for ControlPlaneHost {
     }
 
     fn serve(self: Rc<Self>, process: &Process) {
-        self.pods.iter().for_each(|pod| pod.set_kubelet(process));
-        kubelet_api::serve(process, &self.address(), &self.fs, &self.pods);
+        let pods: Vec<_> = self.pods.iter().filter_map(Weak::upgrade).collect();
+        pods.iter().for_each(|pod| pod.set_kubelet(self.name(), process));
+        kubelet_api::serve(process, &self.address(), &self.fs, &pods);
     }
 }
 
@@ -77,20 +90,23 @@ fn status(pod: &StaticPod) -> Option<StaticPodStatus> {
 /// Starts the kubelets of the initial hosts. Another host gets one with its first manifest.
 pub(crate) fn start(sim: &Sim, fs: &Fs, config: &Config, pods: &[Rc<StaticPod>], controllers: &Controllers) {
     let stacked = if config.effective_topology() == Some(Topology::Stacked) { config.members } else { 0 };
-    for instance in (0..MAX_MEMBERS).map(ApiServerInstance) {
-        let pods: Vec<_> = pods.iter().filter(|pod| pod.host() == instance.host()).cloned().collect();
-        let host = Rc::new(ControlPlaneHost { instance, fs: fs.clone(), pods, changed: Signal::default() });
-        if instance.0 < usize::from(stacked.max(config.apiservers))
-            || host.pods.iter().any(|pod| pod.has_manifest())
-        {
+    let host = |instance| {
+        let pods = pods.iter().map(Rc::downgrade).collect();
+        Rc::new(ControlPlaneHost { instance, fs: fs.clone(), pods, changed: Signal::default() })
+    };
+    let hosts: Vec<_> = (0..MAX_MEMBERS).map(ApiServerInstance).map(host).collect();
+    for host in &hosts {
+        if host.instance.0 < usize::from(stacked.max(config.apiservers)) || host.own_pods().next().is_some() {
             controllers.add_control_plane(sim, host.clone());
         }
-        for pod in &host.pods {
-            let (sim, host, controllers) = (sim.clone(), host.clone(), controllers.clone());
-            pod.on_change(move || {
+    }
+    for pod in pods {
+        let (sim, hosts, controllers) = (sim.clone(), hosts.clone(), controllers.clone());
+        pod.on_change(move |pod| {
+            if let Some(host) = hosts.iter().find(|host| host.name() == pod.host()) {
                 controllers.add_control_plane(&sim, host.clone());
                 host.changed.raise();
-            });
-        }
+            }
+        });
     }
 }

@@ -159,6 +159,35 @@ impl Container {
     }
 }
 
+/// Returns a Pod as kubeadm writes it (`phases/controlplane/manifests.go`), without its probes and volumes.
+pub(crate) fn control_plane_pod(program: &str, cpu: &str, flags: Vec<String>) -> Json {
+    let mut pod = apimachinery::json!({
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {
+            "labels": {"component": program, "tier": "control-plane"},
+            "name": program,
+            "namespace": "kube-system"
+        },
+        "spec": {
+            "containers": [{
+                "image": (format!("registry.k8s.io/{program}:v1.36.2")),
+                "imagePullPolicy": "IfNotPresent",
+                "name": program,
+                "resources": {"requests": {"cpu": cpu}}
+            }],
+            "hostNetwork": true,
+            "priority": 2000001000,
+            "priorityClassName": "system-node-critical",
+            "securityContext": {"seccompProfile": {"type": "RuntimeDefault"}}
+        },
+        "status": {}
+    });
+    let command = core::iter::once(program.to_owned()).chain(flags);
+    pod.set_at("spec.containers[0].command", command.map(Json::from).collect::<Json>());
+    pod
+}
+
 /// Adds a read-only `hostPath` volume for `directory` to a Pod, and mounts it at the same path. The volume gets a
 /// number after its `name` if that is taken.
 pub(crate) fn add_volume(pod: &mut Json, name: &str, directory: &str) {

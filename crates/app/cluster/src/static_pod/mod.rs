@@ -8,7 +8,7 @@ mod attempt;
 mod manifest;
 
 pub(crate) use attempt::{Attempt, KILLED, LogOptions};
-pub(crate) use manifest::{Container, add_volume, command_items};
+pub(crate) use manifest::{Container, add_volume, command_items, control_plane_pod};
 
 use apiserver::UnmodelledSetting;
 use protocol::Profile;
@@ -16,6 +16,7 @@ use protocol::query::OutageCause;
 use shell::Fs;
 use sim::{Duration, Process, Sim, Task, Time};
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The process in which manifests are watched.
@@ -66,7 +67,7 @@ impl From<String> for Failure {
 pub(crate) struct PodSpec {
     /// The name of the process.
     pub process: String,
-    /// The name of the host.
+    /// The name of the host that it starts on.
     pub host: String,
     /// The path of the manifest.
     pub manifest: String,
@@ -76,6 +77,7 @@ pub(crate) struct PodSpec {
     pub profile: Profile,
 }
 
+type ChangeHandler = Box<dyn Fn(&StaticPod)>;
 type WarningHandler = Box<dyn Fn(&UnmodelledSetting)>;
 
 /// Starts, stops and restarts the program in one static Pod.
@@ -86,12 +88,13 @@ pub struct StaticPod {
     program: Box<dyn Program>,
     /// Why the program is down, if it failed.
     error: RefCell<Option<String>>,
+    host: RefCell<String>,
     host_stopped: Cell<bool>,
     /// The latest container, followed by the one before it.
     attempts: RefCell<Vec<Rc<Attempt>>>,
-    /// The kubelet of the host's Node, if it has one. Nothing is started or stopped while it is down.
-    kubelet: RefCell<Option<Process>>,
-    on_change: RefCell<Option<Box<dyn Fn()>>>,
+    /// The kubelet of each host that is a Node. Nothing is started or stopped while that of its own is down.
+    kubelets: RefCell<BTreeMap<String, Process>>,
+    on_change: RefCell<Option<ChangeHandler>>,
     /// The time of the last failure and the delay that followed it.
     backoff: Cell<Option<(Time, Duration)>>,
     /// The task that waits for the back-off to end.
@@ -107,13 +110,14 @@ impl StaticPod {
         let pod = Rc::new(StaticPod {
             sim: sim.clone(),
             fs: fs.clone(),
+            host: RefCell::new(spec.host.clone()),
             spec,
             program: Box::new(program),
             error: RefCell::default(),
             host_stopped: Cell::default(),
             backoff: Cell::default(),
             attempts: RefCell::default(),
-            kubelet: RefCell::default(),
+            kubelets: RefCell::default(),
             on_change: RefCell::default(),
             retry: RefCell::default(),
             not_modelled: RefCell::default(),
@@ -149,7 +153,7 @@ impl StaticPod {
     }
 
     fn is_kubelet_down(&self) -> bool {
-        self.kubelet.borrow().as_ref().is_some_and(|kubelet| !kubelet.alive() || kubelet.paused())
+        self.kubelets.borrow().get(&self.host()).is_some_and(|kubelet| !kubelet.alive() || kubelet.paused())
     }
 
     async fn wait_for_kubelet(&self) {
@@ -158,13 +162,13 @@ impl StaticPod {
         }
     }
 
-    /// Makes restarts depend on the process of a Node's kubelet.
-    pub(crate) fn set_kubelet(&self, kubelet: &Process) {
-        self.kubelet.replace(Some(kubelet.clone()));
+    /// Makes restarts on `host` depend on the process of its kubelet.
+    pub(crate) fn set_kubelet(&self, host: String, kubelet: &Process) {
+        self.kubelets.borrow_mut().insert(host, kubelet.clone());
     }
 
     /// Calls `handler` whenever a container starts or exits, or the manifest is removed.
-    pub(crate) fn on_change(&self, handler: impl Fn() + 'static) {
+    pub(crate) fn on_change(&self, handler: impl Fn(&StaticPod) + 'static) {
         self.on_change.replace(Some(Box::new(handler)));
     }
 
@@ -182,14 +186,14 @@ impl StaticPod {
         let previous = self.latest();
         let container = container.or_else(|| Some(previous.as_ref()?.container.clone()));
         let container = container.unwrap_or_else(|| Container::placeholder(self.program.name()));
-        let attempt = Attempt::new(container, &self.spec.host, previous.as_deref(), self.sim.unix_nanos());
+        let attempt = Attempt::new(container, &self.host(), previous.as_deref(), self.sim.unix_nanos());
         self.attempts.replace([Rc::new(attempt)].into_iter().chain(previous).collect());
-        self.on_change.borrow().iter().for_each(|handler| handler());
+        self.on_change.borrow().iter().for_each(|handler| handler(self));
     }
 
     fn finish_attempt(&self, status: i32) {
         self.latest().inspect(|attempt| attempt.finish(self.sim.unix_nanos(), status));
-        self.on_change.borrow().iter().for_each(|handler| handler());
+        self.on_change.borrow().iter().for_each(|handler| handler(self));
     }
 
     /// Adds a line to the container's log, but not to the file.
@@ -302,6 +306,12 @@ impl StaticPod {
         }
     }
 
+    /// Starts the program of a stopped host on a running one.
+    pub(crate) fn move_to(self: &Rc<Self>, host: &str) {
+        self.host.replace(host.to_owned());
+        self.set_host_stopped(false);
+    }
+
     /// Reports whether the Pod's host is stopped.
     pub(crate) fn is_host_stopped(&self) -> bool {
         self.host_stopped.get()
@@ -343,7 +353,7 @@ impl StaticPod {
         self.manifest_version().is_some()
     }
 
-    /// Returns the name of the program: `etcd` or `kube-apiserver`.
+    /// Returns the name of the program, such as `etcd`.
     pub fn program(&self) -> &'static str {
         self.program.name()
     }
@@ -354,8 +364,8 @@ impl StaticPod {
     }
 
     /// Returns the name of the host.
-    pub(crate) fn host(&self) -> &str {
-        &self.spec.host
+    pub fn host(&self) -> String {
+        self.host.borrow().clone()
     }
 
     /// Returns the program's process.

@@ -100,7 +100,7 @@ pub struct Host {
     pub name: String,
     /// False from [`crate::Fault::StopHost`] until it is started.
     pub running: bool,
-    /// The names of its API server and etcd member.
+    /// The names of its API server, its etcd member and its other static Pods.
     pub processes: Vec<String>,
 }
 
@@ -145,7 +145,7 @@ pub struct ApiServer {
 /// A command-line setting, written as `--flag=value`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setting {
-    /// `etcd` or `kube-apiserver`.
+    /// Such as `etcd` or `kube-apiserver`.
     pub program: String,
     /// The name of the flag, without dashes.
     pub flag: String,

@@ -39,7 +39,7 @@ use volumes::{Unbound, Volumes};
 /// The default `clientConnection`. Events have a limit of their own.
 const RATE_LIMIT: RateLimit = RateLimit::per_second(50, 100);
 /// The `schedulerName` that this scheduler serves.
-const NAME: &str = "default-scheduler";
+pub(crate) const NAME: &str = "default-scheduler";
 
 /// A running scheduler's caches.
 pub struct Scheduler {
@@ -53,7 +53,7 @@ pub struct Scheduler {
 }
 
 impl Scheduler {
-    /// Starts the scheduler in the client's process.
+    /// Starts the informers in the client's process. Pods are queued, but not scheduled yet.
     pub fn start(api: &Client, host: &str) -> Rc<Scheduler> {
         let queue = Rc::new(SchedulingQueue::new(api.sim()));
         let q = queue.clone();
@@ -80,8 +80,6 @@ impl Scheduler {
         });
         s.nodes.start();
         s.pods.start();
-        let me = s.clone();
-        api.process().spawn(async move { me.run().await });
         s
     }
 
@@ -146,10 +144,16 @@ impl Scheduler {
         }
     }
 
-    async fn run(self: Rc<Scheduler>) {
+    /// Waits for the first list of every informer.
+    pub(crate) async fn synced(&self) {
         self.nodes.synced().await;
         self.pods.synced().await;
         self.volumes.synced().await;
+    }
+
+    /// Schedules Pods forever.
+    pub(crate) async fn run(self: Rc<Scheduler>) {
+        self.synced().await;
         loop {
             let key = self.queue.next().await;
             let Some(pod) = self.pods.get(&key) else {
