@@ -26,7 +26,7 @@ type Script struct {
 }
 
 var keys = map[string]string{
-	"world": "", "members": "1", "nodes": "0", "controllers": "off",
+	"world": "", "members": "1", "nodes": "0", "controllers": "off", "leader-elect": "off",
 	"apiserver-flags": "", "etcd-flags": "", "encryption-config": "", "certificates": "off",
 }
 

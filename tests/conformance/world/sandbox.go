@@ -90,8 +90,10 @@ func SetUp(work string) error {
 			return fmt.Errorf("mounting %s: %w", m.target, err)
 		}
 	}
-	if err := os.Symlink(filepath.Join(work, "servers", "kube-apiserver.log"), "/var/log/kube-apiserver.log"); err != nil {
-		return err
+	for _, log := range []string{"kube-apiserver.log", "kube-controller-manager.log", "kube-scheduler.log"} {
+		if err := os.Symlink(filepath.Join(work, "servers", log), "/var/log/"+log); err != nil {
+			return err
+		}
 	}
 	if err := syscall.Sethostname([]byte(HostName)); err != nil {
 		return err

@@ -26,6 +26,7 @@ type Options struct {
 	Members        int
 	Nodes          int
 	Controllers    bool
+	LeaderElect    bool // the controller manager and the scheduler hold Leases, and are restarted when they exit
 	APIServerFlags []string
 	EtcdFlags      []string
 	Encryption     string // text of an EncryptionConfiguration
@@ -265,15 +266,43 @@ func (s *Servers) ready() error {
 	return s.await("kube-apiserver", 240*time.Second, func() bool { return answer("https://127.0.0.1:6443/readyz") == "ok" })
 }
 
+// startComponent starts the controller manager or the scheduler. With leader election, it starts the program again
+// after each exit, with a kubelet's back-off.
+func (s *Servers) startComponent(o Options, program string, args ...string) error {
+	start := func() (*exec.Cmd, error) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		return s.start(program, program, append(args, fmt.Sprintf("--leader-elect=%t", o.LeaderElect))...)
+	}
+	running, err := start()
+	if err != nil || !o.LeaderElect {
+		return err
+	}
+	go func() {
+		for backoff := 10 * time.Second; ; backoff *= 2 {
+			_ = running.Wait() // its log says why it exited
+			time.Sleep(backoff)
+			if running, err = start(); err != nil {
+				fmt.Fprintln(os.Stderr, "restarting", program, err)
+				return
+			}
+		}
+	}()
+	return nil
+}
+
 func (s *Servers) controllers(o Options) error {
-	if _, err := s.start("controller-manager", "kube-controller-manager", "--leader-elect=false", "--secure-port=10257",
+	// With these two CA files, which kubeadm also passes, the controller manager starts without reading from etcd.
+	ca := filepath.Join(s.dir, "certs", "apiserver.crt")
+	if err := s.startComponent(o, "kube-controller-manager", "--secure-port=10257",
 		"--bind-address=127.0.0.1", "--cert-dir="+filepath.Join(s.dir, "kcm"), "--kubeconfig="+kubeconfig, "--authentication-kubeconfig="+kubeconfig,
 		"--authorization-kubeconfig="+kubeconfig, "--use-service-account-credentials=true", "--controllers=*,-nodeipam",
-		"--service-account-private-key-file="+filepath.Join(s.dir, "sa.key"), "--root-ca-file="+filepath.Join(s.dir, "certs", "apiserver.crt"),
+		"--service-account-private-key-file="+filepath.Join(s.dir, "sa.key"), "--root-ca-file="+ca,
+		"--client-ca-file="+ca, "--requestheader-client-ca-file="+ca,
 	); err != nil {
 		return err
 	}
-	if _, err := s.start("scheduler", "kube-scheduler", "--leader-elect=false", "--secure-port=10259", "--bind-address=127.0.0.1",
+	if err := s.startComponent(o, "kube-scheduler", "--secure-port=10259", "--bind-address=127.0.0.1",
 		"--cert-dir="+filepath.Join(s.dir, "sched"), "--kubeconfig="+kubeconfig, "--authentication-kubeconfig="+kubeconfig,
 		"--authorization-kubeconfig="+kubeconfig); err != nil {
 		return err

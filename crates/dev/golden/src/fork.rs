@@ -15,7 +15,9 @@ pub(crate) fn replay_all(
 ) {
     let mut worlds: Vec<(Config, Vec<usize>)> = Vec::new();
     for (at, script) in scripts.iter().enumerate() {
-        match replay::config(script).map(|config| Config { profile, ..config }) {
+        match replay::config(script)
+            .map(|config| if config.leader_elect { config } else { Config { profile, ..config } })
+        {
             Ok(config) => match worlds.iter_mut().find(|(c, _)| *c == config) {
                 Some((_, indexes)) => indexes.push(at),
                 None => worlds.push((config, vec![at])),

@@ -109,7 +109,10 @@ impl Replay {
 pub(crate) fn config(script: &Script) -> Result<Config, String> {
     let number =
         |key: &str| script.get(key).parse::<u8>().map_err(|_| format!("{key}: {:?}", script.get(key)));
+    let leader_elect = script.get("leader-elect") == "on";
     Ok(Config {
+        leader_elect,
+        profile: if leader_elect { Profile::Kubeadm } else { Profile::Basic },
         members: number("members")?,
         nodes: number("nodes")?.into(),
         controllers: script.get("controllers") == "on",

@@ -24,11 +24,12 @@ pub struct Script {
     pub steps: Vec<Step>,
 }
 
-const DIRECTIVES: [(&str, &str); 8] = [
+const DIRECTIVES: [(&str, &str); 9] = [
     ("world", ""),
     ("members", "1"),
     ("nodes", "0"),
     ("controllers", "off"),
+    ("leader-elect", "off"),
     ("apiserver-flags", ""),
     ("etcd-flags", ""),
     ("encryption-config", ""),

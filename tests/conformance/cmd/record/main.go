@@ -186,7 +186,7 @@ func options(s *script.Script) (world.Options, error) {
 	return world.Options{
 		Kube: s.Get("world") == "kube", Members: members, Nodes: nodes, Controllers: s.Get("controllers") == "on",
 		APIServerFlags: strings.Fields(s.Get("apiserver-flags")), EtcdFlags: strings.Fields(s.Get("etcd-flags")),
-		Encryption: s.Get("encryption-config"),
+		Encryption: s.Get("encryption-config"), LeaderElect: s.Get("leader-elect") == "on",
 	}, nil
 }
 
