@@ -131,6 +131,15 @@ pub(crate) struct Call {
     started: bool,
 }
 
+impl Drop for Call {
+    /// Counts a call that its client has cancelled before the final status.
+    fn drop(&mut self) {
+        if self.stream != 0 {
+            self.count_handled(wire::rpc::Code::Canceled.name());
+        }
+    }
+}
+
 struct ActiveCall {
     tx: mpsc::UnboundedSender<Result<Incoming, Status>>,
     messages: MessageReader,
@@ -168,7 +177,8 @@ async fn connection(m: Rc<Member>, conn: Conn) {
         }
         // Forgetting finished calls only once their number may have doubled keeps the cost per frame constant.
         if calls.len() > 2 * open_calls {
-            calls.retain(|_, c| !c.tx.is_closed());
+            // A call whose request is complete can still be cancelled.
+            calls.retain(|_, call| futures::FutureExt::now_or_never(&mut call.task).is_none());
             open_calls = calls.len();
         }
     }

@@ -41,6 +41,8 @@ pub(super) struct ProposalGuard<'a> {
     m: &'a Member,
     id: u64,
     pending: bool,
+    /// Set until the result arrives, so that a deadline or a cancellation also counts as a failure.
+    has_failed: bool,
 }
 
 impl ProposalGuard<'_> {
@@ -75,6 +77,9 @@ impl Drop for ProposalGuard<'_> {
         self.m.wait.borrow_mut().remove(&self.id);
         let span = self.m.shared.append_spans.borrow_mut().remove(&self.id);
         drop(span);
+        if self.has_failed {
+            self.m.metrics.proposals_failed.inc();
+        }
         if self.pending {
             self.m.metrics.proposals_pending.dec();
         }
@@ -87,7 +92,7 @@ impl Member {
         let (tx, rx) = oneshot::channel();
         self.wait.borrow_mut().insert(id, tx);
         self.sim.journal().propose(id);
-        (ProposalGuard { m: self, id, pending: false }, rx)
+        (ProposalGuard { m: self, id, pending: false, has_failed: false }, rx)
     }
 
     /// Proposes a request without a user identity.
@@ -135,28 +140,26 @@ impl Member {
         }
         let (mut waiting, mut rx) = self.register_proposal(id);
         let start = self.sim.now();
+        waiting.has_failed = true;
         waiting.trace_proposal(ctx, || data.clone()).await;
         let left = |m: &Member| (start + m.config.request_timeout()).since(m.sim.now());
         let known = self.raft.soft.until(|| self.raft.lead.get() != raft::NONE);
         if self.sim.timeout(left(self), known).await.is_err() {
-            self.metrics.proposals_failed.inc();
             return Err(Status::new(Code::DeadlineExceeded, "context deadline exceeded"));
         }
         waiting.trace_append(ctx).await;
         if let Err(e) = self.node.borrow_mut().propose(data) {
-            self.metrics.proposals_failed.inc();
             return Err(Status::new(Code::Unknown, e.to_string()));
         }
         self.raft.wake.notify();
         self.metrics.proposals_pending.inc();
         waiting.pending = true;
-        match self.sim.timeout(left(self), &mut rx).await {
+        let result = self.sim.timeout(left(self), &mut rx).await;
+        waiting.has_failed = result.is_err();
+        match result {
             Ok(Ok(outcome)) => outcome,
             Ok(Err(_)) => Err(errors::STOPPED.into()),
-            Err(_) => {
-                self.metrics.proposals_failed.inc();
-                Err(self.timeout_error(start).into())
-            }
+            Err(_) => Err(self.timeout_error(start).into()),
         }
     }
 
