@@ -251,6 +251,11 @@ impl ApiServerSupervisor {
         self.program.missed_restore.get() && self.program.is_running()
     }
 
+    /// Reports whether the server is running with a provider that needs the KMS plugin.
+    pub fn uses_kms(&self) -> bool {
+        self.with_server(|server| kms_socket(&server.encryption_config())).flatten().is_some()
+    }
+
     /// The server's process.
     pub fn process(&self) -> &Process {
         &self.program.process

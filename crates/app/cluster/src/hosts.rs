@@ -74,6 +74,11 @@ impl World {
             } else {
                 controllers.crash(&kubelet)
             };
+            controllers
+                .nodes()
+                .iter()
+                .filter(|node| node.name == name)
+                .for_each(|node| node.runtime.power_off());
         }
         for process in &host.processes {
             match (self.static_pod(process), self.member_index(process)) {

@@ -259,6 +259,11 @@ impl World {
         Daemon::ALL.into_iter().filter_map(|daemon| self.static_pod(daemon.name()))
     }
 
+    /// Reports whether a process is down because it has lost its Lease, which is the only reason for a daemon to exit.
+    pub fn has_lost_lease(&self, process: &str) -> bool {
+        self.daemon_pods().any(|pod| pod.name() == process && pod.failed_while_running())
+    }
+
     /// Returns the static Pod that runs a process, if one does.
     pub fn static_pod(&self, process: &str) -> Option<&Rc<StaticPod>> {
         self.static_pods().find(|pod| pod.name() == process)

@@ -1,6 +1,7 @@
 //! Queries that views subscribe to, and their results. Results contain data and upstream's names; the page
 //! supplies the translated text. In a query, a `trace` of `None` means the followed request.
 
+pub mod availability;
 pub mod cache;
 pub mod cache_request;
 mod cluster;

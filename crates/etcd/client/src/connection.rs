@@ -13,7 +13,7 @@ use core::net::IpAddr;
 use core::task::{Poll, Waker};
 use core::time::Duration;
 use futures::channel::mpsc;
-use sim::{Conn, ConnectError, Ctx, Process, Rng, Sim};
+use sim::{Conn, ConnectError, Ctx, Process, Rng, Sim, Time};
 use std::collections::BTreeMap;
 use std::rc::{Rc, Weak};
 use tls::{ClientConfig, DialError, HandshakeError};
@@ -27,7 +27,17 @@ const MAX_DELAY: Duration = Duration::from_secs(120);
 enum State {
     Connecting,
     Ready(Rc<Channel>),
-    Failed(String),
+    /// The error, and the time of the next attempt.
+    Failed(String, Time),
+}
+
+/// The state of a client's connection to one endpoint.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Connection {
+    /// It leads to this process, which gets its share of the calls whether or not it can serve them.
+    Open(String),
+    /// The next attempt to connect is at this time.
+    Pending(Time),
 }
 
 struct Endpoint {
@@ -128,9 +138,18 @@ impl Endpoints {
             return None;
         }
         list.iter().rev().find_map(|e| match &e.state {
-            State::Failed(text) => Some(text.clone()),
+            State::Failed(text, _) => Some(text.clone()),
             _ => None,
         })
+    }
+
+    pub(crate) fn connections(&self) -> Vec<Connection> {
+        let describe = |endpoint: &Endpoint| match &endpoint.state {
+            State::Connecting => Connection::Pending(self.sim.now()),
+            State::Ready(channel) => Connection::Open(channel.conn.peer().to_owned()),
+            State::Failed(_, retry) => Connection::Pending(*retry),
+        };
+        self.list.borrow().iter().map(describe).collect()
     }
 
     fn set(&self, index: usize, state: State) {
@@ -200,7 +219,7 @@ async fn keep_connected(endpoints: Weak<Endpoints>, sim: Sim, process: Process, 
                 failures = (failures + 1).min(32);
                 let jitter = this.rng.below(401) as u32; // 0.8 to 1.2
                 let delay = delay * (800 + jitter) / 1000;
-                this.set(index, State::Failed(text));
+                this.set(index, State::Failed(text, sim.now() + delay));
                 drop(this);
                 sim.sleep(delay).await;
             }

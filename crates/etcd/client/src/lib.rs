@@ -23,6 +23,7 @@ mod traced_call;
 mod urls;
 mod watch;
 
+pub use connection::Connection;
 pub use lease::KeepAlive;
 pub use retry::{FailedAttempt, RetryPolicy};
 pub use stream::Stream;
@@ -132,6 +133,11 @@ impl Client {
     /// Returns grpc-go's message for a failed connection attempt, or `None` if any endpoint is connected.
     pub fn connection_error(&self) -> Option<String> {
         self.endpoints.error()
+    }
+
+    /// Returns the state of the connection to each endpoint.
+    pub fn connections(&self) -> Vec<Connection> {
+        self.endpoints.connections()
     }
 
     /// Reports whether the connections use TLS.

@@ -182,6 +182,21 @@ impl Cluster {
         self.shared.slot(index).running.borrow().as_ref().map(|m| m.raft.applied_term.get())
     }
 
+    /// Reports whether a member is running and knows of an alarm of this kind.
+    pub fn has_alarm(&self, index: usize, kind: wire::etcdserverpb::AlarmType) -> bool {
+        self.shared
+            .slot(index)
+            .running
+            .borrow()
+            .as_ref()
+            .is_some_and(|m| m.alarms.borrow().iter().any(|(_, raised)| *raised == kind as i32))
+    }
+
+    /// Reports whether a member is running with authentication enabled.
+    pub fn requires_authentication(&self, index: usize) -> bool {
+        self.shared.slot(index).running.borrow().as_ref().is_some_and(|m| m.auth.borrow().enabled())
+    }
+
     /// Reports whether `id` is in [`Cluster::membership`]. `None` if no member runs.
     pub fn has_member(&self, id: u64) -> Option<bool> {
         Some(self.membership()?.1.iter().any(|member| member.id == id))

@@ -117,6 +117,16 @@ impl<T: ApiType> Informer<T> {
         self.0.synced.get()
     }
 
+    /// Returns `None` while it watches, and otherwise the time of its next attempt or of the one in progress.
+    pub fn retry_at(&self) -> Option<sim::Time> {
+        self.0.retry_at.get()
+    }
+
+    /// Reports whether it was created by [`Informer::metadata_only`].
+    pub fn is_metadata_only(&self) -> bool {
+        self.0.metadata_only
+    }
+
     /// Returns whether the cache has reached resourceVersion `version`.
     pub fn has_seen(&self, version: u64) -> bool {
         self.0.resource_version.get() >= version

@@ -14,7 +14,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::object::Struct;
 use apimachinery::types::ApiKind;
 use apimachinery::types::metav1::PartialObjectMetadata;
-use sim::{Cause, Duration, Origin};
+use sim::{Cause, Duration, Origin, Time};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wire::http::escape;
@@ -34,11 +34,13 @@ pub(crate) struct Reflector {
     /// The kind of the stored objects.
     pub kind: Gvk,
     field_selector: String,
-    metadata_only: bool,
+    pub metadata_only: bool,
     pub store: RefCell<Store>,
     pub listed: Cell<u64>,
     handlers: Rc<RefCell<Vec<Handler>>>,
     pub synced: Cell<bool>,
+    /// Set while it has no watch: the time of its next attempt, or of the one in progress.
+    pub retry_at: Cell<Option<Time>>,
     pub resource_version: Cell<u64>,
     sync_waiters: RefCell<Vec<Rc<Signal>>>,
 }
@@ -59,6 +61,7 @@ impl Reflector {
             listed: Cell::new(0),
             handlers,
             synced: Cell::new(false),
+            retry_at: Cell::new(Some(Time::ZERO)),
             resource_version: Cell::new(0),
             sync_waiters: RefCell::default(),
         })
@@ -108,7 +111,9 @@ impl Reflector {
                 Err(_) => {}
             }
             let jitter = self.rng().below(delay.as_millis().try_into().unwrap_or(u64::MAX));
-            self.api.sim().sleep(delay + Duration::from_millis(jitter)).await;
+            let wait = delay + Duration::from_millis(jitter);
+            self.retry_at.set(Some(self.api.sim().now() + wait));
+            self.api.sim().sleep(wait).await;
             delay = (delay * 2).min(MAX_DELAY);
         }
     }
@@ -152,6 +157,9 @@ impl Reflector {
         let accept = if self.metadata_only { ACCEPT_METADATA } else { ACCEPT_PROTOBUF };
         let mut watch = Watch::new(self.api.watch(&target, accept).await?);
         let mut initial = version.is_none().then(Objects::new);
+        if initial.is_none() {
+            self.retry_at.take();
+        }
         let mut version = version.unwrap_or_default();
         while let Some(event) = watch.next().await? {
             let (Event::Changed(object) | Event::Deleted(object) | Event::Bookmark(object)) = &event;
@@ -170,6 +178,7 @@ impl Reflector {
                     {
                         self.observe_version(&version);
                         self.replace(objects);
+                        self.retry_at.take();
                     }
                 }
                 (Some(objects), Event::Deleted(object)) => drop(objects.remove(&key_of(&object))),

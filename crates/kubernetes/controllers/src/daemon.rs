@@ -11,7 +11,7 @@ use crate::manager::Manager;
 use crate::scheduler::{self, Scheduler};
 use apimachinery::klog;
 use kube_client::leader_election::{Candidate, LeaderElector, Leadership, Log, Periods};
-use kube_client::{Client, CoreRecorder, Identity};
+use kube_client::{Client, CoreRecorder, Identity, Informer};
 use sim::{Process, Rng};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -182,6 +182,20 @@ impl Instance {
     /// Returns its state in the election, or `None` if it takes part in none.
     pub fn leadership(&self) -> Option<Leadership> {
         self.elector.get().map(LeaderElector::leadership)
+    }
+
+    /// Returns the informers that it has started.
+    pub fn informers(&self) -> Vec<Informer> {
+        self.scheduler
+            .get()
+            .map(|s| s.informers())
+            .or(self.manager.get().map(Manager::informers))
+            .unwrap_or_default()
+    }
+
+    /// Reports whether it is a scheduler that knows no node for an ordinary Pod.
+    pub fn lacks_nodes(&self) -> bool {
+        self.scheduler.get().is_some_and(|s| !s.has_schedulable_node())
     }
 
     /// Reports whether it has done its part in starting a cluster of this many worker nodes.

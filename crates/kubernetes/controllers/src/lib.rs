@@ -14,7 +14,7 @@ pub mod scheduler;
 pub use daemon::{Daemon, Election, Instance};
 
 use kube_client::{Client, Identity};
-use kubelet::{Host, Images, Kubelet, Profile, Settings};
+use kubelet::{Host, Kubelet, Profile, Runtime, Settings};
 use sim::{Duration, Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -153,12 +153,22 @@ impl Default for Config {
 
 enum Component {
     Daemon(Daemon, Option<Rc<Instance>>),
-    Kubelet { index: u32, images: Images, host: Option<Rc<dyn Host>>, running: Option<Rc<Kubelet>> },
+    Kubelet { index: u32, runtime: Rc<Runtime>, host: Option<Rc<dyn Host>>, running: Option<Rc<Kubelet>> },
 }
 
 struct Running {
     process: Process,
     component: Component,
+}
+
+/// A machine that has a kubelet.
+pub struct Node {
+    /// The name of its Node object.
+    pub name: String,
+    /// The kubelet's process, which may be down.
+    pub kubelet: Process,
+    /// Its containers.
+    pub runtime: Rc<Runtime>,
 }
 
 /// A shared handle to the running components.
@@ -184,10 +194,10 @@ impl Controllers {
             }
         }
         for index in 1..=config.nodes {
-            let images = Images::default();
+            let runtime = Rc::default();
             push(
                 &format!("kubelet@node-{index}"),
-                Component::Kubelet { index, images, host: None, running: None },
+                Component::Kubelet { index, runtime, host: None, running: None },
             );
         }
         let me = Controllers {
@@ -235,8 +245,7 @@ impl Controllers {
         let mut components = self.components.borrow_mut();
         let index =
             components.iter().filter(|c| matches!(c.component, Component::Kubelet { .. })).count() as u32 + 1;
-        let component =
-            Component::Kubelet { index, images: Images::default(), host: Some(host), running: None };
+        let component = Component::Kubelet { index, runtime: Rc::default(), host: Some(host), running: None };
         components.push(Running { process: sim.process(&name), component });
         let last = components.len() - 1;
         drop(components);
@@ -252,6 +261,19 @@ impl Controllers {
     pub fn is_kubelet(&self, name: &str) -> bool {
         let is_kubelet = |c: &Running| matches!(c.component, Component::Kubelet { .. });
         self.components.borrow().iter().any(|c| c.process.name() == name && is_kubelet(c))
+    }
+
+    /// Returns every node that has a kubelet: the workers, and then the control plane hosts.
+    pub fn nodes(&self) -> Vec<Node> {
+        let node = |c: &Running| match &c.component {
+            Component::Kubelet { running: Some(kubelet), runtime, .. } => Some(Node {
+                name: kubelet.name().to_owned(),
+                kubelet: c.process.clone(),
+                runtime: runtime.clone(),
+            }),
+            _ => None,
+        };
+        self.components.borrow().iter().filter_map(node).collect()
     }
 
     /// Returns a component's process, to pause or resume it.
@@ -306,7 +328,7 @@ impl Controllers {
                 *instance =
                     Some(Instance::start(*daemon, process, &self.addr, Config::clone(&self.config), None));
             }
-            Component::Kubelet { index, images, host, running } => {
+            Component::Kubelet { index, runtime, host, running } => {
                 let (name, profile) = match host {
                     Some(host) => (host.name(), Profile::Full),
                     None => (format!("node-{index}"), self.config.kubelet),
@@ -318,7 +340,7 @@ impl Controllers {
                 let identity = Identity::Certificate(format!("CN=system:node:{name},O=system:nodes"));
                 let api = Client::new(process, &self.addr, agent, identity);
                 let settings = Settings { profile, image_pull: self.config.image_pull };
-                *running = Some(Kubelet::start(&api, &name, *index, settings, images.clone(), host.clone()));
+                *running = Some(Kubelet::start(&api, &name, *index, settings, runtime.clone(), host.clone()));
             }
         }
     }

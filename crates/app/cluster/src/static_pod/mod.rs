@@ -97,8 +97,8 @@ pub struct StaticPod {
     on_change: RefCell<Option<ChangeHandler>>,
     /// The time of the last failure and the delay that followed it.
     backoff: Cell<Option<(Time, Duration)>>,
-    /// The task that waits for the back-off to end.
-    retry: RefCell<Option<Task<()>>>,
+    /// When the back-off ends, and the task that waits for that.
+    retry: RefCell<Option<(Time, Task<()>)>>,
     /// The settings of the last valid manifest that are not modelled.
     not_modelled: RefCell<Vec<UnmodelledSetting>>,
     on_not_modelled: RefCell<Option<WarningHandler>>,
@@ -224,7 +224,7 @@ impl StaticPod {
     fn reset(&self) {
         self.error.take();
         self.backoff.take();
-        self.retry.take().inspect(|task| task.abort());
+        self.retry.take().inspect(|(_, task)| task.abort());
     }
 
     /// Starts the program, unless it is running, has no manifest or its host is stopped.
@@ -281,7 +281,7 @@ impl StaticPod {
             pod.retry.take();
             let _ = pod.start(); // the error is logged
         });
-        self.retry.replace(Some(retry)).inspect(|task| task.abort());
+        self.retry.replace(Some((self.sim.now() + delay, retry))).inspect(|(_, task)| task.abort());
     }
 
     /// Reports whether the program is started again after it has failed.
@@ -328,6 +328,18 @@ impl StaticPod {
     /// Reports whether a signal has ended the program, and the kubelet is about to start it again.
     pub fn is_restarting(&self) -> bool {
         self.retry.borrow().is_some() && self.error().is_none() && !self.is_kubelet_down()
+    }
+
+    /// Returns the time until the kubelet starts the program again, if it is going to.
+    pub fn restart_in(&self) -> Option<Duration> {
+        let is_due = !self.program.is_running() && !self.is_kubelet_down();
+        self.retry.borrow().as_ref().filter(|_| is_due).map(|(at, _)| at.since(self.sim.now()))
+    }
+
+    /// Reports whether the program is down after an error that was not one of its manifest or flags.
+    pub(crate) fn failed_while_running(&self) -> bool {
+        self.error().is_some()
+            && self.latest().is_some_and(|run| run.exit().is_some_and(|(end, _)| end > run.started))
     }
 
     /// Reads the container from the manifest.

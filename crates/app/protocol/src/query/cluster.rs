@@ -34,6 +34,8 @@ pub struct Cluster {
     pub safeguards: trace::Safeguards,
     /// The programs outside the simulation that have a watch or a delay, sorted by name.
     pub programs: Vec<Program>,
+    /// What works now.
+    pub availability: super::availability::Availability,
 }
 
 /// A program outside the simulation.
@@ -266,6 +268,8 @@ pub struct Process {
     pub paused: bool,
     /// Whether it is ready, or why not.
     pub state: ProcessState,
+    /// In [`Cluster::processes`], the seconds until the kubelet starts it again, rounded up.
+    pub restart_in: Option<u64>,
 }
 
 /// Whether a [`Process`] does its work.

@@ -1,5 +1,6 @@
 //! Members, processes and links.
 
+use super::availability::{self, seconds};
 use crate::raft_state::{MAX_LOG_ENTRIES, entry};
 use cluster::{ApiServerSupervisor, RosterEntry, Slot, World};
 use protocol::query::{
@@ -15,7 +16,13 @@ pub(super) fn row(process: &sim::Process, ready: bool) -> Process {
         (true, false) if ready => ProcessState::Ready,
         (true, false) => ProcessState::Starting,
     };
-    Process { name: process.name().to_owned(), alive: process.alive(), paused: process.paused(), state }
+    Process {
+        name: process.name().to_owned(),
+        alive: process.alive(),
+        paused: process.paused(),
+        state,
+        restart_in: None,
+    }
 }
 
 /// Returns the prefix that each configured resource is written with, such as `k8s:enc:aescbc:v1:key1:`.
@@ -109,6 +116,11 @@ pub(super) fn cluster(
     }
     out.apiservers = super::apiservers::apiservers(world);
     out.processes.extend(out.apiservers.iter().map(|server| server.process.clone()));
+    out.processes.extend(world.kms_plugin().map(|plugin| row(plugin.process(), true)));
+    if let Some(controllers) = world.controllers() {
+        let all = controllers.names().into_iter().filter_map(|n| controllers.process(&n));
+        out.processes.extend(all.map(|p| row(&p, true)));
+    }
     out.encryption = selected.and_then(|server| server.with_server(writing_providers)).unwrap_or_default();
     for pod in world.static_pods() {
         for setting in pod.not_modelled() {
@@ -119,7 +131,9 @@ pub(super) fn cluster(
         }
         // The manifest of a member that the cluster does not have is not missing.
         let is_listed = out.processes.iter().any(|process| process.name == pod.name());
-        let causes = pod.outages().into_iter().filter(|_| is_listed || pod.has_manifest());
+        let is_expected = is_listed || pod.has_manifest();
+        // A lost Lease needs no repair of the Pod, and is reported with what works now.
+        let causes = pod.outages().into_iter().filter(|_| is_expected && !world.has_lost_lease(pod.name()));
         out.outages.extend(causes.map(|cause| Outage { process: pod.name().to_owned(), cause }));
     }
     let stale = world.apiservers().iter().filter(|server| server.missed_restore());
@@ -129,11 +143,6 @@ pub(super) fn cluster(
     out.outages.extend(cluster_id_mismatch(world));
     if out.outages.is_empty() {
         out.outages.extend(stale);
-    }
-    out.processes.extend(world.kms_plugin().map(|plugin| row(plugin.process(), true)));
-    if let Some(controllers) = world.controllers() {
-        let all = controllers.names().into_iter().filter_map(|n| controllers.process(&n));
-        out.processes.extend(all.map(|p| row(&p, true)));
     }
     let names: Vec<String> = out.members.iter().map(|m| m.name.clone()).collect();
     let latency = sim::latency::PEER_LINK.as_nanos() as u64;
@@ -151,5 +160,9 @@ pub(super) fn cluster(
             });
         }
     }
+    for process in out.processes.iter_mut().filter(|process| !process.alive) {
+        process.restart_in = world.static_pod(&process.name).and_then(|pod| pod.restart_in()).map(seconds);
+    }
+    out.availability = availability::of(world, &out, selected);
     out
 }

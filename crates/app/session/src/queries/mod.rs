@@ -1,6 +1,7 @@
 //! Evaluates the page's queries. A query only reads: it sends no request and draws no randomness.
 
 mod apiservers;
+mod availability;
 pub mod census;
 mod cluster_events;
 pub mod diagnostics;

@@ -52,7 +52,6 @@ fn message_log(world: &World, count: usize, heartbeats: bool) -> Vec<sim::Messag
 pub(super) fn messages(world: &World, count: u16, heartbeats: bool) -> Messages {
     let net = world.sim().net();
     let log = message_log(world, usize::from(count), heartbeats);
-    let rule = |r: sim::HoldRule| HoldRule { from: r.from, to: r.to, kind: r.kind };
     Messages {
         now: world.sim().now().0,
         list: log.iter().map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.status, &m.body)).collect(),
@@ -64,9 +63,14 @@ pub(super) fn messages(world: &World, count: u16, heartbeats: bool) -> Messages 
                 message(h.id, &p.from, &p.to, p.kind, h.sent, DeliveryStatus::Held, &p.body)
             })
             .collect(),
-        rules: net.hold_rules().into_iter().map(rule).collect(),
+        rules: hold_rules(world),
         timers: timers(world),
     }
+}
+
+pub(super) fn hold_rules(world: &World) -> Vec<HoldRule> {
+    let rule = |r: sim::HoldRule| HoldRule { from: r.from, to: r.to, kind: r.kind };
+    world.sim().net().hold_rules().into_iter().map(rule).collect()
 }
 
 /// Returns the newest message in each direction of each link, among the latest 64.

@@ -134,6 +134,11 @@ impl ApiServer {
         self.deps.etcd.connection_error().filter(|_| !self.health.etcd_checked.get())
     }
 
+    /// Returns the state of its connection to each of `--etcd-servers`.
+    pub fn etcd_connections(&self) -> Vec<etcd_client::Connection> {
+        self.deps.etcd.connections()
+    }
+
     /// Returns the flags that the server was started with.
     pub fn flags(&self) -> &Flags {
         &self.deps.flags

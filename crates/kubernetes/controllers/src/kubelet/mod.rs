@@ -10,19 +10,21 @@ mod mirror;
 mod node;
 mod pod;
 mod program;
+mod runtime;
 mod status;
 #[cfg(test)]
 mod tests;
 mod volumes;
 
 pub use mirror::{Host, StaticPodStatus, container_id, static_pod_hash};
+pub use runtime::Runtime;
 pub use status::{ContainerState, Containers, PodRuntime, RestartHistory, pod_status};
 
 use apimachinery::types::corev1::Pod;
 use kube_client::{Change, Client, CoreRecorder, Informer, RateLimit, Signal};
 use sim::{Cause, Duration};
 use std::cell::{Cell, RefCell};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The default `kubeAPIQPS` and `kubeAPIBurst`, and likewise `eventRecordQPS` and `eventBurst`.
@@ -48,9 +50,6 @@ pub struct Settings {
     pub image_pull: Duration,
 }
 
-/// Images on a node; they outlive its kubelet.
-pub type Images = Rc<RefCell<BTreeSet<String>>>;
-
 /// The state of one Pod worker.
 pub(crate) struct Worker {
     pod: RefCell<Pod>,
@@ -68,7 +67,7 @@ pub struct Kubelet {
     index: u32,
     settings: Settings,
     recorder: Option<CoreRecorder>,
-    images: Images,
+    runtime: Rc<Runtime>,
     /// Raised when the Node's stored status is out of date.
     status_changed: Signal,
     /// The pulls that the Node's status has yet to report.
@@ -91,7 +90,7 @@ impl Kubelet {
         name: &str,
         index: u32,
         settings: Settings,
-        images: Images,
+        runtime: Rc<Runtime>,
         host: Option<Rc<dyn Host>>,
     ) -> Rc<Kubelet> {
         let full = settings.profile == Profile::Full;
@@ -101,7 +100,7 @@ impl Kubelet {
             index,
             settings,
             recorder: full.then(|| CoreRecorder::new(&api.with_rate_limit(RATE_LIMIT), "kubelet", name)),
-            images,
+            runtime,
             status_changed: Signal::default(),
             pulls: RefCell::default(),
             workers: RefCell::default(),
@@ -132,6 +131,11 @@ impl Kubelet {
     /// Returns whether the Node is registered and ready, and its mirror Pods have been synced once.
     pub fn registered(&self) -> bool {
         self.registered.get()
+    }
+
+    /// Returns the name of its Node.
+    pub fn name(&self) -> &str {
+        &self.name
     }
 
     fn full(&self) -> bool {

@@ -74,6 +74,7 @@ impl Kubelet {
         self.registered.set(self.host.is_none());
         self.pods.start();
         self.watch_node();
+        self.api.process().spawn(self.clone().stop_orphans());
         let mut last_report = self.api.sim().now();
         loop {
             let left = REPORT.saturating_sub(self.api.sim().now().since(last_report));
@@ -209,9 +210,10 @@ impl Kubelet {
                 *c = fresh;
             }
         }
-        if !self.images.borrow().is_empty() {
-            status
-                .set_images(self.images.borrow().iter().map(|name| ContainerImage::new().with_names([name])));
+        if !self.runtime.images.borrow().is_empty() {
+            status.set_images(
+                self.runtime.images.borrow().iter().map(|name| ContainerImage::new().with_names([name])),
+            );
         }
         let path = Resource::of::<Node>().path("", &self.name, "status") + TIMEOUT;
         let patch = Body::strategic_merge_patch(&crate::patch::status(node.status(), &status));

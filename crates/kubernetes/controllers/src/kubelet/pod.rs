@@ -63,6 +63,7 @@ impl Kubelet {
         if self.full() {
             rt.host = self.node_address();
         }
+        self.runtime.record(&pod, &rt);
         if fresh && !w.ending() {
             // A Pod interrupted during startup terminates like a running one.
             let _ = self.start_pod(&w, &mut rt).await;
@@ -93,6 +94,12 @@ impl Kubelet {
             self.push(&w, &rt).await;
         }
         self.stop_pod(&w, &mut rt).await;
+    }
+
+    /// Stops the containers of the Pods that were deleted while no kubelet ran.
+    pub(super) async fn stop_orphans(self: Rc<Kubelet>) {
+        self.pods.synced().await;
+        self.runtime.retain(|uid| self.workers.borrow().contains_key(uid));
     }
 
     /// Handles spec changes, and keeps the Ready condition true to `rt`, until the Pod terminates.
@@ -257,7 +264,7 @@ impl Kubelet {
     async fn pull(&self, w: &Worker, pod: &Pod, c: &Container, list: &str) -> Result<(), Interrupted> {
         let image = c.image();
         let full = full_image_name(image);
-        let cached = self.images.borrow().contains(&full);
+        let cached = self.runtime.images.borrow().contains(&full);
         let policy = match c.image_pull_policy() {
             "" if full.ends_with(":latest") => "Always",
             "" => "IfNotPresent",
@@ -279,7 +286,7 @@ impl Kubelet {
             );
             self.event(pod, c, list, true, "Pulled", &text);
         }
-        if self.images.borrow_mut().insert(full) {
+        if self.runtime.images.borrow_mut().insert(full) {
             self.pulls.borrow_mut().merge(&self.api.sim().cause());
             self.status_changed.raise();
         }
@@ -315,7 +322,7 @@ impl Kubelet {
         }
         rt.stopped = true;
         if w.gone.get() {
-            return;
+            return self.runtime.record(&pod, rt);
         }
         self.push(w, rt).await;
         self.api.sim().defer(CLEAN_UP, Origin::Timer).await;
@@ -344,6 +351,7 @@ impl Kubelet {
 
     /// Writes the status, retrying until it succeeds or the Pod is gone.
     async fn push(&self, w: &Worker, rt: &PodRuntime) {
+        self.runtime.record(&w.pod(), rt);
         while !w.gone.get() {
             match self.try_push(w, rt).await {
                 Err(f) if f.code == 0 || f.code >= 500 || f.code == 429 || f.code == 409 => {

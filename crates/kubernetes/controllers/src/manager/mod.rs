@@ -194,6 +194,17 @@ impl Manager {
         self.context.informers.borrow().iter().map(Informer::objects_listed).sum()
     }
 
+    /// Returns the shared informers, without those that only the garbage collector and quotas need.
+    pub fn informers(&self) -> Vec<Informer> {
+        self.context
+            .informers
+            .borrow()
+            .iter()
+            .filter(|informer| !informer.is_metadata_only())
+            .cloned()
+            .collect()
+    }
+
     /// Returns whether every namespace has its default objects.
     pub fn settled(&self) -> bool {
         let c = &self.context;

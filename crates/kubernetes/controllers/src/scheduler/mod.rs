@@ -21,7 +21,7 @@ pub use filter::{matches_node, pod_tolerates, tolerates};
 pub use resources::pod_requests;
 
 use apimachinery::object::Struct;
-use apimachinery::types::corev1::{Binding, Node, ObjectReference, Pod, PodCondition, PodStatus};
+use apimachinery::types::corev1::{Binding, Node, ObjectReference, Pod, PodCondition, PodStatus, Taint};
 use apimachinery::types::metav1::ObjectMeta;
 use cache::Cache;
 use filter::{FitError, Rejection, filter, fit_error};
@@ -93,6 +93,22 @@ impl Scheduler {
     /// Returns [`Informer::objects_listed`] for Pods and nodes.
     pub(crate) fn objects_listed(&self) -> u64 {
         self.pods.objects_listed() + self.nodes.objects_listed()
+    }
+
+    pub(crate) fn informers(&self) -> Vec<Informer> {
+        [self.pods.untyped(), self.nodes.untyped()].into_iter().chain(self.volumes.informers()).collect()
+    }
+
+    /// Reports whether some node accepts a Pod that has only the default tolerations.
+    pub(crate) fn has_schedulable_node(&self) -> bool {
+        let is_tolerated = |taint: &Taint| {
+            matches!(
+                (taint.effect(), taint.key()),
+                ("PreferNoSchedule", _)
+                    | ("NoExecute", "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable")
+            )
+        };
+        self.cache.borrow().nodes().any(|n| !n.unschedulable && n.taints.iter().all(is_tolerated))
     }
 
     fn node_changed(&self, change: &Change<Node>) {

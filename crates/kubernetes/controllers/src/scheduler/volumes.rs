@@ -36,7 +36,7 @@ impl Volumes {
         volumes
     }
 
-    fn informers(&self) -> [Informer; 3] {
+    pub fn informers(&self) -> [Informer; 3] {
         [self.claims.untyped(), self.volumes.untyped(), self.classes.untyped()]
     }
 

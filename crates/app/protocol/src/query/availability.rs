@@ -1,0 +1,164 @@
+//! What works now, and why: the model behind the first section of the Cluster panel.
+
+use serde::{Deserialize, Serialize};
+
+/// What a user can expect of the cluster, if nothing changes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Availability {
+    /// In the order shown. A cluster with only etcd has the first two.
+    pub rows: Vec<(Capability, Verdict)>,
+    /// The first few nodes. Those whose kubelet is down come first if some are left out.
+    pub nodes: Vec<NodePods>,
+    /// How many nodes are left out, and how many Pods they are known to run.
+    pub others: (usize, usize),
+}
+
+impl Availability {
+    /// Returns the verdict of one row.
+    pub fn of(&self, capability: Capability) -> Option<&Verdict> {
+        self.rows.iter().find(|(row, _)| *row == capability).map(|(_, verdict)| verdict)
+    }
+
+    /// Reports whether something is down or uncertain that the cluster was created with.
+    pub fn is_degraded(&self) -> bool {
+        let is_intended =
+            |reason: &Reason| *reason == Reason::Off || *reason == Reason::NoNodes && self.nodes.is_empty();
+        self.rows.iter().any(|(_, verdict)| verdict.works != Works::Yes && !is_intended(&verdict.reason))
+            || self.nodes.iter().any(|node| node.state != NodeState::Running)
+    }
+}
+
+/// Something to try. Requests go to the selected API server, or to any member if only etcd runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Capability {
+    /// Creating or updating an object.
+    Writes,
+    /// A get or a list without a `resourceVersion`.
+    ConsistentReads,
+    /// A get or a list with `resourceVersion=0`.
+    CachedReads,
+    /// Binding a new Pod that fits and has no tolerations.
+    Scheduling,
+    /// Reacting to a change, as by creating the ReplicaSet of a new Deployment.
+    Controllers,
+}
+
+/// Whether an attempt succeeds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Works {
+    Yes,
+    /// It depends on the request, such as on which member receives it.
+    Uncertain,
+    No,
+}
+
+/// One row.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Verdict {
+    pub works: Works,
+    pub reason: Reason,
+    /// What happens next by itself, and in how many seconds, rounded up.
+    pub wait: Option<(Wait, u64)>,
+}
+
+/// Why a [`Capability`] works or does not. A string is the name of a process, unless it is described.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reason {
+    /// etcd's leader reaches this many of the voters, including itself.
+    Quorum {
+        reached: usize,
+        voters: usize,
+    },
+    /// No member reaches the `quorum` of the `voters`.
+    NoQuorum {
+        quorum: usize,
+        voters: usize,
+    },
+    /// A quorum has yet to elect a leader.
+    Election,
+    /// The members form several clusters.
+    SeparateClusters,
+    /// The user holds Raft messages, or a stage of every request.
+    Held,
+    /// A link or a disk is slow, or a link loses messages.
+    Slow,
+    /// This member receives requests, but is paused or does not reach the leader.
+    CutOff(String),
+    /// The alarm NOSPACE.
+    NoSpace,
+    /// The alarm CORRUPT.
+    Corrupt,
+    /// etcd requires a user with permission.
+    Authentication,
+    Stopped(String),
+    Paused(String),
+    /// An API server fails a readiness check.
+    NotReady(String),
+    /// An API server has no connection to a voter.
+    Disconnected(String),
+    /// An API server encrypts with a KMS plugin that is down.
+    Kms,
+    /// The process has caches from before a restore.
+    MissedRestore(String),
+    /// The watch caches are ready.
+    FromMemory,
+    /// They are, but may not be receiving etcd's events.
+    StaleCache,
+    /// The cache of this resource is not ready, while others are.
+    CacheNotReady(String),
+    /// No cache is ready.
+    CachesLost,
+    /// The cluster has no controllers, or no watch cache.
+    Off,
+    /// It runs without leader election.
+    Running(String),
+    /// It holds its Lease.
+    Leading(String),
+    /// It runs, but writes fail.
+    CannotWrite(String),
+    /// It still works, but its renewal is failing.
+    CannotRenew(String),
+    /// It has given up its Lease, and exits.
+    LeaseLost(String),
+    /// It has started, and has not acquired its Lease.
+    AwaitsLease(String),
+    /// Some of its informers have no watch.
+    NotWatching(String),
+    /// Every node is tainted or cordoned, or there is none.
+    NoNodes,
+}
+
+/// A timer that is running.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Wait {
+    /// The kubelet's back-off for this process.
+    Restart(String),
+    /// The back-off of a connection or a watch.
+    Retry,
+    /// The duration of another holder's Lease.
+    LeaseExpiry,
+    /// The deadline of a renewal.
+    RenewDeadline,
+}
+
+/// The Pods that have a running container on one node, whatever the API says of them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NodePods {
+    pub name: String,
+    pub state: NodeState,
+    /// How many there are, including static Pods.
+    pub count: usize,
+    /// The names of the first few. A static Pod has that of its program.
+    pub names: Vec<String>,
+}
+
+/// The state of a machine that has a kubelet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum NodeState {
+    Running,
+    /// Its kubelet has not listed its Pods since the cluster was opened, so only static Pods are known.
+    Unlisted,
+    /// Its kubelet is stopped or paused. The containers keep running.
+    KubeletDown,
+    HostStopped,
+}
