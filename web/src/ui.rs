@@ -74,6 +74,8 @@ pub fn icon(name: &str) -> Html {
         }
         "cross" => "M4 4l8 8M12 4l-8 8",
         "check" => "M3 8.5 6.5 12 13 4.5",
+        "pulse" => "M1.5 8.5h3L6.5 3l3 10 2-4.5h3",
+        "warning" => "M8 2 14.5 13.5h-13zM8 6.5v3M8 11v1",
         "lock" => "M4 7h8v6H4zM5.5 7V5a2.5 2.5 0 0 1 5 0v2",
         _ => "",
     };

@@ -1,6 +1,6 @@
 //! The Cluster panel's table of processes, and its summary of encryption at rest.
 
-use protocol::query::{Cluster, Member, RaftRole};
+use protocol::query::{Cluster, Member, Process, RaftRole};
 use yew::prelude::*;
 
 use super::turn_on_encryption::TurnOnEncryption;
@@ -28,7 +28,7 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
                     for p in cluster.processes.iter().filter(|p| !is_member(&p.name)) {
                         <tr>
                             <td lang="en">{ &p.name }</td>
-                            <td colspan="3">{ t.s(terms::process_state(p.state)) }</td>
+                            <td colspan="3">{ t.s(terms::process_state(p.state)) }{ back_off(t, p) }</td>
                         </tr>
                     }
                 </tbody>
@@ -38,8 +38,15 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
     }
 }
 
+fn back_off(t: T, process: &Process) -> Html {
+    html! {
+        if let Some(n) = process.restart_in { <div class="lab">{ say!(t, msg::PROCESSES_RESTART, n) }</div> }
+    }
+}
+
 fn member(t: T, cluster: &Cluster, m: &Member) -> Html {
     let term = (m.role == RaftRole::Leader).then(|| say!(t, msg::CLUSTER_TERM, n = m.term));
+    let process = cluster.processes.iter().find(|p| p.name == m.name);
     let running = m.role != RaftRole::Stopped;
     html! {
         <tr>
@@ -47,7 +54,7 @@ fn member(t: T, cluster: &Cluster, m: &Member) -> Html {
                 { format!("etcd {}", m.name) }
                 <div class="mono lab">{ format!("{:x}", m.id) }</div>
             </td>
-            <td>{ t.s(i18n::raft::caption(cluster, m)) }{ term }</td>
+            <td>{ t.s(i18n::raft::caption(cluster, m)) }{ term }{ for process.map(|p| back_off(t, p)) }</td>
             <td class="r">{ running.then(|| num(m.revision)) }</td>
             <td class="r">{ running.then(|| i18n::size(m.db_size)) }</td>
         </tr>

@@ -1,5 +1,6 @@
 //! The parts of the frame that assemble the views or show their content.
 
+mod availability;
 pub mod dock;
 mod hosts;
 pub mod layout;

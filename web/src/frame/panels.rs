@@ -3,11 +3,12 @@
 use i18n::{Msg, msg, terms};
 use protocol::query::Cluster;
 use protocol::query::net::Messages;
+use protocol::query::network::Network;
 use protocol::{Config, Profile, Topology};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::hosts;
+use super::{availability, hosts};
 use crate::actions::{cluster, upload};
 use crate::components::glossary::{GlossaryPanel, Prose};
 use crate::components::{help, processes};
@@ -56,11 +57,17 @@ pub fn sheet(props: &Props) -> Html {
         Panel::Lessons => (t.s(msg::LESSON_TITLE), props.lessons.clone()),
         Panel::Files => (t.s(msg::PANEL_FILES), props.files.clone()),
         Panel::Cluster => {
+            let network = Network { cluster: &props.cluster, holds: &props.messages.rules };
             let hosts = hosts::hosts(t, &props.cluster, &props.messages);
             let processes = processes::processes(&props.ui, &props.cluster, props.paused);
             (
                 t.s(msg::CLUSTER_TITLE),
-                html! { <ClusterPanel ui={props.ui.clone()} {processes} {hosts} connected={props.connected} /> },
+                html! {
+                    <>
+                        { availability::section(&props.ui, network) }
+                        <ClusterPanel ui={props.ui.clone()} {processes} {hosts} connected={props.connected} />
+                    </>
+                },
             )
         }
         Panel::Help => (t.s(msg::HELP_TITLE), help::help(&props.ui)),
@@ -131,8 +138,8 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
         Callback::from(move |e: Event| {
             if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
                 let mut next = (*config).clone();
-f(&mut next, input.checked());
-config.set(next);
+                f(&mut next, input.checked());
+                config.set(next);
             }
         })
     };
@@ -167,6 +174,7 @@ config.set(next);
     let set_topology: fn(&mut Config, &str) = |c, name| c.topology = Topology::from_name(name);
     html! {
         <>
+            <h3>{ t.s(msg::CLUSTER_NEW) }</h3>
             <div class="row gap wrap">
                 <button
                     class="btn"
@@ -193,9 +201,13 @@ config.set(next);
                         onchange={number(|c, n| c.seed = n)}
                     />
                 </label>
-                <label class="wide"> { t.s(msg::CLUSTER_SIZE) } <select data-do="members" onchange={number(|c, n| c.members = n as u8)}>
+                <label class="wide">
+                    { t.s(msg::CLUSTER_SIZE) }
+                    <select data-do="members" onchange={number(|c, n| c.members = n as u8)}>
                         for n in 1..=protocol::MAX_MEMBERS {
-                            <option value={n.to_string()} selected={config.members == n}>{ i18n::raft::size(t, n.into()) }</option>
+                            <option value={n.to_string()} selected={config.members == n}>
+                                { i18n::raft::size(t, n.into()) }
+                            </option>
                         }
                     </select>
                 </label>
@@ -218,8 +230,24 @@ config.set(next);
                     />
                 </label>
                 <label class="check">
-                    <input type="checkbox" checked={config.controllers} onchange={check(|c, on| c.controllers = on)} /> { t.s(msg::CLUSTER_CONTROLLERS) } </label>
-if config.can_elect_leaders() { <label class="check"><input type="checkbox" data-do="leader-elect" checked={config.leader_elect} onchange={check(|c, on| c.leader_elect = on)} />{ t.s(msg::CLUSTER_LEADER_ELECT) }</label> }
+                    <input
+                        type="checkbox"
+                        checked={config.controllers}
+                        onchange={check(|c, on| c.controllers = on)}
+                    />
+                    { t.s(msg::CLUSTER_CONTROLLERS) }
+                </label>
+                if config.can_elect_leaders() {
+                    <label class="check">
+                        <input
+                            type="checkbox"
+                            data-do="leader-elect"
+                            checked={config.leader_elect}
+                            onchange={check(|c, on| c.leader_elect = on)}
+                        />
+                        { t.s(msg::CLUSTER_LEADER_ELECT) }
+                    </label>
+                }
             </div>
             <div class="row gap wrap">
                 <button class="btn" onclick={begin} data-do="reset">{ t.s(msg::CLUSTER_RESET) }</button>

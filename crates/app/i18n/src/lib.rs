@@ -13,6 +13,7 @@
 //! the upstream programs print never come through here: they are shown as they are.
 
 pub mod answer;
+pub mod availability;
 pub mod cache;
 pub mod changes;
 pub mod explain;

@@ -48,13 +48,14 @@ pub fn transport(props: &Props) -> Html {
     let (action, status) = (Primary::of(s, v), status::status(t, s, v));
     let (playing, running) = (v.stepper.playing, !s.paused());
     let tone = match status.tone {
-        Tone::Present => None,
+        Tone::Present | Tone::Idle => None,
         Tone::Past => Some("past"),
         Tone::Failure => Some("bad"),
     };
     let can_play = !s.path.steps.passed.is_empty()
         || transport::steps_by_message(s, v)
         || transport::write_cursor(v).is_some();
+    let is_announced = s.trace().is_some() && status.tone != Tone::Idle || !s.in_real_time();
     let has_steps = transport::has_steps(s, v);
     let toggle = t.s(if running { msg::CLOCK_PAUSE } else { msg::DO_RESUME });
     html! {
@@ -96,7 +97,7 @@ pub fn transport(props: &Props) -> Html {
             <div
                 class={classes!("status", tone, status.is_long().then_some("long"))}
                 data-cell="now"
-                aria-live={if s.trace().is_some() || !s.in_real_time() { "polite" } else { "off" }}
+                aria-live={if is_announced { "polite" } else { "off" }}
             >
                 <p title={status.text.clone()}>
                     if !status.label.is_empty() { <b>{ status.label }</b>{ " " } }
@@ -113,6 +114,7 @@ pub fn transport(props: &Props) -> Html {
                     <p class="late">{ t.s(msg::NOW_REWINDING) }</p>
                 }
             </div>
+            { super::availability::button(&props.ui, &s.cluster.availability) }
             <button
                 class="tool clock"
                 data-do={if running { "pause" } else { "run" }}

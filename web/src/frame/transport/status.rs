@@ -7,9 +7,10 @@ use crate::state::stepper::Screen;
 use crate::state::view::View;
 use crate::views::overview::cluster_events;
 use crate::views::raft;
-use i18n::{T, explain, msg, num, say};
+use i18n::{T, availability, explain, msg, num, say};
 use protocol::ViewKind;
 use protocol::query::DataSource;
+use protocol::query::availability::Verdict;
 
 /// How long a fault or an election is reported, in virtual nanoseconds.
 const RECENT: u64 = 10_000_000_000;
@@ -21,6 +22,8 @@ const LONG: usize = 88;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     Present,
+    /// The present, with a revision or a countdown that changes too often to be announced.
+    Idle,
     Past,
     Failure,
 }
@@ -93,7 +96,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         (Some(step), _) if in_raft || stepping => step,
         (_, Some(fault)) => plain(fault),
         (Some(step), None) => step,
-        (None, None) => plain(idle(t, s)),
+        (None, None) => Status { tone: Tone::Idle, ..plain(idle(t, s)) },
     }
 }
 
@@ -138,6 +141,12 @@ fn fault(t: T, s: &Session) -> Option<String> {
 
 fn idle(t: T, s: &Session) -> String {
     let DataSource::Current(copy) = &s.cluster.source else { return t.s(msg::NOW_UNCONFIRMED).into() };
+    let mut verdicts = s.cluster.availability.rows.iter().map(|(_, verdict)| verdict);
+    if let Some(Verdict { reason, wait: Some((wait, n)), .. }) =
+        verdicts.find(|verdict| verdict.wait.is_some())
+    {
+        return format!("{} {}", availability::reason(t, reason), availability::wait(t, wait, *n));
+    }
     let revision = num(copy.revision);
     match s.cluster.processes.iter().find(|p| !p.alive || p.paused) {
         Some(down) => say!(

@@ -19,6 +19,15 @@ impl Availability {
         self.rows.iter().find(|(row, _)| *row == capability).map(|(_, verdict)| verdict)
     }
 
+    /// Returns whether every node is known to keep its containers running.
+    pub fn pods(&self) -> Works {
+        match self.nodes.iter().any(|node| matches!(node.state, NodeState::HostStopped | NodeState::Unlisted))
+        {
+            true => Works::Uncertain,
+            false => Works::Yes,
+        }
+    }
+
     /// Reports whether something is down or uncertain that the cluster was created with.
     pub fn is_degraded(&self) -> bool {
         let is_intended =
@@ -37,7 +46,7 @@ pub enum Capability {
     ConsistentReads,
     /// A get or a list with `resourceVersion=0`.
     CachedReads,
-    /// Binding a new Pod that fits and has no tolerations.
+    /// Binding a new Pod that fits and has only the default tolerations.
     Scheduling,
     /// Reacting to a change, as by creating the ReplicaSet of a new Deployment.
     Controllers,

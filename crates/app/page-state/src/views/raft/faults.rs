@@ -2,7 +2,7 @@
 
 use i18n::{Msg, msg};
 use protocol::Fault;
-use protocol::query::network::{Network, is_degraded};
+use protocol::query::network::{Network, Outlook, is_degraded};
 use protocol::query::{Cluster, Host, Member, RaftRole, Startup};
 
 use crate::views::raft::scenario::Step;
@@ -48,6 +48,16 @@ pub fn recover(network: Network) -> Vec<Fault> {
     let reset =
         degraded.map(|link| Fault::Link { from: link.from.clone(), to: link.to.clone(), delay: 0, loss: 0 });
     heal(network.cluster).into_iter().chain(reset).chain(release).chain(start).collect()
+}
+
+/// Returns the faults of [`recover`] if the cluster has no quorum, and they would give it one.
+pub fn repairs(network: Network) -> Vec<Fault> {
+    let possible = restart_members(network.cluster);
+    let mut faults = recover(network);
+    faults.retain(|fault| !matches!(fault, Fault::Restart { .. }) || possible.contains(fault));
+    let helps = network.outlook() == Outlook::NoQuorum
+        && Network { holds: &[], ..network }.outlook_after(&faults) != Outlook::NoQuorum;
+    if helps { faults } else { Vec::new() }
 }
 
 /// Returns the faults that begin a scenario's step. `leader` was the leader when the scenario started.
@@ -149,7 +159,6 @@ impl Action {
 mod tests {
     use super::*;
     use crate::fixtures::cluster;
-    use protocol::query::network::Outlook;
 
     #[test]
     fn the_leader_loses_its_quorum_in_any_cluster_size() {

@@ -1,0 +1,90 @@
+//! The words of "What works now".
+
+use crate::{Msg, T, msg, say};
+use protocol::query::availability::{Capability, NodePods, NodeState, Reason, Wait, Works};
+
+/// Returns the heading of a row.
+pub fn capability(capability: Capability) -> Msg {
+    match capability {
+        Capability::Writes => msg::WORKS_WRITES,
+        Capability::ConsistentReads => msg::WORKS_READS,
+        Capability::CachedReads => msg::WORKS_CACHE,
+        Capability::Scheduling => msg::WORKS_SCHEDULING,
+        Capability::Controllers => msg::WORKS_CONTROLLERS,
+    }
+}
+
+/// Returns a verdict in one word.
+pub fn works(works: Works) -> Msg {
+    match works {
+        Works::Yes => msg::WORKS_YES,
+        Works::Uncertain => msg::WORKS_UNCERTAIN,
+        Works::No => msg::WORKS_NO,
+    }
+}
+
+/// Says why.
+pub fn reason(t: T, reason: &Reason) -> String {
+    match reason {
+        Reason::Quorum { reached, voters } => {
+            say!(t, msg::WORKS_WHY_QUORUM, reached = *reached, voters = *voters)
+        }
+        Reason::NoQuorum { quorum, voters } => {
+            say!(t, msg::WORKS_WHY_NO_QUORUM, quorum = *quorum, voters = *voters)
+        }
+        Reason::Election => t.s(msg::WORKS_WHY_ELECTION).into(),
+        Reason::SeparateClusters => t.s(msg::WORKS_WHY_SEPARATE_CLUSTERS).into(),
+        Reason::Held => t.s(msg::WORKS_WHY_HELD).into(),
+        Reason::Slow => t.s(msg::WORKS_WHY_SLOW).into(),
+        Reason::CutOff(process) => say!(t, msg::WORKS_WHY_CUT_OFF, process),
+        Reason::NoSpace => t.s(msg::WORKS_WHY_NO_SPACE).into(),
+        Reason::Corrupt => t.s(msg::WORKS_WHY_CORRUPT).into(),
+        Reason::Authentication => t.s(msg::WORKS_WHY_AUTHENTICATION).into(),
+        Reason::Stopped(process) => say!(t, msg::WORKS_WHY_STOPPED, process),
+        Reason::Paused(process) => say!(t, msg::WORKS_WHY_PAUSED, process),
+        Reason::NotReady(process) => say!(t, msg::WORKS_WHY_NOT_READY, process),
+        Reason::Disconnected(process) => say!(t, msg::WORKS_WHY_DISCONNECTED, process),
+        Reason::Kms => t.s(msg::WORKS_WHY_KMS).into(),
+        Reason::MissedRestore(process) => say!(t, msg::WORKS_WHY_MISSED_RESTORE, process),
+        Reason::FromMemory => t.s(msg::WORKS_WHY_FROM_MEMORY).into(),
+        Reason::StaleCache => t.s(msg::WORKS_WHY_STALE_CACHE).into(),
+        Reason::CacheNotReady(resource) => say!(t, msg::WORKS_WHY_CACHE_NOT_READY, resource),
+        Reason::CachesLost => t.s(msg::WORKS_WHY_CACHES_LOST).into(),
+        Reason::Off => t.s(msg::WORKS_WHY_OFF).into(),
+        Reason::Running(process) => say!(t, msg::WORKS_WHY_RUNNING, process),
+        Reason::Leading(process) => say!(t, msg::WORKS_WHY_LEADING, process),
+        Reason::CannotWrite(process) => say!(t, msg::WORKS_WHY_CANNOT_WRITE, process),
+        Reason::CannotRenew(process) => say!(t, msg::WORKS_WHY_CANNOT_RENEW, process),
+        Reason::LeaseLost(process) => say!(t, msg::WORKS_WHY_LEASE_LOST, process),
+        Reason::AwaitsLease(process) => say!(t, msg::WORKS_WHY_AWAITS_LEASE, process),
+        Reason::NotWatching(process) => say!(t, msg::WORKS_WHY_NOT_WATCHING, process),
+        Reason::NoNodes => t.s(msg::WORKS_WHY_NO_NODES).into(),
+    }
+}
+
+/// Says what happens in `n` seconds.
+pub fn wait(t: T, wait: &Wait, n: u64) -> String {
+    match wait {
+        Wait::Restart(process) => say!(t, msg::WORKS_WAIT_RESTART, n, process),
+        Wait::Retry => say!(t, msg::WORKS_WAIT_RETRY, n),
+        Wait::LeaseExpiry => say!(t, msg::WORKS_WAIT_EXPIRY, n),
+        Wait::RenewDeadline => say!(t, msg::WORKS_WAIT_DEADLINE, n),
+    }
+}
+
+/// Lists a node's Pods, followed by what is wrong with it.
+pub fn node(t: T, node: &NodePods) -> String {
+    let names = node.names.join(", ");
+    let pods = match (node.count, node.count - node.names.len()) {
+        (0, _) => (node.state != NodeState::Unlisted).then(|| t.s(msg::WORKS_PODS_NONE).into()),
+        (_, 0) => Some(names),
+        (_, n) => Some(say!(t, msg::WORKS_PODS_MORE, n, names)),
+    };
+    let problem = match node.state {
+        NodeState::Running => None,
+        NodeState::Unlisted => Some(msg::WORKS_NODE_UNLISTED),
+        NodeState::KubeletDown => Some(msg::WORKS_NODE_KUBELET),
+        NodeState::HostStopped => Some(msg::WORKS_NODE_HOST),
+    };
+    pods.into_iter().chain(problem.map(|key| t.s(key).into())).collect::<Vec<_>>().join(" · ")
+}

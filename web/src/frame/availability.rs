@@ -1,0 +1,111 @@
+//! "What works now": the first section of the Cluster panel, and the button beside the status line that opens it.
+
+use i18n::{T, availability, msg, say};
+use protocol::query::availability::{Availability, NodeState, Verdict, Works};
+use protocol::query::network::Network;
+use yew::prelude::*;
+
+use crate::actions::cluster;
+use crate::state::view::{Panel, ViewAction};
+use crate::state::views::raft::faults;
+use crate::ui::{Ui, icon};
+
+/// In an incident, finding this out is the exercise.
+fn is_shown(ui: &Ui, model: &Availability) -> bool {
+    !ui.in_incident() && !model.rows.is_empty()
+}
+
+/// Renders the button, which also says whether everything works.
+pub fn button(ui: &Ui, model: &Availability) -> Html {
+    let (is_degraded, view) = (model.is_degraded(), ui.view.clone());
+    let label = ui.t.s(if is_degraded { msg::WORKS_DEGRADED } else { msg::WORKS_TITLE });
+    html! {
+        if is_shown(ui, model) {
+            <button
+                class={classes!("tool", is_degraded.then_some("degraded"))}
+                data-do="works"
+                title={label}
+                aria-haspopup="dialog"
+                onclick={move |_| view.dispatch(ViewAction::TogglePanel(Panel::Cluster))}
+            >
+                { icon(if is_degraded { "warning" } else { "pulse" }) }
+                <span>{ label }</span>
+            </button>
+        }
+    }
+}
+
+/// Renders the section.
+pub fn section(ui: &Ui, network: Network) -> Html {
+    let (t, model, repairs) = (ui.t, &network.cluster.availability, faults::repairs(network));
+    html! {
+        if is_shown(ui, model) {
+            <div class="row works-title">
+                <h3 id="works-title">{ t.s(msg::WORKS_TITLE) }</h3>
+                <span class="sp" />
+                if !repairs.is_empty() {
+                    <button class="btn sm" data-do="recover-etcd" onclick={move |_| recover(&repairs)}>
+                        { t.s(msg::WORKS_RECOVER) }
+                    </button>
+                }
+            </div>
+            <ul class="works" aria-labelledby="works-title">
+                for (capability, verdict) in &model.rows {
+                    { row(t, t.s(availability::capability(*capability)), verdict.works, why(t, verdict)) }
+                }
+                if !model.nodes.is_empty() { { row(t, t.s(msg::WORKS_PODS), model.pods(), nodes(t, model)) } }
+            </ul>
+        }
+    }
+}
+
+fn recover(repairs: &[protocol::Fault]) {
+    // The button is about to disappear.
+    crate::dom::focus(".sheet");
+    repairs.iter().cloned().for_each(cluster::inject);
+}
+
+fn row(t: T, title: &str, works: Works, why: Html) -> Html {
+    let (class, symbol) = match works {
+        Works::Yes => ("yes", "check"),
+        Works::Uncertain => ("uncertain", "warning"),
+        Works::No => ("no", "cross"),
+    };
+    html! {
+        <li data-works={class}>
+            <b>{ title }</b>
+            <strong>{ icon(symbol) }{ t.s(availability::works(works)) }</strong>
+            <div class="lab">{ why }</div>
+        </li>
+    }
+}
+
+fn why(t: T, verdict: &Verdict) -> Html {
+    html! {
+        <>
+            { availability::reason(t, &verdict.reason) }
+            if let Some((wait, seconds)) = &verdict.wait {
+                { " " }
+                <b>{ availability::wait(t, wait, *seconds) }</b>
+            }
+        </>
+    }
+}
+
+fn nodes(t: T, model: &Availability) -> Html {
+    let (n, pods) = model.others;
+    html! {
+        <>
+            { t.s(msg::WORKS_PODS_WHY) }
+            <dl>
+                for node in &model.nodes {
+                    <dt lang="en" class={(node.state != NodeState::Running).then_some("down")}>
+                        { &node.name }
+                    </dt>
+                    <dd>{ availability::node(t, node) }</dd>
+                }
+            </dl>
+            if n > 0 { { say!(t, msg::WORKS_PODS_OTHERS, n, pods) } }
+        </>
+    }
+}
