@@ -112,3 +112,20 @@ test("Metrics and Sizing are under More on a laptop", async ({ open }) => {
   await app.expectVisible('.tab[data-view="metrics"][aria-current]');
   await app.expectHidden('[data-do="more-views"]');
 });
+
+test("the outage example shows what stops, and the cluster recovers", async ({ open }) => {
+  const app = await open(LAPTOP);
+  const verdicts = app.locator(".works strong");
+  await runExample(app, "outage");
+  await expect(verdicts).toHaveText(["No", "No", "Yes", "No", "No", "Yes"]);
+  await app.expectText(".works dl", /node-1\s*survivor/);
+  await app.advance(8000);
+  await app.expectText(".works", /The kubelet restarts kube-controller-manager in \d+ s/);
+
+  await app.do("recover-etcd");
+  await app.do("close-panel");
+  await app.expectText('[data-do="works"]', "Not everything works");
+  await app.advance(45_000);
+  await app.do("works");
+  await expect(verdicts).toHaveText(Array(6).fill("Yes"));
+});

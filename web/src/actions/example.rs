@@ -27,7 +27,7 @@ pub fn perform(ui: &Ui, action: &Action, terminal: TermId, observed: Observed, m
     match action {
         Action::Recover => recover(ui, observed.session, messages),
         Action::Encrypt(resource) => encrypt::turn_on(ui, observed.encryption, resource, false),
-        Action::Crash(member) => hold::crash(member),
+        Action::Crash(members) => members.iter().for_each(|member| hold::crash(member)),
         // The run overrides "Step commands", which would pause at each command.
         Action::Type(line) => {
             terminals::run_line(terminal, &ui.server.address(line), Some(Run::Go { speed: 1000 }))

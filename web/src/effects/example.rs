@@ -8,7 +8,7 @@ use crate::query::{self, QueryState, use_query};
 use crate::state::components::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::StepperAction;
-use crate::state::view::{View, ViewAction};
+use crate::state::view::{Panel, View, ViewAction};
 use crate::state::views::overview::OverviewAction;
 use crate::state::views::overview::example::{Next, Observed};
 use crate::ui::Ui;
@@ -42,6 +42,9 @@ pub fn use_example(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
                 example::perform(&ui, &action, progress.terminal, observed, messages);
                 if after.is_none() {
                     ui.stepper(StepperAction::BeginAt(progress.example.phase()));
+                    if progress.example.shows_availability() {
+                        ui.view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));
+                    }
                 }
                 after
             }

@@ -217,5 +217,6 @@ fn texts(example: Example) -> (Msg, Msg) {
         Example::Conflict => (msg::EXAMPLE_CONFLICT, msg::EXAMPLE_CONFLICT_TEXT),
         Example::Finalizer => (msg::EXAMPLE_FINALIZER, msg::EXAMPLE_FINALIZER_TEXT),
         Example::LeaderCrash => (msg::EXAMPLE_CRASH, msg::EXAMPLE_CRASH_TEXT),
+        Example::Outage => (msg::EXAMPLE_OUTAGE, msg::EXAMPLE_OUTAGE_TEXT),
     }
 }

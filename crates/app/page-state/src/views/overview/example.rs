@@ -28,6 +28,8 @@ pub enum Example {
     Finalizer,
     /// Writes a key before and after the leader crashes.
     LeaderCrash,
+    /// Runs a Pod, takes the quorum away, and tries a write.
+    Outage,
 }
 
 /// A step of an example.
@@ -39,18 +41,21 @@ pub enum Step {
     Encrypt(&'static str),
     /// Crashes the leader.
     CrashLeader,
+    /// Crashes the fewest members that leave no quorum.
+    LoseQuorum,
     /// Types a command. `{name}` is the name of the example's object, and `{leader}` the leader's client URL.
     Command(&'static str),
 }
 
 impl Example {
     /// Every example, in the order of the start screen.
-    pub const ALL: [Example; 5] = [
+    pub const ALL: [Example; 6] = [
         Example::Deployment,
         Example::EncryptedSecret,
         Example::Conflict,
         Example::Finalizer,
         Example::LeaderCrash,
+        Example::Outage,
     ];
 
     /// Returns the name used in `data-example` attributes.
@@ -61,12 +66,13 @@ impl Example {
             Example::Conflict => "conflict",
             Example::Finalizer => "finalizer",
             Example::LeaderCrash => "crash",
+            Example::Outage => "outage",
         }
     }
 
     /// Returns the steps in order. The last is the command that the example is about.
     pub fn steps(self) -> &'static [Step] {
-        use Step::{Command, CrashLeader, Encrypt, Recover};
+        use Step::{Command, CrashLeader, Encrypt, LoseQuorum, Recover};
         match self {
             Example::Deployment => {
                 &[Recover, Command("kubectl create deployment {name} --image=nginx:1.29 --replicas=3")]
@@ -91,6 +97,13 @@ impl Example {
                 ),
                 Command("kubectl delete configmap {name} --wait=false"),
             ],
+            Example::Outage => &[
+                Recover,
+                Command("kubectl run {name} --image=nginx"),
+                Command("kubectl wait pod {name} --for=condition=Ready --timeout=25s"),
+                LoseQuorum,
+                Command("kubectl create configmap {name} --request-timeout=10s"),
+            ],
             Example::LeaderCrash => &[
                 Recover,
                 Command("etcdctl --endpoints={leader} put /demo/{name} before"),
@@ -106,8 +119,13 @@ impl Example {
             Example::Deployment => Phase::Request,
             Example::EncryptedSecret => Phase::Encrypt,
             Example::Conflict | Example::Finalizer => Phase::Admission,
-            Example::LeaderCrash => Phase::Replicate,
+            Example::LeaderCrash | Example::Outage => Phase::Replicate,
         }
+    }
+
+    /// Reports whether the example ends by showing what works now.
+    pub fn shows_availability(self) -> bool {
+        self == Example::Outage
     }
 
     /// Returns a part of the key of the example's object, and the name that the object has in the first run.
@@ -118,6 +136,7 @@ impl Example {
             Example::Conflict => ("/configmaps/", "settings"),
             Example::Finalizer => ("/configmaps/", "protected"),
             Example::LeaderCrash => ("/demo/", "message"),
+            Example::Outage => ("/default/survivor", "survivor"),
         }
     }
 
@@ -161,8 +180,8 @@ pub enum Action {
     Recover,
     /// See [`Step::Encrypt`].
     Encrypt(&'static str),
-    /// Crashes this member.
-    Crash(String),
+    /// Crashes these members.
+    Crash(Vec<String>),
     /// Types this line.
     Type(String),
 }
@@ -195,14 +214,14 @@ pub struct Progress {
     commands: u32,
     /// The name of the object, from the first command on.
     name: Option<String>,
-    /// The member that the example has crashed.
-    crashed: Option<String>,
+    /// The members that the example has crashed.
+    crashed: Vec<String>,
 }
 
 impl Progress {
     /// Starts an example in an idle terminal.
     pub fn new(example: Example, terminal: TermId) -> Progress {
-        Progress { example, terminal, performed: 0, since: 0, commands: 0, name: None, crashed: None }
+        Progress { example, terminal, performed: 0, since: 0, commands: 0, name: None, crashed: Vec::new() }
     }
 
     /// Returns the locale key of a sentence about what the example is waiting for.
@@ -211,7 +230,7 @@ impl Progress {
             Step::Recover => msg::EXAMPLE_STATUS_RECOVER,
             Step::Encrypt(_) => msg::EXAMPLE_STATUS_ENCRYPT,
             Step::CrashLeader => msg::EXAMPLE_STATUS_ELECTION,
-            Step::Command(_) => msg::EXAMPLE_STATUS_COMMAND,
+            Step::Command(_) | Step::LoseQuorum => msg::EXAMPLE_STATUS_COMMAND,
         }
     }
 
@@ -225,13 +244,19 @@ impl Progress {
         let name = self.name.clone().unwrap_or_else(|| self.example.unused_name(observed.keys));
         let action = match (steps[self.performed], self.ready_leader(observed)) {
             (Step::Recover, _) => Action::Recover,
+            (Step::Command(line), _) if steps[..self.performed].ends_with(&[Step::LoseQuorum]) => {
+                Action::Type(line.replace("{name}", &name))
+            }
             (_, None) if session.progress.now > self.since + TIMEOUT => return Next::Fail,
             (_, None) => return Next::Wait,
             (Step::Encrypt(resource), _) => match TurnOn::plan(observed.encryption, resource) {
                 TurnOn::Edit => return Next::Fail,
                 TurnOn::Done | TurnOn::Configure(_) => Action::Encrypt(resource),
             },
-            (Step::CrashLeader, Some((leader, _))) => Action::Crash(leader.to_owned()),
+            (Step::CrashLeader, Some((leader, _))) => Action::Crash(vec![leader.to_owned()]),
+            (Step::LoseQuorum, _) => Action::Crash(
+                session.cluster.voters().skip(session.cluster.quorum() - 1).map(|m| m.name.clone()).collect(),
+            ),
             (Step::Command(line), Some((_, url))) => {
                 Action::Type(line.replace("{name}", &name).replace("{leader}", url))
             }
@@ -242,7 +267,7 @@ impl Progress {
             Action::Type(_) => {
                 (after.name, after.commands) = (Some(name), session.terminals.ended(self.terminal) + 1)
             }
-            Action::Crash(member) => after.crashed = Some(member.clone()),
+            Action::Crash(members) => after.crashed.clone_from(members),
             Action::Recover | Action::Encrypt(_) => {}
         }
         Next::Perform(action, (performed < steps.len()).then_some(after))
@@ -252,7 +277,7 @@ impl Progress {
     fn ready_leader<'a>(&self, observed: Observed<'a>) -> Option<(&'a str, &'a str)> {
         let (session, cluster) = (observed.session, &*observed.session.cluster);
         let (done, remaining) = self.example.steps().split_at(self.performed);
-        let leader = cluster.leader().filter(|leader| self.crashed.as_ref() != Some(&leader.name))?;
+        let leader = cluster.leader().filter(|leader| !self.crashed.contains(&leader.name))?;
         let quorum = cluster.quorum();
         let has_quorum =
             up_to_date(cluster, leader) >= quorum + usize::from(remaining.contains(&Step::CrashLeader));

@@ -70,10 +70,22 @@ fn the_leader_crashes_only_if_a_quorum_remains() {
     assert_eq!(f.perform(), typed("etcdctl --endpoints=http://m1 put /demo/message before"));
     assert_eq!(f.next(), Next::Wait, "the command has not ended");
     f.session.terminals.ended.insert(1, 1);
-    assert_eq!((f.perform(), f.next()), (Action::Crash("m1".into()), Next::Wait));
+    assert_eq!((f.perform(), f.next()), (Action::Crash(vec!["m1".into()]), Next::Wait));
     f.set_cluster([Stopped, Follower, Leader], ProcessState::Stopped);
     assert_eq!(f.perform(), typed("etcdctl --endpoints=http://m3 put /demo/message after --prev-kv"));
     assert_eq!(f.progress, None);
+}
+
+#[test]
+fn the_outage_writes_without_waiting_for_a_quorum() {
+    let mut f = Fixture::new(Example::Outage);
+    for ended in 0..3 {
+        f.perform();
+        f.session.terminals.ended.insert(1, ended);
+    }
+    assert_eq!(f.perform(), Action::Crash(vec!["m2".into(), "m3".into()]));
+    f.set_cluster([Follower, Stopped, Stopped], ProcessState::Ready);
+    assert_eq!(f.perform(), typed("kubectl create configmap survivor --request-timeout=10s"));
 }
 
 #[test]
