@@ -66,6 +66,9 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
             outlook(page, screens, &host_crashes(host))
         }
         Advice::CacheRequest(row) => crate::cache::request(page, screens, *row),
+        Advice::Try(capability) => crate::availability::attempt(page, *capability),
+        Advice::RunningPods => crate::availability::running_pods(page),
+        Advice::Recovery => crate::availability::recovery(page),
         Advice::CacheTicks => crate::cache::ticks(page),
         Advice::ReadSecret => read_secret(page, screens),
         Advice::RaftAnswer => outlook(page, screens, &[]),

@@ -2,6 +2,7 @@
 
 use explain_check::Screens;
 use protocol::explanation::Outcome;
+use protocol::query::availability::Reason;
 use protocol::query::encryption::StoredState;
 use protocol::query::network::Outlook;
 use protocol::query::{DataSource, Standing, StoredRow};
@@ -23,7 +24,7 @@ fn has_outcome(screens: &Screens, matches: fn(&Outcome) -> bool) -> bool {
 
 impl Reached {
     /// Every kind.
-    pub const ALL: [Reached; 15] = [
+    pub const ALL: [Reached; 16] = [
         state("no member running", |s| s.cluster.source.copy().is_none()),
         state("no quorum", |s| {
             s.cluster.source.copy().is_some() && s.network().outlook() == Outlook::NoQuorum
@@ -53,6 +54,10 @@ impl Reached {
         }),
         state("NOSPACE", |s| s.database.1.as_ref().is_ok_and(|database| !database.alarms.is_empty())),
         state("a cache that differs from etcd", |s| s.caches.iter().any(|cache| cache.differing > Some(0))),
+        state("a component without its Lease", |s| {
+            let mut reasons = s.cluster.availability.rows.iter().map(|(_, verdict)| &verdict.reason);
+            reasons.any(|reason| matches!(reason, Reason::LeaseLost(_) | Reason::AwaitsLease(_)))
+        }),
         state("a stopped API server", |s| s.encryption.stopped),
     ];
 }

@@ -5,6 +5,7 @@
 
 use crate::{Advice, Scenario, Step, scripts};
 use page_state::views::raft::faults::Action;
+use protocol::query::availability::Capability;
 use protocol::query::encryption::Rotation;
 use protocol::{Config, Fault, Profile};
 use sim::Rng;
@@ -92,7 +93,8 @@ impl Generator {
         self.config.kube = self.percent(75);
         self.config.apiservers =
             if self.config.kube && self.config.members > 1 && self.percent(15) { 2 } else { 1 };
-        self.config.controllers = self.percent(25);
+        self.config.controllers = self.percent(40);
+        self.config.leader_elect = self.percent(75);
         self.config.nodes = self.config.controllers.into();
         if self.percent(40) {
             self.config.etcd_flags = "--quota-backend-bytes=1200000".into();
@@ -123,16 +125,51 @@ impl Generator {
                 _ => Step::Command(self.command(), self.pick(&[1, 8, 8, 8, 65])),
             });
         }
+        if self.percent(50) {
+            self.try_something();
+        }
+    }
+
+    /// Tries a row of "What works now".
+    fn try_something(&mut self) {
+        use Capability::*;
+        let mut all = vec![Advice::Try(Writes), Advice::Try(ConsistentReads)];
+        all.extend(self.config.kube.then_some(Advice::Try(CachedReads)));
+        if self.config.can_elect_leaders() {
+            all.extend([Scheduling, Scheduling, Controllers, Controllers].map(Advice::Try));
+            all.extend([Advice::RunningPods, Advice::Recovery]);
+        }
+        self.follow(self.pick(&all));
+    }
+
+    /// Disturbs the scheduler, the controller manager, one of their Leases, or the kubelet.
+    fn component_fault(&mut self) {
+        let process = self.pick(&["kube-scheduler", "kube-controller-manager", "kubelet@node-1"]).to_owned();
+        match self.rng.below(5) {
+            0 => self.fault(Fault::Crash { process: process.clone() }),
+            1 => self.fault(Fault::Pause { process: process.clone() }),
+            2 => self.run(format!("pkill -f {process}")),
+            3 => self.run(format!("kubectl -n kube-system delete lease {process}")),
+            _ => self.run(format!(
+                "kubectl -n kube-system patch lease {process} -p 'spec: {{holderIdentity: x}}'"
+            )),
+        }
+        self.steps.push(Step::Wait(self.pick(&[1000, 13_000, 65_000])));
+        self.try_something();
+        self.fault(Fault::Resume { process: process.clone() });
+        self.fault(Fault::Restart { process });
+        self.try_something();
     }
 
     fn episode(&mut self) {
-        match self.rng.below(22) {
+        match self.rng.below(24) {
             0..8 => self.outage(),
             8..11 => self.membership(),
             11..13 => self.restore(),
             13..15 => self.maintenance(),
             15..19 if self.config.kube => self.encryption(),
             19..21 if self.config.kube => self.lagging_cache(),
+            21..24 if self.config.can_elect_leaders() => self.component_fault(),
             _ => {}
         }
         self.activity();

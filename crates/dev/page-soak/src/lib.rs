@@ -11,6 +11,7 @@
 #![warn(missing_docs)]
 
 mod advice;
+mod availability;
 mod cache;
 mod coverage;
 mod generate;

@@ -1,6 +1,7 @@
 //! A cluster and the steps taken in it. Any subset of the steps is a valid scenario, so that a failure can be reduced.
 
 use page_state::views::raft::faults::Action;
+use protocol::query::availability::Capability;
 use protocol::query::encryption::Rotation;
 use protocol::{Config, Fault};
 use serde::{Deserialize, Serialize};
@@ -69,11 +70,17 @@ pub enum Advice {
     OtherEndpoint,
     /// The command in the notice about caches that have missed a restore.
     RestartAfterRestore,
+    /// A row of "What works now".
+    Try(Capability),
+    /// Its Pods.
+    RunningPods,
+    /// That the scheduler and the controllers return by themselves.
+    Recovery,
 }
 
 impl Advice {
     /// The kinds of advice, in the words of the summary.
-    pub const KINDS: [&str; 11] = [
+    pub const KINDS: [&str; 15] = [
         "followed: a member's preview",
         "followed: a link's preview",
         "followed: a host's preview",
@@ -85,6 +92,10 @@ impl Advice {
         "followed: restarting the members",
         "followed: another endpoint",
         "followed: the restart after a restore",
+        "tried: a write or a read",
+        "tried: scheduling or a controller",
+        "tried: listing the running Pods",
+        "tried: waiting for the recovery",
     ];
 
     /// Returns its position in [`Advice::KINDS`].
@@ -101,6 +112,10 @@ impl Advice {
             Advice::RestartMembers => 8,
             Advice::OtherEndpoint => 9,
             Advice::RestartAfterRestore => 10,
+            Advice::Try(Capability::Writes | Capability::ConsistentReads | Capability::CachedReads) => 11,
+            Advice::Try(Capability::Scheduling | Capability::Controllers) => 12,
+            Advice::RunningPods => 13,
+            Advice::Recovery => 14,
         }
     }
 }
@@ -123,6 +138,9 @@ impl Scenario {
         let Config { seed, members, kube, apiservers, controllers, etcd_flags, .. } = &self.config;
         let kubernetes = match (kube, controllers) {
             (false, _) => "no Kubernetes".to_owned(),
+            _ if self.config.elects_leaders() => {
+                format!("{apiservers} API servers, a node and leader election")
+            }
             (_, true) => format!("{apiservers} API servers and a node"),
             (_, false) => format!("{apiservers} API servers, no node and no controllers"),
         };
@@ -170,6 +188,15 @@ impl fmt::Display for Step {
                 f.write_str("Read Raft's answer, wait, and send a write to the leader")
             }
             Step::Follow(Advice::Rotate(step)) => write!(f, "In Key rotation, run {step:?} on every server"),
+            Step::Follow(Advice::Try(capability)) => {
+                write!(f, "In Cluster, read the row {capability:?}, and try it")
+            }
+            Step::Follow(Advice::RunningPods) => {
+                f.write_str("In Cluster, read the running Pods, and list them")
+            }
+            Step::Follow(Advice::Recovery) => {
+                f.write_str("Wait until the scheduler and the controllers are back")
+            }
             Step::Follow(Advice::Maintain) => f.write_str("In Storage, press Compact and then Defragment"),
             Step::Follow(Advice::RestartMembers) => f.write_str("In Keys, press Restart the members"),
             Step::Follow(Advice::OtherEndpoint) => f.write_str("Use the endpoint that the terminal suggests"),
