@@ -82,13 +82,41 @@ fn a_single_control_plane_is_backed_up_through_its_pod_and_restored() {
     }
     run(page, backup);
     run(page, "kubectl delete deployment web; kubectl create configmap later; sleep 60");
-    assert_eq!(run(page, procedure("Restore a single control plane")).matches("1/1     Running").count(), 2);
+    assert_eq!(run(page, procedure("Restore a single control plane")).matches("1/1     Running").count(), 4);
     assert_eq!(cached(page), "web\n");
     assert!(fail(page, "kubectl get configmap later").contains("NotFound"));
     let scale = "kubectl scale deployment web --replicas=2 > /dev/null; sleep 10
         kubectl get deployment web -o jsonpath={.status.readyReplicas}";
     assert_eq!(run(page, scale), "2");
     assert_eq!(cluster(page).outages, []);
+}
+
+#[test]
+fn a_permanent_loss_of_quorum_is_diagnosed_and_repaired() {
+    let page = &mut Page::new(Config::page(), 0);
+    run(page, "kubectl create deployment web --image=nginx; sleep 5");
+    for process in ["m2", "m3"] {
+        page.fault(Fault::Crash { process: process.into() });
+    }
+    run(page, "rm -rf /var/lib/etcd-2 /var/lib/etcd-3; sleep 60");
+    let found = run(page, procedure("Find out what an etcd outage has stopped"));
+    for sign in ["leaderelection lost", "etcd_server_has_leader 0", r#"operation="update",resource="leases""#]
+    {
+        assert!(found.contains(sign), "{sign}: {found}");
+    }
+    assert_eq!(
+        run(page, procedure("Recover from a permanent loss of quorum")).matches(" is healthy").count(),
+        3
+    );
+    run(
+        page,
+        "kubectl scale deployment web --replicas=2; kubectl rollout status deployment web --timeout=10s",
+    );
+    let cluster = cluster(page);
+    assert_eq!(
+        (cluster.voters().count(), cluster.availability.is_degraded(), cluster.outages),
+        (3, false, vec![])
+    );
 }
 
 #[test]
