@@ -174,7 +174,9 @@ impl Lister for Registries {
             let registry = self.get(group, resource)?;
             let key = registry.key(namespace, name).ok()?;
             let informed = || self.informer(group, resource)?.get(&key);
-            match registry.storage.cached(&key).or_else(informed) {
+            // Like upstream's informers, a cache that has lost its watch still has its objects.
+            let cached = registry.storage.cacher.as_ref().and_then(|cacher| cacher.peek(&key));
+            match cached.or_else(informed) {
                 None => registry.storage.store.get(ctx, &key).await.ok().flatten(),
                 cached => cached,
             }
