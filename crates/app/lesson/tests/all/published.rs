@@ -20,6 +20,7 @@ fn a_saved_cluster_keeps_its_files_keys_and_pods() {
         .unwrap();
     flate2::read::GzDecoder::new(file).read_to_end(&mut saved).unwrap();
     let session = Session::boot(Boot { saved: Some(saved), ..Boot::default() }).unwrap();
+    assert!(!session.world().config().leader_elect);
     let (output, _) = session.world().script_output(
         "cat notes.txt; kubectl scale deployment web --replicas=3; sleep 20
         kubectl get replicasets -o jsonpath='{..readyReplicas} '

@@ -14,6 +14,7 @@ mod kms;
 mod leader_crash;
 mod metrics;
 mod operations;
+mod outage;
 mod protobuf_clients;
 mod queries;
 mod script;

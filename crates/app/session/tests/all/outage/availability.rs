@@ -1,0 +1,88 @@
+//! "What works now" through an outage. Random walks try its verdicts; these tests fix its reasons and times.
+
+use super::{crash, nodes, restart, row};
+use crate::common::Page;
+use crate::hosts::cluster;
+use crate::operations::{fail, run};
+use protocol::query::availability::Capability::*;
+use protocol::query::availability::Wait;
+use protocol::{Config, Fault};
+
+#[test]
+fn an_outage_and_its_recovery() {
+    let page = &mut Page::new(Config::page(), 0);
+    run(page, "kubectl run web --image=nginx; sleep 5");
+    let mut lines = Vec::new();
+    let mut look = |page: &mut Page, seconds| {
+        page.pass(seconds);
+        lines.push(format!("After {seconds} s"));
+        let rows = [Writes, ConsistentReads, CachedReads, Scheduling, Controllers]
+            .map(|capability| row(page, capability));
+        lines.extend(rows.into_iter().chain([nodes(page).join("; ")]).map(|line| format!("  {line}")));
+    };
+    crash(page, &["m2", "m3"]);
+    [8, 10, 30].into_iter().for_each(|seconds| look(page, seconds));
+    // Authorization needs no etcd, so the requests that fail are those for the Leases.
+    let errors = run(page, "kubectl get --raw /metrics | grep ^etcd_request_errors_total");
+    assert!(
+        errors.contains(r#""get",resource="leases""#) && !errors.contains(r#""get",resource="clusterroles""#),
+        "{errors}"
+    );
+    restart(page, &["m2", "m3"]);
+    [12, 70].into_iter().for_each(|seconds| look(page, seconds));
+    insta::assert_snapshot!(lines.join("\n"));
+}
+
+#[test]
+fn writes_return_when_the_connection_has_waited_for_its_back_off() {
+    let page = &mut Page::new(Config { members: 1, nodes: 0, controllers: false, ..Config::default() }, 0);
+    crash(page, &["m1"]);
+    page.pass(200);
+    restart(page, &["m1"]);
+    page.pass(2);
+    let wait = cluster(page).availability.of(Writes).unwrap().wait.clone();
+    let Some((Wait::Retry, seconds @ 5..)) = wait else { panic!("{wait:?}") };
+    fail(page, &format!("sleep {}; kubectl create configmap a --request-timeout=1s", seconds - 3));
+    run(page, "sleep 2; kubectl create configmap b --request-timeout=1s");
+}
+
+#[test]
+fn each_size_survives_the_failures_that_the_chooser_promises() {
+    for (members, survives) in [(1, 0), (2, 0), (3, 1), (4, 1), (5, 2)] {
+        assert!(
+            i18n::raft::size(i18n::T::default(), members.into()).contains(&format!("survives {survives} "))
+        );
+        let page = &mut Page::new(Config { members, kube: false, ..Config::default() }, 0);
+        for failed in 0..=survives {
+            run(page, "sleep 5; etcdctl put a b");
+            crash(page, &[&format!("m{}", members - failed)]);
+        }
+        fail(page, "etcdctl put a b");
+        assert!(row(page, Writes).starts_with("No: etcd has no quorum."));
+    }
+}
+
+#[test]
+fn a_slow_disk_is_logged_and_its_cancelled_calls_are_counted() {
+    let page = &mut Page::new(Config { kube: false, ..Config::page() }, 0);
+    fail(page, "sleep 5; grep -e fdatasync -e heartbeat /var/log/etcd*.log");
+    for process in ["m1", "m2", "m3"] {
+        page.fault(Fault::SlowDisk { process: process.into(), fsync: 1_500_000_000 });
+    }
+    assert!(row(page, Writes).starts_with("Maybe: A slow disk"));
+    fail(page, "timeout 0.5 etcdctl put a b");
+    let logs = run(page, "sleep 2; grep warn /var/log/etcd*.log");
+    assert!(logs.contains(r#""msg":"slow fdatasync","took":"1.5s","expected-duration":"1s""#), "{logs}");
+    let metrics =
+        run(page, "curl -s 127.0.0.1:2381/metrics | grep -e ^etcd_server_proposals_failed -e Canceled");
+    assert!(metrics.contains("failed_total 1\n") && metrics.contains(r#"grpc_method="Put""#), "{metrics}");
+}
+
+#[test]
+fn a_leader_that_waits_for_its_disk_warns_of_late_heartbeats() {
+    let page = &mut Page::new(Config { kube: false, ..Config::page() }, 0);
+    page.fault(Fault::SlowDisk { process: page.leader().unwrap(), fsync: 400_000_000 });
+    let logs = run(page, "sleep 1; etcdctl put a b; sleep 1; grep warn /var/log/etcd*.log");
+    let late = r#""heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"2"#;
+    assert_eq!((logs.matches(late).count(), logs.contains("fdatasync")), (2, false), "{logs}");
+}
