@@ -1,6 +1,6 @@
 //! The reflector: fills the cache with a list, then keeps it current with a watch. After an error it closes
-//! all watchers and lists again a second later. An event that cannot be read is retried first, while the cache
-//! continues to serve its outdated objects.
+//! all watchers and lists again a second later. An internal error, such as an unreadable event or a member without a
+//! leader, is retried first, while the cache continues to serve its outdated objects.
 
 use super::{Cacher, Objects, PROGRESS_PERIOD, RingEvent};
 use crate::codec::Codec;
@@ -11,6 +11,7 @@ use crate::{continue_token, conversion};
 use apimachinery::errors::ApiError;
 use futures::channel::mpsc;
 use futures::{FutureExt, SinkExt, StreamExt, select_biased};
+use sim::Time;
 use std::rc::Rc;
 use std::time::Duration;
 use trace::{Attribute, Stage};
@@ -19,8 +20,25 @@ pub(super) type Incoming = Rc<RingEvent>;
 
 const PAGE_SIZE: i64 = 10_000;
 
-/// How long an unreadable event is retried (`MaxInternalErrorRetryDuration`).
+/// How long an internal error is retried (`MaxInternalErrorRetryDuration`).
 const MAX_RETRY_DURATION: Duration = Duration::from_secs(30);
+
+/// After this long without an error, the next one is the first again.
+const RESET_PERIOD: Duration = Duration::from_secs(60);
+
+/// The times of the first and the last of a series of internal errors (`cache.RetryWithDeadline`).
+#[derive(Default)]
+struct Retries(Option<(Time, Time)>);
+
+impl Retries {
+    /// Notes an error, and reports whether to watch again.
+    fn allows(&mut self, now: Time) -> bool {
+        let first =
+            self.0.filter(|(_, last)| now.since(*last) < RESET_PERIOD).map_or(now, |(first, _)| first);
+        self.0 = Some((first, now));
+        now.since(first) < MAX_RETRY_DURATION
+    }
+}
 
 pub(super) async fn run(
     cacher: Rc<Cacher>,
@@ -29,10 +47,10 @@ pub(super) async fn run(
 ) {
     while !cacher.stopped.get() {
         let last_error = match list_and_replace(&cacher).await {
-            Ok(mut watch) => process_events(&cacher, &mut watch, &mut incoming, &mut progress)
-                .await
-                .err()
-                .map(|e| e.message),
+            Ok(mut watch) => {
+                process_events(&cacher, &mut watch, &mut incoming, &mut progress).await;
+                None
+            }
             Err(text) => {
                 let line = format!(
                     "cacher ({}): unexpected ListAndWatch error: {text}; reinitializing...",
@@ -121,14 +139,14 @@ async fn process_events(
     watch: &mut RawWatch,
     incoming: &mut mpsc::Sender<Incoming>,
     progress: &mut mpsc::UnboundedReceiver<()>,
-) -> Result<(), ApiError> {
+) {
     let sim = cacher.env.sim.clone();
     // After an idle period this is in the past, so the next progress request is sent immediately.
     let mut due = sim.now() + PROGRESS_PERIOD;
-    let mut retry_until = None;
+    let mut retries = Retries::default();
     loop {
         if cacher.stopped.get() {
-            return Ok(());
+            return;
         }
         enum Next {
             Received(Result<Received, ApiError>),
@@ -168,28 +186,32 @@ async fn process_events(
                 let revision = event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
                 let event = match cacher.store.decode_event(ctx, *event).await {
                     Ok(event) => add_event(cacher, &event).await,
-                    Err(error) => {
-                        // A watch cannot resume in the middle of a transaction's events.
-                        let resumable = revision.unsigned_abs() > cacher.resource_version();
-                        if !resumable
-                            || sim.now() >= *retry_until.get_or_insert(sim.now() + MAX_RETRY_DURATION)
-                        {
-                            return Err(error);
-                        }
-                        sim.sleep(Duration::from_secs(1)).await;
-                        let root = format!("{}/", cacher.store.resource_prefix);
-                        *watch = cacher.store.watch_raw(&root, true, revision - 1, true);
+                    // A watch cannot resume in the middle of a transaction's events.
+                    Err(_)
+                        if revision.unsigned_abs() > cacher.resource_version()
+                            && retries.allows(sim.now()) =>
+                    {
+                        *watch = watch_again(cacher, revision - 1).await;
                         continue;
                     }
+                    Err(_) => return,
                 };
-                retry_until = None;
                 if incoming.send(event).await.is_err() {
-                    return Ok(());
+                    return;
                 }
             }
-            Next::Received(Err(e)) => return Err(e),
+            Next::Received(Err(error)) if error.code == 500 && retries.allows(sim.now()) => {
+                *watch = watch_again(cacher, cacher.resource_version() as i64).await;
+            }
+            Next::Received(Err(_)) => return,
         }
     }
+}
+
+/// Watches for the events after `revision`. Upstream does so at once, which would stop virtual time.
+async fn watch_again(cacher: &Cacher, revision: i64) -> RawWatch {
+    cacher.env.sim.sleep(Duration::from_secs(1)).await;
+    cacher.store.watch_raw(&format!("{}/", cacher.store.resource_prefix), true, revision, true)
 }
 
 /// Runs the reflector and watch cache stages of an event.
