@@ -235,7 +235,7 @@ export class Runner {
     if (!this.catchingUp && lagMs > (connection ? CONNECTED_MAX_LAG_MS : MAX_LAG_MS)) this.resetOrigin();
     if (mode === "paused" || next === undefined || this.isUpdateDue(spentMs > SLICE_MS)) this.sendUpdate();
     if (this.isCheckpointDue()) this.checkpoint();
-    this.saver.saveSoon();
+    this.saver.saveAfterSlice();
     if (mode === "real-time") {
       const waitMs = next === undefined ? UPDATE_MS : this.wallMs(next - this.deadline());
       const sleepMs = connection ? CONNECTED_SLEEP_MS : SLEEP_MS;

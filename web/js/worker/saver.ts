@@ -24,6 +24,9 @@ export interface RunningCluster {
 // Minimum time between saves, and the same for a large cluster or an idle guest.
 const INTERVAL_MS = 250;
 const SLOW_INTERVAL_MS = 750;
+// A cluster without input for this long is saved only this often. Its heartbeats change its disks all the time.
+const IDLE_MS = 5000;
+const IDLE_INTERVAL_MS = 15_000;
 // Terminal output waits at most this long for a save, and not at all if the saved state is larger than this.
 const OUTPUT_TIMEOUT_MS = 2000;
 const LARGE_BYTES = 6e6;
@@ -46,6 +49,8 @@ export class Saver {
   private readonly errors: { saved?: string; guest?: string } = {};
   private readonly reported = new Set<NoticeKind>();
   private atRisk = false;
+  // When the user last made an input or had a command running.
+  private activeAt = 0;
 
   constructor(
     private readonly cluster: RunningCluster,
@@ -66,6 +71,7 @@ export class Saver {
 
   // Records that the user has changed the running cluster.
   markEdited() {
+    this.activeAt = this.clock.now();
     if (!this.cluster.guest) this.edits.made++;
     this.reportRisk();
   }
@@ -98,6 +104,14 @@ export class Saver {
       this.timer = undefined;
       if (!this.inProgress) this.cluster.guarded(() => this.saveNow());
     });
+  }
+
+  // Like `saveSoon`, for what the passing of time has changed.
+  saveAfterSlice() {
+    const [{ mode, commandRunning }, now] = [this.cluster.timeline.head, this.clock.now()];
+    if (commandRunning) this.activeAt = now;
+    const isIdle = !this.cluster.guest && mode === "real-time" && now - this.activeAt > IDLE_MS;
+    if (!isIdle || now - this.last.at > IDLE_INTERVAL_MS) this.saveSoon();
   }
 
   // Resolves once the current state is saved. It does not wait for later changes, which a running cluster always has.
