@@ -57,7 +57,7 @@ pub struct Cache {
     pub oldest_snapshot: Option<u64>,
     /// Whether a watch without a resourceVersion first waits for etcd's revision (the feature gate `WatchList`).
     pub has_watch_list: bool,
-    /// Whether it is ready, and etcd has a quorum that can confirm its revision.
+    /// Whether it is ready and connected, and etcd has a quorum that can confirm its revision.
     pub is_confirmed: bool,
     /// Whether etcd has gone back to an earlier revision since the server started.
     pub missed_restore: bool,

@@ -153,6 +153,7 @@ pub(super) fn cache(
         oldest_snapshot: cacher.oldest_snapshot(),
         has_watch_list,
         is_confirmed: c.ready
+            && server.with_server(is_connected) == Some(true)
             && matches!(source, DataSource::Current(_) | DataSource::Stale(_, Staleness::SeparateClusters)),
         missed_restore: server.missed_restore(),
         capacity: c.capacity as u32,
@@ -168,4 +169,9 @@ pub(super) fn cache(
         reads: reads::recent(world, server, group, resource),
         replicas: super::apiservers::cache_replicas(world, group, resource),
     })
+}
+
+/// Reports whether a server has a connection to etcd. After an outage, it first waits for the end of its back-off.
+fn is_connected(server: &apiserver::ApiServer) -> bool {
+    server.etcd_connections().iter().any(|connection| matches!(connection, etcd_client::Connection::Open(_)))
 }

@@ -4,6 +4,7 @@ use super::{crash, nodes, restart, row};
 use crate::common::Page;
 use crate::hosts::cluster;
 use crate::operations::{fail, run};
+use protocol::query::CacheQuery;
 use protocol::query::availability::Capability::*;
 use protocol::query::availability::Wait;
 use protocol::{Config, Fault};
@@ -40,6 +41,7 @@ fn writes_return_when_the_connection_has_waited_for_its_back_off() {
     page.pass(200);
     restart(page, &["m1"]);
     page.pass(2);
+    assert!(!page.query(CacheQuery { name: "secrets".into(), window: Default::default() }).is_confirmed);
     let wait = cluster(page).availability.of(Writes).unwrap().wait.clone();
     let Some((Wait::Retry, seconds @ 5..)) = wait else { panic!("{wait:?}") };
     fail(page, &format!("sleep {}; kubectl create configmap a --request-timeout=1s", seconds - 3));
