@@ -89,7 +89,7 @@ pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
             <div class="stopped" role="status">
                 { for idle.iter().map(line) }
                 if idle.iter().any(|process| changes.kubelets.contains(&process.name)) {
-                    <p class="lab">{ t.s(msg::CHANGES_NO_LIFECYCLE) }</p>
+                    <p class="lab">{ t.s(msg::RAFT_DOWN_KUBELET) }</p>
                 }
             </div>
         }
