@@ -120,7 +120,7 @@ test("the outage example shows what stops, and the cluster recovers", async ({ o
   await expect(verdicts).toHaveText(["No", "No", "Yes", "No", "No", "Yes"]);
   await app.expectText(".works dl", /node-1\s*survivor/);
   await app.advance(8000);
-  await app.expectText(".works", /The kubelet restarts kube-controller-manager in \d+ s/);
+  await app.expectText(".works", /kube-controller-manager restarts in \d+ s/);
 
   await app.do("recover-etcd");
   await app.do("close-panel");

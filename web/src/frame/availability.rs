@@ -1,7 +1,7 @@
 //! "What works now": the first section of the Cluster panel, and the button beside the status line that opens it.
 
 use i18n::{T, availability, msg, say};
-use protocol::query::availability::{Availability, NodeState, Verdict, Works};
+use protocol::query::availability::{Availability, Capability, NodeState, Verdict, Works};
 use protocol::query::network::Network;
 use yew::prelude::*;
 
@@ -38,6 +38,11 @@ pub fn button(ui: &Ui, model: &Availability) -> Html {
 /// Renders the section.
 pub fn section(ui: &Ui, network: Network) -> Html {
     let (t, model, repairs) = (ui.t, &network.cluster.availability, faults::repairs(network));
+    let (pods, word) = if model.has_failed_node() {
+        (Works::Uncertain, msg::WORKS_PARTLY)
+    } else {
+        (Works::Yes, msg::WORKS_YES)
+    };
     html! {
         if is_shown(ui, model) {
             <div class="row works-title">
@@ -50,10 +55,8 @@ pub fn section(ui: &Ui, network: Network) -> Html {
                 }
             </div>
             <ul class="works" aria-labelledby="works-title">
-                for (capability, verdict) in &model.rows {
-                    { row(t, t.s(availability::capability(*capability)), verdict.works, why(t, verdict)) }
-                }
-                if !model.nodes.is_empty() { { row(t, t.s(msg::WORKS_PODS), model.pods(), nodes(t, model)) } }
+                for (capability, verdict) in &model.rows { { verdict_row(t, *capability, verdict) } }
+                if !model.nodes.is_empty() { { row(t.s(msg::WORKS_PODS), pods, t.s(word), nodes(t, model)) } }
             </ul>
         }
     }
@@ -65,7 +68,16 @@ fn recover(repairs: &[protocol::Fault]) {
     repairs.iter().cloned().for_each(cluster::inject);
 }
 
-fn row(t: T, title: &str, works: Works, why: Html) -> Html {
+fn verdict_row(t: T, capability: Capability, verdict: &Verdict) -> Html {
+    row(
+        t.s(availability::capability(capability)),
+        verdict.works,
+        t.s(availability::works(verdict.works)),
+        why(t, verdict),
+    )
+}
+
+fn row(title: &str, works: Works, word: &str, why: Html) -> Html {
     let (class, symbol) = match works {
         Works::Yes => ("yes", "check"),
         Works::Uncertain => ("uncertain", "warning"),
@@ -74,7 +86,7 @@ fn row(t: T, title: &str, works: Works, why: Html) -> Html {
     html! {
         <li data-works={class}>
             <b>{ title }</b>
-            <strong>{ icon(symbol) }{ t.s(availability::works(works)) }</strong>
+            <strong>{ icon(symbol) }{ word }</strong>
             <div class="lab">{ why }</div>
         </li>
     }
@@ -96,7 +108,7 @@ fn nodes(t: T, model: &Availability) -> Html {
     let (n, pods) = model.others;
     html! {
         <>
-            { t.s(msg::WORKS_PODS_WHY) }
+            if !model.has_failed_node() { { t.s(msg::WORKS_PODS_WHY) } }
             <dl>
                 for node in &model.nodes {
                     <dt lang="en" class={(node.state != NodeState::Running).then_some("down")}>

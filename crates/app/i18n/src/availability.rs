@@ -29,7 +29,14 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::Quorum { reached, voters } => {
             say!(t, msg::WORKS_WHY_QUORUM, reached = *reached, voters = *voters)
         }
-        Reason::NoQuorum { quorum, voters } => {
+        Reason::NoQuorum { quorum, down, voters } if !down.is_empty() => say!(
+            t,
+            msg::WORKS_WHY_NO_QUORUM_DOWN,
+            names = down.join(", "),
+            quorum = *quorum,
+            voters = *voters
+        ),
+        Reason::NoQuorum { quorum, voters, .. } => {
             say!(t, msg::WORKS_WHY_NO_QUORUM, quorum = *quorum, voters = *voters)
         }
         Reason::Election => t.s(msg::WORKS_WHY_ELECTION).into(),
@@ -41,6 +48,8 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::Corrupt => t.s(msg::WORKS_WHY_CORRUPT).into(),
         Reason::Authentication => t.s(msg::WORKS_WHY_AUTHENTICATION).into(),
         Reason::Stopped(process) => say!(t, msg::WORKS_WHY_STOPPED, process),
+        Reason::NoManifest(process) => say!(t, msg::WORKS_WHY_NO_MANIFEST, process),
+        Reason::OtherServer { process, url } => say!(t, msg::WORKS_WHY_OTHER_SERVER, process, url),
         Reason::Paused(process) => say!(t, msg::WORKS_WHY_PAUSED, process),
         Reason::NotReady(process) => say!(t, msg::WORKS_WHY_NOT_READY, process),
         Reason::Disconnected(process) => say!(t, msg::WORKS_WHY_DISCONNECTED, process),
@@ -57,6 +66,7 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::CannotRenew(process) => say!(t, msg::WORKS_WHY_CANNOT_RENEW, process),
         Reason::LeaseLost(process) => say!(t, msg::WORKS_WHY_LEASE_LOST, process),
         Reason::AwaitsLease(process) => say!(t, msg::WORKS_WHY_AWAITS_LEASE, process),
+        Reason::CannotAcquire(process) => say!(t, msg::WORKS_WHY_CANNOT_ACQUIRE, process),
         Reason::NotWatching(process) => say!(t, msg::WORKS_WHY_NOT_WATCHING, process),
         Reason::NoNodes => t.s(msg::WORKS_WHY_NO_NODES).into(),
     }
@@ -82,9 +92,11 @@ pub fn node(t: T, node: &NodePods) -> String {
     };
     let problem = match node.state {
         NodeState::Running => None,
-        NodeState::Unlisted => Some(msg::WORKS_NODE_UNLISTED),
-        NodeState::KubeletDown => Some(msg::WORKS_NODE_KUBELET),
-        NodeState::HostStopped => Some(msg::WORKS_NODE_HOST),
+        NodeState::Unlisted => Some(t.s(msg::WORKS_NODE_UNLISTED).into()),
+        NodeState::KubeletDown => Some(t.s(msg::WORKS_NODE_KUBELET).into()),
+        NodeState::NotWatching(0) => Some(t.s(msg::WORKS_NODE_CONNECTING).into()),
+        NodeState::NotWatching(n) => Some(say!(t, msg::WORKS_NODE_RETRY, n)),
+        NodeState::HostStopped => Some(t.s(msg::WORKS_NODE_HOST).into()),
     };
-    pods.into_iter().chain(problem.map(|key| t.s(key).into())).collect::<Vec<_>>().join(" · ")
+    pods.into_iter().chain(problem).collect::<Vec<_>>().join(" · ")
 }

@@ -65,11 +65,12 @@ pub fn running_pods(page: &mut Page) -> Verdict {
 pub fn recovery(page: &mut Page) -> Verdict {
     for _ in 0..40 {
         let now = model(page);
-        let has_node = now.nodes.first()?.state == NodeState::Running && !page.was_restored;
+        let has_node = now.nodes.first()?.state != NodeState::KubeletDown && !page.was_restored;
         now.of(Capability::Writes).filter(|writes| writes.works == Works::Yes || writes.wait.is_some())?;
         let is_pending = now.rows.iter().any(|(_, verdict)| match verdict.reason {
             Reason::LeaseLost(_)
             | Reason::AwaitsLease(_)
+            | Reason::CannotAcquire(_)
             | Reason::NotWatching(_)
             | Reason::CannotWrite(_) => verdict.works == Works::No,
             Reason::NoNodes => has_node,

@@ -56,7 +56,9 @@ impl Reached {
         state("a cache that differs from etcd", |s| s.caches.iter().any(|cache| cache.differing > Some(0))),
         state("a component without its Lease", |s| {
             let mut reasons = s.cluster.availability.rows.iter().map(|(_, verdict)| &verdict.reason);
-            reasons.any(|reason| matches!(reason, Reason::LeaseLost(_) | Reason::AwaitsLease(_)))
+            reasons.any(|reason| {
+                matches!(reason, Reason::LeaseLost(_) | Reason::AwaitsLease(_) | Reason::CannotAcquire(_))
+            })
         }),
         state("a stopped API server", |s| s.encryption.stopped),
     ];

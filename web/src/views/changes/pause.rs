@@ -20,7 +20,10 @@ pub struct Props {
 }
 
 fn listed<'a>(cluster: &'a Cluster, names: &'a [String]) -> impl Iterator<Item = &'a Process> {
-    cluster.processes.iter().filter(|process| names.contains(&process.name))
+    cluster
+        .processes
+        .iter()
+        .filter(|process| names.contains(&process.name) && !cluster.lacks_manifest(&process.name))
 }
 
 /// Returns the fault that pauses a process or lets it run again, and its label.
@@ -80,7 +83,9 @@ pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
         html! {
             <p>
                 <b>{ i18n::changes::idle(t, changes, &process.name, process.alive) }</b>
-                <button class="l" data-do="resume-process" {onclick}>{ label }</button>
+                if !cluster.lacks_manifest(&process.name) {
+                    <button class="l" data-do="resume-process" {onclick}>{ label }</button>
+                }
             </p>
         }
     };

@@ -19,13 +19,9 @@ impl Availability {
         self.rows.iter().find(|(row, _)| *row == capability).map(|(_, verdict)| verdict)
     }
 
-    /// Returns whether every node is known to keep its containers running.
-    pub fn pods(&self) -> Works {
-        match self.nodes.iter().any(|node| matches!(node.state, NodeState::HostStopped | NodeState::Unlisted))
-        {
-            true => Works::Uncertain,
-            false => Works::Yes,
-        }
+    /// Reports whether a node has lost its containers or its kubelet, or its Pods are unknown.
+    pub fn has_failed_node(&self) -> bool {
+        self.nodes.iter().any(|node| !matches!(node.state, NodeState::Running | NodeState::NotWatching(_)))
     }
 
     /// Reports whether something is down or uncertain that the cluster was created with.
@@ -78,9 +74,10 @@ pub enum Reason {
         reached: usize,
         voters: usize,
     },
-    /// No member reaches the `quorum` of the `voters`.
+    /// No member reaches the `quorum` of the `voters`. Those that are `down` are stopped or paused.
     NoQuorum {
         quorum: usize,
+        down: Vec<String>,
         voters: usize,
     },
     /// A quorum has yet to elect a leader.
@@ -100,6 +97,13 @@ pub enum Reason {
     /// etcd requires a user with permission.
     Authentication,
     Stopped(String),
+    /// It is stopped because its manifest has been moved away.
+    NoManifest(String),
+    /// This API server is down, and the one at `url` is ready.
+    OtherServer {
+        process: String,
+        url: String,
+    },
     Paused(String),
     /// An API server fails a readiness check.
     NotReady(String),
@@ -131,6 +135,8 @@ pub enum Reason {
     LeaseLost(String),
     /// It has started, and has not acquired its Lease.
     AwaitsLease(String),
+    /// It has no Lease, and writes fail.
+    CannotAcquire(String),
     /// Some of its informers have no watch.
     NotWatching(String),
     /// Every node is tainted or cordoned, or there is none.
@@ -169,5 +175,7 @@ pub enum NodeState {
     Unlisted,
     /// Its kubelet is stopped or paused. The containers keep running.
     KubeletDown,
+    /// Its kubelet has no watch, so it learns of no new Pod. It tries again in this many seconds, or is trying.
+    NotWatching(u64),
     HostStopped,
 }

@@ -89,6 +89,13 @@ impl Cluster {
         clusters.unwrap_or_default()
     }
 
+    /// Reports whether a process cannot be started because its manifest has been moved away.
+    pub fn lacks_manifest(&self, process: &str) -> bool {
+        self.outages.iter().any(|outage| {
+            outage.process == process && matches!(outage.cause, OutageCause::ManifestMissing { .. })
+        })
+    }
+
     /// Returns the host that a process runs on.
     pub fn host_of(&self, process: &str) -> Option<&Host> {
         self.hosts.iter().find(|host| host.processes.iter().any(|name| name == process))

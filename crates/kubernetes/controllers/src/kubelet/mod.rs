@@ -138,6 +138,11 @@ impl Kubelet {
         &self.name
     }
 
+    /// Returns [`Informer::retry_at`] for its Pods.
+    pub(crate) fn retry_at(&self) -> Option<sim::Time> {
+        self.pods.retry_at()
+    }
+
     fn full(&self) -> bool {
         self.settings.profile == Profile::Full
     }

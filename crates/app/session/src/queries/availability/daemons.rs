@@ -21,7 +21,7 @@ impl Situation<'_> {
         };
         let is_candidate = matches!(leadership, Some(Leadership::Acquiring | Leadership::Waiting(_)));
         if writes.as_ref().is_err_and(|verdict| verdict.works == Works::No) {
-            let reason = if is_candidate { Reason::AwaitsLease } else { Reason::CannotWrite };
+            let reason = if is_candidate { Reason::CannotAcquire } else { Reason::CannotWrite };
             return Err(Verdict { wait: deadline, ..no(reason(name())) });
         }
         if let Some(Leadership::Waiting(expiry)) = leadership {

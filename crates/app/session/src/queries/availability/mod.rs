@@ -35,6 +35,7 @@ pub(super) fn of(world: &World, cluster: &Cluster, selected: Option<&ApiServerSu
         (Capability::Writes, situation.writes(selected)),
         (Capability::ConsistentReads, situation.consistent_reads(selected)),
     ];
+    let (nodes, others) = nodes::of(world, cluster, checks[0].1.is_ok());
     if let Some(server) = selected {
         // The components connect to the first server that listens.
         let writes =
@@ -48,7 +49,6 @@ pub(super) fn of(world: &World, cluster: &Cluster, selected: Option<&ApiServerSu
     let verdict = |check: Check| {
         check.map_or_else(|verdict| verdict, |reason| Verdict { works: Works::Yes, reason, wait: None })
     };
-    let (nodes, others) = nodes::of(world, cluster);
     Availability {
         rows: checks.into_iter().map(|(row, check)| (row, verdict(check))).collect(),
         nodes,
@@ -99,6 +99,9 @@ impl Situation<'_> {
         let reason = match self.state_of(name) {
             Some(ProcessState::Starting | ProcessState::Ready) => return Ok(()),
             Some(ProcessState::Stopped) if self.world.has_lost_lease(name) => Reason::LeaseLost(name.into()),
+            Some(ProcessState::Stopped) if self.network.cluster.lacks_manifest(name) => {
+                Reason::NoManifest(name.into())
+            }
             Some(ProcessState::Stopped) => Reason::Stopped(name.into()),
             Some(ProcessState::Paused) => Reason::Paused(name.into()),
             None => Reason::Off,

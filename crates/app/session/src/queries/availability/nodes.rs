@@ -8,10 +8,14 @@ use protocol::query::availability::{NodePods, NodeState};
 const MAX_NODES: usize = 8;
 const MAX_NAMES: usize = 4;
 
-/// Returns the nodes to show, and the numbers of the other nodes and of their Pods.
-pub(super) fn of(world: &World, cluster: &Cluster) -> (Vec<NodePods>, (usize, usize)) {
+/// Returns the nodes to show, and the numbers of the other nodes and of their Pods. A kubelet's back-off matters only
+/// once clients `can_write` new Pods.
+pub(super) fn of(world: &World, cluster: &Cluster, can_write: bool) -> (Vec<NodePods>, (usize, usize)) {
     let nodes = world.controllers().map(Controllers::nodes).unwrap_or_default();
-    let mut nodes: Vec<_> = nodes.into_iter().map(|node| describe(world, cluster, node)).collect();
+    let mut nodes: Vec<_> = nodes
+        .into_iter()
+        .map(|node| describe(world, cluster, Node { retry_at: node.retry_at.filter(|_| can_write), ..node }))
+        .collect();
     if nodes.len() > MAX_NODES {
         nodes.sort_by_key(|node| node.state == NodeState::Running);
     }
@@ -19,13 +23,15 @@ pub(super) fn of(world: &World, cluster: &Cluster) -> (Vec<NodePods>, (usize, us
     (nodes, (others.len(), others.iter().map(|node| node.count).sum()))
 }
 
-fn describe(world: &World, cluster: &Cluster, Node { name, kubelet, runtime }: Node) -> NodePods {
+fn describe(world: &World, cluster: &Cluster, Node { name, kubelet, retry_at, runtime }: Node) -> NodePods {
     let (host, pods) = (cluster.hosts.iter().find(|host| host.name == name), runtime.running_pods());
     let state = match pods {
         _ if host.is_some_and(|host| !host.running) => NodeState::HostStopped,
         None => NodeState::Unlisted,
         _ if !kubelet.alive() || kubelet.paused() => NodeState::KubeletDown,
-        _ => NodeState::Running,
+        _ => retry_at.map_or(NodeState::Running, |at| {
+            NodeState::NotWatching(super::seconds(at.since(world.sim().now())))
+        }),
     };
     let static_pods =
         host.iter().flat_map(|host| &host.processes).filter_map(|process| world.static_pod(process));

@@ -38,7 +38,7 @@ impl Situation<'_> {
     }
 
     pub(super) fn cached_reads(&self, server: &ApiServerSupervisor) -> Check {
-        self.require_running(server.process().name())?;
+        self.require_server(server)?;
         if server.with_server(|s| s.registries().iter().all(|r| r.storage.cacher.is_none())) == Some(true) {
             return Err(no(Reason::Off));
         }
@@ -48,14 +48,30 @@ impl Situation<'_> {
         Ok(if is_following { Reason::FromMemory } else { Reason::StaleCache })
     }
 
+    fn require_server(&self, server: &ApiServerSupervisor) -> Result<(), Verdict> {
+        let process = server.instance().name();
+        let other =
+            self.network.cluster.apiservers.iter().find(|other| other.process.state == ProcessState::Ready);
+        self.require_running(&process).map_err(|verdict| match other {
+            Some(other) => {
+                Verdict { reason: Reason::OtherServer { process, url: other.url.clone() }, ..verdict }
+            }
+            None => verdict,
+        })
+    }
+
     fn etcd_has(&self, holds: impl Fn(&Slot) -> bool) -> bool {
         self.world.newest_member().is_some_and(|slot| holds(&slot))
     }
 
     /// Fails if no request can reach a quorum. Returns the state of the quorum, and the members that get requests.
     fn route(&self, server: Option<&ApiServerSupervisor>) -> Result<(Reason, Vec<&Member>), Verdict> {
-        server.iter().try_for_each(|server| self.require_running(server.process().name()))?;
-        let reason = self.quorum()?;
+        let quorum = self.quorum();
+        // An API server cannot start without etcd, so a lost quorum is named first.
+        if !matches!(quorum, Err(Verdict { reason: Reason::NoQuorum { .. }, .. })) {
+            server.iter().try_for_each(|server| self.require_server(server))?;
+        }
+        let reason = quorum?;
         // A client passes over a learner.
         let members = self.network.cluster.members.iter();
         let mut members: Vec<_> =
@@ -89,7 +105,12 @@ impl Situation<'_> {
             Outlook::NoQuorum => {
                 let wait =
                     cluster.voters().filter_map(|m| self.restart_of(&m.name)).min_by_key(|(_, left)| *left);
-                Err(Verdict { wait, ..no(Reason::NoQuorum { quorum: cluster.quorum(), voters }) })
+                let down = cluster
+                    .voters()
+                    .filter(|m| !self.network.is_running(m))
+                    .map(|m| m.name.clone())
+                    .collect();
+                Err(Verdict { wait, ..no(Reason::NoQuorum { quorum: cluster.quorum(), down, voters }) })
             }
         }
     }

@@ -60,7 +60,7 @@ fn each_size_survives_the_failures_that_the_chooser_promises() {
             crash(page, &[&format!("m{}", members - failed)]);
         }
         fail(page, "etcdctl put a b");
-        assert!(row(page, Writes).starts_with("No: etcd has no quorum."));
+        assert!(row(page, Writes).starts_with("No: etcd has no quorum"));
     }
 }
 

@@ -33,7 +33,10 @@ fn an_evicted_pod_runs_until_its_kubelet_returns() {
     crash(page, &["kubelet@node-1"]);
     page.pass(85);
     assert_eq!(state(page), "NotReady Ready Terminating False");
-    assert_eq!(nodes(page), ["node-1: web · its kubelet is down", "node-2: no Pods"]);
+    assert_eq!(
+        nodes(page),
+        ["node-1: web · its kubelet is stopped or paused, so no Pod starts or ends here", "node-2: no Pods"]
+    );
     restart(page, &["kubelet@node-1"]);
     page.pass(2);
     assert_eq!((state(page), nodes(page).remove(0)), ("Ready Ready".into(), "node-1: no Pods".into()));

@@ -5,7 +5,7 @@ use crate::common::Page;
 use crate::hosts::cluster;
 use crate::operations::{failure, procedure, run};
 use cluster::World;
-use protocol::query::availability::Capability::{Controllers, Scheduling};
+use protocol::query::availability::Capability::{Controllers, Scheduling, Writes};
 use protocol::{Config, Fault};
 
 const SCHEDULER: &str = "/etc/kubernetes/manifests/kube-scheduler.yaml";
@@ -24,7 +24,7 @@ fn each_exit_doubles_the_back_off_and_is_counted() {
         let log = run(page, &format!("pkill -STOP etcd; {until_exit}; pkill -CONT etcd"));
         assert!(log.ends_with("\"leaderelection lost/stopped\"\n"), "{log}");
         assert!(
-            row(page, Controllers).ends_with(&format!("restarts kube-controller-manager in {seconds} s."))
+            row(page, Controllers).ends_with(&format!("kube-controller-manager restarts in {seconds} s."))
         );
         assert_eq!(cluster(page).outages, []);
         run(
@@ -49,6 +49,7 @@ fn another_host_takes_over_once_the_lease_has_expired() {
     run(page, "sed -i s/127.0.0.1/127.0.0.2/ ~/.kube/config");
     page.fault(Fault::StopHost { host: "cp1".into() });
     page.pass(14);
+    assert!(row(page, Writes).ends_with("kubectl --server https://127.0.0.2:6443"));
     assert!(lease(page, "holderIdentity").starts_with("cp1_"));
     page.pass(12);
     assert!(lease(page, "holderIdentity").starts_with("cp2_"));
@@ -114,5 +115,5 @@ fn the_flags_of_a_manifest_work_or_are_reported() {
             "mv {SCHEDULER} ~; sleep 1; kubectl run a --image=a; sleep 5; kubectl get pod a | grep Pending"
         ),
     );
-    assert_eq!(row(page, Scheduling), "No: kube-scheduler is not running.");
+    assert_eq!(row(page, Scheduling), "No: kube-scheduler has no manifest in /etc/kubernetes/manifests.");
 }
