@@ -84,5 +84,5 @@ pub fn request(page: &mut Page, screens: &Screens, row: usize) -> Verdict {
         Prediction::NotReached(_) => read.code == 504,
         Prediction::TooOld => read.refusal == Some(Refusal::TooOld),
     };
-    expect(holds, format!("predicted {predicted:?}, but got {printed:?} and {read:?}"))
+    expect(holds, format!("predicted {predicted:?}, but got {:?} and {read:?}", page.output))
 }
