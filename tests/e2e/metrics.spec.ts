@@ -31,16 +31,16 @@ test("the charts share a cursor, mark a compaction and follow the theme", async 
   const plots = app.locator(".chart-plot:has(canvas)");
   const cursors = () => plots.evaluateAll((all) => all.map((plot) => plot.ariaValueNow));
   await app.press("Home", plots.first());
-  expect(await cursors()).toEqual(Array(5).fill("0"));
+  expect(await cursors()).toEqual(Array(6).fill("0"));
   await app.press("ArrowRight");
-  expect(await cursors()).toEqual(Array(5).fill("1"));
+  expect(await cursors()).toEqual(Array(6).fill("1"));
   await app.act(
     plots
       .nth(1)
       .locator(".u-over")
       .hover({ position: { x: 1, y: 20 } }),
   );
-  expect(await cursors()).toEqual(Array(5).fill("0"));
+  expect(await cursors()).toEqual(Array(6).fill("0"));
   const picture = () => app.element(".chart-plot canvas").evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
   const light = await picture();
   await app.menu("theme");
