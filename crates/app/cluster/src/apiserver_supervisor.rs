@@ -56,6 +56,8 @@ struct ApiServerProgram {
     server: Rc<RefCell<Option<Rc<ApiServer>>>>,
     etcd: Cluster,
     missed_restore: Rc<Cell<bool>>,
+    /// When a run that had missed a restore was last replaced.
+    stale_until: Rc<Cell<Option<sim::Time>>>,
 }
 
 impl ApiServerProgram {
@@ -116,7 +118,9 @@ impl Program for ApiServerProgram {
         if pod.restarts_on_failure() {
             self.process.spawn(self.clone().require_etcd(pod.clone()));
             let Self { sim, etcd, missed_restore, .. } = self.clone();
-            missed_restore.take();
+            if missed_restore.take() {
+                self.stale_until.set(Some(sim.now()));
+            }
             self.process.spawn(async move {
                 revision_went_back(&sim, &etcd).await;
                 missed_restore.set(true);
@@ -212,6 +216,7 @@ impl ApiServerSupervisor {
             server: Rc::default(),
             etcd: etcd.clone(),
             missed_restore: Rc::default(),
+            stale_until: Rc::default(),
         };
         let spec = PodSpec {
             process: instance.name(),
@@ -249,6 +254,11 @@ impl ApiServerSupervisor {
     /// Reports whether etcd has gone back while the server has been running.
     pub fn missed_restore(&self) -> bool {
         self.program.missed_restore.get() && self.program.is_running()
+    }
+
+    /// Returns when it was last restarted after it had [missed a restore](Self::missed_restore).
+    pub fn stale_until(&self) -> Option<sim::Time> {
+        self.program.stale_until.get()
     }
 
     /// Reports whether the server is running with a provider that needs the KMS plugin.

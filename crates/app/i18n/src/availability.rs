@@ -96,6 +96,7 @@ pub fn node(t: T, node: &NodePods) -> String {
         NodeState::KubeletDown => Some(t.s(msg::WORKS_NODE_KUBELET).into()),
         NodeState::NotWatching(0) => Some(t.s(msg::WORKS_NODE_CONNECTING).into()),
         NodeState::NotWatching(n) => Some(say!(t, msg::WORKS_NODE_RETRY, n)),
+        NodeState::MissedRestore => Some(t.s(msg::WORKS_NODE_MISSED_RESTORE).into()),
         NodeState::HostStopped => Some(t.s(msg::WORKS_NODE_HOST).into()),
     };
     pods.into_iter().chain(problem).collect::<Vec<_>>().join(" · ")

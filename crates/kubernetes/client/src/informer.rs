@@ -122,6 +122,11 @@ impl<T: ApiType> Informer<T> {
         self.0.retry_at.get()
     }
 
+    /// Returns when it last listed all objects, if it has.
+    pub fn listed_at(&self) -> Option<sim::Time> {
+        self.0.listed_at.get()
+    }
+
     /// Reports whether it was created by [`Informer::metadata_only`].
     pub fn is_metadata_only(&self) -> bool {
         self.0.metadata_only

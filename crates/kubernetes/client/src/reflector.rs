@@ -41,6 +41,8 @@ pub(crate) struct Reflector {
     pub synced: Cell<bool>,
     /// Set while it has no watch: the time of its next attempt, or of the one in progress.
     pub retry_at: Cell<Option<Time>>,
+    /// When it last replaced its store with a list.
+    pub listed_at: Cell<Option<Time>>,
     pub resource_version: Cell<u64>,
     sync_waiters: RefCell<Vec<Rc<Signal>>>,
 }
@@ -62,6 +64,7 @@ impl Reflector {
             handlers,
             synced: Cell::new(false),
             retry_at: Cell::new(Some(Time::ZERO)),
+            listed_at: Cell::new(None),
             resource_version: Cell::new(0),
             sync_waiters: RefCell::default(),
         })
@@ -218,6 +221,7 @@ impl Reflector {
 
     /// Replaces the cache contents, reporting missing objects as deleted.
     fn replace(&self, objects: Objects) {
+        self.listed_at.set(Some(self.api.sim().now()));
         let deleted: Vec<String> =
             self.store.borrow().objects().keys().filter(|k| !objects.contains_key(*k)).cloned().collect();
         for key in deleted {

@@ -167,8 +167,8 @@ pub struct Node {
     pub name: String,
     /// The kubelet's process, which may be down.
     pub kubelet: Process,
-    /// Set while the kubelet has no watch on its Pods: the time of its next attempt.
-    pub retry_at: Option<sim::Time>,
+    /// The informer from which the kubelet learns of its Pods.
+    pub pods: kube_client::Informer,
     /// Its containers.
     pub runtime: Rc<Runtime>,
 }
@@ -271,7 +271,7 @@ impl Controllers {
             Component::Kubelet { running: Some(kubelet), runtime, .. } => Some(Node {
                 name: kubelet.name().to_owned(),
                 kubelet: c.process.clone(),
-                retry_at: kubelet.retry_at(),
+                pods: kubelet.pods(),
                 runtime: runtime.clone(),
             }),
             _ => None,

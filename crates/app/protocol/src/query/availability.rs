@@ -177,5 +177,7 @@ pub enum NodeState {
     KubeletDown,
     /// Its kubelet has no watch, so it learns of no new Pod. It tries again in this many seconds, or is trying.
     NotWatching(u64),
+    /// Its kubelet listed its Pods before a restore, so it can run deleted Pods and miss new ones.
+    MissedRestore,
     HostStopped,
 }

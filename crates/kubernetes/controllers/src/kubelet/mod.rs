@@ -138,9 +138,9 @@ impl Kubelet {
         &self.name
     }
 
-    /// Returns [`Informer::retry_at`] for its Pods.
-    pub(crate) fn retry_at(&self) -> Option<sim::Time> {
-        self.pods.retry_at()
+    /// Returns the informer of its Pods.
+    pub(crate) fn pods(&self) -> Informer {
+        self.pods.untyped()
     }
 
     fn full(&self) -> bool {

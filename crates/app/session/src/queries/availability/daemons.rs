@@ -43,14 +43,16 @@ impl Situation<'_> {
         if is_candidate {
             return Err(no(Reason::AwaitsLease(name())));
         }
-        if instance.lacks_nodes() {
+        // After a restore, what it knows of the Nodes may be wrong too.
+        let events = self.require_events(&informers, name());
+        if instance.lacks_nodes() && events.is_ok() {
             return Err(no(Reason::NoNodes));
         }
         if deadline.is_some() {
             return Err(Verdict { wait: deadline, ..uncertain(Reason::CannotRenew(name())) });
         }
         writes.clone()?;
-        self.require_events(&informers, name())?;
+        events?;
         Ok(if leadership.is_some() { Reason::Leading(name()) } else { Reason::Running(name()) })
     }
 
@@ -60,7 +62,9 @@ impl Situation<'_> {
         if let Some(server) = self.world.apiservers().iter().find(|server| server.missed_restore()) {
             return Err(uncertain(Reason::MissedRestore(server.instance().name())));
         }
-        let next = self.world.revision() + 1;
-        doubt(informers.iter().any(|informer| informer.has_seen(next)), Reason::MissedRestore(process))
+        doubt(
+            informers.iter().any(|informer| self.has_missed_restore(informer)),
+            Reason::MissedRestore(process),
+        )
     }
 }

@@ -14,6 +14,7 @@ mod requests;
 
 use cluster::{ApiServerSupervisor, World};
 use controllers::Daemon;
+use kube_client::Informer;
 use protocol::query::availability::{Availability, Capability, Reason, Verdict, Wait, Works};
 use protocol::query::network::Network;
 use protocol::query::{Cluster, ProcessState};
@@ -35,7 +36,7 @@ pub(super) fn of(world: &World, cluster: &Cluster, selected: Option<&ApiServerSu
         (Capability::Writes, situation.writes(selected)),
         (Capability::ConsistentReads, situation.consistent_reads(selected)),
     ];
-    let (nodes, others) = nodes::of(world, cluster, checks[0].1.is_ok());
+    let (nodes, others) = situation.nodes(checks[0].1.is_ok());
     if let Some(server) = selected {
         // The components connect to the first server that listens.
         let writes =
@@ -107,6 +108,14 @@ impl Situation<'_> {
             None => Reason::Off,
         };
         Err(Verdict { wait: self.restart_of(name), ..no(reason) })
+    }
+
+    /// Reports whether an informer's last list has data from before the latest restore. Its watch never corrects that:
+    /// it skips every event up to the revision that it had reached.
+    fn has_missed_restore(&self, informer: &Informer) -> bool {
+        let restored = self.world.sim().journal().records().restores().back().map(|restore| restore.time);
+        let servers = self.world.apiservers().iter().filter_map(ApiServerSupervisor::stale_until);
+        informer.listed_at().zip(servers.chain(restored).max()).is_some_and(|(listed, end)| listed < end)
     }
 
     /// Reports whether the user holds every request at a stage, other than those that `is_harmless`.

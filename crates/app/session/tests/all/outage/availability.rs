@@ -3,7 +3,7 @@
 use super::{crash, nodes, restart, row};
 use crate::common::Page;
 use crate::hosts::cluster;
-use crate::operations::{fail, run};
+use crate::operations::{fail, procedure, run};
 use protocol::query::CacheQuery;
 use protocol::query::availability::Capability::*;
 use protocol::query::availability::Wait;
@@ -46,6 +46,23 @@ fn writes_return_when_the_connection_has_waited_for_its_back_off() {
     let Some((Wait::Retry, seconds @ 5..)) = wait else { panic!("{wait:?}") };
     fail(page, &format!("sleep {}; kubectl create configmap a --request-timeout=1s", seconds - 3));
     run(page, "sleep 2; kubectl create configmap b --request-timeout=1s");
+}
+
+#[test]
+fn a_process_that_has_missed_a_restore_is_doubted_until_it_restarts() {
+    let page = &mut Page::new(Config::page(), 0);
+    run(page, "etcdctl snapshot save ~/backup.db; kubectl run late --image=nginx; sleep 60");
+    let before = cluster(page).members[0].revision;
+    run(page, &procedure("Restore three members").replace("--bump-revision 1000000000 --mark-compacted", ""));
+    // This scheduler lists from the stale watch cache.
+    run(page, "pkill kube-scheduler; sleep 20; pkill kube-apiserver; sleep 200");
+    assert!(cluster(page).members[0].revision > before);
+    for capability in [Scheduling, Controllers] {
+        assert!(row(page, capability).ends_with("still has its caches from before the restore. Restart it."));
+    }
+    assert_eq!(nodes(page)[0], "node-1: late · restart its kubelet, whose cache is from before the restore");
+    run(page, "systemctl restart kubelet; pkill -f 'kube-scheduler|kube-controller-manager'; sleep 30");
+    assert_eq!((cluster(page).availability.is_degraded(), &*nodes(page)[0]), (false, "node-1: no Pods"));
 }
 
 #[test]
