@@ -29,15 +29,22 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::Quorum { reached, voters } => {
             say!(t, msg::WORKS_WHY_QUORUM, reached = *reached, voters = *voters)
         }
-        Reason::NoQuorum { quorum, down, voters } if !down.is_empty() => say!(
-            t,
-            msg::WORKS_WHY_NO_QUORUM_DOWN,
-            names = down.join(", "),
-            quorum = *quorum,
-            voters = *voters
-        ),
-        Reason::NoQuorum { quorum, voters, .. } => {
+        Reason::NoQuorum { quorum, voters, stopped, paused } if stopped.is_empty() && paused.is_empty() => {
             say!(t, msg::WORKS_WHY_NO_QUORUM, quorum = *quorum, voters = *voters)
+        }
+        Reason::NoQuorum { quorum, voters, stopped, paused } => {
+            let lead = match voters {
+                1 => t.s(msg::WORKS_WHY_NO_QUORUM_SINGLE).into(),
+                _ => say!(t, msg::WORKS_WHY_NO_QUORUM_DOWN, quorum = *quorum, voters = *voters),
+            };
+            let list = |text: Msg<crate::vars::Names>, names: &[String]| {
+                if names.is_empty() { String::new() } else { say!(t, text, names = names.join(", ")) }
+            };
+            t.join(&[
+                &lead,
+                &list(msg::WORKS_MEMBERS_STOPPED, stopped),
+                &list(msg::WORKS_MEMBERS_PAUSED, paused),
+            ])
         }
         Reason::Election => t.s(msg::WORKS_WHY_ELECTION).into(),
         Reason::SeparateClusters => t.s(msg::WORKS_WHY_SEPARATE_CLUSTERS).into(),
@@ -66,6 +73,8 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::CannotRenew(process) => say!(t, msg::WORKS_WHY_CANNOT_RENEW, process),
         Reason::LeaseLost(process) => say!(t, msg::WORKS_WHY_LEASE_LOST, process),
         Reason::AwaitsLease(process) => say!(t, msg::WORKS_WHY_AWAITS_LEASE, process),
+        Reason::AcquireFailed(process) => say!(t, msg::WORKS_WHY_ACQUIRE_FAILED, process),
+        Reason::CannotList(process) => say!(t, msg::WORKS_WHY_CANNOT_LIST, process),
         Reason::CannotAcquire(process) => say!(t, msg::WORKS_WHY_CANNOT_ACQUIRE, process),
         Reason::NotWatching(process) => say!(t, msg::WORKS_WHY_NOT_WATCHING, process),
         Reason::NoNodes => t.s(msg::WORKS_WHY_NO_NODES).into(),

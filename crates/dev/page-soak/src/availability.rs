@@ -70,6 +70,8 @@ pub fn recovery(page: &mut Page) -> Verdict {
         let is_pending = now.rows.iter().any(|(_, verdict)| match verdict.reason {
             Reason::LeaseLost(_)
             | Reason::AwaitsLease(_)
+            | Reason::AcquireFailed(_)
+            | Reason::CannotList(_)
             | Reason::CannotAcquire(_)
             | Reason::NotWatching(_)
             | Reason::CannotWrite(_) => verdict.works == Works::No,

@@ -74,8 +74,13 @@ impl Program for DaemonProgram {
     fn launch(&self, pod: &Rc<StaticPod>, container: Container) -> Result<(), Failure> {
         let DaemonFlags { election, not_modelled } = daemon_flags::parse(self.daemon, &container.args)
             .inspect_err(|error| pod.log(&format!("Error: {error}")))?;
+        let order = if self.daemon == Daemon::Scheduler {
+            ", which begins once it has listed its objects"
+        } else {
+            ""
+        };
         pod.log_to_container(&format!(
-            "not modelled here: {}'s log, apart from leader election",
+            "not modelled here: {}'s log, apart from leader election{order}",
             self.name()
         ));
         not_modelled.iter().for_each(|setting| pod.log(&format!("not modelled here: {setting}")));

@@ -74,11 +74,12 @@ pub enum Reason {
         reached: usize,
         voters: usize,
     },
-    /// No member reaches the `quorum` of the `voters`. Those that are `down` are stopped or paused.
+    /// No member reaches the `quorum` of the `voters`, of which some may be `stopped` or `paused`.
     NoQuorum {
         quorum: usize,
-        down: Vec<String>,
         voters: usize,
+        stopped: Vec<String>,
+        paused: Vec<String>,
     },
     /// A quorum has yet to elect a leader.
     Election,
@@ -135,6 +136,10 @@ pub enum Reason {
     LeaseLost(String),
     /// It has started, and has not acquired its Lease.
     AwaitsLease(String),
+    /// Writes work, but its last attempt to acquire its Lease failed.
+    AcquireFailed(String),
+    /// It has started, and cannot list the objects that it needs before it asks for its Lease.
+    CannotList(String),
     /// It has no Lease, and writes fail.
     CannotAcquire(String),
     /// Some of its informers have no watch.

@@ -71,8 +71,10 @@ pub struct Candidate {
 /// How far a process has got in an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Leadership {
-    /// It has not read the Lease yet, or its last attempt failed.
+    /// It has not read the Lease yet.
     Acquiring,
+    /// A request of its last attempt to acquire the Lease failed.
+    Retrying,
     /// Another holder's Lease is valid until this time, unless it is renewed.
     Waiting(Time),
     /// It holds the Lease.
@@ -130,7 +132,7 @@ impl LeaderElector {
             self.leadership.set(match self.try_acquire_or_renew(None).await {
                 Some(true) => break,
                 Some(false) => Leadership::Waiting(self.expiry()),
-                None => Leadership::Acquiring,
+                None => Leadership::Retrying,
             });
             sim.sleep(period + period.mul_f64(JITTER_FACTOR * rng.below(1000) as f64 / 1000.0)).await;
         }
@@ -180,7 +182,7 @@ impl LeaderElector {
                 self.observe(lease);
                 return Some(true);
             }
-            self.leadership.set(deadline.map_or(Leadership::Acquiring, Leadership::Failing));
+            self.leadership.set(deadline.map_or(Leadership::Retrying, Leadership::Failing));
         }
         let written = match self.lock.get(deadline).await {
             Err(error) if error.is_not_found() => self.logged(

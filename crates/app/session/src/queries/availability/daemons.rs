@@ -19,9 +19,14 @@ impl Situation<'_> {
             Some(Leadership::Failing(deadline)) => self.until(Wait::RenewDeadline, deadline),
             _ => None,
         };
-        let is_candidate = matches!(leadership, Some(Leadership::Acquiring | Leadership::Waiting(_)));
+        let is_candidate =
+            matches!(leadership, Some(Leadership::Acquiring | Leadership::Retrying | Leadership::Waiting(_)));
         if writes.as_ref().is_err_and(|verdict| verdict.works == Works::No) {
-            let reason = if is_candidate { Reason::CannotAcquire } else { Reason::CannotWrite };
+            let reason = match is_candidate {
+                true if !informers.iter().all(Informer::has_synced) => Reason::CannotList,
+                true => Reason::CannotAcquire,
+                false => Reason::CannotWrite,
+            };
             return Err(Verdict { wait: deadline, ..no(reason(name())) });
         }
         if let Some(Leadership::Waiting(expiry)) = leadership {
@@ -39,6 +44,9 @@ impl Situation<'_> {
                 reason: Reason::NotWatching(name()),
                 wait: self.until(Wait::Retry, retry),
             });
+        }
+        if leadership == Some(Leadership::Retrying) {
+            return Err(no(Reason::AcquireFailed(name())));
         }
         if is_candidate {
             return Err(no(Reason::AwaitsLease(name())));

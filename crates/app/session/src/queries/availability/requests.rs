@@ -105,12 +105,13 @@ impl Situation<'_> {
             Outlook::NoQuorum => {
                 let wait =
                     cluster.voters().filter_map(|m| self.restart_of(&m.name)).min_by_key(|(_, left)| *left);
-                let down = cluster
-                    .voters()
-                    .filter(|m| !self.network.is_running(m))
-                    .map(|m| m.name.clone())
-                    .collect();
-                Err(Verdict { wait, ..no(Reason::NoQuorum { quorum: cluster.quorum(), down, voters }) })
+                let down = cluster.voters().filter(|m| !self.network.is_running(m));
+                let mut down: Vec<_> = down.map(|m| m.name.clone()).collect();
+                down.sort();
+                let (paused, stopped) =
+                    down.into_iter().partition(|name| self.state_of(name) == Some(ProcessState::Paused));
+                let reason = Reason::NoQuorum { quorum: cluster.quorum(), voters, stopped, paused };
+                Err(Verdict { wait, ..no(reason) })
             }
         }
     }

@@ -77,7 +77,12 @@ fn each_size_survives_the_failures_that_the_chooser_promises() {
             crash(page, &[&format!("m{}", members - failed)]);
         }
         fail(page, "etcdctl put a b");
-        assert!(row(page, Writes).starts_with("No: etcd has no quorum"));
+        assert!(row(page, Writes).contains(&format!("m{members}.")));
+        assert!(row(page, Writes).starts_with(if members == 1 {
+            "No: etcd's only"
+        } else {
+            "No: etcd has no quorum"
+        }));
     }
 }
 

@@ -93,6 +93,24 @@ fn a_restored_lease_of_an_earlier_holder_must_expire() {
 }
 
 #[test]
+fn a_candidate_says_what_it_waits_for() {
+    let page = &mut Page::new(Config::page(), 0);
+    let key = "/registry/leases/kube-system/kube-scheduler";
+    run(page, &format!("etcdctl put {key} garbage; sleep 120"));
+    let failed = "No: kube-scheduler's last attempt to acquire its Lease failed. Its log says why.";
+    assert_eq!(row(page, Scheduling), failed);
+    run(page, &format!("tail -1 /var/log/kube-scheduler.log | grep Error; etcdctl del {key}; sleep 120"));
+    assert_eq!(row(page, Scheduling), "Yes: kube-scheduler holds its Lease.");
+
+    page.fault(Fault::Crash { process: "m3".into() });
+    page.fault(Fault::Pause { process: "m2".into() });
+    page.pass(120);
+    assert!(row(page, Writes).ends_with("(it needs 2 of 3). Not running: m3. Paused: m2."));
+    assert!(row(page, Scheduling).ends_with("must list the cluster's objects before it asks for its Lease."));
+    assert!(row(page, Controllers).ends_with("cannot acquire its Lease while writes fail."));
+}
+
+#[test]
 fn the_flags_of_a_manifest_work_or_are_reported() {
     let page = &mut Page::new(Config::single_control_plane(), 0);
     let add =
