@@ -38,11 +38,8 @@ pub fn button(ui: &Ui, model: &Availability) -> Html {
 /// Renders the section.
 pub fn section(ui: &Ui, network: Network) -> Html {
     let (t, model, repairs) = (ui.t, &network.cluster.availability, faults::repairs(network));
-    let (pods, word) = if model.has_failed_node() {
-        (Works::Uncertain, msg::WORKS_PARTLY)
-    } else {
-        (Works::Yes, msg::WORKS_YES)
-    };
+    let pods = if model.failed_node().is_some() { Works::Uncertain } else { Works::Yes };
+    let (word, why) = availability::pods(model);
     html! {
         if is_shown(ui, model) {
             <div class="row works-title">
@@ -56,7 +53,9 @@ pub fn section(ui: &Ui, network: Network) -> Html {
             </div>
             <ul class="works" aria-labelledby="works-title">
                 for (capability, verdict) in &model.rows { { verdict_row(t, *capability, verdict) } }
-                if !model.nodes.is_empty() { { row(t.s(msg::WORKS_PODS), pods, t.s(word), nodes(t, model)) } }
+                if !model.nodes.is_empty() {
+                    { row(t.s(msg::WORKS_PODS), pods, t.s(word), nodes(t, t.s(why), model)) }
+                }
             </ul>
         }
     }
@@ -104,11 +103,11 @@ fn why(t: T, verdict: &Verdict) -> Html {
     }
 }
 
-fn nodes(t: T, model: &Availability) -> Html {
+fn nodes(t: T, why: &str, model: &Availability) -> Html {
     let (n, pods) = model.others;
     html! {
         <>
-            if !model.has_failed_node() { { t.s(msg::WORKS_PODS_WHY) } }
+            { why }
             <dl>
                 for node in &model.nodes {
                     <dt lang="en" class={(node.state != NodeState::Running).then_some("down")}>

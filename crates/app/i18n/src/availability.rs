@@ -1,7 +1,9 @@
 //! The words of "What works now".
 
 use crate::{Msg, T, msg, say};
-use protocol::query::availability::{Capability, NodePods, NodeState, Reason, Wait, Works};
+use protocol::query::availability::{
+    Availability, Capability, NodePods, NodeState, Reason, Verdict, Wait, Works,
+};
 
 /// Returns the heading of a row.
 pub fn capability(capability: Capability) -> Msg {
@@ -88,6 +90,35 @@ pub fn wait(t: T, wait: &Wait, n: u64) -> String {
         Wait::Retry => say!(t, msg::WORKS_WAIT_RETRY, n),
         Wait::LeaseExpiry => say!(t, msg::WORKS_WAIT_EXPIRY, n),
         Wait::RenewDeadline => say!(t, msg::WORKS_WAIT_DEADLINE, n),
+    }
+}
+
+/// Returns the verdict on the running Pods in one word, and its reason.
+pub fn pods(model: &Availability) -> (Msg, Msg) {
+    match model.failed_node().map(|node| node.state) {
+        None => (msg::WORKS_YES, msg::WORKS_PODS_WHY),
+        Some(NodeState::NotWatching(_)) => (msg::WORKS_PARTLY, msg::WORKS_PODS_WAITING),
+        Some(_) => (msg::WORKS_PARTLY, msg::WORKS_PODS_FAILED),
+    }
+}
+
+/// Returns the sentence for the status line, unless everything works: a lost quorum, or else the first countdown, or
+/// else the first failure. It also returns `None` if that failure is only a process that is down.
+pub fn summary(t: T, model: &Availability) -> Option<String> {
+    let lost_quorum = model.failures().find(|verdict| matches!(verdict.reason, Reason::NoQuorum { .. }));
+    let timed = model.failures().find(|verdict| verdict.wait.is_some());
+    match lost_quorum.or(timed).or(model.failures().next()) {
+        Some(Verdict { reason: why, wait: Some((timer, n)), .. }) => {
+            Some(t.join(&[&reason(t, why), &wait(t, timer, *n)]))
+        }
+        Some(Verdict { reason: Reason::Stopped(_) | Reason::Paused(_), .. }) => None,
+        Some(verdict) => Some(reason(t, &verdict.reason)),
+        None => model.failed_node().and_then(|NodePods { name, state, .. }| match *state {
+            NodeState::NotWatching(0) => Some(say!(t, msg::WORKS_SUMMARY_CONNECTING, name)),
+            NodeState::NotWatching(n) => Some(say!(t, msg::WORKS_SUMMARY_RETRY, n, name)),
+            NodeState::MissedRestore => Some(reason(t, &Reason::MissedRestore(format!("kubelet@{name}")))),
+            _ => None,
+        }),
     }
 }
 

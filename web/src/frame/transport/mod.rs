@@ -45,7 +45,7 @@ fn clock(ns: u64) -> (String, String) {
 #[component(Transport)]
 pub fn transport(props: &Props) -> Html {
     let (t, s, v) = (props.ui.t, &*props.session, &*props.view);
-    let (action, status) = (Primary::of(s, v), status::status(t, s, v));
+    let (action, status) = (Primary::of(s, v), status::status(t, s, v, props.ui.in_incident()));
     let (playing, running) = (v.stepper.playing, !s.paused());
     let tone = match status.tone {
         Tone::Present | Tone::Idle => None,

@@ -10,7 +10,6 @@ use crate::views::raft;
 use i18n::{T, availability, explain, msg, num, say};
 use protocol::ViewKind;
 use protocol::query::DataSource;
-use protocol::query::availability::Verdict;
 
 /// How long a fault or an election is reported, in virtual nanoseconds.
 const RECENT: u64 = 10_000_000_000;
@@ -44,8 +43,8 @@ impl Status {
     }
 }
 
-/// Returns the contents of the status line.
-pub fn status(t: T, s: &Session, v: &View) -> Status {
+/// Returns the contents of the status line. In an incident, it does not say why something fails.
+pub fn status(t: T, s: &Session, v: &View, in_incident: bool) -> Status {
     let plain = |text: String| Status { label: String::new(), text, tone: Tone::Present };
     if s.download.error.is_some() {
         return Status { tone: Tone::Failure, ..plain(t.s(msg::NOW_UNLOADED).into()) };
@@ -72,7 +71,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
             .or(step.map(|step| if step.text.is_empty() { step.label } else { step.text }));
         return Status {
             label: t.s(msg::NOW_PAST).into(),
-            text: text.unwrap_or_else(|| idle(t, s)),
+            text: text.unwrap_or_else(|| idle(t, s, in_incident)),
             tone: Tone::Past,
         };
     }
@@ -96,7 +95,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         (Some(step), _) if in_raft || stepping => step,
         (_, Some(fault)) => plain(fault),
         (Some(step), None) => step,
-        (None, None) => Status { tone: Tone::Idle, ..plain(idle(t, s)) },
+        (None, None) => Status { tone: Tone::Idle, ..plain(idle(t, s, in_incident)) },
     }
 }
 
@@ -139,13 +138,10 @@ fn fault(t: T, s: &Session) -> Option<String> {
     (!parts.is_empty()).then(|| parts.join(" · "))
 }
 
-fn idle(t: T, s: &Session) -> String {
+fn idle(t: T, s: &Session, in_incident: bool) -> String {
     let DataSource::Current(copy) = &s.cluster.source else { return t.s(msg::NOW_UNCONFIRMED).into() };
-    let mut verdicts = s.cluster.availability.rows.iter().map(|(_, verdict)| verdict);
-    if let Some(Verdict { reason, wait: Some((wait, n)), .. }) =
-        verdicts.find(|verdict| verdict.wait.is_some())
-    {
-        return format!("{} {}", availability::reason(t, reason), availability::wait(t, wait, *n));
+    if let Some(text) = availability::summary(t, &s.cluster.availability).filter(|_| !in_incident) {
+        return text;
     }
     let revision = num(copy.revision);
     match s.cluster.processes.iter().find(|p| !p.alive || p.paused) {
@@ -179,7 +175,7 @@ mod tests {
                 cluster: Ptr::new(Cluster { processes, apiservers, source, ..Cluster::default() }),
                 ..Session::default()
             };
-            status(T(Lang::En), &session, &View::new("~/a.yaml", "")).text
+            status(T(Lang::En), &session, &View::new("~/a.yaml", ""), false).text
         };
         assert_eq!(text(true), "The cluster is paused at revision 7");
         assert_eq!(text(false), "kube-apiserver is not running. etcd is at revision 7");

@@ -19,17 +19,32 @@ impl Availability {
         self.rows.iter().find(|(row, _)| *row == capability).map(|(_, verdict)| verdict)
     }
 
-    /// Reports whether a node has lost its containers or its kubelet, or its Pods are unknown.
-    pub fn has_failed_node(&self) -> bool {
-        self.nodes.iter().any(|node| !matches!(node.state, NodeState::Running | NodeState::NotWatching(_)))
+    /// Returns the first node that starts no new Pods, or may miss some.
+    pub fn failed_node(&self) -> Option<&NodePods> {
+        self.nodes.iter().find(|node| node.state != NodeState::Running)
     }
 
-    /// Reports whether something is down or uncertain that the cluster was created with.
-    pub fn is_degraded(&self) -> bool {
+    /// Returns the rows that are down or uncertain, although the cluster was created with them.
+    pub fn failures(&self) -> impl Iterator<Item = &Verdict> {
         let is_intended =
             |reason: &Reason| *reason == Reason::Off || *reason == Reason::NoNodes && self.nodes.is_empty();
-        self.rows.iter().any(|(_, verdict)| verdict.works != Works::Yes && !is_intended(&verdict.reason))
-            || self.nodes.iter().any(|node| node.state != NodeState::Running)
+        let verdicts = self.rows.iter().map(|(_, verdict)| verdict);
+        verdicts.filter(move |verdict| verdict.works != Works::Yes && !is_intended(&verdict.reason))
+    }
+
+    /// Reports whether a row or a node has failed.
+    pub fn is_degraded(&self) -> bool {
+        self.failures().next().is_some() || self.failed_node().is_some()
+    }
+
+    /// Reports whether something waits for a back-off or a Lease, and then tries again by itself.
+    pub fn is_recovering(&self) -> bool {
+        use Reason::{AcquireFailed, AwaitsLease, Disconnected, NotWatching};
+        self.nodes.iter().any(|node| matches!(node.state, NodeState::NotWatching(_)))
+            || self.failures().any(|Verdict { reason, wait, .. }| {
+                wait.is_some()
+                    || matches!(reason, AcquireFailed(_) | AwaitsLease(_) | Disconnected(_) | NotWatching(_))
+            })
     }
 }
 

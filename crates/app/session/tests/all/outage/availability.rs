@@ -16,7 +16,8 @@ fn an_outage_and_its_recovery() {
     let mut lines = Vec::new();
     let mut look = |page: &mut Page, seconds| {
         page.pass(seconds);
-        lines.push(format!("After {seconds} s"));
+        let summary = i18n::availability::summary(i18n::T::default(), &cluster(page).availability);
+        lines.push(format!("After {seconds} s: {}", summary.as_deref().unwrap_or("everything works")));
         let rows = [Writes, ConsistentReads, CachedReads, Scheduling, Controllers]
             .map(|capability| row(page, capability));
         lines.extend(rows.into_iter().chain([nodes(page).join("; ")]).map(|line| format!("  {line}")));
@@ -30,7 +31,7 @@ fn an_outage_and_its_recovery() {
         "{errors}"
     );
     restart(page, &["m2", "m3"]);
-    [12, 70].into_iter().for_each(|seconds| look(page, seconds));
+    [12, 10, 60].into_iter().for_each(|seconds| look(page, seconds));
     insta::assert_snapshot!(lines.join("\n"));
 }
 
