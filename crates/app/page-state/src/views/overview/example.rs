@@ -14,6 +14,8 @@ use crate::views::encryption::turn_on::TurnOn;
 
 /// An example is abandoned if a step has waited for this long, in virtual nanoseconds.
 const TIMEOUT: u64 = 30_000_000_000;
+/// The same while the cluster recovers by itself: the longest back-off of a container, and a Lease.
+const RECOVERY_TIMEOUT: u64 = 360_000_000_000;
 
 /// A demonstration that runs in one click.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -242,12 +244,13 @@ impl Progress {
             return if started { Next::Cancel } else { Next::Wait };
         }
         let name = self.name.clone().unwrap_or_else(|| self.example.unused_name(observed.keys));
+        let timeout = if session.cluster.availability.is_recovering() { RECOVERY_TIMEOUT } else { TIMEOUT };
         let action = match (steps[self.performed], self.ready_leader(observed)) {
             (Step::Recover, _) => Action::Recover,
             (Step::Command(line), _) if steps[..self.performed].ends_with(&[Step::LoseQuorum]) => {
                 Action::Type(line.replace("{name}", &name))
             }
-            (_, None) if session.progress.now > self.since + TIMEOUT => return Next::Fail,
+            (_, None) if session.progress.now > self.since + timeout => return Next::Fail,
             (_, None) => return Next::Wait,
             (Step::Encrypt(resource), _) => match TurnOn::plan(observed.encryption, resource) {
                 TurnOn::Edit => return Next::Fail,
@@ -287,6 +290,9 @@ impl Progress {
                 .get(observed.server)
                 .is_some_and(|server| server.process.state == ProcessState::Ready);
         let had_effect = match done.last() {
+            Some(Step::Recover) if matches!(self.example, Example::Deployment | Example::Outage) => {
+                !cluster.availability.is_recovering()
+            }
             Some(Step::Encrypt(resource)) => TurnOn::plan(observed.encryption, resource) == TurnOn::Done,
             _ => session.terminals.ended(self.terminal) >= self.commands,
         };

@@ -1,3 +1,4 @@
+use protocol::query::availability::{Availability, NodePods, NodeState};
 use protocol::query::encryption::EncryptionRule;
 use protocol::query::{ApiServer, Process, RaftRole};
 
@@ -86,6 +87,22 @@ fn the_outage_writes_without_waiting_for_a_quorum() {
     assert_eq!(f.perform(), Action::Crash(vec!["m2".into(), "m3".into()]));
     f.set_cluster([Follower, Stopped, Stopped], ProcessState::Ready);
     assert_eq!(f.perform(), typed("kubectl create configmap survivor --request-timeout=10s"));
+}
+
+#[test]
+fn a_pod_is_created_once_the_back_offs_of_an_earlier_outage_have_ended() {
+    let mut f = Fixture::new(Example::Outage);
+    let (healthy, state) = (f.session.cluster.clone(), NodeState::NotWatching(40));
+    let nodes = vec![NodePods { name: "node-1".into(), state, count: 0, names: Vec::new() }];
+    let availability = Availability { nodes, ..Availability::default() };
+    f.session.cluster = Ptr::new(Cluster { availability, ..Cluster::clone(&healthy) });
+    assert_eq!(f.perform(), Action::Recover);
+    f.session.progress.now = RECOVERY_TIMEOUT + 1;
+    assert_eq!(f.next(), Next::Fail);
+    f.session.progress.now = 2 * TIMEOUT;
+    assert_eq!(f.next(), Next::Wait);
+    f.session.cluster = healthy;
+    assert_eq!(f.perform(), typed("kubectl run survivor --image=nginx"));
 }
 
 #[test]
