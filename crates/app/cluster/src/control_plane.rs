@@ -72,6 +72,13 @@ impl ControlPlane {
         sim.extension::<Registration>().0.borrow().upgrade().filter(|this| this.profile == Profile::Kubeadm)
     }
 
+    /// Returns each node that is running Pods other than static ones, and their names.
+    pub fn workloads(&self) -> Vec<(String, Vec<String>)> {
+        let nodes = self.controllers.iter().flat_map(Controllers::nodes);
+        let running = nodes.filter_map(|node| Some((node.name, node.runtime.running_pods()?)));
+        running.filter(|(_, pods)| !pods.is_empty()).collect()
+    }
+
     fn component(&self, name: &str) -> Option<Process> {
         self.controllers.as_ref()?.process(name)
     }

@@ -25,6 +25,8 @@ const COLUMNS: [&str; 9] =
     ["CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD ID", "POD", "NAMESPACE"];
 /// The length of an abbreviated ID.
 const SHORT_ID: usize = 13;
+/// How many of the other Pods `ps` names.
+const MAX_UNLISTED: usize = 5;
 
 /// `crictl`
 pub(super) async fn crictl(cmd: Cmd) -> CommandResult {
@@ -44,7 +46,7 @@ pub(super) async fn crictl(cmd: Cmd) -> CommandResult {
         return not_modelled(&cmd, &format!("a runtime at {endpoint} (use {})", ENDPOINTS[0])).await;
     }
     match flags.args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["ps"] => ps(&cmd, &flags, containers).await,
+        ["ps"] => ps(&cmd, &flags, containers, &control_plane).await,
         ["logs"] => {
             cmd.fail(1, "ID cannot be empty (crictl ps -a also lists containers that have exited)").await
         }
@@ -60,7 +62,12 @@ pub(super) async fn crictl(cmd: Cmd) -> CommandResult {
     }
 }
 
-async fn ps(cmd: &Cmd, flags: &Flags, mut containers: Vec<Rc<Attempt>>) -> CommandResult {
+async fn ps(
+    cmd: &Cmd,
+    flags: &Flags,
+    mut containers: Vec<Rc<Attempt>>,
+    control_plane: &ControlPlane,
+) -> CommandResult {
     let name = match regexp::build(flags.get("name").unwrap_or_default(), regexp::Flags::default()) {
         Ok(name) => name,
         Err(error) => return cmd.fail(1, &error).await,
@@ -77,6 +84,7 @@ async fn ps(cmd: &Cmd, flags: &Flags, mut containers: Vec<Rc<Attempt>>) -> Comma
             .await
             .map(|()| 0);
     }
+    let is_narrowed = !containers.is_empty() && (flags.on("latest") || flags.get("name").is_some());
     let mut rows = vec![COLUMNS.map(str::to_owned).to_vec()];
     for container in containers {
         let field = |path| container.pod.str_at(path).to_owned();
@@ -92,7 +100,23 @@ async fn ps(cmd: &Cmd, flags: &Flags, mut containers: Vec<Rc<Attempt>>) -> Comma
             field("metadata.namespace"),
         ]);
     }
-    cmd.out(gocompat::tabwriter::TabWriter::table().format_rows(&rows)).await.map(|()| 0)
+    cmd.out(gocompat::tabwriter::TabWriter::table().format_rows(&rows)).await?;
+    if let Some(note) = unlisted(&control_plane.workloads()).filter(|_| !is_narrowed) {
+        cmd.err(note).await?;
+    }
+    Ok(0)
+}
+
+/// Names the running Pods that the table lacks, so that they are not taken to be down.
+fn unlisted(workloads: &[(String, Vec<String>)]) -> Option<String> {
+    let pods =
+        workloads.iter().flat_map(|(node, pods)| pods.iter().map(move |pod| format!("{pod} on {node}")));
+    let (mut names, count) = (pods.clone().take(MAX_UNLISTED).collect::<Vec<_>>().join(", "), pods.count());
+    if count > MAX_UNLISTED {
+        names += &format!(" and {} more", count - MAX_UNLISTED);
+    }
+    (count > 0)
+        .then(|| format!("not modelled here: rows for other than static Pods (also running: {names})\n"))
 }
 
 fn age(seconds: i64) -> String {

@@ -44,6 +44,21 @@ fn each_exit_doubles_the_back_off_and_is_counted() {
 }
 
 #[test]
+fn crictl_names_the_pods_that_outlive_etcd() {
+    let page = &mut Page::new(Config::single_control_plane(), 0);
+    assert_eq!(run(page, "crictl ps 2>&1 >/dev/null"), "");
+    run(
+        page,
+        "for n in 1 2 3 4 5 6 7; do kubectl run p$n --image=a; done; sleep 10; pkill -STOP etcd; sleep 60",
+    );
+    let note = "not modelled here: rows for other than static Pods (also running: p1 on node-1, p2 on node-1, \
+                p3 on node-1, p4 on node-1, p5 on node-1 and 2 more)\n";
+    for (flags, expected) in [("-a", note), ("--name p1", note), ("--name etcd", ""), ("-q", "")] {
+        assert_eq!(run(page, &format!("crictl ps {flags} 2>&1 >/dev/null")), expected, "{flags}");
+    }
+}
+
+#[test]
 fn another_host_takes_over_once_the_lease_has_expired() {
     let page = &mut Page::new(Config { apiservers: 2, ..Config::page() }, 0);
     run(page, "sed -i s/127.0.0.1/127.0.0.2/ ~/.kube/config");
