@@ -44,17 +44,6 @@ impl Daemon {
         let agent = format!("{}/v1.36.2 (linux/amd64) kubernetes/{purpose}", self.name());
         Client::new(process, addr, &agent, Identity::Certificate(format!("CN=system:{}", self.name())))
     }
-
-    /// Listens on the health port that `kubectl get componentstatuses` probes.
-    fn serve_health(self, process: &Process) {
-        let addr = if self == Daemon::Manager { "127.0.0.1:10257" } else { "127.0.0.1:10259" };
-        let port = process.sim().net().listen(process, addr);
-        process.spawn(async move {
-            while let Some(conn) = port.accept().await {
-                conn.close();
-            }
-        });
-    }
 }
 
 /// How a daemon takes part in leader election.
@@ -90,7 +79,7 @@ impl Instance {
     ) -> Rc<Instance> {
         let (elector, scheduler, manager) = Default::default();
         let me = Rc::new(Instance { daemon, process: process.clone(), elector, scheduler, manager });
-        daemon.serve_health(process);
+        crate::health::serve(daemon, process);
         match (daemon, election) {
             (_, Some(election)) => {
                 me.elector.get_or_init(|| me.new_elector(addr, &config.host, &election));

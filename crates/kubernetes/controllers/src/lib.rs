@@ -6,6 +6,7 @@
 #![warn(missing_docs)]
 
 mod daemon;
+mod health;
 pub mod kubelet;
 mod manager;
 mod patch;

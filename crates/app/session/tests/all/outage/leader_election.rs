@@ -59,6 +59,21 @@ fn crictl_names_the_pods_that_outlive_etcd() {
 }
 
 #[test]
+fn the_health_ports_respond_only_while_their_processes_run() {
+    let page = &mut Page::new(Config::single_control_plane(), 0);
+    assert_eq!(run(page, "curl -sk https://127.0.0.1:10259/healthz"), "ok");
+    assert_eq!(
+        run(page, "curl -sk https://127.0.0.1:10257/metrics"),
+        "not modelled here: kube-controller-manager's /metrics\n"
+    );
+    let statuses = "kubectl get cs --no-headers 2>/dev/null | awk '{print $2}'";
+    assert_eq!(
+        run(page, &format!("pkill -STOP kube-controller; {statuses}")),
+        "Unhealthy\nHealthy\nHealthy\n"
+    );
+}
+
+#[test]
 fn another_host_takes_over_once_the_lease_has_expired() {
     let page = &mut Page::new(Config { apiservers: 2, ..Config::page() }, 0);
     run(page, "sed -i s/127.0.0.1/127.0.0.2/ ~/.kube/config");

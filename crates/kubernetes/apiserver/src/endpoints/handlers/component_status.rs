@@ -7,12 +7,15 @@ use apimachinery::catalog::Gvk;
 use apimachinery::errors::ApiError;
 use apimachinery::types::corev1::{ComponentCondition, ComponentStatus};
 use apimachinery::types::metav1::ObjectMeta;
+use sim::{Duration, Process};
 use std::rc::Rc;
 use storage::{ListResult, Object};
 use wire::etcdserverpb::RangeRequest;
-use wire::http::Response;
+use wire::http::{Request, Response};
 
 const PORTS: [(&str, u16); 2] = [("controller-manager", 10257), ("scheduler", 10259)];
+/// The `TLSHandshakeTimeout` of Go's default transport.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 
 fn status(name: &str, healthy: bool, message: &str) -> Object {
     let status = if healthy { "True" } else { "False" };
@@ -20,18 +23,25 @@ fn status(name: &str, healthy: bool, message: &str) -> Object {
     ComponentStatus::new().with_metadata(ObjectMeta::named("", name)).with_conditions([condition]).into()
 }
 
+/// Requests `/healthz`, to which any process that runs responds with success. The error is worded as by Go.
+async fn probe(process: &Process, addr: &str) -> Result<(), String> {
+    let config = tls::ClientConfig { trust: tls::Trust::Any, ..tls::ClientConfig::default() };
+    let refused = |_| format!("dial tcp {addr}: connect: connection refused");
+    let conn = tls::dial(process, addr, Some(&config)).await.map_err(refused)?;
+    let _ = conn.send(Request::new("GET", "/healthz").encode(), None).await; // a failure also ends `recv`
+    conn.recv().await.map(drop).ok_or_else(|| "EOF".into())
+}
+
 async fn all(call: &Call) -> Vec<Object> {
     let env = &call.deps.env;
     let mut out = Vec::new();
     for (name, port) in PORTS {
         let addr = format!("127.0.0.1:{port}");
-        let up = env.sim.net().connect(&env.process, &addr).await.is_ok();
-        let message = if up {
-            "ok".to_owned()
-        } else {
-            format!("Get \"https://{addr}/healthz\": dial tcp {addr}: connect: connection refused")
-        };
-        out.push(status(name, up, &message));
+        let probed = env.sim.timeout(PROBE_TIMEOUT, probe(&env.process, &addr)).await;
+        out.push(match probed.unwrap_or_else(|_| Err("net/http: TLS handshake timeout".into())) {
+            Ok(()) => status(name, true, "ok"),
+            Err(cause) => status(name, false, &format!("Get \"https://{addr}/healthz\": {cause}")),
+        });
     }
     let probe = RangeRequest {
         key: format!("{}/health", call.deps.flags.etcd_prefix).into_bytes().into(),
