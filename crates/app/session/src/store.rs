@@ -1,6 +1,5 @@
 //! Reads etcd's store directly. No request is sent, so the simulation and its metrics are unaffected.
 
-use apimachinery::json::Json;
 use apiserver::registry::Registry;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
@@ -83,10 +82,10 @@ pub fn decode_error(server: &ApiServerSupervisor, key: &[u8], plain: &[u8]) -> O
     server.with_server(|server| check_object(&owner(server, key)?.storage.store.codec, plain).err())?
 }
 
-/// Checks that plaintext can be served to kubectl. The error is that of the decoder.
+/// Checks that plaintext can be served to kubectl. The error is the API server's.
 pub fn check_object(codec: &storage::Codec, plain: &[u8]) -> Result<(), String> {
     // Protobuf carries managedFields as raw JSON, so damage there shows only in the response.
-    Json::parse(&codec.decode(plain)?.to_text()).map(drop).map_err(|error| error.to_string())
+    codec.decode(plain)?.typed().map_or(Ok(()), apimachinery::codec::json::check_embedded)
 }
 
 /// Decrypts a stored value with the transformer of the resource that `key` belongs to.

@@ -62,7 +62,11 @@ pub fn request(page: &mut Page, screens: &Screens, row: usize) -> Verdict {
     let state = |c: &Cache| {
         (c.reflector.clone(), c.is_confirmed, c.loaded, c.count, c.etcd.as_ref().map(|etcd| etcd.ahead))
     };
+    let mut errors = screens.values.iter().filter_map(|(_, value)| value.as_ref().ok()?.error.as_ref());
+    let is_unencodable = |error: &String| error.contains("error calling MarshalJSON");
     let holds = match predicted {
+        // The prediction is about the cache, and not about encoding a damaged object that it returns.
+        _ if is_unencodable(&read.error) || request.is_watch && errors.any(is_unencodable) => return None,
         // A prediction holds if nothing else changes.
         _ if state(&after) != state(before) => return None,
         // The page says that these are uncertain.

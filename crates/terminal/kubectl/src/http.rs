@@ -432,7 +432,8 @@ fn refused(req: &Request, response: &Response, about: Option<&Info>) -> KubectlE
     {
         return KubectlError::Status(s);
     }
-    let text = String::from_utf8_lossy(&response.body);
+    let is_text = response.header("content-type").is_none_or(|media| media.starts_with("text/"));
+    let text = if is_text { String::from_utf8_lossy(&response.body) } else { "unknown".into() };
     let (group, resource, name) = about.map_or(("", "", ""), |i| {
         (i.resource.group.as_str(), i.resource.resource.as_str(), if i.list { "" } else { i.name.as_str() })
     });

@@ -1,7 +1,7 @@
 //! The JSON codec. Decoding follows `sigs.k8s.io/json` (case-sensitive names, integers preserved), including
 //! its error messages; encoding follows Go's `encoding/json`.
 
-pub use super::json_encode::{encode, to_text, to_vec, value_text};
+pub use super::json_encode::{check_embedded, encode, to_text, to_vec, value_text};
 
 use super::base64_decode;
 use crate::catalog::Gvk;

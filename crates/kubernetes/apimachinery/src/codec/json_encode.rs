@@ -2,7 +2,7 @@
 
 use super::base64_encode;
 use crate::catalog::Gvk;
-use crate::json::{Json, JsonError, Map, append_go_float, append_string};
+use crate::json::{Json, JsonError, Map, append_go_float, append_string, parse_node};
 use crate::object::{Struct, Value};
 use crate::schema::{Field, Kind, Type, schema};
 use gocompat::time::format_duration;
@@ -71,6 +71,33 @@ pub fn to_vec(gvk: &Gvk, s: &Struct) -> Vec<u8> {
     let mut out = Vec::with_capacity(1024);
     Encoder { out: &mut out }.object(s.ty(), Some(s), Some(gvk));
     out
+}
+
+/// Checks the fields that hold JSON text, such as `fieldsV1`. Protobuf stores them as bytes, so one can be damaged
+/// in an object that was decoded without an error, and [`to_text`] would copy it.
+///
+/// # Errors
+/// The message of Go's `json.Marshal` for the first that is not valid JSON.
+pub fn check_embedded(s: &Struct) -> Result<(), String> {
+    s.iter().try_for_each(|(field, value)| check_value(&field.kind, value))
+}
+
+fn check_value(kind: &Kind, value: &Value) -> Result<(), String> {
+    let check_element = |element| check_value(kind.elem().unwrap_or(&Kind::Str), element);
+    match value {
+        Value::Struct(s) => check_embedded(s),
+        Value::List(list) => list.iter().try_for_each(check_element),
+        Value::Map(map) => map.values().try_for_each(check_element),
+        Value::Raw(text) if !text.is_empty() => parse_node(text).map(drop).map_err(|error| {
+            let go_type = match kind {
+                Kind::FieldsV1 => "*v1.FieldsV1",
+                Kind::RawExtension => "runtime.RawExtension",
+                _ => "v1.JSON",
+            };
+            format!("json: error calling MarshalJSON for type {go_type}: {error}")
+        }),
+        _ => Ok(()),
+    }
 }
 
 /// Encodes a single value like `json.Marshal`.

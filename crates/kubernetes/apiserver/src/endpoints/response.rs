@@ -68,13 +68,21 @@ fn serialize_typed(output: Output, s: &Struct) -> Vec<u8> {
 /// Encodes an object or its metadata. A Table needs a [`Scope`]; see [`object`].
 ///
 /// # Errors
-/// Fails if the metadata of a list was requested.
+/// Fails if the metadata of a list was requested, or [`check_json`] does.
 pub fn encode_object(output: Output, obj: &Object) -> Result<Vec<u8>, ApiError> {
     Ok(finish(output, serialize(output, obj)?))
 }
 
+/// Fails if a response in this format would include JSON text that has been damaged in storage.
+pub fn check_json(output: Output, obj: &Object) -> Result<(), ApiError> {
+    let Some(typed) = obj.typed().filter(|_| output.media != MediaType::Protobuf) else { return Ok(()) };
+    let whole = output.convert == Representation::Object;
+    json::check_embedded(if whole { typed } else { typed.metadata().as_struct() }).map_err(ApiError::raw)
+}
+
 /// Serializes an object or its metadata as protobuf or compact JSON.
 fn serialize(output: Output, obj: &Object) -> Result<Vec<u8>, ApiError> {
+    check_json(output, obj)?;
     let protobuf = output.media == MediaType::Protobuf;
     match (output.convert, obj) {
         // An unstructured object passes upstream's test for a list, and fails later.
@@ -108,6 +116,11 @@ pub fn error_response(output: Option<Output>, e: &ApiError) -> Response {
     resp
 }
 
+/// Describes an error response in the trace.
+pub fn error_attribute(e: &ApiError) -> Attribute {
+    Attribute::ErrorResponse { code: e.code, reason: e.reason.as_str().into(), message: e.message.clone() }
+}
+
 /// Responds with a success Status.
 pub async fn status(call: &Call, output: Output, code: u16, status: Status) -> Result<Response, ApiError> {
     let span = call.deps.env.stage(call.ctx, Stage::Response).await;
@@ -133,11 +146,11 @@ pub async fn object(
     let body: Bytes = match output.convert {
         Representation::Table => {
             let meta = ListMeta::new().with_resource_version(obj.resource_version_text());
-            finish(output, table(call, scope, &[Rc::new(obj.clone())], &meta, true)?)
+            table(call, scope, &[Rc::new(obj.clone())], &meta, true).map(|body| finish(output, body))
         }
-        _ => encode_object(output, &displayed)
-            .inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?,
+        _ => encode_object(output, &displayed),
     }
+    .inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?
     .into();
     span.record_output(|| body.clone());
     Ok(raw_response(status, output.media.name(), body))
@@ -156,19 +169,41 @@ pub async fn list(
         return Err(wrong_representation("PartialObjectMetadata", "a list", &format!("{item}List")));
     }
     let span = call.deps.env.stage(call.ctx, Stage::Response).await;
-    span.record(|| Attribute::Response { code: 200, content_type: Some(output.media.name().into()) });
     let meta = ListMeta::new()
         .with_resource_version(list.revision.to_string())
         .with_continue(&list.continue_token)
         .with_remaining_item_count(list.remaining);
-    let body = match output.convert {
-        Representation::Table => table(call, scope, &list.items, &meta, true)?,
-        _ => serialize_list(scope, output, &list.items, meta)?,
-    };
+    let mut items = list.items.iter().enumerate().filter(|_| output.convert != Representation::Table);
+    let damage = items.find_map(|(index, obj)| Some((index, check_json(output, obj).err()?)));
+    if let Some((index, error)) = damage.as_ref().filter(|_| output.media == MediaType::Json) {
+        let response =
+            interrupted_list(output, serialize_list(scope, output, &list.items[..*index], meta)?, error);
+        span.record(|| error_attribute(error));
+        span.record_output(|| response.body.clone());
+        return Ok(response);
+    }
+    span.record(|| Attribute::Response { code: 200, content_type: Some(output.media.name().into()) });
+    let body = match (output.convert, damage) {
+        (_, Some((_, error))) => Err(error),
+        (Representation::Table, _) => table(call, scope, &list.items, &meta, true),
+        _ => serialize_list(scope, output, &list.items, meta),
+    }
+    .inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?;
     let body: Bytes = finish(output, body).into();
     span.record(|| Attribute::ResponseSize(body.len()));
     span.record_output(|| body.clone());
     Ok(raw_response(200, output.media.name(), body))
+}
+
+/// Builds the response of a list that failed while it was being streamed: the items so far, and then a Status.
+/// Upstream's code is 200 instead if the client does not accept gzip, or has already been sent 128 kB.
+fn interrupted_list(output: Output, mut body: Vec<u8>, error: &ApiError) -> Response {
+    body.truncate(body.len().saturating_sub("]}".len()));
+    if body.ends_with(b"}") {
+        body.push(b',');
+    }
+    body.extend(error_response(Some(output), error).body);
+    raw_response(error.code, output.media.name(), body)
 }
 
 /// Serializes a list of objects or of their metadata as protobuf or compact JSON.
@@ -250,6 +285,12 @@ fn table(
         if let Some(c) = printers::row_condition(&scope.gvk, &json) {
             out.extend_from_slice(b",\"conditions\":");
             out.extend_from_slice(c.as_bytes());
+        }
+        if let Some(typed) = displayed.typed().filter(|_| include != "None") {
+            let wrap =
+                |cause| format!("json: error calling MarshalJSON for type runtime.RawExtension: {cause}");
+            let included = if include == "Object" { typed } else { typed.metadata().as_struct() };
+            json::check_embedded(included).map_err(|cause| ApiError::raw(wrap(cause)))?;
         }
         match include {
             "None" => out.extend_from_slice(b",\"object\":null"),

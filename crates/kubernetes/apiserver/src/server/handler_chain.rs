@@ -122,11 +122,7 @@ pub(super) async fn handle(
         Err(e) => {
             let output = negotiation::output(&call.req, &call.query, negotiation::Content::Error, "get").ok();
             let span = env.stage(Some(ctx), Stage::Response).await;
-            span.record(|| Attribute::ErrorResponse {
-                code: e.code,
-                reason: e.reason.as_str().into(),
-                message: e.message.clone(),
-            });
+            span.record(|| response::error_attribute(&e));
             let mut resp = response::error_response(output, &e);
             if call.denied.get() {
                 resp.headers.push(("X-Content-Type-Options".into(), "nosniff".into()));

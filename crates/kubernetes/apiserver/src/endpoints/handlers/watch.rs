@@ -130,6 +130,10 @@ async fn stream_events(
         let encode = || response::watch_event(call, scope, output, &event, first);
         let body = match call.deps.events.get_or_encode(&event, &scope.gvk, output, encode) {
             Ok(body) => body,
+            // Upstream only logs this, and ends the stream.
+            Err(_) if event.object.iter().any(|obj| response::check_json(output, obj).is_err()) => {
+                return Ok(None);
+            }
             Err(e) => return Ok(Some(e)),
         };
         first = first && event.kind == EventType::Bookmark;
