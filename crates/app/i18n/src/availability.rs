@@ -78,6 +78,7 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::AcquireFailed(process) => say!(t, msg::WORKS_WHY_ACQUIRE_FAILED, process),
         Reason::CannotList(process) => say!(t, msg::WORKS_WHY_CANNOT_LIST, process),
         Reason::CannotAcquire(process) => say!(t, msg::WORKS_WHY_CANNOT_ACQUIRE, process),
+        Reason::Starting(process) => say!(t, msg::WORKS_WHY_STARTING, process),
         Reason::NotWatching(process) => say!(t, msg::WORKS_WHY_NOT_WATCHING, process),
         Reason::NoNodes => t.s(msg::WORKS_WHY_NO_NODES).into(),
     }

@@ -12,7 +12,7 @@ use crate::scheduler::{self, Scheduler};
 use apimachinery::klog;
 use kube_client::leader_election::{Candidate, LeaderElector, Leadership, Log, Periods};
 use kube_client::{Client, CoreRecorder, Identity, Informer};
-use sim::{Process, Rng};
+use sim::{Duration, Process, Rng, Time};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -62,6 +62,7 @@ pub struct Election {
 pub struct Instance {
     daemon: Daemon,
     process: Process,
+    started: Time,
     elector: OnceCell<LeaderElector>,
     /// At most one of these is set, once its informers have been started.
     scheduler: OnceCell<Rc<Scheduler>>,
@@ -78,7 +79,8 @@ impl Instance {
         election: Option<Election>,
     ) -> Rc<Instance> {
         let (elector, scheduler, manager) = Default::default();
-        let me = Rc::new(Instance { daemon, process: process.clone(), elector, scheduler, manager });
+        let started = process.sim().now();
+        let me = Rc::new(Instance { daemon, process: process.clone(), started, elector, scheduler, manager });
         crate::health::serve(daemon, process);
         match (daemon, election) {
             (_, Some(election)) => {
@@ -171,6 +173,11 @@ impl Instance {
     /// Returns its state in the election, or `None` if it takes part in none.
     pub fn leadership(&self) -> Option<Leadership> {
         self.elector.get().map(LeaderElector::leadership)
+    }
+
+    /// Returns the time since it started.
+    pub fn uptime(&self) -> Duration {
+        self.process.sim().now().since(self.started)
     }
 
     /// Returns the informers that it has started.

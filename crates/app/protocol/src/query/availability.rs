@@ -24,10 +24,13 @@ impl Availability {
         self.nodes.iter().find(|node| node.state != NodeState::Running)
     }
 
-    /// Returns the rows that are down or uncertain, although the cluster was created with them.
+    /// Returns the rows that are down or uncertain, other than those that are turned off or just starting.
     pub fn failures(&self) -> impl Iterator<Item = &Verdict> {
-        let is_intended =
-            |reason: &Reason| *reason == Reason::Off || *reason == Reason::NoNodes && self.nodes.is_empty();
+        let is_intended = |reason: &Reason| match reason {
+            Reason::Off | Reason::Starting(_) => true,
+            Reason::NoNodes => self.nodes.is_empty(),
+            _ => false,
+        };
         let verdicts = self.rows.iter().map(|(_, verdict)| verdict);
         verdicts.filter(move |verdict| verdict.works != Works::Yes && !is_intended(&verdict.reason))
     }
@@ -157,6 +160,8 @@ pub enum Reason {
     CannotList(String),
     /// It has no Lease, and writes fail.
     CannotAcquire(String),
+    /// It has just started, and some of its informers have yet to list.
+    Starting(String),
     /// Some of its informers have no watch.
     NotWatching(String),
     /// Every node is tainted or cordoned, or there is none.

@@ -5,6 +5,10 @@ use controllers::Daemon;
 use kube_client::Informer;
 use kube_client::leader_election::Leadership;
 use protocol::query::availability::{Reason, Verdict, Wait, Works};
+use sim::Duration;
+
+/// A daemon that starts with the API server has its first requests denied, and has repeated them within this time.
+const START_UP: Duration = Duration::from_secs(5);
 
 impl Situation<'_> {
     /// `writes` is the check of the API server that the daemon uses.
@@ -38,6 +42,9 @@ impl Situation<'_> {
         if let Some(retry) = informers.iter().filter_map(Informer::retry_at).max() {
             // The scheduler lists everything before it asks for its Lease.
             let is_blocked = is_candidate || informers.iter().all(|informer| informer.retry_at().is_some());
+            if !is_blocked && instance.uptime() < START_UP {
+                return Err(uncertain(Reason::Starting(name())));
+            }
             let works = if is_blocked { Works::No } else { Works::Uncertain };
             return Err(Verdict {
                 works,

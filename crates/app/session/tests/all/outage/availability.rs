@@ -36,6 +36,18 @@ fn an_outage_and_its_recovery() {
 }
 
 #[test]
+fn a_new_cluster_never_warns() {
+    for config in [Config::default(), Config::page(), Config::single_control_plane()] {
+        let page = &mut Page::new(config, 0);
+        for second in 0..8 {
+            let model = cluster(page).availability;
+            assert!(!model.is_degraded(), "after {second} s: {model:?}");
+            page.pass(1);
+        }
+    }
+}
+
+#[test]
 fn writes_return_when_the_connection_has_waited_for_its_back_off() {
     let page = &mut Page::new(Config { members: 1, nodes: 0, controllers: false, ..Config::default() }, 0);
     crash(page, &["m1"]);
