@@ -1,6 +1,7 @@
 //! The words of "What works now".
 
 use crate::{Msg, T, msg, say};
+use protocol::query::Process;
 use protocol::query::availability::{
     Availability, Capability, NodePods, NodeState, Reason, Verdict, Wait, Works,
 };
@@ -39,14 +40,7 @@ pub fn reason(t: T, reason: &Reason) -> String {
                 1 => t.s(msg::WORKS_WHY_NO_QUORUM_SINGLE).into(),
                 _ => say!(t, msg::WORKS_WHY_NO_QUORUM_DOWN, quorum = *quorum, voters = *voters),
             };
-            let list = |text: Msg<crate::vars::Names>, names: &[String]| {
-                if names.is_empty() { String::new() } else { say!(t, text, names = names.join(", ")) }
-            };
-            t.join(&[
-                &lead,
-                &list(msg::WORKS_MEMBERS_STOPPED, stopped),
-                &list(msg::WORKS_MEMBERS_PAUSED, paused),
-            ])
+            t.join(&[&lead, &down(t, stopped, paused)])
         }
         Reason::Election => t.s(msg::WORKS_WHY_ELECTION).into(),
         Reason::SeparateClusters => t.s(msg::WORKS_WHY_SEPARATE_CLUSTERS).into(),
@@ -82,6 +76,22 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::NotWatching(process) => say!(t, msg::WORKS_WHY_NOT_WATCHING, process),
         Reason::NoNodes => t.s(msg::WORKS_WHY_NO_NODES).into(),
     }
+}
+
+fn down(t: T, stopped: &[String], paused: &[String]) -> String {
+    let stopped = (!stopped.is_empty()).then(|| say!(t, msg::WORKS_DOWN_STOPPED, names = t.list(stopped)));
+    let paused = (!paused.is_empty()).then(|| say!(t, msg::WORKS_DOWN_PAUSED, names = t.list(paused)));
+    t.join(&[&stopped.unwrap_or_default(), &paused.unwrap_or_default()])
+}
+
+/// Names the processes that are stopped or paused, if there is more than one.
+pub fn several_down(t: T, processes: &[Process]) -> Option<String> {
+    let names = |is_paused: bool| -> Vec<_> {
+        let matching = processes.iter().filter(|p| if is_paused { p.alive && p.paused } else { !p.alive });
+        matching.map(|p| p.name.clone()).collect()
+    };
+    let (stopped, paused) = (names(false), names(true));
+    (stopped.len() + paused.len() > 1).then(|| down(t, &stopped, &paused))
 }
 
 /// Says what happens in `n` seconds.

@@ -143,6 +143,9 @@ fn idle(t: T, s: &Session, in_incident: bool) -> String {
     if let Some(text) = availability::summary(t, &s.cluster.availability).filter(|_| !in_incident) {
         return text;
     }
+    if let Some(text) = availability::several_down(t, &s.cluster.processes) {
+        return text;
+    }
     let revision = num(copy.revision);
     match s.cluster.processes.iter().find(|p| !p.alive || p.paused) {
         Some(down) => say!(

@@ -26,10 +26,15 @@ pub fn outcome_line(props: &Props) -> Html {
     let evicted = matches!(lost, QueryState::NotFound(_));
     let clock =
         if scene.paused { ("paused", msg::OVERVIEW_PAUSED) } else { ("running", msg::OVERVIEW_RUNNING) };
+    let idle = match scene.cluster.availability.is_degraded() && !scene.paused {
+        false => Some(clock),
+        true if scene.ui.in_incident() => None,
+        true => Some(("degraded", msg::WORKS_DEGRADED)),
+    };
     let (state, text) = match &explanation.outcome {
         _ if evicted => (None, t.s(msg::OUTCOME_EVICTED).into()),
         _ if scene.cluster.members.is_empty() => (None, t.s(msg::OVERVIEW_IDLE).into()),
-        _ if scene.path.steps.passed.is_empty() => (Some(clock), t.s(msg::OVERVIEW_IDLE).into()),
+        _ if scene.path.steps.passed.is_empty() => (idle, t.s(msg::OVERVIEW_IDLE).into()),
         Outcome::InProgress => (Some(clock), i18n::outcome::sentence(t, explanation)),
         _ => (None, i18n::outcome::sentence(t, explanation)),
     };

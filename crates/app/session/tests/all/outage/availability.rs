@@ -100,6 +100,17 @@ fn each_size_survives_the_failures_that_the_chooser_promises() {
 }
 
 #[test]
+fn the_status_line_names_every_member_that_is_down() {
+    let page = &mut Page::new(Config { members: 5, kube: false, ..Config::default() }, 0);
+    let text =
+        |page: &mut Page| i18n::availability::several_down(i18n::T::default(), &cluster(page).processes);
+    crash(page, &["m4"]);
+    assert_eq!(text(page), None);
+    page.fault(Fault::Pause { process: "m5".into() });
+    assert_eq!(text(page).unwrap(), "Not running: m4. Paused: m5.");
+}
+
+#[test]
 fn a_slow_disk_is_logged_and_its_cancelled_calls_are_counted() {
     let page = &mut Page::new(Config { kube: false, ..Config::page() }, 0);
     fail(page, "sleep 5; grep -e fdatasync -e heartbeat /var/log/etcd*.log");
