@@ -203,7 +203,7 @@ fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
             <div class="start-examples" role="group" aria-labelledby="start-examples">
                 <span id="start-examples">{ t.s(msg::START_EXAMPLES) }</span>
                 { for available.into_iter().map(button) }
-                <span role="status">{ running.map(|progress| t.s(progress.status())) }</span>
+                <span role="status">{ running.map(|progress| t.s(progress.status(&session.cluster))) }</span>
             </div>
         }
     }

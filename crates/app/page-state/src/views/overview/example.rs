@@ -227,8 +227,9 @@ impl Progress {
     }
 
     /// Returns the locale key of a sentence about what the example is waiting for.
-    pub fn status(&self) -> Msg {
+    pub fn status(&self, cluster: &Cluster) -> Msg {
         match self.example.steps()[self.performed.saturating_sub(1)] {
+            Step::Recover if cluster.availability.is_recovering() => msg::EXAMPLE_STATUS_BACK_OFF,
             Step::Recover => msg::EXAMPLE_STATUS_RECOVER,
             Step::Encrypt(_) => msg::EXAMPLE_STATUS_ENCRYPT,
             Step::CrashLeader => msg::EXAMPLE_STATUS_ELECTION,

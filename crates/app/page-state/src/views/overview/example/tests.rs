@@ -97,6 +97,7 @@ fn a_pod_is_created_once_the_back_offs_of_an_earlier_outage_have_ended() {
     let availability = Availability { nodes, ..Availability::default() };
     f.session.cluster = Ptr::new(Cluster { availability, ..Cluster::clone(&healthy) });
     assert_eq!(f.perform(), Action::Recover);
+    assert!(f.progress.as_ref().unwrap().status(&f.session.cluster) == msg::EXAMPLE_STATUS_BACK_OFF);
     f.session.progress.now = RECOVERY_TIMEOUT + 1;
     assert_eq!(f.next(), Next::Fail);
     f.session.progress.now = 2 * TIMEOUT;
