@@ -43,7 +43,7 @@ etcdctl get --prefix "" | sha256sum
 `,
   shows: /configmap\/dns labeled/,
 };
-// Every seventh also has the kubeadm profile.
+// Every seventh also has the kubeadm profile, and leader election if it has controllers.
 const world = (seed) => ({
   ...(seed % 4 === 1 ? whole : { ...bare, members: [1, 3, 5][seed % 3] }),
   kubeadm: Number(seed % 7 === 0),
@@ -59,6 +59,7 @@ async function natively(seed, folder) {
     const args = ["run", "--seed", seed, "--members", members, "--nodes", controllers, "--trace", file, "-"];
     if (!controllers) args.push("--controllers", "off");
     if (kubeadm) args.push("--profile", "kubeadm");
+    if (kubeadm && controllers) args.push("--leader-elect");
     const child = execFile(process.env.ETCDSCOPE, args.map(String), (error, out) =>
       error ? reject(error) : resolve(out),
     );
@@ -87,7 +88,7 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
         const varint = (n) => (n < 128 ? [n] : [(n & 127) | 128, ...varint(Math.floor(n / 128))]);
         const text = new TextEncoder().encode(script);
         // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings,
-        // samples, apiservers, profile, topology, start_date }, then the script.
+        // samples, apiservers, profile, topology, start_date, leader_elect }, then the script.
         const body = [
           7,
           ...varint(seed),
@@ -104,6 +105,7 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
           kubeadm,
           0,
           0,
+          kubeadm & controllers,
           ...varint(text.length),
           ...text,
         ];

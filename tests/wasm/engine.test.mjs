@@ -16,8 +16,8 @@ const text = (s) => {
   return [...varint(bytes.length), ...bytes];
 };
 // crates/app/protocol: Boot { Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings,
-// samples, apiservers, profile, topology, start_date }, lesson, saved }.
-const boot = (seed) => [...varint(seed), 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0];
+// samples, apiservers, profile, topology, start_date, leader_elect }, lesson, saved }.
+const boot = (seed) => [...varint(seed), 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0];
 const TERM_OPEN = [0, 0, 1, 80, 24];
 const line = (s) => [0, 2, 1, ...text(s)];
 const FAST = [2, 2];

@@ -24,7 +24,7 @@ const varint = (n: number): number[] => (n < 128 ? [n] : [(n & 127) | 128, ...va
 export const string = (text: string) => [...varint(Buffer.byteLength(text)), ...Buffer.from(text)];
 const optional = (text?: string) => (text ? [1, ...string(text)] : [0]);
 export const boot = (lesson?: string, learner?: string) =>
-  Uint8Array.of(1, 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, ...optional(lesson), 0, ...optional(learner));
+  Uint8Array.of(1, 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, ...optional(lesson), 0, ...optional(learner));
 export const command = (...bytes: number[]): ClusterRequest => ({ type: "command", bytes: Uint8Array.from(bytes) });
 export const line = (text: string, term = 1) => command(0, 2, term, ...string(text));
 export const openTerminal = (term = 1) => command(0, 0, term, 80, 24);
