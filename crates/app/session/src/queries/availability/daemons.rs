@@ -18,14 +18,17 @@ impl Situation<'_> {
         let instance =
             self.world.controllers().and_then(|all| all.instance(daemon)).ok_or(no(Reason::Off))?;
         let (leadership, informers) = (instance.leadership(), instance.informers());
+        let can_write = !writes.as_ref().is_err_and(|verdict| verdict.works == Works::No);
         let deadline = match leadership {
+            // The scheduler keeps working while it tries to release its Lease.
+            Some(Leadership::Lost) if can_write => return Err(uncertain(Reason::LeaseLost(name()))),
             Some(Leadership::Lost) => return Err(no(Reason::LeaseLost(name()))),
             Some(Leadership::Failing(deadline)) => self.until(Wait::RenewDeadline, deadline),
             _ => None,
         };
         let is_candidate =
             matches!(leadership, Some(Leadership::Acquiring | Leadership::Retrying | Leadership::Waiting(_)));
-        if writes.as_ref().is_err_and(|verdict| verdict.works == Works::No) {
+        if !can_write {
             let reason = match is_candidate {
                 true if !informers.iter().all(Informer::has_synced) => Reason::CannotList,
                 true => Reason::CannotAcquire,

@@ -141,6 +141,17 @@ fn a_candidate_says_what_it_waits_for() {
 }
 
 #[test]
+fn a_scheduler_that_has_lost_its_lease_works_until_it_exits() {
+    let page = &mut Page::new(Config::single_control_plane(), 0);
+    // Its request to release the Lease is pending when etcd returns.
+    let until_lost = "until grep -q 'Failed to renew' /var/log/kube-scheduler.log; do sleep 0.1; done";
+    run(page, &format!("pkill -STOP etcd; {until_lost}"));
+    assert!(row(page, Scheduling).starts_with("No: kube-scheduler could not renew"));
+    page.fault(Fault::Resume { process: "m1".into() });
+    assert!(row(page, Scheduling).starts_with("Maybe: kube-scheduler could not renew"));
+}
+
+#[test]
 fn the_flags_of_a_manifest_work_or_are_reported() {
     let page = &mut Page::new(Config::single_control_plane(), 0);
     let add =
