@@ -143,7 +143,10 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     };
     expect(
         holds,
-        format!("predicted {predicted:?}, but {name:?} leads, and a write is committed: {committed}"),
+        format!(
+            "predicted {predicted:?}, but {name:?} leads, and a write is committed: {committed} ({:?})",
+            page.output
+        ),
     )
 }
 

@@ -94,7 +94,10 @@ impl Page {
 
     /// Runs a command, and reports whether it succeeded within ten seconds.
     pub fn succeeds(&mut self, line: &str) -> bool {
-        self.output_of(&format!("{line} && echo succeeded")).trim_end().ends_with("succeeded")
+        let output = self.output_of(&format!("{line} && echo succeeded")).trim_end();
+        // The shell then reports the background jobs that have ended, as in `[1]+  Done`.
+        let is_job = |line: &str| line.starts_with('[') && !line.ends_with("succeeded");
+        output.lines().rfind(|line| !is_job(line)).is_some_and(|line| line.ends_with("succeeded"))
     }
 
     /// Runs a command for at most ten seconds, and returns what the terminal prints meanwhile.
