@@ -93,12 +93,15 @@ pub fn no_request(t: T, detail: &Detail) -> String {
 pub fn because(t: T, origin: Origin, has_causes: bool) -> &'static str {
     t.s(match origin {
         Origin::Relist if !has_causes => msg::CHANGES_BECAUSE_LIST,
-        Origin::Watch | Origin::Retry | Origin::Timer if !has_causes => msg::CHANGES_BECAUSE_RESTORED,
+        Origin::Watch | Origin::Retry | Origin::Timer | Origin::ContainersStopped if !has_causes => {
+            msg::CHANGES_BECAUSE_RESTORED
+        }
         Origin::Command => msg::CHANGES_BECAUSE_COMMAND,
         Origin::Watch => msg::CHANGES_BECAUSE_WATCH,
         Origin::Relist => msg::CHANGES_BECAUSE_RELIST,
         Origin::Retry => msg::CHANGES_BECAUSE_RETRY,
         Origin::Timer => msg::CHANGES_BECAUSE_TIMER,
+        Origin::ContainersStopped => msg::CHANGES_BECAUSE_STOPPED,
         Origin::Lease => msg::CHANGES_BECAUSE_LEASE,
         Origin::Periodic => msg::CHANGES_BECAUSE_PERIODIC,
         Origin::Startup => msg::CHANGES_BECAUSE_STARTUP,
@@ -113,6 +116,7 @@ pub fn origin(t: T, origin: Origin) -> &'static str {
         Origin::Relist => msg::CHANGES_ORIGIN_RELIST,
         Origin::Retry => msg::CHANGES_ORIGIN_RETRY,
         Origin::Timer => msg::CHANGES_ORIGIN_TIMER,
+        Origin::ContainersStopped => msg::CHANGES_ORIGIN_STOPPED,
         Origin::Lease => msg::CHANGES_ORIGIN_LEASE,
         Origin::Periodic => msg::CHANGES_ORIGIN_PERIODIC,
         Origin::Startup => msg::CHANGES_ORIGIN_STARTUP,

@@ -96,14 +96,16 @@ impl Cause {
         }
     }
 
-    /// Returns the cause of work that this work leaves for later, as an [`Origin::Timer`] or an [`Origin::Retry`].
+    /// Returns the cause of work that this work leaves for later, with an origin such as [`Origin::Timer`].
     /// Work of a command or a periodic task remains so.
     #[must_use]
     pub fn deferred(&self, origin: Origin) -> Cause {
         if self.triggers.is_none() {
             return self.clone();
         }
-        let is_old = |trigger: &Trigger| matches!(trigger.origin, Origin::Retry | Origin::Timer);
+        let is_old = |trigger: &Trigger| {
+            matches!(trigger.origin, Origin::Retry | Origin::Timer | Origin::ContainersStopped)
+        };
         let mut excess =
             self.triggers().iter().filter(|t| is_old(t)).count().saturating_sub(MAX_OLD_TRIGGERS);
         let kept = self.triggers().iter().filter(|trigger| {

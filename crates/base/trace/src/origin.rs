@@ -15,6 +15,8 @@ pub enum Origin {
     Retry,
     /// A timer that earlier work set has fired.
     Timer,
+    /// The containers that a kubelet was told to stop have stopped.
+    ContainersStopped,
     /// An etcd lease expired.
     Lease,
     /// The process does this at intervals.
@@ -25,14 +27,14 @@ pub enum Origin {
 }
 
 impl Origin {
-    /// Returns the name in `etcdscope run --changes` and in lesson goals. There, a retry is a timer, and everything
-    /// that a process does on its own schedule is periodic.
+    /// Returns the name in `etcdscope run --changes` and in lesson goals. There, whatever ends a wait is a timer, and
+    /// everything that a process does on its own schedule is periodic.
     pub fn name(self) -> &'static str {
         match self {
             Origin::Command => "command",
             Origin::Watch => "watch",
             Origin::Relist => "relist",
-            Origin::Retry | Origin::Timer => "timer",
+            Origin::Retry | Origin::Timer | Origin::ContainersStopped => "timer",
             Origin::Lease => "lease",
             Origin::Periodic | Origin::Startup => "periodic",
         }

@@ -310,7 +310,7 @@ impl Kubelet {
                 self.event(&pod, c, "containers", true, "Killing", &text);
             }
         }
-        self.api.sim().defer(STOP, Origin::Timer).await;
+        self.api.sim().defer(STOP, Origin::ContainersStopped).await;
         let now = now(self.api.sim());
         for s in rt.containers.iter_mut().chain(&mut rt.init) {
             let from = match s {
@@ -325,7 +325,7 @@ impl Kubelet {
             return self.runtime.record(&pod, rt);
         }
         self.push(w, rt).await;
-        self.api.sim().defer(CLEAN_UP, Origin::Timer).await;
+        self.api.sim().defer(CLEAN_UP, Origin::ContainersStopped).await;
         self.remove(w).await;
     }
 
