@@ -38,10 +38,10 @@ test("an exercise goes from the editor to three learners, and on to the results"
   await app.click('[data-teach="results"]');
   await grade(app, results, 3);
   expect(await app.cells(".grades :is(tbody, tfoot) tr")).toEqual([
-    ["Ann", "✓met", "✓met", "2 of 2", "✓ B", "Replay"],
-    ["Bo", "✓met", "✕ not met", "1 of 2", "✓ B", "Replay"],
-    ["Cy", "✕ not met", "not reached", "0 of 2", "✕ A", "Replay"],
-    ["Class of 3", "2 met", "1 met", "", "2 correct", ""],
+    ["Ann", "2 of 2", "✓met", "✓met", "✓ B", "Replay"],
+    ["Bo", "1 of 2", "✓met", "✕ not met", "✓ B", "Replay"],
+    ["Cy", "0 of 2", "✕ not met", "not reached", "✕ A", "Replay"],
+    ["Class of 3", "", "2 met", "1 met", "2 correct", ""],
   ]);
   await app.expectText(".most-missed", "1 of 3 missed it");
   const lessons = localDirectory({ "two-keys.yaml": EXERCISE });
@@ -123,7 +123,7 @@ test("a forged result shows its status and scores nothing, and results outlast a
   await grade(app, { "forged.json": JSON.stringify(forged) }, 1);
   await app.reload();
   expect(await app.cells(".grades :is(tbody, tfoot) tr")).toEqual([
-    [learner, "unverified", "✕ not met", "not reached", "0 of 2", "–not answered", "Replay"],
+    [learner, "unverified", "0 of 2", "✕ not met", "not reached", "–not answered", "Replay"],
     ["Class of 1", "", "0 met", "0 met", "", "0 correct", ""],
   ]);
   await expect(app.locator(".grade-status b")).toBeInViewport({ ratio: 1 });
@@ -189,9 +189,9 @@ test("a class works from the single file, and a renamed copy fails the goal with
   await app.click('[data-teach="results"]');
   await grade(app, { "ann.json": ann, "bo.json": bo, "cy.json": ann.replace('"Ann"', '"Cy"') }, 3);
   expect(await app.cells(".grades tbody tr")).toEqual([
-    ["Ann", "same inputs", "✓met", "✓met", "2 of 2", "Replay"],
-    ["Bo", "", "✓met", "✓met", "2 of 2", "Replay"],
-    ["Cy", "unverifiedsame inputs", "✓met", "✕ not met", "1 of 2", "Replay"],
+    ["Ann", "same inputs", "2 of 2", "✓met", "✓met", "Replay"],
+    ["Bo", "", "2 of 2", "✓met", "✓met", "Replay"],
+    ["Cy", "unverifiedsame inputs", "1 of 2", "✓met", "✕ not met", "Replay"],
   ]);
   await app.click('[data-learner="Bo"] [data-do="replay"]');
   await app.do("replay-end");

@@ -85,12 +85,12 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                             for (key, ..) in entry.flags() { <b class="warn">{ t.s(key) }</b> }
                         </td>
                     }
-                    { for goals.iter().map(|&(step, goal, _)| html! { <td>{ goal_state(t, entry, step, goal) }</td> }) }
                     <td
                         class="total"
                     >
                         { say!(t, msg::RESULTS_OF, n = met, all) }
                     </td>
+                    { for goals.iter().map(|&(step, goal, _)| html! { <td>{ goal_state(t, entry, step, goal) }</td> }) }
                     { for questions.iter().map(|&step| html! { <td>{ answer(t, class, entry, step) }</td> }) }
                     <td>{ detail::replay_button(props, entry, 0, t.s(msg::RESULTS_REPLAY).into()) }</td>
                 </tr>
@@ -115,13 +115,13 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                 <tr>
                     <th scope="col">{ t.s(msg::RESULTS_LEARNER) }</th>
                     if has_status { <th scope="col">{ t.s(msg::RESULTS_STATUS) }</th> }
+                    <th scope="col" class="total">{ t.s(msg::RESULTS_GOALS) }</th>
                     for (n, (.., text)) in goals.iter().enumerate() {
                         <th scope="col" class="goal" title={plain(text)}>
                             { numbered(msg::RESULTS_GOAL, n) }
                             <span>{ plain(text) }</span>
                         </th>
                     }
-                    <th scope="col" class="total">{ t.s(msg::RESULTS_GOALS) }</th>
                     for (n, &step) in questions.iter().enumerate() {
                         <th scope="col" title={plain(&class.outline.steps[step].question)}>
                             { numbered(msg::RESULTS_QUESTION, n) }
@@ -136,10 +136,10 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                 <tr>
                     <th scope="row">{ counted(msg::RESULTS_CLASS, class.counted().count()) }</th>
                     if has_status { <td /> }
+                    <td class="total" />
                     for &(step, goal, _) in goals.iter() {
                         <td>{ counted(msg::RESULTS_MET, met(step, goal)) }</td>
                     }
-                    <td class="total" />
                     for &step in questions.iter() { <td>{ counted(msg::RESULTS_CORRECT, correct(step)) }</td> }
                     <td />
                 </tr>
