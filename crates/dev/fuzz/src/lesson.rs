@@ -35,8 +35,8 @@ const BUILT_IN: [&str; 5] = [
     include_str!("../../../../static/templates/blank.yaml"),
     include_str!("../../../../static/templates/question.yaml"),
     include_str!("../../../../static/templates/repair.yaml"),
-    include_str!("../../../../static/lessons/27-no-space.yaml"),
-    include_str!("../../../../static/lessons/28-dead-member.yaml"),
+    include_str!("../../../../static/lessons/30-no-space.yaml"),
+    include_str!("../../../../static/lessons/31-dead-member.yaml"),
 ];
 
 pub fn run(data: &[u8]) {
