@@ -1,4 +1,4 @@
-// The learner's side of an assignment: first tries, the summary, saved results and errors.
+// The learner's side of an assignment: first tries, the recap, saved results and errors.
 
 import type { App } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
@@ -16,6 +16,7 @@ steps:
   goals: [{text: It exists, cel: 'key("${key}") != null'}]
   hints: [Use etcdctl.]
 - text: Read this.
+recap: {points: [A put creates a key.]}
 `;
 
 const download = async (app: App, action: string) => JSON.parse((await app.download(`[data-do="${action}"]`)).text);
@@ -39,7 +40,7 @@ test("an assignment keeps first tries and saves all results in one file", JOURNE
   await app.click(CONTINUE);
   await expectStep(app, 2);
   await app.click(CONTINUE);
-  await app.expectText(".lesson-summary", /Correct first answers\s+0 \/ 1\s+Hints used\s+1 \/ 1$/);
+  await app.expectText(".lesson .recap", "A put creates a key.");
   await app.expectAccessible();
 
   await app.do("next");

@@ -124,3 +124,34 @@ test("commands, controls and selections are recorded as actions", async ({ open 
   await app.do("check-exercise");
   await app.expectVisible('.exercise-problems[data-state="passed"]');
 });
+
+test("a challenge is written in the form, and tried in the preview", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await openEditor(app);
+  const goal = `{text: C, cel: 'key("/b") != null'}`;
+  const world = "world: {kube: false}, setup: [etcdctl put /a blue]";
+  await writeYaml(app, `{format: 1, id: a, title: A, ${world}, steps: [{text: B, goals: [${goal}]}]}`);
+  await app.click(field(app, "challenge"));
+  await app.click('[data-cell="recap"] summary');
+  for (const action of ["add-value", "add-keep", "add-point"]) await app.do(action);
+  for (const [path, value] of Object.entries({
+    "steps.0.goals.0.now": '{size(keys("/"))} keys',
+    "steps.0.goals.1.text": "Which color?",
+    "steps.0.goals.1.enter": 'key("/a").text',
+    "steps.0.keep.0.text": "It stays",
+    "steps.0.keep.0.cel": 'key("/a") != null',
+    "recap.points.0": "Keys have values.",
+  })) {
+    await app.fill(field(app, path), value);
+  }
+  await app.expectText('.lesson [data-cell="reading"]', "Now: 1 keys");
+  await app.expectAccessible();
+  await app.run("etcdctl del /a");
+  await app.expectText('[data-cell="loss"]', "Since: etcdctl del /a");
+  await app.do("go-back");
+  await app.run("etcdctl put /b 1");
+  await app.fill('[data-do="value"]', "blue");
+  await app.do("check");
+  await app.do("on");
+  await app.expectText(".lesson .recap", "Keys have values.");
+});

@@ -1,7 +1,7 @@
 // Saving, resuming, exporting and merging lesson progress.
 
 import { JOURNEY, LAPTOP, expect, test } from "./support/fixtures";
-import { CONTINUE, Learner, expectStep } from "./support/lessons";
+import { CONFIRM, CONTINUE, Learner, expectStep } from "./support/lessons";
 import { select } from "./support/selections";
 
 const TOUR = '[data-lesson="tour"]';
@@ -51,6 +51,7 @@ test("a reload stays at a completed step until the learner continues", async ({ 
   const app = await open({ ...LAPTOP, path: "#lesson=tour" });
   await app.click('[data-offer="run"]');
   await select(app, { Key: "/registry/configmaps/default/hello" });
+  await app.click(CONFIRM);
   await app.reload();
   await expectStep(app, 1);
   await app.expectVisible(".evidence");

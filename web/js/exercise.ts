@@ -95,6 +95,7 @@ class Exercise {
     return this.edit((doc) => {
       if (!solutions) for (const key of ["solution", "also", "refused", "note"]) doc.delete(key);
       for (let step = 0; step < this.count("steps"); step++) {
+        if (!solutions) doc.deleteIn(["steps", step, "claims"]);
         if (!hints) doc.deleteIn(["steps", step, "hints"]);
         for (let action = 0; action < this.count(`steps.${step}.actions`); action++) {
           if (!hints) doc.deleteIn(["steps", step, "actions", action, "hints"]);

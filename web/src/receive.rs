@@ -89,8 +89,8 @@ fn receive(session: &Dispatcher, message: Message) {
         Message::ShareLink { payload } => cluster::copy_link(session.clone(), host::link_to(&payload)),
         Message::ShareLesson { boot } => lesson::share(session.clone(), &boot),
         Message::ShareUnavailable => session.dispatch(SessionAction::Shared(Share::Unavailable)),
-        Message::Progress { lessons, running } => {
-            session.dispatch(SessionAction::Course(CourseAction::Progress(lessons, running)))
+        Message::Progress { lessons, finished, running } => {
+            session.dispatch(SessionAction::Course(CourseAction::Progress { lessons, finished, running }))
         }
         Message::ProgressImported { count } => {
             session.dispatch(SessionAction::Dismiss(Topic::Worker(NoticeKind::ProgressUnreadable)));

@@ -27,6 +27,11 @@ impl Ui {
         self.guidance != Guidance::Free
     }
 
+    /// Reports whether the learner is to do a task without a button that does it.
+    pub fn in_challenge(&self) -> bool {
+        matches!(self.guidance, Guidance::Challenge | Guidance::Incident)
+    }
+
     /// Reports whether the learner is to find the cause of a fault.
     pub fn in_incident(&self) -> bool {
         self.guidance == Guidance::Incident

@@ -1,4 +1,5 @@
-# A lesson. `cargo run -p etcdscope-cli -- lesson check --strict FILE` plays it and reports problems by line.
+# A lesson. Its challenge goes into NN-NAME_challenge.yaml; 11-encryption_challenge.yaml is an example.
+# `cargo run -p etcdscope-cli -- lesson check --strict FILE` plays it and reports problems by line.
 #
 # Markup: `code`, *term* at its first use, {expression} evaluated against the cluster; a blank line starts a paragraph.
 # Expressions are CEL and can use: revision, compacted, key(NAME), key(NAME, REVISION), keys(PREFIX), object(RESOURCE, NAMESPACE, NAME),
@@ -27,9 +28,10 @@ steps:
     - {en: "2", ko: "2", ja: "2"}
     right: 2
     why: {en: It counts the puts of this key., ko: 이 키에 쓴 횟수를 셉니다., ja: このキーへの書き込み回数を数えます。}
-  actions: # in order: run, control, step, find, wait or goal
+  actions: # in order: run, control, step, find, enter, wait or goal
   - run: etcdctl put /piyo hoge
-  - goal: key("/piyo").version == 2
+    cel: key("/piyo").text == "hoge" # any command with this effect counts
+  - goal: key("/piyo").version >= 2 && key("/piyo").text != "hoge"
     text: {en: Write another value to it, ko: 다른 값을 쓰세요, ja: 別の値を書き込んでください}
     hints:
     - {en: "`etcdctl put` takes a key and a value.", ko: "`etcdctl put` 명령에 키와 값을 적습니다.", ja: "`etcdctl put`に、キーと値を渡します。"}
@@ -38,6 +40,13 @@ steps:
     text: {en: Select the revision of the first value, ko: 첫 번째 값의 리비전을 선택하세요, ja: 最初の値のリビジョンを選択してください}
     hints:
     - {en: Its `version` is 1., ko: "`version` 값이 1입니다.", ja: "`version`は1です。"}
+    wrong: # the likely mistakes
+    - find: {key: /piyo, revision: '{key("/piyo").mod_revision}'}
+      why: {en: That is the latest value., ko: 최신 값입니다., ja: それは最新の値です。}
+  keep: # what the step cannot do without
+  - text: {en: The history is complete, ko: 이력이 모두 남아 있음, ja: 履歴がすべて残っている}
+    cel: compacted == 0
+    lost: {en: It has been compacted., ko: 컴팩션되었습니다., ja: コンパクションされました。}
   evidence: {part: history} # by default the last selection
   after:
     en: The first value stays readable at revision {selected.revision}.

@@ -11,6 +11,7 @@ type Move =
   | { line: string; terminal?: number; wait?: boolean }
   | { fault: string; member: string }
   | { encryption: string }
+  | { safeguard: string; enabled: true }
   | { sleep: string };
 
 interface Action {
@@ -18,16 +19,20 @@ interface Action {
   control?: unknown;
   step?: string;
   find?: unknown;
+  enter?: string;
   wait?: string;
   solution?: Move[];
 }
 
 interface Lesson {
   id: string;
-  steps: { predict?: { right: number }; actions?: Action[] }[];
+  challenge?: boolean;
+  steps: { predict?: { right: number }; actions?: Action[]; goals?: { enter?: string }[] }[];
+  solution?: Move[][];
 }
 
 export const CONTINUE = '.lesson [data-do="on"]:enabled';
+export const CONFIRM = '.lesson [data-offer="confirm"]';
 export const CURRENT = '.lesson [data-status="current"]';
 
 /** Returns the YAML files in a folder of static/, by name. */
@@ -44,6 +49,9 @@ export function lessonText(id: string) {
 }
 
 export const expectStep = (app: App, step: number) => app.expectVisible(`.lesson-progress[aria-valuenow="${step}"]`);
+
+/** Waits for a challenge's checklist. */
+export const expectChallenge = (app: App) => app.expectVisible(".lesson.challenge");
 
 /** Leaves the running lesson through its Exit menu. */
 export async function exit(app: App) {
@@ -82,7 +90,7 @@ export class Learner {
   async begin() {
     if (!(await this.app.has(".sheet [data-lesson]"))) await this.app.press("l", "body");
     await this.activate(`[data-lesson="${this.lesson.id}"]`);
-    await expectStep(this.app, 1);
+    await (this.lesson.challenge ? expectChallenge(this.app) : expectStep(this.app, 1));
   }
 
   async leave() {
@@ -91,10 +99,40 @@ export class Learner {
     await this.app.expectVisible(".lessons button");
   }
 
-  /** Solves every step, and ends on the summary. */
+  /** Solves every step, and ends on the recap or in the lesson's challenge. */
   async solveAll() {
-    for (let step = 1; step <= this.lesson.steps.length; step++) await this.solve(step);
-    await this.app.expectVisible(".lesson .done");
+    if (this.lesson.challenge) await this.solveChallenge();
+    else for (let step = 1; step <= this.lesson.steps.length; step++) await this.solve(step);
+    await this.app.expectVisible(".lesson .done, .lesson.challenge");
+  }
+
+  /** Plays a challenge's solution, and enters the values that it reveals. */
+  private async solveChallenge() {
+    const { app, lesson } = this;
+    await expectChallenge(app);
+    await this.options.observe?.("1-1", false);
+    for (const move of lesson.solution?.[0] ?? []) await this.play(move);
+    const goals = lesson.steps[0].goals ?? [];
+    const asked = goals.flatMap((goal, index) => (goal.enter === undefined ? [] : [index + 1]));
+    if (asked.length > 0) {
+      while (await app.has('[data-do="hint"]')) await this.activate('[data-do="hint"]');
+      for (const [n, value] of (await this.revealValues(asked.length)).entries()) {
+        await this.enter(`.step-actions > li:nth-child(${asked[n]})`, value);
+      }
+    }
+    await app.advanceUntil(() => app.has(CONTINUE), 1000, 600_000);
+    await this.activate(CONTINUE);
+  }
+
+  /** Shows the solution, and returns the values that end it. */
+  private async revealValues(count: number) {
+    await this.activate('.lesson [data-do="solution"]');
+    return (await this.app.locator(".lesson .solution li code").allInnerTexts()).slice(-count);
+  }
+
+  private async enter(item: string, value: string) {
+    await this.app.fill(`${item} [data-do="value"]`, value);
+    await this.activate(`${item} [data-do="check"]`);
   }
 
   /** Does what a step offers, and continues to the next. */
@@ -128,6 +166,9 @@ export class Learner {
     const { app } = this;
     if (action.run) await this.activate('.lesson [data-offer="run"]');
     if (action.control) await this.activate('.lesson [data-offer="control"]');
+    if ((await app.has('.lesson [data-offer="play"]')) && action.wait)
+      await this.activate('.lesson [data-offer="play"]');
+    if (action.enter !== undefined) await this.enter(CURRENT, (await this.revealValues(1))[0]);
     for (let phases = 0; action.step && phases < 12 && !(await app.has(met)); phases++) {
       await this.activate('.lesson [data-offer="next"]');
     }
@@ -135,6 +176,7 @@ export class Learner {
       // The solution only says what to select. The learner then has to reach it in the view.
       await this.activate('.lesson [data-do="solution"]');
       await select(app, JSON.parse(await app.attribute("[data-selection]", "data-selection")), this.options.byKeyboard);
+      await this.activate(CONFIRM);
       await app.expectVisible(met);
     }
     for (const move of action.solution ?? []) if (!(await app.has(met))) await this.play(move);
@@ -151,6 +193,8 @@ export class Learner {
       await (move.member.startsWith("kube-apiserver") ? this.serverFault(move) : this.memberFault(move));
     } else if ("encryption" in move) {
       await this.configureEncryption(move.encryption);
+    } else if ("safeguard" in move) {
+      await this.activate('[data-do="restore-safeguards"]');
     } else if ("sleep" in move) {
       await app.advance(Number.parseFloat(move.sleep) * (move.sleep.endsWith("ms") ? 1 : 1000));
     } else throw new Error(`no way to do ${JSON.stringify(move)} in the page`);

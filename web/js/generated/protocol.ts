@@ -47,7 +47,7 @@ export type Message = { "type": "response" } & Response
   | { "type": "share-link", payload: string, }
   | { "type": "share-lesson", boot: Bytes, }
   | { "type": "share-unavailable" }
-  | { "type": "progress", lessons: Array<LessonProgress | null>, running: RunningLesson | null, }
+  | { "type": "progress", lessons: Array<LessonProgress | null>, finished: Array<string>, running: RunningLesson | null, }
   | { "type": "progress-imported", count: number, }
   | { "type": "notice", kind: NoticeKind, detail: string, };
 export type Response = {
@@ -107,7 +107,11 @@ export type RunningLesson = {
 /**
  * Its index in [`Request::LoadProgress`].
  */
-index?: number, firstTries: Array<FirstTry>,
+index?: number,
+/**
+ * The number of its practice variant.
+ */
+practice?: number, firstTries: Array<FirstTry>,
 /**
  * An earlier attempt got further, and remains the stored result.
  */
@@ -144,7 +148,7 @@ hints: number,
  */
 solution: boolean,
 /**
- * Whether each goal was met.
+ * Whether each goal was met. The unordered ones do not count while a keep condition is broken.
  */
 goals: Array<boolean>,
 /**

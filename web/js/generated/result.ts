@@ -78,4 +78,8 @@ digest: string,
 /**
  * The seed of the learner's variables; empty if there are none, or if they have their default values.
  */
-variant: string, };
+variant: string,
+/**
+ * The number of the practice variant, whose seed does not depend on the learner's name.
+ */
+practice?: number, };

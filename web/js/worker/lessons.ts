@@ -13,8 +13,9 @@ import type { Unreadable } from "./unreadable";
 const resultOf = (engine: Engine, log: LoggedInput[]): progress.Result =>
   progress.parse(engine.query(Op.Result, encodeLog([], log)));
 
-// Puts a name in a result. A variant keeps the name that it was drawn from.
-const named = (result: progress.Result, learner: string) => (result.lesson.variant ? result : { ...result, learner });
+// Puts a name in a result. A variant that was drawn from a name keeps that.
+const named = (result: progress.Result, learner: string) =>
+  result.lesson.variant && !result.lesson.practice ? result : { ...result, learner };
 
 // The length and the 32-bit FNV-1a hash of a boot message.
 const hash = (boot: Bytes) =>
@@ -167,12 +168,16 @@ export class Lessons {
     const running = entry
       ? {
           index: index < 0 ? undefined : index,
+          practice: entry.result.lesson.practice,
           firstTries: progress.firstTries(entry.result),
           behind: entry.attempt !== attempt.id,
         }
       : null;
-    const text = JSON.stringify([lessons, running, attempt?.id]);
-    if (text !== this.reported) this.outbox.post({ type: "progress", lessons, running });
+    const finished = all.entries
+      .filter(({ result }) => progress.finished(result))
+      .map(({ result }) => result.lesson.id);
+    const text = JSON.stringify([lessons, finished, running, attempt?.id]);
+    if (text !== this.reported) this.outbox.post({ type: "progress", lessons, finished, running });
     this.reported = text;
   }
 }

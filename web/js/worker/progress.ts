@@ -89,6 +89,7 @@ const isValid = (r?: Result) =>
   r.version === RESULT_VERSION &&
   /^[a-z0-9-]+$/.test(r.lesson?.id) &&
   [r.lesson?.digest, r.lesson?.variant, r.learner].every((text) => typeof text === "string") &&
+  isCount(r.lesson.practice ?? 0) &&
   Array.isArray(r.earlier) &&
   [...r.earlier, r].every(isAttempt);
 

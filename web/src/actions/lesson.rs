@@ -1,9 +1,11 @@
 //! Loads and starts lessons, and opens the view that a step refers to.
 
 use js_sys::Array;
+use protocol::explanation::changes::Scope;
 use protocol::host::Boot;
 use protocol::lesson::{
-    Action, ActionKind, Lang as Language, LessonAction, Mark, Part, Selection, Step, ViewSelection,
+    Action, ActionKind, Lang as Language, LessonAction, Mark, Part, Position as Moment, Selection, Step,
+    Variant, ViewSelection,
 };
 use protocol::query::Stride;
 use protocol::teach::exercise_id;
@@ -15,7 +17,7 @@ use yew::UseReducerDispatcher;
 use super::assignment::{self, start};
 use crate::host::{self, messages::Request};
 use crate::state::components::lesson::assignment::{Assignment, built_in};
-use crate::state::components::lesson::course::{CourseAction, NextLesson};
+use crate::state::components::lesson::course::{self, CourseAction, NextLesson};
 use crate::state::components::lesson::step::{self, Offer};
 use crate::state::components::notice::Topic;
 use crate::state::frame::{FrameAction, Tab};
@@ -23,6 +25,7 @@ use crate::state::highlight::HighlightAction;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, View, ViewAction};
+use crate::state::views::changes::ChangesAction;
 use crate::state::views::sizing::SizingAction;
 use crate::terminals;
 use crate::ui::Ui;
@@ -30,6 +33,8 @@ use i18n::Lang;
 
 /// The preference that lets the start screen name the next lesson without downloading the course.
 const NEXT_LESSON: &str = "lesson.next";
+/// The preference that holds the practice variant of the built-in exercise started last, for a reload.
+const PRACTICE: &str = "lesson.practice";
 
 /// Converts the page's language to the engine's.
 pub fn language(lang: Lang) -> Language {
@@ -54,11 +59,27 @@ pub fn request_summaries<'a>(first: u32, texts: impl Iterator<Item = &'a String>
     }
 }
 
-/// Starts the built-in lesson with this index, or the last if the course has become shorter.
-pub fn begin_built_in(index: usize) {
+/// Starts the built-in lesson with this number, or the last if the course has become shorter.
+pub fn begin_numbered(number: usize) {
     load(move |all| {
-        all.get(index).or(all.last()).into_iter().for_each(|text| start(&built_in(text), None, false))
+        let lessons = course::lessons(&all);
+        lessons
+            .get(number)
+            .or(lessons.last())
+            .iter()
+            .for_each(|files| begin(&all[files.lesson], None, false));
     });
+}
+
+/// Starts the built-in lesson or challenge whose file has this index, or a practice variant of it.
+pub fn begin_built_in(index: usize, practice: Option<u16>) {
+    load(move |all| all.get(index).into_iter().for_each(|text| begin(text, practice, false)));
+}
+
+fn begin(text: &str, practice: Option<u16>, keep_running: bool) {
+    host::set_pref(PRACTICE, &practice.map(|number| number.to_string()).unwrap_or_default());
+    let variant = practice.map_or(Variant::Default, Variant::Practice);
+    start(&Boot { variant, ..built_in(text) }, None, keep_running);
 }
 
 /// Returns the lesson that the start screen offered at the end of the last visit.
@@ -118,7 +139,9 @@ pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
             }
             let (id, ui) = (id.clone(), ui.clone());
             load(move |all| match all.iter().find(|text| exercise_id(text) == Some(&id)) {
-                Some(text) => start(&built_in(text), None, true),
+                Some(text) => {
+                    begin(text, host::pref(PRACTICE).and_then(|n| n.parse().ok()).filter(|_| !shared), true)
+                }
                 None if !shared && assignment::resume(&ui, &id) => {}
                 None => missing(&session, Topic::LessonNotFound),
             });
@@ -184,13 +207,13 @@ pub fn act(action: LessonAction) {
     host::input(protocol::Input::Lesson(action));
 }
 
-/// Returns to the start of a step, given as an event and a number of inputs, and resumes the cluster.
-pub fn restart_step(event: u64, inputs: u32) {
+/// Undoes what followed a moment of the attempt, and resumes the cluster.
+pub fn go_back(Moment { event, inputs }: Moment) {
     host::post(Request::Undo { event, inputs });
     super::cluster::run(1000);
 }
 
-/// Does what the button of an action offers, other than speeding up.
+/// Does what the button of an action offers, other than changing the speed.
 pub fn take(offer: &Offer, ui: &Ui, session: &Session, view: &View) {
     match offer {
         Offer::Run(terminal, line) => {
@@ -203,7 +226,7 @@ pub fn take(offer: &Offer, ui: &Ui, session: &Session, view: &View) {
             ui.view.dispatch(ViewAction::Show(ViewKind::Overview));
             super::step::next_phase(ui, session, view);
         }
-        Offer::SpeedUp => {}
+        Offer::SpeedUp | Offer::Play => {}
     }
 }
 
@@ -213,7 +236,8 @@ pub fn select_solution(ui: &Ui, step: u16, selection: &Selection) {
     act(LessonAction::Select { step, selection: selection.clone() });
 }
 
-fn open_view(ui: &Ui, view: &ViewSelection, selections: Vec<Selection>) {
+/// Opens a view, and selects these items in it.
+pub fn open_view(ui: &Ui, view: &ViewSelection, selections: Vec<Selection>) {
     let field = (!view.field.is_empty()).then(|| Selection::Field(view.field.clone()));
     ui.highlight.dispatch(HighlightAction::Lesson(selections.iter().cloned().chain(field).collect()));
     ui.view.dispatch(ViewAction::Lesson(Box::new(view.clone()), selections));
@@ -238,6 +262,17 @@ pub fn show(ui: &Ui, step: &Step) {
         ui.view.dispatch(ViewAction::Keys(KeysAction::FollowWrites));
     }
     open_view(ui, &view, Vec::new());
+}
+
+/// Shows the request or the command that a step is about.
+pub fn show_request(ui: &Ui, step: &Step, session: &Session) {
+    if let Some(id) = step.command {
+        ui.view.dispatch(ViewAction::Changes(ChangesAction::Scope(Scope::Command(id))));
+    }
+    step.request
+        .into_iter()
+        .filter(|trace| session.following.trace != Some(*trace))
+        .for_each(|trace| super::step::follow(ui, trace));
 }
 
 /// Opens the view of an action.

@@ -7,7 +7,7 @@ use trace::Stage;
 
 use super::{changes, message_step};
 use crate::host::{self, messages::Request};
-use crate::state::frame::transport;
+use crate::state::frame::{FrameAction, transport};
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, View, ViewAction};
@@ -104,6 +104,16 @@ pub fn toggle_play(ui: &Ui, session: &Session, view: &View) {
         show(ui, session, Position::Move(0, view.stepper.stride));
     }
     ui.stepper(StepperAction::Play(!playing));
+}
+
+/// Plays the writes or the request on screen from their start.
+pub fn play_from_start(ui: &Ui, session: &Session, view: &View) {
+    match transport::write_cursor(view) {
+        Some(cursor) => changes::select(ui, cursor.first),
+        None => show(ui, session, Position::Move(0, view.stepper.stride)),
+    }
+    ui.frame(FrameAction::ShowTransport);
+    ui.stepper(StepperAction::Play(true));
 }
 
 /// Pauses or resumes the cluster.

@@ -27,7 +27,7 @@ pub fn start(
     let Some(&start) = replay.starts.get(step) else { return };
     let boot = protocol::encode(&Boot {
         lesson: Some(exercise.to_owned()),
-        learner: replay.learner.clone(),
+        variant: replay.variant.clone(),
         ..Boot::default()
     });
     host::post(Request::Replay { boot: Bytes::new(&boot), log: Bytes::new(&replay.log), start });

@@ -21,7 +21,7 @@ impl RunningCluster {
     /// Returns a message for the user if the configuration, saved cluster or lesson is invalid.
     pub fn boot(boot: Boot) -> Result<Self, String> {
         match (&boot.lesson, &boot.saved) {
-            (Some(text), None) => LessonSession::boot(text, boot.learner.as_deref()).map(Self::Lesson),
+            (Some(text), None) => LessonSession::boot(text, (&boot.variant).into()).map(Self::Lesson),
             _ => Session::boot(boot).map(Self::Plain),
         }
     }

@@ -104,7 +104,7 @@ fn has_result(t: &TraceRecord, line: &[&SpanRecord]) -> bool {
 }
 
 /// Returns the pipeline of a request. Of etcdctl's calls, it is that of the last.
-fn pipeline(t: &TraceRecord) -> Pipeline {
+pub fn pipeline(t: &TraceRecord) -> Pipeline {
     if !t.request.is_direct() {
         return if t.request.is_write() { Pipeline::Write } else { Pipeline::Read };
     }

@@ -1,13 +1,13 @@
 //! The sentences of the lesson panel that are not in a lesson file: selections, misses and controls.
 
 use crate::{T, changes, msg, say, terms};
-use protocol::lesson::{Miss, Selected, Selection};
+use protocol::lesson::{LessonAction, Miss, Selected, Selection};
 use protocol::query::storage::PageRef;
 use protocol::{Fault, Input};
 use trace::Stage;
 
 /// Names a selection, as in "revision 265 of /a".
-pub fn selected(t: T, Selected { selection, write }: &Selected) -> String {
+pub fn selected(t: T, Selected { selection, write, .. }: &Selected) -> String {
     match (selection, write) {
         (_, Some((write, _))) => format!("{} ({})", changes::label(t, write), changes::brief(t, write)),
         (Selection::Write(_), None) => t.s(msg::LESSON_ITEM_WRITE).into(),
@@ -34,10 +34,26 @@ pub fn selected(t: T, Selected { selection, write }: &Selected) -> String {
     }
 }
 
+/// Says what a selection is, beyond its name, if there is more to say.
+fn nature(t: T, Selected { selection, version, role, .. }: &Selected) -> Option<String> {
+    match (selection, version, role) {
+        (Selection::Phase(phase), ..) => Some(t.s(terms::phase_purpose(*phase)).into()),
+        (_, Some(0), _) => Some(t.s(msg::LESSON_ITEM_DELETION).into()),
+        (_, Some(n), _) => Some(say!(t, msg::LESSON_ITEM_VERSION, n)),
+        (.., Some(role)) => Some(t.s(crate::raft::role(*role)).into()),
+        _ => None,
+    }
+}
+
 /// Says why a try did not meet an action.
 pub fn miss(t: T, miss: &Miss) -> String {
     match miss {
-        Miss::Selected(item) => say!(t, msg::LESSON_MISS_SELECTED, item = selected(t, item)),
+        Miss::Selected(item) => match nature(t, item) {
+            Some(nature) => say!(t, msg::LESSON_MISS_DESCRIBED, item = selected(t, item), nature),
+            None => say!(t, msg::LESSON_MISS_SELECTED, item = selected(t, item)),
+        },
+        Miss::Entered(value) => say!(t, msg::LESSON_MISS_ENTERED, value),
+        Miss::Unavailable => t.s(msg::LESSON_UNAVAILABLE).into(),
         Miss::OtherCommand(_) => t.s(msg::LESSON_MISS_OTHER).into(),
         Miss::TooEarly => t.s(msg::LESSON_MISS_EARLY).into(),
         Miss::Failed => t.s(msg::LESSON_MISS_FAILED).into(),
@@ -107,6 +123,7 @@ pub fn control(t: T, input: &Input) -> Option<Control> {
                 t.s(if config.is_some() { msg::LESSON_CONTROL_ENCRYPTION } else { msg::ENCRYPTION_OFF });
             with_code(at([t.s(msg::VIEW_ENCRYPTION), &server(index)], label), config.as_deref().unwrap_or(""))
         }
+        Input::Lesson(LessonAction::Enter { value, .. }) => with_code(at([], t.s(msg::LESSON_VALUE)), value),
         Input::Fault(fault) => return self::fault(t, fault),
         Input::Safeguard { safeguard, enabled } => {
             let name = t.s(terms::safeguard(*safeguard));
@@ -165,12 +182,15 @@ mod tests {
 
     #[test]
     fn a_wrong_selection_is_named() {
-        let say = |selection| miss(T(Lang::En), &Miss::Selected(Selected { selection, write: None }));
-        let revision = Selection::Revision { key: "/a".into(), revision: 3 };
-        assert_eq!(say(revision), "Not that one. You selected revision 3 of /a.");
+        let say = |selected| miss(T(Lang::En), &Miss::Selected(selected));
+        let revision = || Selected::from(Selection::Revision { key: "/a".into(), revision: 3 });
+        assert_eq!(say(revision()), "Not that one. You selected revision 3 of /a.");
         assert_eq!(
-            say(Selection::Phase(trace::Phase::ReadIndex)),
-            "Not that one. You selected the ReadIndex phase."
+            [2, 0].map(|version| say(Selected { version: Some(version), ..revision() })),
+            [
+                "Not that one. You selected revision 3 of /a (version 2).",
+                "Not that one. You selected revision 3 of /a (its deletion).",
+            ]
         );
     }
 }

@@ -14,7 +14,7 @@ use trace::Phase;
 type ParseKind = fn(&Node, &Node) -> Option<Kind>;
 
 /// The field that names each kind of action, the other fields that only this kind has, and its parser.
-const KINDS: [(&str, &[&str], ParseKind); 6] = [
+const KINDS: [(&str, &[&str], ParseKind); 7] = [
     ("run", &["terminal", "fails", "background", "cel"], |node, line| {
         Some(Kind::Run(Run {
             line: line.required_template(),
@@ -30,7 +30,8 @@ const KINDS: [(&str, &[&str], ParseKind); 6] = [
         phase.required_string();
         phase.phase().map(Kind::Step)
     }),
-    ("find", &[], |_, value| targets(value).map(Kind::Find)),
+    ("find", &["wrong"], |_, value| targets(value).map(Kind::Find)),
+    ("enter", &["wrong"], |_, _| Some(Kind::Enter)),
     ("wait", &[], |_, _| Some(Kind::Wait)),
     ("goal", &["solution"], |node, _| {
         let moves = node.get("solution").required_if_strict().items();
@@ -47,6 +48,8 @@ pub struct Action {
     /// The instruction. A command, a control or a step can go without.
     pub text: Option<Text>,
     /// The condition that meets it. For a command or a control, it replaces the check that this was used.
+    ///
+    /// For [`Kind::Enter`], it is the value to enter, or a list of values of which any is accepted.
     pub cel: Option<Program>,
     /// Guidance while it is not met.
     pub unmet: Option<Text>,
@@ -54,6 +57,20 @@ pub struct Action {
     pub hints: Vec<Text>,
     /// The view to open when it becomes current.
     pub view: Option<ViewSelection>,
+    /// The likely wrong answers, each with the reason why it is wrong.
+    pub mistakes: Vec<(Mistake, Text)>,
+    /// For an item of `goals`: what is true now, and the view that shows it.
+    pub now: Option<Text>,
+    pub show: Option<ViewSelection>,
+}
+
+/// A likely wrong answer.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Mistake {
+    /// Selecting any one of these.
+    Find(Vec<Target>),
+    /// Entering this value, or one of this list.
+    Enter(Program),
 }
 
 /// How an action is done.
@@ -67,6 +84,8 @@ pub enum Kind {
     Step(Phase),
     /// By selecting any one of these, which are of one kind.
     Find(Vec<Target>),
+    /// By entering a value.
+    Enter,
     /// By letting time pass.
     Wait,
     /// In whichever way the learner finds. These moves, if any, are one.
@@ -97,36 +116,53 @@ impl Action {
         node.allow_fields(&[&[name], fields, &WORDING].concat());
         let value = node.get(name);
         let kind = parse_kind(node, &value)?;
-        let is_open = matches!(kind, Kind::Find(_) | Kind::Goal(_));
+        let is_open = matches!(kind, Kind::Find(_) | Kind::Goal(_) | Kind::Enter);
         if is_open && node.is_strict() && node.get("hints").items().is_empty() {
             node.get("hints").report("is missing");
         }
         let cel = match kind {
-            Kind::Wait | Kind::Goal(_) => Some(value.program()?),
+            Kind::Wait | Kind::Goal(_) | Kind::Enter => Some(value.program()?),
             _ if node.get("cel").is_missing() => None,
             _ => Some(node.get("cel").program()?),
         };
         let text = node.get("text");
+        if matches!(kind, Kind::Find(_)) {
+            node.get("wrong").required_if_strict();
+        }
         Some(Action {
             text: if is_open || kind == Kind::Wait { Some(text.required_text()) } else { text.text() },
+            mistakes: mistakes(node, &kind),
             kind,
             cel,
             unmet: node.get("unmet").text(),
             hints: node.get("hints").items().iter().map(Node::required_text).collect(),
             view: view(&node.get("stage")),
+            now: None,
+            show: None,
         })
     }
 
     /// Parses an item of `goals`.
     pub fn parse_goal(node: &Node) -> Option<Action> {
-        node.allow_fields(&["text", "cel", "unmet"]);
+        node.allow_fields(&["text", "cel", "enter", "wrong", "unmet", "now", "show"]);
+        let (kind, field, foreign) = match node.get("enter").is_missing() {
+            true => (Kind::Goal(Vec::new()), "cel", ["wrong"].as_slice()),
+            false => (Kind::Enter, "enter", ["cel", "now"].as_slice()),
+        };
+        for name in foreign.iter().filter(|name| !node.get(name).is_missing()) {
+            node.get(name).report(format!("does not apply to a goal with `{field}`"));
+        }
+        let now = if kind == Kind::Enter { node.get("now") } else { node.get("now").required_if_strict() };
         Some(Action {
-            kind: Kind::Goal(Vec::new()),
             text: Some(node.get("text").required_text()),
-            cel: Some(node.get("cel").program()?),
+            cel: Some(node.get(field).program()?),
             unmet: node.get("unmet").text(),
             hints: Vec::new(),
             view: None,
+            mistakes: mistakes(node, &kind),
+            now: now.text(),
+            show: view(&node.get("show")),
+            kind,
         })
     }
 
@@ -151,15 +187,49 @@ impl Action {
     /// Returns all expressions.
     pub fn programs(&self) -> impl Iterator<Item = &Program> {
         let targets = if let Kind::Find(targets) = &self.kind { &targets[..] } else { &[] };
-        (self.early_programs().chain(&self.cel))
-            .chain(self.unmet.iter().chain(&self.hints).flat_map(Text::placeholders))
+        let mistakes = self.mistakes.iter().flat_map(|(mistake, why)| {
+            let own: Vec<&Program> = match mistake {
+                Mistake::Find(targets) => targets.iter().flat_map(Target::programs).collect(),
+                Mistake::Enter(program) => vec![program],
+            };
+            why.placeholders().chain(own)
+        });
+        (self.early_programs().chain(&self.cel).chain(mistakes))
+            .chain(self.unmet.iter().chain(&self.hints).chain(&self.now).flat_map(Text::placeholders))
+            .chain(self.show.iter().flat_map(|view| &view.revision))
             .chain(targets.iter().flat_map(Target::programs))
     }
 }
 
+/// Reads the `wrong` of a find or an enter action.
+fn mistakes(action: &Node, kind: &Kind) -> Vec<(Mistake, Text)> {
+    let mistake = |node: &Node| {
+        let mistake = match kind {
+            Kind::Find(right) => {
+                node.allow_fields(&["find", "why"]);
+                let wrong = targets(&node.get("find"))?;
+                if wrong[0].kind() != right[0].kind() {
+                    node.get("find").report("must be of the same kind as the right answer");
+                }
+                Mistake::Find(wrong)
+            }
+            Kind::Enter => {
+                node.allow_fields(&["enter", "why"]);
+                Mistake::Enter(node.get("enter").program()?)
+            }
+            _ => return None,
+        };
+        Some((mistake, node.get("why").required_text()))
+    };
+    action.get("wrong").items().iter().filter_map(mistake).collect()
+}
+
 fn control(node: &Node) -> Option<Move> {
     let parsed = Move::parse(node)?;
-    if matches!(parsed, Move::Answer(_) | Move::Continue | Move::Line { .. } | Move::Sleep(_)) {
+    if matches!(
+        parsed,
+        Move::Answer(_) | Move::Continue | Move::Enter { .. } | Move::Line { .. } | Move::Sleep(_)
+    ) {
         node.report("is not a control of the page");
     }
     Some(parsed)
@@ -184,6 +254,6 @@ fn targets(node: &Node) -> Option<Vec<Target>> {
 /// Returns the fields of an action that affect a grade.
 pub fn graded(action: &Json) -> Json {
     let mut action = action.clone();
-    WORDING.into_iter().chain(["solution"]).for_each(|field| _ = action.remove_at(field));
+    WORDING.into_iter().chain(["solution", "wrong"]).for_each(|field| _ = action.remove_at(field));
     action
 }

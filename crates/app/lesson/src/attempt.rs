@@ -2,17 +2,23 @@
 //!
 //! A step ends when its prediction is answered and all its actions have been met or, without actions, on
 //! Continue. The current action is evaluated after every input, when a command finishes, and every virtual second.
+//! In a challenge, the `goals` are evaluated again after they were met, and must all hold at once. No step ends while
+//! one of its keep conditions is broken.
 //! Evaluation is tied to simulation events, so a replay gives the same result however the host slices time.
 
 use crate::action::{Action, Kind};
 use crate::evidence::view_of;
 use crate::format::{Lesson, Step};
-use crate::goal_context::{GoalContext, GoalScope};
+use crate::goal_context::GoalContext;
+use crate::goal_scope::{GoalScope, Verdict};
+use crate::input_history::InputHistory;
+use crate::keep::KeepState;
 use crate::progress::{ActionState, Placeholders, Tries, capture, split};
+use crate::step_request::StepRequests;
 use crate::target;
 use cel::Value;
 use protocol::Input;
-use protocol::lesson::{Evidence, LessonAction, Miss, Selection, ViewSelection};
+use protocol::lesson::{Evidence, LessonAction, Miss, Position, Selection, ViewSelection};
 use session::Session;
 
 const SECOND: u64 = 1_000_000_000;
@@ -30,6 +36,8 @@ pub struct StepState {
     pub(crate) hints: u16,
     /// In the order of the step's actions and goals.
     pub actions: Vec<ActionState>,
+    /// In the order of the step's keep conditions.
+    pub(crate) keep: Vec<KeepState>,
     /// The number of commands that had finished when the step started.
     pub(crate) first_command: usize,
     continued: bool,
@@ -38,12 +46,22 @@ pub struct StepState {
     pub(crate) at_end: Placeholders,
     /// The evidence when the step ended, or why it was not there.
     pub(crate) evidence: Option<Result<Evidence, String>>,
+    /// The request that the step was about when it ended.
+    pub(crate) request: Option<protocol::TraceId>,
+    /// The indexes of the step's claims that did not hold when it ended.
+    pub(crate) false_claims: Vec<usize>,
 }
 
 impl StepState {
     /// Returns the index of the first action that is not met.
     pub fn next_action(&self) -> Option<usize> {
         self.actions.iter().position(|action| !action.met)
+    }
+
+    /// Returns the index of the action that help is for. All goals can be met while a keep condition does not hold.
+    pub(crate) fn helped_action(&self) -> Option<usize> {
+        let is_held_up = self.keep.iter().any(|keep| keep.verdict != Verdict::Holds);
+        self.next_action().or(self.actions.len().checked_sub(1).filter(|_| is_held_up))
     }
 
     /// Returns the number of hints revealed.
@@ -54,6 +72,15 @@ impl StepState {
     /// Reports whether any solution was requested.
     pub fn solution_used(&self) -> bool {
         self.actions.iter().any(|action| action.solution_revealed)
+    }
+
+    /// Reports whether any keep condition is broken.
+    pub fn is_broken(&self) -> bool {
+        self.keep.iter().any(KeepState::is_broken)
+    }
+
+    pub(crate) fn start(&self) -> Position {
+        Position { event: self.event, inputs: self.inputs }
     }
 
     pub(crate) fn is_asking(&self, step: &Step) -> bool {
@@ -88,6 +115,8 @@ pub struct Attempt {
     /// The lesson being attempted.
     pub lesson: Lesson,
     pub(crate) context: GoalContext,
+    pub(crate) history: InputHistory,
+    pub(crate) requests: StepRequests,
     /// The steps started so far. The last one is current, unless the lesson is done.
     pub steps: Vec<StepState>,
     /// Whether the last step has ended.
@@ -113,6 +142,8 @@ impl Attempt {
         let start = session.progress().now;
         let mut s = Attempt {
             context: GoalContext::new(&lesson.names(), session),
+            history: InputHistory::new(session),
+            requests: StepRequests::new(session),
             lesson,
             steps: Vec::new(),
             done: false,
@@ -195,6 +226,7 @@ impl Attempt {
             event: session.progress().event,
             inputs: self.input_times.len() as u32,
             actions: vec![ActionState::default(); step.actions.len()],
+            keep: vec![KeepState::default(); step.keep.len()],
             first_command: self.context.command_count(),
             at_start: capture(&self.scope(session), step.early_programs()),
             ..StepState::default()
@@ -213,35 +245,83 @@ impl Attempt {
         if session.command_log().has_finished() {
             self.runs_until = now + SECOND;
         }
+        self.history.update(session);
         self.context.update(session);
         self.next_evaluation = (now / SECOND + 1) * SECOND;
         while !self.done {
-            let index = self.steps.len() - 1;
-            let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
-            for (n, (action, progress)) in step.actions.iter().zip(&mut state.actions).enumerate() {
-                if progress.met {
-                    continue;
-                }
-                let tries = Tries { first_command: state.first_command, inputs: &self.new_inputs };
-                progress.evaluate(action, &GoalScope { session, context: &self.context }, &tries);
-                if n < step.ordered && !progress.met {
-                    return;
-                }
-                if n < step.ordered {
-                    self.context.mark(session);
-                    self.new_inputs.clear();
-                }
-            }
-            let is_met =
-                if step.actions.is_empty() { state.continued } else { state.next_action().is_none() };
-            if state.is_asking(step) || !is_met {
+            self.judge_keep_conditions(session);
+            if !self.evaluate_actions(session) {
                 return;
             }
+            let index = self.steps.len() - 1;
+            let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
             let scope = GoalScope { session, context: &self.context };
             state.at_end = capture(&scope, step.late_programs());
             state.evidence = state.find_evidence(step, &scope);
+            state.request = self.requests.of(step);
+            state.false_claims =
+                (0..step.claims.len()).filter(|n| scope.judge(&step.claims[*n]) != Verdict::Holds).collect();
             self.start_next_step(session);
         }
+    }
+
+    /// Judges the current step's keep conditions. One that has never held was broken in the step before.
+    fn judge_keep_conditions(&mut self, session: &Session) {
+        let index = self.steps.len() - 1;
+        let (start, earlier) = (self.steps[index].start(), self.steps[index.saturating_sub(1)].start());
+        let change = self.history.last_change.as_ref().filter(|(_, before)| before.inputs >= start.inputs);
+        let scope = GoalScope { session, context: &self.context };
+        for (keep, state) in self.lesson.steps[index].keep.iter().zip(&mut self.steps[index].keep) {
+            let has_held = state.has_held;
+            state.update(keep.judge(&scope), || match change {
+                _ if !has_held => (Vec::new(), earlier),
+                Some(change) => change.clone(),
+                None => (Vec::new(), start),
+            });
+            // The rest of a control's inputs arrive after the first has broken the condition.
+            if let Some((cause, change)) =
+                state.cause.as_mut().zip(change).filter(|(a, b)| a.1 == b.1 && !a.0.is_empty())
+            {
+                cause.clone_from(change);
+            }
+        }
+    }
+
+    /// Evaluates the current step's actions and goals, and returns whether the step ends.
+    fn evaluate_actions(&mut self, session: &Session) -> bool {
+        let index = self.steps.len() - 1;
+        let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
+        let (is_challenge, is_broken) = (self.lesson.is_challenge, state.is_broken());
+        for (n, (action, progress)) in step.actions.iter().zip(&mut state.actions).enumerate() {
+            let is_ordered = n < step.ordered;
+            let is_live = is_challenge && !is_ordered && action.kind != Kind::Enter;
+            if progress.met && !is_live {
+                continue;
+            }
+            if is_broken && !is_live {
+                if is_ordered {
+                    return false;
+                }
+                continue;
+            }
+            let tries = Tries { first_command: state.first_command, inputs: &self.new_inputs };
+            progress.evaluate(action, &GoalScope { session, context: &self.context }, &tries);
+            if is_ordered && !progress.met {
+                return false;
+            }
+            if is_ordered {
+                self.requests.action_met(action, session);
+                self.context.mark(session);
+                self.new_inputs.clear();
+            }
+        }
+        let is_met = if step.actions.is_empty() { state.continued } else { state.next_action().is_none() };
+        let is_kept = if is_challenge {
+            state.keep.iter().all(|keep| keep.verdict == Verdict::Holds)
+        } else {
+            !is_broken
+        };
+        is_met && is_kept && !state.is_asking(step)
     }
 
     /// Reports whether a step with `freeze` controls the time. Such a step also holds its result still until the next
@@ -255,9 +335,15 @@ impl Attempt {
 
     /// Reports whether the cluster should be paused, because a step with `freeze` waits for the learner.
     pub fn is_frozen(&self, session: &Session) -> bool {
-        let needs_time = self
-            .current_action()
-            .is_some_and(|(action, state)| action.kind == Kind::Wait || state.miss == Some(Miss::NoEffect));
+        let needs_time =
+            self.current().zip(self.current_action()).is_some_and(|((step, progress), (action, state))| {
+                let is_waiting =
+                    action.kind == Kind::Wait && (state.began.is_some() || !step.needs_play(action));
+                !progress.is_broken()
+                    && (is_waiting
+                        || state.miss == Some(Miss::NoEffect)
+                        || state.is_overdue(session.progress().now) == Some(false))
+            });
         self.freezes()
             && !needs_time
             && !session.command_log().any_running(|_| true)
@@ -267,7 +353,10 @@ impl Attempt {
     /// Records an input that the session has applied, then evaluates the current action.
     pub fn input(&mut self, input: &Input, session: &Session) {
         let now = session.world().sim().now().0;
+        let before = Position { event: session.progress().event, inputs: self.input_times.len() as u32 };
         self.input_times.push(now - self.start);
+        self.history.input(input, before, session);
+        self.note_beginning(input, before);
         match input {
             // Undoing the first step must not close the terminals that the page opened.
             Input::TermOpen { .. } | Input::TermResize { .. } if self.untouched => {
@@ -288,15 +377,42 @@ impl Attempt {
         }
     }
 
+    /// Records the position before the input that begins the current wait or control, from which it is replayed.
+    fn note_beginning(&mut self, input: &Input, before: Position) {
+        let number = self.steps.len();
+        let begins = self.current_action().is_some_and(|(action, state)| match (&action.kind, input) {
+            (Kind::Wait, Input::Lesson(LessonAction::Play { step })) => usize::from(*step) == number,
+            (Kind::Control(_), input) => {
+                state.inputs.iter().flat_map(split).any(|own| split(input).contains(&own))
+            }
+            _ => false,
+        });
+        if let Some(action) = self.steps[number - 1].actions.iter_mut().find(|action| begins && !action.met) {
+            action.began.get_or_insert(before);
+        }
+    }
+
     fn act(&mut self, act: &LessonAction, session: &Session) {
         let number = self.steps.len();
         let (step, state) = (&self.lesson.steps[number - 1], &mut self.steps[number - 1]);
         let next = state.next_action();
+        let is_open = |n: &u16| usize::from(*n) == number && !state.is_asking(step) && !state.is_broken();
         match act {
             _ if self.done => {}
             LessonAction::Continue { step: n } => state.continued |= usize::from(*n) == number,
+            LessonAction::Play { .. } => {}
             LessonAction::Solution => {
-                next.into_iter().for_each(|n| state.actions[n].solution_revealed = true)
+                state.helped_action().into_iter().for_each(|n| state.actions[n].solution_revealed = true)
+            }
+            LessonAction::Enter { step: n, action, value } => {
+                let index = usize::from(*action).wrapping_sub(1);
+                let Some(next) = next.filter(|_| is_open(n) && index < step.actions.len()) else { return };
+                let is_after_lookup = index == next + 1 && step.is_lookup(next);
+                if index == next || is_after_lookup || (step.ordered..index).contains(&next) {
+                    let scope = GoalScope { session, context: &self.context };
+                    state.actions[index].enter(&step.actions[index], value, &scope);
+                    state.actions[next].met |= is_after_lookup && state.actions[index].met;
+                }
             }
             LessonAction::Hint => {
                 match next.filter(|n| usize::from(state.actions[*n].hints) < step.actions[*n].hints.len()) {
@@ -313,9 +429,7 @@ impl Attempt {
                 }
             }
             LessonAction::Select { step: n, selection } => {
-                let Some(next) = next.filter(|_| usize::from(*n) == number && !state.is_asking(step)) else {
-                    return;
-                };
+                let Some(next) = next.filter(|_| is_open(n)) else { return };
                 let progress = &mut state.actions[next];
                 progress.select(
                     &step.actions[next],

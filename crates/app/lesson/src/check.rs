@@ -1,25 +1,44 @@
 //! Validates a lesson file by playing its actions, its solution, its alternatives, its wrong answers and some variants.
 
 use crate::check_offer::{self, Pace};
-use crate::format::{Branch, Lesson};
+use crate::check_slips::{self, Slip};
+use crate::format::{Branch, Lesson, Obstacle};
 use crate::lesson_session::LessonSession;
 use crate::moves::Move;
 use crate::player::Player;
 use crate::reader::{Diagnostics, Rules};
 use crate::replay::Replayer;
-use crate::variables::{self, Kind};
+use crate::variables::{Kind, Variable, Variant};
 use protocol::teach::{Problem, Warning, exercises};
 use std::collections::BTreeSet;
 
 /// How long a learner who does nothing is given, in virtual nanoseconds.
 const IDLE: u64 = 30_000_000_000;
 
+/// How much of a lesson is played.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Depth {
+    /// The solution, the alternatives, the wrong answers and the `echo` test.
+    Solutions,
+    /// Also the variants and, under the strict rules, a slow and a clumsy learner.
+    Full,
+}
+
 /// Returns the problems of a lesson file, or of an assignment of several, sorted by line.
 pub fn check(text: &str, rules: Rules) -> Vec<Problem> {
+    check_to(Depth::Full, text, rules)
+}
+
+/// Like [`check`], but plays only the default variant, and without a slow or a clumsy learner.
+pub fn check_solutions(text: &str, rules: Rules) -> Vec<Problem> {
+    check_to(Depth::Solutions, text, rules)
+}
+
+fn check_to(depth: Depth, text: &str, rules: Rules) -> Vec<Problem> {
     let documents = Some(exercises(text)).filter(|all| !all.is_empty()).unwrap_or(vec![(0, text)]);
     let check = |(lines_before, text): (usize, &str)| {
         let problems =
-            Lesson::parse_with(text, rules).map_or_else(|errors| errors, |l| play(&l, text, rules));
+            Lesson::parse_with(text, rules).map_or_else(|errors| errors, |l| play(&l, text, rules, depth));
         problems
             .into_iter()
             .map(move |problem| Problem { line: problem.line + lines_before as u32, ..problem })
@@ -27,7 +46,7 @@ pub fn check(text: &str, rules: Rules) -> Vec<Problem> {
     documents.into_iter().flat_map(check).collect()
 }
 
-fn play(lesson: &Lesson, text: &str, rules: Rules) -> Vec<Problem> {
+fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem> {
     let problems = Diagnostics::new(text, rules);
     let mut player = match Player::new(text) {
         Ok(player) => player,
@@ -43,16 +62,21 @@ fn play(lesson: &Lesson, text: &str, rules: Rules) -> Vec<Problem> {
     let is_solved = play_steps(lesson, &mut player, Pace::Quick, &mut idle_goals, &problems);
     if is_solved {
         check_references(lesson, &player, &problems);
+        check_slips::check_echo(text, &player, &problems);
     }
-    match Player::new(text) {
-        Ok(mut slow) if rules == Rules::Strict && problems.is_empty() => {
-            play_steps(lesson, &mut slow, Pace::Slow, &mut idle_goals, &problems);
-        }
-        Ok(mut idle) if rules == Rules::Basic => {
-            _ = idle.play(&Move::Sleep(IDLE));
-            idle_goals.extend(goals_met(lesson, &idle, 0));
-        }
-        _ => {}
+    let is_full_strict = rules == Rules::Strict && depth == Depth::Full;
+    if is_full_strict
+        && problems.is_empty()
+        && !lesson.is_challenge
+        && let Ok(mut slow) = Player::new(text)
+    {
+        play_steps(lesson, &mut slow, Pace::Slow, &mut idle_goals, &problems);
+    }
+    if (rules == Rules::Basic || lesson.is_challenge)
+        && let Ok(mut idle) = Player::new(text)
+    {
+        _ = idle.play(&Move::Sleep(IDLE));
+        idle_goals.extend(goals_met(lesson, &idle, 0));
     }
     for (step, goal) in idle_goals {
         let path = format!("steps[{step}].goals[{goal}]");
@@ -65,8 +89,11 @@ fn play(lesson: &Lesson, text: &str, rules: Rules) -> Vec<Problem> {
             }
         }
     }
-    if is_solved && !lesson.variables.is_empty() {
+    if is_solved && depth == Depth::Full && !lesson.variables.is_empty() {
         check_variants(lesson, text, player, &problems);
+    }
+    if is_full_strict && problems.is_empty() {
+        Slip::ALL.into_iter().for_each(|slip| check_slips::check(text, slip, &problems));
     }
     problems.into_list()
 }
@@ -75,9 +102,11 @@ fn play(lesson: &Lesson, text: &str, rules: Rules) -> Vec<Problem> {
 fn sample_learners(lesson: &Lesson) -> Vec<String> {
     let (mut names, mut drawn) = (Vec::new(), BTreeSet::new());
     for name in (1..=200).map(|n| format!("Learner {n}")) {
-        let (seed, before) = (variables::seed(&lesson.id, &lesson.digest, &name), drawn.len());
+        let (variant, before) = (Variant::Learner(&name), drawn.len());
         let choices = lesson.variables.iter().filter(|variable| matches!(variable.kind, Kind::Choice(_)));
-        drawn.extend(choices.map(|variable| (&variable.name, variable.draw(&seed))));
+        drawn.extend(
+            choices.map(|variable| (&variable.name, variable.value_in(variant, &lesson.id, &lesson.digest))),
+        );
         if drawn.len() > before || names.len() < 2 {
             names.push(name);
         }
@@ -94,15 +123,16 @@ fn check_variants(lesson: &Lesson, text: &str, solved: Player, problems: &Diagno
             if is_done(&player.engine) { Ok(()) } else { Err(stuck(&player)) }
         });
         if let Err(reason) = played {
-            let seed = variables::seed(&lesson.id, &lesson.digest, learner);
+            let value = |v: &Variable| v.value_in(Variant::Learner(learner), &lesson.id, &lesson.digest);
             let values: Vec<_> =
-                lesson.variables.iter().map(|v| format!("{}={}", v.name, v.draw(&seed))).collect();
+                lesson.variables.iter().map(|v| format!("{}={}", v.name, value(v))).collect();
             return problems.report("variables", format!("with {}: {reason}", values.join(", ")));
         }
     }
     let copy = solved.engine.result_file(solved.log).expect("a lesson is running").attempt;
     let accepts_copy = |learner: &String| {
-        Replayer::new(text, Some(learner)).is_ok_and(|mut r| r.by_time(&copy).is_ok() && is_done(&r.engine))
+        Replayer::new(text, Variant::Learner(learner))
+            .is_ok_and(|mut r| r.by_time(&copy).is_ok() && is_done(&r.engine))
     };
     if learners.iter().all(accepts_copy) {
         problems.warn("variables", Warning::SameSolution, "the same commands solve every variant");
@@ -131,13 +161,18 @@ fn play_steps(
 ) -> bool {
     for (index, step) in lesson.steps.iter().enumerate() {
         idle_goals.extend(goals_met(lesson, player, index));
-        let played = if lesson.solution.get(index).is_some_and(|moves| !moves.is_empty()) {
-            let ended =
-                player.solve_step(index).and_then(|ended| if ended { Ok(()) } else { Err(stuck(player)) });
-            ended.map_err(|reason| ("solution".to_owned(), reason))
-        } else {
-            check_offer::play_step(step, index, player, pace, problems)
-        };
+        if let Err((path, reason)) = check_offer::check_start(index, player) {
+            problems.report(&path, format!("{}{reason}", pace.prefix()));
+        }
+        let played =
+            if lesson.solution.get(index).is_some_and(|moves| lesson.is_challenge || !moves.is_empty()) {
+                let ended = player
+                    .solve_step(index)
+                    .and_then(|ended| if ended { Ok(()) } else { Err(stuck(player)) });
+                ended.map_err(|reason| ("solution".to_owned(), reason))
+            } else {
+                check_offer::play_step(step, index, player, pace, problems)
+            };
         if let Err((path, reason)) = played {
             problems.report(&path, format!("{}{reason}", pace.prefix()));
             return false;
@@ -148,16 +183,17 @@ fn play_steps(
             problems.warn(&format!("steps[{index}]"), Warning::NoSolution, message);
             return false;
         }
-        if let Err(reason) = check_offer::check_evidence(player, index) {
-            problems.report(&format!("steps[{index}].evidence"), format!("{}{reason}", pace.prefix()));
+        if let Err((path, reason)) = check_offer::check_result(player, index, problems.is_strict()) {
+            problems.report(&path, format!("{}{reason}", pace.prefix()));
         }
     }
     true
 }
 
 /// Describes what the current step waits for.
-fn stuck(player: &Player) -> String {
-    let next = player.engine.attempt().and_then(|attempt| attempt.current()?.1.next_action());
+pub(crate) fn stuck(player: &Player) -> String {
+    let state = player.engine.attempt().and_then(|attempt| Some(attempt.current()?.1));
+    let next = state.filter(|state| !state.is_broken()).and_then(|state| state.next_action());
     let reason = check_offer::reason_unmet(player);
     match next {
         Some(index) => format!("stuck in step {}, goal {} is not met: {reason}", player.step(), index + 1),
@@ -200,14 +236,20 @@ fn play_branch(text: &str, branch: &Branch, is_wrong: bool) -> Result<(), String
         }
     }
     let ended = player.play_step(branch.step, &branch.moves)?;
-    let next = player.engine.attempt().and_then(|attempt| attempt.steps.get(branch.step)?.next_action());
+    let state = player.engine.attempt().and_then(|attempt| attempt.steps.get(branch.step));
+    let (is_expected, name, index) = match branch.obstacle {
+        Obstacle::Goal(index) => (state.and_then(|state| state.next_action()) == Some(index), "goal", index),
+        Obstacle::Keep(index) => (
+            state.and_then(|state| state.keep.get(index)).is_some_and(|keep| keep.is_broken()),
+            "keep",
+            index,
+        ),
+    };
     match (is_wrong, ended) {
-        (false, true) => Ok(()),
+        (false, true) => check_offer::check_claims(&player, branch.step).map_err(|(_, reason)| reason),
         (false, false) => Err(stuck(&player)),
         (true, true) => Err("was accepted".to_owned()),
-        (true, false) if next == Some(branch.stuck_at) => Ok(()),
-        (true, false) => {
-            Err(format!("should fail at goal {}, but got {}", branch.stuck_at + 1, stuck(&player)))
-        }
+        (true, false) if is_expected => Ok(()),
+        (true, false) => Err(format!("should fail at {name} {}, but got {}", index + 1, stuck(&player))),
     }
 }

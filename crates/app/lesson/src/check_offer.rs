@@ -1,13 +1,14 @@
 //! Plays a step as the page offers it, one action at a time, and checks each action on the way.
 
-use crate::action::{Action, Kind};
+use crate::action::{Action, Kind, Mistake};
 use crate::attempt::Attempt;
 use crate::format::Step;
+use crate::goal_scope::{GoalScope, Verdict};
 use crate::player::Player;
 use crate::progress::{self, has_failed, is_same_line};
 use crate::reader::Diagnostics;
 use crate::view::ViewSelection;
-use protocol::lesson::{Mark, Selection};
+use protocol::lesson::{Lang, Mark, Reading, Selection};
 use protocol::teach::Warning;
 use session::{CommandRecord, Session};
 
@@ -47,6 +48,16 @@ pub fn reason_unmet(player: &Player) -> String {
     let Some((step, state)) = player.engine.attempt().and_then(Attempt::current) else {
         return String::new();
     };
+    let failing = step.keep.iter().zip(&state.keep).find_map(|(keep, judged)| match &judged.verdict {
+        Verdict::Fails(error) => Some(format!("a keep condition is broken: {} {error}", keep.cel.source())),
+        Verdict::Unknown(error) if state.next_action().is_none() => {
+            Some(format!("a keep condition is unknown: {error}"))
+        }
+        _ => None,
+    });
+    if let Some(reason) = failing {
+        return reason.trim_end().to_owned();
+    }
     match state.next_action().map(|index| (&step.actions[index], &state.actions[index].error)) {
         Some((Action { cel: Some(cel), .. }, error)) if error.is_empty() => cel.source().to_owned(),
         Some((Action { cel: Some(cel), .. }, error)) => format!("{} ({error})", cel.source()),
@@ -105,9 +116,14 @@ fn play_action(
     player: &mut Player,
     problems: &Diagnostics,
 ) -> Result<(), String> {
+    player.await_answer();
     if action.is_find() {
         check_find(action, view, player, problems.is_strict())?;
     }
+    if let Some(attempt) = player.engine.attempt() {
+        check_mistakes(action, &attempt.scope(player.engine.session()))?;
+    }
+    check_request(player, problems.is_strict())?;
     let state = player.engine.attempt().and_then(Attempt::current_action).map(|(_, state)| state.clone());
     let earlier = player.engine.attempt().map_or(0, |attempt| attempt.context.command_count());
     let is_met = player.do_action()?;
@@ -157,6 +173,75 @@ fn check_find(
     Ok(())
 }
 
+/// Returns whether a likely wrong answer meets its action, or why the cluster does not have it.
+fn is_accepted(action: &Action, mistake: &Mistake, scope: &GoalScope) -> Result<bool, String> {
+    let mut state = progress::ActionState::default();
+    match mistake {
+        Mistake::Find(targets) => state.select(action, &targets[0].resolve(scope)?, scope),
+        Mistake::Enter(value) => state.enter(action, &progress::values(value, scope)?[0], scope),
+    }
+    Ok(state.met)
+}
+
+/// Checks that each likely wrong answer exists, and that it is wrong.
+fn check_mistakes(action: &Action, scope: &GoalScope) -> Result<(), String> {
+    for (n, (mistake, why)) in action.mistakes.iter().enumerate() {
+        let fail = |reason: &str| format!("wrong[{n}]: {reason}");
+        if is_accepted(action, mistake, scope).map_err(|reason| fail(&reason))? {
+            return Err(fail("is accepted as right"));
+        }
+        if let Some(program) = why.placeholders().find(|program| scope.display(program).is_none()) {
+            return Err(fail(&format!("{{{}}} has no value", program.source())));
+        }
+    }
+    Ok(())
+}
+
+/// Checks that a built-in step that now asks for a phase keeps a request on screen that has it.
+pub fn check_request(player: &Player, strict: bool) -> Result<(), String> {
+    let Some(attempt) = player.engine.attempt().filter(|_| strict) else { return Ok(()) };
+    let Some((action, _)) = attempt.current_action().filter(|(action, _)| action.selects()) else {
+        return Ok(());
+    };
+    let session = player.engine.session();
+    let Ok(Selection::Phase(phase)) = progress::answer(action, &attempt.scope(session)) else {
+        return Ok(());
+    };
+    let shown = attempt.render(session, Lang::En).steps.pop().and_then(|step| step.request);
+    let request = session.probe().requests(u64::MAX, &shown.into_iter().collect(), |_| true).pop();
+    match request.and_then(|request| request.pipeline.position(phase)) {
+        Some(_) => Ok(()),
+        None => Err(format!("no request that met an earlier action has the phase {}", phase.id())),
+    }
+}
+
+/// Checks a step that has just started: its keep conditions are not broken, and each of its `goals` says what is true
+/// now.
+///
+/// # Errors
+/// Returns the path of the first problem, and the reason.
+pub fn check_start(index: usize, player: &Player) -> Result<(), (String, String)> {
+    let Some(attempt) = player.engine.attempt().filter(|_| player.is_at(index)) else { return Ok(()) };
+    let (step, session) = (&attempt.lesson.steps[index], player.engine.session());
+    if attempt.steps[index].is_broken() {
+        return Err((format!("steps[{index}].keep"), format!("at the start, {}", reason_unmet(player))));
+    }
+    let shown = attempt.render(session, Lang::En).steps.swap_remove(index);
+    for (n, (goal, shown)) in step.actions.iter().zip(shown.actions).skip(step.ordered).enumerate() {
+        let fail = |reason| (format!("steps[{index}].goals[{n}]"), reason);
+        let is_readable = !attempt.steps[index].actions[step.ordered + n].is_unknown;
+        if goal.now.is_some() && is_readable && shown.now == Some(Reading::Unknown) {
+            return Err(fail("a placeholder in `now` has no value at the start".to_owned()));
+        }
+        // What a mistake names may exist only once the learner has acted.
+        let scope = attempt.scope(session);
+        if goal.mistakes.iter().any(|(mistake, _)| is_accepted(goal, mistake, &scope) == Ok(true)) {
+            return Err(fail("one of its `wrong` values is accepted as right".to_owned()));
+        }
+    }
+    Ok(())
+}
+
 /// Reports whether a write belongs to a command that Changes lists, which those of the set-up are not.
 fn is_learners_write(id: u64, session: &Session) -> bool {
     let journal = session.world().sim().journal().records();
@@ -183,8 +268,34 @@ fn choices(answer: &Selection, session: &Session) -> Option<Vec<Selection>> {
     })
 }
 
+/// Checks the evidence and the claims of a step that has ended, and if `strict`, the placeholders of its conclusion.
+/// Fails like [`check_start`].
+pub fn check_result(player: &Player, index: usize, strict: bool) -> Result<(), (String, String)> {
+    check_evidence(player, index).map_err(|reason| (format!("steps[{index}].evidence"), reason))?;
+    let Some(attempt) = player.engine.attempt() else { return Ok(()) };
+    let (step, state) = (&attempt.lesson.steps[index], &attempt.steps[index]);
+    let early = step.early_programs().find(|program| !state.at_start.contains_key(program.source()));
+    let late = step.late_programs().find(|program| !state.at_end.contains_key(program.source()));
+    if let Some(program) = early.or(late).filter(|_| strict) {
+        return Err((format!("steps[{index}]"), format!("{{{}}} has no value", program.source())));
+    }
+    check_claims(player, index)
+}
+
+/// Checks that the claims of a step held when it ended. Fails like [`check_start`].
+pub fn check_claims(player: &Player, index: usize) -> Result<(), (String, String)> {
+    let Some(attempt) = player.engine.attempt() else { return Ok(()) };
+    match attempt.steps[index].false_claims.first() {
+        Some(&n) => {
+            let claim = attempt.lesson.steps[index].claims[n].source();
+            Err((format!("steps[{index}].claims[{n}]"), format!("is not true when the step ends: {claim}")))
+        }
+        None => Ok(()),
+    }
+}
+
 /// Checks that the evidence of a step that has ended was in the cluster, or in the output of one of its commands.
-pub fn check_evidence(player: &Player, index: usize) -> Result<(), String> {
+fn check_evidence(player: &Player, index: usize) -> Result<(), String> {
     let Some(state) = player.engine.attempt().map(|attempt| &attempt.steps[index]) else { return Ok(()) };
     let Some(Mark::Output { terminal, text }) = state.evidence.clone().transpose()?.and_then(|e| e.mark)
     else {

@@ -1,6 +1,6 @@
 //! The `evidence` of a step: what the page outlines once the step is complete.
 
-use crate::goal_context::GoalScope;
+use crate::goal_scope::GoalScope;
 use crate::markup::Template;
 use crate::reader::Node;
 use crate::target::Target;
@@ -14,7 +14,7 @@ use protocol::{TermId, ViewKind};
 pub struct Evidence {
     view: ViewSelection,
     /// The most specific last.
-    targets: Vec<Target>,
+    pub targets: Vec<Target>,
     part: Option<Part>,
     /// Text in the output of a terminal.
     output: Option<(TermId, Template)>,

@@ -1,16 +1,18 @@
 //! The lesson file format: one YAML document. See `docs/LESSONS.md`.
 
-use crate::action::Action;
+use crate::action::{Action, Kind};
 use crate::evidence::Evidence;
+use crate::keep::Keep;
 use crate::markup::Text;
 use crate::moves::Move;
 use crate::reader::{Diagnostics, Node, Rules};
+use crate::strict;
 use crate::variables::{self, Variable, Variant};
 use crate::view::{ViewSelection, view};
 use apimachinery::json;
 use apimachinery::json::Json;
 use cel::Program;
-use protocol::lesson::{Stop, Track};
+use protocol::lesson::{self as page, Stop, Track};
 use protocol::teach::Problem;
 use protocol::{Config, Profile, Topology};
 use sha2::{Digest, Sha256};
@@ -30,6 +32,14 @@ pub struct Lesson {
     pub question: Text,
     /// The part of the course that a built-in lesson belongs to.
     pub track: Option<Track>,
+    /// Whether it is a challenge: its `goals` must all be true at once, and the page gives no advice of its own.
+    pub is_challenge: bool,
+    /// The ID of the lesson that this challenge ends.
+    pub follows: Option<String>,
+    /// The commands that the learner has been taught, as a reminder.
+    pub commands: Vec<String>,
+    /// The last screen.
+    pub recap: Option<Recap>,
     /// Estimated duration; 0 if unknown.
     pub minutes: u16,
     /// The initial cluster configuration.
@@ -50,8 +60,17 @@ pub struct Lesson {
     pub digest: String,
     /// The variables. Every other field has their values in it.
     pub variables: Vec<Variable>,
-    /// The name that their values were drawn from, if there are variables and they do not have their defaults.
-    pub learner: Option<String>,
+    /// Which values they have. Without variables, it is always the default.
+    pub variant: page::Variant,
+}
+
+/// What to remember of a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Recap {
+    /// One to three points, without placeholders.
+    pub points: Vec<Text>,
+    /// The commands for a real cluster.
+    pub commands: Vec<String>,
 }
 
 /// One step of a lesson.
@@ -73,8 +92,14 @@ pub struct Step {
     pub actions: Vec<Action>,
     /// The number of `actions`, which are met in order. The `goals` are met after them, in any order.
     pub ordered: usize,
+    /// What must stay true.
+    pub keep: Vec<Keep>,
+    /// What the step's texts assert about the cluster when it ends. Only the checker looks at them.
+    pub claims: Vec<Program>,
     /// Virtual time passes only when the learner acts.
     pub freeze: bool,
+    /// The step is about a sequence, which the learner can play and replay.
+    pub sequence: bool,
     /// What the step is about; by default the learner's last correct selection.
     pub evidence: Option<Evidence>,
     /// The takeaway, shown when the step has ended.
@@ -101,8 +126,17 @@ pub struct Branch {
     /// The index of the step at whose start the moves are played.
     pub step: usize,
     pub moves: Vec<Move>,
-    /// For a wrong answer, the index in [`Step::actions`] of the first that stays unmet.
-    pub stuck_at: usize,
+    /// For a wrong answer, what keeps the step from ending.
+    pub obstacle: Obstacle,
+}
+
+/// What keeps a step from ending.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Obstacle {
+    /// The index in [`Step::actions`] of the first that is not met.
+    Goal(usize),
+    /// The index in [`Step::keep`] of a condition that is broken.
+    Keep(usize),
 }
 
 impl Lesson {
@@ -129,17 +163,25 @@ impl Lesson {
             .map_err(|e| single(e.line.unwrap_or(1), e.to_string()))?;
         let diagnostics = Diagnostics::new(text, rules);
         let (root, digest) = (Node::root(&json, &diagnostics), digest(&json));
-        let (mut variables, mut learner) = (variables::parse(&root.get("variables")), None);
+        let mut variables = variables::parse(&root.get("variables"));
         for variable in &mut variables {
-            if let Variant::Learner(name) = variant {
-                variable.value = variable.draw(&variables::seed(json.str_at("id"), &digest, name));
-                learner = Some(name.to_owned());
-            }
+            variable.value =
+                variable.value_in(variant, root.get("id").json.as_str().unwrap_or_default(), &digest);
         }
-        let json = variables::substitute(&root, &variables, variant);
-        let lesson = Lesson { digest, variables, learner, ..lesson(&Node::root(&json, &diagnostics)) };
+        let json =
+            variables::substitute(&root, &variables, &variables::expressions(&root, &variables), variant);
+        let variant = if variables.is_empty() { page::Variant::Default } else { variant.into() };
+        let lesson = Lesson { digest, variables, variant, ..lesson(&Node::root(&json, &diagnostics)) };
+        if rules == Rules::Strict {
+            strict::check(&lesson, &root);
+        }
         let list = diagnostics.into_list();
         if list.is_empty() { Ok(lesson) } else { Err(list) }
+    }
+
+    /// Returns the name that the variables were drawn from, if any.
+    pub fn learner(&self) -> Option<&str> {
+        if let page::Variant::Learner(name) = &self.variant { Some(name) } else { None }
     }
 
     /// Returns the name and value of each variable.
@@ -157,13 +199,14 @@ impl Step {
     /// Returns the expressions that are evaluated once, when the step starts.
     pub(crate) fn early_programs(&self) -> impl Iterator<Item = &Program> {
         let prediction = self.predict.iter().flat_map(|p| p.options.iter().chain([&p.question]));
-        let texts = prediction.chain(&self.title).chain([&self.text]);
+        let texts =
+            prediction.chain(&self.title).chain([&self.text]).chain(self.keep.iter().map(|keep| &keep.text));
         texts.flat_map(Text::placeholders).chain(self.view.iter().flat_map(|view| &view.revision))
     }
 
     /// Returns the expressions that are evaluated until the step ends.
     pub(crate) fn late_programs(&self) -> impl Iterator<Item = &Program> {
-        let goals = self.actions[self.ordered..].iter().flat_map(|goal| &goal.text);
+        let goals = self.actions[self.ordered..].iter().flat_map(|goal| goal.text.iter().chain(&goal.now));
         self.predict.iter().map(|p| &p.why).chain(&self.after).chain(goals).flat_map(Text::placeholders)
     }
 
@@ -173,34 +216,63 @@ impl Step {
             .chain(self.remember.iter().map(|(_, program)| program))
             .chain(self.actions.iter().flat_map(Action::programs))
             .chain(self.evidence.iter().flat_map(Evidence::programs))
+            .chain(self.keep.iter().flat_map(Keep::programs))
+            .chain(&self.claims)
+    }
+
+    /// Reports whether the action with this index is a command that only shows the value that the next one asks for.
+    /// Any other way to find that value is as good.
+    pub(crate) fn is_lookup(&self, index: usize) -> bool {
+        matches!(
+            self.actions[..self.ordered].get(index..index + 2),
+            Some([Action { kind: Kind::Run(_), cel: None, .. }, Action { kind: Kind::Enter, .. }])
+        )
+    }
+
+    /// Reports whether the clock stays stopped at this action until the learner presses Play.
+    pub(crate) fn needs_play(&self, action: &Action) -> bool {
+        self.freeze && self.sequence && action.kind == Kind::Wait
     }
 }
 
 /// Returns the value of [`Lesson::digest`].
 fn digest(lesson: &Json) -> String {
     let step = |step: &Json| {
-        let goals = step.items_at("goals").iter().map(|goal| Json::from(goal.str_at("cel").trim()));
-        let goals: Json = step.items_at("actions").iter().map(crate::action::graded).chain(goals).collect();
+        let condition = |goal: &Json| match goal.get("enter") {
+            Some(value) => json!({"enter": (value.clone())}),
+            None => Json::from(goal.str_at("cel").trim()),
+        };
+        let keep = step.items_at("keep").iter().map(|keep| json!({"keep": (condition(keep))}));
+        let actions = step.items_at("actions").iter().map(crate::action::graded);
+        let goals: Json = actions.chain(step.items_at("goals").iter().map(condition)).chain(keep).collect();
         let options = step.items_at("predict.options").len() as i64;
         json!([goals, (step.get("remember").cloned()), (step.at("predict.right").cloned()), options])
     };
     // An empty field means the same as a missing one.
     let is_empty = |value: &Json| value.as_obj().is_some_and(|o| o.is_empty()) || *value == json!([]);
     let field = |name| lesson.get(name).filter(|value| !is_empty(value)).cloned();
-    let steps: Json = lesson.items_at("steps").iter().map(step).collect();
+    // What was added to the format appears only where it is used, so older exercises keep their digests.
+    let challenge = field("challenge").filter(|value| *value == Json::Bool(true));
+    let steps: Json =
+        lesson.items_at("steps").iter().map(step).chain(challenge).chain(field("expressions")).collect();
     let graded = json!([(field("world")), (field("files")), (field("setup")), (field("variables")), steps]);
     Sha256::digest(graded.to_text()).iter().map(|b| format!("{b:02x}")).collect()
 }
 
 fn lesson(node: &Node) -> Lesson {
-    const FIELDS: [&str; 15] = [
+    const FIELDS: [&str; 20] = [
         "format",
         "id",
         "title",
         "track",
         "minutes",
         "question",
+        "challenge",
+        "follows",
+        "commands",
+        "recap",
         "variables",
+        "expressions",
         "world",
         "files",
         "setup",
@@ -232,34 +304,44 @@ fn lesson(node: &Node) -> Lesson {
     let moves = |node: &Node| node.items().iter().filter_map(Move::parse).collect::<Vec<Move>>();
     let solution: Vec<Vec<Move>> = node.get("solution").items().iter().map(moves).collect();
     let branch = |node: &Node, is_wrong: bool| {
-        node.allow_fields(if is_wrong { &["step", "goal", "moves"] } else { &["step", "moves"] });
-        let step = node.get("step").number(1, steps.len().max(1) as u64, None) as usize - 1;
-        let actions = steps.get(step).map_or(1, |step| step.actions.len().max(1));
-        let goal = node.get("goal").number(1, actions as u64, (!is_wrong).then_some(1));
-        Branch { step, moves: moves(&node.get("moves")), stuck_at: goal as usize - 1 }
+        node.allow_fields(if is_wrong { &["step", "goal", "keep", "moves"] } else { &["step", "moves"] });
+        let only = (steps.len() == 1).then_some(1);
+        let step = node.get("step").number(1, steps.len().max(1) as u64, only) as usize - 1;
+        let (actions, keep) = steps.get(step).map_or((1, 1), |step| (step.actions.len(), step.keep.len()));
+        let index = |field, count: usize, default| {
+            node.get(field).number(1, count.max(1) as u64, default) as usize - 1
+        };
+        let obstacle = match node.get("keep").is_missing() {
+            true => Obstacle::Goal(index("goal", actions, (!is_wrong).then_some(1))),
+            false => Obstacle::Keep(index("keep", keep, None)),
+        };
+        Branch { step, moves: moves(&node.get("moves")), obstacle }
     };
     let alternatives = node.get("also").items().iter().map(|node| branch(node, false)).collect();
     let wrong_answers = node.get("refused").items().iter().map(|node| branch(node, true)).collect();
-    if node.is_strict() && !solution.is_empty() {
-        node.get("solution").report("a built-in lesson has its solutions in its actions");
-    }
-    if node.is_strict() && !steps.iter().flat_map(|step| &step.actions).any(Action::is_find) {
-        node.get("steps").report("can be finished without a find action");
-    }
     if solution.len() > steps.len() {
         node.get("solution").report("must have one list of moves for each step");
     }
     let setup = moves(&node.get("setup"));
-    if setup.iter().any(|m| matches!(m, Move::Answer(_) | Move::Continue)) {
+    if setup.iter().any(|m| matches!(m, Move::Answer(_) | Move::Continue | Move::Enter { .. })) {
         node.get("setup").report("cannot answer a question or continue: no step has started");
     }
     let track = node.get("track").required_if_strict().one_of(&Track::ALL.map(Track::id));
+    let is_challenge = node.get("challenge").boolean(false);
+    let follows = Some(node.get("follows").string()).filter(|id| !id.is_empty());
+    if follows.is_some() && !is_challenge {
+        node.get("follows").report("requires `challenge: true`");
+    }
     Lesson {
         id,
+        is_challenge,
+        follows,
+        commands: commands(&node.get("commands")),
+        recap: recap(&node.get("recap")),
         track: Track::ALL.into_iter().find(|t| t.id() == track),
         setup,
         title: node.get("title").required_text(),
-        question: node.get("question").required_if_strict().text().unwrap_or_default(),
+        question: node.get("question").text().unwrap_or_default(),
         minutes: node.get("minutes").required_if_strict().number(1, 240, Some(0)) as u16,
         config: config(&node.get("world")),
         files: files.collect(),
@@ -269,8 +351,27 @@ fn lesson(node: &Node) -> Lesson {
         wrong_answers,
         digest: String::new(),
         variables: Vec::new(),
-        learner: None,
+        variant: page::Variant::Default,
     }
+}
+
+fn commands(node: &Node) -> Vec<String> {
+    node.items().iter().map(|line| line.required_string().trim_end().to_owned()).collect()
+}
+
+fn recap(node: &Node) -> Option<Recap> {
+    if node.is_missing() {
+        return None;
+    }
+    node.allow_fields(&["points", "commands"]);
+    let points: Vec<Text> = node.get("points").items().iter().map(Node::required_text).collect();
+    if !(1..=3).contains(&points.len()) {
+        node.get("points").report("must be 1 to 3");
+    }
+    if points.iter().flat_map(Text::placeholders).next().is_some() {
+        node.get("points").report("cannot have placeholders: a recap is about every cluster");
+    }
+    Some(Recap { points, commands: commands(&node.get("commands")) })
 }
 
 fn config(node: &Node) -> Config {
@@ -321,19 +422,13 @@ fn step(node: &Node) -> Step {
     }
     node.allow_fields(&[
         "title", "text", "stage", "stop", "freeze", "remember", "predict", "actions", "goals", "evidence",
-        "after", "hints",
+        "after", "hints", "keep", "claims", "sequence",
     ]);
     let mut actions: Vec<Action> = node.get("actions").items().iter().filter_map(Action::parse).collect();
     let ordered = actions.len();
     actions.extend(node.get("goals").items().iter().filter_map(Action::parse_goal));
     let remember = node.get("remember");
     let names = remember.json.as_obj().map(|o| o.keys().cloned().collect::<Vec<_>>()).unwrap_or_default();
-    if node.is_strict() && actions.len() > ordered {
-        node.get("goals").report("a built-in lesson has `actions` instead");
-    }
-    if node.is_strict() && node.get("evidence").is_missing() && !actions.iter().any(Action::selects) {
-        node.get("evidence").report("is missing, and the step has no find action");
-    }
     Step {
         title: node.get("title").required_if_strict().text(),
         text: node.get("text").required_text(),
@@ -341,6 +436,9 @@ fn step(node: &Node) -> Step {
         view: view(&node.get("stage")),
         stop: stop(&node.get("stop")),
         freeze: node.get("freeze").boolean(false),
+        sequence: node.get("sequence").boolean(false),
+        keep: node.get("keep").items().iter().filter_map(Keep::parse).collect(),
+        claims: node.get("claims").items().iter().filter_map(Node::program).collect(),
         predict: predict(&node.get("predict")),
         remember: names.into_iter().filter_map(|n| Some((n.clone(), remember.get(&n).program()?))).collect(),
         actions,

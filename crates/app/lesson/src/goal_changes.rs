@@ -18,9 +18,9 @@ pub struct Changes {
 }
 
 impl Changes {
-    pub fn new(enabled: bool, session: &Session) -> Changes {
+    pub fn new(session: &Session) -> Changes {
         let newest = session.world().sim().journal().records().changes().back().map_or(0, |change| change.id);
-        Changes { enabled, newest, all: VecDeque::new(), list: Value::list([]) }
+        Changes { enabled: false, newest, all: VecDeque::new(), list: Value::list([]) }
     }
 
     pub fn update(&mut self, session: &Session) {

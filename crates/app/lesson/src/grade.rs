@@ -11,7 +11,7 @@ use crate::render::{about, describe};
 use crate::replay::{Replayer, is_action};
 use crate::result::{AttemptLog, LessonVersion, ResultFile};
 use crate::variables::Variant;
-use protocol::lesson::{self as page, ActionStatus, Lang, LessonAction};
+use protocol::lesson::{self as page, ActionStatus, KeepStatus, Lang, LessonAction, Reading};
 use protocol::teach::{Claim, Grade, MarkingSchemes, Outline, Replay, StepOutline, Work, exercise_id};
 use protocol::{Input, REPLAY_VERSION};
 use session::share_link::{self, Run};
@@ -56,11 +56,15 @@ struct Exercise<'a> {
 
 /// Returns the exercise that a result is for, by preference in the same version.
 fn find_exercise<'a>(result: &ResultFile, all: &'a MarkingSchemes) -> Result<Exercise<'a>, String> {
-    let LessonVersion { id, digest, variant } = &result.lesson;
+    let LessonVersion { id, digest, variant, practice } = &result.lesson;
     let is_assigned = |index| index < all.assigned.len();
     let read = |(index, text): (usize, &'a String)| {
-        let learner = (is_assigned(index) || !variant.is_empty()).then_some(result.learner.as_str());
-        Some(Exercise { index, text, lesson: parse(text, learner.into()).ok().filter(|l| l.id == *id)? })
+        let variant = match practice {
+            Some(number) if !is_assigned(index) => Variant::Practice(*number),
+            _ if is_assigned(index) || !variant.is_empty() => Variant::Learner(&result.learner),
+            _ => Variant::Default,
+        };
+        Some(Exercise { index, text, lesson: parse(text, variant).ok().filter(|l| l.id == *id)? })
     };
     // Parsing every built-in lesson would be slow.
     let candidates =
@@ -77,7 +81,7 @@ fn find_exercise<'a>(result: &ResultFile, all: &'a MarkingSchemes) -> Result<Exe
 
 /// Replays one of a result's attempts.
 fn replay(attempt: &AttemptLog, result: &ResultFile, exercise: &Exercise) -> Result<Replayer, String> {
-    let mut replayer = Replayer::new(exercise.text, exercise.lesson.learner.as_deref())?;
+    let mut replayer = Replayer::new(exercise.text, (&exercise.lesson.variant).into())?;
     if attempt.replay_version == REPLAY_VERSION && result.lesson == LessonVersion::of(&exercise.lesson) {
         replayer.by_event(attempt)?;
     } else {
@@ -109,7 +113,7 @@ fn discrepancy(result: &ResultFile, lesson: &Lesson, found: &[Claim]) -> Option<
     let expected = LessonVersion::of(lesson);
     let reason = match result.lesson.variant.as_str() {
         _ if result.lesson.digest != expected.digest => "made with a different version of the lesson",
-        _ if lesson.learner.as_ref().is_some_and(|name| !name.contains(char::is_alphanumeric)) => {
+        _ if lesson.learner().is_some_and(|name| !name.contains(char::is_alphanumeric)) => {
             "it has no name, so its variant could be anyone's"
         }
         variant if variant == expected.variant => {
@@ -119,6 +123,7 @@ fn discrepancy(result: &ResultFile, lesson: &Lesson, found: &[Claim]) -> Option<
             return Some(format!("{cause}: {mismatch}"));
         }
         "" => "made outside the assignment, with the default values of its variables",
+        _ if result.lesson.practice.is_some() => "made outside the assignment, with a practice variant",
         _ => "made under another name",
     };
     Some(reason.to_owned())
@@ -154,13 +159,24 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
     let shown = attempt.render(engine.session(), lang);
     let actions: Vec<_> =
         log.iter().filter(|l| is_action(&l.input)).map(|l| (l.event, l.input.clone())).collect();
-    let unmet =
-        shown.steps.last().and_then(|step| step.actions.iter().find(|a| a.status != ActionStatus::Met));
+    let unmet = shown.steps.last().and_then(|step| {
+        let lost = step.keep.iter().find_map(|keep| match &keep.status {
+            KeepStatus::Broken(loss) if loss.what.is_empty() => Some(&keep.text),
+            KeepStatus::Broken(loss) => Some(&loss.what),
+            KeepStatus::Holds | KeepStatus::Unknown => None,
+        });
+        let goal = step.actions.iter().find(|action| action.status != ActionStatus::Met);
+        lost.or(goal.map(|goal| match &goal.now {
+            Some(Reading::Known(now)) if goal.unmet.is_empty() => now,
+            _ => &goal.unmet,
+        }))
+    });
+    let is_drawn = lesson.variant != page::Variant::Default;
     let replay = Replay {
         exercise: exercise.index,
-        learner: lesson.learner.clone(),
+        variant: lesson.variant.clone(),
         variables: lesson.values(),
-        outline: match lesson.learner.as_ref().and_then(|_| parse(exercise.text, Variant::Labels).ok()) {
+        outline: match is_drawn.then(|| parse(exercise.text, Variant::Labels).ok()).flatten() {
             Some(labelled) => outline(&labelled, &[], lang),
             None => outline(lesson, &shown.steps, lang),
         },
@@ -168,7 +184,7 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
         starts: attempt.steps.iter().map(|step| (step.event, step.inputs)).collect(),
         actions: actions[actions.len().saturating_sub(MAX_ACTIONS)..].to_vec(),
         end: engine.progress().event,
-        unmet: unmet.map(|goal| goal.unmet.clone()).unwrap_or_default(),
+        unmet: unmet.cloned().unwrap_or_default(),
     };
     Ok(Work { grade, replay: Some(replay), needs_exercise: false })
 }

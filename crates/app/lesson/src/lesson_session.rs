@@ -41,12 +41,12 @@ pub fn summary(text: &str, lang: Lang) -> Result<LessonSummary, String> {
 }
 
 impl LessonSession {
-    /// Starts the cluster of the lesson with this YAML, and plays its set-up. `learner` selects the variant.
+    /// Starts the cluster of the lesson with this YAML, and plays its set-up.
     ///
     /// # Errors
     /// Returns a message for the user if the lesson is invalid or its set-up fails.
-    pub fn boot(text: &str, learner: Option<&str>) -> Result<LessonSession, String> {
-        let lesson = parse(text, learner.into())?;
+    pub fn boot(text: &str, variant: Variant) -> Result<LessonSession, String> {
+        let lesson = parse(text, variant)?;
         let mut engine = LessonSession {
             session: Session::boot(Boot { config: lesson.config.clone(), ..Boot::default() })?,
             attempt: None,
@@ -70,8 +70,8 @@ impl LessonSession {
     }
 
     /// Starts a lesson without metrics sampling, which only the page needs. Fails like [`Self::boot`].
-    pub fn headless(lesson: &str, learner: Option<&str>) -> Result<LessonSession, String> {
-        let mut engine = LessonSession::boot(lesson, learner)?;
+    pub fn headless(lesson: &str, variant: Variant) -> Result<LessonSession, String> {
+        let mut engine = LessonSession::boot(lesson, variant)?;
         engine.session.disable_metrics();
         Ok(engine)
     }

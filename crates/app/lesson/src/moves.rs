@@ -1,5 +1,6 @@
 //! Moves: the scripted inputs of a lesson's set-up, controls, solutions and wrong answers.
 
+use crate::markup::Template;
 use crate::reader::Node;
 use protocol::{Fault, Input, WorkloadAction};
 use session::Session;
@@ -12,6 +13,13 @@ pub enum Move {
     Answer(u16),
     /// Completes a step that has no actions.
     Continue,
+    /// Enters a value.
+    Enter {
+        /// The action or goal that it answers, counted from 1; by default the first that asks for a value.
+        goal: Option<u16>,
+        /// The value, which may have placeholders.
+        value: Template,
+    },
     /// Types lines into a terminal.
     Line {
         /// The terminal, counted from 1. It is opened if necessary.
@@ -48,8 +56,9 @@ pub enum Move {
     Sleep(u64),
 }
 
-const KINDS: [&str; 11] = [
+const KINDS: [&str; 12] = [
     "answer",
+    "enter",
     "line",
     "interrupt",
     "fault",
@@ -186,6 +195,11 @@ impl Move {
                 node.allow_fields(&["answer"]);
                 Move::Answer(value.number(1, 9, None) as u16)
             }
+            "enter" => {
+                node.allow_fields(&["enter", "goal"]);
+                let goal = Some(node.get("goal").number(1, 99, Some(0)) as u16).filter(|goal| *goal > 0);
+                Move::Enter { goal, value: value.required_template() }
+            }
             "line" => {
                 node.allow_fields(&["terminal", "line", "wait"]);
                 Move::Line {
@@ -241,13 +255,13 @@ impl Move {
         })
     }
 
-    /// Returns the inputs that the page sends for this move. Answers, `continue` and sleeps have none.
+    /// Returns the inputs that the page sends for this move. Answers, values, `continue` and sleeps have none.
     ///
     /// # Errors
     /// Fails if the move names `leader` and there is none.
     pub fn inputs(&self, session: &Session) -> Result<Vec<Input>, String> {
         Ok(vec![match self.clone() {
-            Move::Answer(_) | Move::Continue | Move::Sleep(_) => return Ok(Vec::new()),
+            Move::Answer(_) | Move::Continue | Move::Enter { .. } | Move::Sleep(_) => return Ok(Vec::new()),
             Move::Isolate(member, isolate) => {
                 let member = resolve(member, session)?;
                 let others = session.probe().members().into_iter().filter(|other| other.name != member);
@@ -275,6 +289,9 @@ impl Move {
         match self {
             Move::Answer(n) => format!("answer: {n}"),
             Move::Continue => "continue".to_owned(),
+            Move::Enter { value, .. } => {
+                format!("enter: {}", value.fill(|p| Some(format!("{{{}}}", p.source()))).unwrap_or_default())
+            }
             Move::Line { terminal: 1, line, .. } => line.clone(),
             Move::Line { terminal, line, .. } => format!("[{terminal}] {line}"),
             Move::Interrupt(1) => "Ctrl-C".to_owned(),

@@ -5,6 +5,7 @@ use crate::attempt::Attempt;
 use crate::lesson_session::LessonSession;
 use crate::moves::Move;
 use crate::progress;
+use crate::variables::Variant;
 use protocol::lesson::{LessonAction, Selection};
 use protocol::{Command, Event, Input};
 use session::input_log::LoggedInput;
@@ -12,7 +13,7 @@ use std::collections::BTreeSet;
 
 /// Time limits for a command, and for a step to end after its last move, in virtual nanoseconds.
 const COMMAND_TIMEOUT: u64 = 600_000_000_000;
-const STEP_TIMEOUT: u64 = 60_000_000_000;
+pub(crate) const STEP_TIMEOUT: u64 = 60_000_000_000;
 /// Number of events between checks of a wait condition.
 const SLICE: u64 = 50;
 /// Added to the numbers of the set-up's terminals, so that they are not the learner's.
@@ -31,6 +32,8 @@ pub struct Player {
     terminal_offset: u32,
     /// Messages of rejected inputs.
     rejections: Vec<String>,
+    /// The step and the action of each value that a move has entered. The player does not correct them.
+    entered: BTreeSet<(u16, u16)>,
 }
 
 impl Player {
@@ -41,7 +44,12 @@ impl Player {
 
     /// Like [`Player::new`], with the variables drawn from a learner's name if there is one.
     pub fn named(lesson: &str, learner: Option<&str>) -> Result<Player, String> {
-        let mut p = Player::with(LessonSession::headless(lesson, learner)?, 0);
+        Player::of_variant(lesson, learner.into())
+    }
+
+    /// Like [`Player::new`], with other values of the variables.
+    pub fn of_variant(lesson: &str, variant: Variant) -> Result<Player, String> {
+        let mut p = Player::with(LessonSession::headless(lesson, variant)?, 0);
         p.terminal(1);
         Ok(p)
     }
@@ -53,6 +61,7 @@ impl Player {
             terminals: BTreeSet::new(),
             terminal_offset,
             rejections: Vec::new(),
+            entered: BTreeSet::new(),
         }
     }
 
@@ -130,6 +139,13 @@ impl Player {
                 }
                 self.input(Input::Lesson(LessonAction::Continue { step: self.step() }));
             }
+            Move::Enter { goal, value } => {
+                let attempt = self.engine.attempt().ok_or("no step has started")?;
+                let action = goal.or(self.open_values().first().copied()).ok_or("no value is asked for")?;
+                let value = attempt.scope(self.engine.session()).fill(value)?;
+                self.entered.insert((self.step(), action));
+                self.enter(action, &value);
+            }
             Move::Line { terminal, line, wait } => {
                 let term = terminal + self.terminal_offset;
                 self.terminal(term);
@@ -191,7 +207,8 @@ impl Player {
     /// See [`Player::play_step`].
     pub fn solve_step(&mut self, index: usize) -> Result<bool, String> {
         let solution = self.engine.attempt().and_then(|a| a.lesson.solution.get(index).cloned());
-        if let Some(moves) = solution.filter(|moves| !moves.is_empty()) {
+        let is_challenge = self.engine.attempt().is_some_and(|attempt| attempt.lesson.is_challenge);
+        if let Some(moves) = solution.filter(|moves| is_challenge || !moves.is_empty()) {
             return self.play_step(index, &moves);
         }
         self.answer(index)?;
@@ -210,17 +227,65 @@ impl Player {
         }
         for m in moves {
             self.do_implied_actions(index)?;
+            while !matches!(m, Move::Enter { .. }) && self.is_at_ordered_value(index) && self.do_action()? {
+                self.do_implied_actions(index)?;
+            }
             self.play(m).map_err(|reason| format!("{} in step {}: {reason}", m.describe(), self.step()))?;
         }
+        self.conclude_step(index)
+    }
+
+    /// Does what no move expresses, and gives the step with this index time to end. Returns whether it does.
+    pub(crate) fn conclude_step(&mut self, index: usize) -> Result<bool, String> {
+        // A goal of a challenge can become unmet again, so a position can recur.
+        let mut seen = BTreeSet::new();
         loop {
             self.do_implied_actions(index)?;
-            let before = position(&self.engine);
+            self.enter_values(index);
+            let current = self.engine.attempt().and_then(Attempt::current).filter(|_| self.is_at(index));
             let is_open =
-                self.is_at(index) && self.engine.attempt().and_then(Attempt::current_action).is_some();
-            if !is_open || !self.settle(|engine| position(engine) != before) {
+                current.is_some_and(|(step, state)| !step.actions.is_empty() && !state.is_asking(step));
+            seen.insert(position(&self.engine));
+            if !is_open || !self.settle(|engine| !seen.contains(&position(engine))) {
+                self.enter_values(index);
                 return self.finish_step(index);
             }
         }
+    }
+
+    /// Reports whether the step with this index is at one of its `actions` that asks for a value, and no move has
+    /// answered.
+    fn is_at_ordered_value(&self, index: usize) -> bool {
+        let ordered = self.engine.attempt().map_or(0, |attempt| attempt.lesson.steps[index].ordered);
+        let is_open =
+            |number: &u16| usize::from(*number) <= ordered && !self.entered.contains(&(self.step(), *number));
+        self.is_at(index) && self.open_values().first().is_some_and(is_open)
+    }
+
+    /// Returns the numbers of the current actions and goals that ask for a value.
+    fn open_values(&self) -> Vec<u16> {
+        let Some((step, state)) = self.engine.attempt().and_then(Attempt::current) else { return Vec::new() };
+        let Some(next) = state.next_action() else { return Vec::new() };
+        let current = next..if next < step.ordered { next + 1 } else { step.actions.len() };
+        let open = current.filter(|n| step.actions[*n].kind == Kind::Enter && !state.actions[*n].met);
+        open.map(|n| n as u16 + 1).collect()
+    }
+
+    /// Enters the right value wherever the step with this index asks for one, and no move has answered.
+    fn enter_values(&mut self, index: usize) {
+        for number in self.open_values() {
+            let Some(attempt) = self.engine.attempt().filter(|_| self.is_at(index)) else { return };
+            let action = &attempt.lesson.steps[index].actions[usize::from(number) - 1];
+            let value = progress::value(action, &attempt.scope(self.engine.session()));
+            if let (Ok(value), false) = (value, self.entered.contains(&(self.step(), number))) {
+                self.enter(number, &value);
+            }
+        }
+    }
+
+    /// Enters a value for the current step's action or goal with this number, counted from 1.
+    pub fn enter(&mut self, action: u16, value: &str) {
+        self.input(Input::Lesson(LessonAction::Enter { step: self.step(), action, value: value.to_owned() }));
     }
 
     /// Reports whether the step with this index is the current one.
@@ -263,8 +328,17 @@ impl Player {
     /// Fails if the page could not offer it, or if a move fails.
     pub(crate) fn do_action(&mut self) -> Result<bool, String> {
         let before = position(&self.engine);
-        let Some(attempt) = self.engine.attempt() else { return Ok(false) };
-        let Some((action, state)) = attempt.current_action() else { return Ok(false) };
+        self.await_answer();
+        let Some(attempt) = self.engine.attempt().filter(|_| position(&self.engine) == before) else {
+            return Ok(true);
+        };
+        let Some(((step, progress), (action, state))) = attempt.current().zip(attempt.current_action())
+        else {
+            return Ok(false);
+        };
+        if progress.is_broken() {
+            return Ok(false);
+        }
         let limit = if action.kind == Kind::Wait { COMMAND_TIMEOUT } else { STEP_TIMEOUT };
         match action.kind.clone() {
             Kind::Run(run) => {
@@ -282,10 +356,29 @@ impl Player {
                 let selection = progress::answer(action, &attempt.scope(self.engine.session()))?;
                 self.select(selection);
             }
+            Kind::Enter => {
+                let value = progress::value(action, &attempt.scope(self.engine.session()))?;
+                self.enter(self.open_values()[0], &value);
+            }
+            Kind::Wait if step.needs_play(action) => {
+                self.input(Input::Lesson(LessonAction::Play { step: self.step() }));
+            }
             Kind::Wait => {}
             Kind::Goal(moves) => moves.iter().try_for_each(|m| self.play(m))?,
         }
-        Ok(self.wait(limit, |engine| position(engine) != before))
+        self.wait(limit, |engine| position(engine) != before || is_broken(engine));
+        Ok(position(&self.engine) != before)
+    }
+
+    /// Waits for what the current action asks to find, which can appear just after the command before it has ended.
+    pub(crate) fn await_answer(&mut self) {
+        self.settle(|engine| {
+            let Some(attempt) = engine.attempt().filter(|attempt| !attempt.is_frozen(engine.session()))
+            else {
+                return true;
+            };
+            attempt.current_action().is_none_or(|(_, state)| state.missing_since.is_none())
+        });
     }
 
     /// Selects something in the current step.
@@ -300,7 +393,12 @@ impl Player {
 }
 
 /// Returns a value that changes whenever an action is met or a step ends.
-fn position(engine: &LessonSession) -> Option<(usize, Option<usize>)> {
+pub(crate) fn position(engine: &LessonSession) -> Option<(usize, Option<usize>)> {
     let attempt = engine.attempt()?;
     Some((attempt.steps.len(), attempt.current()?.1.next_action()))
+}
+
+/// Reports whether a keep condition of the current step is broken.
+pub(crate) fn is_broken(engine: &LessonSession) -> bool {
+    engine.attempt().and_then(Attempt::current).is_some_and(|(_, state)| state.is_broken())
 }

@@ -1,13 +1,18 @@
 //! Decides whether one action is met, and says why a try did not meet it.
 
-use crate::action::{Action, Kind, Run};
-use crate::goal_context::GoalScope;
-use crate::target;
-use cel::Program;
-use protocol::lesson::{Miss, Selection};
+use crate::action::{Action, Kind, Mistake, Run};
+use crate::goal_scope::{GoalScope, Verdict};
+use crate::target::{self, Target};
+use cel::{Program, Value};
+use protocol::lesson::{Miss, Position, Selection};
 use protocol::{Fault, Input};
 use session::CommandRecord;
 use std::collections::BTreeMap;
+
+/// How long what an earlier action has caused can take to appear, in virtual nanoseconds.
+const ANSWER_APPEARS: u64 = 20_000_000_000;
+/// How long it can then be missing, as a value's page is until the next backend commit.
+const ANSWER_RETURNS: u64 = 1_000_000_000;
 
 /// Captured values of placeholders, keyed by their source text. Those without a value are missing.
 pub type Placeholders = BTreeMap<String, String>;
@@ -20,8 +25,10 @@ pub fn capture<'a>(scope: &GoalScope, programs: impl Iterator<Item = &'a Program
 /// The learner's progress in one action.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ActionState {
-    /// Whether it has been met. It then stays met.
+    /// Whether it has been met. It then stays met, unless it is a goal of a challenge.
     pub met: bool,
+    /// Whether its data could not be read at the latest evaluation.
+    pub is_unknown: bool,
     /// The latest evaluation error, or empty.
     pub error: String,
     /// Why the last try did not meet it.
@@ -36,6 +43,16 @@ pub struct ActionState {
     pub(crate) inputs: Vec<Input>,
     /// The selection that met it.
     pub(crate) selected: Option<Selection>,
+    /// The value that met it.
+    pub(crate) entered: Option<String>,
+    /// The index in [`Action::mistakes`] of the last answer, if it is one of them.
+    pub(crate) mistake: Option<usize>,
+    /// The position before the input that began it: Play for a wait, and otherwise the first after its turn came.
+    pub(crate) began: Option<Position>,
+    /// The virtual time since which a find or enter action has had no answer, in nanoseconds.
+    pub(crate) missing_since: Option<u64>,
+    /// Whether it has had an answer at any time since its turn came.
+    pub(crate) had_answer: bool,
 }
 
 /// Splits an input for both directions of a link in two, so that it equals the same change made in another way.
@@ -85,7 +102,9 @@ impl ActionState {
             self.captured = Some(capture(scope, action.early_programs()));
         }
         let result = match &action.kind {
-            Kind::Find(_) | Kind::Step(_) => return,
+            Kind::Step(_) => return,
+            Kind::Find(_) => return self.note_answer(answer(action, scope).map(drop), scope),
+            Kind::Enter => return self.note_answer(value(action, scope).map(drop), scope),
             Kind::Run(run) => self.run(run, action.cel.as_ref(), scope, tries),
             Kind::Control(moves) => {
                 if self.inputs.is_empty() {
@@ -95,31 +114,48 @@ impl ActionState {
                 let is_used = !self.inputs.is_empty()
                     && self.inputs.iter().flat_map(split).all(|input| tries.inputs.contains(&input));
                 self.miss = is_used.then_some(Miss::NoEffect);
-                action.cel.as_ref().map_or(Ok(is_used), |cel| scope.holds(cel))
+                action.cel.as_ref().map_or(is_used.into(), |cel| scope.judge(cel))
             }
-            Kind::Wait | Kind::Goal(_) => action.cel.as_ref().map_or(Ok(false), |cel| scope.holds(cel)),
+            Kind::Wait | Kind::Goal(_) => action.cel.as_ref().map_or(false.into(), |cel| scope.judge(cel)),
         };
         self.conclude(result);
     }
 
-    fn conclude(&mut self, result: Result<bool, String>) {
-        (self.met, self.error) = (result == Ok(true), result.err().unwrap_or_default());
+    /// Reports whether the answer has been missing for too long to still appear, or returns `None` if it is not
+    /// missing.
+    /// `now` is the virtual time.
+    pub(crate) fn is_overdue(&self, now: u64) -> Option<bool> {
+        Some(now - self.missing_since? >= if self.had_answer { ANSWER_RETURNS } else { ANSWER_APPEARS })
+    }
+
+    /// Records whether the cluster has what a find or an enter action asks for.
+    fn note_answer(&mut self, answer: Result<(), String>, scope: &GoalScope) {
+        self.had_answer |= answer.is_ok();
+        self.missing_since =
+            answer.is_err().then(|| self.missing_since.unwrap_or(scope.session.progress().now));
+        self.error = answer.err().unwrap_or_default();
+    }
+
+    fn conclude(&mut self, verdict: Verdict) {
+        (self.met, self.is_unknown, self.error) = match verdict {
+            Verdict::Holds => (true, false, String::new()),
+            Verdict::Fails(error) => (false, false, error),
+            Verdict::Unknown(error) => (false, true, error),
+        };
         self.miss.take_if(|_| self.met);
     }
 
-    fn run(
-        &mut self,
-        run: &Run,
-        cel: Option<&Program>,
-        scope: &GoalScope,
-        tries: &Tries,
-    ) -> Result<bool, String> {
+    fn run(&mut self, run: &Run, cel: Option<&Program>, scope: &GoalScope, tries: &Tries) -> Verdict {
         let line = self.line(run);
         let is_offered =
             |command: &CommandRecord| line.as_ref().is_ok_and(|l| is_same_line(l, &command.line));
         self.miss = None;
         if scope.session.command_log().any_running(is_offered) {
-            return if run.background { cel.map_or(Ok(true), |cel| scope.holds(cel)) } else { Ok(false) };
+            return if run.background {
+                cel.map_or(Verdict::Holds, |cel| scope.judge(cel))
+            } else {
+                false.into()
+            };
         }
         let commands = || scope.context.commands_from(tries.first_command);
         let mut offered = commands().filter(|(command, _)| is_offered(command));
@@ -132,8 +168,8 @@ impl ActionState {
             _ => None,
         };
         match cel {
-            Some(cel) => scope.holds(cel),
-            None => line.map(|_| is_done && !run.background),
+            Some(cel) => scope.judge(cel),
+            None => line.map_or_else(Verdict::Fails, |_| (is_done && !run.background).into()),
         }
     }
 
@@ -143,14 +179,69 @@ impl ActionState {
             // The phases on the way are not wrong.
             Kind::Step(phase) => self.met = *selection == Selection::Phase(*phase),
             Kind::Find(targets) if targets[0].kind() == selection.kind() => {
-                let results: Vec<_> = targets.iter().map(|target| target.accepts(selection, scope)).collect();
-                self.miss = Some(Miss::Selected(target::describe(selection.clone(), scope.session)));
-                self.conclude(if results.contains(&Ok(true)) { Ok(true) } else { results[0].clone() });
+                let accepts =
+                    |targets: &[Target]| targets.iter().any(|t| t.accepts(selection, scope) == Ok(true));
+                self.met = accepts(targets);
+                self.miss =
+                    (!self.met).then(|| Miss::Selected(target::describe(selection.clone(), scope.session)));
+                self.mistake = (action.mistakes.iter())
+                    .position(|(mistake, _)| matches!(mistake, Mistake::Find(targets) if accepts(targets)));
             }
             _ => {}
         }
         self.selected = self.met.then(|| selection.clone());
     }
+
+    /// Judges a value. It is ignored unless the action asks for one.
+    pub(crate) fn enter(&mut self, action: &Action, text: &str, scope: &GoalScope) {
+        let (Kind::Enter, Some(right), false) = (&action.kind, &action.cel, self.met) else { return };
+        let text: String = text.trim().chars().take(MAX_VALUE).collect();
+        let is_in = |values: &[String]| values.iter().any(|value| is_same_value(value, &text));
+        // A value is not wrong while the right one is unknown.
+        let Ok(right) = values(right, scope) else { return self.miss = None };
+        self.met = is_in(&right);
+        self.mistake = action.mistakes.iter().position(|(mistake, _)| {
+            matches!(mistake, Mistake::Enter(wrong) if values(wrong, scope).is_ok_and(|wrong| is_in(&wrong)))
+        });
+        self.miss = (!self.met).then(|| Miss::Entered(text.clone()));
+        self.entered = self.met.then_some(text);
+    }
+}
+
+/// The number of characters of an entered value that count.
+const MAX_VALUE: usize = 2000;
+
+/// Reports whether an entered text is a value, apart from case, quotes, full-width characters and the commas of a
+/// number.
+fn is_same_value(value: &str, text: &str) -> bool {
+    // Korean and Japanese input methods can type ASCII in its full-width form.
+    let narrow = |c: char| match c {
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(c as u32 - 0xfee0).unwrap_or(c),
+        _ => c,
+    };
+    let plain = |text: &str| {
+        let text: String = text.chars().map(narrow).collect();
+        let text = text.trim().trim_matches(['"', '\'', '`']).to_lowercase();
+        let is_number = text.chars().all(|c| c.is_ascii_digit() || c == ',');
+        if is_number { text.replace(',', "") } else { text }
+    };
+    plain(value) == plain(text)
+}
+
+/// Evaluates the expression of an enter action to the values that it names, of which there is at least one.
+pub fn values(program: &Program, scope: &GoalScope) -> Result<Vec<String>, String> {
+    match program.eval(scope).map_err(|error| error.to_string())? {
+        Value::List(all) if !all.is_empty() => Ok(all.iter().map(Value::shown).collect()),
+        Value::List(_) | Value::Null => Err(format!("{} has no value", program.source())),
+        one => Ok(vec![one.shown()]),
+    }
+}
+
+/// Returns a value that meets an enter action. Fails like [`answer`].
+pub fn value(action: &Action, scope: &GoalScope) -> Result<String, String> {
+    let right =
+        action.cel.as_ref().filter(|_| action.kind == Kind::Enter).ok_or("it is not met by a value")?;
+    Ok(values(right, scope)?.swap_remove(0))
 }
 
 /// Returns a selection that meets an action.

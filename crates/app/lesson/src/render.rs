@@ -3,14 +3,21 @@
 use crate::action::{Action, Kind};
 use crate::attempt::{Attempt, StepState};
 use crate::format::{Lesson, Predict, Step};
-use crate::goal_context::GoalScope;
+use crate::goal_scope::{GoalScope, Verdict};
+use crate::keep::{Keep, KeepState};
 use crate::markup::{Markup, Text, UNKNOWN};
 use crate::moves::Move;
-use crate::progress::{self, ActionState, Placeholders};
+use crate::progress::{self, Placeholders};
 use crate::target;
 use cel::Program;
-use protocol::lesson::{self as page, ActionKind, ActionStatus, Help, Lang, Line};
+use protocol::Input;
+use protocol::lesson::{
+    self as page, ActionKind, ActionStatus, Help, KeepStatus, Lang, LessonAction, Line, Miss, Reading,
+};
 use session::Session;
+
+/// A command that has run for this long is mentioned, in virtual nanoseconds.
+const BLOCKING: u64 = 4_000_000_000;
 
 /// Returns the lesson's entry in the lesson list.
 pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
@@ -24,7 +31,16 @@ pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
         minutes: lesson.minutes,
         steps: lesson.steps.len() as u16,
         has_variables: !lesson.variables.is_empty(),
+        is_challenge: lesson.is_challenge,
+        follows: lesson.follows.clone(),
     }
+}
+
+/// Returns the lesson's recap.
+pub fn recap(lesson: &Lesson, lang: Lang) -> Option<page::Recap> {
+    let recap = lesson.recap.as_ref()?;
+    let points = recap.points.iter().map(|point| point.get(lang).line(&|_| UNKNOWN.to_owned())).collect();
+    Some(page::Recap { points, commands: recap.commands.clone() })
 }
 
 /// Returns the text of an action, or else what it does, with `blank` in place of each placeholder.
@@ -46,18 +62,33 @@ impl Attempt {
         let step = |(index, (step, state))| {
             let ended = self.done || index + 1 < self.steps.len();
             let solution = self.lesson.solution.get(index).map_or(&[][..], Vec::as_slice);
-            StepRenderer { step, state, ended, solution, lang, scope: self.scope(session) }.render()
+            StepRenderer {
+                attempt: self,
+                number: index as u16 + 1,
+                step,
+                state,
+                ended,
+                solution,
+                lang,
+                scope: self.scope(session),
+            }
+            .render()
         };
         page::Lesson {
             about: about(&self.lesson, lang),
             steps: self.lesson.steps.iter().zip(&self.steps).enumerate().map(step).collect(),
             done: self.done,
             is_frozen: self.is_frozen(session),
+            commands: self.lesson.commands.clone(),
+            recap: recap(&self.lesson, lang).filter(|_| self.done || self.lesson.follows.is_some()),
         }
     }
 }
 
 struct StepRenderer<'a> {
+    attempt: &'a Attempt,
+    /// Counted from 1.
+    number: u16,
     step: &'a Step,
     state: &'a StepState,
     ended: bool,
@@ -88,7 +119,13 @@ impl StepRenderer<'_> {
     fn render(&self) -> page::Step {
         let (step, state) = (self.step, self.state);
         let early = |program: &Program| self.value(Some(&state.at_start), program);
-        let is_complete = !state.is_asking(step) && state.next_action().is_none();
+        let is_complete =
+            self.ended || step.actions.is_empty() && !state.is_asking(step) && !state.is_broken();
+        let current =
+            state.next_action().filter(|_| !state.is_asking(step)).map(|index| &step.actions[index]);
+        let blocking = self.attempt.history.running_for(1, BLOCKING, self.scope.session);
+        let is_looking =
+            is_complete || current.is_some_and(|action| action.selects() || action.kind == Kind::Enter);
         let evidence = match &state.evidence {
             None if is_complete => state.find_evidence(step, &self.scope),
             captured => captured.clone(),
@@ -104,6 +141,18 @@ impl StepRenderer<'_> {
             predict: step.predict.as_ref().map(|predict| self.predict(predict, is_complete)),
             actions: (0..step.actions.len()).map(|index| self.action(index)).collect(),
             ordered: step.ordered,
+            keep: step.keep.iter().zip(&state.keep).map(|(keep, state)| self.keep(keep, state)).collect(),
+            request: if self.ended {
+                state.request
+            } else {
+                self.attempt.requests.of(step).filter(|_| is_looking)
+            },
+            command: current.and_then(|action| self.command_of_answer(action)),
+            is_sequence: step.sequence,
+            replay: self.replay().filter(|_| step.sequence),
+            blocking_command: blocking
+                .filter(|line| current.is_some() && !self.offers(line))
+                .map(str::to_owned),
             help: Help {
                 hints: (step.hints.len() + own_hints) as u16,
                 hints_used: state.hints_used(),
@@ -115,10 +164,54 @@ impl StepRenderer<'_> {
             after: self.line(step.after.as_ref().filter(|_| is_complete), self.late()),
             ..page::Step::default()
         };
-        if let Some(index) = state.next_action() {
-            self.add_help(&mut rendered, &step.actions[index], &state.actions[index]);
+        if let Some(index) = state.helped_action().filter(|_| !self.ended) {
+            self.add_help(&mut rendered, index);
         }
         rendered
+    }
+
+    fn keep(&self, keep: &Keep, state: &KeepState) -> page::Keep {
+        let status = match (&state.verdict, state.cause.clone()) {
+            (Verdict::Fails(_), Some((inputs, before))) => {
+                let what = keep.lost.as_ref().and_then(|text| self.known(text, None)).unwrap_or_default();
+                KeepStatus::Broken(page::Loss { what, inputs, before })
+            }
+            (Verdict::Holds, _) => KeepStatus::Holds,
+            _ => KeepStatus::Unknown,
+        };
+        page::Keep { text: self.line(Some(&keep.text), Some(&self.state.at_start)), status }
+    }
+
+    /// Reports whether the step has offered a command.
+    fn offers(&self, line: &str) -> bool {
+        self.step.actions.iter().zip(&self.state.actions).any(|(action, state)| {
+            let Kind::Run(run) = &action.kind else { return false };
+            state.line(run).is_ok_and(|own| progress::is_same_line(&own, line))
+        })
+    }
+
+    /// Returns the ID of the command that has caused the write that an action asks for.
+    fn command_of_answer(&self, action: &Action) -> Option<u64> {
+        let page::Selection::Write(id) = progress::answer(action, &self.scope).ok()? else { return None };
+        self.scope.session.world().sim().journal().records().get(id)?.commands.last().copied()
+    }
+
+    /// Renders a text if all its placeholders have a value.
+    fn known(&self, text: &Text, captured: Option<&Placeholders>) -> Option<Line> {
+        let has_value = |program: &Program| match captured {
+            Some(captured) => captured.contains_key(program.source()),
+            None => self.scope.display(program).is_some(),
+        };
+        text.get(self.lang).placeholders().all(has_value).then(|| self.line(Some(text), captured))
+    }
+
+    /// Returns how to repeat the last action that was met, if it is a wait or a control. Nothing else is undone by
+    /// that.
+    fn replay(&self) -> Option<(page::Position, Vec<Input>)> {
+        let (action, state) =
+            self.step.actions.iter().zip(&self.state.actions).rfind(|(_, state)| state.met)?;
+        let play = || vec![Input::Lesson(LessonAction::Play { step: self.number })];
+        Some((state.began?, if action.kind == Kind::Wait { play() } else { state.inputs.clone() }))
     }
 
     fn predict(&self, predict: &Predict, is_complete: bool) -> page::Predict {
@@ -139,6 +232,7 @@ impl StepRenderer<'_> {
             _ if state.met => ActionStatus::Met,
             _ if self.state.is_asking(self.step) => ActionStatus::Later,
             Some(next) if next == index || next >= self.step.ordered => ActionStatus::Current,
+            Some(next) if next + 1 == index && self.step.is_lookup(next) => ActionStatus::Current,
             _ => ActionStatus::Later,
         };
         let captured = if is_ordered { state.captured.as_ref() } else { self.late() };
@@ -151,26 +245,62 @@ impl StepRenderer<'_> {
             Kind::Control(_) => ActionKind::Control(state.inputs.clone()),
             Kind::Step(phase) => ActionKind::Step(*phase),
             Kind::Find(targets) => ActionKind::Find(targets[0].kind()),
+            Kind::Enter => ActionKind::Enter,
+            Kind::Wait if self.step.needs_play(action) && state.began.is_none() => ActionKind::Play,
             Kind::Wait => ActionKind::Wait,
             Kind::Goal(_) => ActionKind::Goal,
         };
         // Guidance for an action that the page offers is of use only after a try.
         let guides =
-            !state.met && (state.miss.is_some() || matches!(action.kind, Kind::Wait | Kind::Goal(_)));
-        let is_deleted = status == ActionStatus::Current
-            && matches!(&action.kind, Kind::Find(targets) if targets.iter().all(|t| t.is_deleted(&self.scope)));
-        // A revision may have been compacted.
-        let is_revision =
-            status == ActionStatus::Current && kind == ActionKind::Find(page::SelectionKind::Revision);
-        let lost = is_revision.then(|| progress::answer(action, &self.scope).err()).flatten();
+            !state.met && (state.miss.is_some() || matches!(kind, ActionKind::Wait | ActionKind::Goal));
+        let why = state.mistake.filter(|_| !state.met).map(|index| &action.mistakes[index].1);
+        let guidance = why.or(action.unmet.as_ref().filter(|_| guides));
+        let obstacle = (status == ActionStatus::Current).then(|| self.obstacle(index, &kind)).flatten();
         page::Action {
             text: self.line(action.text.as_ref(), captured),
-            kind,
             status,
             view: action.view.as_ref().map(|view| view.render(&|program| self.value(captured, program))),
-            miss: is_deleted.then_some(page::Miss::Deleted).or_else(|| state.miss.clone()),
-            unmet: self.line(action.unmet.as_ref().filter(|_| guides), None),
-            error: lost.unwrap_or_else(|| state.error.clone()),
+            unmet: guidance
+                .filter(|_| obstacle.is_none())
+                .and_then(|text| self.known(text, None))
+                .unwrap_or_default(),
+            miss: obstacle.or_else(|| state.miss.clone()),
+            now: self.reading(index).filter(|_| status != ActionStatus::Later),
+            show: action.show.as_ref().map(|view| view.render(&|program| self.value(None, program))),
+            error: state.error.clone(),
+            kind,
+        }
+    }
+
+    /// Returns the reason why the current action with this index cannot be done at all.
+    fn obstacle(&self, index: usize, kind: &ActionKind) -> Option<Miss> {
+        let (action, state) = (&self.step.actions[index], &self.state.actions[index]);
+        let is_unavailable = match (&action.kind, kind) {
+            (Kind::Find(targets), _) if targets.iter().all(|target| target.is_deleted(&self.scope)) => {
+                return Some(Miss::Deleted);
+            }
+            (Kind::Find(_) | Kind::Enter, _) if index < self.step.ordered => {
+                // The first action of an exercise can ask for something that the learner has yet to create.
+                let is_expected = state.had_answer || index > 0 || self.number > 1;
+                is_expected && state.is_overdue(self.scope.session.progress().now) == Some(true)
+            }
+            (_, ActionKind::Run { line, .. }) => line.is_empty(),
+            (_, ActionKind::Control(inputs)) => inputs.is_empty(),
+            _ => false,
+        };
+        is_unavailable.then_some(Miss::Unavailable)
+    }
+
+    /// Returns what is true now of the goal with this index.
+    fn reading(&self, index: usize) -> Option<Reading> {
+        let (action, state) = (&self.step.actions[index], &self.state.actions[index]);
+        match (&action.kind, &state.entered) {
+            (Kind::Enter, Some(value)) => Some(Reading::Known(vec![page::Run::Code(value.clone())])),
+            (Kind::Enter, None) => {
+                state.missing_since.filter(|_| index >= self.step.ordered).map(|_| Reading::Unknown)
+            }
+            (Kind::Goal(_), _) if state.is_unknown => Some(Reading::Unknown),
+            _ => Some(self.known(action.now.as_ref()?, self.late()).map_or(Reading::Unknown, Reading::Known)),
         }
     }
 
@@ -188,11 +318,12 @@ impl StepRenderer<'_> {
     }
 
     fn has_solution(&self, action: &Action) -> bool {
-        action.is_find() || !self.inputs(self.moves(action)).is_empty()
+        action.is_find() || action.kind == Kind::Enter || !self.inputs(self.moves(action)).is_empty()
     }
 
     /// Adds the hints and the solution of the current action, as far as they have been revealed.
-    fn add_help(&self, rendered: &mut page::Step, action: &Action, state: &ActionState) {
+    fn add_help(&self, rendered: &mut page::Step, index: usize) {
+        let (action, state) = (&self.step.actions[index], &self.state.actions[index]);
         let own = action.hints.iter().take(state.hints.into());
         let revealed = own.chain(self.step.hints.iter().take(self.state.hints.into()));
         rendered.hints = revealed.map(|hint| self.line(Some(hint), None)).collect();
@@ -201,7 +332,15 @@ impl StepRenderer<'_> {
         // The `goals` share one solution.
         let goals = &self.state.actions[self.step.ordered..];
         if state.solution_revealed || goals.iter().any(|goal| goal.solution_revealed) {
-            rendered.solution = self.inputs(self.moves(action));
+            let is_ordered = index < self.step.ordered;
+            let values =
+                if is_ordered { index..index + 1 } else { self.step.ordered..self.step.actions.len() };
+            let enter = |n: usize| {
+                let value = progress::value(&self.step.actions[n], &self.scope).ok()?;
+                Some(Input::Lesson(LessonAction::Enter { step: self.number, action: n as u16 + 1, value }))
+            };
+            rendered.solution = self.inputs(if is_ordered { self.moves(action) } else { self.solution });
+            rendered.solution.extend(values.filter_map(enter));
             let found = progress::answer(action, &self.scope).ok();
             rendered.found = found.map(|selection| target::describe(selection, self.scope.session));
         }

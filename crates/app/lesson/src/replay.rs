@@ -5,6 +5,7 @@
 
 use crate::lesson_session::LessonSession;
 use crate::result::{AttemptLog, claims};
+use crate::variables::Variant;
 use protocol::lesson::LessonAction;
 use protocol::teach::Claim;
 use protocol::{Command, Input};
@@ -36,9 +37,9 @@ pub struct Replayer {
 
 impl Replayer {
     /// Starts a lesson. Fails like [`LessonSession::boot`].
-    pub fn new(lesson: &str, learner: Option<&str>) -> Result<Replayer, String> {
+    pub fn new(lesson: &str, variant: Variant) -> Result<Replayer, String> {
         Ok(Replayer {
-            engine: LessonSession::headless(lesson, learner)?,
+            engine: LessonSession::headless(lesson, variant)?,
             log: Vec::new(),
             has_own_timing: false,
         })
@@ -104,7 +105,9 @@ impl Replayer {
             if let Input::Lesson(
                 LessonAction::Answer { step, .. }
                 | LessonAction::Continue { step }
-                | LessonAction::Select { step, .. },
+                | LessonAction::Select { step, .. }
+                | LessonAction::Enter { step, .. }
+                | LessonAction::Play { step },
             ) = input
             {
                 self.wait(GRACE, |e| e.attempt().is_some_and(|a| a.steps.len() >= usize::from(*step)));

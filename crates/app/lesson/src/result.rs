@@ -3,8 +3,8 @@
 use crate::attempt::Attempt;
 use crate::format::Lesson;
 use crate::lesson_session::LessonSession;
-use crate::variables::seed;
 use protocol::REPLAY_VERSION;
+use protocol::lesson::Variant;
 use protocol::teach::{Claim, exercise_id};
 use serde::{Deserialize, Serialize};
 use session::input_log::{self, LoggedInput};
@@ -65,12 +65,17 @@ pub struct LessonVersion {
     pub digest: String,
     /// The seed of the learner's variables; empty if there are none, or if they have their default values.
     pub variant: String,
+    /// The number of the practice variant, whose seed does not depend on the learner's name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub practice: Option<u16>,
 }
 
 impl LessonVersion {
-    pub(crate) fn of(Lesson { id, digest, learner, .. }: &Lesson) -> LessonVersion {
-        let variant = learner.as_ref().map(|name| seed(id, digest, name)).unwrap_or_default();
-        LessonVersion { id: id.clone(), digest: digest.clone(), variant }
+    pub(crate) fn of(Lesson { id, digest, variant, .. }: &Lesson) -> LessonVersion {
+        let practice = if let Variant::Practice(number) = variant { Some(*number) } else { None };
+        let variant = crate::Variant::from(variant).seed(id, digest);
+        LessonVersion { id: id.clone(), digest: digest.clone(), variant, practice }
     }
 }
 
@@ -81,7 +86,9 @@ pub fn claims(attempt: &Attempt) -> Vec<Claim> {
             answer: b.answer,
             hints: b.hints_used(),
             solution: b.solution_used(),
-            goals: b.actions.iter().map(|g| g.met).collect(),
+            goals: (b.actions.iter().enumerate())
+                .map(|(n, g)| g.met && (n < step.ordered || !b.is_broken()))
+                .collect(),
             done: attempt.done || i + 1 < attempt.steps.len(),
         },
         None => Claim { goals: vec![false; step.actions.len()], ..Claim::default() },
@@ -108,7 +115,7 @@ impl LessonSession {
             format: FORMAT.to_owned(),
             version: VERSION,
             lesson: LessonVersion::of(&attempt.lesson),
-            learner: attempt.lesson.learner.clone().unwrap_or_default(),
+            learner: attempt.lesson.learner().unwrap_or_default().to_owned(),
             earlier: Vec::new(),
             attempt: AttemptLog {
                 replay_version: REPLAY_VERSION,
@@ -224,7 +231,12 @@ mod tests {
         ResultFile {
             format: FORMAT.to_owned(),
             version: VERSION,
-            lesson: LessonVersion { id: "revisions".into(), digest: "ab".into(), variant: "cd".into() },
+            lesson: LessonVersion {
+                id: "revisions".into(),
+                digest: "ab".into(),
+                variant: "cd".into(),
+                practice: None,
+            },
             learner: "피요 \"a\"".into(),
             earlier: vec![attempt.clone()],
             attempt,

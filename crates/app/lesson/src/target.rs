@@ -1,7 +1,7 @@
 //! What a find action accepts and what evidence names, and the selections in the cluster that match it.
 
 use crate::goal_changes;
-use crate::goal_context::GoalScope;
+use crate::goal_scope::GoalScope;
 use crate::markup::Template;
 use crate::reader::Node;
 use cel::{Program, Value};
@@ -140,6 +140,11 @@ impl Target {
         }
     }
 
+    /// Returns the phase that it names, if any.
+    pub fn phase(&self) -> Option<Phase> {
+        if let Target::Phase(phase) = self { Some(*phase) } else { None }
+    }
+
     /// Returns the placeholder expressions.
     pub fn programs(&self) -> impl Iterator<Item = &Program> {
         let templates: Vec<&Template> = match self {
@@ -257,7 +262,15 @@ pub fn describe(selection: Selection, session: &Session) -> Selected {
         }
         _ => selection,
     };
-    Selected { selection, write }
+    let (version, role) = match &selection {
+        Selection::Revision { key, revision } => {
+            let stored = session.probe().key_at(key, Some(*revision)).ok();
+            (stored.map(|stored| stored.map_or(0, |stored| stored.kv.version)), None)
+        }
+        Selection::Member(name) => (None, session.probe().role(name)),
+        _ => (None, None),
+    };
+    Selected { selection, write, version, role }
 }
 
 /// Returns a selection as the value of the variable `selected`.

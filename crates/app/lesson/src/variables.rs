@@ -2,10 +2,12 @@
 //!
 //! `<<name>>` is replaced in every string of the file before the rest is read, so it works alike in texts, commands
 //! and expressions. A value is a function of the exercise's ID and digest, the learner's name and the variable's name.
+//! The named `expressions` are replaced in the same way, so that three translations need not repeat one.
 
 use crate::reader::Node;
 use apimachinery::json::Json;
 use base64::prelude::{BASE64_STANDARD, Engine};
+use protocol::lesson as page;
 use sha2::{Digest, Sha256};
 
 /// The characters of random names and passwords. As in Kubernetes' generated names, they cannot spell a word.
@@ -15,8 +17,11 @@ const MAX_VARIABLES: usize = 20;
 const MAX_CHOICES: usize = 10;
 /// The longest value, in bytes. It bounds the growth of a file by substitution.
 const MAX_VALUE: usize = 100;
+/// The longest named expression in bytes, and the most uses of names in a file that has any. They bound its growth.
+const MAX_EXPRESSION: usize = 1000;
+const MAX_USES: usize = 2000;
 /// The fields that are read before there is a learner.
-const CONSTANT_FIELDS: [&str; 4] = ["id", "title", "question", "variables"];
+const CONSTANT_FIELDS: [&str; 5] = ["id", "title", "question", "variables", "follows"];
 
 /// The fields of a step that a worksheet or the class results show.
 const WORDING: [&str; 5] = ["title", "text", "question", "options", "run"];
@@ -28,6 +33,8 @@ pub enum Variant<'a> {
     Default,
     /// Those of the learner with this name. Case and spacing do not matter.
     Learner(&'a str),
+    /// Other values for more practice, counted from 1.
+    Practice(u16),
     /// The defaults, but `‹name›` in the wording, which then describes all variants.
     Labels,
 }
@@ -35,6 +42,39 @@ pub enum Variant<'a> {
 impl<'a> From<Option<&'a str>> for Variant<'a> {
     fn from(learner: Option<&'a str>) -> Variant<'a> {
         learner.map_or(Variant::Default, Variant::Learner)
+    }
+}
+
+impl<'a> From<&'a page::Variant> for Variant<'a> {
+    fn from(variant: &'a page::Variant) -> Variant<'a> {
+        match variant {
+            page::Variant::Default => Variant::Default,
+            page::Variant::Learner(name) => Variant::Learner(name),
+            page::Variant::Practice(number) => Variant::Practice(*number),
+        }
+    }
+}
+
+impl From<Variant<'_>> for page::Variant {
+    fn from(variant: Variant) -> page::Variant {
+        match variant {
+            Variant::Default | Variant::Labels => page::Variant::Default,
+            Variant::Learner(name) => page::Variant::Learner(name.to_owned()),
+            Variant::Practice(number) => page::Variant::Practice(number),
+        }
+    }
+}
+
+impl Variant<'_> {
+    /// Returns the seed of the values in hexadecimal, given the exercise's ID and digest; empty for the defaults.
+    pub fn seed(self, id: &str, digest: &str) -> String {
+        let name = match self {
+            Variant::Default | Variant::Labels => return String::new(),
+            Variant::Learner(name) => protocol::teach::name_key(name),
+            // No learner has this seed, because the key of a name has no space.
+            Variant::Practice(number) => format!("practice {number}"),
+        };
+        Sha256::digest(format!("{id}\n{digest}\n{name}"))[..8].iter().map(|b| format!("{b:02x}")).collect()
     }
 }
 
@@ -56,12 +96,6 @@ pub struct Variable {
     pub kind: Kind,
     /// Its value in the variant that was read.
     pub value: String,
-}
-
-/// Returns the seed of a learner's values in hexadecimal, given the exercise's ID and digest.
-pub fn seed(id: &str, digest: &str, learner: &str) -> String {
-    let name = protocol::teach::name_key(learner);
-    Sha256::digest(format!("{id}\n{digest}\n{name}"))[..8].iter().map(|b| format!("{b:02x}")).collect()
 }
 
 fn is_name(text: &str) -> bool {
@@ -101,8 +135,20 @@ impl Variable {
         Variable { name, kind, value: value(&node.get("default")) }
     }
 
-    /// Returns the value of the learner with this [`seed`], given that [`Variable::value`] is the default.
-    pub fn draw(&self, seed: &str) -> String {
+    /// Returns the value in a variant of the exercise with this ID and digest, given that [`Variable::value`] is the
+    /// default. Practice variants go through the choices in order, so that the next one is always different.
+    pub fn value_in(&self, variant: Variant, id: &str, digest: &str) -> String {
+        match (variant, &self.kind) {
+            (Variant::Default | Variant::Labels, _) => self.value.clone(),
+            (Variant::Practice(number), Kind::Choice(all)) => {
+                let default = all.iter().position(|choice| *choice == self.value).unwrap_or(0);
+                all.iter().cycle().nth(default + usize::from(number)).cloned().unwrap_or_default()
+            }
+            _ => self.draw(&variant.seed(id, digest)),
+        }
+    }
+
+    fn draw(&self, seed: &str) -> String {
         let random = Sha256::digest(format!("{seed}\n{}", self.name));
         // The first character is a letter, so that YAML never reads a number.
         let character = |i: usize| {
@@ -132,22 +178,52 @@ pub fn parse(list: &Node) -> Vec<Variable> {
     all
 }
 
+/// Reads the named expressions of a document, as what replaces each name.
+pub fn expressions(root: &Node, variables: &[Variable]) -> Vec<Variable> {
+    let all = root.get("expressions");
+    if all.is_missing() {
+        return Vec::new();
+    }
+    let names = all.json.as_obj().filter(|_| root.json.to_text().matches("<<").count() <= MAX_USES);
+    if names.is_none() {
+        all.report(format!("must be an object, in a file with at most {MAX_USES} uses of `<<name>>`"));
+    }
+    let expression = |name: &String| {
+        let node = all.get(name);
+        if !is_name(name) || variables.iter().any(|variable| variable.name == *name) {
+            node.report("must have a name like a variable's, which no variable has");
+        }
+        let mut source = fill(&node.required_string(), &node, variables);
+        if source.len() > MAX_EXPRESSION {
+            node.report(format!("must not exceed {MAX_EXPRESSION} bytes"));
+            source.clear();
+        }
+        // Unlike parentheses, this can also start a placeholder.
+        Variable { name: name.clone(), kind: Kind::Name, value: format!("dyn({})", source.trim()) }
+    };
+    names.iter().flat_map(|names| names.keys()).map(expression).collect()
+}
+
 /// Returns the document with each `<<name>>` and `<<name|base64>>` replaced, and reports those that cannot be.
-pub fn substitute(node: &Node, variables: &[Variable], variant: Variant) -> Json {
+pub fn substitute(node: &Node, variables: &[Variable], expressions: &[Variable], variant: Variant) -> Json {
+    let all = || [variables, expressions].concat();
     match node.json {
         Json::Str(text)
             if variant == Variant::Labels
                 && node.path.split(['.', '[']).any(|field| WORDING.contains(&field)) =>
         {
             let label = |v: &Variable| Variable { value: format!("‹{}›", v.name), ..v.clone() };
-            let labels: Vec<_> = variables.iter().map(label).collect();
+            let labels: Vec<_> = variables.iter().map(label).chain(expressions.iter().cloned()).collect();
             Json::Str(fill(&text.replace("|base64>>", ">> (base64)"), node, &labels))
         }
-        Json::Str(text) => Json::Str(fill(text, node, variables)),
-        Json::Arr(_) => node.items().iter().map(|item| substitute(item, variables, variant)).collect(),
+        Json::Str(text) if text.contains("<<") => Json::Str(fill(text, node, &all())),
+        Json::Arr(_) => {
+            node.items().iter().map(|item| substitute(item, variables, expressions, variant)).collect()
+        }
+        Json::Obj(_) if node.path == "expressions" => Json::Null,
         Json::Obj(fields) => {
             let field = |(name, old): (&String, &Json)| {
-                let new = substitute(&node.get(name), variables, variant);
+                let new = substitute(&node.get(name), variables, expressions, variant);
                 if node.path.is_empty() && CONSTANT_FIELDS.contains(&name.as_str()) && new != *old {
                     node.get(name).report("cannot use a variable");
                 }

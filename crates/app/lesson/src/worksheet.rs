@@ -3,11 +3,12 @@
 //! A worksheet has a blank for each value that differs between learners. The key has the values of one play of the
 //! solution, in the default variant.
 
+use crate::action::Kind;
 use crate::format::Step;
 use crate::lesson_session::parse;
 use crate::markup::Text;
 use crate::player::Player;
-use crate::render::{about, describe};
+use crate::render::{about, describe, recap};
 use crate::target;
 use crate::variables::Variant;
 use protocol::lesson::{self as page, Lang};
@@ -50,6 +51,7 @@ pub fn answer_key(exercise: &str, lang: Lang) -> Result<Vec<Block>, String> {
         let explanations = shown.predict.map(|predict| predict.why).into_iter().chain([shown.after]);
         blocks.extend(explanations.filter(|line| !line.is_empty()).map(Block::Explanation));
     }
+    blocks.extend(recap(&lesson, lang).map(Block::Recap));
     Ok(blocks)
 }
 
@@ -76,7 +78,13 @@ fn tasks(index: usize, step: &Step, shown: Option<&page::Step>, lang: Lang, is_k
     }
     for (n, action) in step.actions.iter().enumerate() {
         let text = shown.map(|shown| shown.actions[n].text.clone()).filter(|text| !text.is_empty());
-        blocks.push(Block::Task(text.unwrap_or_else(|| describe(action, lang, BLANK))));
+        let block = if action.kind == Kind::Enter && !is_key { Block::Value } else { Block::Task };
+        blocks.push(block(text.unwrap_or_else(|| describe(action, lang, BLANK))));
     }
+    let keep: Vec<_> = match shown {
+        Some(shown) => shown.keep.iter().map(|keep| keep.text.clone()).collect(),
+        None => step.keep.iter().map(|keep| line(&keep.text)).collect(),
+    };
+    blocks.extend((!keep.is_empty()).then_some(Block::Keep(keep)));
     blocks
 }

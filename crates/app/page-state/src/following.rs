@@ -3,6 +3,7 @@
 //! | After | The page shows | Decided by |
 //! |---|---|---|
 //! | A typed command | Its request, unless the user is occupied with another | [`Candidate`] |
+//! | The same, in a step about a request's phases | That request | [`lesson_request`] |
 //! | A command under "Step commands" | Its request, paused at the start | [`is_stepped`], [`awaited`] |
 //! | A breakpoint | The request that reached it | [`breakpoint`] |
 //! | Selecting an API server | The user's latest request to it | [`for_server`] |
@@ -12,6 +13,7 @@ use protocol::query::{Pipeline, Request};
 use trace::Stage;
 
 use crate::components::api_server;
+use crate::components::lesson::step;
 use crate::session::Session;
 use crate::stepper::Position;
 use crate::view::View;
@@ -72,7 +74,9 @@ pub enum Decision {
 impl Candidate {
     /// Returns the current candidate. `user_requests`, newest first, are needed only if [`is_about_write`].
     pub fn of(session: &Session, view: &View, user_requests: &[Request]) -> Candidate {
-        let trace = if is_about_write(session, view) {
+        let trace = if let Some(trace) = lesson_request(session, view) {
+            Some(trace)
+        } else if is_about_write(session, view) {
             user_requests.iter().find(|r| r.write && r.client.is_user()).map(|r| r.trace)
         } else {
             session.now.typed
@@ -91,6 +95,12 @@ impl Candidate {
             (Attention::Free | Attention::Stepping, _) => Decision::Wait,
         }
     }
+}
+
+/// Returns the request that the step being read is about. It stays on screen, whatever the learner runs.
+pub fn lesson_request(session: &Session, view: &View) -> Option<TraceId> {
+    let lesson = session.lesson.as_ref()?;
+    lesson.steps.get(step::reading(lesson, view))?.request
 }
 
 /// Reports whether a lesson's step names a phase or stage of a write. It is then about the last write, whatever has

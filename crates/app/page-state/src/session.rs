@@ -6,7 +6,7 @@ pub mod terminals;
 use std::mem;
 use std::rc::Rc;
 
-use protocol::lesson::{Lesson, Track};
+use protocol::lesson::Lesson;
 use protocol::query::net::Messages;
 use protocol::query::network::Network;
 use protocol::query::replication::Replication;
@@ -64,7 +64,9 @@ pub enum Guidance {
     Free,
     /// A lesson gives the instructions, so the views make no suggestions of their own.
     Lesson,
-    /// The same, and finding the cause of a fault is the learner's task, so no banner names it.
+    /// The same, and the learner is to find the way, so no button does the task.
+    Challenge,
+    /// A challenge in which finding the cause of a fault is the task, so no banner names it.
     Incident,
 }
 
@@ -330,11 +332,16 @@ impl Session {
     pub fn guidance(&self) -> Guidance {
         match &self.lesson {
             None => Guidance::Free,
-            Some(lesson) if lesson.about.track == Some(Track::Incidents) && !lesson.done => {
-                Guidance::Incident
-            }
-            Some(_) => Guidance::Lesson,
+            Some(lesson) if !lesson.about.is_challenge || lesson.done => Guidance::Lesson,
+            Some(lesson) if lesson.about.follows.is_some() => Guidance::Challenge,
+            Some(_) => Guidance::Incident,
         }
+    }
+
+    /// Whether a challenge and its cluster have both arrived.
+    fn shows_challenge(&self) -> bool {
+        self.lesson.as_ref().is_some_and(|lesson| lesson.about.is_challenge)
+            && !self.cluster.processes.is_empty()
     }
 
     /// Whether this tab runs a copy, which it does not save.
@@ -492,6 +499,8 @@ impl Reducible for Session {
             SessionAction::Replication(replication) => s.replication = replication.unwrap_or_default(),
             SessionAction::Messages(messages) => s.messages = messages.unwrap_or_default(),
         }
+        // What is broken when a challenge opens is its task. What the learner breaks later is reported.
+        s.notices.outages_dismissed |= s.shows_challenge() && !self.shows_challenge();
         s.into()
     }
 }

@@ -160,8 +160,8 @@ pub struct Boot {
     pub lesson: Option<String>,
     /// The output of [`Op::Save`].
     pub saved: Option<Vec<u8>>,
-    /// The name that the lesson's variables are drawn from. Without one, they have their default values.
-    pub learner: Option<String>,
+    /// The values of the lesson's variables.
+    pub variant: crate::lesson::Variant,
 }
 
 /// Encodes a response header.

@@ -71,6 +71,11 @@ impl CommandLog {
         self.records.borrow().iter().any(|record| record.status.is_none() && test(record))
     }
 
+    /// Whether a recorded command of this terminal is running, or has ended and has not been taken.
+    pub fn has_command(&self, terminal: TermId) -> bool {
+        self.records.borrow().iter().any(|record| record.terminal == terminal)
+    }
+
     /// Whether a recorded command runs in this terminal.
     pub fn is_running(&self, terminal: TermId) -> bool {
         self.any_running(|record| record.terminal == terminal)

@@ -35,7 +35,9 @@ mod trace_eviction;
 
 pub use command_log::{CommandLog, CommandRecord};
 pub use otlp::traces_data;
-pub use probe::{MemberState, Probe, RequestSummary, StoredKey};
+pub use probe::{
+    ApiServerState, MemberState, NO_MEMBER, Probe, RangeSummary, RequestSummary, StoredKey, parse_prefix,
+};
 pub use script::run_script;
 pub use session::Session;
 pub use snapshot::SnapshotSession;

@@ -107,6 +107,11 @@ impl Session {
         self.terminals.lines_since_command.unwrap_or(0)
     }
 
+    /// Returns the ID of the request that stands for the last command, which the page follows.
+    pub fn last_request(&self) -> Option<u64> {
+        self.last_command.as_ref()?.request(&self.world).map(|trace| trace.0)
+    }
+
     /// Forgets the finished requests of the terminals, so that the page does not present them as the user's.
     pub fn forget_commands(&mut self) {
         self.last_command = None;

@@ -85,7 +85,7 @@ pub fn run_result(data: &[u8]) {
 }
 
 fn start_lesson() -> LessonSession {
-    LessonSession::headless(LESSON, None).expect("the lesson is valid")
+    LessonSession::headless(LESSON, lesson::Variant::Default).expect("the lesson is valid")
 }
 
 fn replay(mut engine: LessonSession, inputs: impl IntoIterator<Item = LoggedInput>) {

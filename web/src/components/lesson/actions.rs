@@ -1,30 +1,55 @@
-//! The list of a step's actions. Only the current one has a button, and hints.
+//! The list of a step's actions. Only the current one has a button, and hints. In a challenge it is the checklist.
 
-use protocol::lesson::{Action, ActionKind, ActionStatus, LessonAction, Miss, Predict, Step};
+use protocol::lesson::{Action, ActionKind, ActionStatus, LessonAction, Miss, Predict, Reading, Step};
 use yew::prelude::*;
 
+use super::answer::{Confirm, ValueForm};
+use super::guide::Guide;
 use super::text::{control, words};
 use super::{Props, Render, send};
 use crate::actions::lesson;
 use crate::state::components::lesson::step::{Offer, is_measuring};
 use i18n::{T, msg, say, terms};
 
-/// Renders the prediction and the actions. `speed_up` lets time pass faster.
-pub fn list(props: &Props, render: Render, step: &Step, speed_up: &Callback<MouseEvent>) -> Html {
+/// Renders the prediction and the actions.
+pub fn list(props: &Props, render: Render, step: &Step, guide: &Guide) -> Html {
     let (t, first) = (props.ui.t, step.current().map(|(index, _)| index));
+    let (is_challenge, is_broken) = (props.lesson.about.is_challenge, step.losses().next().is_some());
     let action = |(index, action): (usize, &Action)| {
         let is_current = action.status == ActionStatus::Current;
+        let (is_open, is_listed_goal) = (is_current && !is_broken, is_challenge && index >= step.ordered);
         let content = html! {
             <>
                 { instruction(t, render, action) }
-                if is_current { { guidance(t, render, action) } }
-                if first == Some(index) { { help(props, render, step, button(props, action, speed_up)) } }
+                { reading(props, render, action) }
+                if is_open && action.kind == ActionKind::Enter {
+                    <ValueForm
+                        {t}
+                        step={props.index as u16 + 1}
+                        action={index as u16 + 1}
+                        label={super::text::plain(&action.text)}
+                    />
+                }
+                if is_open {
+                    { guidance(t, render, action) }
+                }
+                if is_open && first == Some(index) && !is_listed_goal {
+                    { help(props, render, step, button(props, action, guide)) }
+                }
             </>
         };
-        item(t, action.status, content)
+        let status = match action.status {
+            ActionStatus::Met => Status::Met,
+            ActionStatus::Current if is_listed_goal => Status::Open,
+            ActionStatus::Current => Status::Current,
+            ActionStatus::Later => Status::Later,
+        };
+        item(t, status, content)
     };
     // What there is to find may answer the prediction.
-    let is_listed = |action: &&Action| !(step.is_asking() && matches!(action.kind, ActionKind::Find(_)));
+    let is_listed = |action: &&Action| {
+        !(step.is_asking() && matches!(action.kind, ActionKind::Find(_) | ActionKind::Enter))
+    };
     html! {
         if step.predict.is_some() || !step.actions.is_empty() {
             <ol class="plain step-actions">
@@ -35,22 +60,60 @@ pub fn list(props: &Props, render: Render, step: &Step, speed_up: &Callback<Mous
     }
 }
 
-fn item(t: T, status: ActionStatus, content: Html) -> Html {
+/// The mark of an item of a list of actions, goals or keep conditions.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Status {
+    Met,
+    Current,
+    Later,
+    /// A goal of a checklist that is not met.
+    Open,
+    /// A prediction that is answered, and not known to be right.
+    Answered,
+    Holds,
+    Unknown,
+    Broken,
+}
+
+/// Renders an item with its mark.
+pub fn item(t: T, status: Status, content: Html) -> Html {
     let (name, mark, state) = match status {
-        ActionStatus::Met => ("met", "✓", msg::GOAL_MET),
-        ActionStatus::Current => ("current", "●", msg::GOAL_OPEN),
-        ActionStatus::Later => ("later", "○", msg::GOAL_OPEN),
+        Status::Met => ("met", "✓", msg::GOAL_MET),
+        Status::Current => ("current", "●", msg::GOAL_OPEN),
+        Status::Later => ("later", "○", msg::GOAL_OPEN),
+        Status::Open => ("open", "○", msg::GOAL_OPEN),
+        Status::Answered => ("answered", "–", msg::LESSON_PREDICTED),
+        Status::Holds => ("holds", "✓", msg::LESSON_KEEP_HOLDS),
+        Status::Unknown => ("unknown", "?", msg::LESSON_KEEP_UNKNOWN),
+        Status::Broken => ("broken", "✕", msg::LESSON_KEEP_BROKEN),
     };
     html! {
-        <li
-            data-status={name}
-            aria-current={(status == ActionStatus::Current).then_some("step")}
-            tabindex="-1"
-        >
+        <li data-status={name} aria-current={(status == Status::Current).then_some("step")} tabindex="-1">
             <span class="mark" aria-hidden="true">{ mark }</span>
             <div><span class="vh">{ t.s(state) }{ ": " }</span>{ content }</div>
         </li>
     }
+}
+
+/// Says what is true now of a goal, or which value was accepted.
+fn reading(props: &Props, render: Render, action: &Action) -> Option<Html> {
+    let (t, ui, now) = (props.ui.t, props.ui.clone(), action.now.as_ref()?);
+    let show = action.show.clone().filter(|_| action.status == ActionStatus::Current).map(|view| {
+        let onclick = move |_| lesson::open_view(&ui, &view, Vec::new());
+        html! {
+            <>{ " " }<button class="l" data-do="show-goal" {onclick}>{ t.s(msg::LESSON_NOW_SHOW) }</button></>
+        }
+    });
+    Some(html! {
+        <p class="lab" data-cell="reading">
+            { match now {
+                Reading::Known(value) if action.kind == ActionKind::Enter => render(value),
+                Reading::Known(text) => html! { <>{ t.s(msg::LESSON_NOW) }{ " " }{ render(text) }</> },
+                Reading::Unknown => html! { <>{ t.s(msg::LESSON_NOW) }{ " " }{ t.s(msg::LESSON_NOW_UNKNOWN) }</> },
+            } }
+            { show }
+        </p>
+    })
 }
 
 fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
@@ -61,12 +124,12 @@ fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
     match p.answer.and_then(|n| p.options.get(usize::from(n) - 1)) {
         Some(answer) => item(
             t,
-            ActionStatus::Met,
+            if is_judged && p.right == p.answer { Status::Met } else { Status::Answered },
             html! { <>{ question }<p {class}>{ t.s(msg::LESSON_CHOSEN) }{ " " }{ render(answer) }</p></> },
         ),
         None => item(
             t,
-            ActionStatus::Current,
+            Status::Current,
             html! {
                 <fieldset class="predict">
                     <legend>{ question }</legend>
@@ -117,25 +180,27 @@ fn instruction(t: T, render: Render, action: &Action) -> Html {
 
 /// Says what is missing: why the last try did not count, and the author's guidance.
 fn guidance(t: T, render: Render, action: &Action) -> Html {
-    let is_unavailable = matches!(&action.kind, ActionKind::Run { line, .. } if line.is_empty())
-        || matches!(&action.kind, ActionKind::Control(inputs) if inputs.is_empty())
-        || matches!(action.kind, ActionKind::Find(_)) && !action.error.is_empty();
     html! {
         <div class="reason" role="status">
-            if is_unavailable {
-                <p class="miss">{ t.s(msg::LESSON_UNAVAILABLE) }</p>
-            } else if let Some(miss) = &action.miss {
+            if let Some(miss) = &action.miss {
                 <p class={(*miss != Miss::NoEffect).then_some("miss")}>
                     { i18n::lesson::miss(t, miss) }
                     if let Miss::OtherCommand(line) = miss { { " " }<code lang="en">{ line }</code> }
                 </p>
             }
-            if !action.unmet.is_empty() { <p>{ render(&action.unmet) }</p> }
+            if !action.unmet.is_empty() {
+                <p>{ render(&action.unmet) }</p>
+            }
         </div>
     }
 }
 
-fn button(props: &Props, action: &Action, speed_up: &Callback<MouseEvent>) -> Option<Html> {
+fn button(props: &Props, action: &Action, guide: &Guide) -> Option<Html> {
+    if let ActionKind::Find(kind) = action.kind {
+        let (t, step, session, view) =
+            (props.ui.t, props.index as u16 + 1, props.session.clone(), props.view.clone());
+        return Some(html! { <Confirm {t} {step} {kind} {session} {view} /> });
+    }
     let (t, offer) = (props.ui.t, Offer::of(action, &props.session)?);
     let (name, label) = match &offer {
         Offer::Run(1, _) => ("run", t.s(msg::LESSON_RUN).to_owned()),
@@ -147,21 +212,24 @@ fn button(props: &Props, action: &Action, speed_up: &Callback<MouseEvent>) -> Op
             ("control", labels.join(" + "))
         }
         Offer::Next => ("next", t.s(msg::LESSON_NEXT_PHASE).to_owned()),
+        Offer::Play => ("play", t.s(msg::LESSON_PLAY).to_owned()),
         Offer::SpeedUp => ("speed-up", t.s(msg::LESSON_SPEED).to_owned()),
     };
     let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
     let onclick = match offer {
-        Offer::SpeedUp => speed_up.clone(),
+        Offer::SpeedUp => guide.speed_up.clone(),
+        Offer::Play => guide.play.clone(),
         offer => Callback::from(move |_| lesson::take(&offer, &ui, &session, &view)),
     };
     Some(html! { <button class="btn primary" data-offer={name} {onclick}>{ label }</button> })
 }
 
 /// Renders the action's button, the revealed hints and solution, and the link that reveals more.
-fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Html {
+pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Html {
     let (t, ui, number) = (props.ui.t, props.ui.clone(), props.index as u16 + 1);
     let is_solved = !step.solution.is_empty() || step.found.is_some();
     let (n, all) = (step.hints.len() + 1, step.hint_count);
+    let has_hint = n <= usize::from(all);
     let hint = if all > 1 { say!(t, msg::LESSON_HINT, n, all) } else { t.s(msg::LESSON_HINT_ONE).into() };
     let select = step.found.clone().map(|found| {
         let name = i18n::lesson::selected(t, &found);
@@ -191,10 +259,10 @@ fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Htm
             </div>
             <div class="row wrap action-buttons">
                 { button }
-                if step.hints.len() < usize::from(step.hint_count) {
+                if has_hint {
                     <button class="l" data-do="hint" onclick={send(LessonAction::Hint)}>{ hint }</button>
                 }
-                if step.has_solution && !is_solved {
+                if step.has_solution && !is_solved && (!has_hint || !props.lesson.about.is_challenge) {
                     <button class="l" data-do="solution" onclick={send(LessonAction::Solution)}>
                         { t.s(msg::LESSON_SOLUTION_SHOW) }
                     </button>

@@ -1,44 +1,65 @@
-//! The summary of a finished lesson, the Exit menu, and the form that saves a result in either.
+//! The recap at the end of a lesson, the Exit menu, and the form that saves a result in either.
 
 use i18n::{msg, say};
 use protocol::lesson::Lesson;
 use yew::prelude::*;
 
 use super::Render;
+use super::text::commands;
 use crate::actions::{assignment, cluster, lesson};
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::components::lesson::course::{Course, Next};
-use crate::state::components::lesson::step::Summary;
+use crate::state::components::lesson::step::Outcome;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
 
-/// Renders the first answers, the help that was used, and the form that saves the result.
-pub fn summary(ui: &Ui, render: Render, lesson: &Lesson, course: &Course) -> Html {
+/// Renders the outcome, the points to remember, and the form that saves the result. Only an assignment has it unfolded.
+pub fn recap(ui: &Ui, render: Render, lesson: &Lesson, course: Option<&Course>) -> Html {
     let t = ui.t;
-    let Summary { rows, missed } =
-        Summary::of(lesson, course.running.as_ref().map_or(&[], |r| &r.first_tries));
+    let outcome = Outcome::of(
+        lesson,
+        course.and_then(|course| course.running.as_ref()).map_or(&[], |r| &r.first_tries),
+    );
+    let heading = match outcome {
+        Outcome::Completed => t.s(msg::LESSON_DONE).into(),
+        Outcome::Skipped => t.s(msg::LESSON_RECAP_SKIPPED).into(),
+        Outcome::Solved(0) => t.s(msg::LESSON_RECAP_UNAIDED).into(),
+        Outcome::Solved(n) => say!(t, msg::LESSON_RECAP_HINTS, n),
+        Outcome::SolutionShown => t.s(msg::LESSON_RECAP_SOLUTION).into(),
+    };
     html! {
         <>
-            <dl class="lesson-summary">
-                for (name, label, n, all) in rows {
-                    <div><dt>{ t.s(label) }</dt><dd data-summary={name}>{ format!("{n} / {all}") }</dd></div>
+            <h3 class={classes!("step-title", lesson.done.then_some("done"))} aria-live="polite">
+                if lesson.done { <span class="ok" aria-hidden="true">{ "✓ " }</span> }
+                { heading }
+            </h3>
+            if let Some(recap) = &lesson.recap {
+                <ul class="plain recap">for point in &recap.points { <li>{ render(point) }</li> }</ul>
+                if !recap.commands.is_empty() {
+                    <h4>{ t.s(msg::LESSON_RECAP_REAL) }</h4>
+                    { commands(&recap.commands) }
                 }
-            </dl>
-            if !missed.is_empty() {
-                <details class="missed">
-                    <summary>{ t.s(msg::LESSON_SUMMARY_MISSED) }</summary>
-                    for [question, first, right] in missed {
-                        <div>
-                            <b>{ render(question) }</b>
-                            <p>{ t.s(msg::LESSON_SUMMARY_FIRST) }{ ": " }{ render(first) }</p>
-                            <p>{ t.s(msg::LESSON_SUMMARY_RIGHT) }{ ": " }{ render(right) }</p>
-                        </div>
-                    }
+            }
+            if let Some(course) = course.filter(|course| course.position().is_some()) {
+                { save(ui, course) }
+            } else if let Some(course) = course {
+                <details data-cell="save">
+                    <summary>{ t.s(msg::LESSON_RESULT) }</summary>
+                    { save(ui, course) }
                 </details>
             }
-            { save(ui, course) }
         </>
     }
+}
+
+/// Renders the button that starts another variant of a built-in challenge.
+pub fn another_variant(ui: &Ui, lesson: &Lesson, course: &Course) -> Option<Html> {
+    let about =
+        Some(&lesson.about).filter(|about| about.is_challenge && about.has_variables && lesson.done)?;
+    let index = course.running_built_in(&about.id)?;
+    let number = course.running.as_ref()?.practice.unwrap_or(0).saturating_add(1);
+    let onclick = move |_| lesson::begin_built_in(index, Some(number));
+    Some(html! { <button class="btn" data-do="variant" {onclick}>{ ui.t.s(msg::LESSON_VARIANT) }</button> })
 }
 
 /// Returns a click handler that leaves the lesson for the list.
@@ -51,16 +72,19 @@ fn leave(ui: &Ui) -> Callback<MouseEvent> {
 }
 
 /// Renders the button that starts the next exercise or lesson, or leaves the last.
-pub fn next(ui: &Ui, course: &Course) -> Html {
+pub fn next(ui: &Ui, lesson: &Lesson, course: &Course) -> Html {
     let starter = ui.clone();
-    let (name, label, onclick) = match course.next() {
+    let (name, label, onclick) = match course.next(&lesson.about.id) {
         Some(Next::Exercise(of, index)) => (
             "next",
             msg::LESSON_NEXT_EXERCISE,
             (move |_| assignment::begin(&starter, &of, index, false)).into(),
         ),
         Some(Next::Lesson(index)) => {
-            ("next", msg::LESSON_NEXT, (move |_| lesson::begin_built_in(index)).into())
+            ("next", msg::LESSON_NEXT, (move |_| lesson::begin_built_in(index, None)).into())
+        }
+        Some(Next::Challenge(index)) => {
+            ("next", msg::LESSON_CHALLENGE, (move |_| lesson::begin_built_in(index, None)).into())
         }
         None => ("finish", msg::LESSON_LEAVE, leave(ui)),
     };

@@ -1,12 +1,12 @@
 //! Makes the page follow the step being read: opens its views, reports selections, and outlines its evidence.
 
-use protocol::lesson::{ActionKind, ActionStatus, LessonAction, Mark, Selection, Step};
+use protocol::lesson::{ActionKind, ActionStatus, LessonAction, Mark, Position, Selection, Step};
 use yew::prelude::*;
 
 use super::Props;
 use crate::actions::{cluster, lesson};
 use crate::host::{self, recorder};
-use crate::state::components::lesson::step::{has_progress, is_measuring};
+use crate::state::components::lesson::step::{Replay, has_progress, is_measuring};
 use crate::state::components::lesson::views::Pick;
 use crate::state::highlight::use_highlight;
 use crate::state::stepper::Screen;
@@ -15,6 +15,8 @@ use crate::{dom, evidence};
 
 /// The speed while the learner waits for an action to be met, in thousandths of real time.
 const FAST: u32 = 20_000;
+/// The speed of a wait that the learner watches.
+const WATCHED: u32 = 5_000;
 
 /// The click handlers that need the guide's state.
 pub struct Guide {
@@ -24,6 +26,10 @@ pub struct Guide {
     pub restart: Callback<MouseEvent>,
     /// Lets time pass faster until the current action is met.
     pub speed_up: Callback<MouseEvent>,
+    /// Starts the clock for the current action.
+    pub play: Callback<MouseEvent>,
+    /// Shows the step's sequence again, if there is one to show.
+    pub replay: Option<Callback<MouseEvent>>,
 }
 
 /// Returns the index of the last action whose turn has come and that opens a view.
@@ -63,31 +69,84 @@ pub fn use_guide(props: &Props) -> Guide {
     let additions = step.map(|step| {
         let miss = step.current().map(|(_, action)| action.miss.clone());
         let has_result = step.is_complete && !is_measuring(step, &props.view);
-        (current, miss, has_result, step.hints.len(), step.solution.len(), step.found.is_some())
+        (
+            current,
+            miss,
+            has_result,
+            step.hints.len(),
+            step.solution.len(),
+            step.found.is_some(),
+            step.losses().count(),
+        )
     });
-    use_effect_with((key.clone(), additions), |_| {
-        dom::reveal(".lesson [data-status=current], .lesson-result");
+    let is_challenge = props.lesson.about.is_challenge;
+    use_effect_with((key.clone(), additions), move |_| {
+        // The goals of a checklist have no order, so none of them is followed. Of two parts that do not both fit, the
+        // later has the button.
+        match dom::exists(".lesson [data-do=go-back]") {
+            true => [".lesson .keep", ".lesson [data-do=go-back]"],
+            false if is_challenge => [".lesson-result"; 2],
+            false => [
+                ".lesson [data-status=current], .lesson-result",
+                ".lesson [data-status=current] .action-buttons",
+            ],
+        }
+        .into_iter()
+        .for_each(dom::reveal);
         // The button that had the focus is gone with its action.
         if !dom::exists("body :focus") {
             _ = dom::focus(".lesson .btn.primary:enabled") || dom::focus(".lesson [data-status=current]");
         }
     });
 
-    let (is_fast, speed) = (use_mut_ref(|| false), props.view.speed);
-    let speed_up = {
-        let is_fast = is_fast.clone();
-        Callback::from(move |_| {
-            is_fast.replace(true);
-            cluster::run(FAST);
-        })
+    use_effect_with(step.is_some_and(|step| step.blocking_command.is_some()), |_| {
+        dom::reveal(".lesson [data-cell=blocked]");
+    });
+    let help = step.map(|step| (step.hints.len(), step.solution.len()));
+    use_effect_with(help.filter(|help| is_challenge && *help != (0, 0)), |help| {
+        help.iter().for_each(|_| dom::reveal(".lesson .lesson-help > :last-child"));
+    });
+
+    // The speed is restored once the action that it was raised for is met. A replay first goes back to that action.
+    let (raised_for, speed) = (use_mut_ref(|| None::<usize>), props.view.speed);
+    let run_at = |speed: u32, action: Option<usize>| {
+        let raised_for = raised_for.clone();
+        move || {
+            raised_for.replace(action);
+            cluster::run(speed);
+        }
     };
+    let (number, speed_up, watch) = (index as u16 + 1, run_at(FAST, current), run_at(WATCHED, current));
+    let play = Callback::from(move |_| {
+        lesson::act(LessonAction::Play { step: number });
+        watch();
+    });
+    let last_met =
+        step.and_then(|step| step.actions.iter().rposition(|action| action.status == ActionStatus::Met));
+    let replay = Replay::of(&props.lesson, index, &props.session, &props.view).map(|replay| {
+        let (ui, session, view) = (ui.clone(), props.session.clone(), props.view.clone());
+        let watch = run_at(WATCHED, last_met);
+        Callback::from(move |_| match &replay {
+            Replay::Playback => crate::actions::step::play_from_start(&ui, &session, &view),
+            Replay::Rerun(position, inputs) => {
+                lesson::go_back(*position);
+                inputs.iter().cloned().for_each(host::input);
+                replay.is_wait().then(&watch);
+            }
+        })
+    });
     use_effect_with((key, current), move |_| {
-        if is_fast.replace(false) {
+        if raised_for.borrow_mut().take_if(|action| current != Some(*action)).is_some() {
             cluster::run(speed);
         }
     });
+    let (shower, session, lesson) = (ui.clone(), props.session.clone(), props.lesson.clone());
     let show = Callback::from(move |()| shown.set(*shown + 1));
-    Guide { restart: use_restart(step, show.clone()), show: show.reform(|_| ()), speed_up }
+    let restart = use_restart(step, show.clone());
+    let show = show.reform(move |_| {
+        lesson.steps.get(index).into_iter().for_each(|step| lesson::show_request(&shower, step, &session));
+    });
+    Guide { restart, show, speed_up: Callback::from(move |_| speed_up()), play, replay }
 }
 
 /// Returns a handler that restarts the step. `show` waits for the engine, or else it would open the old evidence.
@@ -101,26 +160,23 @@ fn use_restart(step: Option<&Step>, show: Callback<()>) -> Callback<MouseEvent> 
             show.emit(());
         }
     });
-    let start = step.map(|step| (step.event, step.inputs));
+    let start = step.map(|step| Position { event: step.event, inputs: step.inputs });
     Callback::from(move |_| {
-        start.into_iter().for_each(|(event, inputs)| lesson::restart_step(event, inputs));
+        start.into_iter().for_each(lesson::go_back);
         request.set(true);
     })
 }
 
-/// Sends the learner's selections to the engine while the current action asks for their kind, or all of them while the
-/// exercise editor records.
+/// Reports that the learner has stepped to the phase of the current action, and every selection while the exercise
+/// editor records. The answer to a find action is sent only when it is confirmed.
 #[hook]
 fn use_selections(props: &Props, step: Option<&Step>) {
     let kind =
         step.filter(|_| props.is_current()).and_then(Step::current).map(|(_, action)| action.kind.clone());
     let step = props.index as u16 + 1;
     let send = move |selection: Selection| {
-        let is_wanted = match &kind {
-            Some(ActionKind::Find(kind)) => *kind == selection.kind(),
-            Some(ActionKind::Step(phase)) => selection == Selection::Phase(*phase),
-            _ => false,
-        };
+        let is_wanted =
+            matches!(&kind, Some(ActionKind::Step(phase)) if selection == Selection::Phase(*phase));
         if is_wanted || recorder::is_active() {
             lesson::act(LessonAction::Select { step, selection });
         }

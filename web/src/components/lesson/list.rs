@@ -9,8 +9,7 @@ use crate::actions::{assignment, lesson, upload};
 use crate::components::glossary::Glossary;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::assignment::Assignment;
-use crate::state::components::lesson::course::LessonProgress;
-use crate::state::components::lesson::course::{Course, request};
+use crate::state::components::lesson::course::{self, Course, LessonFiles, Standing, request};
 use crate::ui::{Ui, icon};
 use i18n::{T, msg, say, terms};
 
@@ -25,8 +24,10 @@ struct Entry<'a> {
     /// Empty for the tour.
     number: String,
     about: &'a LessonSummary,
-    progress: Option<&'a LessonProgress>,
+    standing: Standing,
     begin: Callback<MouseEvent>,
+    /// The challenge that ends it.
+    challenge: Option<Box<Entry<'a>>>,
 }
 
 impl Entry<'_> {
@@ -35,47 +36,45 @@ impl Entry<'_> {
     }
 
     fn state(&self) -> &'static str {
-        match self.progress {
-            Some(p) if p.done == p.steps => "finished",
-            Some(p) if p.done > 0 => "started",
-            _ => "new",
+        match self.standing {
+            Standing::Finished => "finished",
+            Standing::Started { .. } => "started",
+            Standing::New => "new",
         }
     }
 
     fn status(&self, t: T) -> Option<String> {
-        let p = self.progress.filter(|p| p.done > 0)?;
-        let (n, all) = (p.done.saturating_add(1), p.steps);
-        Some(if p.done == p.steps {
-            t.s(msg::LESSON_FINISHED).into()
-        } else {
-            say!(t, msg::LESSON_REACHED, all, n)
-        })
+        match self.standing {
+            Standing::Finished => Some(t.s(msg::LESSON_FINISHED).into()),
+            Standing::Started { step, of } => Some(say!(t, msg::LESSON_REACHED, all = of, n = step)),
+            Standing::New => None,
+        }
     }
 }
 
-/// Returns `count` entries once all have a summary, so that buttons do not move under the pointer. Their requests are
-/// numbered from `first`, and `skipped` files precede them in the progress.
-fn entries(
-    props: &Props,
-    count: usize,
-    first: u32,
-    skipped: usize,
-    begin: Callback<usize>,
-) -> Option<Vec<Entry<'_>>> {
-    let (mut all, mut numbers) = (Vec::new(), 1..);
-    for index in 0..count {
-        let summary = props.course.summaries.get(&(first + index as u32))?;
-        all.extend(summary.as_ref().ok().map(|about| Entry {
-            number: match about.track {
-                Some(Track::Tour) => String::new(),
-                _ => numbers.next().unwrap_or(0).to_string(),
-            },
-            about,
-            progress: props.course.progress.get(skipped + index).and_then(Option::as_ref),
-            begin: begin.reform(move |_| index),
-        }));
-    }
-    Some(all)
+/// Returns the summaries of `count` files once all have arrived, so that buttons do not move under the pointer. Their
+/// requests are numbered from `first`. An invalid file has none.
+fn summaries(course: &Course, first: u32, count: usize) -> Option<Vec<Option<&LessonSummary>>> {
+    (first..).take(count).map(|request| Some(course.summaries.get(&request)?.as_ref().ok())).collect()
+}
+
+/// Returns the built-in lessons.
+fn lessons(course: &Course) -> Option<Vec<Entry<'_>>> {
+    let summaries = summaries(course, request::BUILT_IN, course.built_in.len())?;
+    let entry = |index: usize, number: usize| {
+        Some(Entry {
+            number: if number == 0 { String::new() } else { number.to_string() },
+            about: summaries[index]?,
+            standing: course.built_in_standing(index),
+            begin: Callback::from(move |_| lesson::begin_built_in(index, None)),
+            challenge: None,
+        })
+    };
+    let with_challenge = |(number, files): (usize, LessonFiles)| {
+        let challenge = files.challenge.and_then(|index| entry(index, number)).map(Box::new);
+        Some(Entry { challenge, ..entry(files.lesson, number)? })
+    };
+    Some(course::lessons(&course.built_in).into_iter().enumerate().filter_map(with_challenge).collect())
 }
 
 #[component(LessonList)]
@@ -88,9 +87,7 @@ pub fn lesson_list(props: &Props) -> Html {
         assigned(props, of, skipped - of.exercises.len())
     };
     let assigned: Option<Html> = course.assignments.iter().map(section).collect();
-    let lessons =
-        entries(props, course.built_in.len(), request::BUILT_IN, skipped, lesson::begin_built_in.into());
-    let loaded = assigned.zip(lessons).filter(|(_, lessons)| !lessons.is_empty());
+    let loaded = assigned.zip(lessons(course)).filter(|(_, lessons)| !lessons.is_empty());
     let learner = course.learner.clone();
     html! {
         <div class="lesson-list">
@@ -153,7 +150,12 @@ fn heading(t: T, title: &str, entries: &[Entry]) -> Html {
 fn assigned(props: &Props, of: &Assignment, skipped: usize) -> Option<Html> {
     let (t, ui, started) = (props.ui.t, props.ui.clone(), of.clone());
     let begin = Callback::from(move |index| assignment::begin(&ui, &started, index, false));
-    let entries = entries(props, of.exercises.len(), request::ASSIGNMENT + skipped as u32, skipped, begin)?;
+    let entry = |(index, about): (usize, Option<_>)| {
+        let (standing, begin) = (props.course.standing(skipped + index), begin.reform(move |_| index));
+        Some(Entry { number: (index + 1).to_string(), about: about?, standing, begin, challenge: None })
+    };
+    let summaries = summaries(&props.course, request::ASSIGNMENT + skipped as u32, of.exercises.len())?;
+    let entries: Vec<_> = summaries.into_iter().enumerate().filter_map(entry).collect();
     let (ui, removed) = (props.ui.clone(), of.exercises.clone());
     let onclick = move |_| assignment::change(&ui, |all| all.retain(|other| other.exercises != removed));
     Some(html! {
@@ -212,7 +214,8 @@ fn built_in(ui: &Ui, entries: &[Entry]) -> Html {
 fn item(ui: &Ui, entry: &Entry) -> Html {
     // A button cannot contain the glossary's buttons.
     let (t, about, glossary) = (ui.t, entry.about, Glossary::default());
-    let minutes = (about.minutes > 0).then(|| say!(t, msg::LESSON_MINUTES, n = about.minutes));
+    let n = about.minutes + entry.challenge.as_ref().map_or(0, |challenge| challenge.about.minutes);
+    let minutes = (n > 0).then(|| say!(t, msg::LESSON_MINUTES, n));
     let details: Vec<String> = minutes.into_iter().chain(entry.status(t)).collect();
     html! {
         <li>
@@ -224,6 +227,21 @@ fn item(ui: &Ui, entry: &Entry) -> Html {
                     if !details.is_empty() { <span class="lab">{ details.join(" · ") }</span> }
                 </span>
             </button>
+            if let Some(challenge) = &entry.challenge {
+                <button
+                    class="l to-challenge"
+                    onclick={challenge.begin.clone()}
+                    data-lesson={challenge.about.id.clone()}
+                >
+                    { t.s(msg::LESSON_CHALLENGE) }
+                    { ": " }
+                    { line(ui, &glossary, &challenge.about.title) }
+                    if challenge.standing == Standing::Finished {
+                        <span class="ok" aria-hidden="true">{ " ✓" }</span>
+                        <span class="vh">{ " " }{ t.s(msg::LESSON_FINISHED) }</span>
+                    }
+                </button>
+            }
         </li>
     }
 }

@@ -1,8 +1,10 @@
-//! Displays the running lesson: one step with its actions and result, or the summary. The engine checks the actions.
+//! Displays the running lesson: one step with its actions and result, or the recap. The engine checks the actions.
 
 mod actions;
+mod answer;
 mod finish;
 mod guide;
+mod keep;
 mod list;
 pub mod name;
 pub mod text;
@@ -12,9 +14,9 @@ use yew::prelude::*;
 
 pub use self::list::LessonList;
 use super::glossary::Glossary;
-use crate::actions::lesson;
+use crate::actions::{lesson, terminal};
 use crate::state::Ptr;
-use crate::state::components::lesson::course::Course;
+use crate::state::components::lesson::course::{Course, Next};
 use crate::state::components::lesson::step;
 use crate::state::session::Session;
 use crate::state::view::{Panel, View, ViewAction};
@@ -62,21 +64,22 @@ pub fn lesson_panel(props: &Props) -> Html {
     let render = |line: &Line| text::line(ui, &glossary, line);
     let (step, all) = (lesson.steps.get(*index), lesson.about.steps);
     let number = (*index + 1) as u16;
+    let has_steps = all > 1 || !lesson.about.is_challenge;
+    let is_challenge = lesson.about.is_challenge && step.is_some();
+    let is_tall = step.is_none_or(step::is_unstarted);
+    let class = classes!("lesson", is_tall.then_some("tall"), is_challenge.then_some("challenge"));
     html! {
-        <section
-            class={classes!("lesson", step.is_none_or(step::is_unstarted).then_some("tall"))}
-            id="region-lesson"
-            aria-label={t.s(msg::LESSON_RUNNING)}
-        >
+        <section {class} id="region-lesson" aria-label={t.s(msg::LESSON_RUNNING)}>
             <div class="lesson-head">
                 <h2>{ render(&lesson.about.title) }</h2>
-                if step.is_some() {
-                    <span class="dimtext nowrap">{ say!(t, msg::LESSON_AT, n = number, all) }</span>
-                }
-                <finish::Exit
-                    ui={ui.clone()}
-                    course={props.course.clone()}
-                />
+                <span class="dimtext nowrap" data-cell="place">
+                    { match step {
+                        Some(_) if has_steps => say!(t, msg::LESSON_AT, n = number, all),
+                        Some(_) => t.s(msg::LESSON_CHALLENGE).into(),
+                        None => lesson.recap.iter().map(|_| t.s(msg::LESSON_RECAP)).collect(),
+                    } }
+                </span>
+                <finish::Exit ui={ui.clone()} course={props.course.clone()} />
             </div>
             <div
                 key={*index}
@@ -85,7 +88,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                 role="group"
                 aria-label={t.s(msg::LESSON_STEP)}
             >
-                { progress(t, number, all) }
+                if has_steps && step.is_some() { { progress(t, number, all) } }
                 { course.and_then(|course| assignment_link(ui, course)) }
                 if course.and_then(|course| course.running.as_ref()).is_some_and(|running| running.behind) {
                     <p class="lab" data-cell="earlier-result">{ t.s(msg::LESSON_RESULT_EARLIER) }</p>
@@ -93,12 +96,23 @@ pub fn lesson_panel(props: &Props) -> Html {
                 if let Some(step) = step {
                     if !step.title.is_empty() { <h3 class="step-title">{ render(&step.title) }</h3> }
                     for paragraph in &step.text { <p>{ render(paragraph) }</p> }
-                    { actions::list(props, &render, step, &guide.speed_up) }
+                    { actions::list(props, &render, step, &guide) }
+                    { keep::list(props, &render, step) }
+                    <div role="status">{ blocked(t, step) }</div>
+                    { challenge_help(props, &render, step) }
                     <div aria-live="polite">
                         if step::is_measuring(step, &props.view) {
                             <p class="lab" data-cell="measuring">{ t.s(msg::LESSON_MEASURING) }</p>
                         } else {
                             { result(t, &render, step) }
+                        }
+                    </div>
+                    <div>
+                        if let Some(onclick) = guide.replay.clone() {
+                            <button class="btn sm" data-do="replay" {onclick}>
+                                { icon("run") }
+                                { t.s(msg::LESSON_REPLAY) }
+                            </button>
                         }
                     </div>
                     if lesson.steps[*index + 1..].iter().any(step::has_progress) {
@@ -112,11 +126,11 @@ pub fn lesson_panel(props: &Props) -> Html {
                         <p class="lab" data-cell="frozen">{ t.s(msg::LESSON_FROZEN) }</p>
                     }
                 }
-                if step.is_none() || lesson.done && course.is_none() {
+                if lesson.done && course.is_none() && step.is_some() {
                     <p class="done" role="status">{ icon("check") }{ t.s(msg::LESSON_DONE) }</p>
                 }
-                if let (None, Some(course)) = (step, course) {
-                    { finish::summary(ui, &render, lesson, course) }
+                if step.is_none() {
+                    { finish::recap(ui, &render, lesson, course) }
                 }
             </div>
             { footer(props, step, &guide.restart) }
@@ -150,6 +164,40 @@ fn assignment_link(ui: &Ui, course: &Course) -> Option<Html> {
     Some(html! { <button class="l lab" data-do="assignment" {onclick}>{ label }</button> })
 }
 
+/// Renders the commands, the hints and the solution below the checklist of a challenge.
+fn challenge_help(props: &Props, render: Render, step: &Step) -> Option<Html> {
+    let (lesson, is_at_goals) = (&props.lesson, step.current().is_none_or(|(n, _)| n >= step.ordered));
+    (lesson.about.is_challenge && is_at_goals && !step.is_complete).then(|| {
+        html! {
+            <div class="challenge-help">
+                if !lesson.commands.is_empty() {
+                    <details data-cell="commands" ontoggle={|_| crate::dom::reveal(".lesson details[open]")}>
+                        <summary>{ props.ui.t.s(msg::LESSON_COMMANDS) }</summary>
+                        { text::commands(&lesson.commands) }
+                    </details>
+                }
+                { actions::help(props, render, step, None) }
+            </div>
+        }
+    })
+}
+
+/// Says that a command keeps the terminal busy, and offers to stop it.
+fn blocked(t: T, step: &Step) -> Option<Html> {
+    let line = step.blocking_command.as_ref()?;
+    Some(html! {
+        <p class="lab" data-cell="blocked">
+            { t.s(msg::LESSON_BLOCKED) }
+            { " " }
+            <code lang="en">{ text::words(line) }</code>
+            { " " }
+            <button class="l" data-do="interrupt" onclick={|_| terminal::interrupt(1)}>
+                { t.s(msg::LESSON_BLOCKED_STOP) }
+            </button>
+        </p>
+    })
+}
+
 /// Renders the verdict on the prediction and the takeaway, once the step is complete.
 fn result(t: T, render: Render, step: &Step) -> Option<Html> {
     let predict = step.predict.as_ref().filter(|_| step.is_complete);
@@ -177,33 +225,58 @@ fn result(t: T, render: Render, step: &Step) -> Option<Html> {
     })
 }
 
-/// Offers to return to the step's view if another one is open.
+/// Offers to return to the step's view or request if another one is shown. In a challenge, any view may be of use.
 fn elsewhere(props: &Props, step: &Step, show: &Callback<MouseEvent>) -> Option<Html> {
     let of_action = guide::viewed_action(step).and_then(|index| step.actions[index].view.as_ref());
     let mut views = step.evidence.iter().map(|evidence| &evidence.view).chain(of_action).chain(&step.view);
-    let kind = views.find_map(|selection| selection.view)?;
-    let t = props.ui.t;
-    (kind != props.view.view_kind).then(|| {
-        html! {
-            <p class="lab">
-                { say!(t, msg::LESSON_ELSEWHERE, view = t.s(terms::view(kind))) }
-                { " " }
-                <button class="l" data-do="show" onclick={show.clone()}>{ t.s(msg::LESSON_SHOW) }</button>
-            </p>
+    let (t, kind) = (props.ui.t, views.find_map(|selection| selection.view));
+    let text = match kind.filter(|kind| *kind != props.view.view_kind && !props.lesson.about.is_challenge) {
+        Some(kind) => say!(t, msg::LESSON_ELSEWHERE, view = t.s(terms::view(kind))),
+        None if step.request.is_some_and(|trace| props.session.following.trace != Some(trace)) => {
+            t.s(msg::LESSON_ELSEWHERE_REQUEST).into()
         }
+        None if step.command.is_some_and(|id| props.view.changes.shows_another_command(id)) => {
+            t.s(msg::LESSON_ELSEWHERE_COMMAND).into()
+        }
+        None => return None,
+    };
+    Some(html! {
+        <p class="lab" data-cell="elsewhere">
+            { text }
+            { " " }
+            <button class="l" data-do="show" onclick={show.clone()}>{ t.s(msg::LESSON_SHOW) }</button>
+        </p>
     })
 }
 
 fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) -> Html {
     let (t, index) = (props.ui.t, props.index);
-    let is_last = index + 1 == usize::from(props.lesson.about.steps);
-    let next = props.go_to(index + 1).reform(move |e| {
+    let (lesson, course) = (&props.lesson, props.course.as_ref());
+    let is_last = index + 1 == usize::from(lesson.about.steps);
+    let challenge = match course.and_then(|course| course.next(&lesson.about.id)) {
+        Some(Next::Challenge(file)) if is_last => Some(file),
+        _ => None,
+    };
+    let turn =
+        challenge.map_or(props.go_to(index + 1), |file| (move |_| lesson::begin_built_in(file, None)).into());
+    let next = turn.reform(move |e| {
         lesson::act(LessonAction::Continue { step: (index + 1) as u16 });
         e
     });
+    let label = match challenge {
+        Some(_) => msg::LESSON_CHALLENGE,
+        None if is_last => msg::LESSON_FINISH,
+        None => msg::LESSON_ON,
+    };
+    let is_built_in = course.is_some_and(|course| course.running_built_in(&lesson.about.id).is_some());
+    let variant = course
+        .filter(|_| step.is_none())
+        .and_then(|course| finish::another_variant(&props.ui, lesson, course));
     html! {
         <div class="lesson-foot">
-            if index > 0 {
+            if let Some(variant) = variant {
+                { variant }
+            } else if index > 0 {
                 <button class="btn" data-do="before" onclick={props.go_to(index - 1)}>
                     { icon("left") }
                     <span>{ t.s(msg::LESSON_BEFORE) }</span>
@@ -211,19 +284,24 @@ fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) ->
             }
             if let Some(step) = step {
                 <button class="btn" data-do="again" onclick={restart.clone()}>
-                    { t.s(msg::LESSON_AGAIN) }
+                    { t.s(if lesson.about.is_challenge { msg::LESSON_RESTART } else { msg::LESSON_AGAIN }) }
                 </button>
+                if is_built_in && lesson.about.follows.is_some() && !lesson.done {
+                    <button class="tool" data-do="skip" onclick={props.go_to(index + 1)}>
+                        { t.s(msg::LESSON_SKIP) }
+                    </button>
+                }
                 <button
                     class="btn primary"
                     data-do="on"
                     disabled={!step.is_complete || step::is_measuring(step, &props.view)}
                     onclick={next}
                 >
-                    { t.s(if is_last { msg::LESSON_FINISH } else { msg::LESSON_ON }) }
+                    { t.s(label) }
                     { icon("right") }
                 </button>
-            } else if let Some(course) = &props.course {
-                { finish::next(&props.ui, course) }
+            } else if let Some(course) = course {
+                { finish::next(&props.ui, lesson, course) }
             }
         </div>
     }

@@ -22,6 +22,15 @@ pub fn words(code: &str) -> Html {
     }
 }
 
+/// Renders a list of commands in one box.
+pub fn commands(lines: &[String]) -> Html {
+    html! {
+        <ul class="plain cmd commands" lang="en">
+            for line in lines { <li><code>{ words(line) }</code></li> }
+        </ul>
+    }
+}
+
 /// Renders a command as typed, and any other control as the way to it.
 pub fn control(control: &Control) -> Html {
     html! {

@@ -96,6 +96,23 @@ impl Form {
         }
     }
 
+    /// Renders a field that is either `true` or missing.
+    pub fn checkbox(&self, label: &str, path: &str) -> Html {
+        let (checked, target) = (self.exercise.get(path) == "true", path.to_owned());
+        let onchange =
+            self.on(
+                move |form, _: Event| {
+                    if checked { form.exercise.remove(&target) } else { form.exercise.set(&target, true) }
+                },
+            );
+        html! {
+            <label class="row">
+                <input type="checkbox" data-field={path.to_owned()} {checked} {onchange} />
+                { label }
+            </label>
+        }
+    }
+
     /// Renders a button that changes the draft.
     pub fn button(
         &self,

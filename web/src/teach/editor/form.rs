@@ -42,11 +42,33 @@ pub fn render(
                 { form.text(t.s(msg::EXERCISE_TITLE), "title", Kind::Text) }
                 { form.text(t.s(msg::EXERCISE_ID), "id", Kind::Code) }
             </div>
+            { form.checkbox(t.s(msg::EXERCISE_CHALLENGE), "challenge") }
             { variables::render(form) }
             { cluster(form, recorder) }
             { step_tabs(form, step, select, recorder.active().is_some()) }
             if step < form.exercise.count("steps") { { step_fields(form, step, goals, recorder) } }
+            { recap(form) }
         </>
+    }
+}
+
+fn recap(form: &Form) -> Html {
+    let t = form.t;
+    html! {
+        <details data-cell="recap">
+            <summary>{ t.s(msg::LESSON_RECAP) }</summary>
+            { form.list(msg::EXERCISE_RECAP_POINT, "recap.points", Kind::Text) }
+            if form.exercise.count("recap.points") < 3 {
+                <div>{ form.add("add-point", t.s(msg::EXERCISE_RECAP_ADD), "recap.points") }</div>
+            }
+            <p
+                class="ink2"
+            >
+                { t.s(msg::LESSON_RECAP_REAL) }
+            </p>
+            { form.list(msg::EXERCISE_COMMAND, "recap.commands", Kind::Code) }
+            <div>{ form.add("add-recap-command", t.s(msg::EXERCISE_COMMAND_ADD), "recap.commands") }</div>
+        </details>
     }
 }
 
@@ -143,6 +165,8 @@ fn step_fields(form: &Form, step: usize, evaluated: &[Action], recorder: &Record
             { actions(form, step, recorder) }
             <h2>{ t.s(msg::EXERCISE_GOALS) }</h2>
             { goals::render(form, step, evaluated) }
+            <h2>{ t.s(msg::LESSON_KEEP) }</h2>
+            { goals::keep_conditions(form, step) }
             <h2>{ t.s(msg::LESSON_SOLUTION) }</h2>
             { moves(form, Part::Solution(step), recorder) }
             <h2>{ t.s(msg::EXERCISE_HINTS) }</h2>
@@ -161,38 +185,30 @@ fn step_fields(form: &Form, step: usize, evaluated: &[Action], recorder: &Record
 /// Renders each action with its text. What it does is recorded, or written in the YAML.
 fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
     let (t, list) = (form.t, Part::Actions(step).path());
-    let action =
-        |index: usize| {
-            let (name, path) = (say!(t, msg::EXERCISE_ACTION, n = index + 1), format!("{list}.{index}"));
-            let field = |name: &str| format!("{path}.{name}");
-            let what = ["control", "find", "step", "wait", "goal"].into_iter().find_map(|kind| {
-                Some(form.exercise.get(&field(kind)))
-                    .filter(|yaml| !yaml.is_empty())
-                    .map(|yaml| format!("{kind}: {yaml}"))
-            });
-            let (fails, removed) = (field("fails"), path.clone());
-            let is_failing = form.exercise.get(&fails) == "true";
-            let onchange = form.on(move |form, _: Event| {
-                if is_failing { form.exercise.remove(&fails) } else { form.exercise.set(&fails, true) }
-            });
-            html! {
-                <li class="recorded-action">
-                    <div class="field-row">
-                        { form.text(&name, &field("text"), Kind::Optional) }
-                        { form.remove(&name, move |form| form.exercise.remove(&removed)) }
-                    </div>
-                    if let Some(what) = what {
-                        <code class="area" lang="en">{ what }</code>
-                    } else {
-                        { form.text(t.s(msg::EXERCISE_TYPE), &field("run"), Kind::Code) }
-                        <label class="row">
-                            <input type="checkbox" checked={is_failing} {onchange} />
-                            { t.s(msg::EXERCISE_FAILS) }
-                        </label>
-                    }
-                </li>
-            }
-        };
+    let action = |index: usize| {
+        let (name, path) = (say!(t, msg::EXERCISE_ACTION, n = index + 1), format!("{list}.{index}"));
+        let field = |name: &str| format!("{path}.{name}");
+        let what = ["control", "find", "step", "wait", "goal", "enter"].into_iter().find_map(|kind| {
+            Some(form.exercise.get(&field(kind)))
+                .filter(|yaml| !yaml.is_empty())
+                .map(|yaml| format!("{kind}: {yaml}"))
+        });
+        let removed = path.clone();
+        html! {
+            <li class="recorded-action">
+                <div class="field-row">
+                    { form.text(&name, &field("text"), Kind::Optional) }
+                    { form.remove(&name, move |form| form.exercise.remove(&removed)) }
+                </div>
+                if let Some(what) = what {
+                    <code class="area" lang="en">{ what }</code>
+                } else {
+                    { form.text(t.s(msg::EXERCISE_TYPE), &field("run"), Kind::Code) }
+                    { form.checkbox(t.s(msg::EXERCISE_FAILS), &field("fails")) }
+                }
+            </li>
+        }
+    };
     html! {
         <>
             <p class="ink2">{ t.s(msg::EXERCISE_ACTIONS_HELP) }</p>

@@ -1,4 +1,4 @@
-//! A step's goals with their live state, and the list of common goals that writes their CEL.
+//! A step's goals with their live state, its keep conditions, and the list of common goals that writes their CEL.
 
 use i18n::{Msg, msg, say};
 use protocol::lesson::{Action, ActionStatus};
@@ -13,9 +13,11 @@ use crate::ui::{icon, typed};
 /// Renders the goals of the step with this index. `evaluated` is empty while the preview is behind the draft.
 pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
     let (t, list) = (form.t, format!("steps.{step}.goals"));
+    let is_challenge = form.exercise.get("challenge") == "true";
     let goal = |index: usize| {
         let (path, name) = (format!("{list}.{index}"), say!(t, msg::EXERCISE_GOAL, n = index + 1));
         let (text, cel, live) = (format!("{path}.text"), format!("{path}.cel"), evaluated.get(index));
+        let (value, now) = (format!("{path}.enter"), format!("{path}.now"));
         html! {
             <li
                 class="exercise-goal"
@@ -25,7 +27,12 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                     { form.text(&name, &text, Kind::Text) }
                     { form.remove(&name, move |form| form.exercise.remove(&path)) }
                 </div>
-                { form.text(t.s(msg::EXERCISE_PARAMETER_CEL), &cel, Kind::Code) }
+                if form.exercise.is_scalar(&value) {
+                    { form.text(t.s(msg::EXERCISE_GOAL_VALUE), &value, Kind::Code) }
+                } else {
+                    { form.text(t.s(msg::EXERCISE_PARAMETER_CEL), &cel, Kind::Code) }
+                    if is_challenge { { form.text(t.s(msg::EXERCISE_GOAL_NOW), &now, Kind::Optional) } }
+                }
                 { match live {
                     Some(goal) if goal.status == ActionStatus::Met => html! {
                         <p class="row ok">{ icon("check") }{ t.s(msg::EXERCISE_GOAL_MET) }</p>
@@ -54,8 +61,46 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                 form={form.clone()}
                 {step}
             />
+            <div>{ append(form, "add-value", msg::EXERCISE_GOAL_VALUE_ADD, list.clone(), "enter") }</div>
         </>
     }
+}
+
+/// Renders the keep conditions of the step with this index. The preview shows whether they hold.
+pub fn keep_conditions(form: &Form, step: usize) -> Html {
+    let (t, list) = (form.t, format!("steps.{step}.keep"));
+    let condition = |index: usize| {
+        let (path, name) = (format!("{list}.{index}"), say!(t, msg::EXERCISE_KEEP, n = index + 1));
+        let [text, cel, lost] = ["text", "cel", "lost"].map(|field| format!("{path}.{field}"));
+        html! {
+            <li class="exercise-goal">
+                <div class="field-row">
+                    { form.text(&name, &text, Kind::Text) }
+                    { form.remove(&name, move |form| form.exercise.remove(&path)) }
+                </div>
+                { form.text(t.s(msg::EXERCISE_PARAMETER_CEL), &cel, Kind::Code) }
+                { form.text(t.s(msg::EXERCISE_KEEP_LOST), &lost, Kind::Optional) }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <p class="ink2">{ t.s(msg::EXERCISE_KEEP_HELP) }</p>
+            <ol>{ for (0..form.exercise.count(&list)).map(condition) }</ol>
+            <div>{ append(form, "add-keep", msg::EXERCISE_KEEP_ADD, list.clone(), "cel") }</div>
+        </>
+    }
+}
+
+/// Renders a button that appends an item to a list, with an empty text and an empty `expression`.
+fn append(form: &Form, action: &'static str, label: Msg, list: String, expression: &'static str) -> Html {
+    form.button(action, form.t.s(label), move |form| {
+        let item = format!("{list}.{}", form.exercise.count(&list));
+        focus(format!("[data-field='{item}.text']"));
+        form.then(form.exercise.set(&format!("{item}.text"), ""), |exercise| {
+            exercise.set(&format!("{item}.{expression}"), "")
+        })
+    })
 }
 
 #[derive(Serialize)]

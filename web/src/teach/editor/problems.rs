@@ -105,6 +105,7 @@ impl Problems {
                         Some(Warning::MetByDoingNothing) => t.s(msg::EXERCISE_WARNING_IDLE).into(),
                         Some(Warning::NoSolution) => t.s(msg::EXERCISE_WARNING_SOLUTION).into(),
                         Some(Warning::SameSolution) => t.s(msg::EXERCISE_WARNING_VARIABLES).into(),
+                        Some(Warning::MetByEcho) => t.s(msg::EXERCISE_WARNING_ECHO).into(),
                         Some(Warning::SetupFailed) => html! {
                             <>{ t.s(msg::EXERCISE_WARNING_SETUP) }{ " " }{ english }</>
                         },

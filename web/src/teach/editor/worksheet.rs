@@ -83,6 +83,17 @@ fn block(ui: &Ui, block: &Block, is_key: bool) -> Html {
             html! { <p data-right={right.to_string()}>{ letter(*n) }{ ". " }{ line(text) }</p> }
         }
         Block::Task(text) => html! { <p class="task">{ line(text) }</p> },
+        Block::Value(text) => html! { <p class="task">{ line(text) }{ " ________________" }</p> },
+        Block::Keep(all) => html! {
+            <><p><b>{ t.s(msg::LESSON_KEEP) }</b></p>for text in all { <p class="task">{ line(text) }</p> }</>
+        },
+        Block::Recap(recap) => html! {
+            <>
+                <h2>{ t.s(msg::LESSON_RECAP) }</h2>
+                for point in &recap.points { <p class="keyed">{ line(point) }</p> }
+                for command in &recap.commands { <p class="keyed"><code lang="en">{ command }</code></p> }
+            </>
+        },
         Block::Notes => html! { <hr /> },
         Block::Solution(inputs) => {
             html! {

@@ -60,7 +60,7 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
                 <b>{ letter(option) }</b>
                 <span>
                     { line(props, text) }
-                    if right { { " " }<b class="ok nowrap">{ "✓ " }{ t.s(msg::LESSON_SUMMARY_RIGHT) }</b> }
+                    if right { { " " }<b class="ok nowrap">{ "✓ " }{ t.s(msg::RESULTS_RIGHT) }</b> }
                 </span>
                 <b>{ count }</b>
                 <i aria-hidden="true"><i style={format!("width:{}%", 100 * count / answered)} /></i>

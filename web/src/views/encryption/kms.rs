@@ -34,6 +34,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     let (toggle, verb) = if kms.running { (msg::KMS_STOP, "stop") } else { (msg::KMS_START, "start") };
     let can_write =
         kms.providers.iter().all(|provider| provider.v1 || matches!(provider.seed, Some((_, 1..))));
+    let rewrite = rewrite_command(&ui.server, e).filter(|_| can_write && !ui.in_challenge());
     let wait = {
         let ui = ui.clone();
         move |_| apply::skip_minute(&ui, !paused)
@@ -71,7 +72,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                         <button class="btn sm" data-do="kms-wait" onclick={wait}>
                             { t.s(msg::KMS_WAIT) }
                         </button>
-                        if let Some(rewrite) = rewrite_command(&ui.server, e).filter(|_| can_write) {
+                        if let Some(rewrite) = rewrite {
                             { command("kms-rewrite", t.s(msg::KMS_REWRITE).into(), rewrite, paused) }
                         }
                         <button

@@ -13,6 +13,9 @@ use i18n::{msg, num, say};
 
 /// Renders the steps, or the reason that no key can be rotated.
 pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
+    if ui.in_challenge() {
+        return html! { <p class="ink2">{ ui.t.s(msg::ENCRYPTION_ROTATION_CHALLENGE) }</p> };
+    }
     if e.rotation.is_empty() {
         let reason = if ui.server.encryption_differs {
             msg::ENCRYPTION_ROTATION_DIFFER

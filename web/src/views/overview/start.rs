@@ -81,20 +81,19 @@ fn card(title: &str, text: &str, button: Html) -> Html {
 fn learn(ui: &Ui, session: &Session) -> Html {
     let (t, view, next) = (ui.t, ui.view.clone(), session.course.next_lesson);
     let (title, text, label) = match next {
-        // The tour is the first file, so the index of a lesson is its number.
         NextLesson::First | NextLesson::Continue(0) => {
             (t.s(msg::START_LEARN), t.s(msg::START_LEARN_TEXT), t.s(msg::START_LEARN_FIRST).to_owned())
         }
-        NextLesson::Continue(index) => {
-            (t.s(msg::START_BACK), t.s(msg::START_BACK_TEXT), say!(t, msg::START_BACK_CONTINUE, n = index))
+        NextLesson::Continue(n) => {
+            (t.s(msg::START_BACK), t.s(msg::START_BACK_TEXT), say!(t, msg::START_BACK_CONTINUE, n))
         }
         NextLesson::Finished => {
             (t.s(msg::START_BACK), t.s(msg::START_FINISHED_TEXT), t.s(msg::START_FINISHED_LIST).to_owned())
         }
     };
     let onclick = move |_| match next {
-        NextLesson::First => lesson::begin_built_in(0),
-        NextLesson::Continue(index) => lesson::begin_built_in(index),
+        NextLesson::First => lesson::begin_numbered(0),
+        NextLesson::Continue(number) => lesson::begin_numbered(number),
         NextLesson::Finished => view.dispatch(ViewAction::Panel(Some(Panel::Lessons))),
     };
     let disabled = !session.is_usable();

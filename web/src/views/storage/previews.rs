@@ -17,7 +17,7 @@ const MINIATURE_CELLS: usize = 560;
 
 /// Renders the previews of compaction and defragmentation.
 pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
-    let (t, owner) = (ui.t, database.owner.as_ref());
+    let (t, owner) = (ui.t, database.owner.as_ref().filter(|_| !ui.in_challenge()));
     let button = |name: &'static str, title, arguments: &str, enabled: bool| {
         owner.map(|owner| etcdctl(owner, arguments)).map(|command| {
             html! {

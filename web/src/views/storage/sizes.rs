@@ -95,7 +95,7 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
             } else {
                 <p class="figures"><span>{ t.s(msg::STORAGE_QUOTA_NONE) }</span></p>
             }
-            { alarms(t, database, members, paused) }
+            if !ui.in_incident() { { alarms(t, database, members, paused) } }
             if !larger.is_empty() {
                 <p class="lab larger" data-cell="larger">
                     { say!(t, msg::STORAGE_LARGER, members = larger.join(", ")) }

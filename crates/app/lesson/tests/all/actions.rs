@@ -3,34 +3,41 @@
 use lesson::check::check;
 use lesson::grade::grade;
 use lesson::{Lesson, Move, Player, Rules};
-use protocol::lesson::{ActionKind, ActionStatus, Lang, Mark, Miss, Selection, Step};
+use protocol::lesson::{
+    ActionKind, ActionStatus, Lang, LessonAction, Line, Mark, Miss, Run as Span, Selection, Step,
+};
 use protocol::{Command, Fault, Input, Mode, Run, ViewKind};
 
 const SECOND: u64 = 1_000_000_000;
 
 /// Returns an exercise on three etcd members, with one step that has these fields.
-fn exercise(fields: &str) -> String {
+pub fn exercise(fields: &str) -> String {
     format!("{{format: 1, id: a, title: A, world: {{kube: false}}, steps: [{{text: B, {fields}}}]}}")
 }
 
-fn start(fields: &str) -> Player {
+pub fn start(fields: &str) -> Player {
     Player::new(&exercise(fields)).unwrap()
 }
 
-fn run(player: &mut Player, line: &str) {
+pub fn run(player: &mut Player, line: &str) {
     player.play(&Move::Line { terminal: 1, line: line.into(), wait: true }).unwrap();
 }
 
-fn shown(player: &Player) -> Step {
+pub fn shown(player: &Player) -> Step {
     player.engine.attempt().unwrap().render(player.engine.session(), Lang::En).steps.remove(0)
 }
 
+/// Returns a line without its formatting.
+pub fn plain(line: &Line) -> String {
+    line.iter().map(|(Span::Text(s) | Span::Code(s) | Span::Term(s) | Span::Value(s))| s.as_str()).collect()
+}
+
 /// Returns the index of the current action and why it is not met.
-fn current(player: &Player) -> Option<(usize, Option<Miss>)> {
+pub fn current(player: &Player) -> Option<(usize, Option<Miss>)> {
     shown(player).current().map(|(index, action)| (index, action.miss.clone()))
 }
 
-fn problems(text: &str, rules: Rules) -> Vec<String> {
+pub fn problems(text: &str, rules: Rules) -> Vec<String> {
     check(text, rules).iter().map(|problem| format!("{}: {}", problem.path, problem.message)).collect()
 }
 
@@ -108,8 +115,9 @@ fn a_find_says_that_its_revision_has_been_compacted() {
     let mut player = start(FIND);
     run(&mut player, "etcdctl put /a 1; etcdctl put /a 2");
     assert_eq!(shown(&player).actions[1].error, "");
-    run(&mut player, "etcdctl compact 3 --physical");
+    run(&mut player, "etcdctl compact 3 --physical; sleep 2");
     assert_eq!(shown(&player).actions[1].error, "/a has no revision 2");
+    assert_eq!(current(&player), Some((1, Some(Miss::Unavailable))));
 }
 
 #[test]
@@ -207,47 +215,53 @@ fn the_checker_plays_what_the_page_offers() {
     );
 }
 
+/// Returns the problems of a built-in lesson with one step that has these fields. `$` is a text, and `%` a dollar sign.
+pub fn strict(fields: &str) -> String {
+    let text = format!(
+        "{{format: 1, id: a, title: $, question: $, track: storage, minutes: 1, world: {{kube: false}}, \
+         steps: [{{title: $, text: $, {fields}}}]}}"
+    );
+    problems(&text.replace('$', "{en: a, ko: a, ja: a}").replace('%', "$"), Rules::Strict).join("\n")
+}
+
 #[test]
 fn a_built_in_lesson_needs_a_real_find_and_no_time_limit() {
-    let strict = |fields: &str| {
-        let step = format!("{{title: $, text: $, {fields}}}");
-        let text = format!(
-            "{{format: 1, id: a, title: $, question: $, track: storage, minutes: 1, world: {{kube: false}}, \
-             steps: [{step}]}}"
-        );
-        problems(&text.replace('$', "{en: a, ko: a, ja: a}").replace('%', "$"), Rules::Strict).join("\n")
-    };
-    let find = "{find: {key: /a}, text: $, hints: [$]}";
-    let two_keys = "{run: etcdctl put /a 1; etcdctl put /b 1}";
+    let find = "{find: {key: /a}, text: $, hints: [$], wrong: []}";
+    let two_keys = "{run: etcdctl put /a 1; etcdctl put /b 1, cel: revision > 2}";
     assert_eq!(strict(&format!("actions: [{two_keys}, {find}]")), "");
     assert_eq!(
         strict(&format!("actions: [{two_keys}], evidence: {{output: OK}}")),
         "steps: can be finished without a find action"
     );
     assert_eq!(
-        strict(&format!("actions: [{{run: etcdctl put /a 1}}, {find}]")),
+        strict(&format!("actions: [{{run: etcdctl put /a 1, cel: revision > 1}}, {find}]")),
         "steps[0].actions[1]: every selection that the page offers is right"
     );
     assert_eq!(
         strict(&format!("stage: {{view: keys, key: /a}}, actions: [{two_keys}, {find}]")),
         "steps[0].actions[1]: the step's `stage` already selects the answer"
     );
-    let lease =
-        "{run: \"etcdctl lease grant 10 | cut -d' ' -f2 > id\"}, {run: etcdctl lease revoke %(cat id)}";
+    assert_eq!(
+        strict(&format!("actions: [{two_keys}, {find}, {{run: ls}}]")),
+        "steps[0].actions[2]: is judged only by its text; add `cel`, or have the learner `enter` what it shows"
+    );
+    let lease = "{run: \"etcdctl lease grant 30 | cut -d' ' -f2 > id\", cel: 'file(\"~/id\").size > 0'}, \
+        {run: etcdctl lease revoke %(cat id), cel: 'new_etcd_requests.exists(r, r.status == \"OK\")'}";
     let timed = format!("actions: [{two_keys}, {find}, {lease}]");
     assert!(
         strict(&timed).starts_with("steps[0].actions[3]: for a learner who reads for 40 s"),
         "{}",
         strict(&timed)
     );
-    assert_eq!(strict(&format!("freeze: true, {timed}")), "");
+    let frozen = strict(&format!("freeze: true, {timed}"));
+    assert!(!frozen.contains("reads for 40 s"), "{frozen}");
 }
 
 #[test]
 fn a_built_in_lesson_cannot_ask_for_a_write_of_its_set_up() {
     let text = "{format: 1, id: a, title: $, question: $, track: storage, minutes: 1, world: {kube: false}, \
         setup: [etcdctl put /a 1; etcdctl put /b 1], \
-        steps: [{title: $, text: $, actions: [{find: {write: {key: /a}}, text: $, hints: [$]}]}]}";
+        steps: [{title: $, text: $, actions: [{find: {write: {key: /a}}, text: $, hints: [$], wrong: []}]}]}";
     assert_eq!(
         problems(&text.replace('$', "{en: a, ko: a, ja: a}"), Rules::Strict),
         ["steps[0].actions[0]: Changes does not open on this write: no command of the learner caused it"]
@@ -259,4 +273,84 @@ fn the_wording_of_an_action_does_not_change_the_version() {
     let digest = |from, to| Lesson::parse(&exercise(&FIND.replace(from, to))).unwrap().digest;
     assert_eq!(digest("text: C", "text: D, hints: [E]"), digest("", ""));
     assert_ne!(digest("revision: 2", "revision: 3"), digest("", ""));
+}
+
+#[test]
+fn a_likely_wrong_selection_says_what_it_is_and_why_it_is_wrong() {
+    let mut player =
+        start(&FIND.replace("text: C", "text: C, wrong: [{find: {key: /a, revision: 3}, why: Newer.}]"));
+    run(&mut player, "etcdctl put /a 1; etcdctl put /a 2");
+    let mut judge = |selection| {
+        player.select(selection);
+        let action = shown(&player).actions.remove(1);
+        let Some(Miss::Selected(selected)) = action.miss else { panic!("{action:?}") };
+        (selected.version, plain(&action.unmet))
+    };
+    assert_eq!(
+        [revision(3), revision(9)].map(&mut judge),
+        [(Some(2), "Newer.".into()), (None, String::new())]
+    );
+}
+
+#[test]
+fn a_value_is_judged_by_what_the_learner_has_done() {
+    let mut player = start(
+        "actions: [{run: etcdctl put /a one, cel: revision > 1}, \
+         {enter: 'key(\"/a\").text', text: C, wrong: [{enter: '\"/a\"', why: That is the key.}]}]",
+    );
+    player.enter(2, "one");
+    run(&mut player, "etcdctl put /a one");
+    assert_eq!(current(&player), Some((1, None)), "an early value does not count");
+    run(&mut player, "etcdctl put /a two");
+    for (value, why) in [("one", ""), ("/a", "That is the key.")] {
+        player.enter(2, value);
+        assert_eq!(current(&player), Some((1, Some(Miss::Entered(value.into())))));
+        assert_eq!(plain(&shown(&player).actions[1].unmet), why);
+    }
+    player.enter(2, " \"ＴＷＯ\" ");
+    assert!(shown(&player).is_complete);
+}
+
+#[test]
+fn a_command_that_only_shows_a_value_is_optional() {
+    let mut player = start("actions: [{run: echo 42}, {enter: '42', text: C}]");
+    player.enter(2, "41");
+    assert_eq!(current(&player), Some((0, None)));
+    player.enter(2, "42");
+    assert!(shown(&player).is_complete);
+}
+
+#[test]
+fn the_checker_waits_for_a_target_that_appears_after_the_command() {
+    let fields = "actions: [{run: '(sleep 3; etcdctl put /late 1) &'}, {find: {key: /late}, text: C}]";
+    assert_eq!(problems(&exercise(fields), Rules::Basic), [""; 0]);
+}
+
+#[test]
+fn a_frozen_sequence_waits_for_play_and_can_be_replayed() {
+    let mut player = start("freeze: true, sequence: true, actions: [{wait: 'members[0].term > 9', text: C}]");
+    let is_frozen = |player: &Player| player.engine.attempt().unwrap().is_frozen(player.engine.session());
+    player.play(&Move::Sleep(2 * SECOND)).unwrap();
+    assert_eq!((is_frozen(&player), &shown(&player).actions[0].kind), (true, &ActionKind::Play));
+    player.engine.handle(Command::Input(Input::Lesson(LessonAction::Play { step: 1 })));
+    assert_eq!((is_frozen(&player), &shown(&player).actions[0].kind), (false, &ActionKind::Wait));
+
+    let mut player = start("sequence: true, actions: [{control: {fault: crash, member: m3}}]");
+    run(&mut player, "ls");
+    assert_eq!(shown(&player).replay, None);
+    player.solve().unwrap();
+    let (position, inputs) = shown(&player).replay.unwrap();
+    let crash = player.log.last().unwrap();
+    assert_eq!((position.event, position.inputs, inputs), (crash.event, 2, vec![crash.input.clone()]));
+}
+
+#[test]
+fn a_command_that_blocks_the_terminal_is_named() {
+    let mut player = start("actions: [{goal: revision > 1, text: C}]");
+    player.play(&Move::Line { terminal: 1, line: "sleep 60".into(), wait: false }).unwrap();
+    let mut after = |seconds| {
+        player.play(&Move::Sleep(seconds * SECOND)).unwrap();
+        shown(&player).blocking_command
+    };
+    assert_eq!([2, 5, 60].map(&mut after), [None, Some("sleep 60".into()), None]);
 }

@@ -51,7 +51,7 @@ fn the_setup_runs_before_the_first_step_and_is_not_the_learners() {
     let mut player = Player::new(REPAIR).unwrap();
     assert_eq!(player.engine.session().probe().revisions().0, 2);
     assert_eq!(player.engine.take_events().len(), 1, "only the prompt of terminal 1");
-    let requests = player.engine.session().probe().requests(0, &Default::default(), false);
+    let requests = player.engine.session().probe().requests(0, &Default::default(), trace::Client::is_user);
     assert_eq!(requests.len(), 0, "{requests:?}");
     let shown = player.engine.attempt().unwrap().render(player.engine.session(), Lang::Ja);
     assert_eq!(shown.about.title, [Run::Text("복구".into())]);

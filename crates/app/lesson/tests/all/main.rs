@@ -1,8 +1,11 @@
 //! Integration tests for playing and grading lessons.
 
 mod actions;
+mod challenges;
+mod clumsy;
 mod drafts;
 mod exercises;
+mod keep;
 mod published;
 mod results;
 mod schema;

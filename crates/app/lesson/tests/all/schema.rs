@@ -29,6 +29,7 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
         ("/properties/variables/items/properties/kind/enum", "variables: [{kind: bogus}]"),
         ("/properties/also/items/properties", "also: [{bogus: 1}]"),
         ("/$defs/text/anyOf/1/properties", "title: {bogus: 1}"),
+        ("/properties/recap/properties", "recap: {bogus: 1}"),
         ("/$defs/world/properties", "world: {bogus: 1}"),
     ] {
         assert_same(pointer, exercise, &[]);
@@ -38,6 +39,7 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
         ("/stop/properties", "stop: {bogus: 1}"),
         ("/stop/properties/verb/enum", "stop: {verb: bogus}"),
         ("/predict/properties", "predict: {bogus: 1}"),
+        ("/keep/items/properties", "keep: [{bogus: 1}]"),
         ("/goals/items/properties", "goals: [{bogus: 1}]"),
     ] {
         assert_same(&format!("/$defs/step/properties{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
@@ -57,7 +59,7 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     ] {
         assert_same(&format!("/$defs/{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
     }
-    let others = ["control", "step", "find", "wait", "goal", "solution"];
+    let others = ["control", "step", "find", "wait", "goal", "solution", "enter", "wrong"];
     assert_same("/$defs/action/properties", "steps: [{actions: [{run: a, bogus: 1}]}]", &others);
     // The schema lists the tabs of all views.
     let tabs: [(&str, &[&str]); 8] = [
@@ -98,6 +100,7 @@ fn the_schema_has_every_move() {
         "safeguard: read-index",
         "workload: start",
         "sleep: 1s",
+        "enter: a",
     ];
     for (n, fields) in (1..).zip(moves) {
         assert_same(

@@ -126,6 +126,16 @@ fn a_breakpoint_takes_precedence_until_the_cluster_resumes() {
 }
 
 #[test]
+fn a_read_does_not_replace_the_request_that_a_step_is_about() {
+    use protocol::lesson::{Lesson, Step};
+    let decide = |request| {
+        let lesson = Lesson { steps: vec![Step { request, ..Step::default() }], ..Lesson::default() };
+        decide(&Session { lesson: Some(Ptr::new(lesson)), ..finished(RUNNING) })
+    };
+    assert_eq!([Some(7), Some(5), None].map(decide), [Dismiss, Follow(5), Follow(8)]);
+}
+
+#[test]
 fn a_lesson_step_about_a_write_shows_the_users_last_write() {
     let request = |trace, write, client| Request { trace, write, client, ..Request::default() };
     let requests = [

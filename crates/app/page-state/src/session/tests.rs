@@ -104,3 +104,21 @@ fn the_notice_about_another_tab_follows_the_ownership() {
         assert_eq!((shown, session.saved_revision()), (Vec::from_iter(topic), saved));
     }
 }
+
+#[test]
+fn a_challenge_does_not_name_the_fault_that_it_opens_with() {
+    use protocol::query::{Outage, OutageCause};
+    let cluster = |down: &[&str]| {
+        let outage = |name: &&str| Outage { process: (*name).into(), cause: OutageCause::MissedRestore };
+        let (processes, outages) = (vec![Process::default()], down.iter().map(outage).collect());
+        SessionAction::Cluster(Some(Ptr::new(Cluster { processes, outages, ..Cluster::default() })))
+    };
+    let mut lesson = Lesson::default();
+    lesson.about.is_challenge = true;
+    let lesson = || SessionAction::Lesson(Some(Ptr::new(lesson.clone())));
+    for opening in [[lesson(), cluster(&["a"])], [cluster(&["a"]), lesson()]] {
+        let session = opening.into_iter().fold(running(), Reducible::reduce);
+        assert!(session.notices.outages_dismissed);
+        assert!(!session.reduce(cluster(&["a", "b"])).notices.outages_dismissed);
+    }
+}

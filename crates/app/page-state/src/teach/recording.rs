@@ -113,7 +113,7 @@ pub struct Target {
 }
 
 impl Target {
-    fn of(Selected { selection, write }: Selected) -> Option<Target> {
+    fn of(Selected { selection, write, .. }: Selected) -> Option<Target> {
         let mut target = Target::default();
         match selection {
             Selection::Phase(phase) => target.phase = Some(phase.id()),
@@ -337,16 +337,13 @@ mod tests {
     fn actions_keep_the_last_of_several_selections_and_join_the_links_of_a_control() {
         let mut recording = Recording::default();
         enter(&mut recording, 1, "echo {a} ${b}", Some(false));
-        let isolated = Selected { selection: Selection::Member("m1".into()), write: None };
+        let isolated = Selected::from(Selection::Member("m1".into()));
         recording.deliver(&Event::Selected(isolated));
         for to in ["m2", "m3"] {
             recording.input(&Input::Fault(Fault::Cut { from: "m1".into(), to: to.into(), both: true }));
         }
         for name in ["m1", "m2"] {
-            recording.deliver(&Event::Selected(Selected {
-                selection: Selection::Member(name.into()),
-                write: None,
-            }));
+            recording.deliver(&Event::Selected(Selection::Member(name.into()).into()));
         }
         let cut = |to: &str| Move::Link { fault: "cut", from: "m1".into(), to: to.into(), both: true };
         let expected = [

@@ -16,10 +16,22 @@ pub struct Action {
     pub view: Option<ViewSelection>,
     /// Why the learner's last try did not meet it.
     pub miss: Option<Miss>,
-    /// The author's guidance while it is not met; may be empty.
+    /// The author's guidance while it is not met, or the reason why the last answer is wrong; may be empty.
     pub unmet: Line,
+    /// What is true now, for a goal. For a value that was accepted, that value.
+    pub now: Option<Reading>,
+    /// The view that shows what is true now.
+    pub show: Option<ViewSelection>,
     /// The evaluation error of its expression in English, or empty.
     pub error: String,
+}
+
+/// The present state of what a goal is about.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reading {
+    Known(Line),
+    /// The data cannot be read, so the goal is not met.
+    Unknown,
 }
 
 /// How an action is done.
@@ -37,6 +49,10 @@ pub enum ActionKind {
     Wait,
     /// In whichever way the learner finds.
     Goal,
+    /// By entering a value that the learner has found.
+    Enter,
+    /// By starting the clock, after which it is a [`ActionKind::Wait`].
+    Play,
 }
 
 /// The progress of an action.
@@ -46,7 +62,7 @@ pub enum ActionStatus {
     Later,
     /// It is what the learner does now. All unmet `goals` of a step are current together.
     Current,
-    /// It is met, and stays met.
+    /// It is met. Only a goal of a challenge can become unmet again.
     Met,
 }
 
@@ -67,4 +83,8 @@ pub enum Miss {
     NoEffect,
     /// The key to find has been deleted, so the list of the current keys lacks it.
     Deleted,
+    /// This other value was entered.
+    Entered(String),
+    /// The cluster no longer has what the action needs.
+    Unavailable,
 }

@@ -3,12 +3,14 @@
 //! The engine parses the lesson, evaluates its goals and renders its text, so the page parses no markup.
 
 mod action;
+mod keep;
 mod selection;
 
-pub use action::{Action, ActionKind, ActionStatus, Miss};
+pub use action::{Action, ActionKind, ActionStatus, Miss, Reading};
+pub use keep::{Keep, KeepStatus, Loss};
 pub use selection::{Evidence, Mark, Part, Selected, Selection, SelectionKind};
 
-use crate::{Input, ViewKind};
+use crate::{Input, TraceId, ViewKind};
 use serde::{Deserialize, Serialize};
 use trace::{Phase, Stage};
 
@@ -34,6 +36,31 @@ pub enum LessonAction {
     Solution,
     /// Reports what the learner has selected. It counts only if the step's current action asks for that kind.
     Select { step: u16, selection: Selection },
+    /// Answers an action that asks for a value. `action` counts the step's actions and then its goals.
+    Enter { step: u16, action: u16, value: String },
+    /// Starts the clock for an action of the kind [`ActionKind::Play`].
+    Play { step: u16 },
+}
+
+/// Selects the values of an exercise's variables.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Variant {
+    /// The values in the file.
+    #[default]
+    Default,
+    /// Those of the learner with this name, in an assignment. Case and spacing do not matter.
+    Learner(String),
+    /// Other values for more practice, counted from 1.
+    Practice(u16),
+}
+
+/// A moment of an attempt that the learner can return to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Position {
+    /// The index of the last event that had run.
+    pub event: u64,
+    /// The number of inputs that had been applied.
+    pub inputs: u32,
 }
 
 /// A span of formatted text.
@@ -68,6 +95,10 @@ pub struct LessonSummary {
     pub steps: u16,
     /// Whether each learner of an assignment gets a variant of their own.
     pub has_variables: bool,
+    /// Whether it is a task with a live checklist, instead of guided steps.
+    pub is_challenge: bool,
+    /// The ID of the lesson that this challenge ends.
+    pub follows: Option<String>,
 }
 
 /// A part of the built-in course.
@@ -128,6 +159,19 @@ pub struct Lesson {
     pub done: bool,
     /// The lesson has paused the cluster until the learner acts.
     pub is_frozen: bool,
+    /// The commands that the learner has been taught, as a reminder during a challenge.
+    pub commands: Vec<String>,
+    /// The last screen, once the lesson is done. A challenge that follows a lesson can be skipped, and always has it.
+    pub recap: Option<Recap>,
+}
+
+/// What to remember of a lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recap {
+    /// One to three points, the most important first.
+    pub points: Vec<Line>,
+    /// The commands for a real cluster.
+    pub commands: Vec<String>,
 }
 
 /// A step. Content that has not been revealed yet is empty.
@@ -151,6 +195,18 @@ pub struct Step {
     pub actions: Vec<Action>,
     /// The number of ordered actions.
     pub ordered: usize,
+    /// What must stay true.
+    pub keep: Vec<Keep>,
+    /// The request whose phases the learner now looks at. Later commands do not replace it on screen.
+    pub request: Option<TraceId>,
+    /// The ID of the command among whose writes the learner is now to find one.
+    pub command: Option<u64>,
+    /// Whether the step is about a sequence of phases, writes or messages, which the learner can play again.
+    pub is_sequence: bool,
+    /// The position before the sequence that has just run, and the inputs that start it again.
+    pub replay: Option<(Position, Vec<Input>)>,
+    /// A command that has kept terminal 1 busy for seconds, unless the step has offered it.
+    pub blocking_command: Option<String>,
     /// The hints revealed for the current action.
     pub hints: Vec<Line>,
     /// The number of its hints, including the revealed ones.
@@ -175,6 +231,14 @@ impl Step {
     /// Returns the first current action and its index.
     pub fn current(&self) -> Option<(usize, &Action)> {
         self.actions.iter().enumerate().find(|(_, action)| action.status == ActionStatus::Current)
+    }
+
+    /// Returns the keep conditions that are broken.
+    pub fn losses(&self) -> impl Iterator<Item = &Loss> {
+        self.keep.iter().filter_map(|keep| match &keep.status {
+            KeepStatus::Broken(loss) => Some(loss),
+            KeepStatus::Holds | KeepStatus::Unknown => None,
+        })
     }
 
     /// Reports whether the prediction waits for an answer.

@@ -2,6 +2,7 @@
 
 use super::ViewSelection;
 use crate::explanation::changes::Write;
+use crate::query::RaftRole;
 use crate::query::storage::PageRef;
 use crate::{TermId, ViewKind};
 use serde::{Deserialize, Serialize};
@@ -90,6 +91,16 @@ pub struct Selected {
     pub selection: Selection,
     /// For a [`Selection::Write`] that the journal has: the write and its key.
     pub write: Option<(Write, String)>,
+    /// For a [`Selection::Revision`]: the key's version there, which is 0 for its deletion.
+    pub version: Option<i64>,
+    /// For a [`Selection::Member`]: its role.
+    pub role: Option<RaftRole>,
+}
+
+impl From<Selection> for Selected {
+    fn from(selection: Selection) -> Selected {
+        Selected { selection, write: None, version: None, role: None }
+    }
 }
 
 /// What a step is about. The page opens the view, makes the selections, and outlines `mark` or else the last of them.

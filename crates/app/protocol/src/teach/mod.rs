@@ -6,7 +6,7 @@
 pub mod table;
 
 use crate::Input;
-use crate::lesson::{Lang, LessonSummary, Line, Selected};
+use crate::lesson::{Lang, LessonSummary, Line, Recap, Selected, Variant};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -27,7 +27,16 @@ pub fn exercises(assignment: &str) -> Vec<(usize, &str)> {
 
 /// Returns an exercise's ID without parsing it, if a line of the usual form `id: NAME` gives it.
 pub fn exercise_id(exercise: &str) -> Option<&str> {
-    let value = exercise.lines().find_map(|line| line.strip_prefix("id:"))?.split_whitespace().next()?;
+    name_after(exercise, "id:")
+}
+
+/// Returns the ID of the lesson that a challenge ends, from a line of the form `follows: NAME`.
+pub fn followed_lesson(exercise: &str) -> Option<&str> {
+    name_after(exercise, "follows:")
+}
+
+fn name_after<'a>(exercise: &'a str, field: &str) -> Option<&'a str> {
+    let value = exercise.lines().find_map(|line| line.strip_prefix(field))?.split_whitespace().next()?;
     Some(value.trim_matches(['"', '\'']))
         .filter(|id| id.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'))
 }
@@ -116,6 +125,10 @@ pub enum Block {
     Option(u16, Line, bool),
     /// An action or a goal.
     Task(Line),
+    /// A task whose answer is a value, which needs a blank.
+    Value(Line),
+    /// The conditions that must stay true.
+    Keep(Vec<Line>),
     /// Room for the learner's notes.
     Notes,
     /// In the key: what to enter or to press, what to select, and the explanation.
@@ -124,6 +137,8 @@ pub enum Block {
     Explanation(Line),
     /// In the key: the step has no solution that works, or follows such a step.
     Unsolved,
+    /// In the key: the recap.
+    Recap(Recap),
 }
 
 /// A problem in an exercise.
@@ -150,6 +165,8 @@ pub enum Warning {
     SetupFailed,
     /// The same commands solve every variant, so the variables do not stop copying.
     SameSolution,
+    /// Printing a command's text and output with `echo` meets the goal.
+    MetByEcho,
 }
 
 impl fmt::Display for Problem {
@@ -170,7 +187,7 @@ pub struct Claim {
     pub hints: u16,
     /// Whether the solution was revealed.
     pub solution: bool,
-    /// Whether each goal was met.
+    /// Whether each goal was met. The unordered ones do not count while a keep condition is broken.
     pub goals: Vec<bool>,
     /// Whether the step was completed.
     pub done: bool,
@@ -257,8 +274,8 @@ pub struct Work {
 pub struct Replay {
     /// The index in [`MarkingSchemes::iter`] of the exercise used.
     pub exercise: usize,
-    /// See [`crate::host::Boot::learner`].
-    pub learner: Option<String>,
+    /// The variant that was solved.
+    pub variant: Variant,
     /// The name and value of each variable.
     pub variables: Vec<(String, String)>,
     pub outline: Outline,
@@ -270,7 +287,7 @@ pub struct Replay {
     pub actions: Vec<(u64, Input)>,
     /// The last event.
     pub end: u64,
-    /// The exercise's guidance for the first unmet goal of the last step reached; may be empty.
+    /// In the last step reached: what was lost, or else the guidance for the first unmet goal; may be empty.
     pub unmet: Line,
 }
 

@@ -125,8 +125,9 @@ pub enum Message {
     ShareLesson { boot: ByteBuf },
     /// The cluster cannot be shared, because it cannot be reproduced from its inputs.
     ShareUnavailable,
-    /// The stored progress of each exercise in the last [`Request::LoadProgress`].
-    Progress { lessons: Vec<Option<LessonProgress>>, running: Option<RunningLesson> },
+    /// The stored progress of each exercise in the last [`Request::LoadProgress`], and the IDs of all that were
+    /// finished in any version or variant.
+    Progress { lessons: Vec<Option<LessonProgress>>, finished: Vec<String>, running: Option<RunningLesson> },
     /// A progress file with `count` lessons was imported.
     ProgressImported { count: u32 },
     /// Something to report to the user. `detail` is untranslated, and may be empty.
@@ -245,6 +246,9 @@ pub struct RunningLesson {
     /// Its index in [`Request::LoadProgress`].
     #[cfg_attr(test, ts(optional))]
     pub index: Option<usize>,
+    /// The number of its practice variant.
+    #[cfg_attr(test, ts(optional))]
+    pub practice: Option<u16>,
     pub first_tries: Vec<FirstTry>,
     /// An earlier attempt got further, and remains the stored result.
     pub behind: bool,

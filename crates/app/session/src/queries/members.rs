@@ -97,7 +97,7 @@ fn cluster_id_mismatch(world: &World) -> Option<Outage> {
     })
 }
 
-pub(super) fn cluster(
+pub(crate) fn cluster(
     world: &World,
     selected: Option<&ApiServerSupervisor>,
     crashed: &BTreeMap<usize, Member>,

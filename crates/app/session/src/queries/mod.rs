@@ -11,7 +11,7 @@ mod files;
 pub(crate) mod keys;
 mod kms;
 pub mod manifest_completion;
-mod members;
+pub(crate) mod members;
 pub mod metrics;
 mod raft_messages;
 mod replication;

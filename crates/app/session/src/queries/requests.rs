@@ -44,6 +44,35 @@ pub struct LastCommand {
     pub program: Option<String>,
 }
 
+impl LastCommand {
+    /// Returns the last main request since the command was entered, or else the last auxiliary one.
+    /// A paginated list is represented by its first page.
+    ///
+    /// An external program does not mark its auxiliary requests and may never end, so it is represented by its first
+    /// write, or else its first read.
+    pub fn request(&self, world: &World) -> Option<TraceId> {
+        let (recorder, LastCommand { after, program }) = (world.sim().trace(), self);
+        let sent = |t: &&TraceRecord| {
+            let is_own = match &t.client {
+                Client::External(name) => {
+                    Some(name) == program.as_ref() && !is_discovery(t) && !renews_lease(t)
+                }
+                client => client.is_user() && program.is_none(),
+            };
+            is_own && t.spans.first().is_some_and(|span| span.passed)
+        };
+        if program.is_some() {
+            return recorder
+                .scan(*after, |all| all.filter(sent).min_by_key(|t| !t.request.is_write()).map(|t| t.id));
+        }
+        let last = |wanted: fn(&TraceRecord) -> bool| {
+            recorder.scan(*after, |all| all.rev().filter(sent).find(|t| wanted(t)).map(|t| t.id))
+        };
+        last(|t| !is_auxiliary(t) && !is_continuation(t))
+            .or_else(|| last(|t| outcome(t).is_some() && !is_discovery(t)))
+    }
+}
+
 /// The state that queries about requests read.
 pub struct RequestQueries<'a> {
     pub world: &'a World,
@@ -111,7 +140,7 @@ impl RequestQueries<'_> {
     pub fn now(&self) -> Now {
         let mut now = Now { holds: self.holds(), ..Now::default() };
         self.world.sim().trace().for_each(|t| now.open += u32::from(t.is_open()));
-        now.typed = self.typed_request().map(|trace| trace.0);
+        now.typed = self.last_command.and_then(|command| command.request(self.world)).map(|trace| trace.0);
         let Some(t) = self.still_followed() else { return now };
         let steps = steps::of(&t, self.world.sim().now());
         let mut latest = steps.passed.iter().rev();
@@ -124,33 +153,6 @@ impl RequestQueries<'_> {
         now.next = steps.next.map(|(stage, _)| stage);
         now.ended = steps.finished.then(|| outcome(&t).unwrap_or_default());
         now
-    }
-
-    /// Returns the last main request since the last command was entered, or else the last auxiliary one.
-    /// A paginated list is represented by its first page.
-    ///
-    /// An external program does not mark its auxiliary requests and may never end, so it is represented by its first
-    /// write, or else its first read.
-    fn typed_request(&self) -> Option<TraceId> {
-        let (recorder, LastCommand { after, program }) = (self.world.sim().trace(), self.last_command?);
-        let sent = |t: &&TraceRecord| {
-            let is_own = match &t.client {
-                Client::External(name) => {
-                    Some(name) == program.as_ref() && !is_discovery(t) && !renews_lease(t)
-                }
-                client => client.is_user() && program.is_none(),
-            };
-            is_own && t.spans.first().is_some_and(|span| span.passed)
-        };
-        if program.is_some() {
-            return recorder
-                .scan(*after, |all| all.filter(sent).min_by_key(|t| !t.request.is_write()).map(|t| t.id));
-        }
-        let last = |wanted: fn(&TraceRecord) -> bool| {
-            recorder.scan(*after, |all| all.rev().filter(sent).find(|t| wanted(t)).map(|t| t.id))
-        };
-        last(|t| !is_auxiliary(t) && !is_continuation(t))
-            .or_else(|| last(|t| outcome(t).is_some() && !is_discovery(t)))
     }
 
     /// Returns the latest events that were sent to a watch.

@@ -30,7 +30,7 @@ const OTHER_DOCUMENTS: [(&str, &str); 12] = [
         "kustomization",
         "imageTags includeSelectors includeTemplates namePrefix nameSuffix patches patchesJson6902 patchesStrategicMerge",
     ),
-    ("lesson", "actions goals predict.options predict.right steps"),
+    ("lesson", "actions goals keep predict.options predict.right steps"),
     ("OpenAPI", "components.schemas serverRelativeURL x-kubernetes-group-version-kind"),
     ("patch", "$patch op"),
     ("Table", "cells columnDefinitions rows"),

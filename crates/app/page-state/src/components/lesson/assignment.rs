@@ -1,6 +1,7 @@
 //! The assignments that a learner has opened, the one used last first.
 
 use protocol::host::Boot;
+use protocol::lesson::Variant;
 use serde::{Deserialize, Serialize};
 
 /// An exercise of an assignment.
@@ -42,7 +43,11 @@ impl Assignment {
     /// Returns the boot message of each exercise.
     pub fn boots(&self) -> impl Iterator<Item = Boot> {
         self.exercises.iter().map(|exercise| Boot {
-            learner: exercise.has_variables.then(|| self.learner.clone()),
+            variant: if exercise.has_variables {
+                Variant::Learner(self.learner.clone())
+            } else {
+                Variant::Default
+            },
             ..built_in(&exercise.text)
         })
     }
@@ -87,6 +92,9 @@ pub(crate) mod tests {
     fn only_an_exercise_with_variables_depends_on_the_name() {
         let named = Assignment { learner: "Ann".into(), ..of("aB") };
         assert_eq!([&of("ab"), &of("aB"), &named].map(Assignment::needs_name), [false, true, false]);
-        assert_eq!(named.boots().map(|boot| boot.learner).collect::<Vec<_>>(), [None, Some("Ann".into())]);
+        assert_eq!(
+            named.boots().map(|boot| boot.variant).collect::<Vec<_>>(),
+            [Variant::Default, Variant::Learner("Ann".into())]
+        );
     }
 }

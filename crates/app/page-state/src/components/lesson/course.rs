@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use protocol::host::Boot;
 use protocol::lesson::LessonSummary;
-use protocol::teach::exercises;
+use protocol::teach::{exercise_id, exercises, followed_lesson};
 pub use protocol::worker::{LessonProgress, RunningLesson};
 
 use crate::Ptr;
@@ -25,13 +25,45 @@ pub mod request {
     pub const OPENED: u32 = 1_000_000;
 }
 
+/// How far the learner has got in an exercise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standing {
+    /// No step is done.
+    New,
+    /// It can be resumed.
+    Started {
+        /// The step to resume at, from 1.
+        step: u16,
+        /// The number of steps.
+        of: u16,
+    },
+    /// All steps are done.
+    Finished,
+}
+
+/// A built-in lesson, by the indexes of its files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LessonFiles {
+    /// The guided steps, or an incident.
+    pub lesson: usize,
+    /// The challenge that ends it.
+    pub challenge: Option<usize>,
+}
+
+/// Returns the built-in lessons in the order of their numbers. A challenge's file is the one after its lesson's.
+pub fn lessons(files: &[String]) -> Vec<LessonFiles> {
+    let is_challenge = |index: &usize| files.get(*index).is_some_and(|text| followed_lesson(text).is_some());
+    let lesson = |lesson| LessonFiles { lesson, challenge: Some(lesson + 1).filter(is_challenge) };
+    (0..files.len()).filter(|index| !is_challenge(index)).map(lesson).collect()
+}
+
 /// The built-in lesson that the start screen offers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum NextLesson {
     /// The tour: no step of any lesson is done.
     #[default]
     First,
-    /// The lesson with this index.
+    /// The lesson with this number. The tour has 0.
     Continue(usize),
     /// None: all are finished.
     Finished,
@@ -39,14 +71,13 @@ pub enum NextLesson {
 
 impl NextLesson {
     /// Returns the furthest lesson that has been started. If that is finished, returns the next one that is not.
-    fn of(progress: &[Option<LessonProgress>]) -> NextLesson {
-        let Some(furthest) = progress.iter().rposition(|p| p.as_ref().is_some_and(|p| p.done > 0)) else {
+    fn of(lessons: &[Standing]) -> NextLesson {
+        let Some(furthest) = lessons.iter().rposition(|standing| *standing != Standing::New) else {
             return NextLesson::First;
         };
-        let is_open = |index: &usize| progress[*index].as_ref().is_none_or(|p| p.done < p.steps);
-        (furthest..progress.len())
+        (furthest..lessons.len())
             .chain(0..furthest)
-            .find(is_open)
+            .find(|number| lessons[*number] != Standing::Finished)
             .map_or(NextLesson::Finished, NextLesson::Continue)
     }
 
@@ -83,6 +114,8 @@ pub struct Course {
     pub opened: Option<Ptr<String>>,
     /// The progress of each of [`Course::boots`].
     pub progress: Ptr<Vec<Option<LessonProgress>>>,
+    /// The IDs of the exercises that were finished in any version or variant.
+    pub finished: Ptr<Vec<String>>,
     /// Derived from the progress. Until that is loaded, it is the value of the last visit.
     pub next_lesson: NextLesson,
     /// The lesson that the learner is taking.
@@ -106,7 +139,14 @@ pub enum CourseAction {
     /// Starts or ends the validation of a link or file.
     Opened(Option<String>),
     /// The worker has reported the stored progress.
-    Progress(Vec<Option<LessonProgress>>, Option<RunningLesson>),
+    Progress {
+        /// See [`Course::progress`].
+        lessons: Vec<Option<LessonProgress>>,
+        /// See [`Course::finished`].
+        finished: Vec<String>,
+        /// See [`Course::running`].
+        running: Option<RunningLesson>,
+    },
     /// Restores [`Course::next_lesson`] from the last visit.
     NextLesson(NextLesson),
     /// Sets [`Course::imported`].
@@ -129,8 +169,10 @@ pub fn documents(text: &str) -> Vec<String> {
 pub enum Next {
     /// The exercise with this index.
     Exercise(Assignment, usize),
-    /// The built-in lesson with this index.
+    /// The built-in lesson whose file has this index.
     Lesson(usize),
+    /// The challenge that ends the lesson, by the index of its file.
+    Challenge(usize),
 }
 
 impl Course {
@@ -151,14 +193,39 @@ impl Course {
             }
             CourseAction::Imported(count) => self.imported = Some(count),
             CourseAction::NextLesson(next) => self.next_lesson = next,
-            CourseAction::Progress(all, running) => {
+            CourseAction::Progress { lessons: all, finished, running } => {
+                (self.progress, self.finished, self.running) = (Ptr::new(all), Ptr::new(finished), running);
                 // A report can be for an earlier list of files.
-                if !self.built_in.is_empty() && all.len() == self.assigned().count() + self.built_in.len() {
-                    self.next_lesson = NextLesson::of(&all[self.assigned().count()..]);
+                if !self.built_in.is_empty()
+                    && self.progress.len() == self.assigned().count() + self.built_in.len()
+                {
+                    let standing = |files: LessonFiles| self.built_in_standing(files.lesson);
+                    self.next_lesson = NextLesson::of(
+                        &lessons(&self.built_in).into_iter().map(standing).collect::<Vec<_>>(),
+                    );
                 }
-                (self.progress, self.running) = (Ptr::new(all), running);
             }
         }
+    }
+
+    /// Returns how far the learner has got in the one of [`Course::boots`] with this index.
+    pub fn standing(&self, index: usize) -> Standing {
+        match self.progress.get(index).and_then(Option::as_ref) {
+            Some(progress) if progress.done >= progress.steps => Standing::Finished,
+            Some(progress) if progress.done > 0 => {
+                Standing::Started { step: progress.done + 1, of: progress.steps }
+            }
+            _ => Standing::New,
+        }
+    }
+
+    /// Like [`Course::standing`], for a built-in file. It stays finished when an update changes it.
+    pub fn built_in_standing(&self, index: usize) -> Standing {
+        let id = self.built_in.get(index).and_then(|text| exercise_id(text));
+        if self.finished.iter().any(|finished| Some(finished.as_str()) == id) {
+            return Standing::Finished;
+        }
+        self.standing(self.assigned().count() + index)
     }
 
     pub(crate) fn add_summary(&mut self, request: u32, summary: Result<LessonSummary, String>) {
@@ -192,16 +259,23 @@ impl Course {
         all.nth(self.running.as_ref()?.index?)
     }
 
-    /// Returns what follows the running lesson in its assignment or in the course.
-    pub fn next(&self) -> Option<Next> {
+    /// Returns the index of the built-in file with the running lesson's `id`, unless that is in an assignment.
+    pub fn running_built_in(&self, id: &str) -> Option<usize> {
+        self.running.as_ref().filter(|_| self.position().is_none())?;
+        self.built_in.iter().position(|text| exercise_id(text) == Some(id))
+    }
+
+    /// Returns what follows the running lesson, which has this ID, in its assignment or in the course.
+    pub fn next(&self, id: &str) -> Option<Next> {
         if let Some((assignment, index)) = self.position() {
             return assignment
                 .exercises
                 .get(index + 1)
                 .map(|_| Next::Exercise(assignment.clone(), index + 1));
         }
-        let index = self.running.as_ref()?.index? + 1 - self.assigned().count();
-        (index < self.built_in.len()).then_some(Next::Lesson(index))
+        let index = self.running_built_in(id)? + 1;
+        let is_challenge = followed_lesson(self.built_in.get(index)?).is_some();
+        Some(if is_challenge { Next::Challenge(index) } else { Next::Lesson(index) })
     }
 
     /// Returns the exercises of the opened file, or the notice that rejects it, once the engine has parsed them.
@@ -238,7 +312,11 @@ mod tests {
                 ..Course::default()
             };
             let progress = done.iter().map(|&done| Some(LessonProgress { done, steps: 5 }));
-            course.apply(CourseAction::Progress(progress.collect(), None));
+            course.apply(CourseAction::Progress {
+                lessons: progress.collect(),
+                finished: Vec::new(),
+                running: None,
+            });
             NextLesson::from_pref(&course.next_lesson.to_pref())
         };
         assert_eq!(next(&[3, 0, 0, 0]), NextLesson::First, "the assignment does not count");
@@ -249,20 +327,43 @@ mod tests {
         assert_eq!(next(&[0]), NextLesson::Continue(9), "the lessons are not in the report");
     }
 
+    /// Returns a course with the lessons `c`, which the challenge `x` ends, and `d`.
+    fn course() -> Course {
+        let files = ["id: c", "id: x\nfollows: c", "id: d"];
+        Course { built_in: Ptr::new(files.map(String::from).into()), ..Course::default() }
+    }
+
     #[test]
-    fn an_assignment_does_not_continue_into_the_course() {
-        let next = |index| {
+    fn a_lesson_stays_finished_when_it_changes_and_its_challenge_can_be_skipped() {
+        let mut course = course();
+        course.apply(CourseAction::Progress {
+            lessons: vec![None; 3],
+            finished: vec!["c".into()],
+            running: None,
+        });
+        assert_eq!([0, 1].map(|index| course.built_in_standing(index)), [Standing::Finished, Standing::New]);
+        assert_eq!(course.next_lesson, NextLesson::Continue(1));
+        assert_eq!(lessons(&course.built_in)[1], LessonFiles { lesson: 2, challenge: None });
+    }
+
+    #[test]
+    fn a_lesson_continues_with_its_challenge_and_an_assignment_not_into_the_course() {
+        let next = |(index, id)| {
             let course = Course {
-                assignments: Ptr::new(vec![of("e"), of("ab")]),
-                built_in: Ptr::new(vec!["c".into(), "d".into()]),
-                running: Some(RunningLesson { index: Some(index), ..RunningLesson::default() }),
-                ..Course::default()
+                assignments: Ptr::new(vec![of("e"), of("ac")]),
+                running: Some(RunningLesson { index, ..RunningLesson::default() }),
+                ..course()
             };
-            course.next()
+            course.next(id)
         };
         assert_eq!(
-            [0, 1, 2, 3, 4].map(next),
-            [None, Some(Next::Exercise(of("ab"), 1)), None, Some(Next::Lesson(1)), None]
+            [(Some(0), "e"), (Some(1), "a"), (Some(2), "c")].map(next),
+            [None, Some(Next::Exercise(of("ac"), 1)), None]
+        );
+        // A practice variant is not among the listed exercises.
+        assert_eq!(
+            [(Some(3), "c"), (None, "x"), (Some(5), "d")].map(next),
+            [Some(Next::Challenge(1)), Some(Next::Lesson(2)), None]
         );
     }
 }

@@ -1,13 +1,13 @@
-//! What the lesson panel shows: the step being read, its one button, and the summary at the end.
+//! What the lesson panel shows: the step being read, its one button, and the outcome at the end.
 
-use i18n::{Msg, msg};
 use protocol::lesson::{
-    Action, ActionKind, ActionStatus, Evidence, Lesson, Line, Mark, Miss, Part, SelectionKind, Step,
+    Action, ActionKind, ActionStatus, Evidence, Lesson, LessonAction, Mark, Miss, Part, Position,
+    SelectionKind, Step,
 };
 use protocol::teach::FirstTry;
-use protocol::{Input, TermId};
+use protocol::{Input, TermId, ViewKind};
 
-use crate::frame::{LessonNeeds, NARROW, Tab};
+use crate::frame::{LessonNeeds, NARROW, Tab, transport};
 use crate::session::Session;
 use crate::view::View;
 use crate::views::sizing::{Interruption, Status};
@@ -15,13 +15,21 @@ use crate::views::sizing::{Interruption, Status};
 /// The height of a window that has room for a phase's summary and the terminal, in px.
 const SUMMARY_AND_TERMINAL: i32 = 860;
 
-/// Returns the index of the step being read. One past the last step is the summary of a finished lesson.
+/// Returns the index of the step being read. One past the last step is the recap.
 pub fn reading(lesson: &Lesson, view: &View) -> usize {
     let last = lesson.steps.len().saturating_sub(1);
     match &view.lesson_step {
-        Some((id, index)) if *id == lesson.about.id => (*index).min(last + usize::from(lesson.done)),
+        Some((id, index)) if *id == lesson.about.id => {
+            (*index).min(last + usize::from(lesson.done || lesson.recap.is_some()))
+        }
         _ => last,
     }
+}
+
+/// Returns the index of the step that an attempt is at in an earlier position.
+pub fn step_at(lesson: &Lesson, position: Position) -> usize {
+    let has_started = |step: &Step| (step.event, step.inputs) <= (position.event, position.inputs);
+    lesson.steps.iter().rposition(has_started).unwrap_or(0)
 }
 
 /// Returns what a step needs of the frame.
@@ -41,7 +49,7 @@ pub fn needs(step: &Step) -> LessonNeeds {
         selects,
         two_terminals: any(|kind| matches!(kind, ActionKind::Run { terminal: 2, .. })),
         transport: step.stop.is_some() || matches!(current, Some(ActionKind::Step(_))),
-        terminal_first: in_terminal || current == Some(&ActionKind::Goal),
+        terminal_first: in_terminal || matches!(current, Some(ActionKind::Goal | ActionKind::Enter)),
         finds_key: any(|kind| *kind == ActionKind::Find(SelectionKind::Key)),
         file: step.actions.iter().flat_map(|a| &a.view).chain(&step.view).any(|view| !view.open.is_empty()),
     }
@@ -118,6 +126,8 @@ pub enum Offer {
     Interrupt(TermId),
     /// Sends the control's inputs.
     Control(Vec<Input>),
+    /// Starts the clock.
+    Play,
     /// Moves to the next phase.
     Next,
     /// Lets virtual time pass faster until the action is met.
@@ -140,59 +150,75 @@ impl Offer {
             ActionKind::Control(inputs) if !inputs.is_empty() => Offer::Control(inputs.clone()),
             ActionKind::Step(_) => Offer::Next,
             ActionKind::Wait => Offer::SpeedUp,
+            ActionKind::Play => Offer::Play,
             _ => return None,
         })
     }
 }
 
-/// The figures of a finished lesson, each as a count and its maximum.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Summary<'a> {
-    /// The ID, label and figures of each row. Rows with a maximum of 0 are left out.
-    pub rows: Vec<(&'static str, Msg, usize, usize)>,
-    /// The questions whose first answer was wrong, with that answer and the right one.
-    pub missed: Vec<[&'a Line; 3]>,
+/// How a step's sequence is shown again.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Replay {
+    /// By going back to this position and sending these inputs again.
+    Rerun(Position, Vec<Input>),
+    /// By playing the request or the writes on screen from their start.
+    Playback,
 }
 
-impl Summary<'_> {
-    /// Summarizes a lesson. `recorded` includes the tries that were rewound.
-    pub fn of<'a>(lesson: &'a Lesson, recorded: &[FirstTry]) -> Summary<'a> {
+impl Replay {
+    /// Returns how to replay the step with this index, unless there is nothing to replay or it would undo later work.
+    pub fn of(lesson: &Lesson, index: usize, session: &Session, view: &View) -> Option<Replay> {
+        let step = lesson.steps.get(index).filter(|step| step.is_sequence && has_progress(step))?;
+        match view.view_kind {
+            ViewKind::Overview => session.trace().map(|_| Replay::Playback),
+            ViewKind::Changes => transport::write_cursor(view).map(|_| Replay::Playback),
+            _ if lesson.steps[index + 1..].iter().any(has_progress) => None,
+            _ => step.replay.clone().map(|(position, inputs)| Replay::Rerun(position, inputs)),
+        }
+    }
+
+    /// Reports whether its inputs start a wait, which is worth watching at a higher speed.
+    pub fn is_wait(&self) -> bool {
+        matches!(self, Replay::Rerun(_, inputs) if matches!(inputs[..], [Input::Lesson(LessonAction::Play { .. })]))
+    }
+}
+
+/// The heading of the last screen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// Guided steps are done.
+    Completed,
+    /// A challenge was left unsolved.
+    Skipped,
+    /// A challenge was solved with this many hints.
+    Solved(u16),
+    /// A challenge was solved after its solution was shown.
+    SolutionShown,
+}
+
+impl Outcome {
+    /// Returns the outcome of a lesson. `recorded` includes the help of the tries that were undone.
+    pub fn of(lesson: &Lesson, recorded: &[FirstTry]) -> Outcome {
         let steps = || {
-            lesson.steps.iter().enumerate().map(|(i, s)| (s, recorded.get(i).cloned().unwrap_or_default()))
+            lesson
+                .steps
+                .iter()
+                .enumerate()
+                .map(|(i, s)| (s.help, recorded.get(i).cloned().unwrap_or_default()))
         };
-        let questions =
-            || steps().filter_map(|(s, first)| s.predict.as_ref().map(|p| (p, first.answer.or(p.answer))));
-        let missed = questions().filter(|(p, answer)| p.right != *answer).filter_map(|(p, answer)| {
-            let option = |n: Option<u16>| p.options.get(usize::from(n?).checked_sub(1)?);
-            Some([&p.question, option(answer)?, option(p.right)?])
-        });
-        let missed: Vec<_> = missed.collect();
-        let sum = |count: fn(&Step, &FirstTry) -> u16| {
-            steps().map(|(s, first)| usize::from(count(s, &first))).sum()
-        };
-        let rows = [
-            ("answers", msg::LESSON_SUMMARY_ANSWERS, questions().count() - missed.len(), questions().count()),
-            (
-                "hints",
-                msg::LESSON_SUMMARY_HINTS,
-                sum(|s, first| first.hints.max(s.help.hints_used)),
-                sum(|s, _| s.help.hints),
-            ),
-            (
-                "solutions",
-                msg::LESSON_SUMMARY_SOLUTIONS,
-                sum(|s, first| (first.solution || s.help.solution_used).into()),
-                sum(|s, _| s.help.has_solution.into()),
-            ),
-        ];
-        Summary { rows: rows.into_iter().filter(|(.., all)| *all > 0).collect(), missed }
+        match (lesson.about.is_challenge, lesson.done) {
+            (false, _) => Outcome::Completed,
+            (true, false) => Outcome::Skipped,
+            _ if steps().any(|(help, first)| help.solution_used || first.solution) => Outcome::SolutionShown,
+            _ => Outcome::Solved(steps().map(|(help, first)| help.hints_used.max(first.hints)).sum()),
+        }
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::lesson::{Predict, Run};
+    use protocol::lesson::Help;
 
     #[test]
     fn a_busy_terminal_is_never_typed_into() {
@@ -201,7 +227,10 @@ mod tests {
             let (text, unmet, error, status) = (Vec::new(), Vec::new(), String::new(), ActionStatus::Current);
             let mut session = Session::default();
             session.terminals.running.extend(running.map(|line| (1, (line.to_owned(), 0))));
-            Offer::of(&Action { text, kind, status, view: None, miss: None, unmet, error }, &session)
+            Offer::of(
+                &Action { text, kind, status, view: None, miss: None, unmet, error, now: None, show: None },
+                &session,
+            )
         };
         assert_eq!(offer(None), Some(Offer::Run(1, "sleep 60".into())));
         assert_eq!(offer(Some("sleep  60")), Some(Offer::SpeedUp));
@@ -235,17 +264,16 @@ mod tests {
     }
 
     #[test]
-    fn the_summary_counts_the_first_answer() {
-        let options = ["a", "b"].map(|text| vec![Run::Text(text.into())]);
-        let predict =
-            Predict { options: options.to_vec(), answer: Some(2), right: Some(2), ..Predict::default() };
-        let lesson =
-            Lesson { steps: vec![Step { predict: Some(predict), ..Step::default() }], ..Lesson::default() };
-        assert_eq!(Summary::of(&lesson, &[]).rows, [("answers", msg::LESSON_SUMMARY_ANSWERS, 1, 1)]);
-        let summary = Summary::of(&lesson, &[FirstTry { answer: Some(1), ..FirstTry::default() }]);
+    fn a_restart_does_not_forget_the_help_that_was_used() {
+        let step = Step { help: Help { hints_used: 1, ..Help::default() }, ..Step::default() };
+        let mut lesson = Lesson { steps: vec![step], done: true, ..Lesson::default() };
+        assert_eq!(Outcome::of(&lesson, &[]), Outcome::Completed);
+        lesson.about.is_challenge = true;
+        let outcome = |hints, solution| Outcome::of(&lesson, &[FirstTry { answer: None, hints, solution }]);
         assert_eq!(
-            (summary.rows[0], &summary.missed[0][1..]),
-            (("answers", msg::LESSON_SUMMARY_ANSWERS, 0, 1), &[&options[0], &options[1]][..])
+            [outcome(0, false), outcome(3, false), outcome(3, true)],
+            [Outcome::Solved(1), Outcome::Solved(3), Outcome::SolutionShown]
         );
+        assert_eq!(Outcome::of(&Lesson { done: false, ..lesson }, &[]), Outcome::Skipped);
     }
 }

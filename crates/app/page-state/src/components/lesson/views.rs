@@ -1,13 +1,14 @@
 //! Connects a lesson to the views: what a step opens, and what the learner has selected.
 
 use protocol::ViewKind;
-use protocol::lesson::{KeysTab, Selection, ViewSelection, ViewTab};
+use protocol::lesson::{KeysTab, Selection, SelectionKind, ViewSelection, ViewTab};
+use protocol::query::Path;
 use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
 
 use crate::components::files::rules::abbreviate;
 use crate::frame::{FrameAction, Tab};
-use crate::stepper::{Position, StepperAction};
+use crate::stepper::{Position, Screen, StepperAction};
 use crate::view::{View, ViewAction};
 use crate::views::bytes::{BytesAction, Subject};
 use crate::views::changes::ChangesAction;
@@ -29,6 +30,22 @@ pub enum Pick {
 }
 
 impl View {
+    /// Returns the item of this kind that the user has selected, and could confirm as an answer. `field` is the field
+    /// that was selected last.
+    pub fn selected(&self, kind: SelectionKind, path: &Path, field: Option<&str>) -> Option<Selection> {
+        let selection = match (kind, self.picked.as_deref(), self.stepper.cursor(path).screen) {
+            (SelectionKind::Field, ..) => Selection::Field(field?.to_owned()),
+            // Looking through a key's history leaves the key selected.
+            (SelectionKind::Key, Some(Pick::Item(Selection::Revision { key, .. })), _) => {
+                Selection::Key(key.clone())
+            }
+            (_, Some(Pick::Item(selection)), _) => selection.clone(),
+            (_, Some(Pick::Move), Screen::Phase(phase)) => Selection::Phase(phase),
+            _ => return None,
+        };
+        (selection.kind() == kind).then_some(selection)
+    }
+
     /// Returns what an action selects, if it is a selection that a find action can ask for.
     pub(crate) fn pick(&self, action: &ViewAction) -> Option<Pick> {
         let text = |key: &[u8]| String::from_utf8_lossy(key).into_owned();
@@ -151,6 +168,18 @@ mod tests {
         let stage =
             ViewSelection { view: Some(ViewKind::Keys), key: "/a".into(), ..ViewSelection::default() };
         assert_eq!(picked(vec![key(), ViewAction::Lesson(Box::new(stage), vec![revision])]), None);
+    }
+
+    #[test]
+    fn a_key_stays_selected_while_its_history_is_read() {
+        let clicks = [KeysAction::Select(Some(b"/a"[..].into())), KeysAction::Revision(Some(3))];
+        let view =
+            clicks.into_iter().map(ViewAction::Keys).fold(Rc::new(View::new("", "")), Reducible::reduce);
+        let selected = |kind| view.selected(kind, &Path::default(), None);
+        assert_eq!(
+            [SelectionKind::Key, SelectionKind::Member].map(selected),
+            [Some(Selection::Key("/a".into())), None]
+        );
     }
 
     #[test]

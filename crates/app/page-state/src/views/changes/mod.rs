@@ -43,6 +43,11 @@ impl ChangesSelection {
         self.latest.is_none()
     }
 
+    /// Reports whether the view shows the writes of a command other than the one with this ID.
+    pub fn shows_another_command(&self, id: u64) -> bool {
+        matches!(self.shown, Some(Scope::Command(shown)) if shown != id)
+    }
+
     /// Applies an action.
     pub fn apply(&mut self, action: ChangesAction) {
         let selection = &mut self.selection;

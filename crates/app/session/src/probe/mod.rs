@@ -1,23 +1,27 @@
 //! Reads keys, objects, members and requests for lesson goals. Reads have no side effects, not even on
 //! metrics.
 
+mod requests;
+
+pub use requests::{RangeSummary, RequestSummary};
+
 use crate::queries::storage;
 use crate::store;
-use apimachinery::errors::qualified;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World, home_path};
 use etcd_server::{MemberInfo, backend};
-use explain::request_trace::{full_target, info, outcome, server};
 use mvcc::{Backend, Bucket, BucketKey, Store};
 use prost::Message;
 use raft::StateRole;
-use sim::TraceRecord;
-use std::collections::BTreeSet;
+use sim::Process;
 use std::rc::Rc;
-use trace::{Attribute, Client, ReadSource, RowLocation, Stage, find};
+use trace::RowLocation;
 use wire::etcdserverpb::{AlarmMember, AlarmType};
 use wire::mvccpb::KeyValue;
+
+/// The error of a read while every etcd member is stopped.
+pub const NO_MEMBER: &str = "no etcd member runs";
 
 /// A stored key.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,15 +38,18 @@ pub struct StoredKey {
     pub key_id: String,
 }
 
+/// Returns the provider and the key name in `k8s:enc:PROVIDER:v1:KEY:`. Both are empty for plaintext.
+pub fn parse_prefix(value: &[u8]) -> (String, String) {
+    let mut words = value.strip_prefix(b"k8s:enc:").unwrap_or_default().splitn(4, |b| *b == b':');
+    let mut word = || String::from_utf8_lossy(words.next().unwrap_or_default()).into_owned();
+    let (provider, _version, key_name) = (word(), word(), word());
+    (provider, key_name)
+}
+
 impl StoredKey {
     fn new(kv: Rc<KeyValue>) -> StoredKey {
         let v = &kv.value;
-        // k8s:enc:PROVIDER:v1:KEY:
-        let mut words = v.strip_prefix(b"k8s:enc:").unwrap_or_default().splitn(4, |b| *b == b':');
-        let mut word = || String::from_utf8_lossy(words.next().unwrap_or_default()).into_owned();
-        let provider = word();
-        let _version = word();
-        let key_name = if provider.is_empty() { String::new() } else { word() };
+        let (provider, key_name) = parse_prefix(v);
         let form = match v {
             v if v.starts_with(b"k8s\0") => "protobuf",
             v if v.starts_with(inspect::CBOR_PREFIX) => "cbor",
@@ -51,54 +58,6 @@ impl StoredKey {
         };
         let key_id = encryption::layout(v).key_id.unwrap_or_default();
         StoredKey { form, provider, key_name, key_id, kv }
-    }
-}
-
-/// A request and its progress.
-#[derive(Clone, Debug)]
-pub struct RequestSummary {
-    /// The trace ID; later requests have higher ones.
-    pub trace: u64,
-    /// The sender.
-    pub client: Client,
-    /// The process of the API server that received it, or empty.
-    pub server: String,
-    /// The HTTP method or the etcdctl command.
-    pub verb: String,
-    /// The path and query, or the etcdctl operands.
-    pub target: String,
-    /// The qualified resource, such as `deployments.apps`; empty for a non-resource URL.
-    pub resource: String,
-    /// The object name in the URL, if there is one.
-    pub name: String,
-    /// The HTTP status code; 0 until there is a response.
-    pub code: u16,
-    /// The reason of a failure `Status`, or the HTTP reason phrase on success.
-    pub reason: String,
-    /// The stages passed so far, in start order.
-    pub stages: Vec<Stage>,
-    /// The component that served a read.
-    pub source: Option<ReadSource>,
-    /// Whether all spans have ended.
-    pub ended: bool,
-}
-
-fn summarize(t: &TraceRecord) -> RequestSummary {
-    let (info, outcome) = (info(t), outcome(t).unwrap_or_default());
-    let mut routes = t.spans_of(Stage::Route).rev();
-    RequestSummary {
-        trace: t.id.0,
-        client: t.client.clone(),
-        server: server(t).unwrap_or_default().to_owned(),
-        verb: t.request.verb().to_owned(),
-        target: full_target(t),
-        resource: info.map(|info| qualified(&info.group, &info.resource)).unwrap_or_default(),
-        name: info.map(|info| info.name.clone()).unwrap_or_default(),
-        code: outcome.code,
-        reason: outcome.reason,
-        stages: t.spans.iter().filter(|span| span.passed).filter_map(|span| span.stage).collect(),
-        source: routes.find_map(|span| find!(span.attributes, Attribute::Served { source, .. } => *source)),
-        ended: !t.is_open(),
     }
 }
 
@@ -122,6 +81,17 @@ pub struct MemberState {
     pub db_size: (u64, u64),
     /// Its quota in bytes.
     pub quota: Option<u64>,
+}
+
+/// The state of an API server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ApiServerState {
+    /// The process name, such as `kube-apiserver-2`.
+    pub name: String,
+    /// Whether it is ready and not paused.
+    pub is_ready: bool,
+    /// The EncryptionConfiguration that it has loaded, which is empty without one; `None` while it is stopped.
+    pub encryption: Option<String>,
 }
 
 /// Read-only access to the state of a cluster.
@@ -150,6 +120,12 @@ impl Probe<'_> {
         self.world.member_indexes().into_iter().map(member).collect()
     }
 
+    /// Returns a member's role, as the Raft view shows it.
+    pub fn role(&self, member: &str) -> Option<protocol::query::RaftRole> {
+        let members = crate::queries::members::cluster(self.world, None, &Default::default()).members;
+        members.into_iter().find(|other| other.name == member).map(|member| member.role)
+    }
+
     /// Returns a metric of a member or an API server, summed over its labels, or why there is none.
     pub fn metric(&self, process: &str, name: &str) -> Result<f64, String> {
         crate::queries::metrics::current(self.world, process, name)
@@ -169,12 +145,15 @@ impl Probe<'_> {
         self.with_backend(members).unwrap_or_default()
     }
 
-    /// Returns the names of the active alarms, one for each member that raised it.
-    pub fn alarms(&self) -> Vec<&'static str> {
-        let name = |key: &[u8]| match AlarmMember::decode(key).ok()?.alarm() {
-            AlarmType::None => None,
-            AlarmType::NoSpace => Some("NOSPACE"),
-            AlarmType::Corrupt => Some("CORRUPT"),
+    /// Returns the name of each active alarm, with the ID of the member that raised it.
+    pub fn alarms(&self) -> Vec<(&'static str, u64)> {
+        let name = |key: &[u8]| {
+            let raised = AlarmMember::decode(key).ok()?;
+            match raised.alarm() {
+                AlarmType::None => None,
+                AlarmType::NoSpace => Some(("NOSPACE", raised.member_id)),
+                AlarmType::Corrupt => Some(("CORRUPT", raised.member_id)),
+            }
         };
         let alarms = |b: &Backend| b.bucket(Bucket::Alarm).filter_map(|(key, _)| name(key)).collect();
         self.with_backend(alarms).unwrap_or_default()
@@ -198,12 +177,55 @@ impl Probe<'_> {
         self.world.files().read(&home_path(path)).ok()
     }
 
-    /// Returns the name of each API server, and whether it is ready and not paused.
-    pub fn apiservers(&self) -> Vec<(String, bool)> {
-        let ready = |s: &ApiServerSupervisor| {
-            s.with_server(|server| server.ready()) == Some(true) && !s.process().paused()
+    /// Returns the state of each API server.
+    pub fn apiservers(&self) -> Vec<ApiServerState> {
+        let state = |s: &ApiServerSupervisor| ApiServerState {
+            name: s.instance().name(),
+            is_ready: s.with_server(|server| server.ready()) == Some(true) && !s.process().paused(),
+            encryption: s.with_server(|server| server.encryption_config()),
         };
-        self.world.apiservers().iter().map(|s| (s.instance().name(), ready(s))).collect()
+        self.world.apiservers().iter().map(state).collect()
+    }
+
+    /// Returns the prefixes that a running API server can read for a resource, such as `secrets`. The first is the one
+    /// that it writes, and an empty one means plaintext.
+    ///
+    /// # Errors
+    /// See [`Probe::object`].
+    pub fn prefixes(&self, resource: &str, server: Option<&str>) -> Result<Vec<String>, String> {
+        self.with_registry(resource, server, |r| Ok(r.storage.store.transformer().prefixes()))
+    }
+
+    /// Returns the members, the API servers, the KMS plugin, the controllers and the kubelets.
+    pub fn processes(&self) -> Vec<Process> {
+        let world = self.world;
+        let mut all: Vec<Process> =
+            world.member_indexes().into_iter().map(|i| world.etcd().process(i).clone()).collect();
+        all.extend(world.apiservers().iter().map(|server| server.process().clone()));
+        all.extend(world.kms_plugin().map(|plugin| plugin.process().clone()));
+        if let Some(controllers) = world.controllers() {
+            all.extend(controllers.names().into_iter().filter_map(|name| controllers.process(&name)));
+        }
+        all
+    }
+
+    /// Returns the node and the name of each Pod that has a running container, whatever the API says of it.
+    ///
+    /// # Errors
+    /// Fails if a kubelet has not listed its Pods yet.
+    pub fn running_pods(&self) -> Result<Vec<(String, String)>, String> {
+        let mut all = Vec::new();
+        for node in self.world.controllers().map(controllers::Controllers::nodes).unwrap_or_default() {
+            let pods =
+                node.runtime.running_pods().ok_or(format!("the Pods of {} are not known", node.name))?;
+            all.extend(pods.into_iter().map(|pod| (node.name.clone(), pod)));
+        }
+        Ok(all)
+    }
+
+    /// Returns whose store the other methods read, and whether it has the latest writes.
+    pub fn source(&self) -> protocol::query::DataSource {
+        explain::source::of(self.world)
     }
 
     /// Returns the current and the compacted revision (0 for none) of the most up-to-date member.
@@ -222,7 +244,7 @@ impl Probe<'_> {
             }
             Ok(store::get(s, key.as_bytes(), revision)?.map(StoredKey::new))
         };
-        self.world.with_store(read).unwrap_or_else(|| Err("no etcd member runs".to_owned()))
+        self.world.with_store(read).unwrap_or_else(|| Err(NO_MEMBER.to_owned()))
     }
 
     /// Reports whether the key exists in any uncompacted revision.
@@ -303,7 +325,7 @@ impl Probe<'_> {
             let found = self
                 .world
                 .with_store(|s| store::list(s, &r.storage.store.etcd_key(&r.root(namespace))))
-                .unwrap_or_default();
+                .ok_or(NO_MEMBER)?;
             found.iter().map(|kv| object(r, kv)).collect()
         })
     }
@@ -332,19 +354,6 @@ impl Probe<'_> {
     /// Reports whether a file exists. `~/` is the home directory.
     pub fn has_file(&self, path: &str) -> bool {
         self.world.files().read(&cluster::home_path(path)).is_ok()
-    }
-
-    /// Lists the requests newer than trace `after` and those in `open`, oldest first. `users_only` selects
-    /// kubectl and curl.
-    pub fn requests(&self, after: u64, open: &BTreeSet<u64>, users_only: bool) -> Vec<RequestSummary> {
-        let mut out = Vec::new();
-        self.world.sim().trace().for_each(|t| {
-            let from_user = matches!(t.client, Client::Kubectl | Client::Terminal(_));
-            if (t.id.0 > after || open.contains(&t.id.0)) && (!users_only || from_user) {
-                out.push(summarize(t));
-            }
-        });
-        out
     }
 
     /// Returns the ID of the most recent trace.

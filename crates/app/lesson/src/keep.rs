@@ -1,0 +1,75 @@
+//! Keep conditions: what must stay true during a step, and which input broke it.
+
+use crate::goal_scope::{GoalScope, Verdict, reads_store};
+use crate::markup::Text;
+use crate::reader::Node;
+use cel::Program;
+use protocol::Input;
+use protocol::lesson::Position;
+
+/// An item of a step's `keep`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Keep {
+    /// The condition, as a statement.
+    pub text: Text,
+    pub cel: Program,
+    /// Says what was lost, while it is broken.
+    pub lost: Option<Text>,
+}
+
+impl Keep {
+    /// Parses an item. Reports a diagnostic and returns `None` if its expression is invalid.
+    pub fn parse(node: &Node) -> Option<Keep> {
+        node.allow_fields(&["text", "cel", "lost"]);
+        let (text, lost) = (node.get("text").required_text(), node.get("lost").required_if_strict().text());
+        Some(Keep { text, lost, cel: node.get("cel").program()? })
+    }
+
+    /// Returns all expressions.
+    pub fn programs(&self) -> impl Iterator<Item = &Program> {
+        self.lost.iter().chain([&self.text]).flat_map(Text::placeholders).chain([&self.cel])
+    }
+
+    /// Judges the condition. What a stale copy of the store lacks may exist elsewhere, so that is not a loss.
+    pub fn judge(&self, scope: &GoalScope) -> Verdict {
+        match scope.judge(&self.cel) {
+            Verdict::Fails(_) if reads_store(&self.cel) && !scope.is_store_current() => {
+                Verdict::Unknown("the running members may lack acknowledged writes".to_owned())
+            }
+            verdict => verdict,
+        }
+    }
+}
+
+/// The inputs that broke a keep condition, if any, and the position before them.
+pub type Cause = (Vec<Input>, Position);
+
+/// The latest judgement of a keep condition.
+#[derive(Clone, Debug, PartialEq)]
+pub struct KeepState {
+    pub verdict: Verdict,
+    /// What happened when it last stopped holding; `None` while it holds.
+    pub cause: Option<Cause>,
+    /// Whether it has held at any time in its step.
+    pub has_held: bool,
+}
+
+impl Default for KeepState {
+    fn default() -> KeepState {
+        KeepState { verdict: Verdict::Holds, cause: None, has_held: false }
+    }
+}
+
+impl KeepState {
+    /// Records a judgement. A condition that is unknown and then broken keeps the cause of the first, because nothing
+    /// shows that it still held in between.
+    pub fn update(&mut self, verdict: Verdict, cause: impl FnOnce() -> Cause) {
+        self.cause = (verdict != Verdict::Holds).then(|| self.cause.take().unwrap_or_else(cause));
+        self.has_held |= verdict == Verdict::Holds;
+        self.verdict = verdict;
+    }
+
+    pub fn is_broken(&self) -> bool {
+        matches!(self.verdict, Verdict::Fails(_))
+    }
+}

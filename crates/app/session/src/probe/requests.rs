@@ -1,0 +1,121 @@
+//! Summarizes traced requests for lesson goals.
+
+use super::Probe;
+use apimachinery::errors::qualified;
+use explain::request_trace::{full_target, info, outcome, server};
+use prost::Message;
+use protocol::query::Pipeline;
+use sim::TraceRecord;
+use std::collections::BTreeSet;
+use trace::{Attribute, Client, ReadSource, Request, Stage, find};
+use wire::etcdserverpb::{RangeRequest, RangeResponse};
+
+/// A request and its progress.
+#[derive(Clone, Debug)]
+pub struct RequestSummary {
+    /// The trace ID; later requests have higher ones.
+    pub trace: u64,
+    /// The sender.
+    pub client: Client,
+    /// The process of the API server that received it, or empty.
+    pub server: String,
+    /// The HTTP method or the etcdctl command.
+    pub verb: String,
+    /// The path and query, or the etcdctl operands.
+    pub target: String,
+    /// The qualified resource, such as `deployments.apps`; empty for a non-resource URL.
+    pub resource: String,
+    /// The object name in the URL, if there is one.
+    pub name: String,
+    /// The HTTP status code; 0 until there is a response.
+    pub code: u16,
+    /// The reason of a failure `Status`, or the HTTP reason phrase on success.
+    pub reason: String,
+    /// The stages passed so far, in start order.
+    pub stages: Vec<Stage>,
+    /// The component that served a read.
+    pub source: Option<ReadSource>,
+    /// The error message of the response, or the error with which the client gave up; empty otherwise.
+    pub message: String,
+    /// The sequence of phases that it takes.
+    pub pipeline: Pipeline,
+    /// Whether it only reads.
+    pub is_read: bool,
+    /// The command line of the program that sent it; empty for a component.
+    pub command: String,
+    /// For etcdctl: its last Range call.
+    pub range: Option<RangeSummary>,
+    /// Whether all spans have ended.
+    pub ended: bool,
+}
+
+/// A Range call of etcdctl.
+#[derive(Clone, Debug)]
+pub struct RangeSummary {
+    /// What it requested.
+    pub request: RangeRequest,
+    /// What it received; `None` until then, and after an error.
+    pub response: Option<RangeResponse>,
+}
+
+fn range(t: &TraceRecord) -> Option<RangeSummary> {
+    let call = t.spans_of(Stage::Etcdctl).next_back()?;
+    find!(call.attributes, Attribute::Etcdctl { method } => method.ends_with("/Range")).filter(|is| *is)?;
+    let response = t.spans_of(Stage::Response).next_back().and_then(|span| span.output());
+    Some(RangeSummary {
+        request: RangeRequest::decode(call.output()?.clone()).ok()?,
+        response: response.and_then(|bytes| RangeResponse::decode(bytes.clone()).ok()),
+    })
+}
+
+/// Reports whether a request leaves the cluster as it is.
+fn is_read(request: &Request) -> bool {
+    match request {
+        Request::Etcdctl { command, operands } => {
+            ["get", "watch", "endpoint"].contains(&command.as_str()) || operands == "list"
+        }
+        other => !other.is_write(),
+    }
+}
+
+fn summarize(t: &TraceRecord) -> RequestSummary {
+    let (info, outcome) = (info(t), outcome(t).unwrap_or_default());
+    let mut routes = t.spans_of(Stage::Route).rev();
+    RequestSummary {
+        trace: t.id.0,
+        client: t.client.clone(),
+        server: server(t).unwrap_or_default().to_owned(),
+        verb: t.request.verb().to_owned(),
+        target: full_target(t),
+        resource: info.map(|info| qualified(&info.group, &info.resource)).unwrap_or_default(),
+        name: info.map(|info| info.name.clone()).unwrap_or_default(),
+        code: outcome.code,
+        reason: outcome.reason,
+        stages: t.spans.iter().filter(|span| span.passed).filter_map(|span| span.stage).collect(),
+        source: routes.find_map(|span| find!(span.attributes, Attribute::Served { source, .. } => *source)),
+        message: outcome.message,
+        pipeline: explain::steps::pipeline(t),
+        is_read: is_read(&t.request),
+        command: t.command.as_deref().unwrap_or_default().to_owned(),
+        range: range(t),
+        ended: !t.is_open(),
+    }
+}
+
+impl Probe<'_> {
+    /// Lists the requests of the `wanted` clients that are newer than trace `after` or in `open`, oldest first.
+    pub fn requests(
+        &self,
+        after: u64,
+        open: &BTreeSet<u64>,
+        wanted: fn(&Client) -> bool,
+    ) -> Vec<RequestSummary> {
+        let mut out = Vec::new();
+        self.world.sim().trace().for_each(|t| {
+            if (t.id.0 > after || open.contains(&t.id.0)) && wanted(&t.client) {
+                out.push(summarize(t));
+            }
+        });
+        out
+    }
+}

@@ -1,0 +1,88 @@
+//! The two ways to give an answer: by confirming a selection, and by entering a value.
+
+use i18n::{T, msg, say};
+use protocol::lesson::{LessonAction, Selection, SelectionKind};
+use yew::prelude::*;
+
+use crate::actions::lesson;
+use crate::state::highlight::use_highlight;
+use crate::state::session::Session;
+use crate::state::view::View;
+use crate::ui::typed;
+
+#[derive(Properties, PartialEq)]
+pub struct ConfirmProps {
+    pub t: T,
+    /// Counted from 1.
+    pub step: u16,
+    /// What the action asks for.
+    pub kind: SelectionKind,
+    pub session: UseReducerHandle<Session>,
+    pub view: UseReducerHandle<View>,
+}
+
+/// Names what is selected, and sends it as the answer when the learner presses the button.
+#[component(Confirm)]
+pub fn confirm(ConfirmProps { t, step, kind, session, view }: &ConfirmProps) -> Html {
+    let (t, step, field) = (*t, *step, use_highlight().state.picked);
+    let selection = view.selected(*kind, &session.path, field.as_deref().map(|path| &**path));
+    let text = match selection.clone() {
+        None => t.s(msg::LESSON_PENDING_NONE).to_owned(),
+        // Only the engine can describe a write, and the view is showing it.
+        Some(Selection::Write(_)) => t.s(msg::LESSON_PENDING_WRITE).to_owned(),
+        Some(other) => say!(t, msg::LESSON_PENDING, item = i18n::lesson::selected(t, &other.into())),
+    };
+    let disabled = selection.is_none();
+    let onclick = move |_| {
+        selection
+            .iter()
+            .for_each(|selection| lesson::act(LessonAction::Select { step, selection: selection.clone() }))
+    };
+    html! {
+        <>
+            <p class="lab pending" data-cell="pending" aria-live="polite">{ text }</p>
+            <button class="btn primary" data-offer="confirm" {disabled} {onclick}>
+                { t.s(msg::LESSON_CONFIRM) }
+            </button>
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ValueProps {
+    pub t: T,
+    /// The step and its action, both counted from 1.
+    pub step: u16,
+    pub action: u16,
+    /// The question, for a screen reader.
+    pub label: AttrValue,
+}
+
+/// The field for a value that the learner has found.
+#[component(ValueForm)]
+pub fn value_form(ValueProps { t, step, action, label }: &ValueProps) -> Html {
+    let (text, step, action) = (use_state(String::new), *step, *action);
+    let (value, setter) = (text.trim().to_owned(), text.setter());
+    let disabled = value.is_empty();
+    let onsubmit = move |e: SubmitEvent| {
+        e.prevent_default();
+        lesson::act(LessonAction::Enter { step, action, value: value.clone() });
+    };
+    html! {
+        <form class="row value-form" {onsubmit}>
+            <input
+                class="mono"
+                data-do="value"
+                aria-label={label.clone()}
+                placeholder={t.s(msg::LESSON_VALUE)}
+                maxlength="2000"
+                autocomplete="off"
+                autocapitalize="off"
+                spellcheck="false"
+                value={(*text).clone()}
+                oninput={move |e: InputEvent| setter.set(typed(&e))}
+            />
+            <button class="btn" data-do="check" {disabled}>{ t.s(msg::LESSON_CHECK) }</button>
+        </form>
+    }
+}
