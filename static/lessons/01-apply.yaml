@@ -2,11 +2,22 @@ format: 1
 id: apply
 title: {en: What kubectl apply does, ko: kubectl apply 명령이 하는 일, ja: kubectl applyが行うこと}
 track: storage
-minutes: 5
+minutes: 7
 question:
   en: Does etcd store exactly what you wrote in your file?
   ko: 파일에 쓴 내용이 그대로 etcd에 저장될까요?
   ja: ファイルに書いた内容は、そのままetcdに保存されるでしょうか。
+expressions:
+  labels: object("pods", "default", "web").metadata.labels
+  copy: object("pods", "default", "web").metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]
+  # For each revision of the Pod, whether `tier` is among its labels, and in kubectl's copy.
+  tiers: >-
+    history("/registry/pods/default/web").map(v,
+    {"revision": v.mod_revision, "label": v.text.contains("\u0004tier\u0012"), "copy": v.text.contains('"tier":')})
+  calls: new_requests.filter(r, r.resource == "pods")
+  read: >-
+    (new_requests.exists(r, r.resource == "pods" && r.verb == "GET" && r.code == 200)
+    || new_etcd_requests.exists(r, "/registry/pods/default/web" in r.keys))
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/pod.yaml: |
@@ -47,6 +58,44 @@ steps:
     - en: Revisions are counted by etcd, in its last phase.
       ko: 리비전은 etcd가 마지막 단계에서 매깁니다.
       ja: リビジョンは、etcdが最後のフェーズで付けます。
+    wrong:
+    - find: {phase: key}
+      why:
+        en: There kube-apiserver chooses the key. etcd has not seen the write yet.
+        ko: kube-apiserver가 키를 정하는 단계입니다. 쓰기는 아직 etcd에 도착하지 않았습니다.
+        ja: そこでは、kube-apiserverがキーを決めます。書き込みは、まだetcdに届いていません。
+    - find: {phase: replicate}
+      why:
+        en: There etcd adds the write to its log. That number is a position in the log, not a revision.
+        ko: etcd가 쓰기를 로그에 기록하는 단계입니다. 그 번호는 로그에서의 위치이며 리비전이 아닙니다.
+        ja: そこでは、etcdが書き込みをログに記録します。その番号はログ内の位置で、リビジョンではありません。
+    - find: {phase: respond}
+      why:
+        en: The response only reports the revision, which the write already has.
+        ko: 응답은 이미 정해진 리비전을 알려 줄 뿐입니다.
+        ja: 応答は、すでに決まったリビジョンを伝えるだけです。
+  keep:
+  - &stored
+    text: {en: The Pod `web` stays stored, ko: "`web` 파드가 저장되어 있음", ja: Pod `web`が保存されている}
+    cel: >-
+      !changes.exists(c, c.key == "/registry/pods/default/web" && c.type == "delete")
+      && (key("/registry/pods/default/web") == null || readable("/registry/pods/default/web"))
+    lost:
+      en: The Pod that this lesson follows has been deleted or damaged.
+      ko: 이 실습에서 살펴보던 파드가 삭제되었거나 손상되었습니다.
+      ja: このレッスンで追っているPodが、削除されたか壊れました。
+  - &applied
+    text:
+      en: The Pod comes from `kubectl apply`, with the labels `app` and `tier`
+      ko: 파드가 `app`, `tier` 레이블과 함께 `kubectl apply` 명령으로 생성됨
+      ja: Podが、ラベル`app`と`tier`付きで`kubectl apply`から作られている
+    cel: >-
+      !readable("/registry/pods/default/web")
+      || ["app", "tier"].all(l, l in <<labels>> && <<copy>>.contains('"' + l + '":')) && !<<copy>>.contains('"owner":')
+    lost:
+      en: The Pod was not created with `kubectl apply`, or its labels are no longer those of the original `pod.yaml`.
+      ko: 파드를 `kubectl apply` 명령으로 생성하지 않았거나, 레이블이 원래의 `pod.yaml` 파일과 달라졌습니다.
+      ja: Podが`kubectl apply`で作成されていないか、ラベルが元の`pod.yaml`と違います。
   after:
     en: >-
       kubectl never talks to etcd.
@@ -70,6 +119,18 @@ steps:
     - en: The small line in each box says what happened there.
       ko: 각 상자의 작은 글씨가 그 단계에서 일어난 일입니다.
       ja: 各ボックスの小さな文字が、そこで起きたことを示しています。
+    wrong:
+    - find: {phase: request}
+      why:
+        en: That is the Pod as kubectl sent it. kube-apiserver has added nothing yet.
+        ko: kubectl이 보낸 그대로의 파드입니다. kube-apiserver는 아직 아무것도 추가하지 않았습니다.
+        ja: それは、kubectlが送ったままのPodです。kube-apiserverは、まだ何も加えていません。
+    - find: [{phase: encode}, {phase: store}]
+      why:
+        en: By then the Pod has its fields. They are only turned into bytes and stored.
+        ko: 그때는 필드가 이미 채워져 있습니다. 바이트로 바꿔 저장할 뿐입니다.
+        ja: その時点で、フィールドはすでにそろっています。バイト列にして保存するだけです。
+  keep: [*stored, *applied]
   after:
     en: In *admission*, kube-apiserver fills in what you left out, and checks the result. The lines with `+` were not in your file.
     ko: "*어드미션* 단계에서 kube-apiserver는 생략된 필드를 채우고 그 결과를 검사합니다. `+` 표시가 있는 줄은 파일에 없던 내용입니다."
@@ -95,7 +156,11 @@ steps:
       ko: kubectl은 먼저 GET이라는 요청으로 저장된 파드를 읽어 파일과 비교합니다.
       ja: kubectlは、まずGETというリクエストで保存済みのPodを読み込み、ファイルと比較します。
   actions:
-  - goal: new_commands.exists(c, c.output.contains("pod/web unchanged"))
+  # The request is the same as that of `kubectl get`, so only the command shows that it was an apply.
+  - goal: >-
+      <<calls>>[size(<<calls>>) - 1].verb == "GET" && <<calls>>[size(<<calls>>) - 1].code == 200
+      && [new_commands[size(new_commands) - 1]].all(c, c.status == 0 && !c.line.contains("--dry-run")
+      && c.line.matches("(^|[|;&]) *kubectl .*apply .*-f") && c.output.contains("web") && !c.output.contains("configured"))
     text:
       en: Type the command that applies `pod.yaml` into the terminal, and press Enter
       ko: "`pod.yaml` 파일을 적용하는 명령을 터미널에 입력하고 Enter 키를 누르세요"
@@ -106,11 +171,12 @@ steps:
       ja: kubectlが`unchanged`と表示すれば成功です。`configured`と出た場合はファイルが変わっているので、もう一度適用してください。
     hints:
     - {en: It is the command that created the Pod., ko: 파드를 생성할 때 쓴 명령입니다., ja: Podを作成したときのコマンドです。}
-    - en: In the terminal, the ↑ key brings back the last command.
-      ko: 터미널에서 ↑ 키를 누르면 직전 명령이 나옵니다.
-      ja: ターミナルで↑キーを押すと、直前のコマンドが出ます。
+    - en: In the terminal, the ↑ key brings back earlier commands.
+      ko: 터미널에서 ↑ 키를 누르면 이전 명령이 나옵니다.
+      ja: ターミナルで↑キーを押すと、以前のコマンドが出ます。
     solution: [kubectl apply -f pod.yaml]
-  evidence: {view: overview, output: pod/web unchanged}
+  keep: [*stored, *applied]
+  evidence: {view: overview, output: web}
   after:
     en: It found nothing to change, so the Pod stays at revision {key("/registry/pods/default/web").mod_revision}. etcd's counter can be higher, because other keys are written too.
     ko: 바꿀 것이 없어서 파드는 리비전 {key("/registry/pods/default/web").mod_revision} 그대로입니다. 다른 키에도 쓰기가 일어나므로 etcd의 카운터는 더 클 수 있습니다.
@@ -127,13 +193,19 @@ steps:
       en: "Without using the file, give the Pod a label: a tag with a name and a value"
       ko: 파일을 거치지 않고 파드에 레이블(이름과 값으로 된 꼬리표)을 붙이세요
       ja: ファイルを使わずに、Podにラベル(名前と値からなる目印)を付けてください
-    cel: '"owner" in object("pods", "default", "web").metadata.labels'
+    cel: '"owner" in <<labels>>'
   - run: kubectl apply view-last-applied pod web
     text:
       en: Print the copy, and look at its labels
       ko: 사본을 출력해 레이블을 확인하세요
       ja: コピーを出力して、ラベルを確認してください
-  evidence: {output: 'tier: test'}
+    cel: <<read>> && new_commands.exists(c, c.output.contains("apiVersion") && c.output.contains("tier"))
+  keep:
+  - *stored
+  - *applied
+  claims:
+  - '"owner" in <<labels>> && !<<copy>>.contains("owner")'
+  evidence: {output: tier}
   after:
     en: The Pod has gained `owner`, but the copy has only the labels from your file.
     ko: 파드에는 `owner` 레이블이 생겼지만, 사본에는 파일에 있던 레이블만 있습니다.
@@ -143,12 +215,14 @@ steps:
     en: The Pod has the labels `app`, `tier` and `owner`. You now leave only `app` in the file.
     ko: 파드에는 `app`, `tier`, `owner` 레이블이 있습니다. 이제 파일에는 `app` 레이블만 남깁니다.
     ja: Podには`app`、`tier`、`owner`のラベルがあります。今度は、ファイルに`app`だけを残します。
-  stage: {view: keys, key: /registry/pods/default/web}
+  stage: {view: keys, key: /registry/pods/default/web, open: ~/pod.yaml}
+  remember:
+    revision: key("/registry/pods/default/web").mod_revision
   predict:
     question:
-      en: Which labels will the Pod keep?
-      ko: 파드에는 어떤 레이블이 남을까요?
-      ja: Podに残るラベルはどれでしょうか。
+      en: Which of the three will the Pod keep?
+      ko: 셋 중 어떤 레이블이 파드에 남을까요?
+      ja: 3個のうち、Podに残るのはどれでしょうか。
     options:
     - {en: Only `app`, ko: "`app`만", ja: "`app`だけ"}
     - {en: "`app` and `owner`", ko: "`app`, `owner`", ja: "`app`と`owner`"}
@@ -159,24 +233,56 @@ steps:
       ko: "`tier` 레이블은 사본에 있는데 파일에서 빠졌으므로 kubectl이 지웠습니다. `owner` 레이블은 어느 쪽에도 없었습니다."
       ja: "`tier`はコピーにあってファイルから消えたため、kubectlが削除しました。`owner`はどちらにもありませんでした。"
   actions:
-  - run: sed -i /tier/d pod.yaml && kubectl apply -f pod.yaml
+  - goal: '!<<copy>>.contains("\"tier\":")'
     text:
-      en: Delete the line with `tier`, and apply the file
-      ko: "`tier` 줄을 지우고 파일을 적용하세요"
-      ja: "`tier`の行を削除し、ファイルを適用してください"
-    cel: '!object("pods", "default", "web").metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("tier")'
-  - find: {field: metadata.labels.tier}
-    text:
-      en: In the comparison of the last two revisions, select what changed
-      ko: 마지막 두 리비전의 비교에서 바뀐 줄을 선택하세요
-      ja: 最後の2つのリビジョンの比較から、変わった行を選択してください
+      en: In the `pod.yaml` tab, delete the line with `tier` and press Save. Then apply the file in the terminal.
+      ko: "`pod.yaml` 탭에서 `tier` 줄을 지우고 ‘저장’을 누르세요. 그런 다음 터미널에서 파일을 적용하세요."
+      ja: "`pod.yaml`タブで`tier`の行を削除し、「保存」を押してください。その後、ターミナルでファイルを適用してください。"
+    unmet:
+      en: The file that was last applied still has `tier`.
+      ko: 마지막으로 적용한 파일에 아직 `tier` 레이블이 있습니다.
+      ja: 最後に適用したファイルには、まだ`tier`があります。
     hints:
-    - en: A removed line starts with a minus sign.
-      ko: 지워진 줄은 빼기 기호로 시작합니다.
-      ja: 削除された行は、マイナス記号で始まります。
+    - en: Saving changes only the file. `kubectl apply -f pod.yaml` sends it to the cluster.
+      ko: 저장하면 파일만 바뀝니다. `kubectl apply -f pod.yaml` 명령으로 클러스터에 보내세요.
+      ja: 保存で変わるのはファイルだけです。`kubectl apply -f pod.yaml`でクラスターに送ってください。
+    solution: [sed -i /tier/d pod.yaml, kubectl apply -f pod.yaml]
+  - run: kubectl get pod web --show-labels
+    text:
+      en: Print the labels that the Pod has now
+      ko: 지금 파드에 있는 레이블을 출력하세요
+      ja: 現在のPodのラベルを出力してください
+    cel: <<read>> && new_commands.exists(c, c.output.contains("owner"))
+  keep:
+  - *stored
+  - text:
+      en: Only `tier` changes, and only through the file
+      ko: "`tier` 레이블만, 파일을 통해서만 바뀜"
+      ja: "`tier`だけが、ファイルを通してのみ変わる"
+    cel: >-
+      !readable("/registry/pods/default/web")
+      || "app" in <<labels>> && "owner" in <<labels>> && !<<copy>>.contains('"owner":')
+      && ("tier" in <<labels>>) == <<copy>>.contains('"tier":')
+      && <<tiers>>.all(t, t.revision <= was.revision || t.label == t.copy)
+      && [<<tiers>>.filter(t, t.copy)].all(before, before == [] || before[size(before) - 1].label)
+    lost:
+      en: The labels have been changed in another way, so the result would not show what apply removes.
+      ko: 레이블이 다른 방법으로 바뀌어서, 적용할 때 무엇이 지워지는지 확인할 수 없습니다.
+      ja: ラベルが別の方法で変更されたため、applyが何を削除するかを確認できません。
+  claims:
+  - '"app" in <<labels>> && "owner" in <<labels>> && !("tier" in <<labels>>)'
+  evidence: {output: owner}
   after:
-    en: Apply leaves alone the fields that were never in your file.
-    ko: 파일에 쓴 적이 없는 필드는 적용해도 그대로 남습니다.
-    ja: ファイルに書いたことのないフィールドは、適用してもそのまま残ります。
+    en: "`owner` is still there. Apply leaves alone the fields that were never in your file."
+    ko: "`owner` 레이블은 그대로 있습니다. 파일에 쓴 적이 없는 필드는 적용해도 남습니다."
+    ja: "`owner`は残っています。ファイルに書いたことのないフィールドは、適用してもそのままです。"
+also:
+- {step: 3, moves: [cat pod.yaml | kubectl apply -o yaml --filename -]}
+- {step: 4, moves: [kubectl label pod/web owner=you, kubectl get pod web -o yaml]}
+- {step: 5, moves: [sed -i /tier/d pod.yaml, kubectl apply -f pod.yaml, kubectl describe pod web]}
 refused:
-- {step: 3, goal: 1, moves: [kubectl get pod web]}
+- {step: 1, keep: 2, moves: [kubectl create -f pod.yaml]}
+- {step: 3, goal: 1, moves: [kubectl get pod web, echo kubectl apply -f pod.yaml pod/web unchanged]}
+- {step: 5, keep: 2, moves: [kubectl label pod web tier-]}
+# Applying the edited file afterwards does not make apply the cause.
+- {step: 5, keep: 2, moves: [kubectl label pod web tier- && sed -i /tier/d pod.yaml && kubectl apply -f pod.yaml, kubectl get pod web --show-labels]}

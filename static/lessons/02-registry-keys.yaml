@@ -2,7 +2,7 @@ format: 1
 id: registry-keys
 title: {en: Registry keys and their exceptions, ko: 레지스트리 키의 규칙과 예외, ja: レジストリのキーの規則と例外}
 track: storage
-minutes: 5
+minutes: 6
 question:
   en: Can you work out an object's key from what kubectl calls it?
   ko: kubectl에서 쓰는 이름만으로 오브젝트의 키를 알 수 있을까요?
@@ -25,7 +25,7 @@ steps:
       en: Create another `prices`, in the namespace `shop`
       ko: "`shop` 네임스페이스에도 `prices` 컨피그맵을 생성하세요"
       ja: 名前空間`shop`にも`prices`を作成してください
-    cel: key("/registry/configmaps/shop/prices") != null
+    cel: readable("/registry/configmaps/shop/prices")
   - find: {key: /registry/configmaps/shop/prices}
     text:
       en: Select the new ConfigMap's key
@@ -35,6 +35,12 @@ steps:
     - en: A new group has appeared in `configmaps/`. Open it.
       ko: "`configmaps/` 아래에 새로 생긴 그룹을 여세요."
       ja: "`configmaps/`の下に新しくできたグループを開いてください。"
+    wrong:
+    - find: {key: /registry/configmaps/shop-dev/prices}
+      why:
+        en: That is the `prices` in `shop-dev`, which was there before.
+        ko: 원래 있던 `shop-dev` 네임스페이스의 `prices` 컨피그맵입니다.
+        ja: それは、もとからあった`shop-dev`の`prices`です。
   - find: {key: /registry/namespaces/shop}
     text:
       en: A namespace is an object too. Select the key of `shop` itself, outside `configmaps/`.
@@ -44,6 +50,30 @@ steps:
     - en: Scroll down to `namespaces/`, and open it.
       ko: 아래로 스크롤해 `namespaces/` 그룹을 여세요.
       ja: 下にスクロールして、`namespaces/`を開いてください。
+    wrong:
+    - find: {key: /registry/configmaps/shop/prices}
+      why:
+        en: That is an object in `shop`, not the namespace itself.
+        ko: "`shop`에 속한 오브젝트이며, 네임스페이스 자체가 아닙니다."
+        ja: それは`shop`の中のオブジェクトで、名前空間そのものではありません。
+    - find: {key: /registry/namespaces/shop-dev}
+      why: {en: That is the namespace `shop-dev`., ko: "`shop-dev` 네임스페이스입니다.", ja: それは名前空間`shop-dev`です。}
+  keep:
+  - text: {en: The namespace `shop` exists, ko: "`shop` 네임스페이스가 있음", ja: 名前空間`shop`がある}
+    cel: readable("/registry/namespaces/shop") && object("namespaces", "", "shop").status.phase == "Active"
+    lost:
+      en: "`shop` is gone or is being deleted."
+      ko: "`shop` 네임스페이스가 없어졌거나 삭제 중입니다."
+      ja: "`shop`がなくなったか、削除中です。"
+  - &prices
+    text: {en: No ConfigMap `prices` is deleted, ko: "`prices` 컨피그맵이 삭제되지 않음", ja: ConfigMap `prices`が削除されていない}
+    cel: >-
+      key("/registry/configmaps/shop-dev/prices") != null
+      && (key("/registry/configmaps/shop/prices") != null || !changes.exists(c, c.key == "/registry/configmaps/shop/prices"))
+    lost:
+      en: The `prices` in `shop` or in `shop-dev` has been deleted.
+      ko: "`shop` 또는 `shop-dev` 네임스페이스의 `prices` 컨피그맵이 삭제되었습니다."
+      ja: "`shop`または`shop-dev`の`prices`が削除されました。"
   after:
     en: A key is usually `/registry/TYPE/NAMESPACE/NAME`, so the two `prices` do not collide. An object that is in no namespace, like `shop` itself, leaves that part out.
     ko: 키는 보통 `/registry/종류/네임스페이스/이름` 형식이므로 두 `prices` 컨피그맵은 겹치지 않습니다. `shop` 자체처럼 네임스페이스에 속하지 않는 오브젝트는 그 부분이 빠집니다.
@@ -56,21 +86,25 @@ steps:
   stage: {view: keys, key: /registry/configmaps/shop/prices}
   actions:
   - run: etcdctl get --keys-only --prefix /registry/configmaps/shop
-  - goal: new_commands.exists(c, c.output.contains("/registry/configmaps/shop/prices") && !c.output.contains("/shop-dev/"))
+    cel: new_etcd_requests.exists(r, "/registry/configmaps/shop/prices" in r.keys && "/registry/configmaps/shop-dev/prices" in r.keys)
+  - goal: >-
+      new_etcd_requests.exists(r, "/registry/configmaps/shop/prices" in r.keys && r.target != "/registry/configmaps/shop/prices"
+      && r.keys.all(k, k.startsWith("/registry/configmaps/shop/")))
     text:
-      en: List the keys of `shop` and no others. Click the terminal, press ↑, add one character to the prefix, and press Enter.
-      ko: "`shop`의 키만 나열하세요. 터미널을 클릭해 ↑ 키를 누르고 접두사에 한 글자를 덧붙인 다음 Enter 키를 누르세요."
-      ja: "`shop`のキーだけを表示してください。ターミナルをクリックして↑キーを押し、プレフィックスに1文字足してEnterキーを押してください。"
+      en: That also listed `shop-dev`. Add one character to the prefix, so that only `shop` is listed. In the terminal, ↑ brings back the command.
+      ko: "`shop-dev`의 키도 나왔습니다. 접두사에 한 글자를 덧붙여 `shop`의 키만 나열하세요. 터미널에서 ↑ 키를 누르면 명령이 다시 나옵니다."
+      ja: "`shop-dev`のキーも表示されました。プレフィックスに1文字足して、`shop`のキーだけを表示してください。ターミナルで↑キーを押すと、コマンドを呼び出せます。"
     unmet:
-      en: The output must have the key in `shop`, but not the one in `shop-dev`. Look at where the two start to differ.
-      ko: "`shop`의 키는 나오고 `shop-dev`의 키는 나오지 않아야 합니다. 두 키가 어디서부터 다른지 보세요."
-      ja: "`shop`のキーだけが出て、`shop-dev`のキーは出ないようにします。2つのキーがどこから違うかを見てください。"
+      en: The prefix must match the key in `shop`, but not the one in `shop-dev`. Look at where the two start to differ.
+      ko: "접두사가 `shop`의 키에는 맞고 `shop-dev`의 키에는 맞지 않아야 합니다. 두 키가 어디서부터 다른지 보세요."
+      ja: "`shop`のキーに一致し、`shop-dev`のキーには一致しないプレフィックスにします。2つのキーがどこから違うかを見てください。"
     hints:
     - en: "`shop-dev` also starts with `shop`."
       ko: "`shop-dev`도 `shop`까지는 같습니다."
       ja: "`shop-dev`も`shop`で始まります。"
     - {en: End the prefix with `/`., ko: 접두사 끝에 `/` 문자를 붙이세요., ja: プレフィックスの末尾に`/`を付けてください。}
     solution: [etcdctl get --keys-only --prefix /registry/configmaps/shop/]
+  keep: [*prices]
   evidence: {output: /registry/configmaps/shop/prices}
   after:
     en: etcd has one sorted list of keys, and `/` is a character like any other. Only this page draws them as folders.
@@ -88,6 +122,7 @@ steps:
       en: Look where the usual pattern would put it
       ko: 일반 규칙대로라면 있어야 할 곳을 조회하세요
       ja: 通常の規則どおりの場所を調べてください
+    cel: new_etcd_requests.exists(r, r.verb == "get" && r.status == "OK" && r.target.startsWith("/registry/nodes"))
   - find: {key: /registry/minions/node-1}
     text:
       en: Find the Node's key in the list, and select it
@@ -95,16 +130,32 @@ steps:
       ja: 一覧からノードのキーを探して選択してください
     hints:
     - {en: Look for a group with the old name., ko: 옛 이름으로 된 그룹을 찾으세요., ja: 昔の名前のグループを探してください。}
-  - run: etcdctl get --keys-only --prefix /registry/minions/
+    - en: Or type `node-1` into “Search keys”.
+      ko: ‘키 검색’에 `node-1` 이름을 입력해도 됩니다.
+      ja: 「キーを検索」に`node-1`と入力しても探せます。
+    wrong:
+    - find: {key: /registry/csinodes/node-1}
+      why:
+        en: That is a CSINode, a separate object that lists the Node's storage drivers.
+        ko: 노드의 스토리지 드라이버를 기록하는 별도의 오브젝트인 CSINode입니다.
+        ja: それはCSINodeです。ノードのストレージドライバーを記録する、別のオブジェクトです。
+  - run: etcdctl get --keys-only --prefix /registry/ | grep node-1
     text:
-      en: Check it with etcdctl
-      ko: etcdctl로 확인하세요
-      ja: etcdctlで確かめてください
+      en: "Find it with etcdctl too: list all keys, and let `grep` keep the lines with the name"
+      ko: etcdctl로도 찾아보세요. 모든 키를 나열한 뒤 `grep` 명령으로 이름이 있는 줄만 남깁니다.
+      ja: etcdctlでも探してください。すべてのキーを表示し、名前を含む行だけを`grep`で残します。
+    cel: new_etcd_requests.exists(r, "/registry/minions/node-1" in r.keys) && new_commands.exists(c, c.output.contains("node-1"))
+  keep:
+  - text: {en: The Node `node-1` exists, ko: "`node-1` 노드가 있음", ja: ノード`node-1`がある}
+    cel: key("/registry/minions/node-1") != null
+    lost: {en: "`node-1` has been deleted.", ko: "`node-1` 노드가 삭제되었습니다.", ja: "`node-1`が削除されました。"}
+  claims:
+  - keys("/registry/nodes/") == []
   evidence: {output: /registry/minions/node-1}
   after:
-    en: Nothing is under `nodes/`. The type was renamed, but its keys were not, so that stored data stayed readable.
-    ko: "`nodes/` 아래에는 아무것도 없습니다. 종류의 이름은 바뀌었지만, 저장된 데이터를 계속 읽을 수 있도록 키는 그대로 두었습니다."
-    ja: "`nodes/`の下には何もありません。種類の名前は変わりましたが、保存済みのデータを読み込めるよう、キーはそのまま残されました。"
+    en: Nothing is under `nodes/`. The type was renamed, but its keys were not, so that stored data stayed readable. A few other types have unusual keys too, so search by name.
+    ko: "`nodes/` 아래에는 아무것도 없습니다. 종류의 이름은 바뀌었지만, 저장된 데이터를 계속 읽을 수 있도록 키는 그대로 두었습니다. 키가 규칙과 다른 종류가 더 있으니 이름으로 검색하세요."
+    ja: "`nodes/`の下には何もありません。種類の名前は変わりましたが、保存済みのデータを読み込めるよう、キーはそのまま残されました。例外はほかの種類にもあるため、名前で検索してください。"
 - title: {en: "One object, one write?", ko: "오브젝트 하나에 쓰기도 하나일까요?", ja: オブジェクト1つに書き込みは1件か}
   text:
     en: A Service gives Pods one IP address. This one also opens a port, a numbered entrance, on every Node. No other Service may get the same address or port.
@@ -113,9 +164,9 @@ steps:
   stage: {view: changes}
   predict:
     question:
-      en: How many keys does creating it write?
-      ko: 이 서비스를 생성하면 키 몇 개에 쓰기가 일어날까요?
-      ja: 作成すると、キーはいくつ書き込まれるでしょうか。
+      en: How many keys does kube-apiserver write to create it?
+      ko: 이 서비스를 생성할 때 kube-apiserver는 키를 몇 개 쓸까요?
+      ja: 作成するとき、kube-apiserverはキーをいくつ書き込むでしょうか。
     options:
     - {en: One, ko: 1개, ja: 1個}
     - {en: Two, ko: 2개, ja: 2個}
@@ -141,9 +192,35 @@ steps:
     - en: Each row is a key. It is neither the address nor the Service.
       ko: 행 하나가 키 하나입니다. 주소도 서비스도 아닌 행을 찾으세요.
       ja: 1行が1つのキーです。アドレスでもServiceでもない行を探してください。
+    wrong:
+    - find: {write: {key: /registry/ipaddresses/*}}
+      why:
+        en: That reserves the Service's IP address, not its port.
+        ko: 포트가 아니라 서비스의 IP 주소를 예약한 쓰기입니다.
+        ja: それは、ポートではなくServiceのIPアドレスの予約です。
+    - find: {write: {key: /registry/services/specs/*}}
+      why:
+        en: That stores the Service itself. Its port had already been reserved.
+        ko: 서비스 자체를 저장한 쓰기입니다. 포트는 그 전에 예약되었습니다.
+        ja: それは、Service自体の保存です。ポートは、その前に予約されています。
+  keep:
+  - text: {en: No other kind of Service is named `web`, ko: "`web` 이름을 쓰는 다른 유형의 서비스가 없음", ja: "`web`という名前の別タイプのServiceがない"}
+    cel: key("/registry/services/specs/default/web") == null || object("services", "default", "web").spec.ports[0].nodePort > 0
+    lost:
+      en: The Service `web` opens no port on the Nodes, and it has taken the name.
+      ko: 노드에 포트를 열지 않는 서비스가 `web` 이름을 차지했습니다.
+      ja: ノードにポートを開かないServiceが、`web`という名前を使っています。
+  claims:
+  - '["/registry/ipaddresses/", "/registry/ranges/", "/registry/services/specs/"].all(p, changes.exists(c, c.key.startsWith(p)))'
   after:
     en: "One private record holds all the ports that are taken. `kubectl get` cannot show it: not every key is an object."
     ko: 사용 중인 포트는 모두 내부 기록 하나에 들어 있습니다. 이 기록은 `kubectl get` 명령으로 볼 수 없습니다. 모든 키가 오브젝트인 것은 아닙니다.
     ja: 使用中のポートは、すべて1つの内部の記録に記されます。この記録は`kubectl get`では表示できません。すべてのキーがオブジェクトとは限りません。
+also:
+- step: 2
+  moves:
+  - etcdctl get --prefix /registry/configmaps/ -w json
+  - etcdctl get /registry/configmaps/shop/ /registry/configmaps/shop0 -w json
 refused:
 - {step: 2, goal: 2, moves: [etcdctl get --keys-only --prefix /registry/configmaps/shop, etcdctl get --keys-only --prefix /registry/configmaps/shop-]}
+- {step: 4, keep: 1, moves: [kubectl create service clusterip web --tcp=80]}

@@ -7,9 +7,15 @@ question:
   en: Does etcd store what `kubectl get -o yaml` prints?
   ko: "`kubectl get -o yaml` 명령의 출력이 그대로 etcd에 저장되어 있을까요?"
   ja: "`kubectl get -o yaml`の出力は、そのままetcdに保存されているでしょうか。"
+expressions:
+  hello: key("/registry/configmaps/default/hello")
+  read: new_etcd_requests.exists(r, "/registry/configmaps/default/hello" in r.keys && r.values.exists(v, v != ""))
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 setup:
-- kubectl create configmap hello --from-literal=color=red
+# Three writes, so that the key's two revisions and the store's all differ. One field manager keeps the value short.
+- kubectl create configmap hello --from-literal=color=blue
+- kubectl patch configmap hello --field-manager=kubectl-create -p '{"data":{"color":"red"}}'
+- kubectl create configmap other
 steps:
 - title: {en: "Is the value encrypted?", ko: "값은 암호화되어 있을까요?", ja: 値は暗号化されているか}
   text:
@@ -17,6 +23,7 @@ steps:
     ko: kube-apiserver가 `hello` 컨피그맵을 저장했습니다. `hexdump` 명령은 각 바이트를 `00`부터 `ff`까지의 16진수로 출력하고, 글자에 해당하면 글자로도 보여 줍니다.
     ja: kube-apiserverがConfigMap `hello`を保存しました。`hexdump`は、各バイトを`00`〜`ff`の16進数で出力し、文字に当たるものは文字でも表示します。
   stage: {view: keys}
+  remember: {revision: <<hello>>.mod_revision}
   predict:
     question:
       en: By default, can someone with access to etcd read it?
@@ -39,6 +46,16 @@ steps:
       en: Print the end of the value
       ko: 값의 끝부분을 출력하세요
       ja: 値の末尾を出力してください
+    cel: <<read>>
+  keep: &unchanged
+  - text: {en: "`hello` stays as it is", ko: "`hello` 컨피그맵이 그대로 유지됨", ja: "`hello`が元のままである"}
+    cel: <<hello>> != null && <<hello>>.mod_revision == was.revision
+    lost:
+      en: "`hello` has been changed or deleted, so it no longer has the bytes that this lesson explains."
+      ko: "`hello` 컨피그맵이 바뀌었거나 삭제되어, 이 실습에서 설명하는 바이트와 달라졌습니다."
+      ja: "`hello`が変更または削除されたため、このレッスンで説明するバイト列と一致しません。"
+  claims:
+  - <<hello>>.form == "protobuf" && <<hello>>.text.contains("color\u0012\u0003red")
   evidence: {output: red}
   after:
     en: The bytes around them belong to protobuf, a binary format. Encoding is not encryption.
@@ -60,6 +77,18 @@ steps:
     - en: It follows the prefix.
       ko: 접두사 바로 다음에 있습니다.
       ja: プレフィックスの直後にあります。
+    wrong:
+    - find: {bytes: {from: 0, to: 3}}
+      why:
+        en: That is the prefix. It is the same for every type that is stored as protobuf.
+        ko: 접두사입니다. protobuf로 저장되는 모든 타입에서 똑같습니다.
+        ja: それはプレフィックスです。protobufで保存されるどの型でも同じです。
+    - find: {bytes: {from: 4, to: 5}}
+      why:
+        en: The row is right, but its first two bytes only introduce the value. Select the value in the panel.
+        ko: 행은 맞지만, 처음 2바이트는 값의 시작을 알릴 뿐입니다. 패널에서 값을 선택하세요.
+        ja: 行は合っていますが、最初の2バイトは値の始まりを示すだけです。パネルで値を選択してください。
+  keep: *unchanged
   evidence: {bytes: {from: 6, to: 20}}
   after:
     en: An *envelope* records the API version and the kind, `v1` and `ConfigMap`. The object itself follows, inside it.
@@ -81,6 +110,25 @@ steps:
     - en: Open the folded fields after `name`. The word `default` has seven letters.
       ko: "`name` 다음의 접힌 필드를 펼치세요. `default` 값은 일곱 글자입니다."
       ja: "`name`の次の折りたたまれたフィールドを開いてください。`default`は7文字です。"
+    wrong:
+    - find: {bytes: {from: 36, to: 36}}
+      why:
+        en: That is the tag, which says which field this is.
+        ko: 어느 필드인지 나타내는 태그입니다.
+        ja: それは、どのフィールドかを示すタグです。
+    - find: {bytes: {from: 38, to: 44}}
+      why:
+        en: Those are the letters of `default`, not their number.
+        ko: 글자 수가 아니라 `default` 값의 글자 자체입니다.
+        ja: それは文字数ではなく、`default`の文字そのものです。
+    - find: {bytes: {from: 27, to: 33}}
+      why:
+        en: That belongs to `name`, not to the namespace.
+        ko: 네임스페이스가 아니라 `name` 필드의 바이트입니다.
+        ja: それは名前空間ではなく、`name`のバイトです。
+  keep: *unchanged
+  claims:
+  - <<hello>>.text.contains("\n\u0005hello") && <<hello>>.text.contains("\u001a\u0007default")
   evidence: {field: metadata.namespace}
   after:
     en: The word `namespace` is not stored. The tag `1a` stands for field 3, and only a program that has the type's definition knows its name.
@@ -94,73 +142,76 @@ steps:
   stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
   actions:
   - run: kubectl get configmap hello -o yaml | tail -n 3
+    # kubectl's table sends the same request, but leaves these fields out.
+    cel: >-
+      new_requests.exists(r, r.verb == "GET" && r.resource == "configmaps" && r.code == 200)
+      && new_commands.exists(c, c.output.contains(string(was.revision)))
   - find: {field: metadata.resourceVersion}
     text:
-      en: One of these three fields is empty in etcd. Select its row.
-      ko: 이 세 필드 중 하나는 etcd에서 비어 있습니다. 그 행을 선택하세요.
-      ja: この3つのフィールドのうち1つは、etcdでは空です。その行を選択してください。
+      en: One of `namespace`, `resourceVersion` and `uid` is empty in etcd. Select its row.
+      ko: "`namespace`, `resourceVersion`, `uid` 필드 중 하나는 etcd에서 비어 있습니다. 그 행을 선택하세요."
+      ja: "`namespace`、`resourceVersion`、`uid`のうち1つは、etcdでは空です。その行を選択してください。"
     hints:
     - en: Open the folded fields in `metadata`.
       ko: "`metadata` 안의 접힌 필드를 펼치세요."
       ja: "`metadata`内の折りたたまれたフィールドを開いてください。"
-  after:
-    en: >-
-      kube-apiserver clears *resourceVersion* before it stores an object.
-      Yet kubectl printed {object("configmaps", "default", "hello").metadata.resourceVersion}, so the number comes from somewhere else.
-    ko: kube-apiserver는 오브젝트를 저장하기 전에 *resourceVersion* 필드를 비웁니다. 그런데도 kubectl은 {object("configmaps", "default", "hello").metadata.resourceVersion} 값을 출력했으니, 이 번호는 다른 곳에서 온 것입니다.
-    ja: kube-apiserverは、保存する前に*resourceVersion*を空にします。それでもkubectlは{object("configmaps", "default", "hello").metadata.resourceVersion}と出力しました。この番号の出どころは別にあります。
-- title: {en: "Where does the number come from?", ko: "이 번호는 어디서 올까요?", ja: この番号の出どころ}
-  text:
-    en: "Bypass kube-apiserver, and write the same bytes back. Never do this in a real cluster: etcd does not check values."
-    ko: kube-apiserver를 거치지 않고 같은 바이트를 다시 써 봅니다. etcd는 값을 검사하지 않으므로 실제 클러스터에서는 절대 하지 마세요.
-    ja: kube-apiserverを通さずに、同じバイト列を書き戻します。etcdは値を検査しないため、実際のクラスターでは絶対に行わないでください。
-  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
-  remember: {before: key("/registry/configmaps/default/hello").mod_revision}
-  predict:
-    question:
-      en: Will `resourceVersion` change?
-      ko: "`resourceVersion` 값이 바뀔까요?"
-      ja: "`resourceVersion`は変わるでしょうか。"
-    options:
-    - {en: "No, the bytes are the same", ko: 바이트가 같으므로 그대로임, ja: バイト列が同じであるため変わらない}
-    - {en: "Yes, it will grow", ko: 더 커짐, ja: 大きくなる}
-    right: 2
-    why:
-      en: It is the revision of the key's last write, which etcd keeps beside the value as *mod_revision*.
-      ko: 이 값은 키의 *mod_revision*, 즉 마지막 쓰기의 리비전입니다. etcd는 이를 값과 따로 보관합니다.
-      ja: これはキーの*mod_revision*(最後の書き込みのリビジョン)で、etcdが値とは別に保持しています。
-  actions:
-  - run: K=/registry/configmaps/default/hello; etcdctl get $K --print-value-only | head -c -1 | etcdctl put $K
+    wrong:
+    - find: [{field: metadata.namespace}, {field: metadata.uid}]
+      why:
+        en: That field is stored as kubectl printed it. An empty one has the length `00`.
+        ko: 이 필드는 kubectl이 출력한 그대로 저장되어 있습니다. 빈 필드는 길이가 `00`입니다.
+        ja: そのフィールドは、kubectlの出力どおりに保存されています。空のフィールドは、長さが`00`です。
+    - find: [{field: metadata.generateName}, {field: metadata.selfLink}]
+      why:
+        en: That field is empty too, but it is not one of the three.
+        ko: 이 필드도 비어 있지만, 세 필드 중 하나가 아닙니다.
+        ja: そのフィールドも空ですが、3個のどれでもありません。
+  - run: etcdctl get /registry/configmaps/default/hello -w fields | grep Revision
     text:
-      en: Read the value, and put it back
-      ko: 값을 읽어서 그대로 다시 쓰세요
-      ja: 値を読み込み、そのまま書き戻してください
-    stage: {view: keys, key: /registry/configmaps/default/hello}
-  - goal: new_commands.exists(c, c.line.contains("kubectl") && c.output.contains(string(key("/registry/configmaps/default/hello").mod_revision)))
+      en: Print the revisions that etcd returns with the value
+      ko: etcd가 값과 함께 반환하는 리비전을 출력하세요
+      ja: etcdが値と一緒に返すリビジョンを出力してください
+    cel: >-
+      new_etcd_requests.exists(r, "/registry/configmaps/default/hello" in r.keys)
+      && new_commands.exists(c, c.output.contains(string(was.revision)))
+  - enter: '["ModRevision", "mod_revision", "mod revision"]'
     text:
-      en: Print the `resourceVersion` with kubectl again
-      ko: kubectl로 `resourceVersion` 값을 다시 출력하세요
-      ja: kubectlで`resourceVersion`をもう一度出力してください
-    unmet:
-      en: kubectl's table leaves this field out, so request the whole object.
-      ko: kubectl의 표 형식에는 이 필드가 없으므로 오브젝트 전체를 출력하세요.
-      ja: kubectlの表形式にこのフィールドはないため、オブジェクト全体を出力してください。
+      en: kubectl printed the `resourceVersion` {was.revision}. Enter the name that etcd gives this number.
+      ko: kubectl이 출력한 `resourceVersion` 값은 {was.revision}입니다. etcd에서 이 번호의 이름을 입력하세요.
+      ja: kubectlが出力した`resourceVersion`は{was.revision}です。etcdでのこの番号の名前を入力してください。
     hints:
-    - en: "`-o yaml` prints the whole object."
-      ko: "`-o yaml` 옵션을 주면 오브젝트 전체가 출력됩니다."
-      ja: "`-o yaml`を付けると、オブジェクト全体が出力されます。"
-    - en: Press ↑ twice for the command of the last step.
-      ko: ↑ 키를 두 번 누르면 앞 스텝의 명령이 나옵니다.
-      ja: ↑キーを2回押すと、前のステップのコマンドが出ます。
-    solution: [kubectl get configmap hello -o yaml | tail -n 3]
-  evidence: {key: /registry/configmaps/default/hello, part: history}
+    - en: Find the line with {was.revision}. Its name is on the left.
+      ko: 값이 {was.revision}인 줄을 찾으세요. 이름은 왼쪽에 있습니다.
+      ja: 値が{was.revision}の行を探してください。名前は左側にあります。
+    wrong:
+    - enter: '["CreateRevision", "create_revision"]'
+      why:
+        en: That is when the key was created. It has been written again since.
+        ko: 키가 생성된 리비전입니다. 그 뒤에 쓰기가 한 번 더 있었습니다.
+        ja: それは、キーが作成されたリビジョンです。その後、もう一度書き込まれています。
+    - enter: '"Revision"'
+      why:
+        en: That is etcd's counter, which the writes of all keys advance.
+        ko: 어느 키에 쓰든 올라가는 etcd 전체의 카운터입니다.
+        ja: それはetcd全体のカウンターで、どのキーへの書き込みでも進みます。
+    - enter: was.revision
+      why:
+        en: That is the number. Enter the name beside it.
+        ko: 번호가 아니라 그 옆의 이름을 입력하세요.
+        ja: 番号ではなく、その横の名前を入力してください。
+  keep: *unchanged
+  claims:
+  - object("configmaps", "default", "hello").metadata.resourceVersion == string(<<hello>>.mod_revision)
+  - <<hello>>.create_revision < was.revision && was.revision < revision
+  evidence: {output: '{was.revision}'}
   after:
-    en: It went from {was.before} to {key("/registry/configmaps/default/hello").mod_revision}, though no byte changed.
-    ko: '바이트는 그대로인데 번호는 바뀌었습니다: {was.before} → {key("/registry/configmaps/default/hello").mod_revision}'
-    ja: バイト列は同じまま、{was.before}から{key("/registry/configmaps/default/hello").mod_revision}に変わりました。
+    en: kube-apiserver clears *resourceVersion* before it stores an object. When it reads one, it fills in the key's *mod_revision*, the revision of its last write.
+    ko: kube-apiserver는 오브젝트를 저장하기 전에 *resourceVersion* 필드를 비웁니다. 읽을 때는 키의 *mod_revision*, 즉 마지막 쓰기의 리비전으로 채웁니다.
+    ja: kube-apiserverは、保存する前に*resourceVersion*を空にします。読み込むときに、キーの*mod_revision*(最後の書き込みのリビジョン)を入れます。
+also:
+- {step: 1, moves: [etcdctl get /registry/configmaps/default/hello | strings]}
+- {step: 4, moves: [kubectl get cm -o json, etcdctl get /registry/configmaps/default/hello -w json]}
 refused:
-- step: 5
-  goal: 2
-  moves:
-  - K=/registry/configmaps/default/hello; etcdctl get $K --print-value-only | head -c -1 | etcdctl put $K
-  - kubectl get configmap hello
+- {step: 1, goal: 1, moves: [kubectl get configmap hello -o yaml]}
+- {step: 4, keep: 1, moves: [kubectl delete configmap hello]}
+- {step: 4, goal: 1, moves: [kubectl get configmap hello]}

@@ -2,12 +2,15 @@ format: 1
 id: conflict
 title: {en: "Two writers, one object", ko: 오브젝트 하나를 둘이 고칠 때, ja: 1つのオブジェクトを2人で更新する}
 track: storage
-minutes: 6
+minutes: 7
 question:
   en: Two users change different fields of the same object at the same time. Whose change is kept?
   ko: 두 사용자가 같은 오브젝트의 서로 다른 필드를 동시에 수정하면 누구의 변경이 남을까요?
   ja: 2人のユーザーが同じオブジェクトの別々のフィールドを同時に変更すると、どちらの変更が残るでしょうか。
-world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
+expressions:
+  stored: key("/registry/configmaps/default/shirt")
+  shirt: object("configmaps", "default", "shirt").data
+world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 setup:
 - kubectl create configmap shirt --from-literal=color=red --from-literal=size=small
 - kubectl get configmap shirt -o yaml | sed s/red/blue/ > a.yaml
@@ -19,27 +22,57 @@ steps:
     ko: "사용자 A와 B가 `shirt` 컨피그맵을 각자 파일로 저장했습니다. A는 `color: blue`, B는 `size: large` 값으로 고쳤습니다. `kubectl replace` 명령은 오브젝트 전체를 돌려보냅니다."
     ja: ユーザーAとBが、ConfigMap `shirt`をそれぞれファイルに保存しました。Aは`color`を`blue`に、Bは`size`を`large`に変えました。`kubectl replace`は、オブジェクト全体を送り返します。
   stage: {view: keys, key: /registry/configmaps/default/shirt}
+  remember: {copied: <<stored>>.mod_revision, b: file("~/b.yaml").text}
   actions:
   - run: kubectl replace -f a.yaml
-    cel: object("configmaps", "default", "shirt").data.color == "blue"
-  - run: grep -E 'color|size|resourceVersion' b.yaml
+    cel: <<shirt>>.color == "blue"
+  - enter: was.copied
+    stage: {view: keys, key: /registry/configmaps/default/shirt, open: ~/b.yaml}
     text:
-      en: Look into B's file
-      ko: B의 파일을 살펴보세요
-      ja: Bのファイルを確認してください
-  - find: {key: /registry/configmaps/default/shirt, revision: '{key("/registry/configmaps/default/shirt").create_revision}'}
-    text:
-      en: In the history, select the revision that B copied
-      ko: 이력에서 B가 복사한 리비전을 선택하세요
-      ja: 履歴から、Bがコピーしたリビジョンを選択してください
+      en: Look into `b.yaml`, and enter the revision that B copied
+      ko: "`b.yaml` 파일을 살펴보고, B가 복사한 리비전을 입력하세요"
+      ja: "`b.yaml`を確認し、Bがコピーしたリビジョンを入力してください"
+    wrong:
+    - enter: <<stored>>.mod_revision
+      why:
+        en: That is the object's revision now. B made the copy before A's write.
+        ko: 오브젝트의 현재 리비전입니다. B는 A가 쓰기 전에 복사했습니다.
+        ja: それはオブジェクトの現在のリビジョンです。Bがコピーしたのは、Aの書き込みより前です。
     hints:
     - en: "`resourceVersion` is the key's `mod_revision` at the time of the read."
       ko: "`resourceVersion` 값은 읽은 시점의 `mod_revision`입니다."
       ja: "`resourceVersion`は、読み込んだ時点のキーの`mod_revision`です。"
+    - en: Run `grep resourceVersion b.yaml`.
+      ko: "`grep resourceVersion b.yaml` 명령을 실행하세요."
+      ja: "`grep resourceVersion b.yaml`を実行してください。"
+  keep:
+  - &same
+    text: {en: "`shirt` and its history exist", ko: "`shirt` 컨피그맵과 그 이력이 있음", ja: "`shirt`とその履歴が残っている"}
+    cel: <<stored>>.create_revision == was.copied && compacted <= was.copied
+    lost:
+      en: The object that A and B copied has been deleted, or its history has been compacted.
+      ko: A와 B가 복사한 오브젝트가 삭제되었거나 그 이력이 컴팩션되었습니다.
+      ja: AとBがコピーしたオブジェクトが削除されたか、その履歴がコンパクションされました。
+  - &file
+    text: {en: "`b.yaml` is as B left it", ko: "`b.yaml` 파일이 B가 저장한 그대로임", ja: "`b.yaml`がBの保存したままである"}
+    cel: file("~/b.yaml").text == was.b
+    lost:
+      en: "`b.yaml` has been changed or removed."
+      ko: "`b.yaml` 파일이 바뀌었거나 삭제되었습니다."
+      ja: "`b.yaml`が変更または削除されました。"
+  - &first
+    text: {en: Only A has changed `shirt`, ko: A만 `shirt` 컨피그맵을 변경함, ja: "`shirt`を変更したのはAだけである"}
+    cel: <<stored>>.version == 1 || <<shirt>>.color == "blue" && <<shirt>>.size == "small"
+    lost: &other
+      en: "`shirt` has been changed in a way that this step does not expect."
+      ko: "`shirt` 컨피그맵이 이 스텝의 전제와 다르게 변경되었습니다."
+      ja: "`shirt`が、このステップの前提とは違う形で変更されました。"
+  claims: [<<stored>>.mod_revision > was.copied]
+  evidence: {key: /registry/configmaps/default/shirt, revision: "{was.copied}"}
   after:
-    en: B's copy remembers revision {selected.revision}, but A has moved the object on to {key("/registry/configmaps/default/shirt").mod_revision}.
-    ko: B의 사본은 리비전 {selected.revision}의 것이지만, A가 쓴 뒤 오브젝트의 리비전은 {key("/registry/configmaps/default/shirt").mod_revision}입니다.
-    ja: Bのコピーはリビジョン{selected.revision}のものですが、Aの書き込みでオブジェクトは{key("/registry/configmaps/default/shirt").mod_revision}に進みました。
+    en: B's `resourceVersion` is the revision that B copied, {was.copied}. The history shows what has changed since then, up to revision {string(<<stored>>.mod_revision)}.
+    ko: B의 `resourceVersion` 값은 복사한 시점의 리비전인 {was.copied}입니다. 그 뒤로 리비전 {string(<<stored>>.mod_revision)}까지 무엇이 바뀌었는지는 이력에서 볼 수 있습니다.
+    ja: Bの`resourceVersion`は、コピーした時点のリビジョン{was.copied}です。その後、リビジョン{string(<<stored>>.mod_revision)}までに何が変わったかは、履歴で分かります。
 - title: {en: "Does B's change get through?", ko: "B의 변경은 저장될까요?", ja: Bの変更は通るか}
   text:
     en: B edited a different field than A did.
@@ -63,15 +96,29 @@ steps:
   actions:
   - run: kubectl replace -f b.yaml
     fails: true
+    cel: new_requests.exists(r, r.name == "shirt" && r.reason == "Conflict")
   - find: {phase: admission}
     text:
       en: Select the phase that decided the outcome
       ko: 결과를 결정한 단계를 선택하세요
       ja: 結果を決めたフェーズを選択してください
+    wrong:
+    - find: [{phase: replicate}, {phase: store}]
+      why:
+        en: That phase happens in etcd, and no write was sent there.
+        ko: etcd에서 일어나는 단계인데, etcd에는 쓰기가 전달되지 않았습니다.
+        ja: etcdで行われるフェーズですが、etcdに書き込みは送られていません。
+    - find: {phase: request}
+      why:
+        en: The request itself was valid, and passed that phase.
+        ko: 요청 자체는 올바르므로 이 단계를 통과했습니다.
+        ja: リクエスト自体は正しく、このフェーズは通過しました。
     hints:
     - en: It is the last one before the unused phases.
       ko: 사용되지 않은 단계들의 바로 앞입니다.
       ja: 使われなかったフェーズの直前です。
+  keep: [*same, *file, *first]
+  claims: ['<<shirt>>.size == "small"']
   after:
     en: "A mismatch is a *conflict*: the response is 409, and nothing is written to etcd."
     ko: 값이 다르면 *충돌*입니다. 응답은 409이고 etcd에는 아무것도 쓰지 않습니다.
@@ -84,26 +131,41 @@ steps:
   stage: {view: changes}
   actions:
   - run: grep -v resourceVersion b.yaml | kubectl replace -f -
-    cel: object("configmaps", "default", "shirt").data.size == "large" && object("configmaps", "default", "shirt").data.color == "red"
+    cel: <<shirt>>.size == "large" && <<shirt>>.color == "red"
   - find: {field: data.color}
     text:
       en: Select the change that B did not intend
       ko: B가 의도하지 않은 변경을 선택하세요
       ja: Bが意図していなかった変更を選択してください
+    wrong:
+    - find: {field: data.size}
+      why: {en: That is the change that B wanted., ko: B가 의도한 변경입니다., ja: それはBが意図した変更です。}
     hints:
     - {en: B edited only `size`., ko: B는 `size` 필드만 고쳤습니다., ja: Bが編集したのは`size`だけです。}
+  keep:
+  - *same
+  - text: {en: "`shirt` has the values of A's file or of B's", ko: "`shirt`의 값이 A나 B의 파일과 같음", ja: "`shirt`の値がAかBのファイルと同じである"}
+    cel: <<shirt>>.color + " " + <<shirt>>.size in ["blue small", "red large"]
+    lost: *other
+  - text: {en: "`b.yaml` still has B's values", ko: "`b.yaml` 파일에 B의 값이 남아 있음", ja: "`b.yaml`にBの値が残っている"}
+    cel: 'file("~/b.yaml").text.contains("color: red") && file("~/b.yaml").text.contains("size: large")'
+    lost:
+      en: "`b.yaml` no longer has `color: red` and `size: large`."
+      ko: "`b.yaml` 파일에서 `color: red` 또는 `size: large` 줄이 사라졌습니다."
+      ja: "`b.yaml`から`color: red`または`size: large`がなくなりました。"
+  claims: ['<<shirt>>.color == "red"']
   after:
     en: A's `blue` is lost, without a warning. kubectl filled in the current `resourceVersion`, so B's outdated copy passed the check.
     ko: A의 `blue` 값이 경고 없이 사라졌습니다. kubectl이 현재 `resourceVersion` 값을 채워 넣어서 B의 오래된 사본이 검사를 통과했습니다.
     ja: Aの`blue`は、警告もなく失われました。kubectlが現在の`resourceVersion`を補ったため、Bの古いコピーが検査を通りました。
 - title: {en: "How do you keep both changes?", ko: "두 변경을 모두 남기려면?", ja: 両方の変更を残すには}
   text:
-    en: "You are A now. Your file `a.yaml` is outdated too, and still says `size: small`."
-    ko: "이번에는 A의 차례입니다. `a.yaml` 파일도 오래된 사본이어서 아직 `size: small` 상태입니다."
-    ja: "今度はAの番です。`a.yaml`も古いコピーで、`size: small`のままです。"
+    en: "You are A now. Your file `a.yaml` is outdated too, and still says `size: small`. `kubectl get -o yaml` and `kubectl edit` give you a new copy."
+    ko: "이번에는 A의 차례입니다. `a.yaml` 파일도 오래된 사본이어서 아직 `size: small` 상태입니다. 새 사본은 `kubectl get -o yaml` 또는 `kubectl edit` 명령으로 받습니다."
+    ja: "今度はAの番です。`a.yaml`も古いコピーで、`size: small`のままです。新しいコピーは、`kubectl get -o yaml`や`kubectl edit`で取得できます。"
   stage: {view: keys, key: /registry/configmaps/default/shirt}
   actions:
-  - goal: object("configmaps", "default", "shirt").data.color == "blue" && object("configmaps", "default", "shirt").data.size == "large"
+  - goal: <<shirt>>.color == "blue" && <<shirt>>.size == "large"
     text:
       en: Change `color` back to `blue`, and keep B's `size`
       ko: B의 `size` 값은 유지하면서 `color` 필드를 `blue` 값으로 되돌리세요
@@ -113,13 +175,21 @@ steps:
       ko: "`a.yaml` 파일이 아니라 지금 저장된 오브젝트에서 시작하세요."
       ja: "`a.yaml`ではなく、現在保存されているオブジェクトから始めてください。"
     hints:
-    - en: "Start from a new copy: `kubectl get configmap shirt -o yaml`."
-      ko: "`kubectl get configmap shirt -o yaml` 명령으로 새 사본을 받으세요."
-      ja: "`kubectl get configmap shirt -o yaml`で、新しいコピーを取得してください。"
-    - en: Pipe it through `sed s/red/blue/` into `kubectl replace -f -`.
-      ko: 그 출력을 파이프로 `sed s/red/blue/`, `kubectl replace -f -` 명령에 차례로 넘기세요.
-      ja: その出力を、パイプで`sed s/red/blue/`、`kubectl replace -f -`の順に渡してください。
+    - en: "Start from a new copy. `kubectl edit configmap shirt` opens one in the editor, and sends it back when you save."
+      ko: "새 사본에서 시작하세요. `kubectl edit configmap shirt` 명령은 새 사본을 편집기에서 열고, 저장하면 돌려보냅니다."
+      ja: "新しいコピーから始めてください。`kubectl edit configmap shirt`はコピーをエディターで開き、保存すると送り返します。"
+    - en: "Or in one line: `kubectl get configmap shirt -o yaml | sed s/red/blue/ | kubectl replace -f -`"
+      ko: "한 줄로도 됩니다: `kubectl get configmap shirt -o yaml | sed s/red/blue/ | kubectl replace -f -`"
+      ja: "1行でもできます: `kubectl get configmap shirt -o yaml | sed s/red/blue/ | kubectl replace -f -`"
     solution: [kubectl get configmap shirt -o yaml | sed s/red/blue/ | kubectl replace -f -]
+  keep:
+  - *same
+  - text: {en: B's change is kept, ko: B의 변경이 유지됨, ja: Bの変更が残っている}
+    cel: <<shirt>>.size == "large"
+    lost:
+      en: "B's `size: large` has been overwritten."
+      ko: "B가 쓴 `size: large` 값을 덮어썼습니다."
+      ja: "Bの`size: large`が上書きされました。"
   evidence: {key: /registry/configmaps/default/shirt, revision: '{key("/registry/configmaps/default/shirt").mod_revision}', part: diff}
   after:
     en: >-
@@ -128,31 +198,9 @@ steps:
       With `kubectl patch`, which sends only the change, kube-apiserver does this for you.
     ko: 다시 읽고, 다시 고치고, 재시도합니다. 아무것도 잠그지 않는 이 방식이 *낙관적 동시성 제어*입니다. 변경분만 보내는 `kubectl patch` 명령을 쓰면 kube-apiserver가 이를 대신합니다.
     ja: 読み込み直し、変更し直して、再試行します。ロックを使わないこの方式が*楽観的並行性制御*です。変更点だけを送る`kubectl patch`では、kube-apiserverがこれを代行します。
-- title: {en: "Do controllers have conflicts too?", ko: "컨트롤러도 충돌을 겪을까요?", ja: コントローラーも競合するか}
-  text:
-    en: Controllers also work on copies of objects, and those can lag behind etcd.
-    ko: 컨트롤러도 오브젝트의 사본으로 일하며, 그 사본은 etcd보다 뒤처질 수 있습니다.
-    ja: コントローラーもオブジェクトのコピーをもとに動き、そのコピーはetcdより遅れることがあります。
-  stage: {view: changes}
-  actions:
-  - run: kubectl create deployment web --image=nginx:1.29 --replicas=2
-    cel: object("deployments.apps", "default", "web").status.readyReplicas > 0
-  - find:
-    - {write: {key: /registry/deployments/*, verb: rejected}}
-    - {write: {key: /registry/replicasets/*, verb: rejected}}
-    text:
-      en: Select an attempt that ended like B's first one
-      ko: B의 첫 요청과 같은 결과로 끝난 시도를 선택하세요
-      ja: Bの最初のリクエストと同じ結果になった試行を選択してください
-    hints:
-    - en: It wrote nothing, so its mark is hollow and has no revision.
-      ko: 아무것도 쓰지 못했으므로 표시의 속이 비어 있고 리비전이 없습니다.
-      ja: 何も書き込めなかったため、印は白抜きで、リビジョンがありません。
-  after:
-    en: Conflicts are routine in a healthy cluster. The controller tries again with a newer copy, and no change is lost.
-    ko: 충돌은 정상적인 클러스터에서도 흔합니다. 컨트롤러는 새 사본으로 다시 시도하므로 변경이 사라지지 않습니다.
-    ja: 競合は、正常なクラスターでも日常的に起きます。コントローラーは新しいコピーで再試行するため、変更は失われません。
 also:
 - {step: 4, moves: ["kubectl patch configmap shirt -p 'data: {color: blue}'"]}
 refused:
-- {step: 4, goal: 1, moves: [grep -v resourceVersion a.yaml | kubectl replace -f -]}
+# B goes first, so that A's file is the outdated one.
+- {step: 1, keep: 3, moves: [kubectl replace -f b.yaml]}
+- {step: 4, keep: 2, moves: [grep -v resourceVersion a.yaml | kubectl replace -f -]}
