@@ -7,6 +7,9 @@ question:
   en: Is an object of your own kind stored like a built-in one?
   ko: 직접 정의한 종류의 오브젝트도 내장 오브젝트와 똑같이 저장될까요?
   ja: 自分で定義した種類のオブジェクトも、組み込みのものと同じように保存されるでしょうか。
+expressions:
+  crd: '"/registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com"'
+  cron: '"/registry/example.com/crontabs/default/my-cron"'
 world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/crd.yaml: |
@@ -42,16 +45,13 @@ files:
 steps:
 - title: {en: Where is a new kind defined?, ko: 새 종류는 어디에 정의될까요?, ja: 新しい種類を定義する場所}
   text:
-    en: "`my-cron.yaml` is a CronTab, a kind that kube-apiserver does not know. The *CustomResourceDefinition* in `crd.yaml` describes that kind."
-    ko: "`my-cron.yaml` 파일은 kube-apiserver가 모르는 종류인 CronTab입니다. `crd.yaml` 파일은 그 종류를 기술한 *CustomResourceDefinition*입니다."
-    ja: "`my-cron.yaml`は、kube-apiserverが知らないCronTabという種類です。`crd.yaml`は、その種類を記述した*CustomResourceDefinition*です。"
+    en: kube-apiserver does not know the kind CronTab. The *CustomResourceDefinition* in `crd.yaml` gives its API group, names, version and fields. The definition itself must be named `PLURAL.GROUP`.
+    ko: kube-apiserver는 CronTab이라는 종류를 모릅니다. `crd.yaml` 파일의 *CustomResourceDefinition*이 그 API 그룹, 이름, 버전, 필드를 정합니다. 정의 자체의 이름은 `PLURAL.GROUP`(복수형.그룹) 형식이어야 합니다.
+    ja: kube-apiserverは、CronTabという種類を知りません。`crd.yaml`の*CustomResourceDefinition*が、そのAPIグループ、名前、バージョン、フィールドを定めます。定義自体の名前は、`PLURAL.GROUP`(複数形.グループ)にする必要があります。
   stage: {view: keys, open: ~/crd.yaml}
   actions:
-  - run: kubectl apply -f my-cron.yaml
-    fails: true
-    text: {en: Try the object first, ko: 먼저 오브젝트 생성을 시도하세요, ja: まずオブジェクトの作成を試してください}
   - run: kubectl apply -f crd.yaml
-    cel: key("/registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com") != null
+    cel: key(<<crd>>) != null
   - find: {key: /registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com}
     text:
       en: Select the key that holds the definition
@@ -61,6 +61,23 @@ steps:
     - en: Search the keys for `crontabs`.
       ko: 키 검색란에 `crontabs` 문자열을 입력하세요.
       ja: キーを`crontabs`で検索してください。
+    wrong:
+    - find: {key: /registry/apiregistration.k8s.io/apiservices/*}
+      why:
+        en: That is an APIService. It registers one version of an API group, and describes no kind.
+        ko: APIService입니다. API 그룹의 버전 하나를 등록할 뿐, 종류를 기술하지는 않습니다.
+        ja: それはAPIServiceです。APIグループのバージョンを1つ登録するだけで、種類は記述しません。
+  keep:
+  - &crd
+    text:
+      en: The definition is not deleted
+      ko: 정의가 삭제되지 않음
+      ja: 定義が削除されていない
+    cel: history(<<crd>>) == [] || key(<<crd>>) != null
+    lost:
+      en: The definition has been deleted, and every CronTab with it.
+      ko: 정의가 삭제되어 모든 CronTab도 함께 없어졌습니다.
+      ja: 定義が削除され、すべてのCronTabも一緒になくなりました。
   after:
     en: The definition is itself an object in etcd. kube-apiserver watches these keys, and serves the new kind without a restart.
     ko: 정의도 etcd에 저장되는 오브젝트입니다. kube-apiserver는 이 키들을 워치하다가 재시작 없이 새 종류를 제공합니다.
@@ -87,13 +104,35 @@ steps:
       ja: 複数のグループが`crontabs`を定義できるため、キーにはグループが必要です。どのバージョンでリクエストしても、キーは1つです。
   actions:
   - run: kubectl apply -f my-cron.yaml
-    cel: key("/registry/example.com/crontabs/default/my-cron") != null
+    cel: key(<<cron>>) != null
   - find: {key: /registry/example.com/crontabs/default/my-cron}
     text: {en: Select its key, ko: 그 키를 선택하세요, ja: そのキーを選択してください}
     hints:
     - en: Search the keys for `my-cron`.
       ko: 키 검색란에 `my-cron` 문자열을 입력하세요.
       ja: キーを`my-cron`で検索してください。
+    wrong:
+    - find: {key: /registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com}
+      why:
+        en: That is the definition of the kind. Each CronTab has a key of its own.
+        ko: 종류의 정의입니다. CronTab마다 키가 따로 있습니다.
+        ja: それは種類の定義です。CronTabには、1個ずつ別のキーがあります。
+  keep:
+  - *crd
+  - &cron
+    text:
+      en: "`my-cron` is not deleted"
+      ko: "`my-cron` 오브젝트가 삭제되지 않음"
+      ja: "`my-cron`が削除されていない"
+    cel: history(<<cron>>) == [] || key(<<cron>>) != null
+    lost:
+      en: "`my-cron` has been deleted."
+      ko: "`my-cron` 오브젝트가 삭제되었습니다."
+      ja: "`my-cron`が削除されました。"
+  after:
+    en: The key has the group, the plural, the namespace and the name, in that order.
+    ko: 키에는 그룹, 복수형 이름, 네임스페이스, 오브젝트 이름이 차례로 들어갑니다.
+    ja: キーには、グループ、複数形の名前、名前空間、オブジェクト名がこの順に入ります。
 - title: {en: What is in the value?, ko: 값에는 무엇이 들어 있을까요?, ja: 値の中身}
   text:
     en: A ConfigMap is stored as protobuf, with numbers in place of field names. Those numbers are compiled into kube-apiserver, and CronTab has none.
@@ -110,6 +149,24 @@ steps:
     - en: Look for `v1` in the column Meaning.
       ko: 의미 열에서 `v1` 부분을 찾으세요.
       ja: 「意味」の列で`v1`を探してください。
+    wrong:
+    - find: {field: metadata.managedFields}
+      why:
+        en: That records which client set which fields. It does not say how to read the value.
+        ko: 어느 클라이언트가 어느 필드를 설정했는지에 대한 기록입니다. 값 자체의 버전이 아닙니다.
+        ja: それは、どのクライアントがどのフィールドを設定したかの記録です。値自体のバージョンではありません。
+    - find: {field: metadata.generation}
+      why:
+        en: That counts changes to the object. It is not a version of the API.
+        ko: 오브젝트가 바뀐 횟수를 세는 값입니다. API 버전이 아닙니다.
+        ja: それはオブジェクトの変更を数える値です。APIのバージョンではありません。
+    - find: {field: kind}
+      why:
+        en: That names the kind, which is the same in every version.
+        ko: 종류의 이름이며, 어느 버전에서나 같습니다.
+        ja: それは種類の名前で、どのバージョンでも同じです。
+  keep: [*crd, *cron]
+  claims: ['key(<<cron>>).form == "json"']
   after:
     en: By default, a custom resource is stored as plain JSON, with every field name spelled out. Its version is part of the value.
     ko: 사용자 정의 리소스는 기본적으로 필드 이름을 모두 적은 일반 JSON으로 저장됩니다. 버전은 값에 들어 있습니다.
@@ -119,12 +176,12 @@ steps:
     en: Like a Deployment, a CronTab has an `image` and `replicas`.
     ko: CronTab에도 디플로이먼트처럼 `image`, `replicas` 필드가 있습니다.
     ja: CronTabにも、Deploymentと同じく`image`と`replicas`があります。
-  stage: {view: bytes, open: ~/my-cron.yaml}
+  stage: {view: changes, open: ~/my-cron.yaml}
   predict:
     question:
-      en: You set `replicas` to 3 in `my-cron`. How many Pods are there then?
-      ko: "`my-cron`의 `replicas` 값을 3으로 바꾸면 파드는 몇 개가 될까요?"
-      ja: "`my-cron`の`replicas`を3にすると、Podは何個になるでしょうか。"
+      en: You set `replicas` to 3 in `my-cron`. How many Pods does that create?
+      ko: "`my-cron`의 `replicas` 값을 3으로 바꾸면 파드가 몇 개 생길까요?"
+      ja: "`my-cron`の`replicas`を3にすると、Podは何個作られるでしょうか。"
     options:
     - {en: None, ko: 0개, ja: 0個}
     - {en: One, ko: 1개, ja: 1個}
@@ -136,7 +193,6 @@ steps:
       ja: 定義が追加するのは、APIと保存場所だけです。CronTabをWatchして処理するコントローラーを動かすまで、フィールドに意味はありません。
   actions:
   - goal: object("crontabs.example.com", "default", "my-cron").spec.replicas == 3
-    stage: {view: changes}
     text: {en: Store `my-cron` with three replicas, ko: "`my-cron`의 레플리카를 3개로 바꿔 저장하세요", ja: "`my-cron`のレプリカを3個にして保存してください"}
     unmet:
       en: The stored `spec.replicas` is not 3 yet.
@@ -150,7 +206,12 @@ steps:
       ko: "마지막 줄을 이렇게 바꾸세요: `replicas: 3`"
       ja: "最後の行を`replicas: 3`にしてください。"
     solution: ["sed -i 's/: 1/: 3/' my-cron.yaml && kubectl apply -f my-cron.yaml"]
+  keep: [*crd, *cron]
+  claims: ['objects("pods", "") == []']
   evidence: {view: changes, part: totals}
+also:
+- step: 4
+  moves: ['kubectl patch crontab my-cron --type=merge -p ''{"spec":{"replicas":3}}''']
 refused:
 # The definition has no scale subresource.
 - step: 4

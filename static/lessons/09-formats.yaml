@@ -5,12 +5,22 @@ title:
   ko: protobuf, JSON, CBOR 형식
   ja: protobuf、JSON、CBOR
 track: versions
-minutes: 6
+minutes: 7
 question:
   en: If you send an object as JSON, is it stored as JSON?
   ko: 오브젝트를 JSON으로 보내면 JSON으로 저장될까요?
   ja: オブジェクトをJSONで送ると、JSONで保存されるでしょうか。
-world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+expressions:
+  hello: '"/registry/configmaps/default/hello"'
+  bear: '"/registry/example.com/toys/default/bear"'
+  # The last of these flags counts.
+  flags: file("/etc/kubernetes/manifests/kube-apiserver.yaml").text.split("\n").filter(l, l.contains("--storage-media-type") && !l.trim().startsWith("#"))
+  starts: processes.filter(p, p.name == "kube-apiserver")[0].starts
+world:
+  members: 1
+  nodes: 0
+  controllers: false
+  apiserver_flags: --etcd-compaction-interval=0 --feature-gates=CBORServingAndStorage=true
 files:
   ~/hello.json: |
     {
@@ -75,7 +85,7 @@ steps:
       ja: kube-apiserverはリクエストをデコードし、設定された保存形式でオブジェクトをエンコードし直します。
   actions:
   - run: kubectl create -f hello.json
-    cel: key("/registry/configmaps/default/hello") != null
+    cel: key(<<hello>>) != null
   - find: {phase: encode}
     text:
       en: Select the phase that turns the object into bytes
@@ -85,15 +95,38 @@ steps:
     - en: It comes after the key is chosen.
       ko: 키를 정한 다음의 단계입니다.
       ja: キーが決まったあとのフェーズです。
+    wrong:
+    - find: {phase: request}
+      why:
+        en: Here kube-apiserver receives the JSON that kubectl sent. Those are not the bytes that it stores.
+        ko: kubectl이 보낸 JSON을 받는 단계입니다. 이 바이트가 그대로 저장되지는 않습니다.
+        ja: kubectlが送ったJSONを受け取るフェーズです。このバイト列がそのまま保存されるわけではありません。
+    - find: {phase: store}
+      why:
+        en: etcd stores the bytes that it is given. They were made earlier.
+        ko: etcd는 받은 바이트를 그대로 저장합니다. 바이트는 그 전에 만들어집니다.
+        ja: etcdは、受け取ったバイト列をそのまま保存します。バイト列はその前に作られています。
+  keep:
+  - &first
+    text:
+      en: "`hello` stays in its first format"
+      ko: "`hello` 컨피그맵이 처음 형식으로 유지됨"
+      ja: "`hello`が最初の形式のままである"
+    cel: history(<<hello>>) == [] || key(<<hello>>) != null && key(<<hello>>).form == "protobuf"
+    lost:
+      en: "`hello` has been deleted, or written in a format other than the default."
+      ko: "`hello` 컨피그맵이 삭제되었거나 기본값이 아닌 형식으로 저장되었습니다."
+      ja: "`hello`が削除されたか、デフォルト以外の形式で書き込まれました。"
+  claims: ['key(<<hello>>).form == "protobuf"']
 - title:
     en: What if the format changes?
     ko: 형식을 바꾸면 어떻게 될까요?
     ja: 形式を変更すると
   text:
-    en: The flag `--storage-media-type` sets the format. Changing the manifest of kube-apiserver restarts it.
-    ko: 저장 형식은 `--storage-media-type` 플래그로 정합니다. 매니페스트를 고치면 kube-apiserver가 재시작됩니다.
-    ja: 保存形式はフラグ`--storage-media-type`で決まります。マニフェストを変更すると、kube-apiserverは再起動します。
-  stage: {view: overview}
+    en: The flag `--storage-media-type` sets the format. The flags of kube-apiserver are in its manifest, which is open in the editor. Saving that file restarts it.
+    ko: 저장 형식은 `--storage-media-type` 플래그로 정합니다. kube-apiserver의 플래그는 편집기에 열린 매니페스트에 있으며, 이 파일을 저장하면 kube-apiserver가 재시작됩니다.
+    ja: 保存形式はフラグ`--storage-media-type`で決まります。kube-apiserverのフラグは、エディターで開いているマニフェストにあります。このファイルを保存すると、kube-apiserverは再起動します。
+  stage: {view: overview, open: /etc/kubernetes/manifests/kube-apiserver.yaml}
   predict:
     question:
       en: You switch to JSON. What happens to `hello`?
@@ -115,14 +148,23 @@ steps:
       ko: 이 플래그는 쓰기에만 적용됩니다. 읽을 때는 kube-apiserver가 값의 맨 앞 바이트를 보고 형식을 판별합니다.
       ja: このフラグは書き込みにだけ適用されます。読み込みでは、kube-apiserverが値の先頭のバイトから形式を判別します。
   actions:
-  - run: sed -i 's|- kube-apiserver$|&\n    - --storage-media-type=application/json|' /etc/kubernetes/manifests/kube-apiserver.yaml && sleep 3
+  - goal: size(<<flags>>) > 0 && <<flags>>[size(<<flags>>) - 1].contains("application/json") && <<starts>> > 1 && apiservers[0].ready
     text:
-      en: Add the flag, and wait for the restart
-      ko: 플래그를 추가하고 재시작을 기다리세요
-      ja: フラグを追加して、再起動を待ってください
-    cel: file("/etc/kubernetes/manifests/kube-apiserver.yaml").text.contains("--storage-media-type=application/json")
+      en: Add the flag `--storage-media-type=application/json`, and save the file
+      ko: "`--storage-media-type=application/json` 플래그를 추가하고 파일을 저장하세요"
+      ja: フラグ`--storage-media-type=application/json`を追加し、ファイルを保存してください
+    unmet:
+      en: After you save, wait for kube-apiserver to restart. If it does not, check the spelling and the indentation.
+      ko: 저장한 뒤 kube-apiserver가 재시작할 때까지 기다리세요. 시작되지 않으면 철자와 들여쓰기를 확인하세요.
+      ja: 保存したら、kube-apiserverの再起動を待ってください。起動しない場合は、つづりとインデントを確認してください。
+    hints:
+    - en: Add a line below `- kube-apiserver`. Indent it like the other flags, and start it with a dash and a space.
+      ko: "`- kube-apiserver` 아래에 줄을 추가하세요. 다른 플래그와 똑같이 들여 쓰고, 하이픈과 공백으로 시작합니다."
+      ja: "`- kube-apiserver`の下に行を追加してください。他のフラグと同じインデントで、ハイフンと空白から始めます。"
+    solution:
+    - sed -i '/storage-media-type/d; s|- kube-apiserver$|&\n    - --storage-media-type=application/json|' /etc/kubernetes/manifests/kube-apiserver.yaml && sleep 3
   - run: kubectl get configmap hello
-    cel: new_requests.exists(r, r.verb == "GET" && r.name == "hello" && r.code == 200)
+    cel: new_requests.exists(r, r.verb == "GET" && r.resource == "configmaps" && r.name == "hello" && r.code == 200)
   - find: {phase: decode}
     text:
       en: Select the phase that has to know the stored format
@@ -132,6 +174,29 @@ steps:
     - en: It turns the bytes back into an object.
       ko: 바이트를 다시 오브젝트로 바꾸는 단계입니다.
       ja: バイト列をオブジェクトに戻すフェーズです。
+    wrong:
+    - find: {phase: range}
+      why:
+        en: etcd returns the bytes without interpreting them.
+        ko: etcd는 바이트를 해석하지 않고 그대로 반환합니다.
+        ja: etcdは、バイト列を解釈せずに返します。
+    - find: {phase: respond}
+      why:
+        en: The response has the format that the client requested, whatever was stored.
+        ko: 응답은 저장 형식과 상관없이 클라이언트가 요청한 형식입니다.
+        ja: 応答は、保存形式に関係なく、クライアントがリクエストした形式です。
+  keep:
+  - *first
+  - text:
+      en: The manifest of kube-apiserver stays in place
+      ko: kube-apiserver 매니페스트가 제자리에 있음
+      ja: kube-apiserverのマニフェストが元の場所にある
+    cel: file("/etc/kubernetes/manifests/kube-apiserver.yaml") != null
+    lost:
+      en: The manifest is gone, and kube-apiserver cannot run without it.
+      ko: 매니페스트가 없어져 kube-apiserver를 실행할 수 없습니다.
+      ja: マニフェストがなくなり、kube-apiserverを実行できません。
+  claims: ['key(<<hello>>).form == "protobuf" && readable(<<hello>>)']
 - title:
     en: How is a value converted?
     ko: 값은 어떻게 변환할까요?
@@ -142,25 +207,24 @@ steps:
     ja: "`hello`の保存されたバイト列に注目してください。"
   stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
   remember:
-    uid: object("configmaps", "default", "hello").metadata.uid
-    size: key("/registry/configmaps/default/hello", key("/registry/configmaps/default/hello").create_revision).size
+    hello: key(<<hello>>)
   actions:
-  - goal: key("/registry/configmaps/default/hello").form == "json" && object("configmaps", "default", "hello").metadata.uid == was.uid
+  - goal: key(<<hello>>).form == "json" && readable(<<hello>>)
     text:
       en: Get `hello` stored as JSON, without deleting it
       ko: "`hello` 컨피그맵을 삭제하지 말고 JSON으로 저장되게 하세요"
       ja: "`hello`を削除せずに、JSONで保存されるようにしてください"
     unmet:
-      en: A read converts nothing. If you deleted `hello`, restart the step.
-      ko: 읽기만 해서는 변환되지 않습니다. 삭제했다면 스텝을 다시 시작하세요.
-      ja: 読み込むだけでは変換されません。削除した場合は、ステップをやり直してください。
+      en: A read converts nothing. It takes a write, while the flag is set.
+      ko: 읽기만 해서는 변환되지 않습니다. 플래그가 설정된 상태에서 써야 합니다.
+      ja: 読み込むだけでは変換されません。フラグを設定した状態での書き込みが必要です。
     hints:
     - en: Any update encodes the whole object again.
       ko: 어떤 업데이트든 오브젝트 전체를 다시 인코딩합니다.
       ja: どんな更新でも、オブジェクト全体がエンコードし直されます。
-    - en: Add a label, or pipe the output of `kubectl get -o json` to `kubectl replace -f -`.
-      ko: 레이블을 붙이거나, `kubectl get -o json` 명령의 출력을 `kubectl replace -f -` 명령에 넘기세요.
-      ja: ラベルを付けるか、`kubectl get -o json`の出力を`kubectl replace -f -`に渡してください。
+    - en: "`kubectl get configmap hello -o json | kubectl replace -f -` writes it again, unchanged."
+      ko: "`kubectl get configmap hello -o json | kubectl replace -f -` 명령은 내용을 바꾸지 않고 다시 씁니다."
+      ja: "`kubectl get configmap hello -o json | kubectl replace -f -`は、内容を変えずに書き込み直します。"
     solution:
     - kubectl get configmap hello -o json | kubectl replace -f -
   - find: {bytes: {from: 0, to: 0}}
@@ -172,18 +236,44 @@ steps:
     - en: Look where protobuf had `k8s`.
       ko: protobuf에서 `k8s` 글자가 있던 자리를 보세요.
       ja: protobufで`k8s`があった位置を見てください。
+    wrong:
+    - find: {bytes: {from: 1, to: "{key(<<hello>>).size - 1}"}}
+      why:
+        en: A reader has to know the format before it gets this far.
+        ko: 여기까지 읽기 전에 이미 형식을 알아야 합니다.
+        ja: ここまで読む前に、形式が分かっている必要があります。
+  keep:
+  - text:
+      en: "`hello` is not deleted"
+      ko: "`hello` 컨피그맵이 삭제되지 않음"
+      ja: "`hello`が削除されていない"
+    cel: key(<<hello>>) != null && key(<<hello>>).create_revision == was.hello.create_revision
+    lost:
+      en: "`hello` has been deleted. A new ConfigMap with that name is another object."
+      ko: "`hello` 컨피그맵이 삭제되었습니다. 같은 이름으로 다시 만들어도 다른 오브젝트입니다."
+      ja: "`hello`が削除されました。同じ名前で作り直しても、別のオブジェクトです。"
+  - text:
+      en: "`hello` is not converted back"
+      ko: "`hello` 컨피그맵이 이전 형식으로 돌아가지 않음"
+      ja: "`hello`が元の形式に戻っていない"
+    cel: key(<<hello>>) == null || key(<<hello>>).form == "json" || history(<<hello>>).all(h, h.mod_revision < was.hello.mod_revision || h.form != "json")
+    lost:
+      en: "`hello` is no longer stored as JSON."
+      ko: "`hello` 컨피그맵이 더 이상 JSON으로 저장되어 있지 않습니다."
+      ja: "`hello`は、もうJSONで保存されていません。"
+  claims: ['was.hello.form == "protobuf" && key(<<hello>>).form == "json"']
   after:
-    en: JSON starts with an opening brace. It spells out the field names that protobuf numbers, and `hello` grew from {was.size} to {key("/registry/configmaps/default/hello").size} bytes.
-    ko: JSON은 여는 중괄호로 시작합니다. protobuf가 번호로 적는 필드 이름을 그대로 적으며, 크기는 {was.size}바이트에서 {key("/registry/configmaps/default/hello").size}바이트로 늘었습니다.
-    ja: JSONは開き波かっこで始まります。protobufが番号で表すフィールド名をそのまま書き、サイズは{was.size}バイトから{key("/registry/configmaps/default/hello").size}バイトに増えました。
+    en: "JSON starts with an opening brace, and protobuf with `k8s`. `hello` had {was.hello.size} bytes as protobuf, and has {key(<<hello>>).size} now: JSON spells out every field name."
+    ko: JSON은 여는 중괄호로, protobuf는 `k8s` 글자로 시작합니다. JSON은 필드 이름을 모두 적습니다. protobuf일 때 {was.hello.size}바이트였던 값이 지금은 {key(<<hello>>).size}바이트입니다.
+    ja: JSONは開き波かっこで、protobufは`k8s`で始まります。JSONはフィールド名をすべて書きます。protobufで{was.hello.size}バイトだった値は、現在{key(<<hello>>).size}バイトです。
 - title:
     en: A third format
     ko: 세 번째 형식
     ja: 3つ目の形式
   text:
-    en: Custom resources can be stored in CBOR, a binary format, instead of JSON. This is alpha in Kubernetes 1.36.
-    ko: 사용자 정의 리소스는 JSON 대신 바이너리 형식인 CBOR로도 저장할 수 있습니다. 쿠버네티스 1.36에서는 알파 기능입니다.
-    ja: カスタムリソースは、JSONの代わりにバイナリ形式のCBORでも保存できます。Kubernetes 1.36ではアルファ機能です。
+    en: Custom resources can be stored in CBOR, a binary format, instead of JSON. This is alpha in Kubernetes 1.36, and turned on here with the feature gate `CBORServingAndStorage`.
+    ko: 사용자 정의 리소스는 JSON 대신 바이너리 형식인 CBOR로도 저장할 수 있습니다. 쿠버네티스 1.36의 알파 기능이며, 여기서는 `CBORServingAndStorage` 기능 게이트로 켜 두었습니다.
+    ja: カスタムリソースは、JSONの代わりにバイナリ形式のCBORでも保存できます。Kubernetes 1.36ではアルファ機能で、ここではフィーチャーゲート`CBORServingAndStorage`で有効にしてあります。
   stage: {view: bytes, tab: explained, key: /registry/example.com/toys/default/bear, open: ~/bear.yaml}
   predict:
     question:
@@ -203,14 +293,8 @@ steps:
       ko: 값 앞에 필드 이름 `color` 자체가 저장됩니다. 그래서 protobuf와 달리 컴파일된 스키마가 필요 없습니다. 사용자 정의 리소스에는 그런 스키마가 없습니다.
       ja: 値の前に`color`という名前が入っています。そのため、protobufと違ってコンパイル済みのスキーマが不要です。カスタムリソースには、そのスキーマがありません。
   actions:
-  - run: sed -i 's|- kube-apiserver$|&\n    - --feature-gates=CBORServingAndStorage=true|' /etc/kubernetes/manifests/kube-apiserver.yaml && sleep 3
-    text:
-      en: Turn the feature on
-      ko: 기능을 켜세요
-      ja: 機能を有効にしてください
-    cel: file("/etc/kubernetes/manifests/kube-apiserver.yaml").text.contains("CBORServingAndStorage=true")
   - run: kubectl create -f bear.yaml
-    cel: key("/registry/example.com/toys/default/bear").form == "cbor"
+    cel: key(<<bear>>).form == "cbor"
   - find: {field: spec.color}
     text:
       en: Select the bytes that store the bear's color
@@ -220,6 +304,22 @@ steps:
     - en: Look for `brown` in the column Meaning.
       ko: 의미 열에서 `brown` 값을 찾으세요.
       ja: 「意味」の列で`brown`を探してください。
+    wrong:
+    - find: {field: metadata.managedFields}
+      why:
+        en: That records which client set the field. It does not hold the color.
+        ko: 어느 클라이언트가 필드를 설정했는지에 대한 기록입니다. 색은 들어 있지 않습니다.
+        ja: それは、どのクライアントがフィールドを設定したかの記録です。色は入っていません。
+  keep:
+  - text:
+      en: "`bear` can be shown as CBOR"
+      ko: "`bear` 오브젝트를 CBOR로 볼 수 있음"
+      ja: "`bear`をCBORで表示できる"
+    cel: keys("/registry/apiextensions.k8s.io/customresourcedefinitions/toys.") != [] && (history(<<bear>>) == [] || key(<<bear>>) != null && key(<<bear>>).form == "cbor" && key(<<bear>>).text.contains("color"))
+    lost:
+      en: "`bear` or its definition has been deleted, or `bear` was stored without CBOR or a color."
+      ko: "`bear` 오브젝트나 그 정의가 삭제되었거나, 오브젝트가 CBOR이 아닌 형식 또는 색 없이 저장되었습니다."
+      ja: "`bear`かその定義が削除されたか、`bear`がCBOR以外の形式、または色なしで保存されました。"
   after:
     en: The first bytes, `d9 d9 f7`, mark a value as CBOR.
     ko: 맨 앞의 `d9 d9 f7` 바이트가 CBOR 값임을 나타냅니다.
@@ -232,3 +332,7 @@ refused:
 - step: 3
   goal: 1
   moves: [kubectl get configmap hello -o json]
+# A new ConfigMap with the same name is another object.
+- step: 3
+  keep: 1
+  moves: [kubectl delete configmap hello, kubectl create -f hello.json]

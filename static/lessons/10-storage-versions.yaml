@@ -5,11 +5,19 @@ title:
   ko: 스토리지 버전과 마이그레이션
   ja: ストレージバージョンと移行
 track: versions
-minutes: 8
+minutes: 7
 question:
   en: Can you remove an API version as soon as no client uses it?
   ko: 사용하는 클라이언트가 없으면 API 버전을 바로 제거해도 될까요?
   ja: 使うクライアントがなくなれば、APIバージョンをすぐに削除できるでしょうか。
+expressions:
+  hpa: '"/registry/horizontalpodautoscalers/default/web"'
+  crd: '"/registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com"'
+  definition: object("customresourcedefinitions.apiextensions.k8s.io", "", "toys.example.com")
+  toys: '["/registry/example.com/toys/default/bear", "/registry/example.com/toys/shop/kite"]'
+  old: keys("/registry/example.com/toys/").filter(k, !key(k).text.startsWith('{"apiVersion":"example.com/v1"'))
+  # The revisions of the definition since the step started.
+  edits: history("/registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com").filter(h, h.mod_revision > was.revision)
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/hpa.yaml: |
@@ -95,45 +103,83 @@ steps:
       ja: リソースごとに*ストレージバージョン*(storage version)が1つあり、kube-apiserverはすべての書き込みをそれに変換します。`v2`では、目標は`metrics`に入ります。
   actions:
   - run: kubectl create -f hpa.yaml
-    cel: key("/registry/horizontalpodautoscalers/default/web") != null
+    cel: key(<<hpa>>) != null
   - find: {field: spec.metrics}
     text:
-      en: In the stored value, select the field that holds your 60
-      ko: 저장된 값에서 60이 들어 있는 필드를 선택하세요
-      ja: 保存された値から、60が入っているフィールドを選択してください
+      en: In the stored value, select the field that holds the CPU target
+      ko: 저장된 값에서 CPU 목표가 들어 있는 필드를 선택하세요
+      ja: 保存された値から、CPUの目標が入っているフィールドを選択してください
     hints:
     - en: Scroll down to `spec`. The field has another name now.
       ko: "`spec` 필드까지 스크롤하세요. 필드 이름이 바뀌어 있습니다."
       ja: "`spec`までスクロールしてください。フィールドの名前は変わっています。"
-- title:
-    en: Does kubectl show what is stored?
-    ko: kubectl은 저장된 그대로 보여 줄까요?
-    ja: kubectlの表示と保存された値
-  text:
-    en: A client names the version that it wants.
-    ko: 클라이언트는 원하는 버전을 지정해 요청합니다.
-    ja: クライアントは、必要なバージョンを指定してリクエストします。
-  stage: {view: keys, key: /registry/horizontalpodautoscalers/default/web}
-  actions:
-  - run: kubectl get horizontalpodautoscalers.v1.autoscaling web -o yaml | grep -E 'autoscaling/|Util'
+    wrong:
+    - find: {field: spec.targetCPUUtilizationPercentage}
+      why:
+        en: That is the field in your file. The stored value does not have it.
+        ko: 파일에 적은 필드입니다. 저장된 값에는 이 필드가 없습니다.
+        ja: それはファイルに書いたフィールドです。保存された値にはありません。
+    - find: {field: spec.scaleTargetRef}
+      why:
+        en: That names the Deployment to scale, not the CPU usage to aim for.
+        ko: 목표 CPU 사용률이 아니라 스케일할 디플로이먼트를 가리킵니다.
+        ja: それは目標のCPU使用率ではなく、スケールするDeploymentを指します。
+  remember: {revision: revision}
+  keep:
+  - text:
+      en: "`web` is not deleted"
+      ko: "`web` 오브젝트가 삭제되지 않음"
+      ja: "`web`が削除されていない"
+    cel: history(<<hpa>>) == [] || key(<<hpa>>) != null
+    lost:
+      en: "`web` has been deleted."
+      ko: "`web` 오브젝트가 삭제되었습니다."
+      ja: "`web`が削除されました。"
+  - &toys
     text:
-      en: Read `web` as `v1`
-      ko: "`web` 오브젝트를 `v1` 버전으로 읽으세요"
-      ja: "`web`を`v1`で読み込んでください"
-  evidence: {output: "apiVersion: autoscaling/v1"}
+      en: Both Toys stay readable
+      ko: Toy 오브젝트 2개를 계속 읽을 수 있음
+      ja: 2個のToyを引き続き読み込める
+    cel: <<toys>>.all(k, key(k) != null && key(k).create_revision <= was.revision && readable(k))
+    lost:
+      en: The Toy `bear` or `kite` has been deleted, or can no longer be read.
+      ko: Toy 오브젝트 `bear` 또는 `kite` 중 삭제되었거나 읽을 수 없는 것이 있습니다.
+      ja: Toyの`bear`か`kite`が削除されたか、読み込めなくなりました。
+  - &listed
+    text:
+      en: "`storedVersions` still lists `v1alpha1`"
+      ko: "`storedVersions` 목록에 `v1alpha1` 버전이 남아 있음"
+      ja: "`storedVersions`に`v1alpha1`が残っている"
+    cel: key(<<crd>>) == null || "v1alpha1" in <<definition>>.status.storedVersions
+    lost:
+      en: "`v1alpha1` was removed from `storedVersions` too early."
+      ko: "`storedVersions` 목록에서 `v1alpha1` 버전을 너무 일찍 뺐습니다."
+      ja: "`storedVersions`から`v1alpha1`を外すのが早すぎました。"
+  - &unwritten
+    text:
+      en: "`bear` is not written yet"
+      ko: "`bear` 오브젝트를 아직 다시 쓰지 않음"
+      ja: "`bear`がまだ書き込み直されていない"
+    cel: key(<<toys>>[0]) == null || <<toys>>[0] in <<old>>
+    lost:
+      en: "`bear` has been written again, so it no longer shows an old value."
+      ko: "`bear` 오브젝트를 다시 써서 이전 값을 볼 수 없습니다."
+      ja: "`bear`が書き込み直されたため、古い値を確認できません。"
+  claims: ['key(<<hpa>>).text.contains("autoscaling/v2")']
   after:
-    en: kube-apiserver converted the value back. The `apiVersion` of a response is the one you requested, and does not reveal the stored one.
-    ko: kube-apiserver가 값을 다시 변환했습니다. 응답의 `apiVersion` 값은 요청한 버전일 뿐, 저장된 버전을 알려 주지 않습니다.
-    ja: kube-apiserverが値を元の形に変換しました。応答の`apiVersion`はリクエストしたバージョンであり、保存されたバージョンは分かりません。
+    en: A read converts the value to the version that the client requests. So kubectl does not reveal the stored one.
+    ko: 읽을 때는 값이 클라이언트가 요청한 버전으로 변환됩니다. 그래서 kubectl로는 저장된 버전을 알 수 없습니다.
+    ja: 読み込みでは、クライアントがリクエストしたバージョンに値が変換されます。そのため、kubectlでは保存されたバージョンは分かりません。
 - title:
     en: Can an unused version go?
     ko: 쓰지 않는 버전은 없애도 될까요?
     ja: 使われていないバージョンの削除
   text:
-    en: The custom resource Toy has moved from `v1alpha1` to `v1`. No client can request the old version any more. `toys-v1.yaml` removes it from the definition.
-    ko: 사용자 정의 리소스 Toy는 `v1alpha1` 버전에서 `v1` 버전으로 넘어왔고, 이전 버전은 이제 요청할 수 없습니다. `toys-v1.yaml` 파일은 정의에서 이전 버전을 뺍니다.
-    ja: カスタムリソースToyは`v1alpha1`から`v1`に切り替わり、古いバージョンはもうリクエストできません。`toys-v1.yaml`は、定義からそれを削除します。
-  stage: {view: keys, key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com}
+    en: "A definition marks one version with `storage: true`. For Toy, that mark has moved from `v1alpha1` to `v1`, and the old version is no longer served. `toys-v1.yaml` removes it altogether."
+    ko: "정의에서는 버전 하나에 `storage: true` 표시를 합니다. Toy는 이 표시를 `v1alpha1` 버전에서 `v1` 버전으로 옮겼고, 이전 버전은 이제 제공하지 않습니다. `toys-v1.yaml` 파일은 이전 버전을 아예 제거합니다."
+    ja: "定義では、1つのバージョンに`storage: true`を付けます。Toyではこれを`v1alpha1`から`v1`に移し、古いバージョンはもう提供していません。`toys-v1.yaml`は、それを完全に削除します。"
+  stage: {view: keys, key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com, open: ~/toys-both.yaml}
+  remember: {revision: revision}
   predict:
     question:
       en: Is the change accepted?
@@ -157,6 +203,7 @@ steps:
   actions:
   - run: kubectl apply -f toys-v1.yaml
     fails: true
+    cel: new_requests.exists(r, r.name == "toys.example.com" && r.code == 422 && r.message.contains("storedVersions"))
   - find: {field: apiVersion}
     stage: {view: keys, key: /registry/example.com/toys/default/bear}
     text:
@@ -167,6 +214,18 @@ steps:
     - en: Which version was this Toy written in?
       ko: 이 Toy 오브젝트는 어느 버전으로 저장되었을까요?
       ja: このToyは、どのバージョンで書き込まれたでしょうか。
+    wrong:
+    - find: {field: metadata.managedFields}
+      why:
+        en: That records the version that a client used, which need not be the stored one.
+        ko: 클라이언트가 사용한 버전의 기록입니다. 저장된 버전과 다를 수 있습니다.
+        ja: それはクライアントが使ったバージョンの記録です。保存されたバージョンと同じとは限りません。
+    - find: {field: kind}
+      why:
+        en: The kind is the same in both versions.
+        ko: 종류는 두 버전에서 같습니다.
+        ja: 種類は、どちらのバージョンでも同じです。
+  keep: [*toys, *listed, *unwritten]
 - title:
     en: Migrate the stored values
     ko: 저장된 값 마이그레이션
@@ -176,20 +235,17 @@ steps:
     ko: 바뀌는 필드가 없어도, 오브젝트를 다시 쓰면 현재 스토리지 버전으로 저장됩니다.
     ja: フィールドに変更がなくても、書き込めばオブジェクトは現在のストレージバージョンで保存されます。
   stage: {view: keys, key: /registry/example.com/toys/default/bear}
-  remember:
-    toys: objects("toys.example.com", "").map(t, t.metadata.uid)
+  remember: {revision: revision}
   actions:
-  - goal: >-
-      keys("/registry/example.com/toys/").all(k, key(k).text.startsWith('{"apiVersion":"example.com/v1"'))
-      && was.toys.all(uid, objects("toys.example.com", "").exists(t, t.metadata.uid == uid))
+  - goal: <<old>> == []
     text:
       en: Get every Toy in the cluster stored as `v1`, without deleting any
       ko: 아무것도 삭제하지 말고 클러스터의 모든 Toy 오브젝트가 `v1` 버전으로 저장되게 하세요
       ja: 何も削除せずに、クラスター内のすべてのToyが`v1`で保存されるようにしてください
     unmet:
-      en: Check every namespace. If you deleted a Toy, restart the step.
-      ko: 모든 네임스페이스를 확인하세요. 삭제한 것이 있다면 스텝을 다시 시작하세요.
-      ja: すべての名前空間を確認してください。Toyを削除した場合は、ステップをやり直してください。
+      en: Check every namespace.
+      ko: 모든 네임스페이스를 확인하세요.
+      ja: すべての名前空間を確認してください。
     hints:
     - en: "`kubectl get toys -A` lists them all."
       ko: "`kubectl get toys -A` 명령으로 모두 조회할 수 있습니다."
@@ -199,11 +255,12 @@ steps:
       ja: その一覧を`-o json`で出力し、`kubectl replace -f -`に渡してください。
     solution:
     - kubectl get toys -A -o json | kubectl replace -f -
+  keep: [*toys, *listed]
   evidence: {key: /registry/example.com/toys/default/bear, revision: '{key("/registry/example.com/toys/default/bear").mod_revision}', field: apiVersion}
   after:
-    en: "This is a storage version migration: one new revision for each object. Clients see the same Toys as before."
-    ko: 이것이 스토리지 버전 마이그레이션입니다. 오브젝트마다 리비전이 하나씩 추가되고, 클라이언트에 보이는 Toy 오브젝트는 전과 같습니다.
-    ja: これがストレージバージョンの移行です。オブジェクトごとにリビジョンが1つ増え、クライアントから見えるToyは以前と同じです。
+    en: "This is a storage version migration: each object is written again. Only the stored form has to change."
+    ko: 이것이 스토리지 버전 마이그레이션입니다. 오브젝트를 하나씩 다시 써서 저장된 형태만 바꾸면 됩니다.
+    ja: これがストレージバージョンの移行です。各オブジェクトを書き込み直し、保存された形だけを変えれば済みます。
 - title:
     en: How does kube-apiserver know?
     ko: kube-apiserver는 어떻게 알까요?
@@ -213,18 +270,19 @@ steps:
     ko: kube-apiserver는 Toy 오브젝트를 조사하지 않고 정의에 있는 목록을 믿습니다. 이 목록은 직접 갱신해야 합니다.
     ja: kube-apiserverはToyを調べず、定義の中の一覧を信用します。この一覧は自分で更新する必要があります。
   stage: {view: keys, key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com}
+  remember: {revision: revision}
   actions:
   - run: kubectl patch crd toys.example.com --subresource=status --type=merge -p '{"status":{"storedVersions":["v1"]}}'
     text:
       en: Declare that only `v1` is stored
       ko: "`v1` 버전만 저장되어 있다고 기록하세요"
       ja: 保存されているのは`v1`だけだと記録してください
-    cel: object("customresourcedefinitions.apiextensions.k8s.io", "", "toys.example.com").status.storedVersions == ["v1"]
+    cel: <<definition>>.status.storedVersions == ["v1"]
   - run: kubectl apply -f toys-v1.yaml
-    cel: object("customresourcedefinitions.apiextensions.k8s.io", "", "toys.example.com").spec.versions.all(v, v.name == "v1")
+    cel: <<definition>>.spec.versions.all(v, v.name == "v1")
   - find:
       key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com
-      revision: '{changes.filter(c, c.key.endsWith("/toys.example.com") && !key(c.key, c.revision).text.contains("Versions\":[\"v1alpha1"))[0].revision}'
+      revision: '{string(<<edits>>.filter(h, h.text.contains("\"storedVersions\":[\"v1\"]"))[0].mod_revision)}'
     text:
       en: In the history, select the revision that made the removal possible
       ko: 이력에서 버전 제거를 가능하게 한 리비전을 선택하세요
@@ -233,16 +291,39 @@ steps:
     - en: Its diff changes `storedVersions`.
       ko: "`storedVersions` 필드가 바뀐 리비전입니다."
       ja: "`storedVersions`が変わったリビジョンです。"
+    wrong:
+    - find:
+        key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com
+        revision: '{string(<<edits>>.filter(h, !h.text.contains("\"name\":\"v1alpha1\""))[0].mod_revision)}'
+      why:
+        en: That is the removal itself. An earlier write allowed it.
+        ko: 버전을 제거한 리비전입니다. 이를 가능하게 한 쓰기는 그 전에 있습니다.
+        ja: それは削除そのものです。これを可能にした書き込みは、その前にあります。
+  keep:
+  - *toys
+  - text:
+      en: The history is not compacted
+      ko: 이력이 컴팩션되지 않음
+      ja: 履歴がコンパクションされていない
+    cel: compacted <= was.revision
+    lost:
+      en: Compaction has discarded the history of the definition.
+      ko: 컴팩션으로 정의의 이력이 없어졌습니다.
+      ja: コンパクションで定義の履歴が失われました。
   evidence: {key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com, revision: "{selected.revision}", part: diff}
   after:
     en: The order matters. Had you shortened this list and removed the version before migrating, the old Toys would be unreadable.
     ko: 순서가 중요합니다. 마이그레이션 전에 이 목록을 줄이고 버전을 제거했다면 이전 Toy 오브젝트를 읽을 수 없게 되었을 것입니다.
     ja: 順序が重要です。移行の前にこの一覧を縮めてバージョンを削除すると、古いToyは読み込めなくなります。
 also:
-- step: 4
+- step: 3
   moves: [kubectl annotate toys --all -A migrated=yes]
 refused:
 # Only one namespace is migrated.
-- step: 4
+- step: 3
   goal: 1
   moves: [kubectl get toys -o json | kubectl replace -f -]
+# The list is shortened before the Toys are migrated.
+- step: 3
+  keep: 2
+  moves: ['kubectl patch crd toys.example.com --subresource=status --type=merge -p ''{"status":{"storedVersions":["v1"]}}''']

@@ -10,6 +10,10 @@ question:
   en: Does kube-apiserver call the KMS for every Secret that it reads or writes?
   ko: kube-apiserver는 시크릿을 읽고 쓸 때마다 KMS를 호출할까요?
   ja: kube-apiserverは、Secretを読み書きするたびにKMSを呼び出すでしょうか。
+expressions:
+  s1: '"/registry/secrets/default/s1"'
+  plugin: processes.filter(p, p.name == "kms-plugin")[0]
+  server: processes.filter(p, p.name == "kube-apiserver")[0]
 world:
   members: 1
   nodes: 0
@@ -57,16 +61,58 @@ steps:
       ja: kube-apiserverは、メモリ上のランダムなシードからこのデータ暗号化鍵(DEK)を導出します。
   actions:
   - run: kubectl create secret generic s1 --from-literal=password=hunter2
-    cel: key("/registry/secrets/default/s1").key_id != ""
+    cel: key(<<s1>>).key_id != ""
   - find: {phase: encrypt}
     text:
-      en: Select the phase in which the password becomes unreadable
-      ko: 비밀번호를 읽을 수 없게 되는 단계를 선택하세요
-      ja: パスワードが読めなくなるフェーズを選択してください
+      en: Select the phase in which the password stops being plaintext
+      ko: 비밀번호가 평문이 아니게 되는 단계를 선택하세요
+      ja: パスワードが平文でなくなるフェーズを選択してください
     hints:
     - en: It is the last one before etcd.
       ko: etcd로 가기 직전의 단계입니다.
       ja: etcdに届く直前のフェーズです。
+    wrong:
+    - find: {phase: encode}
+      why:
+        en: That turns the object into bytes. The password is still readable in them.
+        ko: 오브젝트를 바이트로 바꾸는 단계입니다. 비밀번호는 아직 그대로 읽힙니다.
+        ja: オブジェクトをバイト列に変えるフェーズです。パスワードはまだそのまま読めます。
+    - find: {phase: store}
+      why:
+        en: etcd stores the bytes that it is given, and has no encryption key.
+        ko: etcd는 받은 바이트를 그대로 저장하며, 암호화 키를 갖고 있지 않습니다.
+        ja: etcdは受け取ったバイト列をそのまま保存し、暗号鍵は持っていません。
+  keep:
+  - &s1
+    text:
+      en: "`s1` stays encrypted by the KMS provider"
+      ko: "`s1` 시크릿이 KMS 공급자로 암호화된 채 유지됨"
+      ja: "`s1`がKMSプロバイダーで暗号化されたままである"
+    cel: history(<<s1>>) == [] || key(<<s1>>) != null && key(<<s1>>).key_id != ""
+    lost:
+      en: "`s1` has been deleted, or stored without the KMS provider."
+      ko: "`s1` 시크릿이 삭제되었거나 KMS 공급자 없이 저장되었습니다."
+      ja: "`s1`が削除されたか、KMSプロバイダーを使わずに保存されました。"
+  - &plugin
+    text:
+      en: The plugin runs
+      ko: 플러그인이 실행 중임
+      ja: プラグインが動作している
+    cel: <<plugin>>.running
+    lost:
+      en: The plugin is stopped. `kms-plugin start` starts it.
+      ko: 플러그인이 중지되었습니다. `kms-plugin start` 명령으로 시작하세요.
+      ja: プラグインが停止しています。`kms-plugin start`で起動できます。
+  - &provider
+    text:
+      en: "`kms` stays the first provider"
+      ko: "`kms` 공급자가 첫 번째로 유지됨"
+      ja: "`kms`が先頭のプロバイダーのままである"
+    cel: providers("secrets")[0].provider == "kms"
+    lost:
+      en: New Secrets are no longer written with the KMS provider.
+      ko: 새 시크릿이 더 이상 KMS 공급자로 저장되지 않습니다.
+      ja: 新しいSecretは、もうKMSプロバイダーで書き込まれません。
   after:
     en: The KEK, or key encryption key, encrypts only the seed, which is stored with the value. This is *envelope encryption*.
     ko: KEK(키 암호화 키)는 시드만 암호화하고, 그 결과가 값과 함께 저장됩니다. 이것이 *엔벨로프 암호화*(envelope encryption)입니다.
@@ -80,42 +126,36 @@ steps:
     ko: kube-apiserver는 1분마다 플러그인에서 현재 KEK를 확인합니다. KEK별 값의 개수를 지켜보세요.
     ja: kube-apiserverは、1分ごとに現在のKEKをプラグインに確認します。KEKごとの値の数に注目してください。
   stage: {view: encryption, tab: kms}
+  remember:
+    kek: key(<<s1>>).key_id
+    revision: revision
   actions:
-  - run: kms-plugin rotate
-  - run: sleep 60; kubectl create secret generic s2
+  - goal: keys("/registry/secrets/").exists(k, key(k).mod_revision > was.revision && !(key(k).key_id in ["", was.kek]) && readable(k))
     text:
-      en: Create `s2` a minute later
-      ko: 1분 뒤에 `s2` 시크릿을 생성하세요
-      ja: 1分後に`s2`を作成してください
-    background: true
-  - wait: key("/registry/secrets/default/s2") != null
-    text:
-      en: Wait for the command to finish
-      ko: 명령이 끝날 때까지 기다리세요
-      ja: コマンドが終わるまで待ってください
-  - goal: size(keys("/registry/secrets/")) >= 2 && keys("/registry/secrets/").all(k, !(key(k).key_id in ["", "key-1"]) && readable(k))
-    text:
-      en: Leave no Secret under `key-1`, without deleting any
-      ko: 아무것도 삭제하지 말고 `key-1` KEK를 쓰는 시크릿이 남지 않게 하세요
-      ja: 何も削除せずに、`key-1`を使うSecretをなくしてください
+      en: Run `kms-plugin rotate`, choose Skip ahead 60 s, and then create another Secret
+      ko: "`kms-plugin rotate` 명령을 실행하고 ‘60초 건너뛰기’를 누른 뒤, 시크릿을 하나 더 생성하세요"
+      ja: "`kms-plugin rotate`を実行し、「60秒進める」を押してから、Secretをもう1個作成してください"
     unmet:
-      en: Both Secrets must be stored under the new KEK.
-      ko: 시크릿 2개 모두 새 KEK로 저장되어야 합니다.
-      ja: Secretを2個とも、新しいKEKで保存する必要があります。
+      en: A write before the next poll still uses the old KEK. If yours did, wait and create another Secret.
+      ko: 다음 확인 전의 쓰기에는 이전 KEK가 사용됩니다. 그 전에 썼다면 기다렸다가 시크릿을 하나 더 생성하세요.
+      ja: 次の確認より前の書き込みには、古いKEKが使われます。その場合は、待ってからSecretをもう1個作成してください。
     hints:
-    - en: A value keeps its seed until it is written again.
-      ko: 값은 다시 쓸 때까지 기존 시드를 유지합니다.
-      ja: 値は、書き直すまで元のシードを保持します。
-    - en: Pipe all Secrets from `kubectl get` to `kubectl replace`.
-      ko: "`kubectl get` 명령으로 조회한 모든 시크릿을 `kubectl replace` 명령에 넘기세요."
-      ja: "`kubectl get`で取得したすべてのSecretを、`kubectl replace`に渡してください。"
-    solution:
-    - kubectl get secrets -A -o json | kubectl replace -f -
+    - en: The view says which KEK encrypted the seed that writes use. Wait until it names the new one.
+      ko: 쓰기에 쓰는 시드를 어느 KEK가 암호화했는지 뷰에 표시됩니다. 새 KEK로 바뀔 때까지 기다리세요.
+      ja: 書き込み用のシードをどのKEKが暗号化したかは、ビューに表示されます。新しいKEKに変わるまで待ってください。
+    - en: Then run `kubectl create secret generic s2`, or use another name if that one exists.
+      ko: 그런 다음 `kubectl create secret generic s2` 명령을 실행하세요. 이미 있다면 다른 이름을 쓰세요.
+      ja: その後、`kubectl create secret generic s2`を実行します。すでにある場合は、別の名前にしてください。
+    solution: [kms-plugin rotate, {sleep: 60s}, kubectl create secret generic s2]
+  keep:
+  - *s1
+  - *plugin
+  - *provider
   evidence: {view: encryption, tab: kms, part: kms}
   after:
-    en: "A new KEK needs no restart, but applies only to new writes. Earlier backups still need `key-1`: destroying it makes their Secrets unreadable for good."
-    ko: 새 KEK는 재시작 없이 사용되지만 새 쓰기에만 적용됩니다. 예전 백업에는 `key-1` KEK가 필요하므로, 폐기하면 그 백업의 시크릿은 영영 읽을 수 없습니다.
-    ja: 新しいKEKに再起動は不要ですが、対象は新しい書き込みだけです。以前のバックアップには`key-1`が必要で、破棄するとその中のSecretは二度と読めません。
+    en: A new KEK needs no restart, but applies only to new writes. Rewrite the other values before you destroy `{was.kek}`. Earlier backups still need it.
+    ko: 새 KEK는 재시작 없이 사용되지만 새 쓰기에만 적용됩니다. `{was.kek}` KEK를 폐기하기 전에 나머지 값을 다시 쓰세요. 예전 백업에는 이 KEK가 계속 필요합니다.
+    ja: 新しいKEKに再起動は不要ですが、対象は新しい書き込みだけです。`{was.kek}`を破棄する前に、残りの値を書き込み直してください。以前のバックアップには、このKEKが引き続き必要です。
 - title:
     en: What if the KMS is down?
     ko: KMS가 멈추면 어떻게 될까요?
@@ -124,8 +164,13 @@ steps:
     en: kube-apiserver regularly requests the plugin's status.
     ko: kube-apiserver는 플러그인의 상태를 주기적으로 조회합니다.
     ja: kube-apiserverは、プラグインのステータスを定期的に確認します。
-  stage: {view: encryption, tab: values}
+  stage: {view: encryption, tab: kms}
   freeze: true
+  sequence: true
+  remember:
+    plugin: <<plugin>>.starts
+    server: <<server>>.starts
+    revision: revision
   predict:
     question:
       en: For how long do writes still work?
@@ -148,19 +193,53 @@ steps:
       ja: 書き込みはプラグインを呼び出しませんが、シードは最後のステータス応答から3分で期限切れになります。読み込みは、メモリ上のシードで続けられます。
   actions:
   - run: kms-plugin stop
-    stage: {view: encryption, tab: kms}
-  - run: kubectl create secret generic s3
-  - run: sleep 180; kubectl create secret generic s4
+    cel: "!<<plugin>>.running"
+  - run: while kubectl create secret generic t$(date +%s); do sleep 30; done
     text:
-      en: Try another one later
-      ko: 시간이 지난 뒤 하나 더 시도하세요
-      ja: 時間をおいて、もう1個試してください
+      en: Create a Secret every 30 seconds
+      ko: 30초마다 시크릿을 생성하세요
+      ja: 30秒ごとにSecretを作成してください
     background: true
-  - wait: new_commands.exists(c, c.output.contains("expired"))
+    cel: new_requests.exists(r, r.resource == "secrets" && r.verb in ["POST", "PUT", "PATCH"] && r.code in [200, 201])
+  - wait: new_requests.exists(r, r.resource == "secrets" && r.message.contains("expired"))
     text:
-      en: Wait for the command to finish
-      ko: 명령이 끝날 때까지 기다리세요
-      ja: コマンドが終わるまで待ってください
+      en: Let time pass, and watch the seed and the terminal
+      ko: 시간을 진행하며 시드와 터미널을 지켜보세요
+      ja: 時間を進めて、シードとターミナルに注目してください
+    unmet:
+      en: If the loop is not running, start it again.
+      ko: 반복 명령이 실행 중이 아니면 다시 실행하세요.
+      ja: ループが動いていない場合は、もう一度実行してください。
+  keep:
+  - *s1
+  - *provider
+  - text:
+      en: The plugin is not started again
+      ko: 플러그인을 다시 시작하지 않음
+      ja: プラグインを再び起動しない
+    cel: "!<<plugin>>.running || <<plugin>>.starts == was.plugin"
+    lost:
+      en: The plugin runs again, so the outage is over. `kms-plugin stop` stops it.
+      ko: 플러그인이 다시 실행되어 장애가 끝났습니다. `kms-plugin stop` 명령으로 중지하세요.
+      ja: プラグインが再び動作し、障害が終わりました。`kms-plugin stop`で停止できます。
+  - text:
+      en: kube-apiserver keeps running
+      ko: kube-apiserver가 계속 실행됨
+      ja: kube-apiserverが動作し続けている
+    cel: <<server>>.running && <<server>>.starts == was.server
+    lost:
+      en: kube-apiserver was stopped or restarted.
+      ko: kube-apiserver가 중지되었거나 재시작되었습니다.
+      ja: kube-apiserverが停止または再起動しました。
+  - text:
+      en: The first write is tried soon after the stop
+      ko: 중지 직후에 첫 쓰기를 시도함
+      ja: 停止の直後に最初の書き込みを試す
+    cel: '!new_requests.exists(r, r.message.contains("expired")) || keys("/registry/secrets/").exists(k, key(k).mod_revision > was.revision)'
+    lost:
+      en: Too much time passed before the first write.
+      ko: 첫 쓰기 전에 시간이 너무 많이 지났습니다.
+      ja: 最初の書き込みまでに時間が経ちすぎました。
   evidence: {output: expired}
 - title:
     en: Would a restart help?
@@ -171,6 +250,8 @@ steps:
     ko: 플러그인은 아직 중지되어 있습니다.
     ja: プラグインは停止したままです。
   stage: {view: encryption, tab: kms}
+  remember:
+    server: <<server>>.starts
   predict:
     question:
       en: What works after kube-apiserver restarts?
@@ -197,9 +278,10 @@ steps:
       en: Restart kube-apiserver
       ko: kube-apiserver를 재시작하세요
       ja: kube-apiserverを再起動してください
+    cel: <<server>>.running && <<server>>.starts > was.server
   - run: kubectl get secret s1
     fails: true
-    cel: new_requests.exists(r, r.resource == "secrets" && r.code >= 429)
+    cel: new_requests.exists(r, r.resource == "secrets" && r.verb == "GET" && r.name != "" && r.code == 500)
   - find: {phase: decrypt}
     stage: {view: overview}
     text:
@@ -210,8 +292,37 @@ steps:
     - en: etcd returned the value. What came next?
       ko: etcd는 값을 반환했습니다. 그다음은 무엇일까요?
       ja: etcdは値を返しました。その次は何でしょうか。
-refused:
-# A read rewrites nothing.
+    wrong:
+    - find: {phase: range}
+      why:
+        en: etcd returned the value without an error.
+        ko: etcd는 오류 없이 값을 반환했습니다.
+        ja: etcdは、エラーなしで値を返しました。
+    - find: {phase: respond}
+      why:
+        en: That only reports the error. It occurred earlier.
+        ko: 오류를 전달할 뿐입니다. 오류는 그 전에 발생했습니다.
+        ja: それはエラーを伝えるだけです。エラーはその前に起きています。
+  keep:
+  - *s1
+  - text:
+      en: The plugin stays stopped
+      ko: 플러그인이 중지된 채 유지됨
+      ja: プラグインが停止したままである
+    cel: "!<<plugin>>.running"
+    lost:
+      en: The plugin runs again, so the outage is over.
+      ko: 플러그인이 다시 실행되어 장애가 끝났습니다.
+      ja: プラグインが再び動作し、障害が終わりました。
+  after:
+    en: The repair is to bring the plugin back, here with `kms-plugin start`. kube-apiserver then recovers without another restart.
+    ko: 플러그인을 복구해야 해결됩니다. 여기서는 `kms-plugin start` 명령을 씁니다. 그러면 kube-apiserver는 재시작 없이 회복됩니다.
+    ja: 解決するには、プラグインを復旧します。ここでは`kms-plugin start`を使います。その後、kube-apiserverは再起動なしで回復します。
+also:
 - step: 2
-  goal: 4
-  moves: [kms-plugin rotate, sleep 60; kubectl create secret generic s2, kubectl get secrets -A]
+  moves: [kms-plugin rotate, {sleep: 60s}, kubectl get secrets -A -o json | kubectl replace -f -]
+refused:
+# Waiting changes no stored value, and neither does a read.
+- step: 2
+  goal: 1
+  moves: [kms-plugin rotate, {sleep: 60s}, kubectl get secrets -A]

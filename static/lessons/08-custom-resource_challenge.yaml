@@ -1,0 +1,179 @@
+format: 1
+id: custom-resource-challenge
+challenge: true
+follows: custom-resource
+title: {en: Define a kind of your own, ko: 새 종류 직접 정의하기, ja: 独自の種類を定義する}
+track: versions
+minutes: 5
+variables:
+- {name: group, kind: choice, default: ci.acme.io, choices: [ci.acme.io, build.acme.io, jobs.acme.io]}
+- {name: version, kind: choice, default: v1beta1, choices: [v1beta1, v2, v1alpha1]}
+- {name: worker, kind: name, default: linux}
+expressions:
+  crd: object("customresourcedefinitions.apiextensions.k8s.io", "", "workers.<<group>>")
+  key: '"/registry/<<group>>/workers/builds/<<worker>>"'
+world: {members: 1, nodes: 0, controllers: false}
+files:
+  ~/crd.yaml: |
+    apiVersion: apiextensions.k8s.io/v1
+    kind: CustomResourceDefinition
+    metadata:
+      name: crontabs.example.com
+    spec:
+      group: example.com
+      scope: Namespaced
+      names: {kind: CronTab, plural: crontabs, singular: crontab}
+      versions:
+      - name: v1
+        served: true
+        storage: true
+        schema:
+          openAPIV3Schema:
+            type: object
+            properties:
+              spec:
+                type: object
+                properties:
+                  image: {type: string}
+                  replicas: {type: integer}
+  ~/worker.yaml: |
+    apiVersion: <<group>>/<<version>>
+    kind: Worker
+    metadata:
+      name: <<worker>>
+      namespace: builds
+    spec:
+      image: golang
+      replicas: 4
+setup:
+- kubectl create namespace builds
+commands:
+- kubectl apply -f crd.yaml
+- kubectl apply -f my-cron.yaml
+- etcdctl get --keys-only --prefix /registry/example.com/
+steps:
+- title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
+  text:
+    en: The cluster does not know the kind in `worker.yaml`. Define it with the plural `workers`, and store that object as it is. `crd.yaml` still defines CronTab; use it as a starting point.
+    ko: 클러스터는 `worker.yaml` 파일의 종류를 모릅니다. 복수형 이름을 `workers` 값으로 지정해 이 종류를 정의하고, 오브젝트를 그대로 저장하세요. CronTab을 정의한 `crd.yaml` 파일을 고쳐 써도 됩니다.
+    ja: クラスターは、`worker.yaml`の種類を知りません。複数形を`workers`としてこの種類を定義し、オブジェクトをそのまま保存してください。CronTabを定義した`crd.yaml`をひな形に使えます。
+  stage: {view: keys, open: ~/worker.yaml}
+  goals:
+  - text:
+      en: The kind is defined as `worker.yaml` needs it
+      ko: "`worker.yaml` 파일에 맞는 종류가 정의됨"
+      ja: "`worker.yaml`に合う種類が定義されている"
+    cel: <<crd>> != null && <<crd>>.spec.names.kind == "Worker" && <<crd>>.spec.scope == "Namespaced" && <<crd>>.spec.versions.exists(v, v.name == "<<version>>" && v.served)
+    now:
+      en: '{string(<<crd>> == null ? "no definition of workers in that group" : <<crd>>.spec.names.kind + ", " + <<crd>>.spec.scope + ", " + <<crd>>.spec.versions.filter(v, v.served).map(v, v.name).join(", "))}'
+      ko: '{string(<<crd>> == null ? "해당 그룹에 workers 정의 없음" : <<crd>>.spec.names.kind + ", " + <<crd>>.spec.scope + ", " + <<crd>>.spec.versions.filter(v, v.served).map(v, v.name).join(", "))}'
+      ja: '{string(<<crd>> == null ? "そのグループにworkersの定義なし" : <<crd>>.spec.names.kind + ", " + <<crd>>.spec.scope + ", " + <<crd>>.spec.versions.filter(v, v.served).map(v, v.name).join(", "))}'
+  - text:
+      en: The Worker is stored, with both of its fields
+      ko: Worker 오브젝트가 두 필드와 함께 저장됨
+      ja: Workerが2つのフィールドとともに保存されている
+    cel: key(<<key>>) != null && readable(<<key>>) && object("workers.<<group>>", "builds", "<<worker>>").spec.image == "golang" && object("workers.<<group>>", "builds", "<<worker>>").spec.replicas == 4
+    now:
+      en: '{string(key(<<key>>) == null ? "not stored" : key(<<key>>).text.contains("\"image\":\"golang\"") && key(<<key>>).text.contains("\"replicas\":4") ? "stored" : "stored with another spec")}'
+      ko: '{string(key(<<key>>) == null ? "저장되지 않음" : key(<<key>>).text.contains("\"image\":\"golang\"") && key(<<key>>).text.contains("\"replicas\":4") ? "저장됨" : "다른 spec으로 저장됨")}'
+      ja: '{string(key(<<key>>) == null ? "未保存" : key(<<key>>).text.contains("\"image\":\"golang\"") && key(<<key>>).text.contains("\"replicas\":4") ? "保存済み" : "異なるspecで保存済み")}'
+  - text:
+      en: Enter the full etcd key of that Worker
+      ko: 그 Worker 오브젝트의 etcd 키 전체를 입력하세요
+      ja: そのWorkerのetcdキー全体を入力してください
+    enter: <<key>>
+    wrong:
+    - enter: '"/registry/<<group>>/<<version>>/workers/builds/<<worker>>"'
+      why:
+        en: The version is in the value, not in the key.
+        ko: 버전은 키가 아니라 값에 들어 있습니다.
+        ja: バージョンは、キーではなく値に入っています。
+    - enter: '"/registry/workers/builds/<<worker>>"'
+      why:
+        en: Another group could also define `workers`, so the key needs more than that.
+        ko: 다른 그룹도 `workers` 이름을 쓸 수 있어 이것만으로는 부족합니다.
+        ja: 別のグループも`workers`を定義できるため、それだけでは足りません。
+    - enter: '"/registry/apiextensions.k8s.io/customresourcedefinitions/workers.<<group>>"'
+      why:
+        en: That is the key of the definition, not of the object.
+        ko: 오브젝트가 아니라 정의의 키입니다.
+        ja: それはオブジェクトではなく、定義のキーです。
+  keep:
+  - text:
+      en: The namespace `builds` stays
+      ko: "`builds` 네임스페이스가 유지됨"
+      ja: 名前空間`builds`が残っている
+    cel: object("namespaces", "", "builds") != null && !has(object("namespaces", "", "builds").metadata.deletionTimestamp)
+    lost:
+      en: "`builds` is being deleted, and accepts no new object."
+      ko: "`builds` 네임스페이스가 삭제 대상이 되어 새 오브젝트를 만들 수 없습니다."
+      ja: "`builds`が削除対象になり、新しいオブジェクトを作成できません。"
+  hints:
+  - en: The definition must match the object. Its `apiVersion` has the group and the version.
+    ko: 정의는 오브젝트와 맞아야 합니다. 그룹과 버전은 오브젝트의 `apiVersion` 필드에 있습니다.
+    ja: 定義はオブジェクトと一致する必要があります。グループとバージョンは、オブジェクトの`apiVersion`にあります。
+  - en: In `crd.yaml`, change `metadata.name`, `group`, `names` and the version's `name`. Apply it, and then `worker.yaml`. To start over, use `kubectl delete crd NAME`.
+    ko: "`crd.yaml` 파일에서 `metadata.name`, `group`, `names` 필드와 버전의 `name` 필드를 고쳐 적용한 뒤 `worker.yaml` 파일을 적용하세요. 잘못 만든 정의는 `kubectl delete crd NAME` 명령으로 삭제합니다."
+    ja: "`crd.yaml`の`metadata.name`、`group`、`names`とバージョンの`name`を書き換えて適用し、次に`worker.yaml`を適用します。誤った定義は`kubectl delete crd NAME`で削除できます。"
+  - en: Name the definition `workers.<<group>>`. Once the Worker is stored, `etcdctl get --keys-only --prefix /registry/ | grep workers` lists its key.
+    ko: 정의의 이름은 `workers.<<group>>`입니다. Worker 오브젝트를 저장한 뒤 `etcdctl get --keys-only --prefix /registry/ | grep workers` 명령으로 키를 찾으세요.
+    ja: 定義の名前は`workers.<<group>>`です。Workerを保存した後、`etcdctl get --keys-only --prefix /registry/ | grep workers`でキーを確認できます。
+solution:
+- - &define "sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g; s/name: v1$/name: <<version>>/' crd.yaml | kubectl apply -f -"
+  - kubectl apply -f worker.yaml
+  - etcdctl get --keys-only --prefix /registry/ | grep workers
+also:
+# A schema can also accept any field.
+- moves:
+  - file: ~/workers.yaml
+    text: |
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: workers.<<group>>}
+      spec:
+        group: <<group>>
+        scope: Namespaced
+        names: {kind: Worker, plural: workers}
+        versions:
+        - name: <<version>>
+          served: true
+          storage: true
+          schema:
+            openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
+  - kubectl create -f workers.yaml
+  - kubectl create -f worker.yaml
+# A wrong definition can be deleted.
+- moves:
+  - "sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g; s/name: v1$/name: <<version>>/; s/Namespaced/Cluster/' crd.yaml | kubectl apply -f -"
+  - kubectl delete crd workers.<<group>>
+  - *define
+  - kubectl apply -f worker.yaml
+refused:
+# The object is changed to fit the old definition.
+- goal: 1
+  moves:
+  - kubectl apply -f crd.yaml
+  - sed 's|<<group>>/<<version>>|example.com/v1|; s/Worker/CronTab/' worker.yaml | kubectl apply -f -
+# A field that the schema lacks is dropped.
+- goal: 2
+  moves:
+  - "sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g; s/name: v1$/name: <<version>>/; /replicas/d' crd.yaml | kubectl apply -f -"
+  - kubectl apply --validate=false -f worker.yaml
+# The key has no version.
+- goal: 3
+  moves: [*define, kubectl apply -f worker.yaml, {enter: /registry/<<group>>/<<version>>/workers/builds/<<worker>>, goal: 3}]
+recap:
+  points:
+  - en: A CustomResourceDefinition adds an API and storage. Nothing runs until a controller acts on the objects.
+    ko: CustomResourceDefinition은 API와 저장 공간만 추가합니다. 컨트롤러가 오브젝트를 처리하기 전에는 아무것도 실행되지 않습니다.
+    ja: CustomResourceDefinitionが追加するのは、APIと保存場所です。コントローラーがオブジェクトを処理するまで、何も動きません。
+  - en: The key of a custom resource has its API group, but no version.
+    ko: 사용자 정의 리소스의 키에는 API 그룹이 들어가고, 버전은 들어가지 않습니다.
+    ja: カスタムリソースのキーにはAPIグループが入り、バージョンは入りません。
+  - en: By default the value is JSON, and it records the version.
+    ko: 값은 기본적으로 JSON이며, 버전은 값에 기록됩니다.
+    ja: 値はデフォルトではJSONで、バージョンはそこに記録されます。
+  commands:
+  - kubectl get crd
+  - etcdctl get --keys-only --prefix /registry/GROUP/
+  - etcdctl get KEY --print-value-only | jq .
