@@ -9,6 +9,9 @@ question:
   ja: etcdが書き込みに成功を返した直後に、リーダーがクラッシュします。書き込みは失われるでしょうか。
 # A long election timeout keeps an election from ending in the second that follows each action.
 world: {kube: false, members: 3, etcd_flags: --election-timeout=20000 --heartbeat-interval=1000}
+expressions:
+  # Whether `green` has reached a leader's log, although its client got an error.
+  logged: etcd_requests.exists(r, r.target == "/color green" && "append" in r.stages && r.status != "OK")
 steps:
 - title: {en: Who stores a write?, ko: 쓰기는 어디에 저장될까요?, ja: 書き込みの保存先}
   text:
@@ -16,19 +19,19 @@ steps:
     ko: 이 etcd는 *멤버*(member)라고 부르는 서버 3개로 이루어집니다. 그중 *리더*(leader)가 모든 쓰기의 순서를 정하고, 각 멤버는 그 목록인 *Raft 로그*를 보관합니다.
     ja: このetcdは、*メンバー*(member)と呼ぶ3台のサーバーで動いています。そのうち*リーダー*(leader)がすべての書き込みの順序を決め、各メンバーがその一覧である*Raftログ*を持ちます。
   stage: {view: raft}
+  sequence: true
   actions:
   - run: etcdctl put /color red
-    cel: key("/color").text == "red"
-  - find: {phase: replicate}
-    stage: {view: overview, phase: request}
-    text:
-      en: Select the phase in which the other members get the write
-      ko: 다른 멤버가 이 쓰기를 받는 단계를 선택하세요
-      ja: ほかのメンバーがこの書き込みを受け取るフェーズを選択してください
-    hints:
-    - en: It comes before the value is stored under its key.
-      ko: 값이 키에 저장되기 전의 단계입니다.
-      ja: 値がキーに保存される前のフェーズです。
+    cel: key("/color").text == "red" && members.all(m, m.revision == revision)
+  keep:
+  - &m1-leads
+    text: {en: m1 is the leader, ko: m1 멤버가 리더임, ja: m1がリーダーである}
+    cel: leader == "m1"
+    lost: {en: m1 is no longer the leader., ko: m1 멤버가 더 이상 리더가 아닙니다., ja: m1がリーダーではなくなりました。}
+  - text: {en: All three members are running, ko: 멤버 3개가 모두 실행 중임, ja: 3台すべてが稼働している}
+    cel: members.all(m, m.role != "stopped")
+    lost: {en: A stopped member cannot store the write., ko: 중지된 멤버는 쓰기를 저장할 수 없습니다., ja: 停止したメンバーは、書き込みを保存できません。}
+  evidence: {part: logs}
   after:
     en: The leader sends the new log entry to the other members, its *followers*. Each saves it to a file on its own disk, the write-ahead log (*WAL*).
     ko: 리더는 새 로그 항목을 나머지 멤버인 *팔로워*(follower)에 보냅니다. 각 멤버는 이 항목을 자기 디스크의 *WAL*(write-ahead log) 파일에 저장합니다.
@@ -41,9 +44,22 @@ steps:
   stage: {view: raft}
   actions:
   - control: {fault: crash, member: m3}
-    text: {en: Crash the follower m3, ko: 팔로워인 m3 멤버를 강제 종료하세요, ja: フォロワーのm3をクラッシュさせてください}
+    text: {en: "Click the follower m3, and crash it", ko: 팔로워인 m3 멤버를 클릭해 강제 종료하세요, ja: フォロワーのm3をクリックし、クラッシュさせてください}
+    cel: members[2].role == "stopped"
   - run: etcdctl put /color blue
-    cel: key("/color").text == "blue" && members[2].role == "stopped"
+    cel: >-
+      key("/color").text == "blue" && members[2].role == "stopped"
+      && (new_etcd_requests.exists(r, "mvcc" in r.stages) || new_commands.exists(c, c.line.contains("/v3/kv/put")))
+  keep:
+  - *m1-leads
+  - &m2-runs
+    text: {en: m2 is running, ko: m2 멤버가 실행 중임, ja: m2が稼働している}
+    cel: members[1].role != "stopped"
+    lost: {en: "m2 has stopped, and this step needs it.", ko: 이 스텝에 필요한 m2 멤버가 중지되었습니다., ja: このステップに必要なm2が停止しました。}
+  - text: {en: m3 does not get `blue`, ko: m3 멤버가 `blue` 값을 받지 않음, ja: m3が`blue`を受け取っていない}
+    cel: members[2].role == "stopped" || key("/color", members[2].revision) == null || key("/color", members[2].revision).text != "blue"
+    lost: {en: m3 was running and has stored `blue`., ko: m3 멤버가 실행 중이어서 `blue` 값을 저장했습니다., ja: m3が稼働していたため、`blue`を保存しました。}
+  claims: ['members[2].role == "stopped"', 'key("/color").text == "blue"']
   evidence: {part: logs}
   after:
     en: "`blue` is missing from the log of m3, and etcd still responded `OK`. Three members can lose one and keep working."
@@ -56,9 +72,12 @@ steps:
     ja: リーダーがいなくなると*リーダー選出*(election)が行われます。クォーラムの票を得たメンバーが次の*任期*(term)のリーダーになり、残りはそのログを複製します。ここでは選出を遅くしてあります。
   stage: {view: raft}
   freeze: true
+  sequence: true
+  remember: {blue: 'key("/color").mod_revision'}
   actions:
   - control: {fault: crash, member: m1}
     text: {en: "Crash the leader, m1", ko: 리더인 m1 멤버를 강제 종료하세요, ja: リーダーのm1をクラッシュさせてください}
+    cel: members[0].role == "stopped"
   - control: {fault: restart, member: m3}
     text: {en: Restart m3, ko: m3 멤버를 재시작하세요, ja: m3を再起動してください}
     cel: members[2].role != "stopped"
@@ -71,12 +90,32 @@ steps:
     - en: Which running member has `blue`? Click its circle.
       ko: 실행 중인 멤버 가운데 `blue` 항목이 있는 멤버의 원을 클릭하세요.
       ja: 稼働中で`blue`を持っているメンバーの円をクリックしてください。
-  - wait: leader == "m2" && members.filter(m, m.role != "stopped").all(m, m.applied == members[1].applied)
-    text: {en: Wait for the election, ko: 리더가 선출될 때까지 기다리세요, ja: リーダーが選出されるまで待ってください}
+    wrong:
+    - find: {member: m3}
+      why:
+        en: m3 was down during the last write. If the others copied its log, that write would be lost.
+        ko: m3 멤버는 마지막 쓰기 때 중지되어 있었습니다. 다른 멤버가 이 로그를 복제하면 그 쓰기를 잃습니다.
+        ja: m3は、最後の書き込みのときに停止していました。ほかのメンバーがこのログを複製すると、その書き込みは失われます。
+    - find: {member: m1}
+      why:
+        en: m1 has every entry, but a stopped member cannot be elected.
+        ko: m1에는 모든 항목이 있지만, 중지된 멤버는 선출될 수 없습니다.
+        ja: m1にはすべてのエントリがありますが、停止中のメンバーは選出されません。
+  - wait: leader == "m2" && members[2].applied == members[1].applied
+    text: {en: Watch the election, ko: 리더 선출을 지켜보세요, ja: リーダー選出の様子を見てください}
     unmet:
-      en: If m3 got `blue` before m1 crashed, choose Restart step.
-      ko: m1 멤버가 종료되기 전에 m3 멤버가 `blue` 항목을 받았다면 ‘스텝 다시 시작’ 버튼을 누르세요.
-      ja: m1のクラッシュ前にm3が`blue`を受け取った場合は、「やり直す」を押してください。
+      en: If you have stopped or disconnected m2 or m3, undo that.
+      ko: m2 또는 m3 멤버를 중지했거나 연결을 끊었다면 되돌리세요.
+      ja: m2かm3を停止または切断した場合は、元に戻してください。
+  keep:
+  - *m2-runs
+  - text: {en: m3 stays behind until m2 is elected, ko: m2 멤버가 선출될 때까지 m3 멤버가 뒤처져 있음, ja: m2が選出されるまでm3が遅れたままである}
+    cel: members[2].revision < was.blue || leader == "m2"
+    lost:
+      en: m3 has caught up already, so either member could win.
+      ko: m3 멤버가 이미 로그를 따라잡아, 어느 멤버든 이길 수 있습니다.
+      ja: m3がすでに追い付いたため、どちらのメンバーも勝てる状態です。
+  claims: ['leader == "m2"', 'members[2].revision >= was.blue']
   evidence: {part: logs}
   after:
     en: No member votes for one whose log is behind its own, so m3 could not win. m2 won, and copied `blue` to m3.
@@ -84,28 +123,46 @@ steps:
     ja: メンバーは自分よりログが遅れた候補に投票しないため、m3は勝てません。m2がリーダーになり、`blue`をm3に複製しました。
 - title: {en: Can one member commit alone?, ko: 멤버 혼자서 커밋할 수 있을까요?, ja: 1台だけでコミットできるか}
   text:
-    en: m1 is still down, so m3 is the last follower. The new leader, m2, listens on port 22379.
-    ko: m1 멤버가 아직 중지되어 있어 팔로워는 m3 멤버뿐입니다. 새 리더인 m2의 포트는 22379번입니다.
-    ja: m1は停止したままで、フォロワーはm3だけです。新しいリーダーのm2は、ポート22379で待ち受けています。
+    en: m3 is the last follower. etcdctl connects to m1 unless you name another *endpoint*. The port of m2 is 22379, and that of m3 is 32379.
+    ko: 남은 팔로워는 m3 멤버뿐입니다. etcdctl은 다른 *엔드포인트*(endpoint)를 지정하지 않으면 m1에 접속합니다. m2의 포트는 22379번, m3의 포트는 32379번입니다.
+    ja: 残るフォロワーはm3だけです。etcdctlは、別の*エンドポイント*(endpoint)を指定しない限りm1に接続します。m2のポートは22379、m3は32379です。
   stage: {view: raft}
   freeze: true
+  remember: {revision: revision}
   actions:
   - control: {fault: crash, member: m3}
     text: {en: Crash m3, ko: m3 멤버를 강제 종료하세요, ja: m3をクラッシュさせてください}
+    cel: members[2].role == "stopped"
   - run: etcdctl --endpoints=127.0.0.1:22379 put /color green
     fails: true
+    cel: <<logged>> && new_etcd_requests.exists(r, r.target == "/color green" && r.status != "")
+  keep:
+  - text: {en: m2 leads until it gets `green`, ko: "`green` 값을 받을 때까지 m2 멤버가 리더임", ja: "`green`を受け取るまでm2がリーダーである"}
+    cel: leader == "m2" || <<logged>>
+    lost:
+      en: m2 is no longer the leader, so it cannot add `green` to its log.
+      ko: m2 멤버가 더 이상 리더가 아니어서 `green` 항목을 로그에 추가할 수 없습니다.
+      ja: m2はリーダーではなくなったため、`green`をログに追加できません。
+  - text: {en: m2 commits no more writes, ko: m2 멤버가 더는 쓰기를 커밋하지 않음, ja: m2が新たな書き込みをコミットしていない}
+    cel: members[1].revision <= was.revision
+    lost:
+      en: A follower was running, so a write was committed.
+      ko: 팔로워가 실행 중이어서 쓰기가 커밋되었습니다.
+      ja: フォロワーが稼働していたため、書き込みがコミットされました。
+  claims: ['members.filter(m, m.role != "stopped").size() == 1', 'key("/color").text != "green"']
   evidence: {part: commit}
   after:
-    en: One of three is not a quorum. `green` is in the log of m2, but it is not committed, and etcdctl gave up after 5 seconds.
-    ko: 3개 중 1개는 쿼럼이 아닙니다. `green` 항목은 m2의 로그에 있지만 커밋되지 않았고, etcdctl은 5초 뒤에 포기했습니다.
-    ja: 3台中1台ではクォーラムになりません。`green`はm2のログにありますがコミットされず、etcdctlは5秒後に諦めました。
+    en: One of three is not a quorum. `green` is in the log of m2, but it is not committed, and etcdctl timed out.
+    ko: 3개 중 1개는 쿼럼이 아닙니다. `green` 항목은 m2의 로그에 있지만 커밋되지 않았고, etcdctl은 타임아웃되었습니다.
+    ja: 3台中1台ではクォーラムになりません。`green`はm2のログにありますがコミットされず、etcdctlはタイムアウトしました。
 - title: {en: Did that write fail?, ko: 그 쓰기는 실패한 걸까요?, ja: その書き込みは失敗したのか}
   text:
-    en: etcdctl reported an error for `green`, and nobody sends it again.
-    ko: etcdctl은 `green` 쓰기에 오류를 출력했고, 아무도 다시 보내지 않습니다.
-    ja: etcdctlは`green`の書き込みでエラーを出力しました。再送は誰も行いません。
+    en: etcdctl reported an error for `green`, and does not send it again.
+    ko: etcdctl은 `green` 쓰기에 오류를 출력했고, 다시 보내지 않습니다.
+    ja: etcdctlは`green`の書き込みでエラーを出力しました。再送は行いません。
   stage: {view: raft}
   freeze: true
+  sequence: true
   predict:
     question:
       en: m1 comes back. What is `/color` then?
@@ -123,19 +180,34 @@ steps:
   actions:
   - control: {fault: restart, member: m1}
     text: {en: Restart m1, ko: m1 멤버를 재시작하세요, ja: m1を再起動してください}
-    cel: key("/color").text == "green"
-  - goal: new_commands.exists(c, c.line.contains("get") && c.output.matches("green|Z3JlZW4="))
+    cel: key("/color").text == "green" && members[0].revision == revision
+  - goal: new_etcd_requests.exists(r, "/color" in r.keys && "green" in r.values)
     text: {en: Read `/color` with etcdctl, ko: etcdctl로 `/color` 키를 읽으세요, ja: etcdctlで`/color`を読み込んでください}
     hints:
     - {en: "`put` writes a key, and `get` reads one.", ko: "`put` 명령은 키를 쓰고 `get` 명령은 키를 읽습니다.", ja: "`put`はキーに書き込み、`get`はキーを読み込みます。"}
     - {en: "`etcdctl get /color`", ko: "`etcdctl get /color`", ja: "`etcdctl get /color`"}
     solution: [etcdctl get /color]
+  keep:
+  - *m2-runs
+  - text: {en: "`green` is the last write to `/color`", ko: "`/color` 키의 마지막 쓰기가 `green` 값임", ja: "`/color`への最後の書き込みが`green`である"}
+    cel: >-
+      [etcd_requests.filter(r, "append" in r.stages && r.target.split(" ")[0] == "/color")]
+      .all(writes, writes[size(writes) - 1].target == "/color green")
+    lost: {en: A later write replaces `green`., ko: 그 뒤의 쓰기가 `green` 값을 대체합니다., ja: 後の書き込みが`green`を置き換えます。}
+  claims: ['key("/color").text == "green"']
   evidence: {part: commit}
   after:
     en: "`OK` means committed, but a timeout means unknown. Check the result before you retry a write."
     ko: "`OK` 응답은 커밋되었다는 뜻이지만 타임아웃은 결과를 모른다는 뜻입니다. 쓰기를 재시도하기 전에 결과를 확인하세요."
     ja: "`OK`はコミット済みを意味しますが、タイムアウトは結果不明を意味します。再試行の前に、結果を確認してください。"
+also:
+- step: 5
+  moves: [{fault: restart, member: m1}, {sleep: 3s}, etcdctl get / --prefix -w json]
 refused:
+# m3 must miss the write.
+- {step: 2, keep: 3, moves: [etcdctl put /color blue]}
+# m1 brings m3 up to date.
+- {step: 3, keep: 2, moves: [{fault: restart, member: m3}, {sleep: 5s}]}
 # The key's name is not its value.
 - step: 5
   goal: 2

@@ -17,6 +17,7 @@ steps:
     ko: 모든 멤버에 `/color` 키의 사본이 있습니다. 팔로워인 m3의 포트는 32379번입니다.
     ja: どのメンバーにも`/color`のコピーがあります。フォロワーのm3は、ポート32379で待ち受けています。
   stage: {view: raft}
+  remember: {reads: 'metric("m3", "etcd_mvcc_range_total")'}
   predict:
     question: {en: What does m3 do with a read?, ko: m3 멤버는 읽기 요청을 받으면 어떻게 할까요?, ja: m3は読み込みをどう処理するでしょうか。}
     options:
@@ -30,6 +31,9 @@ steps:
       ja: m3はログがどこまでコミット済みかをリーダーに確認し、そこまで反映してから自分のコピーを読み込みます。この確認が*ReadIndex*です。
   actions:
   - run: etcdctl --endpoints=127.0.0.1:32379 get /color
+    cel: >-
+      metric("m3", "etcd_mvcc_range_total") != was.reads
+      && new_etcd_requests.exists(r, "/color" in r.keys && !r.serializable)
   - find: {phase: read-index}
     stage: {view: overview, phase: request}
     text:
@@ -38,6 +42,27 @@ steps:
       ja: 値が最新であることを保証するフェーズを選択してください
     hints:
     - {en: It comes before the key is looked up., ko: 키를 조회하기 전의 단계입니다., ja: キーを検索する前のフェーズです。}
+    wrong:
+    - find: {phase: range}
+      why:
+        en: Range looks up the key in m3's own copy. It cannot tell whether that copy is current.
+        ko: Range 단계는 m3의 사본에서 키를 조회합니다. 그 사본이 최신인지는 알 수 없습니다.
+        ja: Rangeは、m3自身のコピーからキーを検索します。そのコピーが最新かどうかは分かりません。
+  keep:
+  - &m3-runs
+    text: {en: m3 is running, ko: m3 멤버가 실행 중임, ja: m3が稼働している}
+    cel: members[2].role != "stopped"
+    lost: {en: "m3 has stopped, so it serves no reads.", ko: m3 멤버가 중지되어 읽기를 처리할 수 없습니다., ja: m3が停止したため、読み込みを処理できません。}
+  - text: {en: m3 is not the leader, ko: m3 멤버가 리더가 아님, ja: m3がリーダーではない}
+    cel: leader != "m3"
+    lost: {en: m3 has become the leader., ko: m3 멤버가 리더가 되었습니다., ja: m3がリーダーになりました。}
+  - &m3-blue
+    text: {en: "On m3, `/color` is `blue`", ko: m3의 `/color` 값이 `blue`임, ja: m3の`/color`が`blue`である}
+    cel: members[2].role == "stopped" || key("/color", members[2].revision).text == "blue"
+    lost:
+      en: m3 has received a change of `/color`, so it no longer has `blue`.
+      ko: m3 멤버가 `/color` 키의 변경을 받아 더 이상 `blue` 값을 가지고 있지 않습니다.
+      ja: m3が`/color`の変更を受け取ったため、値はもう`blue`ではありません。
 - title: {en: Can a follower fall behind?, ko: 팔로워가 뒤처질 수 있을까요?, ja: フォロワーを遅れさせる}
   text:
     en: An isolated member loses its links to the other members. Clients can still reach it.
@@ -49,15 +74,13 @@ steps:
     text: {en: Isolate m3, ko: m3 멤버를 격리하세요, ja: m3を隔離してください}
   - run: etcdctl put /color green
     cel: key("/color").text == "green" && members[2].revision < revision
-    unmet:
-      en: If m3 has already received `green`, choose Restart step.
-      ko: m3 멤버가 이미 `green` 값을 받았다면 ‘스텝 다시 시작’ 버튼을 누르세요.
-      ja: m3がすでに`green`を受け取った場合は、「やり直す」を押してください。
+  keep: [*m3-runs, *m3-blue]
+  claims: ['key("/color", members[2].revision).text == "blue"', 'key("/color").text == "green"']
   evidence: {part: logs}
   after:
-    en: m1 and m2 committed `green`. The log of m3 ends at `blue`, and m3 cannot know that it missed a write.
-    ko: m1, m2 멤버가 `green` 값을 커밋했습니다. m3의 로그는 `blue` 값에서 끝나며, m3 멤버는 쓰기를 놓쳤는지 알 수 없습니다.
-    ja: m1とm2が`green`をコミットしました。m3のログは`blue`で終わっており、m3には書き込みを取りこぼしたかどうか分かりません。
+    en: m1 and m2 committed `green`. m3 still has `blue`, and cannot know that it missed a write.
+    ko: m1, m2 멤버가 `green` 값을 커밋했습니다. m3 멤버는 여전히 `blue` 값을 가지고 있으며, 쓰기를 놓쳤는지 알 수 없습니다.
+    ja: m1とm2が`green`をコミットしました。m3の値は`blue`のままで、m3には書き込みを取りこぼしたかどうか分かりません。
 - title: {en: Does it return the old value?, ko: 오래된 값이 나올까요?, ja: 古い値は返るのか}
   text:
     en: m3 is running, and its copy is out of date. Repeat the first read.
@@ -78,6 +101,15 @@ steps:
   actions:
   - run: etcdctl --endpoints=127.0.0.1:32379 get /color
     fails: true
+    cel: new_etcd_requests.exists(r, r.verb == "get" && !r.serializable && r.status in ["DeadlineExceeded", "Unavailable"])
+  keep:
+  - *m3-runs
+  - *m3-blue
+  - &green
+    text: {en: "`green` is the committed value", ko: 커밋된 값이 `green`임, ja: コミット済みの値が`green`である}
+    cel: key("/color").text == "green"
+    lost: {en: "`/color` has been changed or deleted.", ko: "`/color` 키가 바뀌었거나 삭제되었습니다.", ja: "`/color`が変更または削除されました。"}
+  claims: ['members[2].revision < revision']
   evidence: {phase: read-index}
   after:
     en: etcd's default is a *linearizable read*. It reflects every write that was acknowledged before it began, or it fails.
@@ -89,6 +121,7 @@ steps:
     ko: "*직렬화 가능 읽기*(serializable read)는 ReadIndex를 생략합니다. etcdctl에서는 `--consistency=s` 플래그를 붙입니다."
     ja: "*直列化可能な読み込み*(serializable read)は、ReadIndexを省きます。etcdctlでは`--consistency=s`を付けます。"
   stage: {view: raft}
+  remember: {reads: 'metric("m3", "etcd_mvcc_range_total")'}
   actions:
   - find: {member: m3}
     text:
@@ -97,15 +130,23 @@ steps:
       ja: この読み込みで古い値を返すメンバーを選択してください
     hints:
     - {en: Compare the last entries of the logs., ko: 각 로그의 마지막 항목을 비교하세요., ja: 各ログの最後のエントリを比べてください。}
-  - goal: new_commands.exists(c, c.line.matches("get|range") && !c.line.contains("--rev") && c.output.matches("blue|Ymx1ZQ=="))
+    wrong:
+    - find: [{member: m1}, {member: m2}]
+      why:
+        en: This member has applied `green`, so its own copy is current.
+        ko: 이 멤버는 `green` 값을 반영했으므로 사본이 최신입니다.
+        ja: このメンバーは`green`を反映済みで、コピーは最新です。
+  - goal: >-
+      new_etcd_requests.exists(r, r.serializable && r.revision == 0 && "blue" in r.values)
+      || metric("m3", "etcd_mvcc_range_total") > was.reads && new_commands.exists(c, c.line.contains("/v3/kv/range") && c.output.contains("Ymx1ZQ=="))
     text:
       en: Send it a serializable read of `/color`
       ko: 그 멤버에서 `/color` 키를 직렬화 가능 읽기로 조회하세요
       ja: そのメンバーに、`/color`の直列化可能な読み込みを送ってください
     unmet:
-      en: Keep it isolated. Its port is 32379.
-      ko: 격리된 채로 두세요. 포트는 32379번입니다.
-      ja: 隔離したままにしてください。ポートは32379です。
+      en: Its port is 32379.
+      ko: 포트는 32379번입니다.
+      ja: ポートは32379です。
     hints:
     - en: Press ↑ in the terminal for the last command, and add the flag.
       ko: 터미널에서 ↑ 키로 이전 명령을 불러와 플래그를 붙이세요.
@@ -114,11 +155,23 @@ steps:
       ko: "`etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s`"
       ja: "`etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s`"
     solution: [etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s]
-  evidence: {output: blue}
+  keep: [*m3-runs, *m3-blue, *green]
+  claims: ['key("/color").text == "green"', 'members[2].revision < revision']
+  evidence: {output: '{string(commands[size(commands) - 1].output.contains("Ymx1ZQ==") ? "Ymx1ZQ==" : "blue")}'}
   after:
     en: m3 returned `blue` with no warning, although `green` is committed. The kind of read decides whether a value can be old, not the member's role. kube-apiserver uses linearizable reads, so any member will do.
     ko: "`green` 값이 커밋되었는데도 m3 멤버는 경고 없이 `blue` 값을 반환했습니다. 오래된 값이 나올지는 멤버의 역할이 아니라 읽기 방식에 달렸습니다. kube-apiserver는 선형화 가능 읽기를 쓰므로 어느 멤버에 연결해도 됩니다."
     ja: "`green`がコミット済みなのに、m3は警告なしで`blue`を返しました。古い値が返るかどうかは、メンバーの役割ではなく読み込みの種類で決まります。kube-apiserverは線形化可能な読み込みを使うため、どのメンバーに接続しても構いません。"
+also:
+- {step: 4, moves: [ETCDCTL_ENDPOINTS=127.0.0.1:32379 etcdctl get / --prefix --consistency s -w json]}
+- step: 4
+  moves:
+  - >-
+    curl -s 127.0.0.1:32379/v3/kv/range -d '{"key": "L2NvbG9y", "serializable": true}'
 refused:
+# m3 must miss the write.
+- {step: 2, keep: 2, moves: [etcdctl put /color green]}
+# An old revision is not a stale read.
+- {step: 4, goal: 2, moves: [etcdctl get /color --consistency=s --rev=2]}
 # The default endpoint, m1, has the current value.
 - {step: 4, goal: 2, moves: [etcdctl get /color --consistency=s]}

@@ -33,7 +33,10 @@ steps:
     text: {en: Start the test, ko: 테스트를 시작하세요, ja: テストを開始してください}
   - wait: verdicts.size() > 0 && verdicts.all(v, v.result == "passed")
     text: {en: Wait for the verdicts, ko: 판정이 나올 때까지 기다리세요, ja: 判定が出るまで待ってください}
-    unmet: {en: Leave every safeguard on., ko: 안전장치는 모두 켜 두세요., ja: 安全機構は、すべてオンのままにしてください。}
+    unmet:
+      en: If you have switched a safeguard off, switch it on and run the test again.
+      ko: 안전장치를 껐다면 다시 켜고 테스트를 다시 실행하세요.
+      ja: 安全機構をオフにした場合は、オンに戻してテストをもう一度実行してください。
   evidence: {part: verdicts}
 - title: {en: Who holds the lock?, ko: 락은 누가 가지고 있을까요?, ja: ロックを持っているのは誰か}
   text:
@@ -43,6 +46,7 @@ steps:
   stage: {view: raft, tab: guarantees}
   actions:
   - control: {safeguard: read-index, enabled: false}
+    cel: '"read-index" in disabled_safeguards'
     text: {en: Switch off ReadIndex, ko: ReadIndex를 끄세요, ja: ReadIndexをオフにしてください}
   - control: {fault: isolate, member: m3}
     stage: {view: raft, tab: topology}
@@ -50,15 +54,17 @@ steps:
     cel: members[2].role == "pre-candidate" && leader != ""
   - run: etcdctl put /lock bob
     cel: key("/lock").text == "bob" && members[2].revision < revision
-  - goal: new_commands.exists(c, c.output.matches("alice|YWxpY2U=") && c.line.contains("get") && !c.line.matches("--rev|--consistency[= ]s"))
+  - goal: >-
+      key("/lock").text == "bob"
+      && new_etcd_requests.exists(r, !r.serializable && r.revision == 0 && "/lock" in r.keys && "alice" in r.values)
     text:
-      en: Read `/lock` from m3, on port 32379
-      ko: 32379번 포트의 m3에서 `/lock` 키를 읽으세요
-      ja: ポート32379のm3から、`/lock`を読み込んでください
+      en: With etcdctl, read `/lock` from m3, on port 32379
+      ko: etcdctl로 32379번 포트의 m3에서 `/lock` 키를 읽으세요
+      ja: etcdctlで、ポート32379のm3から`/lock`を読み込んでください
     unmet:
-      en: Use no flag but `--endpoints`.
-      ko: 플래그는 `--endpoints` 하나만 쓰세요.
-      ja: フラグは`--endpoints`だけを使ってください。
+      en: Read without `--consistency` or `--rev`, and leave ReadIndex switched off.
+      ko: ReadIndex를 끈 채로 `--consistency`, `--rev` 옵션 없이 읽으세요.
+      ja: ReadIndexをオフにしたまま、`--consistency`も`--rev`も付けずに読み込んでください。
     hints:
     - en: The endpoint is `127.0.0.1:32379`. Keep m3 isolated and ReadIndex off.
       ko: 엔드포인트는 `127.0.0.1:32379`입니다. m3 멤버는 격리하고 ReadIndex는 끈 채로 두세요.
@@ -67,7 +73,18 @@ steps:
       ko: "`etcdctl --endpoints=127.0.0.1:32379 get /lock`"
       ja: "`etcdctl --endpoints=127.0.0.1:32379 get /lock`"
     solution: [etcdctl --endpoints=127.0.0.1:32379 get /lock]
-  evidence: {output: alice}
+  keep:
+  - text: {en: m3 is running, ko: m3 멤버가 실행 중임, ja: m3が稼働している}
+    cel: members[2].role != "stopped"
+    lost: {en: "m3 has stopped, so it serves no reads.", ko: m3 멤버가 중지되어 읽기를 처리할 수 없습니다., ja: m3が停止したため、読み込みを処理できません。}
+  - text: {en: "On m3, `/lock` is `alice`", ko: m3의 `/lock` 값이 `alice`임, ja: m3の`/lock`が`alice`である}
+    cel: members[2].role == "stopped" || key("/lock", members[2].revision).text == "alice"
+    lost:
+      en: m3 has received a change of `/lock`, so it cannot return `alice`.
+      ko: m3 멤버가 `/lock` 키의 변경을 받아 `alice` 값을 반환할 수 없습니다.
+      ja: m3が`/lock`の変更を受け取ったため、`alice`を返せません。
+  claims: ['key("/lock").text == "bob"', '"read-index" in disabled_safeguards']
+  evidence: {output: '{string(commands[size(commands) - 1].output.contains("YWxpY2U=") ? "YWxpY2U=" : "alice")}'}
   after:
     en: This is a *stale read*. If alice reads from m3, she and bob both believe that they hold the lock.
     ko: "*오래된 읽기*(stale read)입니다. alice가 m3에서 읽는다면 alice와 bob 모두 자신이 락을 가졌다고 믿게 됩니다."
@@ -86,15 +103,21 @@ steps:
       ja: この読み込みが失敗するはずだったフェーズを選択してください
     hints:
     - {en: It is the only one that needs other members., ko: 다른 멤버가 필요한 유일한 단계입니다., ja: ほかのメンバーを必要とする唯一のフェーズです。}
+    wrong:
+    - find: {phase: range}
+      why:
+        en: Range correctly returned what m3 has stored. It cannot tell that this copy is old.
+        ko: Range 단계는 m3에 저장된 값을 올바르게 반환했습니다. 그 사본이 오래되었는지는 알 수 없습니다.
+        ja: Rangeは、m3に保存されている値を正しく返しました。そのコピーが古いかどうかは分かりません。
   after:
     en: m3 went straight to its own copy. With ReadIndex, it would have waited for a leader until the read timed out.
     ko: m3 멤버는 곧바로 자기 사본을 읽었습니다. ReadIndex가 있었다면 리더를 기다리다가 타임아웃되었을 것입니다.
     ja: m3は、すぐに自分のコピーを読み込みました。ReadIndexがあれば、リーダーを待ったままタイムアウトしたはずです。
 - title: {en: Does the test notice?, ko: 테스트로 찾아낼 수 있을까요?, ja: テストで見つかるか}
   text:
-    en: ReadIndex is still off, and m3 is still isolated. The verdicts on screen are those of the first run.
-    ko: ReadIndex는 꺼져 있고 m3 멤버는 격리된 그대로입니다. 화면의 판정은 첫 테스트의 결과입니다.
-    ja: ReadIndexはオフで、m3は隔離されたままです。画面の判定は、最初のテストのものです。
+    en: Run the same test without ReadIndex. The verdicts on screen are those of the previous run.
+    ko: 같은 테스트를 ReadIndex 없이 실행해 보세요. 화면의 판정은 이전 테스트의 결과입니다.
+    ja: 同じテストを、ReadIndexなしで実行してください。画面の判定は、前回のテストのものです。
   stage: {view: raft, tab: guarantees}
   predict:
     question: {en: Which guarantee will be violated now?, ko: 어느 보장이 위반될까요?, ja: 破られるのは、どの保証でしょうか。}
@@ -116,6 +139,15 @@ steps:
       en: The faults are random. If nothing is violated, run it once more.
       ko: 장애는 무작위입니다. 위반이 없으면 테스트를 다시 실행하세요.
       ja: 障害はランダムです。違反がなければ、テストをもう一度実行してください。
+  keep:
+  - text: {en: Only ReadIndex is switched off, ko: ReadIndex만 꺼져 있음, ja: ReadIndexだけがオフである}
+    cel: disabled_safeguards == ["read-index"]
+    lost:
+      en: With other settings, the test does not show what ReadIndex prevents.
+      ko: 설정이 다르면 ReadIndex가 무엇을 막는지 테스트로 알 수 없습니다.
+      ja: 設定が異なると、ReadIndexが何を防ぐのかをテストで確認できません。
+  claims:
+  - verdicts.all(v, !(v.guarantee in ["durability", "replica-equality"]) || v.result == "passed")
   evidence: {part: violation}
 refused:
 # A serializable read is allowed to be stale.
