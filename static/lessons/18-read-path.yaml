@@ -35,6 +35,29 @@ steps:
     ko: "`db` 시크릿은 멤버 3개에 암호화되어 저장되어 있습니다."
     ja: Secret `db`は、3台のメンバーに暗号化して保存されています。
   stage: {view: overview, phase: request}
+  keep:
+  - &db
+    text:
+      en: "`db` is stored encrypted, and can be read"
+      ko: "`db` 시크릿이 암호화되어 있고 읽을 수 있음"
+      ja: "`db`が暗号化されていて、読み込める"
+    cel: readable("/registry/secrets/default/db") && key("/registry/secrets/default/db").provider != ""
+    lost:
+      en: "`db` is gone, unreadable or no longer encrypted."
+      ko: "`db` 시크릿이 없어졌거나, 읽을 수 없거나, 더 이상 암호화되어 있지 않습니다."
+      ja: "`db`が消えたか、読み込めないか、暗号化されていません。"
+  - &legacy
+    text:
+      en: "`legacy` is unchanged"
+      ko: "`legacy` 시크릿이 그대로임"
+      ja: "`legacy`が変更されていない"
+    cel: key("/registry/secrets/default/legacy") != null && key("/registry/secrets/default/legacy").mod_revision == was.legacy
+    lost:
+      en: "`legacy` has been rewritten or deleted. This lesson needs its original value."
+      ko: "`legacy` 시크릿이 다시 쓰였거나 삭제되었습니다. 이 실습에는 원래 값이 필요합니다."
+      ja: "`legacy`が書き換えられたか、削除されました。このレッスンには元の値が必要です。"
+  remember:
+    legacy: key("/registry/secrets/default/legacy").mod_revision
   predict:
     question:
       en: How many members read the value?
@@ -57,7 +80,7 @@ steps:
       ja: これは*線形化可能な読み込み*です。ReadIndexには過半数が関わりますが、値は運びません。その後、1台のメンバーが自分のコピーを読み込みます。
   actions:
   - run: kubectl get secret db
-    cel: new_requests.exists(r, r.verb == "GET" && r.name == "db" && r.served_by == "etcd")
+    cel: new_requests.exists(r, r.verb == "GET" && r.resource == "secrets" && r.name == "db" && r.code == 200 && r.served_by == "etcd")
   - step: read-index
     text:
       en: Step forward until the members exchange messages
@@ -73,6 +96,7 @@ steps:
     ko: 키에는 리비전이 여러 개 있을 수 있지만 get 요청은 리비전을 지정하지 않습니다.
     ja: キーには複数のリビジョンがありえますが、getはどれも指定しません。
   stage: {view: overview}
+  keep: [*db, *legacy]
   remember:
     revision: key("/registry/secrets/default/db").mod_revision
   actions:
@@ -89,13 +113,13 @@ steps:
     - en: Any change will do, such as a label.
       ko: 레이블 추가 등 어떤 변경이든 괜찮습니다.
       ja: ラベルなど、どんな変更でも構いません。
-    - en: Use `kubectl label secret`.
-      ko: "`kubectl label secret` 명령을 사용하세요."
-      ja: "`kubectl label secret`を使ってください。"
+    - en: "`kubectl label secret db app=web`"
+      ko: "`kubectl label secret db app=web`"
+      ja: "`kubectl label secret db app=web`"
     solution:
     - kubectl label secret db app=web
   - run: kubectl get secret db
-    cel: new_requests.exists(r, r.verb == "GET" && r.name == "db" && r.served_by == "etcd")
+    cel: new_requests.exists(r, r.verb == "GET" && r.resource == "secrets" && r.name == "db" && r.code == 200 && r.served_by == "etcd")
   - find: {phase: range}
     text:
       en: Select the phase that chooses between the revisions
@@ -105,10 +129,21 @@ steps:
     - en: Only etcd has both.
       ko: 두 리비전을 모두 저장하는 곳은 etcd입니다.
       ja: 両方を保存しているのはetcdです。
+    wrong:
+    - find: {phase: read-index}
+      why:
+        en: ReadIndex makes sure that the member is up to date. It looks at no key.
+        ko: ReadIndex는 멤버가 최신 상태인지 확인할 뿐 키는 보지 않습니다.
+        ja: ReadIndexは、メンバーが最新であることを確認するだけです。キーは見ません。
+    - find: {phase: route}
+      why:
+        en: Route chooses where to read. It knows nothing of the key's revisions.
+        ko: ‘경로 선택’은 어디서 읽을지 정합니다. 키의 리비전은 알지 못합니다.
+        ja: 「経路選択」は、読み込み先を決めます。キーのリビジョンは知りません。
   after:
-    en: 'etcd finds the revisions in an index in memory, and fetches only the newest, {key("/registry/secrets/default/db").mod_revision}. The value is still encrypted: etcd has no encryption key.'
-    ko: etcd는 메모리의 인덱스에서 키의 리비전을 찾아 최신 리비전 {key("/registry/secrets/default/db").mod_revision}만 가져옵니다. etcd에는 암호화 키가 없으므로 값은 아직 암호문입니다.
-    ja: etcdはメモリ上のインデックスでキーのリビジョンを探し、最新の{key("/registry/secrets/default/db").mod_revision}だけを取り出します。etcdは暗号鍵を持たないため、値はまだ暗号文です。
+    en: 'etcd finds the revisions in an index in memory, and fetches only the newest. The value is still encrypted: etcd has no encryption key.'
+    ko: etcd는 메모리의 인덱스에서 키의 리비전을 찾아 최신 리비전만 가져옵니다. etcd에는 암호화 키가 없으므로 값은 아직 암호문입니다.
+    ja: etcdはメモリ上のインデックスでキーのリビジョンを探し、最新のものだけを取り出します。etcdは暗号鍵を持たないため、値はまだ暗号文です。
 - title:
     en: Is the response what is stored?
     ko: 응답은 저장된 값과 같을까요?
@@ -118,6 +153,7 @@ steps:
     ko: "`legacy` 시크릿은 `type` 필드 없이 etcd에 직접 넣은 값입니다. 이 필드의 기본값은 `Opaque`입니다."
     ja: Secret `legacy`は、`type`なしでetcdに直接書き込まれました。`type`のデフォルト値は`Opaque`です。
   stage: {view: overview}
+  keep: [*legacy]
   predict:
     question:
       en: After a read, where is `Opaque`?
@@ -135,12 +171,12 @@ steps:
       ja: どこにもない
     right: 1
     why:
-      en: kube-apiserver adds defaults whenever it decodes a value, and writes nothing back. That is how old objects gain new fields after an upgrade.
-      ko: kube-apiserver는 값을 디코딩할 때마다 기본값을 채우지만 다시 저장하지는 않습니다. 업그레이드 뒤 기존 오브젝트에 새 필드가 보이는 이유입니다.
-      ja: kube-apiserverはデコードのたびにデフォルト値を補い、書き戻しません。アップグレード後に既存のオブジェクトに新しいフィールドが現れるのは、このためです。
+      en: kube-apiserver adds defaults whenever it decodes a value, which is how old objects gain new fields after an upgrade. They reach etcd only with the object's next write.
+      ko: kube-apiserver는 값을 디코딩할 때마다 기본값을 채웁니다. 업그레이드 뒤 기존 오브젝트에 새 필드가 보이는 이유입니다. etcd에는 그 오브젝트를 다음에 쓸 때 비로소 저장됩니다.
+      ja: kube-apiserverはデコードのたびにデフォルト値を補います。アップグレード後に既存のオブジェクトに新しいフィールドが現れるのは、このためです。etcdに保存されるのは、そのオブジェクトを次に書き込むときです。
   actions:
   - run: kubectl get secret legacy -o yaml | grep type
-    cel: new_requests.exists(r, r.verb == "GET" && r.name == "legacy" && r.code == 200)
+    cel: new_requests.exists(r, r.verb == "GET" && r.name == "legacy" && r.code == 200 && r.served_by == "etcd")
   - find: {phase: decode}
     text:
       en: Select the phase in which the bytes become an object
@@ -150,21 +186,35 @@ steps:
     - en: Decrypting only gives other bytes.
       ko: 복호화한 결과도 아직 바이트입니다.
       ja: 復号した結果も、まだバイト列です。
+    wrong:
+    - find: {phase: range}
+      why:
+        en: etcd returns the bytes there. It does not know what they mean.
+        ko: etcd가 바이트를 반환하는 단계입니다. etcd는 그 의미를 알지 못합니다.
+        ja: etcdがバイト列を返すフェーズです。etcdはその意味を知りません。
+    - find: {phase: decrypt}
+      why:
+        en: Decrypt turns bytes into other bytes. It knows no fields.
+        ko: ‘복호화’는 바이트를 다른 바이트로 바꿀 뿐 필드는 알지 못합니다.
+        ja: 「復号」は、バイト列を別のバイト列に変えるだけです。フィールドは扱いません。
   - run: etcdctl get /registry/secrets/default/legacy --print-value-only
     text:
       en: Compare with the stored value
       ko: 저장된 값과 비교하세요
       ja: 保存された値と比べてください
+    cel: new_etcd_requests.exists(r, "/registry/secrets/default/legacy" in r.keys && r.values.exists(v, v.contains("legacy")))
   evidence: {output: '"name":"legacy"'}
+  claims: ['!key("/registry/secrets/default/legacy").text.contains("Opaque")', 'object("secrets", "default", "legacy").type == "Opaque"']
 - title:
     en: Is there a shorter path?
     ko: 더 짧은 경로도 있을까요?
     ja: もっと短い経路
   text:
-    en: With `resourceVersion=0`, a client accepts data of any age.
-    ko: "`resourceVersion=0` 조건은 오래된 데이터도 괜찮다는 뜻입니다."
-    ja: "`resourceVersion=0`は、古いデータでもよいという指定です。"
+    en: With `resourceVersion=0`, a client accepts data of any age. kubectl has no flag for it, so `--raw` requests the URL itself.
+    ko: "`resourceVersion=0` 조건은 오래된 데이터도 괜찮다는 뜻입니다. kubectl에는 해당 플래그가 없으므로 `--raw` 플래그로 URL을 직접 요청합니다."
+    ja: "`resourceVersion=0`は、古いデータでもよいという指定です。kubectlには対応するフラグがないため、`--raw`でURLを直接指定します。"
   stage: {view: overview}
+  keep: [*db]
   predict:
     question:
       en: What does this read skip?
@@ -187,7 +237,7 @@ steps:
       ja: kube-apiserverは、復号とデコードを済ませたオブジェクトをメモリ上の*Watchキャッシュ*(watch cache)に保持します。高速ですが、古いことがあります。
   actions:
   - run: kubectl get --raw '/api/v1/namespaces/default/secrets/db?resourceVersion=0' | jq -c .data
-    cel: new_requests.exists(r, r.name == "db" && r.served_by == "cache")
+    cel: new_requests.exists(r, r.name == "db" && r.code == 200 && r.served_by == "cache")
   - find: {phase: cache}
     text:
       en: Select the phase that supplied the Secret
@@ -197,6 +247,17 @@ steps:
     - en: It is the one that the earlier reads did not have.
       ko: 앞의 읽기에는 없던 단계입니다.
       ja: これまでの読み込みにはなかったフェーズです。
+    wrong:
+    - find: {phase: route}
+      why:
+        en: Route only decides where to read. It holds no objects.
+        ko: ‘경로 선택’은 어디서 읽을지 정할 뿐 오브젝트를 보관하지 않습니다.
+        ja: 「経路選択」は読み込み先を決めるだけで、オブジェクトは保持しません。
+    - find: {phase: respond}
+      why:
+        en: Respond sends the Secret, which an earlier phase supplied.
+        ko: ‘응답’은 앞 단계에서 받은 시크릿을 보냅니다.
+        ja: 「応答」は、前のフェーズから受け取ったSecretを送ります。
 refused:
 # An update that changes nothing adds no revision.
 - step: 2

@@ -2,11 +2,18 @@ format: 1
 id: cache-load
 title: {en: What the watch cache saves etcd, ko: 워치 캐시가 덜어 주는 etcd의 부하, ja: Watchキャッシュが減らすetcdの負荷}
 track: reads
-minutes: 6
+minutes: 7
 question:
   en: A list returns one small object. How much work is that for etcd, with and without the watch cache?
   ko: 목록 조회가 작은 오브젝트 하나를 반환합니다. 워치 캐시가 있을 때와 없을 때 etcd는 얼마나 일할까요?
   ja: リストが小さなオブジェクトを1個返します。Watchキャッシュの有無で、etcdの仕事量はどれだけ変わるでしょうか。
+expressions:
+  manifest: file("/etc/kubernetes/manifests/kube-apiserver.yaml").text
+  sent: metric("m1", "etcd_network_client_grpc_sent_bytes_total")
+  watchers: metric("m1", "etcd_debugging_mvcc_watcher_total")
+  open: metric("kube-apiserver", "apiserver_longrunning_requests")
+  lists: new_requests.filter(r, r.resource == "configmaps" && r.verb == "GET" && r.name == "" && r.code == 200 && !r.target.contains("watch="))
+  watches: new_requests.filter(r, r.resource == "configmaps" && r.code == 200 && r.target.contains("watch="))
 world: {members: 1, nodes: 0, controllers: false}
 setup:
 - seq 3000 > /tmp/rows; for i in $(seq 19); do kubectl create configmap report-$i --from-file=/tmp/rows; done; rm /tmp/rows
@@ -19,13 +26,44 @@ steps:
     ko: 컨피그맵 {size(keys("/registry/configmaps/default/"))}개 중 하나에만 `app=web` 레이블이 있습니다. 클라이언트가 이 컨피그맵을 반복해서 조회합니다.
     ja: '{size(keys("/registry/configmaps/default/"))}個のConfigMapのうち、ラベル`app=web`が付いているのは1個だけです。クライアントが、これを繰り返し取得します。'
   stage: {view: metrics, tab: cache}
+  keep:
+  - &one
+    text:
+      en: Only `web` has the label `app=web`
+      ko: "`web` 컨피그맵에만 `app=web` 레이블이 있음"
+      ja: "`web`だけにラベル`app=web`がある"
+    cel: objects("configmaps", "default").filter(o, has(o.metadata.labels) && "app" in o.metadata.labels && o.metadata.labels.app == "web").map(o, o.metadata.name) == ["web"]
+    lost:
+      en: "`web` is no longer the one ConfigMap with that label."
+      ko: "`web` 컨피그맵에 그 레이블이 없거나, 다른 컨피그맵에도 있습니다."
+      ja: そのラベルが`web`にないか、ほかのConfigMapにも付いています。
+  - &counters
+    text:
+      en: etcd keeps running
+      ko: etcd가 계속 실행 중임
+      ja: etcdが動き続けている
+    cel: members[0].role != "stopped" && processes.exists(p, p.name == "m1" && p.starts == 1)
+    lost:
+      en: etcd has been stopped, which resets its metrics.
+      ko: etcd가 중지되어 메트릭이 초기화됩니다.
+      ja: etcdが停止したため、メトリクスがリセットされます。
+  - &cached
+    text:
+      en: ConfigMaps have a watch cache
+      ko: 컨피그맵의 워치 캐시가 켜져 있음
+      ja: ConfigMapのWatchキャッシュが有効である
+    cel: '!<<manifest>>.matches("configmaps#0|--watch-cache=false")'
+    lost:
+      en: The watch cache has been turned off. This step needs it.
+      ko: 워치 캐시가 꺼졌습니다. 이 스텝에는 캐시가 필요합니다.
+      ja: Watchキャッシュが無効になりました。このステップには必要です。
   freeze: true
   remember:
-    sent: metric("m1", "etcd_network_client_grpc_sent_bytes_total")
+    sent: <<sent>>
   actions:
-  - run: for i in $(seq 20); do kubectl get cm -l app=web; sleep 0.3; done
+  - run: for i in $(seq 20); do kubectl get cm -l app=web; sleep 0.3; done; sleep 1
     text: {en: List it 20 times, ko: 목록을 20회 조회하세요, ja: リストを20回取得してください}
-    cel: new_requests.filter(r, r.resource == "configmaps" && r.name == "" && r.served_by == "cache").size() >= 20
+    cel: <<lists>>.filter(r, r.served_by == "cache").size() >= 20
   - find: {metric: apiserver_cache_list_total}
     text:
       en: Select the title of the chart that counted your lists
@@ -35,20 +73,32 @@ steps:
     - en: Two charts count lists. Look at their right ends, and at their scales.
       ko: 목록을 세는 차트는 2개입니다. 오른쪽 끝과 눈금을 보세요.
       ja: リストを数えるグラフは2個あります。右端と目盛りを見てください。
+    wrong:
+    - find: {metric: apiserver_storage_list_total}
+      why:
+        en: That counts the lists that were read from etcd. Your 20 did not raise it.
+        ko: etcd에서 읽은 목록을 세는 차트입니다. 방금 한 20회는 여기에 집계되지 않았습니다.
+        ja: etcdから読み込んだリストを数えるグラフです。今の20回では増えていません。
+    - find: {metric: etcd_network_client_grpc_sent_bytes_total}
+      why:
+        en: That counts bytes, not lists.
+        ko: 목록이 아니라 바이트를 세는 차트입니다.
+        ja: リストではなく、バイト数のグラフです。
   after:
-    en: The watch cache picked the match in memory. etcd sent only {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent))} in all.
-    ko: 워치 캐시가 메모리에서 일치하는 것을 골랐습니다. etcd가 보낸 양은 모두 {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent))}뿐입니다.
-    ja: Watchキャッシュがメモリ上で一致するものを選びました。etcdが送信したのは、合計{format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent))}だけです。
+    en: The watch cache picked the match in memory. etcd sent only {format_size(int(<<sent>> - was.sent))} in all.
+    ko: 워치 캐시가 메모리에서 일치하는 것을 골랐습니다. etcd가 보낸 양은 모두 {format_size(int(<<sent>> - was.sent))}뿐입니다.
+    ja: Watchキャッシュがメモリ上で一致するものを選びました。etcdが送信したのは、合計{format_size(int(<<sent>> - was.sent))}だけです。
 - title: {en: "What does a watch cost etcd?", ko: "워치는 etcd에 얼마나 부담이 될까요?", ja: Watchがetcdにかける負荷}
   text:
     en: Every kubelet and controller keeps watches open.
     ko: kubelet과 컨트롤러는 모두 워치를 열어 둡니다.
     ja: kubeletやコントローラーは、どれもWatchを開いたままにします。
   stage: {view: metrics, tab: cache}
+  keep: [*one, *counters, *cached]
   freeze: true
   remember:
-    sent_cached: metric("m1", "etcd_network_client_grpc_sent_bytes_total")
-    open: metric("kube-apiserver", "apiserver_longrunning_requests")
+    sent_cached: <<sent>>
+    before: <<watchers>>
   predict:
     question:
       en: How many watchers do 20 watches add in etcd?
@@ -66,7 +116,7 @@ steps:
   actions:
   - run: for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3
     text: {en: Start 20 watches, ko: 워치 20개를 시작하세요, ja: Watchを20個開始してください}
-    cel: size(new_commands) > 0 && metric("kube-apiserver", "apiserver_longrunning_requests") >= was.open + 20.0
+    cel: size(new_commands) > 0 && size(<<watches>>) >= 20 && <<open>> >= 20.0
   - find: {metric: apiserver_longrunning_requests}
     text:
       en: Select the chart that shows who serves them
@@ -76,20 +126,34 @@ steps:
     - en: One line rose by 20. Names that start with `apiserver_` are measured in kube-apiserver.
       ko: 20만큼 올라간 선이 있습니다. 이름이 `apiserver_` 접두사로 시작하면 kube-apiserver의 메트릭입니다.
       ja: 20増えた線があります。名前が`apiserver_`で始まるものは、kube-apiserverのメトリクスです。
+    wrong:
+    - find: {metric: etcd_debugging_mvcc_watcher_total}
+      why:
+        en: Those are etcd's watchers. Did that line rise by 20?
+        ko: etcd의 워처 수입니다. 이 선이 20만큼 올라갔나요?
+        ja: etcdのwatcherの数です。この線は20増えたでしょうか。
+    - find: {metric: apiserver_watch_events_total}
+      why:
+        en: That counts the events that were sent, not the watches that are open.
+        ko: 열려 있는 워치가 아니라 전송된 이벤트를 세는 차트입니다.
+        ja: 開いているWatchではなく、送信したイベントを数えるグラフです。
+  claims: [<<watchers>> == was.before]
   evidence: {metric: etcd_debugging_mvcc_watcher_total}
   after:
-    en: etcd's line stays at {int(metric("m1", "etcd_debugging_mvcc_watcher_total"))}. It follows the number of resources, not of clients.
-    ko: etcd의 워처는 그대로 {int(metric("m1", "etcd_debugging_mvcc_watcher_total"))}개입니다. 이 수는 클라이언트가 아니라 리소스의 수를 따릅니다.
-    ja: etcdのwatcherは{int(metric("m1", "etcd_debugging_mvcc_watcher_total"))}個のままです。この数は、クライアントではなくリソースの数で決まります。
+    en: etcd's line stays at {int(<<watchers>>)}. It follows the number of resources, not of clients.
+    ko: etcd의 워처는 그대로 {int(<<watchers>>)}개입니다. 이 수는 클라이언트가 아니라 리소스의 수를 따릅니다.
+    ja: etcdのwatcherは{int(<<watchers>>)}個のままです。この数は、クライアントではなくリソースの数で決まります。
 - title: {en: "The same lists, without the cache", ko: 캐시 없이 같은 목록 조회하기, ja: キャッシュなしで同じリスト}
   text:
-    en: A flag turns off the cache of ConfigMaps. kube-apiserver restarts, which ends your watches.
-    ko: 플래그로 컨피그맵의 캐시를 끕니다. kube-apiserver가 재시작되므로 열어 둔 워치는 끝납니다.
-    ja: フラグでConfigMapのキャッシュを無効にします。kube-apiserverが再起動するため、開いていたWatchは終了します。
+    en: The flag `--watch-cache-sizes=configmaps#0` turns off the cache of ConfigMaps. When its manifest changes, kube-apiserver restarts, which ends your watches.
+    ko: "`--watch-cache-sizes=configmaps#0` 플래그는 컨피그맵의 캐시를 끕니다. 매니페스트가 바뀌면 kube-apiserver가 재시작되므로 열어 둔 워치는 끝납니다."
+    ja: フラグ`--watch-cache-sizes=configmaps#0`は、ConfigMapのキャッシュを無効にします。マニフェストを変更するとkube-apiserverが再起動するため、開いていたWatchは終了します。
   stage: {view: metrics, tab: cache}
+  keep: [*one, *counters]
   freeze: true
   remember:
-    sent_uncached: metric("m1", "etcd_network_client_grpc_sent_bytes_total")
+    sent_uncached: <<sent>>
+    starts: processes.filter(p, p.name == "kube-apiserver")[0].starts
   predict:
     question:
       en: One ConfigMap matches. What does etcd send for each list?
@@ -107,9 +171,16 @@ steps:
   actions:
   - run: sed -i 's/- kube-apiserver$/&\n    - --watch-cache-sizes=configmaps#0/' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 8
     text: {en: Add the flag to its manifest, ko: 매니페스트에 플래그를 추가하세요, ja: マニフェストにフラグを追加してください}
-  - run: for i in $(seq 20); do kubectl get cm -l app=web; sleep 0.3; done
+    cel: >-
+      <<manifest>>.matches("configmaps#0|--watch-cache=false") && apiservers[0].ready
+      && processes.exists(p, p.name == "kube-apiserver" && p.starts > was.starts)
+  - run: for i in $(seq 20); do kubectl get cm -l app=web; sleep 0.3; done; sleep 1
     text: {en: List it 20 times again, ko: 목록을 다시 20회 조회하세요, ja: リストをもう一度20回取得してください}
-    cel: new_requests.filter(r, r.resource == "configmaps" && r.name == "" && r.served_by == "etcd").size() >= 20
+    cel: <<lists>>.filter(r, r.served_by == "etcd").size() >= 20
+    unmet:
+      en: Let all 20 lists finish. If you have removed the flag from the manifest, put it back.
+      ko: 목록 조회 20회가 끝날 때까지 기다리세요. 매니페스트에서 플래그를 지웠다면 다시 넣으세요.
+      ja: 20回のリスト取得が終わるまで待ってください。マニフェストからフラグを消した場合は、元に戻してください。
   - find: {metric: apiserver_storage_list_fetched_objects_total}
     text:
       en: Select the chart that shows how many ConfigMaps etcd returned
@@ -119,27 +190,52 @@ steps:
     - en: It counts objects, not lists or bytes.
       ko: 목록이나 바이트가 아니라 오브젝트를 세는 차트입니다.
       ja: リストやバイトではなく、オブジェクトを数えるグラフです。
+    wrong:
+    - find: {metric: apiserver_storage_list_total}
+      why:
+        en: That counts each list once, however many objects it read.
+        ko: 읽은 오브젝트 수와 상관없이 목록 조회 횟수를 세는 차트입니다.
+        ja: 読み込んだオブジェクトの数によらず、リストの回数を数えるグラフです。
+    - find: {metric: etcd_network_client_grpc_sent_bytes_total}
+      why:
+        en: That rose too, but it counts bytes.
+        ko: 이 차트도 올라갔지만 바이트를 셉니다.
+        ja: これも増えましたが、数えているのはバイト数です。
   evidence: {metric: etcd_network_client_grpc_sent_bytes_total}
   after:
     en: >-
-      etcd sent {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_uncached))} in this step, and {format_size(int(was.sent_cached - was.sent))} in the first.
-    ko: etcd가 보낸 양은 이번 스텝에서 {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_uncached))}, 첫 스텝에서 {format_size(int(was.sent_cached - was.sent))}입니다.
-    ja: etcdの送信量は、このステップでは{format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_uncached))}、最初のステップでは{format_size(int(was.sent_cached - was.sent))}でした。
+      etcd sent {format_size(int(<<sent>> - was.sent_uncached))} in this step, and {format_size(int(was.sent_cached - was.sent))} in the first.
+    ko: etcd가 보낸 양은 이번 스텝에서 {format_size(int(<<sent>> - was.sent_uncached))}, 첫 스텝에서 {format_size(int(was.sent_cached - was.sent))}입니다.
+    ja: etcdの送信量は、このステップでは{format_size(int(<<sent>> - was.sent_uncached))}、最初のステップでは{format_size(int(was.sent_cached - was.sent))}でした。
 - title: {en: "The same watches, without the cache", ko: 캐시 없이 같은 워치 열기, ja: キャッシュなしで同じWatch}
   text:
     en: The up arrow key in the terminal recalls earlier commands.
     ko: 터미널에서 ↑ 키를 누르면 이전 명령을 불러올 수 있습니다.
     ja: ターミナルで↑キーを押すと、以前のコマンドを呼び出せます。
   stage: {view: metrics, tab: cache}
+  keep:
+  - *one
+  - text:
+      en: ConfigMaps have no watch cache
+      ko: 컨피그맵의 워치 캐시가 꺼져 있음
+      ja: ConfigMapのWatchキャッシュが無効である
+    cel: <<manifest>>.matches("configmaps#0|--watch-cache=false")
+    lost:
+      en: The flag is no longer in the manifest.
+      ko: 매니페스트에서 플래그가 없어졌습니다.
+      ja: マニフェストからフラグがなくなりました。
   remember:
-    watchers: metric("m1", "etcd_debugging_mvcc_watcher_total")
+    watchers: <<watchers>>
   actions:
-  - goal: size(new_commands) > 0 && metric("m1", "etcd_debugging_mvcc_watcher_total") >= was.watchers + 20.0
+  - goal: size(new_commands) > 0 && size(<<watches>>.filter(r, r.served_by == "etcd")) >= 20 && <<open>> >= 20.0
     text:
       en: Start 20 watches on ConfigMaps again
       ko: 컨피그맵 워치 20개를 한 번 더 시작하세요
       ja: ConfigMapのWatchをもう一度20個開始してください
-    unmet: {en: They must all be open at the same time., ko: 20개가 동시에 열려 있어야 합니다., ja: 20個を同時に開いておく必要があります。}
+    unmet:
+      en: Keep all 20 open at the same time.
+      ko: 20개를 동시에 열어 두세요.
+      ja: 20個を同時に開いたままにしてください。
     hints:
     - en: Use the loop that has `-w` and `&`.
       ko: "`-w` 플래그와 `&` 기호가 든 루프를 사용하세요."
@@ -158,6 +254,13 @@ steps:
     - en: Without the cache, who must serve each watch?
       ko: 캐시가 없으면 각 워치를 누가 처리해야 할까요?
       ja: キャッシュがないと、各Watchを処理するのは誰でしょうか。
+    wrong:
+    - find: {metric: apiserver_longrunning_requests}
+      why:
+        en: "That one rose both times: the clients always connect to kube-apiserver."
+        ko: 이 차트는 두 번 모두 올라갔습니다. 클라이언트는 항상 kube-apiserver에 연결합니다.
+        ja: これは2回とも増えました。クライアントの接続先は、常にkube-apiserverです。
+  claims: [<<watchers>> >= was.watchers + 20.0]
   after:
     en: Each watch now has its own watcher in etcd, which gets its own copy of a change. With the cache, etcd sends one copy to each API server, however many clients watch.
     ko: 이제 워치마다 etcd에 워처가 생기고, 변경도 워처마다 따로 전송됩니다. 캐시가 있으면 클라이언트가 아무리 많아도 etcd는 API 서버마다 한 번만 보냅니다.

@@ -1,0 +1,118 @@
+format: 1
+id: cache-load-challenge
+challenge: true
+follows: cache-load
+title: {en: Take the load off etcd, ko: etcd의 부하 덜기, ja: etcdの負荷を下げる}
+track: reads
+minutes: 5
+variables:
+- {name: tenants, kind: choice, default: "12", choices: ["12", "8", "15"]}
+expressions:
+  lists: requests.filter(r, r.resource == "secrets" && r.verb == "GET" && r.name == "" && r.code == 200 && !r.target.contains("watch="))
+  cached: size(requests.filter(r, r.resource == "secrets" && r.code == 200 && r.target.contains("watch=") && r.served_by == "cache"))
+  open: int(metric("kube-apiserver", "apiserver_longrunning_requests"))
+world: {members: 1, nodes: 0, controllers: false, apiserver_flags: "--etcd-compaction-interval=0 --watch-cache-sizes=secrets#0"}
+setup:
+- kubectl create namespace shop
+- for i in $(seq <<tenants>>); do kubectl -n shop create secret generic tenant-$i; done
+- for name in gateway gateway-tls; do kubectl -n shop create secret generic $name; kubectl -n shop label secret $name app=gateway; done
+- for name in db smtp token; do kubectl create secret generic $name; done
+commands:
+- kubectl get cm -l app=web
+- for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3
+- sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/kube-apiserver.yaml
+steps:
+- title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
+  text:
+    en: A gateway polls with `kubectl -n shop get secrets -l app=gateway`, and etcd serves every one of its lists. Find out what that costs, and take the load off etcd.
+    ko: 게이트웨이가 `kubectl -n shop get secrets -l app=gateway` 명령을 반복하는데, 매번 etcd가 목록을 처리합니다. 비용이 얼마인지 알아내고 etcd의 부하를 덜어 주세요.
+    ja: ゲートウェイが`kubectl -n shop get secrets -l app=gateway`を繰り返し実行しており、毎回etcdがリストを処理しています。そのコストを調べ、etcdの負荷を下げてください。
+  stage: {view: metrics, tab: cache}
+  remember:
+    secrets: keys("/registry/secrets/shop/")
+    everywhere: size(keys("/registry/secrets/"))
+  goals:
+  - text:
+      en: The number of Secrets that etcd sends when it serves one such list
+      ko: etcd가 이 목록 조회를 한 번 처리할 때 보내는 시크릿의 수
+      ja: etcdがこのリストを1回処理するときに送るSecretの数
+    enter: '[size(was.secrets), size(keys("/registry/secrets/shop/"))]'
+    wrong:
+    - enter: "2"
+      why:
+        en: That many match the label. etcd cannot see labels.
+        ko: 레이블이 일치하는 수입니다. etcd는 레이블을 알지 못합니다.
+        ja: それはラベルが一致する数です。etcdにはラベルが分かりません。
+    - enter: was.everywhere
+      why:
+        en: That includes other namespaces. The namespace is part of the key, so etcd can select by it.
+        ko: 다른 네임스페이스까지 포함한 수입니다. 네임스페이스는 키의 일부이므로 etcd가 골라낼 수 있습니다.
+        ja: それはほかの名前空間を含む数です。名前空間はキーの一部のため、etcdで絞り込めます。
+  - text:
+      en: Your latest list of Secrets came from the watch cache
+      ko: 마지막으로 조회한 시크릿 목록을 워치 캐시가 처리함
+      ja: 最後に取得したSecretのリストが、Watchキャッシュから返された
+    cel: <<lists>> != [] && <<lists>>[size(<<lists>>) - 1].served_by == "cache"
+    now:
+      en: '{string(<<lists>> == [] ? "you have not listed them." : <<lists>>[size(<<lists>>) - 1].served_by == "cache" ? "the cache served it." : "etcd served it.")}'
+      ko: '{string(<<lists>> == [] ? "아직 조회하지 않았습니다." : <<lists>>[size(<<lists>>) - 1].served_by == "cache" ? "캐시가 처리했습니다." : "etcd가 처리했습니다.")}'
+      ja: '{string(<<lists>> == [] ? "まだ取得していません。" : <<lists>>[size(<<lists>>) - 1].served_by == "cache" ? "キャッシュが処理しました。" : "etcdが処理しました。")}'
+    show: {view: cache, cache: secrets, tab: reads, open: /etc/kubernetes/manifests/kube-apiserver.yaml}
+  - text:
+      en: 10 watches on Secrets are open, and add no watcher in etcd
+      ko: 시크릿 워치 10개가 열려 있고, etcd의 워처는 늘지 않음
+      ja: SecretのWatchが10個開いていて、etcdのwatcherを増やしていない
+    cel: <<cached>> >= 10 && <<open>> >= 10
+    now:
+      en: 'the cache serves {string(<<cached>> < <<open>> ? <<cached>> : <<open>>)} of {<<open>>} open.'
+      ko: '열려 있는 {<<open>>}개 중 {string(<<cached>> < <<open>> ? <<cached>> : <<open>>)}개를 캐시가 처리합니다.'
+      ja: '開いている{<<open>>}個のうち、{string(<<cached>> < <<open>> ? <<cached>> : <<open>>)}個をキャッシュが処理しています。'
+    show: {view: metrics, tab: cache}
+  keep:
+  - text: {en: Every Secret in `shop` is kept, ko: "`shop` 네임스페이스의 시크릿이 모두 유지됨", ja: "`shop`のSecretがすべて残っている"}
+    cel: was.secrets.all(k, key(k) != null)
+    lost:
+      en: A Secret in `shop` has been deleted.
+      ko: "`shop` 네임스페이스의 시크릿이 삭제되었습니다."
+      ja: "`shop`のSecretが削除されました。"
+  - text: {en: kube-apiserver has its manifest, ko: kube-apiserver의 매니페스트가 남아 있음, ja: kube-apiserverのマニフェストが残っている}
+    cel: file("/etc/kubernetes/manifests/kube-apiserver.yaml") != null && file("/etc/kubernetes/manifests/kube-apiserver.yaml").text.contains("--etcd-servers")
+    lost:
+      en: The manifest is gone, or no longer names etcd.
+      ko: 매니페스트가 없어졌거나 etcd의 주소가 빠졌습니다.
+      ja: マニフェストが消えたか、etcdのアドレスがなくなりました。
+  hints:
+  - en: etcd can select by namespace, but not by label. It serves every list of a resource that has no watch cache.
+    ko: etcd는 네임스페이스로는 고를 수 있지만 레이블로는 고를 수 없습니다. 워치 캐시가 없는 리소스의 목록은 모두 etcd가 처리합니다.
+    ja: etcdは名前空間では絞り込めますが、ラベルでは絞り込めません。Watchキャッシュのないリソースのリストは、すべてetcdが処理します。
+  - en: Count the Secrets in `shop`. Then remove a flag from `/etc/kubernetes/manifests/kube-apiserver.yaml`. List and watch once kube-apiserver has restarted.
+    ko: "`shop` 네임스페이스의 시크릿을 센 다음 `/etc/kubernetes/manifests/kube-apiserver.yaml` 파일에서 플래그 하나를 지우세요. kube-apiserver가 재시작된 뒤에 목록을 조회하고 워치합니다."
+    ja: "`shop`のSecretを数え、`/etc/kubernetes/manifests/kube-apiserver.yaml`からフラグを1つ削除してください。kube-apiserverの再起動後に、リストの取得とWatchを行います。"
+  - en: "`sed -i '/--watch-cache-sizes/d' /etc/kubernetes/manifests/kube-apiserver.yaml` turns the cache on again."
+    ko: "`sed -i '/--watch-cache-sizes/d' /etc/kubernetes/manifests/kube-apiserver.yaml` 명령으로 캐시를 다시 켤 수 있습니다."
+    ja: "`sed -i '/--watch-cache-sizes/d' /etc/kubernetes/manifests/kube-apiserver.yaml`で、キャッシュが再び有効になります。"
+solution:
+- - kubectl -n shop get secrets --no-headers | wc -l
+  - sed -i '/--watch-cache-sizes/d' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 8
+  - &list kubectl -n shop get secrets -l app=gateway
+  - &watch for i in $(seq 10); do kubectl -n shop get secret gateway -w > /dev/null & done; sleep 3
+also:
+# Only the size 0 turns a cache off.
+- moves:
+  - sed -i 's/secrets#0/secrets#100/' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 8
+  - for i in $(seq 10); do kubectl get secrets -A -w > /dev/null & done; sleep 3
+refused:
+# Without a cache, etcd also serves a list that accepts stale data.
+- {goal: 2, moves: ["kubectl get --raw '/api/v1/namespaces/shop/secrets?labelSelector=app%3Dgateway&resourceVersion=0'", *watch]}
+- {keep: 1, moves: ["kubectl -n shop delete secrets -l 'app!=gateway'", *list]}
+recap:
+  points:
+  - en: etcd cannot see labels. Without the watch cache, a list reads every object in the namespace, however few match.
+    ko: etcd는 레이블을 알지 못합니다. 워치 캐시가 없으면 일치하는 것이 적어도 네임스페이스의 모든 오브젝트를 읽습니다.
+    ja: etcdにはラベルが分かりません。Watchキャッシュがないと、一致するものが少なくても、名前空間のすべてのオブジェクトを読み込みます。
+  - en: With the cache, etcd has one watcher for each resource and API server, however many clients watch.
+    ko: 캐시가 있으면 클라이언트가 아무리 많아도 etcd의 워처는 리소스와 API 서버마다 하나입니다.
+    ja: キャッシュがあれば、クライアントの数によらず、etcdのwatcherはリソースとAPIサーバーごとに1個です。
+  commands:
+  - kubectl get --raw /metrics | grep _list_total
+  - kubectl get --raw /metrics | grep list_fetched
