@@ -20,6 +20,21 @@ steps:
     ja: etcdは、すべての値を1個のファイルに保存します。四角の1つ1つが、4,096バイトの*dbページ*(page)です。
   stage: {view: storage, tab: pages}
   freeze: true
+  keep:
+  - &secret
+    text: {en: The Secret `db` is unchanged, ko: "`db` 시크릿이 바뀌지 않음", ja: Secret `db`が変更されていない}
+    cel: key("/registry/secrets/default/db").version == 1 && key("/registry/secrets/default/db").text.contains("tangerine42")
+    lost:
+      en: The Secret `db` has been changed or deleted. The last step needs it.
+      ko: "`db` 시크릿이 바뀌었거나 삭제되었습니다. 마지막 스텝에 필요합니다."
+      ja: Secret `db`が変更または削除されました。最後のステップで必要です。
+  - &history
+    text: {en: etcd has its old revisions, ko: etcd에 이전 리비전이 남아 있음, ja: etcdに古いリビジョンが残っている}
+    cel: compacted == 0
+    lost:
+      en: A compaction has dropped the old revisions, which this lesson looks at.
+      ko: 이 실습에서 살펴볼 이전 리비전이 컴팩션으로 사라졌습니다.
+      ja: このレッスンで調べる古いリビジョンが、コンパクションで消えました。
   predict:
     question:
       en: How is a value stored that is larger than a page?
@@ -41,12 +56,24 @@ steps:
       ko: 큰 컨피그맵을 저장하면서 페이지 맵을 지켜보세요
       ja: 大きなConfigMapを保存し、ページマップを見ていてください
     cel: page("/registry/configmaps/default/big").overflow > 1
+    unmet:
+      en: If you created `big` without `data.txt`, delete it first.
+      ko: "`data.txt` 파일 없이 `big` 컨피그맵을 만들었다면 먼저 삭제하세요."
+      ja: "`data.txt`を入れずに`big`を作成した場合は、先に削除してください。"
   - find: {page: {key: /registry/configmaps/default/big}}
     text: {en: Select a page that holds `big`, ko: "`big` 컨피그맵이 든 페이지를 선택하세요", ja: "`big`が入っているページを選択してください"}
     hints:
     - en: The file had no room for it, so it grew at the end.
       ko: 들어갈 자리가 없어서 파일의 끝이 늘어났습니다.
       ja: 入る場所がなかったため、ファイルの末尾が伸びました。
+    wrong:
+    - &meta
+      find: [{page: 0}, {page: 1}]
+      why:
+        en: A meta page only says where the data starts. It holds no values.
+        ko: 메타 페이지는 데이터가 시작되는 위치만 가리킵니다. 값은 들어 있지 않습니다.
+        ja: メタページは、データの起点を示すだけです。値は入っていません。
+  claims: ['page("/registry/configmaps/default/big").overflow > 1']
   after:
     en: >-
       The {format_size(key("/registry/configmaps/default/big").size)} are one row, in page {page("/registry/configmaps/default/big").id} and its {page("/registry/configmaps/default/big").overflow} overflow pages.
@@ -60,6 +87,15 @@ steps:
     ja: 更新前の`big`は、ページ{page("/registry/configmaps/default/big").id}以降に入っています。
   stage: {view: storage, tab: pages}
   freeze: true
+  remember:
+    page: page("/registry/configmaps/default/big").id
+    written: key("/registry/configmaps/default/big").mod_revision
+  keep:
+  - text: {en: The ConfigMap `big` exists, ko: "`big` 컨피그맵이 있음", ja: ConfigMap `big`が存在する}
+    cel: key("/registry/configmaps/default/big") != null
+    lost: {en: "`big` has been deleted.", ko: "`big` 컨피그맵이 삭제되었습니다.", ja: "`big`が削除されました。"}
+  - *secret
+  - *history
   predict:
     question:
       en: You add one label. What does etcd write?
@@ -76,7 +112,7 @@ steps:
       ja: リビジョンごとに値全体を持つ行ができ、古い行も残ります。
   actions:
   - run: kubectl label configmap big tier=web
-    cel: key("/registry/configmaps/default/big").version > 1 && page("/registry/configmaps/default/big") != null
+    cel: key("/registry/configmaps/default/big").mod_revision > was.written && page("/registry/configmaps/default/big") != null
   - find: {page: {key: /registry/configmaps/default/big}}
     text:
       en: Select a page that holds the new revision
@@ -86,17 +122,28 @@ steps:
     - en: Gray pages are no longer part of the data. Look at those that follow.
       ko: 회색 페이지는 더 이상 데이터에 속하지 않습니다. 그 뒤를 보세요.
       ja: 灰色のページは、もうデータの一部ではありません。その後ろを見てください。
+    wrong:
+    - find: {page: "{was.page}"}
+      why:
+        en: "`big` started here before the update. The update did not write to this page."
+        ko: 업데이트 전에 `big` 컨피그맵이 시작되던 페이지입니다. 업데이트는 이 페이지에 쓰지 않았습니다.
+        ja: 更新前の`big`の先頭ページです。更新では、このページに書き込んでいません。
+    - *meta
+  claims: ['size(history("/registry/configmaps/default/big")) > 1']
   after:
-    en: etcd does not change a data page in place. It writes a copy, and then switches a meta page (M) to it.
-    ko: etcd는 데이터 페이지를 제자리에서 고치지 않습니다. 사본을 쓴 뒤 메타 페이지(M)가 사본을 가리키게 합니다.
-    ja: etcdはデータのページをその場で書き換えません。コピーを書き込んでから、メタページ(M)をそちらに切り替えます。
+    en: etcd does not change a data page in place. It writes a copy, and then switches a meta page (M) to it. Select any page to see its rows.
+    ko: etcd는 데이터 페이지를 제자리에서 고치지 않습니다. 사본을 쓴 뒤 메타 페이지(M)가 사본을 가리키게 합니다. 페이지를 선택하면 그 안의 행이 보입니다.
+    ja: etcdはデータのページをその場で書き換えません。コピーを書き込んでから、メタページ(M)をそちらに切り替えます。ページを選択すると、中の行を確認できます。
 - title: {en: "Is a deleted Secret gone?", ko: "삭제한 시크릿은 사라질까요?", ja: 削除したSecretは消えるか}
   text:
-    en: The password in the Secret `db` starts with `tangerine`. The file is `/var/lib/etcd/member/snap/db`.
-    ko: "`db` 시크릿의 비밀번호는 `tangerine` 문자열로 시작합니다. 파일 경로는 `/var/lib/etcd/member/snap/db`입니다."
-    ja: Secret `db`のパスワードは`tangerine`で始まります。ファイルは`/var/lib/etcd/member/snap/db`です。
+    en: The selected page holds the Secret `db`. Its password starts with `tangerine`.
+    ko: 선택된 페이지에 `db` 시크릿이 들어 있습니다. 비밀번호는 `tangerine` 문자열로 시작합니다.
+    ja: 選択中のページに、Secret `db`が入っています。パスワードは`tangerine`で始まります。
   stage: {view: storage, tab: pages, key: /registry/secrets/default/db, revision: key("/registry/secrets/default/db").mod_revision}
   freeze: true
+  remember:
+    row: key("/registry/secrets/default/db").mod_revision
+  keep: [*history]
   predict:
     question: {en: "What does a delete do to its row?", ko: "삭제하면 이 행은 어떻게 될까요?", ja: 削除すると、この行はどうなるでしょうか。}
     options:
@@ -110,35 +157,22 @@ steps:
       ja: 削除は、*トゥームストーン*(tombstone)という行を追加するだけです。
   actions:
   - run: kubectl delete secret db; sleep 1
-    cel: size(new_commands) > 0 && key("/registry/secrets/default/db") == null
-  - goal: new_commands.exists(c, c.line.contains("db") && !c.line.contains("tangerine42") && c.output.contains("tangerine42"))
-    text: {en: Search the file for the password, ko: 파일에서 비밀번호를 검색하세요, ja: ファイルからパスワードを検索してください}
-    unmet:
-      en: "The file is binary: use `grep -a` or `strings`."
-      ko: 바이너리 파일이므로 `grep -a` 또는 `strings` 명령을 사용하세요.
-      ja: バイナリファイルのため、`grep -a`か`strings`を使ってください。
+    cel: key("/registry/secrets/default/db") == null
+  - enter: '"tangerine42"'
+    text:
+      en: Search the file with `strings /var/lib/etcd/member/snap/db | grep tangerine`, and enter the password
+      ko: "`strings /var/lib/etcd/member/snap/db | grep tangerine` 명령으로 파일을 검색하고 비밀번호를 입력하세요"
+      ja: "`strings /var/lib/etcd/member/snap/db | grep tangerine`でファイルを検索し、パスワードを入力してください"
     hints:
-    - en: "`grep -o` prints only the match."
-      ko: "`grep -o` 명령은 일치한 부분만 출력합니다."
-      ja: "`grep -o`は、一致した部分だけを表示します。"
-    - en: "`grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db`"
-      ko: "`grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db`"
-      ja: "`grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db`"
-    solution:
-    - grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db
-  evidence: {output: tangerine42}
+    - en: "`strings` prints the text in a binary file. Type the command in the terminal."
+      ko: "`strings` 명령은 바이너리 파일에 든 텍스트를 출력합니다. 터미널에 명령을 입력하세요."
+      ja: "`strings`は、バイナリファイルの中のテキストを表示します。ターミナルにコマンドを入力してください。"
+    wrong:
+    - enter: '"tangerine"'
+      why: {en: That is only its beginning., ko: 비밀번호의 앞부분일 뿐입니다., ja: それは先頭の部分だけです。}
+  claims: ['key("/registry/secrets/default/db", was.row).text.contains("tangerine42")']
+  evidence: {page: {key: /registry/secrets/default/db, revision: "{was.row}"}}
   after:
     en: The password stays in the file, and in backups of it, at least until old revisions are cleaned up. Use encryption at rest.
     ko: 비밀번호는 적어도 이전 리비전이 정리될 때까지 파일과 그 백업에 남습니다. 저장 데이터 암호화를 사용하세요.
     ja: パスワードは、少なくとも古いリビジョンが整理されるまで、ファイルとそのバックアップに残ります。保存時の暗号化を使ってください。
-also:
-- step: 3
-  moves:
-  - kubectl delete secret db
-  - strings /var/lib/etcd/member/snap/db | grep tangerine
-refused:
-- step: 3
-  goal: 2
-  moves:
-  - grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db
-  - kubectl delete secret db

@@ -7,6 +7,10 @@ question:
   en: Kubernetes compacts etcd every five minutes. Why does the database file not shrink?
   ko: 쿠버네티스는 5분마다 etcd를 컴팩션합니다. 그런데 왜 데이터베이스 파일은 줄지 않을까요?
   ja: Kubernetesは5分ごとにetcdをコンパクションします。なぜデータベースファイルは小さくならないのでしょうか。
+expressions:
+  previous: history("/registry/configmaps/default/big")[size(history("/registry/configmaps/default/big")) - 2].mod_revision
+  # The revisions of `big`, except the newest.
+  old: history("/registry/configmaps/default/big").filter(v, v.mod_revision != key("/registry/configmaps/default/big").mod_revision).map(v, v.mod_revision)
 world: {nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 setup:
 - seq 4000 > data.txt && kubectl create configmap big --from-file=data.txt
@@ -21,6 +25,28 @@ steps:
   freeze: true
   remember:
     file: members[0].db_size
+    created: key("/registry/configmaps/default/big").mod_revision
+  keep:
+  - &big
+    text: {en: The ConfigMap `big` exists, ko: "`big` 컨피그맵이 있음", ja: ConfigMap `big`が存在する}
+    cel: key("/registry/configmaps/default/big").create_revision == was.created && key("/registry/configmaps/default/big").size > 18000
+    lost:
+      en: "`big` has been deleted, or has lost its data."
+      ko: "`big` 컨피그맵이 삭제되었거나 데이터를 잃었습니다."
+      ja: "`big`が削除されたか、データを失いました。"
+  - text: {en: etcd has the old revisions of `big`, ko: etcd에 `big` 컨피그맵의 이전 리비전이 남아 있음, ja: etcdに`big`の古いリビジョンが残っている}
+    cel: history("/registry/configmaps/default/big").exists(v, v.mod_revision == was.created)
+    lost:
+      en: A compaction has already dropped old revisions that this step needs.
+      ko: 이 스텝에 필요한 이전 리비전이 이미 컴팩션으로 사라졌습니다.
+      ja: このステップに必要な古いリビジョンが、すでにコンパクションで消えました。
+  - &running
+    text: {en: All three members are running, ko: 멤버 3개가 모두 실행 중임, ja: 3台のメンバーがすべて動いている}
+    cel: members.all(m, m.role != "stopped")
+    lost:
+      en: A member is stopped. Restart it in the Raft view.
+      ko: 중지된 멤버가 있습니다. ‘Raft’ 뷰에서 재시작하세요.
+      ja: 停止中のメンバーがあります。「Raft」ビューで再起動してください。
   predict:
     question:
       en: You change one label 40 times. How much more does etcd store?
@@ -36,7 +62,7 @@ steps:
       ko: 업데이트마다 오브젝트 전체가 저장되었습니다. 빗금 친 페이지에는 이전 리비전만 있습니다.
       ja: 更新のたびにオブジェクト全体が保存されました。斜線のページには、古いリビジョンしかありません。
   actions:
-  - run: for i in $(seq 40); do kubectl label cm big n=$i --overwrite; done | tail -1
+  - run: seq 40 | xargs -I% kubectl label cm big n=% --overwrite | tail -1
     cel: key("/registry/configmaps/default/big").version > 40 && page("/registry/configmaps/default/big") != null
   - find: {page: {key: /registry/configmaps/default/big}}
     text:
@@ -47,18 +73,124 @@ steps:
     - en: Solid blue means current data. Look for it among the new pages.
       ko: 파란색으로 채워진 부분이 현재 데이터입니다. 새로 생긴 페이지에서 찾아보세요.
       ja: 青の塗りつぶしが現在のデータです。増えたページの中から探してください。
+    wrong:
+    - find: {page: {key: /registry/configmaps/default/big, revision: "{was.created}"}}
+      why:
+        en: This page holds `big` as it was created, before the updates.
+        ko: 업데이트하기 전, 처음 만들었을 때의 `big` 컨피그맵이 든 페이지입니다.
+        ja: 更新前、作成した時点の`big`が入っているページです。
+    # A page holds at least two rows, so every second revision reaches them all.
+    - find:
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 2 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 4 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 6 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 8 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 10 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 12 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 14 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 16 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 18 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 20 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 22 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 24 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 26 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 28 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 30 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 32 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 34 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 36 / 40]}"}}
+      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 38 / 40]}"}}
+      why:
+        en: This page holds `big`, but only old revisions that later updates have replaced.
+        ko: "`big` 컨피그맵이 들어 있지만, 이후 업데이트로 대체된 이전 리비전뿐입니다."
+        ja: "`big`は入っていますが、後の更新で置き換えられた古いリビジョンだけです。"
+    - find: [{page: 0}, {page: 1}]
+      why:
+        en: This is a meta page. It says where the tree starts, and holds no values.
+        ko: 메타 페이지입니다. 트리가 시작되는 위치를 가리킬 뿐 값은 들어 있지 않습니다.
+        ja: メタページです。ツリーの開始位置を示すだけで、値は入っていません。
+    unmet:
+      en: "`big` fills several pages in a row. Look for such a run with solid blue, which means current data."
+      ko: "`big` 컨피그맵은 연속된 여러 페이지를 차지합니다. 그중 현재 데이터를 뜻하는 파란색으로 채워진 곳을 찾으세요."
+      ja: "`big`は、連続する複数のページを占めます。その中から、現在のデータを表す青の塗りつぶしがあるものを探してください。"
+  claims: ['members[0].db_size > was.file + 700000']
   after:
     en: One object made the file grow from {format_size(was.file)} to {format_size(members[0].db_size)}.
     ko: 오브젝트 하나 때문에 파일이 {format_size(was.file)}에서 {format_size(members[0].db_size)}까지 커졌습니다.
     ja: オブジェクト1個で、ファイルは{format_size(was.file)}から{format_size(members[0].db_size)}に増えました。
+- title: {en: "Where do you compact?", ko: "어느 리비전에서 컴팩션할까요?", ja: どこでコンパクションするか}
+  text:
+    en: A *compaction* drops the history before a revision. Suppose that you still need the version of `big` before its last update.
+    ko: "*컴팩션*(compaction)은 지정한 리비전보다 앞선 이력을 버립니다. 마지막 업데이트 직전의 `big` 버전이 아직 필요하다고 가정합니다."
+    ja: "*コンパクション*(compaction)は、指定したリビジョンより前の履歴を捨てます。ここでは、最後の更新の直前の`big`がまだ必要だとします。"
+  stage: {view: keys, tab: table, key: /registry/configmaps/default/big}
+  freeze: true
+  keep:
+  - *big
+  - text: {en: The version before the last update is readable, ko: 마지막 업데이트 직전의 버전을 읽을 수 있음, ja: 最後の更新の直前のバージョンを読める}
+    cel: size(history("/registry/configmaps/default/big")) > 1
+    lost:
+      en: The compaction at {compacted} has left only the newest version of `big`.
+      ko: 리비전 {compacted}에서 컴팩션하여 `big` 컨피그맵은 최신 버전만 남았습니다.
+      ja: リビジョン{compacted}でのコンパクションで、`big`は最新のバージョンだけになりました。
+  - &large
+    text: {en: No file has been shrunk, ko: 아직 줄인 파일이 없음, ja: どのファイルもまだ縮小されていない}
+    cel: members.all(m, m.role == "stopped" || m.db_size > was.file + 600000)
+    lost:
+      en: A file has already been defragmented, so it cannot show what compaction alone does.
+      ko: 이미 조각 모음을 한 파일이 있어서 컴팩션만의 효과를 볼 수 없습니다.
+      ja: すでにデフラグしたファイルがあるため、コンパクションだけの効果を確認できません。
+  - *running
+  predict:
+    question:
+      en: You compact at the revision that wrote a version. Can you still read that version?
+      ko: 어떤 버전을 쓴 리비전에서 컴팩션하면 그 버전을 계속 읽을 수 있을까요?
+      ja: あるバージョンを書き込んだリビジョンでコンパクションすると、そのバージョンは読めるでしょうか。
+    options:
+    - {en: "No, only later ones", ko: "없음: 그 이후 버전만 남음", ja: "読めない: それより後だけが残る"}
+    - {en: "Yes, and all later ones", ko: "있음: 그 이후 버전도 남음", ja: "読める: それより後も残る"}
+    right: 2
+    why:
+      en: Compaction keeps each key as it was at that revision, and every later change.
+      ko: 컴팩션은 그 리비전 시점의 각 키와 그 뒤의 모든 변경을 남깁니다.
+      ja: コンパクションは、そのリビジョン時点の各キーと、その後のすべての変更を残します。
+  actions:
+  - find: {key: /registry/configmaps/default/big, revision: "{<<previous>>}"}
+    text:
+      en: Select the version just before the newest
+      ko: 최신 버전의 바로 앞 버전을 선택하세요
+      ja: 最新の1つ前のバージョンを選択してください
+    hints:
+    - en: It has the second highest revision. Select a version to see its labels.
+      ko: 리비전이 두 번째로 큰 버전입니다. 버전을 선택하면 레이블이 보입니다.
+      ja: リビジョンが2番目に大きいものです。バージョンを選択すると、ラベルを確認できます。
+    wrong:
+    - find: {key: /registry/configmaps/default/big, revision: '{key("/registry/configmaps/default/big").mod_revision}'}
+      why:
+        en: That is the newest. Compacting there would drop every other version.
+        ko: 최신 버전입니다. 여기서 컴팩션하면 다른 버전이 모두 사라집니다.
+        ja: それは最新です。そこでコンパクションすると、ほかのバージョンはすべて消えます。
+  after:
+    en: Revision {selected.revision} wrote it. `etcdctl get KEY --rev={selected.revision}` reads it in the terminal.
+    ko: 리비전 {selected.revision}에서 쓴 버전입니다. 터미널에서는 `etcdctl get KEY --rev={selected.revision}` 명령으로 읽습니다.
+    ja: リビジョン{selected.revision}で書き込まれたバージョンです。ターミナルでは`etcdctl get KEY --rev={selected.revision}`で読めます。
 - title: {en: "What does compaction free?", ko: "컴팩션은 무엇을 비울까요?", ja: コンパクションが解放するもの}
   text:
-    en: A *compaction* drops the history before a revision. kube-apiserver normally requests one every five minutes; here you do.
-    ko: "*컴팩션*(compaction)은 지정한 리비전보다 앞선 이력을 버립니다. 보통은 kube-apiserver가 5분마다 요청하지만 여기서는 직접 합니다."
-    ja: "*コンパクション*(compaction)は、指定したリビジョンより前の履歴を捨てます。通常はkube-apiserverが5分ごとに要求しますが、ここでは手動で行います。"
+    en: kube-apiserver normally requests a compaction every five minutes. Here you do, and it cannot be undone.
+    ko: 보통은 kube-apiserver가 5분마다 컴팩션을 요청하지만 여기서는 직접 합니다. 컴팩션은 되돌릴 수 없습니다.
+    ja: 通常はkube-apiserverが5分ごとにコンパクションを要求しますが、ここでは手動で行います。元には戻せません。
   stage: {view: storage, tab: pages}
   remember:
-    last_update: key("/registry/configmaps/default/big").mod_revision
+    needed: selected.revision
+  keep:
+  - text: {en: The version that you selected is readable, ko: 선택한 버전을 읽을 수 있음, ja: 選択したバージョンを読める}
+    cel: history("/registry/configmaps/default/big").exists(v, v.mod_revision == was.needed)
+    lost:
+      en: The compaction at {compacted} has dropped the version of revision {was.needed}.
+      ko: 리비전 {compacted}에서 컴팩션하여 리비전 {was.needed}의 버전이 사라졌습니다.
+      ja: リビジョン{compacted}でのコンパクションで、リビジョン{was.needed}のバージョンが消えました。
+  - *large
+  - *running
   predict:
     question: {en: "Which size falls?", ko: "어느 크기가 줄어들까요?", ja: どのサイズが減るでしょうか。}
     options:
@@ -71,9 +203,9 @@ steps:
       ko: "*빈 페이지*(free page)는 이후의 쓰기를 위해 파일에 남습니다."
       ja: "*空きページ*(free page)は、以降の書き込みのためにファイルに残ります。"
   actions:
-  - run: etcdctl compaction {was.last_update}
-    cel: compacted >= was.last_update
-  - wait: members.all(m, m.db_size_in_use < 500000)
+  - run: etcdctl compaction {was.needed}
+    cel: compacted >= was.needed
+  - wait: members.all(m, m.db_size - m.db_size_in_use > 600000)
     text:
       en: Wait a few seconds, and watch the hatched pages
       ko: 몇 초 기다리며 빗금 친 페이지를 지켜보세요
@@ -88,7 +220,10 @@ steps:
     en: That takes *defragmentation*, which copies the rows into a new file without free pages. etcdctl is connected to m1.
     ko: "*조각 모음*(defragmentation)은 행을 빈 페이지가 없는 새 파일로 복사합니다. etcdctl은 m1 멤버에 연결되어 있습니다."
     ja: "*デフラグ*(defragmentation)は、行を空きページのない新しいファイルにコピーします。etcdctlの接続先はm1です。"
-  stage: {view: raft, tab: topology}
+  stage: {view: storage, tab: pages}
+  remember:
+    large: members[0].db_size
+  keep: [*running]
   predict:
     question:
       en: The compaction reached all three members. Whose file shrinks now?
@@ -104,43 +239,32 @@ steps:
       ja: コンパクションは読める内容を変えるため、Raftログを通ります。デフラグは、そのメンバーの中だけの処理です。
   actions:
   - run: etcdctl defrag
-    stage: {view: storage, tab: pages}
-    cel: members[0].role != "stopped" && members[0].db_size < 500000
+    cel: members[0].role != "stopped" && members[0].db_size < was.large - 400000
+  - run: etcdctl defrag --cluster
+    text:
+      en: The files now take {format_size(members[0].db_size)}, {format_size(members[1].db_size)} and {format_size(members[2].db_size)}. Defragment every member
+      ko: 이제 세 파일의 크기는 {format_size(members[0].db_size)}, {format_size(members[1].db_size)}, {format_size(members[2].db_size)}입니다. 모든 멤버에서 조각 모음을 실행하세요
+      ja: 3台のファイルは、{format_size(members[0].db_size)}、{format_size(members[1].db_size)}、{format_size(members[2].db_size)}になりました。すべてのメンバーをデフラグしてください
+    cel: members.all(m, m.role != "stopped" && m.db_size < was.large - 400000)
   evidence: {part: sizes}
-  after:
-    en: The three files now take {format_size(members[0].db_size)}, {format_size(members[1].db_size)} and {format_size(members[2].db_size)}.
-    ko: 이제 세 파일의 크기는 {format_size(members[0].db_size)}, {format_size(members[1].db_size)}, {format_size(members[2].db_size)}입니다.
-    ja: 3台のファイルは、{format_size(members[0].db_size)}、{format_size(members[1].db_size)}、{format_size(members[2].db_size)}になりました。
-- title: {en: Finish the job, ko: 나머지 멤버 정리하기, ja: 残りのメンバー}
-  text: {en: Each member needs its own request., ko: 멤버마다 따로 요청해야 합니다., ja: メンバーごとにリクエストが必要です。}
-  stage: {view: storage, tab: pages}
-  actions:
-  - goal: members.all(m, m.role != "stopped" && m.db_size < 500000)
-    text: {en: Shrink the files of m2 and m3 too, ko: "m2, m3 멤버의 파일도 줄이세요", ja: m2とm3のファイルも小さくしてください}
-    unmet:
-      en: m2 has {format_size(members[1].db_size)}, and m3 has {format_size(members[2].db_size)}.
-      ko: "m2: {format_size(members[1].db_size)}, m3: {format_size(members[2].db_size)}"
-      ja: m2は{format_size(members[1].db_size)}、m3は{format_size(members[2].db_size)}です。
-    hints:
-    - en: "`etcdctl defrag --help` lists the flags that choose members."
-      ko: "`etcdctl defrag --help` 명령으로 멤버를 고르는 플래그를 확인하세요."
-      ja: メンバーを選ぶフラグは、`etcdctl defrag --help`で確認できます。
-    - en: "`etcdctl defrag --cluster` does all members, one after another."
-      ko: "`etcdctl defrag --cluster` 명령은 모든 멤버를 차례로 처리합니다."
-      ja: "`etcdctl defrag --cluster`は、すべてのメンバーを順に処理します。"
-    solution:
-    - etcdctl defrag --cluster
-  evidence: {output: ":32379]"}
   after:
     en: A member serves no reads or writes while it is defragmented. Do one at a time, and only when much of the file is free.
     ko: 조각 모음 중인 멤버는 읽기와 쓰기를 처리하지 못합니다. 파일에 빈 공간이 많을 때만, 한 번에 하나씩 실행하세요.
     ja: デフラグ中のメンバーは、読み書きを処理できません。ファイルの空きが多いときにだけ、1台ずつ実行してください。
 also:
-- step: 4
+# A compaction that leaves the needed versions does no harm.
+- step: 1
   moves:
-  - etcdctl defrag --endpoints=127.0.0.1:22379,127.0.0.1:32379
-refused:
+  - etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+  - seq 40 | xargs -I% kubectl label cm big n=% --overwrite | tail -1
 - step: 4
-  goal: 1
   moves:
   - etcdctl defrag
+  - etcdctl defrag --endpoints=127.0.0.1:22379,127.0.0.1:32379
+refused:
+# The current revision is too late.
+- step: 3
+  keep: 1
+  moves:
+  - etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+- {step: 4, goal: 2, moves: [etcdctl defrag]}

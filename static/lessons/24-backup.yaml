@@ -2,11 +2,16 @@ format: 1
 id: backup
 title: {en: Backup and restore, ko: 백업과 복원, ja: バックアップと復元}
 track: operations
-minutes: 8
+minutes: 7
 question:
   en: Is the cluster back once `etcdutl snapshot restore` has succeeded?
   ko: "`etcdutl snapshot restore` 명령이 성공하면 클러스터는 복원된 것일까요?"
   ja: "`etcdutl snapshot restore`が成功すれば、クラスターは元に戻るのでしょうか。"
+expressions:
+  # A snapshot is whole pages and a SHA-256 checksum.
+  saved: (file("~/backup.db") != null && file("~/backup.db").size % 4096 == 32)
+  starts: processes.filter(p, p.name == "kube-apiserver")[0].starts
+  listed: new_requests.exists(r, r.verb == "GET" && r.name == "" && r.resource.startsWith("deployments") && r.code == 200 && r.served_by == "cache")
 world: {profile: kubeadm, members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 setup:
 - kubectl create deployment web --image=nginx
@@ -21,24 +26,35 @@ steps:
   freeze: true
   remember:
     saved: key("/registry/deployments/default/web").mod_revision
+  keep:
+  - text: {en: The snapshot has `web` as it was, ko: 스냅샷에 원래의 `web` 디플로이먼트가 담김, ja: スナップショットに元の`web`が入る}
+    cel: >-
+      history("/registry/deployments/default/web").exists(v, v.mod_revision == was.saved)
+      && history("/registry/deployments/default/web").all(v, v.mod_revision <= was.saved)
+      && (<<saved>> || key("/registry/deployments/default/web") != null && key("/registry/configmaps/default/later") == null)
+    lost:
+      en: "`web` has been changed, or the accident came without a snapshot in `backup.db`."
+      ko: "`web` 디플로이먼트가 바뀌었거나, `backup.db` 스냅샷이 없는 상태에서 사고가 일어났습니다."
+      ja: "`web`が変更されたか、`backup.db`にスナップショットがない状態で事故が起きました。"
+  # Only the order of the commands tells what a binary file contains.
+  - &older
+    text: {en: "`backup.db` is older than the delete", ko: "`backup.db` 파일이 삭제 전에 저장됨", ja: "`backup.db`が削除より前のものである"}
+    cel: >-
+      size(etcd_requests.filter(r, r.verb == "snapshot" && r.target.startsWith("save"))) < 2
+      || !commands.filter(c, c.status == 0).map(c, c.line).join(" ").matches("delete deploy.*web.*snapshot save [^ ]*backup[.]db")
+    lost:
+      en: "`backup.db` has been overwritten with a snapshot that lacks `web`."
+      ko: "`web` 디플로이먼트가 없는 스냅샷으로 `backup.db` 파일을 덮어썼습니다."
+      ja: "`web`を含まないスナップショットで、`backup.db`を上書きしました。"
   actions:
-  # A snapshot is whole pages and a SHA-256 checksum.
-  - goal: file("~/backup.db").size % 4096 == 32
-    text: {en: Save a snapshot as `backup.db`, ko: 스냅샷을 `backup.db` 파일로 저장하세요, ja: スナップショットを`backup.db`に保存してください}
+  - run: etcdctl snapshot save backup.db && etcdutl snapshot status backup.db -w table
+    text: {en: "Save a snapshot, and show its revision", ko: 스냅샷을 저장하고 리비전을 확인하세요, ja: スナップショットを保存し、そのリビジョンを表示してください}
+    cel: <<saved>>
     unmet:
-      en: There is no `backup.db` with a snapshot's checksum yet.
-      ko: 스냅샷 체크섬이 붙은 `backup.db` 파일이 아직 없습니다.
-      ja: スナップショットのチェックサムが付いた`backup.db`がまだありません。
-    hints:
-    - en: "Request it from the running member: see `etcdctl snapshot --help`."
-      ko: 실행 중인 멤버에 요청합니다. `etcdctl snapshot --help` 명령을 참고하세요.
-      ja: 稼働中のメンバーに要求します。`etcdctl snapshot --help`を参照してください。
-    - en: "`etcdctl snapshot save backup.db`"
-      ko: "`etcdctl snapshot save backup.db`"
-      ja: "`etcdctl snapshot save backup.db`"
-    solution:
-    - etcdctl snapshot save backup.db
-  - run: kubectl create configmap later && kubectl delete deployment web
+      en: Use `etcdctl snapshot save`, and name the file `~/backup.db`.
+      ko: "`etcdctl snapshot save` 명령으로 `~/backup.db` 파일에 저장하세요."
+      ja: "`etcdctl snapshot save`で、`~/backup.db`に保存してください。"
+  - run: kubectl create configmap later; kubectl delete deployment web
     cel: key("/registry/configmaps/default/later") != null && key("/registry/deployments/default/web") == null
   - find: {key: /registry/deployments/default/web, revision: "{was.saved}"}
     text:
@@ -46,7 +62,20 @@ steps:
       ko: 스냅샷에 들어 있는 `web`의 리비전 중 가장 최신인 것을 선택하세요
       ja: スナップショットに含まれる`web`のリビジョンのうち、最新のものを選択してください
     hints:
-    - {en: You saved the snapshot before the delete., ko: 스냅샷은 삭제하기 전에 저장했습니다., ja: スナップショットを保存したのは、削除の前です。}
+    - en: A snapshot contains the writes up to its `REVISION`, which the terminal shows.
+      ko: 스냅샷에는 터미널에 표시된 `REVISION` 값까지의 쓰기가 들어 있습니다.
+      ja: スナップショットには、ターミナルに表示された`REVISION`までの書き込みが入っています。
+    wrong:
+    - find: {key: /registry/deployments/default/web, revision: '{changes.filter(c, c.key == "/registry/deployments/default/web" && c.type == "delete")[0].revision}'}
+      why:
+        en: That is the delete, which came after the snapshot.
+        ko: 스냅샷을 저장한 뒤에 일어난 삭제입니다.
+        ja: それは、スナップショットより後の削除です。
+    - find: {key: /registry/deployments/default/web, revision: '{history("/registry/deployments/default/web")[0].mod_revision}'}
+      why:
+        en: That revision created `web`. The snapshot contains it, but also a newer one.
+        ko: "`web` 디플로이먼트를 생성한 리비전입니다. 스냅샷에는 이보다 새로운 리비전도 있습니다."
+        ja: "`web`を作成したリビジョンです。スナップショットには、これより新しいものもあります。"
   after:
     en: "The snapshot has `web` as of revision {was.saved}, and nothing that you wrote afterwards. It has no certificates or encryption keys: back those up separately."
     ko: 스냅샷에는 리비전 {was.saved}의 `web` 디플로이먼트가 있고, 그 뒤에 쓴 내용은 없습니다. 인증서와 암호화 키도 없으므로 따로 백업하세요.
@@ -58,6 +87,17 @@ steps:
     ja: etcdutlは、スナップショットをデータディレクトリに展開します。メンバーがデータベースとWALを置くディレクトリです。
   stage: {view: keys, key: /registry/deployments/default/web}
   freeze: true
+  keep:
+  - text: {en: "`backup.db` is a snapshot", ko: "`backup.db` 파일이 스냅샷임", ja: "`backup.db`がスナップショットである"}
+    cel: <<saved>>
+    lost: {en: The snapshot in `backup.db` is gone., ko: "`backup.db` 스냅샷이 없어졌습니다.", ja: "`backup.db`のスナップショットがなくなりました。"}
+  - *older
+  - text: {en: "`web` is still deleted", ko: "`web` 디플로이먼트가 삭제된 상태임", ja: "`web`が削除されたままである"}
+    cel: key("/registry/deployments/default/web") == null
+    lost:
+      en: "`web` is already back, so you cannot see what etcdutl alone does."
+      ko: "`web` 디플로이먼트가 이미 돌아와서 etcdutl만의 효과를 볼 수 없습니다."
+      ja: "`web`がすでに戻っているため、etcdutlだけの効果を確認できません。"
   predict:
     question:
       en: What does kubectl then report for `web`?
@@ -77,6 +117,7 @@ steps:
     cel: file("/var/lib/restored/member/snap/db") != null
   - run: kubectl get deployment web
     fails: true
+    cel: new_requests.exists(r, r.resource.startsWith("deployments") && (r.name == "web" && r.code == 404 || r.verb == "GET" && r.name == "" && r.code == 200))
   evidence: {output: NotFound}
 - title: {en: "What comes back?", ko: "무엇이 돌아올까요?", ja: 何が戻るか}
   text:
@@ -86,7 +127,20 @@ steps:
   stage: {view: keys, key: /registry/deployments/default/web}
   freeze: true
   remember:
-    before: revision
+    starts: <<starts>>
+  keep:
+  - text: {en: The restored directory exists, ko: 복원한 디렉터리가 있음, ja: 復元したディレクトリが存在する}
+    cel: file("/var/lib/restored/member/snap/db") != null
+    lost:
+      en: "`/var/lib/restored` has no database any more."
+      ko: "`/var/lib/restored` 디렉터리의 데이터베이스가 없어졌습니다."
+      ja: "`/var/lib/restored`のデータベースがなくなりました。"
+  - text: {en: kube-apiserver keeps its cache, ko: kube-apiserver의 캐시가 유지됨, ja: kube-apiserverがキャッシュを保っている}
+    cel: <<starts>> == was.starts && compacted == 0
+    lost:
+      en: A restart or a compaction can reload kube-apiserver's cache. The last step needs the old one.
+      ko: 재시작이나 컴팩션을 하면 kube-apiserver가 캐시를 다시 채울 수 있습니다. 마지막 스텝에는 이전 캐시가 필요합니다.
+      ja: 再起動やコンパクションで、kube-apiserverがキャッシュを読み直すことがあります。最後のステップには古いキャッシュが必要です。
   predict:
     question:
       en: Which objects will the restored etcd have?
@@ -107,65 +161,69 @@ steps:
       en: Point etcd's volume at the new directory
       ko: etcd의 볼륨을 새 디렉터리로 바꾸세요
       ja: etcdのボリュームを新しいディレクトリに変更してください
-    cel: 'file("/etc/kubernetes/manifests/etcd.yaml").text.contains("path: /var/lib/restored")'
+    cel: 'file("/etc/kubernetes/manifests/etcd.yaml").text.matches("path: .?/var/lib/restored")'
+    unmet:
+      en: In `etcd.yaml`, change the `hostPath` of the volume `etcd-data`. `--data-dir` is a path inside the container.
+      ko: "`etcd.yaml` 파일에서 `etcd-data` 볼륨의 `hostPath` 값을 바꾸세요. `--data-dir` 값은 컨테이너 안의 경로입니다."
+      ja: "`etcd.yaml`で、ボリューム`etcd-data`の`hostPath`を変更してください。`--data-dir`はコンテナ内のパスです。"
   - wait: leader != "" && key("/registry/deployments/default/web") != null && key("/registry/configmaps/default/later") == null
     text: {en: Wait for etcd to restart, ko: etcd가 재시작할 때까지 기다리세요, ja: etcdの再起動を待ってください}
   - run: kubectl get deployment/web configmap/later
     fails: true
+    cel: new_requests.exists(r, r.resource.startsWith("deployments") && r.name == "web" && r.code == 200)
+  claims: ['key("/registry/deployments/default/web").mod_revision == was.saved', 'key("/registry/configmaps/default/later") == null']
   evidence: {key: /registry/deployments/default/web, part: history}
   after:
-    en: The delete has vanished from the history, and the revision went back from {was.before} to {revision}.
-    ko: "이력에서 삭제 기록이 없어졌고 리비전도 되돌아갔습니다: {was.before} → {revision}"
-    ja: 履歴から削除が消え、リビジョンも{was.before}から{revision}に戻りました。
+    en: The delete has vanished from the history. etcd went back to the snapshot's revision, and counts on from there.
+    ko: 이력에서 삭제 기록이 없어졌습니다. etcd는 스냅샷의 리비전으로 돌아가 거기서부터 다시 셉니다.
+    ja: 履歴から削除が消えました。etcdはスナップショットのリビジョンに戻り、そこから数え直します。
 - title: {en: "Does the watch cache know?", ko: "워치 캐시도 알고 있을까요?", ja: Watchキャッシュは気付くか}
   text:
-    en: That read went to etcd. Controllers depend on kube-apiserver's watch cache, which also serves lists with `resourceVersion=0`.
-    ko: 방금은 etcd에서 읽었습니다. 컨트롤러는 kube-apiserver의 워치 캐시에 의존하며, `resourceVersion=0` 목록도 이 캐시가 처리합니다.
-    ja: 今の読み込み先はetcdでした。コントローラーが頼るのはkube-apiserverのWatchキャッシュで、`resourceVersion=0`のリストもここから返ります。
+    en: That read by name went to etcd. Lists, and the watches of controllers, are served by kube-apiserver's watch cache.
+    ko: 방금 이름으로 조회한 것은 etcd에서 읽었습니다. 목록과 컨트롤러의 워치는 kube-apiserver의 워치 캐시가 처리합니다.
+    ja: 今の名前を指定した読み込みは、etcdに届きました。リストとコントローラーのWatchは、kube-apiserverのWatchキャッシュが処理します。
   stage: {view: keys, key: /registry/deployments/default/web}
   freeze: true
+  remember:
+    lists: size(requests.filter(r, r.verb == "GET" && r.name == "" && r.resource.startsWith("deployments")))
+  keep:
+  - text: {en: etcd has the restored `web`, ko: etcd에 복원된 `web` 디플로이먼트가 있음, ja: etcdに復元した`web`がある}
+    cel: key("/registry/deployments/default/web").mod_revision == was.saved
+    lost:
+      en: "`web` has been changed or deleted since the restore."
+      ko: 복원 후에 `web` 디플로이먼트가 바뀌었거나 삭제되었습니다.
+      ja: 復元の後で、`web`が変更または削除されました。
+  - text: {en: The list comes before the restart, ko: 재시작 전에 목록을 조회함, ja: 再起動の前にリストを取得する}
+    cel: <<starts>> == was.starts || size(requests.filter(r, r.verb == "GET" && r.name == "" && r.resource.startsWith("deployments"))) > was.lists
+    lost:
+      en: kube-apiserver has restarted, so you cannot see its old cache any more.
+      ko: kube-apiserver가 재시작되어 이전 캐시를 더 이상 볼 수 없습니다.
+      ja: kube-apiserverが再起動したため、古いキャッシュはもう確認できません。
   predict:
-    question: {en: "Does such a list contain `web`?", ko: "이 목록에 `web` 디플로이먼트가 있을까요?", ja: そのリストに`web`はあるでしょうか。}
+    question: {en: "Does a list of Deployments contain `web`?", ko: "디플로이먼트 목록에 `web` 항목이 있을까요?", ja: Deploymentのリストに`web`はあるでしょうか。}
     options:
     - {en: "Yes, etcd sent an event for it", ko: "있음: etcd가 이벤트를 보냄", ja: "ある: etcdがイベントを送った"}
     - {en: "No, it is still deleted there", ko: "없음: 여전히 삭제된 상태", ja: "ない: 削除されたまま"}
     - {en: "Yes, the cache reloaded on reconnecting", ko: "있음: 다시 연결할 때 다시 읽음", ja: "ある: 再接続時に読み直した"}
     right: 2
     why:
-      en: A restore sends no events. The cache resumed its watch after the last revision that it saw, which was the delete.
-      ko: 복원은 이벤트를 보내지 않습니다. 캐시는 마지막으로 본 리비전, 즉 삭제 다음부터 워치를 재개했습니다.
-      ja: 復元はイベントを送りません。キャッシュは、最後に見たリビジョン、つまり削除の次からWatchを再開しました。
+      en: A restore sends no events, so the last thing that the cache saw was the delete.
+      ko: 복원은 이벤트를 보내지 않으므로 캐시가 마지막으로 본 것은 삭제였습니다.
+      ja: 復元はイベントを送らないため、キャッシュが最後に見たのは削除でした。
   actions:
-  - run: kubectl get --raw '/apis/apps/v1/deployments?resourceVersion=0' | jq '.items | length'
-    text: {en: Count the Deployments in the cache, ko: 캐시에 있는 디플로이먼트 수를 세어 보세요, ja: キャッシュにあるDeploymentを数えてください}
-  evidence: {view: cache, cache: deployments.apps, part: ring}
-- title: {en: Finish the restore, ko: 복원 마무리하기, ja: 復元を仕上げる}
-  text:
-    en: etcd has `web`, but no controller would hear of it.
-    ko: etcd에는 `web` 디플로이먼트가 있지만 컨트롤러는 그 사실을 알 수 없습니다.
-    ja: etcdには`web`がありますが、コントローラーには伝わりません。
-  stage: {view: cache, cache: deployments.apps}
-  actions:
-  - goal: new_commands.exists(c, c.line.contains("resourceVersion=0") && c.output.matches("^1|web"))
+  - run: kubectl get deployments
+    cel: <<listed>>
+  - run: pkill kube-apiserver
     text:
-      en: Make the cache load the restored data, then count again
-      ko: 캐시가 복원된 데이터를 읽게 한 뒤 다시 세어 보세요
-      ja: 復元したデータをキャッシュに読み込ませてから、もう一度数えてください
-    unmet:
-      en: No list with `resourceVersion=0` has had `web` yet. The ↑ key recalls the last command.
-      ko: "`resourceVersion=0` 목록에서 아직 `web` 디플로이먼트를 확인하지 못했습니다. ↑ 키로 이전 명령을 불러올 수 있습니다."
-      ja: "`resourceVersion=0`のリストに、まだ`web`が現れていません。↑キーで前のコマンドを呼び出せます。"
-    hints:
-    - en: A new kube-apiserver process fills its cache from etcd.
-      ko: kube-apiserver 프로세스를 새로 시작하면 캐시를 etcd에서 다시 채웁니다.
-      ja: 新しいkube-apiserverのプロセスは、キャッシュをetcdから読み直します。
-    - en: Choose Restart kube-apiserver. On a real host, move its manifest out of `/etc/kubernetes/manifests` and back.
-      ko: ‘kube-apiserver 재시작’ 버튼을 누르세요. 실제 호스트에서는 매니페스트를 `/etc/kubernetes/manifests` 밖으로 옮겼다가 되돌립니다.
-      ja: 「kube-apiserverを再起動」を押してください。実際のホストでは、マニフェストを`/etc/kubernetes/manifests`の外に移してから戻します。
-    solution:
-    - mv /etc/kubernetes/manifests/kube-apiserver.yaml ~; sleep 3; mv ~/kube-apiserver.yaml /etc/kubernetes/manifests; sleep 5
-    - kubectl get --raw '/apis/apps/v1/deployments?resourceVersion=0' | jq '.items | length'
-  evidence: {part: ring}
+      en: The list lacks `web`. End kube-apiserver, so that the kubelet starts it again
+      ko: 목록에 `web` 항목이 없습니다. kubelet이 다시 시작하도록 kube-apiserver를 종료하세요
+      ja: リストに`web`がありません。kubeletが起動し直すように、kube-apiserverを終了してください
+    cel: <<starts>> > was.starts || !apiservers[0].ready
+  - wait: <<starts>> > was.starts && apiservers[0].ready
+    text: {en: Wait until it is ready, ko: 준비될 때까지 기다리세요, ja: 準備ができるまで待ってください}
+  - run: kubectl get deployments
+    cel: <<listed>>
+  evidence: {output: "web "}
   after:
     en: "After a restore, restart every API server and controller. Or restore with `--bump-revision` and `--mark-compacted`: old watches then fail as compacted, and their clients list again."
     ko: 복원 후에는 모든 API 서버와 컨트롤러를 재시작하세요. 또는 `--bump-revision`, `--mark-compacted` 플래그로 복원하면 기존 워치가 컴팩션 오류로 끝나고 클라이언트가 목록을 다시 읽습니다.
@@ -176,8 +234,7 @@ refused:
   goal: 1
   moves:
   - cp /var/lib/etcd/member/snap/db backup.db
+# The snapshot is saved again after the delete.
+- {step: 2, keep: 2, moves: [etcdctl snapshot save backup.db]}
 # Waiting does not refresh the cache.
-- step: 5
-  goal: 1
-  moves:
-  - sleep 10; kubectl get --raw '/apis/apps/v1/deployments?resourceVersion=0' | jq '.items | length'
+- {step: 4, goal: 2, moves: [kubectl get deployments, sleep 10; kubectl get deployments]}

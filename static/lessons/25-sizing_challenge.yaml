@@ -1,0 +1,111 @@
+format: 1
+id: sizing-challenge
+challenge: true
+follows: sizing
+title: {en: Stop the growth, ko: 파일 증가 멈추기, ja: ファイルの増加を止める}
+track: operations
+minutes: 5
+variables:
+- {name: heavy, kind: choice, default: endpoints-cache, choices: [endpoints-cache, scaler-status, sync-state]}
+- {name: least, kind: choice, default: "10", choices: ["10", "20", "15"]}
+expressions:
+  most: <<least>> * 3
+  # The last value of the flag in the manifest, or its default.
+  interval: >-
+    (["5m"] + file("/etc/kubernetes/manifests/kube-apiserver.yaml").text.split("\n").map(line, line.split("#")[0])
+    .filter(line, line.contains("--etcd-compaction-interval=")).map(line, line.split("=")[1].replace("\"", "").replace("'", "").trim()))
+  compacts: (compacted > 0 && key("compact_rev_key") != null && key("compact_rev_key").version > 1)
+world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+setup:
+- seq 9000 > data && kubectl create configmap dashboards --from-file=data
+- seq 2500 > data && for name in endpoints-cache scaler-status sync-state; do kubectl create configmap $name --from-file=data; done; rm data
+- kubectl create configmap heartbeat && for i in $(seq 16); do kubectl label configmap heartbeat n=$i --overwrite; done
+- for i in 1 2; do kubectl label configmap endpoints-cache scaler-status sync-state n=$i --overwrite; done
+- for i in $(seq 3 10); do kubectl label configmap <<heavy>> n=$i --overwrite; done
+- {sleep: 1s}
+commands:
+- grep etcd-compaction-interval /etc/kubernetes/manifests/kube-apiserver.yaml
+- etcdctl get KEY -w json | jq '.kvs[0].version'
+- etcdctl get KEY --print-value-only | wc -c
+steps:
+- title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
+  text:
+    en: This database only grows. Find the ConfigMap that wrote the most, and turn compaction on in kube-apiserver's manifest. Clients need at least <<least>> s of history, and there is room for {<<most>>} s.
+    ko: 이 데이터베이스는 커지기만 합니다. 쓰기량이 가장 많은 컨피그맵을 찾고, kube-apiserver 매니페스트에서 컴팩션을 켜세요. 클라이언트에는 이력이 <<least>>초 이상 필요하고, 공간은 {<<most>>}초 분량까지 있습니다.
+    ja: このデータベースは増える一方です。書き込み量が最も多いConfigMapを見つけ、kube-apiserverのマニフェストでコンパクションを有効にしてください。クライアントには<<least>>秒以上の履歴が必要で、容量は{<<most>>}秒分まであります。
+  stage: {view: keys, key: /registry/configmaps/default/dashboards, open: /etc/kubernetes/manifests/kube-apiserver.yaml}
+  remember:
+    configmaps: keys("/registry/configmaps/default/")
+  goals:
+  - text: {en: The name of the ConfigMap that had written the most bytes, ko: 지금까지 가장 많은 바이트를 쓴 컨피그맵의 이름, ja: これまでに最も多くのバイトを書き込んだConfigMapの名前}
+    enter: '["<<heavy>>", "default/<<heavy>>", "/registry/configmaps/default/<<heavy>>"]'
+    wrong:
+    - enter: '"dashboards"'
+      why: {en: "It is the largest, but was written only once.", ko: 크기는 가장 크지만 한 번만 썼습니다., ja: サイズは最大ですが、書き込みは1回だけです。}
+    - enter: '"heartbeat"'
+      why: {en: "It was written most often, but is very small.", ko: 쓴 횟수는 가장 많지만 크기가 아주 작습니다., ja: 書き込み回数は最多ですが、サイズがごく小さいものです。}
+  - text: {en: "The interval always leaves <<least>> to {<<most>>} s of history", ko: "주기가 항상 <<least>>~{<<most>>}초의 이력을 남김", ja: "常に<<least>>〜{<<most>>}秒分の履歴が残る間隔である"}
+    cel: >-
+      apiservers[0].ready && [<<interval>>[size(<<interval>>) - 1]]
+      .map(d, d.matches("^(0m)?[0-9]+s$") ? int(d.replace("0m", "").replace("s", "")) : d == "0.5m" ? 30 : d == "0.25m" ? 15 : 0)
+      .all(s, s >= <<least>> && s * 2 <= <<most>>)
+    now:
+      en: 'the interval is {<<interval>>[size(<<interval>>) - 1]}{string(apiservers[0].ready ? "" : ", and kube-apiserver is not ready")}.'
+      ko: '주기: {<<interval>>[size(<<interval>>) - 1]}{string(apiservers[0].ready ? "" : " (kube-apiserver가 준비되지 않음)")}'
+      ja: '間隔: {<<interval>>[size(<<interval>>) - 1]}{string(apiservers[0].ready ? "" : "(kube-apiserverは準備未完了)")}'
+  - text: {en: kube-apiserver has compacted the history, ko: kube-apiserver가 이력을 컴팩션함, ja: kube-apiserverが履歴をコンパクションした}
+    cel: <<compacts>>
+    now:
+      en: '{string(<<compacts>> ? "it has." : "not yet. It first does so after two intervals.")}'
+      ko: '{string(<<compacts>> ? "컴팩션했습니다." : "아직 하지 않았습니다. 첫 컴팩션은 두 주기 뒤입니다.")}'
+      ja: '{string(<<compacts>> ? "実行済みです。" : "まだです。最初の実行は間隔2回分の後です。")}'
+  keep:
+  - text: {en: All 5 ConfigMaps exist, ko: 컨피그맵 5개가 모두 있음, ja: 5個のConfigMapがすべて存在する}
+    cel: was.configmaps.all(k, key(k) != null)
+    lost:
+      en: "Deleted: {was.configmaps.filter(k, key(k) == null)}"
+      ko: "삭제됨: {was.configmaps.filter(k, key(k) == null)}"
+      ja: "削除済み: {was.configmaps.filter(k, key(k) == null)}"
+  hints:
+  - en: A key has written about its size times its `version`. The history is between one and two compaction intervals long.
+    ko: 키의 쓰기량은 대략 크기에 `version` 값을 곱한 만큼입니다. 이력의 길이는 컴팩션 주기의 1~2배입니다.
+    ja: キーの書き込み量は、およそサイズと`version`の積です。履歴の長さは、コンパクションの間隔の1〜2倍です。
+  - en: Compare the ConfigMaps in the Keys view. Then set `--etcd-compaction-interval`, so that one interval is at least <<least>> s and two are at most {<<most>>} s. Save the manifest and wait.
+    ko: ‘키’ 뷰에서 컨피그맵을 비교하세요. 그런 다음 한 주기가 <<least>>초 이상, 두 주기가 {<<most>>}초 이하가 되도록 `--etcd-compaction-interval` 값을 정하고, 매니페스트를 저장한 뒤 기다립니다.
+    ja: 「キー」ビューでConfigMapを比べてください。次に、間隔1回分が<<least>>秒以上、2回分が{<<most>>}秒以下になるように`--etcd-compaction-interval`を設定し、マニフェストを保存して待ちます。
+  - en: "`sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml`"
+    ko: "`sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml`"
+    ja: "`sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml`"
+solution:
+- - >-
+    etcdctl get /registry/configmaps/default/ --prefix -w json
+    | jq -r '.kvs[] | "\(.version * (.value | length) * 3 / 4) \(.key | @base64d)"' | sort -n
+  - sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml
+  - sleep $((<<least>> * 2 + 5))
+also:
+# The longest interval that fits.
+- moves:
+  - sed -i "s/compaction-interval=0/compaction-interval=$((<<least>> * 3 / 2))s/" /etc/kubernetes/manifests/kube-apiserver.yaml
+  - sleep 70
+refused:
+# Up to two intervals remain, not one.
+- goal: 2
+  moves:
+  - sed -i "s/compaction-interval=0/compaction-interval=$((<<least>> * 3))s/" /etc/kubernetes/manifests/kube-apiserver.yaml
+  - sleep 130
+# One compaction by hand does not stop the growth.
+- goal: 2
+  moves:
+  - etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+- {goal: 1, moves: [{enter: dashboards, goal: 1}]}
+recap:
+  points:
+  - en: Growth is size times rate of change. Even an idle cluster writes, mostly Leases.
+    ko: 증가량은 크기에 변경 빈도를 곱한 값입니다. 유휴 클러스터도 주로 리스를 계속 씁니다.
+    ja: 増加量は、サイズと変更頻度の積です。何もしていないクラスターも、主にLeaseを書き込み続けます。
+  - en: With compaction, the file levels off at the objects plus up to two intervals of changes. The default of `5m` suits most clusters.
+    ko: 컴팩션을 켜면 파일은 오브젝트에 최대 두 주기의 변경량을 더한 크기에서 일정해집니다. 대부분의 클러스터에는 기본값 `5m` 설정이 적합합니다.
+    ja: コンパクションがあれば、ファイルはオブジェクトに最大で間隔2回分の変更量を加えたサイズで頭打ちになります。ほとんどのクラスターには、デフォルトの`5m`が適しています。
+  commands:
+  - etcdctl endpoint status --cluster -w table
+  - etcdctl get KEY -w json | jq '.kvs[0].version'
