@@ -1,140 +1,151 @@
 format: 1
 id: corrupt-value
+challenge: true
 title: {en: A list that always fails, ko: 항상 실패하는 목록 조회, ja: 必ず失敗するリスト}
 track: incidents
-minutes: 7
+minutes: 10
 question:
   en: etcd is healthy, but listing ConfigMaps fails with an error that names no object. Where is the fault?
   ko: etcd는 정상인데 컨피그맵 목록 조회가 실패하고, 오류에는 오브젝트 이름도 없습니다. 어디가 문제일까요?
   ja: etcdは正常なのにConfigMapのリストが失敗し、エラーにはオブジェクト名もありません。問題はどこにあるでしょうか。
 variables:
 - {name: namespace, kind: name, default: shop}
+- {name: victim, kind: choice, default: payments, choices: [payments, cart, search]}
+- {name: timeout, kind: choice, default: 45s, choices: [45s, 70s, 25s]}
+expressions:
+  path: '"/registry/configmaps/<<namespace>>/<<victim>>"'
+  listed: keys("/registry/configmaps/<<namespace>>/").all(k, readable(k))
+  differing: >-
+    was.settings.filter(s, !readable("/registry/configmaps/<<namespace>>/" + s[0])
+    || !has(object("configmaps", "<<namespace>>", s[0]).data) || object("configmaps", "<<namespace>>", s[0]).data != s[1])
+    .map(s, s[0])
 # Compaction is off, so that the history is still there however long the learner takes.
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
-# A write that bypasses kube-apiserver truncates one value.
+# A write that bypasses kube-apiserver truncates one value. It is not the latest write.
 setup:
 - kubectl create namespace <<namespace>>
-- kubectl -n <<namespace>> create configmap cart --from-literal=limit=50
-- kubectl -n <<namespace>> create configmap mail --from-literal=port=587
-- kubectl -n <<namespace>> create configmap payments --from-literal=url=https://pay.example.com --from-literal=timeout=5s
-- "kubectl -n <<namespace>> patch configmap payments -p '{\"data\":{\"timeout\":\"45s\"}}'"
-- kubectl -n <<namespace>> create configmap search --from-literal=shards=4
-- etcdctl get /registry/configmaps/<<namespace>>/payments --print-value-only | head -c 90 | etcdctl put /registry/configmaps/<<namespace>>/payments
+- for name in cart mail payments search stock; do kubectl -n <<namespace>> create configmap $name --from-literal=url=https://$name.example.com --from-literal=timeout=5s; done
+- "kubectl -n <<namespace>> patch configmap <<victim>> -p '{\"data\":{\"timeout\":\"<<timeout>>\"}}'"
+- "kubectl -n <<namespace>> patch configmap mail -p '{\"data\":{\"timeout\":\"10s\"}}'"
+- K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --print-value-only | head -c 90 | etcdctl put $K
+- "kubectl -n <<namespace>> patch configmap stock -p '{\"data\":{\"timeout\":\"15s\"}}'"
 steps:
-- title: {en: "What fails?", ko: "무엇이 실패할까요?", ja: 何が失敗するか}
+- title: {en: The report, ko: 장애 신고, ja: 障害の報告}
   text:
-    en: The deployment pipeline for `<<namespace>>` has stopped. The first thing it does is list the ConfigMaps there.
-    ko: "`<<namespace>>` 네임스페이스의 배포 파이프라인이 멈췄습니다. 파이프라인은 가장 먼저 컨피그맵 목록을 조회합니다."
-    ja: "`<<namespace>>`のデプロイパイプラインが止まりました。パイプラインは、最初にConfigMapのリストを取得します。"
+    en: “Our pipeline stops at its first command, `kubectl -n <<namespace>> get configmaps`. We have no manifests for these ConfigMaps, and we need their settings.”
+    ko: “파이프라인이 첫 명령인 `kubectl -n <<namespace>> get configmaps`에서 멈춥니다. 이 컨피그맵들은 매니페스트가 없고, 설정은 꼭 필요합니다.”
+    ja: 「パイプラインが、最初のコマンド`kubectl -n <<namespace>> get configmaps`で止まります。これらのConfigMapのマニフェストはなく、設定は失えません。」
   stage: {view: overview}
-  actions:
-  - run: kubectl -n <<namespace>> get configmaps
-    fails: true
-  - find: {phase: range}
-    text:
-      en: The error names no object. Select the phase that shows how many could be to blame.
-      ko: 오류에 오브젝트 이름이 없습니다. 원인일 수 있는 오브젝트가 몇 개인지 보여 주는 단계를 선택하세요.
-      ja: エラーにはオブジェクト名がありません。原因の候補が何個あるか分かるフェーズを選択してください。
-    hints:
-    - {en: Find where etcd returns the keys., ko: etcd가 키를 반환하는 곳을 찾으세요., ja: etcdがキーを返す場所を探してください。}
-  after:
-    en: etcd returned all {keys("/registry/configmaps/<<namespace>>/").size()} values without an error. kube-apiserver then failed to decode one of them.
-    ko: etcd는 값 {keys("/registry/configmaps/<<namespace>>/").size()}개를 모두 오류 없이 반환했습니다. 그 뒤 kube-apiserver가 그중 하나의 디코딩에 실패했습니다.
-    ja: etcdは{keys("/registry/configmaps/<<namespace>>/").size()}個の値をすべてエラーなしで返しました。その後、kube-apiserverがそのうち1個のデコードに失敗しています。
-- title: {en: "Which object is it?", ko: "어느 오브젝트일까요?", ja: どのオブジェクトか}
-  text:
-    en: kubectl cannot list them, but this view reads etcd directly.
-    ko: kubectl로는 목록을 볼 수 없지만 이 보기는 etcd를 직접 읽습니다.
-    ja: kubectlではリストを取得できませんが、このビューはetcdから直接読み込みます。
-  stage: {view: keys, tab: table, key: /registry/configmaps/<<namespace>>/cart}
-  actions:
-  - find: {key: /registry/configmaps/<<namespace>>/payments}
-    text:
-      en: The list worked until recently. Select the most likely culprit in `<<namespace>>`.
-      ko: 얼마 전까지는 목록 조회가 되었습니다. `<<namespace>>`에서 가장 의심스러운 키를 선택하세요.
-      ja: 少し前まではリストを取得できていました。`<<namespace>>`の中で最も疑わしいキーを選択してください。
-    hints:
-    - en: The column `mod` has the revision of each key's last write.
-      ko: "`mod` 열은 각 키를 마지막으로 쓴 리비전입니다."
-      ja: "`mod`列は、各キーに最後に書き込んだリビジョンです。"
-  evidence: {key: /registry/configmaps/<<namespace>>/payments, part: history}
-  after:
-    en: >-
-      A write with etcdctl cut the value to {key("/registry/configmaps/<<namespace>>/payments").size} bytes. etcd does not interpret values, so it stays healthy. But
-      one value that cannot be decoded fails the whole list.
-    ko: etcdctl로 쓴 값이 {key("/registry/configmaps/<<namespace>>/payments").size}바이트에서 잘려 있습니다. etcd는 값을 해석하지 않으므로 계속 정상입니다. 하지만 디코딩할 수 없는 값이 하나만 있어도 목록 전체가 실패합니다.
-    ja: etcdctlによる書き込みで、値が{key("/registry/configmaps/<<namespace>>/payments").size}バイトに切れています。etcdは値を解釈しないため、正常なままです。しかし、デコードできない値が1個あるだけでリスト全体が失敗します。
-- title: {en: "Is there a good copy?", ko: "온전한 사본이 있을까요?", ja: 壊れていないコピーはあるか}
-  text:
-    en: The team has no manifest for `payments`, and needs the settings that it last gave it.
-    ko: 담당 팀에는 `payments` 매니페스트가 없고, 마지막으로 지정한 설정이 필요합니다.
-    ja: 担当チームは`payments`のマニフェストを持っておらず、最後に指定した設定を必要としています。
-  stage: {view: keys, tab: table, key: /registry/configmaps/<<namespace>>/payments}
   remember:
-    good: key("/registry/configmaps/<<namespace>>/search").create_revision - 1
-  actions:
-  - find: {key: /registry/configmaps/<<namespace>>/payments, revision: "{was.good}"}
-    text: {en: Select the revision to go back to, ko: 되돌아갈 리비전을 선택하세요, ja: 戻す先のリビジョンを選択してください}
-    hints:
-    - en: Two revisions are intact, but only one has the latest `timeout`.
-      ko: 온전한 리비전은 2개이지만 최신 `timeout` 값은 하나에만 있습니다.
-      ja: 壊れていないリビジョンは2個ありますが、最新の`timeout`を持つのは片方だけです。
-  after:
-    en: Revision {was.good} is the last intact one. It survives because compaction is off here. By default kube-apiserver compacts every 5 minutes, and then you need a backup.
-    ko: 온전한 마지막 리비전은 {was.good}입니다. 여기서는 컴팩션을 꺼 두어 남아 있습니다. 기본적으로는 kube-apiserver가 5분마다 컴팩션하므로 그 뒤에는 백업이 필요합니다.
-    ja: 壊れていない最後のリビジョンは{was.good}です。ここではコンパクションが無効なため、残っています。デフォルトではkube-apiserverが5分ごとにコンパクションするため、その後はバックアップが必要です。
-- title: {en: Repair the value, ko: 값 복구하기, ja: 値を修復する}
-  text:
-    en: A normal `kubectl delete` fails too, because kube-apiserver decodes the object first. Use etcdctl.
-    ko: kube-apiserver가 오브젝트를 먼저 디코딩하므로 일반적인 `kubectl delete` 명령도 실패합니다. etcdctl을 사용하세요.
-    ja: kube-apiserverが先にオブジェクトをデコードするため、通常の`kubectl delete`も失敗します。etcdctlを使ってください。
-  stage: {view: keys, tab: table, key: /registry/configmaps/<<namespace>>/payments}
-  remember:
-    good: key("/registry/configmaps/<<namespace>>/search").create_revision - 1
-  actions:
-  - goal: >-
-      object("configmaps", "<<namespace>>", "payments").data.url == "https://pay.example.com"
-      && object("configmaps", "<<namespace>>", "payments").data.timeout == "45s"
-    text:
-      en: Make `payments` readable, with the settings of revision {was.good}
-      ko: "`payments` 컨피그맵을 리비전 {was.good}의 설정으로 읽을 수 있게 하세요"
-      ja: "`payments`を、リビジョン{was.good}の設定で読めるようにしてください"
-    unmet:
-      en: "`payments` is unreadable, missing or out of date."
-      ko: "`payments` 컨피그맵이 읽히지 않거나, 존재하지 않거나, 설정이 최신이 아닙니다."
-      ja: "`payments`が読めない、存在しない、設定が古い、のいずれかです。"
-    hints:
-    - en: "`etcdctl get KEY --rev=N --print-value-only` prints an old value, and `etcdctl put KEY` stores its input."
-      ko: "`etcdctl get KEY --rev=N --print-value-only` 명령은 이전 값을 출력하고, `etcdctl put KEY` 명령은 입력을 저장합니다."
-      ja: "`etcdctl get KEY --rev=N --print-value-only`は古い値を出力し、`etcdctl put KEY`は入力を保存します。"
-    - en: etcdctl prints a newline after the value. Remove it with `head -c -1`.
-      ko: etcdctl은 값 뒤에 줄 바꿈을 출력합니다. `head -c -1` 명령으로 제거하세요.
-      ja: etcdctlは値の後に改行を出力します。`head -c -1`で取り除いてください。
-    - en: "`K=/registry/configmaps/<<namespace>>/payments; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
-      ko: "`K=/registry/configmaps/<<namespace>>/payments; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
-      ja: "`K=/registry/configmaps/<<namespace>>/payments; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
-    solution:
-    - K=/registry/configmaps/<<namespace>>/payments
-    - REV=$(etcdctl get $K -w json | jq '.kvs[0].mod_revision - 1')
-    - etcdctl get $K --rev=$REV --print-value-only | head -c -1 | etcdctl put $K
-  - run: kubectl -n <<namespace>> get configmaps
-    stage: {view: overview}
-  evidence: {view: overview, part: outcome}
-  after:
-    en: The list works again. The damage came from a write that bypassed kube-apiserver, so restrict who can reach etcd.
-    ko: 목록 조회가 다시 됩니다. kube-apiserver를 거치지 않은 쓰기가 원인이었으므로 etcd에 접근할 수 있는 대상을 제한하세요.
-    ja: リストが再び成功しました。原因はkube-apiserverを通らない書き込みでした。etcdに接続できる相手を制限してください。
+    bad: key(<<path>>).mod_revision
+    good: history(<<path>>)[1].mod_revision
+    first: key(<<path>>).create_revision
+    settings: >-
+      ["cart", "mail", "payments", "search", "stock"].map(n, [n, n == "<<victim>>"
+      ? {"url": "https://<<victim>>.example.com", "timeout": "<<timeout>>"} : object("configmaps", "<<namespace>>", n).data])
+  goals:
+  - text:
+      en: What makes the list fail? Enter its name.
+      ko: 목록 조회를 실패하게 만든 것은 무엇일까요? 그 이름을 입력하세요.
+      ja: リストを失敗させているものは何でしょうか。その名前を入力してください。
+    enter: '["<<victim>>", "<<namespace>>/<<victim>>", "configmap/<<victim>>", "cm/<<victim>>", <<path>>]'
+    wrong:
+    - enter: '["stock", "<<namespace>>/stock", "/registry/configmaps/<<namespace>>/stock"]'
+      why:
+        en: That ConfigMap had the latest write, but it was a normal one. Try to read it alone.
+        ko: 가장 나중에 수정된 컨피그맵이지만 정상적인 쓰기였습니다. 그것만 따로 읽어 보세요.
+        ja: 最後に更新されたConfigMapですが、通常の書き込みでした。単独で読んでみてください。
+    - enter: '["etcd", "m1", "kube-apiserver"]'
+      why:
+        en: That process serves other lists without an error. Look at what this list contains.
+        ko: 그 프로세스는 다른 목록은 오류 없이 처리합니다. 이 목록에 무엇이 들어 있는지 살펴보세요.
+        ja: そのプロセスは、ほかのリストをエラーなしで処理しています。このリストの中身を調べてください。
+  - text:
+      en: At which etcd revision did the failure begin?
+      ko: 장애는 etcd의 어느 리비전에서 시작되었을까요?
+      ja: 障害は、etcdのどのリビジョンで始まったでしょうか。
+    enter: was.bad
+    wrong:
+    - enter: '[was.good, was.first]'
+      why:
+        en: That was a normal write through kube-apiserver. The list still worked after it.
+        ko: 그것은 kube-apiserver를 거친 정상적인 쓰기입니다. 그 뒤에도 목록 조회는 되었습니다.
+        ja: それはkube-apiserverを通った通常の書き込みです。その後もリストは成功していました。
+    - enter: revision
+      why: {en: That is the store's current revision., ko: 그것은 스토어의 현재 리비전입니다., ja: それはストアの現在のリビジョンです。}
+  - text: {en: The ConfigMaps can be listed, ko: 컨피그맵 목록을 조회할 수 있음, ja: ConfigMapのリストを取得できる}
+    cel: apiservers[0].ready && <<listed>>
+    now:
+      en: '{string(apiservers[0].ready && <<listed>> ? "the list works." : "the list fails.")}'
+      ko: '{string(apiservers[0].ready && <<listed>> ? "조회에 성공합니다." : "조회에 실패합니다.")}'
+      ja: '{string(apiservers[0].ready && <<listed>> ? "成功します。" : "失敗します。")}'
+  - text: {en: All five have the settings that the team last gave them, ko: 5개 모두 팀이 마지막으로 지정한 설정을 가짐, ja: 5個すべてが、チームが最後に指定した設定を持つ}
+    cel: <<differing>> == []
+    now:
+      en: '{string(<<listed>> ? string(5 - size(<<differing>>)) + " of 5." : "unknown while the list fails.")}'
+      ko: '{string(<<listed>> ? "5개 중 " + string(5 - size(<<differing>>)) + "개" : "목록 조회가 실패해 알 수 없습니다.")}'
+      ja: '{string(<<listed>> ? "5個中" + string(5 - size(<<differing>>)) + "個" : "リストが失敗するため不明です。")}'
+  keep:
+  - text: {en: No further data is lost, ko: 데이터를 더 잃지 않음, ja: これ以上データを失わない}
+    cel: <<differing>> == [] || <<differing>> == ["<<victim>>"] && compacted < was.bad
+    lost:
+      en: '{string(<<differing>> == ["<<victim>>"] ? "Compaction has removed the last copy of some settings." : "Deleted or changed: " + <<differing>>.filter(n, n != "<<victim>>").join(", "))}'
+      ko: '{string(<<differing>> == ["<<victim>>"] ? "컴팩션으로 일부 설정의 마지막 사본이 사라졌습니다." : "삭제되었거나 바뀐 컨피그맵: " + <<differing>>.filter(n, n != "<<victim>>").join(", "))}'
+      ja: '{string(<<differing>> == ["<<victim>>"] ? "コンパクションで、一部の設定の最後のコピーが消えました。" : "削除または変更されたConfigMap: " + <<differing>>.filter(n, n != "<<victim>>").join(", "))}'
+  hints:
+  - en: Run the pipeline's command. In Overview, see whether etcd returns the values, and which phase fails.
+    ko: 파이프라인의 명령을 실행하세요. etcd가 값을 반환하는지, 어느 단계가 실패하는지 ‘개요’에서 확인하세요.
+    ja: パイプラインのコマンドを実行してください。etcdが値を返すか、どのフェーズが失敗するかを「概要」で確認します。
+  - en: One value that cannot be decoded fails the whole list. Get the names with `etcdctl get /registry/configmaps/<<namespace>>/ --prefix --keys-only`, and read each with kubectl.
+    ko: 디코딩할 수 없는 값이 하나만 있어도 목록 전체가 실패합니다. `etcdctl get /registry/configmaps/<<namespace>>/ --prefix --keys-only` 명령으로 이름을 확인하고 kubectl로 하나씩 읽어 보세요.
+    ja: デコードできない値が1個あるだけで、リスト全体が失敗します。`etcdctl get /registry/configmaps/<<namespace>>/ --prefix --keys-only`で名前を調べ、kubectlで1個ずつ読んでください。
+  - en: Open that key's history in the Keys view. One write cut the value short. Two earlier revisions are intact, but only one has the latest `timeout`.
+    ko: ‘키’ 뷰에서 그 키의 이력을 여세요. 어떤 쓰기에서 값이 잘렸습니다. 그 앞의 리비전 2개는 온전하지만 최신 `timeout` 값은 하나에만 있습니다.
+    ja: 「キー」ビューで、そのキーの履歴を開いてください。ある書き込みで値が途中で切れています。その前の2個のリビジョンは無傷ですが、最新の`timeout`を持つのは片方だけです。
+  - en: kube-apiserver decodes an object before it updates or deletes it, so use etcdctl. Read the old value with `--rev`, and pipe it to `etcdctl put` without the newline that etcdctl adds.
+    ko: kube-apiserver는 수정하거나 삭제하기 전에 오브젝트를 디코딩하므로 etcdctl을 사용하세요. `--rev` 플래그로 이전 값을 읽고, etcdctl이 덧붙이는 줄 바꿈을 뺀 뒤 `etcdctl put` 명령에 전달합니다.
+    ja: kube-apiserverは更新や削除の前にオブジェクトをデコードするため、etcdctlを使います。`--rev`で古い値を読み、etcdctlが付ける改行を除いて`etcdctl put`に渡してください。
+  - en: "Undo revision {was.bad}: `K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
+    ko: "{was.bad}번 리비전의 쓰기를 되돌리세요: `K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
+    ja: "リビジョン{was.bad}の書き込みを元に戻します: `K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
+solution:
+- - etcdctl get /registry/configmaps/<<namespace>>/ --prefix --keys-only
+  - kubectl -n <<namespace>> get configmap cart mail payments search stock
+  - &key K=/registry/configmaps/<<namespace>>/<<victim>>
+  - REV=$(etcdctl get $K -w json | jq '.kvs[0].mod_revision'); echo $REV
+  - etcdctl get $K --rev=$((REV - 1)) --print-value-only | head -c -1 | etcdctl put $K
 also:
-# Delete the key, and create the ConfigMap again.
-- step: 4
-  moves:
-  - etcdctl del /registry/configmaps/<<namespace>>/payments
-  - kubectl -n <<namespace>> create configmap payments --from-literal=url=https://pay.example.com --from-literal=timeout=45s
-  - kubectl -n <<namespace>> get configmaps
+# Delete the key, and create the ConfigMap again with the settings from its history.
+- moves:
+  - *key
+  - etcdctl del $K
+  - kubectl -n <<namespace>> create configmap <<victim>> --from-literal=url=https://<<victim>>.example.com --from-literal=timeout=<<timeout>>
 refused:
 # Deleting the key makes the list work, but loses the ConfigMap.
-- step: 4
-  goal: 1
+- {goal: 4, moves: [*key, etcdctl del $K]}
+# The first revision is intact, but out of date.
+- goal: 4
   moves:
-  - etcdctl del /registry/configmaps/<<namespace>>/payments
-  - kubectl -n <<namespace>> get configmaps
+  - *key
+  - etcdctl get $K --rev=$(etcdctl get $K -w json | jq '.kvs[0].create_revision') --print-value-only | head -c -1 | etcdctl put $K
+# Compaction removes the only good copy.
+- keep: 1
+  moves:
+  - etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+- {keep: 1, moves: [etcdctl del --prefix /registry/configmaps/<<namespace>>/]}
+recap:
+  points:
+  - en: A write that bypassed kube-apiserver truncated one value. etcd does not interpret values and stayed healthy, but one value that cannot be decoded fails the whole list.
+    ko: kube-apiserver를 거치지 않은 쓰기로 값 하나가 잘렸습니다. etcd는 값을 해석하지 않아 정상이었지만, 디코딩할 수 없는 값 하나 때문에 목록 전체가 실패했습니다.
+    ja: kube-apiserverを通らない書き込みで、値が1個切れていました。etcdは値を解釈しないため正常でしたが、デコードできない値が1個あるとリスト全体が失敗します。
+  - en: The good revision survived because compaction is off here. By default it is gone after 5 to 10 minutes, and you need a backup.
+    ko: 여기서는 컴팩션을 꺼 두어 온전한 리비전이 남아 있었습니다. 기본 설정에서는 5~10분 뒤에 사라지므로 백업이 필요합니다.
+    ja: 無傷のリビジョンが残っていたのは、コンパクションが無効だったためです。デフォルトでは5〜10分で消えるため、バックアップが必要です。
+  - en: Restrict who can reach etcd, and save a snapshot before you write to it directly.
+    ko: etcd에 접근할 수 있는 대상을 제한하고, 직접 쓰기 전에는 스냅샷을 저장하세요.
+    ja: etcdに接続できる相手を制限し、直接書き込む前にはスナップショットを保存してください。
+  commands:
+  - etcdctl get PREFIX --prefix --keys-only
+  - etcdctl snapshot save FILE
+  - etcdctl get KEY --rev=N --print-value-only > value
+  - head -c -1 value | etcdctl put KEY

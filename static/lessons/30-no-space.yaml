@@ -1,124 +1,158 @@
 format: 1
 id: no-space
+challenge: true
 title: {en: The cluster rejects writes, ko: 쓰기를 거부하는 클러스터, ja: クラスターが書き込みを拒否する}
 track: incidents
-minutes: 8
+minutes: 10
 question:
   en: Reads work, but nothing can be created or changed. Can you restore writes without losing data?
   ko: 읽기는 되지만 아무것도 생성하거나 변경할 수 없습니다. 데이터를 잃지 않고 쓰기를 되살릴 수 있을까요?
   ja: 読み込みはできますが、作成も変更もできません。データを失わずに、書き込みを復旧できるでしょうか。
+variables:
+- {name: culprit, kind: choice, default: report, choices: [report, ledger, stock]}
+expressions:
+  open: alarms == [] && leader != "" && apiservers[0].ready
+  created: changes.exists(c, c.type == "create" && c.key.startsWith("/registry/configmaps/") && c.writer != "etcdctl")
+  risky: members.filter(m, m.role == "stopped" || m.db_size * 2 >= m.quota)
+  lost: >-
+    was.configmaps.filter(c, !readable("/registry/configmaps/default/" + c.metadata.name)
+    || !has(object("configmaps", "default", c.metadata.name).data)
+    || object("configmaps", "default", c.metadata.name).data != c.data).map(c, c.metadata.name)
 world: {nodes: 0, controllers: false, etcd_flags: --quota-backend-bytes=2000000, apiserver_flags: --etcd-compaction-interval=0}
 # One object is updated until the database exceeds its quota. Another is larger, but is written once.
 setup:
-- kubectl create configmap orders --from-literal=count=1284
 - seq 20000 > /tmp/data && kubectl create configmap catalog --from-file=/tmp/data
-- seq 12000 > /tmp/data && kubectl create configmap report --from-file=/tmp/data && rm /tmp/data
-- i=0; while kubectl label configmap report run=$((i += 1)) --overwrite; do sleep 0.2; done; true
+- seq 12000 > /tmp/data && for name in ledger report stock; do kubectl create configmap $name --from-file=/tmp/data; done; rm /tmp/data
+- i=0; while kubectl label configmap <<culprit>> run=$((i += 1)) --overwrite; do sleep 0.2; done; true
 steps:
-- title: {en: "Who rejects the write?", ko: "누가 쓰기를 거부할까요?", ja: どこで拒否されるか}
+- title: {en: The report, ko: 장애 신고, ja: 障害の報告}
   text:
-    en: Nobody has been able to deploy anything since last night.
-    ko: 어젯밤부터 아무도 배포를 하지 못하고 있습니다.
-    ja: 昨夜から、誰もデプロイできていません。
+    en: “Nobody has been able to deploy since last night. `kubectl get` works, but even `kubectl create configmap check` fails. We need everything that is in the cluster.”
+    ko: “어젯밤부터 아무도 배포를 못 하고 있습니다. `kubectl get` 명령은 되는데 `kubectl create configmap check` 명령조차 실패합니다. 클러스터에 있는 것은 모두 필요합니다.”
+    ja: 「昨夜から誰もデプロイできません。`kubectl get`は動きますが、`kubectl create configmap check`さえ失敗します。クラスターにあるものは、すべて必要です。」
   stage: {view: overview}
-  actions:
-  - run: kubectl get configmap orders
-  - run: kubectl create configmap check
-    fails: true
-  - find: {phase: store}
-    text: {en: Select the phase that rejects the write, ko: 쓰기를 거부한 단계를 선택하세요, ja: 書き込みを拒否したフェーズを選択してください}
-    hints:
-    - en: The entry was committed, so look after Replicate.
-      ko: 로그 항목은 커밋되었으므로 ‘복제’ 단계 다음을 보세요.
-      ja: エントリはコミットされています。「複製」より後を見てください。
-  after:
-    en: A member's database file reached its *quota*. That raised an *alarm*, and now the whole cluster accepts only reads and deletes.
-    ko: 한 멤버의 데이터베이스 파일이 *쿼터*에 도달해 *알람*이 발생했습니다. 이제 클러스터 전체가 읽기와 삭제만 받습니다.
-    ja: あるメンバーのデータベースファイルが*クォータ*に達し、*アラーム*が発生しました。現在はクラスター全体が、読み込みと削除しか受け付けません。
-- title: {en: "What has filled the file?", ko: "무엇이 파일을 채웠을까요?", ja: ファイルを埋めたもの}
-  text:
-    en: The quota here is only {format_size(members[0].quota)}, but that is far more than all current objects together.
-    ko: 여기서는 쿼터가 {format_size(members[0].quota)}에 불과하지만, 현재 오브젝트를 모두 합친 것보다는 훨씬 큽니다.
-    ja: ここでのクォータはわずか{format_size(members[0].quota)}ですが、それでも現在の全オブジェクトの合計よりはるかに大きい値です。
-  stage: {view: keys, tab: table, key: /registry/configmaps/default/orders}
-  actions:
-  - find: {key: /registry/configmaps/default/report}
-    text:
-      en: Look at the histories in `default/`, and select the ConfigMap that takes the most space in the file
-      ko: 같은 네임스페이스의 이력을 살펴보고, 파일에서 공간을 가장 많이 차지하는 컨피그맵을 선택하세요
-      ja: 同じ名前空間の履歴を見比べて、ファイルの容量を最も多く使っているConfigMapを選択してください
-    hints:
-    - en: It is not the largest one. Every revision stores the whole value again.
-      ko: 값이 가장 큰 컨피그맵은 아닙니다. 리비전마다 값 전체가 다시 저장됩니다.
-      ja: 値が最大のものではありません。リビジョンごとに、値全体が保存し直されます。
-  evidence: {key: /registry/configmaps/default/report, revision: '{key("/registry/configmaps/default/report").mod_revision}'}
-  after:
-    en: '`report` was written {key("/registry/configmaps/default/report").version} times, and nothing has compacted its old revisions.'
-    ko: '`report` 컨피그맵은 {key("/registry/configmaps/default/report").version}회 저장되었고, 이전 리비전은 컴팩션되지 않았습니다.'
-    ja: '`report`は{key("/registry/configmaps/default/report").version}回書き込まれ、古いリビジョンがコンパクションされていません。'
-- title: {en: Make room, ko: 공간 확보하기, ja: 容量を空ける}
-  text:
-    en: The quota applies to the whole file, on each of the three members.
-    ko: 쿼터는 멤버 3개 각각의 파일 전체에 적용됩니다.
-    ja: クォータは、3台のメンバーそれぞれのファイル全体に適用されます。
-  stage: {view: storage, tab: pages}
-  actions:
-  - goal: members.all(m, m.role != "stopped" && m.db_size * 2 < m.quota) && ["orders", "catalog", "report"].all(n, key("/registry/configmaps/default/" + n) != null)
-    text:
-      en: Bring every member's file below half of the quota, and keep every object
-      ko: 오브젝트는 모두 남긴 채 모든 멤버의 파일을 쿼터의 절반 미만으로 줄이세요
-      ja: オブジェクトをすべて残したまま、全メンバーのファイルをクォータの半分未満にしてください
+  remember:
+    configmaps: objects("configmaps", "default")
+    reporters: membership.filter(m, m.alarms != [])
+  goals:
+  - text:
+      en: Which etcd member reported the problem? Enter its ID. If several did, enter any one.
+      ko: 문제를 보고한 etcd 멤버는 무엇일까요? 멤버 ID를 입력하세요. 여럿이면 하나만 입력하세요.
+      ja: 問題を報告したetcdメンバーはどれでしょうか。メンバーIDを入力してください。複数ある場合は、どれか1つで構いません。
+    enter: was.reporters.map(m, m.id) + was.reporters.map(m, m.decimal_id) + was.reporters.map(m, "memberID:" + m.decimal_id)
+    wrong:
+    - enter: '["m1", "m2", "m3"]'
+      why:
+        en: That is a name. `etcdctl endpoint status -w table` shows a member's ID and its state.
+        ko: 이 값은 이름입니다. 멤버의 ID와 상태는 `etcdctl endpoint status -w table` 출력에 있습니다.
+        ja: それは名前です。メンバーのIDと状態は、`etcdctl endpoint status -w table`で確認できます。
+    - enter: '["NOSPACE", "alarm:NOSPACE"]'
+      why:
+        en: That is the name of the alarm. `etcdctl alarm list` also shows who raised it.
+        ko: 이 값은 알람의 이름입니다. 알람을 발생시킨 멤버는 `etcdctl alarm list` 출력에 있습니다.
+        ja: それはアラームの名前です。発生させたメンバーは、`etcdctl alarm list`で確認できます。
+  - text:
+      en: Which object contributed most to the outage? Enter its name.
+      ko: 장애의 가장 큰 원인이 된 오브젝트는 무엇일까요? 그 이름을 입력하세요.
+      ja: 障害の最大の要因になったオブジェクトはどれでしょうか。その名前を入力してください。
+    enter: '["<<culprit>>", "default/<<culprit>>", "configmap/<<culprit>>", "cm/<<culprit>>", "/registry/configmaps/default/<<culprit>>"]'
+    wrong:
+    - enter: '["catalog", "default/catalog", "configmap/catalog", "/registry/configmaps/default/catalog"]'
+      why:
+        en: That is the largest object, but etcd had only one revision of it. A key's `version` counts its writes, even after a compaction.
+        ko: 가장 큰 오브젝트이지만 etcd에 있던 리비전은 하나뿐입니다. 키의 `version` 필드는 쓰기 횟수이며, 컴팩션 후에도 남습니다.
+        ja: 最大のオブジェクトですが、etcdにあったリビジョンは1個だけです。キーの`version`は書き込み回数で、コンパクションの後も残ります。
     unmet:
-      en: The files have {format_size(members[0].db_size)}, {format_size(members[1].db_size)} and {format_size(members[2].db_size)}.
-      ko: 파일 크기는 {format_size(members[0].db_size)}, {format_size(members[1].db_size)}, {format_size(members[2].db_size)}입니다.
-      ja: ファイルのサイズは{format_size(members[0].db_size)}、{format_size(members[1].db_size)}、{format_size(members[2].db_size)}です。
-    hints:
-    - en: Deleting only adds a tombstone. Drop the old revisions, then shrink the files.
-      ko: 삭제는 툼스톤을 추가할 뿐입니다. 이전 리비전을 버린 다음 파일을 줄이세요.
-      ja: 削除はトゥームストーンを追加するだけです。古いリビジョンを捨ててから、ファイルを縮めてください。
-    - en: Run `etcdctl compaction {revision}`, then `etcdctl defrag --cluster`.
-      ko: "`etcdctl compaction {revision}`, `etcdctl defrag --cluster` 명령을 차례로 실행하세요."
-      ja: "`etcdctl compaction {revision}`、`etcdctl defrag --cluster`の順に実行してください。"
-    solution:
-    - etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
-    - etcdctl defrag --cluster
-  evidence: {part: sizes}
-  after:
-    en: Compaction freed the pages, and defragmentation removed them from each file.
-    ko: 컴팩션이 페이지를 비웠고, 조각 모음이 각 파일에서 빈 페이지를 없앴습니다.
-    ja: コンパクションがページを空け、デフラグが各ファイルから空きページを取り除きました。
-- title: {en: "Are writes back?", ko: "이제 쓰기가 될까요?", ja: 書き込みは戻ったか}
-  text: {en: Every member has room again., ko: 모든 멤버에 다시 공간이 생겼습니다., ja: すべてのメンバーに空きができました。}
-  stage: {view: storage, tab: space}
-  actions:
-  - goal: alarms == [] && object("configmaps", "default", "check") != null
-    text:
-      en: Get `kubectl create configmap check` to succeed
-      ko: "`kubectl create configmap check` 명령이 성공하게 하세요"
-      ja: "`kubectl create configmap check`を成功させてください"
-    unmet: {en: "`check` does not exist yet.", ko: "`check` 컨피그맵이 아직 없습니다.", ja: "`check`がまだありません。"}
-    hints:
-    - {en: etcd does not clear an alarm by itself., ko: etcd는 알람을 스스로 해제하지 않습니다., ja: etcdがアラームを自動で解除することはありません。}
-    - en: Run `etcdctl alarm disarm`, and try again.
-      ko: "`etcdctl alarm disarm` 명령을 실행하고 다시 시도하세요."
-      ja: "`etcdctl alarm disarm`を実行してから、もう一度試してください。"
-    solution:
-    - etcdctl alarm disarm
-    - kubectl create configmap check
-  evidence: {output: configmap/check created}
-  after:
-    en: The alarm stays until you disarm it. To avoid the next one, keep compaction on, fix the client that rewrites `report`, and alert on the file size well before the quota.
-    ko: 알람은 해제할 때까지 남습니다. 재발을 막으려면 컴팩션을 켜 두고, `report` 컨피그맵을 계속 다시 쓰는 클라이언트를 고치고, 파일이 쿼터에 가까워지기 전에 경보를 받도록 하세요.
-    ja: アラームは、解除するまで残ります。再発を防ぐには、コンパクションを有効にしておき、`report`を書き直し続けるクライアントを修正し、ファイルがクォータに近づく前にアラートを出してください。
-refused:
-# Defragmentation is per member.
-- step: 3
-  goal: 1
-  moves:
-  - etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
-  - etcdctl defrag
-# The alarm does not clear itself.
-- step: 4
-  goal: 1
-  moves:
+      en: Compare the keys. A key's `version` counts its writes, even after a compaction.
+      ko: 키를 서로 비교하세요. 키의 `version` 필드는 쓰기 횟수이며, 컴팩션 후에도 남습니다.
+      ja: キーを比べてください。キーの`version`は書き込み回数で、コンパクションの後も残ります。
+  - text: {en: A new ConfigMap can be created, ko: 새 컨피그맵을 생성할 수 있음, ja: 新しいConfigMapを作成できる}
+    cel: <<open>> && <<created>>
+    now:
+      en: '{string(!<<open>> ? "writes fail." : <<created>> ? "it has worked." : "create one to confirm it.")}'
+      ko: '{string(!<<open>> ? "쓰기가 실패합니다." : <<created>> ? "생성에 성공했습니다." : "하나 생성해 확인하세요.")}'
+      ja: '{string(!<<open>> ? "書き込みが失敗します。" : <<created>> ? "作成に成功しました。" : "1個作成して確認してください。")}'
+  - text: {en: The next large deployment will not bring the outage back, ko: 다음 대규모 배포에도 장애가 재발하지 않음, ja: 次の大きなデプロイでも障害が再発しない}
+    cel: <<risky>> == []
+    now:
+      en: '{string(alarms != [] ? "the outage is not over." : "etcd members at risk: " + string(size(<<risky>>)) + " of 3.")}'
+      ko: '{string(alarms != [] ? "장애가 계속되고 있습니다." : "위험한 etcd 멤버: 3개 중 " + string(size(<<risky>>)) + "개")}'
+      ja: '{string(alarms != [] ? "障害が続いています。" : "危険なetcdメンバー: 3台中" + string(size(<<risky>>)) + "台")}'
+  keep:
+  - text: {en: No ConfigMap and no etcd member is lost, ko: 컨피그맵과 etcd 멤버가 모두 유지됨, ja: ConfigMapもetcdメンバーも失われていない}
+    cel: <<lost>> == [] && size(membership) >= 3
+    lost:
+      en: '{string(<<lost>> == [] ? "An etcd member has been removed." : "Deleted or changed: " + <<lost>>.join(", "))}'
+      ko: '{string(<<lost>> == [] ? "etcd 멤버가 제거되었습니다." : "삭제되었거나 바뀐 컨피그맵: " + <<lost>>.join(", "))}'
+      ja: '{string(<<lost>> == [] ? "etcdメンバーが削除されました。" : "削除または変更されたConfigMap: " + <<lost>>.join(", "))}'
+  hints:
+  - en: The error of a write comes from etcd. Run `etcdctl endpoint status --cluster -w table` and `etcdctl alarm list`.
+    ko: 쓰기 오류는 etcd가 보낸 것입니다. `etcdctl endpoint status --cluster -w table`, `etcdctl alarm list` 명령을 실행하세요.
+    ja: 書き込みのエラーはetcdが返しています。`etcdctl endpoint status --cluster -w table`と`etcdctl alarm list`を実行してください。
+  - en: A member's database file reached its quota and raised the `NOSPACE` alarm. Now the whole cluster accepts only reads and deletes. The current objects are far smaller than the file.
+    ko: 한 멤버의 데이터베이스 파일이 쿼터에 도달해 `NOSPACE` 알람이 발생했습니다. 이제 클러스터 전체가 읽기와 삭제만 받습니다. 현재 오브젝트를 모두 합쳐도 파일보다 훨씬 작습니다.
+    ja: あるメンバーのデータベースファイルがクォータに達し、`NOSPACE`アラームが発生しました。クラスター全体が読み込みと削除しか受け付けません。現在のオブジェクトの合計は、ファイルよりはるかに小さい値です。
+  - en: >-
+      Every revision stores the whole value again. `version` counts a key's writes:
+      `etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'`
+    ko: >-
+      리비전마다 값 전체가 다시 저장됩니다. `version` 필드는 키를 쓴 횟수입니다:
+      `etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'`
+    ja: >-
+      リビジョンごとに、値全体が保存し直されます。`version`はキーへの書き込み回数です:
+      `etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'`
+  - en: Drop the old revisions, then shrink the file of every member to less than half of the quota. The alarm does not clear itself.
+    ko: 이전 리비전을 버린 다음 모든 멤버의 파일을 쿼터의 절반 미만으로 줄이세요. 알람은 저절로 해제되지 않습니다.
+    ja: 古いリビジョンを捨ててから、全メンバーのファイルをクォータの半分未満に縮めてください。アラームは自動では解除されません。
+  - en: Run `etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`, `etcdctl defrag --cluster` and `etcdctl alarm disarm`. Then create a ConfigMap.
+    ko: "`etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`, `etcdctl defrag --cluster`, `etcdctl alarm disarm` 명령을 차례로 실행한 뒤 컨피그맵을 생성하세요."
+    ja: "`etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`、`etcdctl defrag --cluster`、`etcdctl alarm disarm`の順に実行し、ConfigMapを作成してください。"
+solution:
+- - etcdctl endpoint status --cluster -w table
+  - etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'
+  - &compact etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+  - etcdctl defrag --cluster
+  - etcdctl alarm disarm
   - kubectl create configmap check
+also:
+# Compact up to the object's last write, and defragment one member at a time.
+- moves:
+  - etcdctl compact $(kubectl get configmap <<culprit>> -o jsonpath='{.metadata.resourceVersion}')
+  - sleep: 2s
+  - for port in 22379 32379 2379; do etcdctl defrag --endpoints 127.0.0.1:$port; done
+  - etcdctl alarm disarm
+  - kubectl create configmap hello
+# The ID as `etcdctl alarm list` prints it. The key's `version` survives the repair.
+- moves:
+  - etcdctl alarm list
+  - {enter: "13195394291058371180", goal: 1}
+  - *compact
+  - etcdctl defrag --cluster && etcdctl alarm disarm && kubectl create configmap check
+  - etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'
+refused:
+# Overview shows this word after any failed write.
+- {goal: 1, moves: [{enter: NOSPACE, goal: 1}]}
+# Deleting the object loses it, and frees nothing.
+- {keep: 1, moves: [kubectl delete configmap <<culprit>>]}
+# The files are still full, so the next write raises the alarm again.
+- {goal: 3, moves: [etcdctl alarm disarm, kubectl create configmap check]}
+# Defragmentation is per member.
+- {goal: 3, moves: [*compact, etcdctl defrag, etcdctl alarm disarm, kubectl create configmap check]}
+# The alarm does not clear itself.
+- {goal: 3, moves: [*compact, etcdctl defrag --cluster, kubectl create configmap check]}
+recap:
+  points:
+  - en: One ConfigMap was rewritten again and again while kube-apiserver's compaction was off. Its old revisions filled etcd's quota, which raised the `NOSPACE` alarm.
+    ko: kube-apiserver의 컴팩션이 꺼진 상태에서 컨피그맵 하나가 계속 다시 쓰였습니다. 이전 리비전이 etcd의 쿼터를 채워 `NOSPACE` 알람이 발생했습니다.
+    ja: kube-apiserverのコンパクションが無効なまま、1個のConfigMapが繰り返し書き込まれました。古いリビジョンがetcdのクォータを使い切り、`NOSPACE`アラームが発生しました。
+  - en: Compact, defragment every member, and then disarm the alarm. Deleting an object frees nothing until a compaction.
+    ko: 컴팩션하고, 모든 멤버를 조각 모음한 뒤 알람을 해제합니다. 오브젝트를 삭제해도 컴팩션 전에는 공간이 생기지 않습니다.
+    ja: コンパクション、全メンバーのデフラグメンテーション、アラームの解除の順に行います。オブジェクトを削除しても、コンパクションまでは空きができません。
+  - en: To prevent it, do not set `--etcd-compaction-interval=0`, fix the client, and alert on the file size well before the quota.
+    ko: 재발을 막으려면 `--etcd-compaction-interval=0` 설정을 없애고, 클라이언트를 고치고, 파일이 쿼터에 가까워지기 전에 경보를 받도록 하세요.
+    ja: 再発を防ぐには、`--etcd-compaction-interval=0`の指定をやめ、クライアントを修正し、ファイルがクォータに近づく前にアラートを出してください。
+  commands:
+  - etcdctl endpoint status --cluster -w table
+  - etcdctl compaction --physical REVISION
+  - etcdctl defrag --cluster
+  - etcdctl alarm disarm

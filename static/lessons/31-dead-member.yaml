@@ -1,154 +1,231 @@
 format: 1
 id: dead-member
+challenge: true
 title: {en: An etcd endpoint is unhealthy, ko: 비정상 etcd 엔드포인트, ja: etcdのエンドポイントが異常}
 track: incidents
 minutes: 10
 question:
   en: Kubernetes works, but an etcd alert has been firing since last night's maintenance. Can you clear it?
-  ko: 쿠버네티스는 동작하지만 어젯밤 유지 보수 작업 이후 etcd 경보가 계속 울립니다. 해결할 수 있을까요?
+  ko: 쿠버네티스는 동작하지만 어젯밤 유지 보수 작업 이후 etcd 알림이 계속 울립니다. 해결할 수 있을까요?
   ja: Kubernetesは動いていますが、昨夜のメンテナンス以降、etcdのアラートが続いています。解消できるでしょうか。
 variables:
 - {name: member, kind: choice, default: 3, choices: [2, 3]}
+expressions:
+  # The members of the cluster that run, know a leader and have the data.
+  healthy: >-
+    membership.filter(v, members.exists(m, m.id == v.id && m.role in ["leader", "follower"] && m.revision >= was.revision
+    && processes.exists(p, p.name == m.name && p.running) && metric(m.name, "etcd_server_has_leader") == 1.0))
+  voters: membership.filter(v, !v.learner)
+  # For each member, its ID and the directories in which its data can be: the original one, and those in its manifest.
+  directories: >-
+    members.map(m, {"id": m.id, "name": m.name, "paths": [m.name == "m1" ? "etcd" : "etcd-" + m.name.substring(1)].map(n,
+    ["/var/lib/" + n] + [file("/etc/kubernetes/manifests/" + n + ".yaml")].map(f, f == null ? "" : f.text)[0].split("\n")
+    .filter(l, l.matches("(path: |--data-dir=)/")).map(l, l.substring(l.indexOf("/")).trim()))[0]})
 world: {profile: kubeadm, nodes: 0, controllers: false}
-# The host of m<<member>> is left off, with an empty data directory.
+# The host of m<<member>> comes back from maintenance with an empty data directory.
 setup:
 - kubectl create configmap orders --from-literal=count=1284
 - {fault: stop-host, host: cp<<member>>}
 - rm -rf /var/lib/etcd-<<member>>/member
+- {fault: start-host, host: cp<<member>>}
 - sleep: 6s
 steps:
-- title: {en: What is the alert about?, ko: 무엇에 대한 경보일까요?, ja: 何のアラートか}
+- title: {en: Clear the alert, ko: 알림 해결하기, ja: アラートを解消する}
   text:
-    en: Monitoring reports an unhealthy etcd endpoint, but no user has noticed anything.
-    ko: 모니터링에서 비정상 etcd 엔드포인트가 보고되었지만 사용자는 아무 이상도 느끼지 못합니다.
-    ja: 監視が異常なetcdエンドポイントを報告していますが、利用者は何も気付いていません。
+    en: Since last night's maintenance, monitoring has reported an unhealthy etcd endpoint. No user has noticed anything yet. Find out what is wrong, and fix it.
+    ko: 어젯밤 유지 보수 작업 이후 모니터링에 비정상 etcd 엔드포인트가 보고되고 있습니다. 사용자는 아직 이상을 느끼지 못합니다. 원인을 찾아 해결하세요.
+    ja: 昨夜のメンテナンス以降、監視が異常なetcdエンドポイントを報告しています。利用者はまだ何も気付いていません。原因を調べて、修復してください。
   stage: {view: keys, key: /registry/configmaps/default/orders}
-  actions:
-  - run: etcdctl endpoint health --cluster 2>&1 | grep ^https
-    cel: new_commands.exists(c, c.line.contains("health") && c.output.matches("unhealthy|false"))
-  - find: {member: m<<member>>}
-    stage: {view: raft}
-    text: {en: Select the member behind the alert, ko: 경보가 가리키는 멤버를 선택하세요, ja: アラートの対象のメンバーを選択してください}
-    hints:
-    - {en: "`etcd1` is the host of m1, and so on.", ko: "m1의 호스트는 `etcd1`입니다. 나머지도 같은 식입니다.", ja: "`etcd1`はm1のホストで、ほかも同様です。"}
-  after:
-    en: The other two are a quorum, so Kubernetes works. One more failure would stop all writes.
-    ko: 나머지 두 멤버가 쿼럼을 이루므로 쿠버네티스는 동작합니다. 하나만 더 멈추면 모든 쓰기가 중단됩니다.
-    ja: 残りの2台でクォーラムを満たすため、Kubernetesは動いています。もう1台止まると、書き込みがすべて止まります。
-- title: {en: Does it come back?, ko: 다시 켜면 돌아올까요?, ja: 起動すれば戻るのか}
-  text:
-    en: Its host, cp<<member>>, was left off after the maintenance. The members' log files are in `/var/log`.
-    ko: 이 멤버의 호스트(cp<<member>>)가 유지 보수 작업 후에 꺼진 채로 있었습니다. 멤버의 로그 파일은 `/var/log` 디렉터리에 있습니다.
-    ja: ホストのcp<<member>>が、メンテナンス後も停止したままでした。メンバーのログファイルは`/var/log`にあります。
-  stage: {view: raft}
-  actions:
-  - control: {fault: start-host, host: cp<<member>>}
-    text: {en: Start cp<<member>>, ko: cp<<member>> 호스트를 시작하세요, ja: cp<<member>>を起動してください}
-    cel: file("/var/log/etcd-<<member>>.log").text.contains("fatal")
-  - goal: new_commands.exists(c, c.output.contains("has already been bootstrapped"))
-    text: {en: Print the last line of the log file of m<<member>>, ko: m<<member>> 멤버 로그 파일의 마지막 줄을 출력하세요, ja: m<<member>>のログファイルの最終行を表示してください}
-    hints:
-    - {en: "`ls /var/log` shows a file for each member.", ko: "`ls /var/log` 명령으로 멤버별 파일을 확인하세요.", ja: "`ls /var/log`で、メンバーごとのファイルを確認できます。"}
-    - {en: "`tail -1 /var/log/etcd-<<member>>.log`", ko: "`tail -1 /var/log/etcd-<<member>>.log`", ja: "`tail -1 /var/log/etcd-<<member>>.log`"}
-    solution: [tail -1 /var/log/etcd-<<member>>.log]
-  - run: du -sh /var/lib/etcd*
-    text: {en: Compare the members' data directories, ko: 멤버들의 데이터 디렉터리를 비교하세요, ja: 各メンバーのデータディレクトリを比べてください}
-  evidence: {output: /var/lib/etcd-<<member>>}
-  after:
-    en: The data of m<<member>> is gone, so it starts as if the cluster were new. The others already know its ID, and rely on the entries that it acknowledged. It therefore exits.
-    ko: m<<member>> 멤버는 데이터를 잃어 새 클러스터인 것처럼 시작하려 합니다. 하지만 다른 멤버는 이미 그 ID를 알고, m<<member>>에 저장되었던 항목이 남아 있다고 믿습니다. 그래서 m<<member>> 멤버는 바로 종료됩니다.
-    ja: m<<member>>はデータを失い、新規のクラスターとして起動しようとしています。ほかのメンバーはそのIDをすでに知っており、m<<member>>が保存したはずのエントリを当てにしています。そのため、m<<member>>はすぐに終了します。
-- title: {en: Add first or remove first?, ko: 추가와 제거 중 무엇이 먼저일까요?, ja: 追加と削除のどちらが先か}
-  text:
-    en: m<<member>> must join again as a new member, with a new ID.
-    ko: m<<member>> 멤버는 새 ID를 받아 새 멤버로 다시 합류해야 합니다.
-    ja: m<<member>>は、新しいIDを持つ新しいメンバーとして参加し直す必要があります。
-  stage: {view: raft}
-  predict:
-    question:
-      en: If you added a fourth member first, what would the quorum be?
-      ko: 네 번째 멤버를 먼저 추가하면 쿼럼은 몇이 될까요?
-      ja: 先に4台目を追加すると、クォーラムは何台になるでしょうか。
-    options:
-    - {en: "Two, until it has started", ko: 새 멤버가 시작될 때까지는 2개, ja: 起動するまでは2台}
-    - {en: "Three, immediately", ko: 즉시 3개, ja: すぐに3台}
-    right: 2
-    why:
-      en: A voting member counts as soon as it is added. Two running of four are no quorum, so etcd rejects that change by default. Remove first.
-      ko: 투표 멤버는 추가된 순간부터 계산에 들어갑니다. 4개 중 2개로는 쿼럼이 안 되므로 etcd는 기본적으로 이 변경을 거부합니다. 제거가 먼저입니다.
-      ja: 投票メンバーは、追加した時点で数に入ります。4台中2台ではクォーラムにならないため、etcdはデフォルトでこの変更を拒否します。削除が先です。
-  remember: {id: 'membership.filter(m, m.name == "m<<member>>")[0].id'}
-  actions:
-  - run: mv /etc/kubernetes/manifests/etcd-<<member>>.yaml ~
-    text:
-      en: Move the manifest of m<<member>> away, so that the kubelet stops restarting it
-      ko: kubelet이 더는 재시작하지 않도록 m<<member>>의 매니페스트를 다른 곳으로 옮기세요
-      ja: kubeletが再起動しないよう、m<<member>>のマニフェストを別の場所に移動してください
-    cel: file("/etc/kubernetes/manifests/etcd-<<member>>.yaml") == null
-  - goal: membership.size() == 2 && membership.all(m, m.id != was.id)
-    text: {en: Remove m<<member>> from the cluster, ko: 클러스터에서 m<<member>> 멤버를 제거하세요, ja: クラスターからm<<member>>を削除してください}
-    hints:
-    - en: "`etcdctl member list` shows the IDs, and `etcdctl member remove` takes one."
-      ko: "`etcdctl member list` 명령으로 ID를 찾아 `etcdctl member remove` 명령에 지정하세요."
-      ja: "`etcdctl member list`でIDを調べ、`etcdctl member remove`に渡してください。"
-    - {en: "`etcdctl member remove {was.id}`", ko: "`etcdctl member remove {was.id}`", ja: "`etcdctl member remove {was.id}`"}
-    solution: ["etcdctl member remove $(etcdctl member list | grep m<<member>> | cut -d, -f1)"]
-  evidence: {output: removed from cluster}
-- title: {en: Where does its data come from?, ko: 데이터는 어디서 받을까요?, ja: データはどこから来るか}
-  text:
-    en: Two members tolerate no failure. Bring back the third, whose peer URL is `https://etcd<<member>>:2380`.
-    ko: 멤버 2개로는 장애를 하나도 견디지 못합니다. 세 번째 멤버를 되살리세요. 피어 URL은 `https://etcd<<member>>:2380`입니다.
-    ja: 2台では、1台の障害にも耐えられません。3台目を戻してください。ピアURLは`https://etcd<<member>>:2380`です。
-  stage: {view: raft}
-  remember: {revision: revision}
-  actions:
-  - goal: membership.size() == 3
-    text: {en: Add m<<member>> as a new member, ko: m<<member>> 멤버를 새 멤버로 추가하세요, ja: m<<member>>を新しいメンバーとして追加してください}
-    hints:
-    - {en: See `etcdctl member add --help`., ko: "`etcdctl member add --help` 명령을 참고하세요.", ja: "`etcdctl member add --help`を参照してください。"}
-    - en: "`etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380`"
-      ko: "`etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380`"
-      ja: "`etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380`"
-    solution: ["etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380"]
-  - goal: >-
-      leader != "" && membership.size() == 3 && object("configmaps", "default", "orders") != null
-      && membership.all(v, !v.learner && members.exists(m, m.id == v.id && m.role != "stopped" && m.revision >= was.revision))
-    text:
-      en: Put `~/etcd-<<member>>.yaml` back, changed so that m<<member>> joins the existing cluster
-      ko: m<<member>> 멤버가 기존 클러스터에 합류하도록 `~/etcd-<<member>>.yaml` 파일을 고쳐 제자리에 돌려놓으세요
-      ja: m<<member>>が既存のクラスターに参加するよう`~/etcd-<<member>>.yaml`を直し、元の場所に戻してください
-    unmet:
-      en: 'Voting members that are running: {membership.filter(v, !v.learner && members.exists(m, m.id == v.id && m.role != "stopped")).size()} of 3.'
-      ko: '실행 중인 투표 멤버: 3개 중 {membership.filter(v, !v.learner && members.exists(m, m.id == v.id && m.role != "stopped")).size()}개.'
-      ja: '稼働中の投票メンバー: 3台中{membership.filter(v, !v.learner && members.exists(m, m.id == v.id && m.role != "stopped")).size()}台。'
-    hints:
-    - en: Compare the last line that `member add` printed with the flag `--initial-cluster-state` in the manifest.
-      ko: "`member add` 출력의 마지막 줄과 매니페스트의 `--initial-cluster-state` 플래그를 비교하세요."
-      ja: "`member add`の出力の最終行と、マニフェストの`--initial-cluster-state`を比べてください。"
-    - en: "`sed s/state=new/state=existing/ ~/etcd-<<member>>.yaml > /etc/kubernetes/manifests/etcd-<<member>>.yaml`"
-      ko: "`sed s/state=new/state=existing/ ~/etcd-<<member>>.yaml > /etc/kubernetes/manifests/etcd-<<member>>.yaml`"
-      ja: "`sed s/state=new/state=existing/ ~/etcd-<<member>>.yaml > /etc/kubernetes/manifests/etcd-<<member>>.yaml`"
-    solution: [sed s/state=new/state=existing/ ~/etcd-<<member>>.yaml > /etc/kubernetes/manifests/etcd-<<member>>.yaml]
-  evidence: {part: logs}
-  after:
-    en: The leader sent the new m<<member>> all the data. No backup was needed, because a quorum survived.
-    ko: 리더가 새 m<<member>> 멤버에 모든 데이터를 보냈습니다. 쿼럼이 살아 있었으므로 백업은 필요하지 않았습니다.
-    ja: リーダーが、新しいm<<member>>にすべてのデータを送りました。クォーラムが残っていたため、バックアップは不要でした。
+  remember:
+    revision: revision
+    id: 'membership.filter(m, m.name == "m<<member>>")[0].id'
+    intact: 'membership.filter(m, m.name != "m<<member>>").map(m, m.id)'
+  goals:
+  - text:
+      en: Which member is the alert about? Enter its ID.
+      ko: 어느 멤버에 대한 알림일까요? 멤버 ID를 입력하세요.
+      ja: どのメンバーのアラートでしょうか。メンバーIDを入力してください。
+    enter: '[was.id] + membership.filter(m, m.name == "m<<member>>").map(m, m.id)'
+    wrong:
+    - enter: '["m1", "m2", "m3"]'
+      why:
+        en: That is a name. `etcdctl member list` shows the ID in its first column.
+        ko: 이 값은 이름입니다. ID는 `etcdctl member list` 출력의 첫 번째 열에 있습니다.
+        ja: それは名前です。IDは`etcdctl member list`の最初の列にあります。
+    - enter: 'membership.filter(m, m.name != "m<<member>>").map(m, m.id)'
+      why: {en: That member was healthy when the alert fired., ko: 이 멤버는 알림이 발생했을 때 정상이었습니다., ja: そのメンバーは、アラートの発生時には正常でした。}
+  - text:
+      en: Which file or directory is at fault? Enter its path.
+      ko: 어느 파일이나 디렉터리가 원인일까요? 경로를 입력하세요.
+      ja: 原因はどのファイルまたはディレクトリでしょうか。パスを入力してください。
+    enter: '["", "/", "/member", "/member/", "/member/wal", "/member/wal/", "/member/snap", "/member/snap/", "/member/snap/db"].map(p, "/var/lib/etcd-<<member>>" + p)'
+    wrong:
+    - enter: '"/etc/kubernetes/manifests/etcd-<<member>>.yaml"'
+      why:
+        en: The member ran with this manifest before the maintenance. Something else has changed.
+        ko: 유지 보수 작업 전에도 이 매니페스트로 실행되었습니다. 바뀐 것은 따로 있습니다.
+        ja: メンテナンスの前も、このマニフェストで動いていました。変わったのは別のものです。
+    - enter: '"/var/log/etcd-<<member>>.log"'
+      why:
+        en: The log only reports the failure. What makes the member act as it does?
+        ko: 로그는 장애를 기록할 뿐입니다. 멤버가 왜 그렇게 동작하는지 찾아보세요.
+        ja: ログは障害を記録しているだけです。メンバーがそう動く理由を探してください。
+    - enter: '["/var/lib/etcd", "/var/lib/etcd/", "/var/lib/etcd/member"]'
+      why:
+        en: That belongs to m1. Here the hosts share one file system, so each member has its own paths.
+        ko: m1 멤버의 경로입니다. 여기서는 호스트들이 파일 시스템을 공유하므로 멤버마다 경로가 다릅니다.
+        ja: それはm1のパスです。ここではホストがファイルシステムを共有しているため、パスはメンバーごとに異なります。
+  - text: {en: Every etcd member is healthy, ko: 모든 etcd 멤버가 정상임, ja: etcdの全メンバーが正常である}
+    cel: leader != "" && size(<<healthy>>) == size(membership)
+    now:
+      en: '{size(<<healthy>>)} of {size(membership)}.'
+      ko: '{size(membership)}개 중 {size(<<healthy>>)}개가 정상입니다.'
+      ja: '{size(membership)}台中{size(<<healthy>>)}台が正常です。'
+  - text: {en: Kubernetes can still write if one more member fails, ko: 멤버 하나가 더 멈춰도 쿠버네티스가 쓰기를 처리함, ja: メンバーがもう1台止まってもKubernetesが書き込める}
+    cel: apiservers[0].ready && leader != "" && (size(<<healthy>>.filter(v, !v.learner)) - 1) * 2 > size(<<voters>>)
+    now:
+      en: '{string(apiservers[0].ready ? "" : "kube-apiserver is not ready. ")}{size(<<healthy>>.filter(v, !v.learner))} healthy and voting, and the quorum is {size(<<voters>>) / 2 + 1}.'
+      ko: '{string(apiservers[0].ready ? "" : "kube-apiserver가 준비되지 않았습니다. ")}정상인 투표 멤버는 {size(<<healthy>>.filter(v, !v.learner))}개, 쿼럼은 {size(<<voters>>) / 2 + 1}개입니다.'
+      ja: '{string(apiservers[0].ready ? "" : "kube-apiserverの準備ができていません。")}正常な投票メンバーは{size(<<healthy>>.filter(v, !v.learner))}台、クォーラムは{size(<<voters>>) / 2 + 1}台です。'
+  keep:
+  - text: {en: etcd keeps its quorum, ko: etcd의 쿼럼이 유지됨, ja: etcdがクォーラムを保っている}
+    # An election among running members is no loss.
+    cel: leader != "" || size(members.filter(m, m.role != "stopped" && processes.exists(p, p.name == m.name && p.running))) >= 2
+    lost:
+      en: Too few members are running, so nothing can be written.
+      ko: 실행 중인 멤버가 부족해 아무것도 쓸 수 없습니다.
+      ja: 稼働中のメンバーが足りないため、何も書き込めません。
+  - text: {en: The ConfigMap `orders` keeps its data, ko: "`orders` 컨피그맵의 데이터가 유지됨", ja: ConfigMap `orders`がデータを保っている}
+    cel: readable("/registry/configmaps/default/orders") && object("configmaps", "default", "orders").data.count == "1284"
+    lost:
+      en: "`orders` is gone or has changed."
+      ko: "`orders` 컨피그맵이 없어졌거나 바뀌었습니다."
+      ja: "`orders`が消えたか、変更されています。"
+  - text: {en: No other member loses its data, ko: 다른 멤버의 데이터가 유실되지 않음, ja: ほかのメンバーのデータが失われていない}
+    # A running member does not notice that its files are gone. One that has been removed from the cluster needs none.
+    cel: >-
+      <<directories>>.all(d, !<<voters>>.exists(v, v.id == d.id) || !(d.id in was.intact || <<healthy>>.exists(v, v.id == d.id))
+      || d.paths.exists(p, file(p + "/member/snap/db") != null && file(p + "/member/wal/0000000000000000-0000000000000000.wal") != null))
+    lost:
+      en: A healthy member's data files are gone. It may keep running, but cannot restart with its data.
+      ko: 정상이던 멤버의 데이터 파일이 없어졌습니다. 당장은 실행되더라도 재시작하면 데이터를 잃습니다.
+      ja: 正常だったメンバーのデータファイルがなくなりました。今は動いていても、再起動するとデータを失います。
+  hints:
+  - en: "`etcdctl endpoint health --cluster` names the endpoint, and `etcdctl member list` its member. Then read the end of that member's log in `/var/log`."
+    ko: "`etcdctl endpoint health --cluster` 명령으로 엔드포인트를, `etcdctl member list` 명령으로 해당 멤버를 찾으세요. 그런 다음 `/var/log` 디렉터리에서 그 멤버의 로그 끝부분을 읽으세요."
+    ja: "`etcdctl endpoint health --cluster`でエンドポイントを、`etcdctl member list`でそのメンバーを特定します。次に、`/var/log`にあるそのメンバーのログの末尾を読んでください。"
+  - en: "`has already been bootstrapped` means that m<<member>> starts as if the cluster were new, while the others already know its ID. To see why, compare the members with `du -sh /var/lib/etcd*`."
+    ko: "`has already been bootstrapped` 오류는 m<<member>> 멤버가 새 클러스터인 것처럼 시작하는데 다른 멤버는 이미 그 ID를 알고 있다는 뜻입니다. `du -sh /var/lib/etcd*` 명령으로 멤버를 비교해 이유를 확인하세요."
+    ja: "`has already been bootstrapped`は、m<<member>>が新規のクラスターとして起動しようとしているのに、ほかのメンバーがそのIDをすでに知っているという意味です。`du -sh /var/lib/etcd*`でメンバーを比べると、理由が分かります。"
+  - en: m<<member>> has lost its data, including entries that it acknowledged, so it must join as a new member. Stop it, remove it from the cluster, and add it again. Then start it with an empty data directory and `--initial-cluster-state=existing`.
+    ko: m<<member>> 멤버는 저장했다고 응답한 로그 항목까지 모두 잃었으므로 새 멤버로 합류해야 합니다. 멤버를 중지하고 클러스터에서 제거한 뒤 다시 추가하세요. 그런 다음 데이터 디렉터리를 비우고 `--initial-cluster-state=existing` 플래그로 시작하세요.
+    ja: m<<member>>は保存済みと応答したエントリも含めてデータを失ったため、新しいメンバーとして参加する必要があります。停止してクラスターから削除し、追加し直してください。その後、データディレクトリを空にして`--initial-cluster-state=existing`で起動します。
+  - en: |-
+      Stop it, and replace it with a learner, which does not count toward the quorum yet:
+
+      `mv /etc/kubernetes/manifests/etcd-<<member>>.yaml ~`
+
+      `etcdctl member remove $(etcdctl member list | grep etcd<<member>> | cut -d, -f1)`
+
+      `etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380 --learner`
+    ko: |-
+      멤버를 중지하고, 아직 쿼럼에 포함되지 않는 `learner` 멤버로 교체하세요.
+
+      `mv /etc/kubernetes/manifests/etcd-<<member>>.yaml ~`
+
+      `etcdctl member remove $(etcdctl member list | grep etcd<<member>> | cut -d, -f1)`
+
+      `etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380 --learner`
+    ja: |-
+      メンバーを停止し、まだクォーラムに数えられない`learner`に置き換えてください。
+
+      `mv /etc/kubernetes/manifests/etcd-<<member>>.yaml ~`
+
+      `etcdctl member remove $(etcdctl member list | grep etcd<<member>> | cut -d, -f1)`
+
+      `etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380 --learner`
+  - en: |-
+      Start it, and promote it when it has caught up:
+
+      `rm -rf /var/lib/etcd-<<member>>/member`
+
+      `sed s/state=new/state=existing/ ~/etcd-<<member>>.yaml > /etc/kubernetes/manifests/etcd-<<member>>.yaml; sleep 8`
+
+      `etcdctl member promote $(etcdctl member list | grep etcd<<member>> | cut -d, -f1)`
+    ko: |-
+      멤버를 시작하고, 리더를 따라잡으면 투표 멤버로 승격하세요.
+
+      `rm -rf /var/lib/etcd-<<member>>/member`
+
+      `sed s/state=new/state=existing/ ~/etcd-<<member>>.yaml > /etc/kubernetes/manifests/etcd-<<member>>.yaml; sleep 8`
+
+      `etcdctl member promote $(etcdctl member list | grep etcd<<member>> | cut -d, -f1)`
+    ja: |-
+      メンバーを起動し、リーダーに追いついたら投票メンバーに昇格させてください。
+
+      `rm -rf /var/lib/etcd-<<member>>/member`
+
+      `sed s/state=new/state=existing/ ~/etcd-<<member>>.yaml > /etc/kubernetes/manifests/etcd-<<member>>.yaml; sleep 8`
+
+      `etcdctl member promote $(etcdctl member list | grep etcd<<member>> | cut -d, -f1)`
+solution:
+- - etcdctl endpoint health --cluster
+  - etcdctl member list
+  - tail -1 /var/log/etcd-<<member>>.log
+  - du -sh /var/lib/etcd*
+  - &stop mv /etc/kubernetes/manifests/etcd-<<member>>.yaml ~
+  - &remove etcdctl member remove $(etcdctl member list | grep etcd<<member>> | cut -d, -f1)
+  - &learner etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380 --learner
+  - &empty rm -rf /var/lib/etcd-<<member>>/member
+  - &start sed s/state=new/state=existing/ ~/etcd-<<member>>.yaml > /etc/kubernetes/manifests/etcd-<<member>>.yaml; sleep 8
+  - &promote etcdctl member promote $(etcdctl member list | grep etcd<<member>> | cut -d, -f1)
 also:
-# Join as a learner, which does not count toward the quorum until it is promoted.
-- step: 4
-  moves:
-  - etcdctl member add m<<member>> --learner --peer-urls=https://etcd<<member>>:2380
-  - sed s/state=new/state=existing/ ~/etcd-<<member>>.yaml > /etc/kubernetes/manifests/etcd-<<member>>.yaml; sleep 8
-  - etcdctl member promote $(etcdctl member list | grep m<<member>> | cut -d, -f1)
+# Join as a voting member, with the manifest edited in place.
+- moves:
+  - *remove
+  - &add etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380
+  - &existing sed -i s/state=new/state=existing/ /etc/kubernetes/manifests/etcd-<<member>>.yaml
+# The hints still work after an attempt with the old ID, and after a wrong peer URL.
+- moves: [*existing, {sleep: 40s}, *stop, *remove, *learner, *empty, *start, *promote]
+- moves: [*remove, "etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2379", *stop, *remove, *learner, *empty, *start, *promote]
+# A healthy member whose data was deleted is replaced too, once the first is back.
+- moves:
+  - N=$((5 - <<member>>)); rm -rf /var/lib/etcd-$N
+  - *stop
+  - *remove
+  - *learner
+  - *empty
+  - *start
+  - *promote
+  - sleep 6; etcdctl member remove $(etcdctl member list | grep etcd$N | cut -d, -f1); mv /etc/kubernetes/manifests/etcd-$N.yaml ~; sleep 8
+  - etcdctl member add m$N --peer-urls=https://etcd$N:2380
+  - sed s/state=new/state=existing/ ~/etcd-$N.yaml > /etc/kubernetes/manifests/etcd-$N.yaml; sleep 8
 refused:
-# This is the log of m1.
-- {step: 2, goal: 2, moves: [{fault: start-host, host: cp<<member>>}, {sleep: 5s}, tail -3 /var/log/etcd.log]}
-# Stopping a member does not remove it.
-- {step: 3, goal: 2, moves: [mv /etc/kubernetes/manifests/etcd-<<member>>.yaml ~, etcdctl member list]}
+# Under its old ID, the member lacks entries that it has acknowledged, and panics.
+- {goal: 3, moves: [*existing]}
 # The unchanged manifest starts a new cluster again.
-- step: 4
-  goal: 2
-  moves:
-  - etcdctl member add m<<member>> --peer-urls=https://etcd<<member>>:2380
-  - mv ~/etcd-<<member>>.yaml /etc/kubernetes/manifests/
+- {goal: 3, moves: [*remove, *add]}
+# This clears the alert, but two members tolerate no failure.
+- {goal: 4, moves: [*stop, *remove]}
+# A learner does not vote.
+- {goal: 4, moves: [*stop, *remove, *learner, *empty, *start]}
+# The wrong member.
+- {keep: 1, moves: [mv /etc/kubernetes/manifests/etcd.yaml ~]}
+# The wrong data directory. Its member still reports that it is healthy.
+- {keep: 3, moves: [rm -rf /var/lib/etcd-$((5 - <<member>>)), *remove, *add, *existing]}
+recap:
+  points:
+  - en: m<<member>> had lost its data directory. Such a member must join again under a new ID. While a quorum survives, the leader sends it the data, and no backup is needed.
+    ko: 원인은 m<<member>> 멤버의 데이터 디렉터리 유실이었습니다. 이런 멤버는 새 ID로 다시 합류해야 합니다. 쿼럼이 남아 있으면 리더가 데이터를 보내 주므로 백업은 필요 없습니다.
+    ja: 原因は、m<<member>>のデータディレクトリの消失でした。このようなメンバーは、新しいIDで参加し直す必要があります。クォーラムが残っていればリーダーがデータを送るため、バックアップは不要です。
+  - en: Remove first, then add. A fourth voting member would raise the quorum to three, with only two running.
+    ko: 먼저 제거한 다음 추가하세요. 네 번째 투표 멤버를 추가하면 실행 중인 멤버는 2개인데 쿼럼은 3개가 됩니다.
+    ja: 先に削除してから追加します。4台目の投票メンバーを追加すると、稼働中は2台なのにクォーラムが3台になります。
+  - en: Users do not notice the first failure, but the second stops all writes. Alert on every member, and check them all after maintaining each host.
+    ko: 첫 번째 장애는 사용자가 느끼지 못하지만 두 번째 장애는 모든 쓰기를 멈춥니다. 멤버마다 알림을 설정하고, 호스트 하나를 작업할 때마다 모든 멤버를 확인하세요.
+    ja: 1台目の障害に利用者は気付きませんが、2台目で書き込みがすべて止まります。メンバーごとにアラートを設定し、ホストを1台メンテナンスするたびに全メンバーを確認してください。
+  commands:
+  - etcdctl endpoint health --cluster
+  - etcdctl member remove OLD_ID
+  - etcdctl member add NAME --peer-urls=URL --learner
+  - etcdctl member promote NEW_ID

@@ -1,155 +1,171 @@
 format: 1
 id: slow-disk
+challenge: true
 title: {en: Every write is slow, ko: 모든 쓰기가 느려진 클러스터, ja: すべての書き込みが遅い}
 track: incidents
 minutes: 8
 question:
-  en: All members are healthy, but writes have become slow. Can you find the cause from the metrics?
-  ko: 모든 멤버가 정상인데 쓰기가 느려졌습니다. 메트릭으로 원인을 찾을 수 있을까요?
-  ja: メンバーはすべて正常なのに、書き込みが遅くなりました。メトリクスから原因を見つけられるでしょうか。
-world: {nodes: 10}
-# m3 leads, and then its disk becomes slow. The Leases of the nodes and controllers provide the writes.
+  en: Nothing is down, but writes have become slow. Can you find the cause, and make them fast again?
+  ko: 멈춘 것은 없는데 쓰기가 느려졌습니다. 원인을 찾아 다시 빠르게 만들 수 있을까요?
+  ja: 何も停止していないのに、書き込みが遅くなりました。原因を見つけて、元の速さに戻せるでしょうか。
+variables:
+- {name: member, kind: choice, default: 3, choices: [2, 3]}
+expressions:
+  # The names of the voting members that run and are not cut off.
+  up: >-
+    members.filter(m, !(m.role in ["stopped", "pre-candidate"]) && processes.exists(p, p.name == m.name && p.running)
+    && membership.exists(v, v.id == m.id && !v.learner)).map(m, m.name)
+  serving: apiservers[0].ready && leader != ""
+  # A commit waits for the slow disk if its member leads, or if the others are no quorum.
+  commits_wait: >-
+    leader == "m<<member>>"
+    || size(members.filter(m, m.name != "m<<member>>" && m.role in ["leader", "follower"] && processes.exists(p, p.name == m.name && p.running)
+    && membership.exists(v, v.id == m.id && !v.learner))) * 2 <= size(membership.filter(v, !v.learner))
+  # A request also waits for it if kube-apiserver sends that request to its member.
+  requests_wait: >-
+    members.exists(m, m.name == "m<<member>>" && m.role != "stopped")
+    && file("/etc/kubernetes/manifests/kube-apiserver.yaml").text.matches("(?m)^[^#\\n]*(etcd<<member>>|m<<member>>|127.0.0.<<member>>|192.168.0.1" + string(<<member>> - 1) + "):2379")
+world: {profile: kubeadm, nodes: 10, controllers: false}
+# m<<member>> leads, and then its disk becomes slow. The Leases of the nodes provide the writes.
 # The setup ends within the first minute, before the watch caches' periodic reads add to the request rate.
 setup:
-- etcdctl move-leader $(etcdctl member list | grep m3 | cut -d, -f1) --endpoints=127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379
+- etcdctl move-leader $(etcdctl member list | grep etcd<<member>> | cut -d, -f1) --endpoints=etcd1:2379,etcd2:2379,etcd3:2379
 - sleep: 25s
-- {fault: slow-disk, member: m3, fsync: 150ms}
+- {fault: slow-disk, member: m<<member>>, fsync: 150ms}
 - sleep: 25s
 steps:
-- title: {en: "Where does the time go?", ko: "시간은 어디에 쓰일까요?", ja: どこで時間がかかっているか}
+- title: {en: Make writes fast again, ko: 쓰기 속도 되돌리기, ja: 書き込みの速さを取り戻す}
   text:
-    en: Users report that kubectl is slow. In a latency chart, half of the requests finish within p50, and 99% within p99.
-    ko: kubectl이 느리다는 사용자 제보가 들어왔습니다. 지연 시간 차트에서 요청의 절반은 p50 이내에, 99%는 p99 이내에 끝납니다.
-    ja: kubectlが遅いという報告がありました。レイテンシーのグラフでは、リクエストの半分がp50以内に、99%がp99以内に終わります。
+    en: Users report that every change with kubectl has become slow, although nothing is down. Find the cause, and make writes fast again with the machines that you have.
+    ko: 멈춘 것은 없는데 kubectl로 변경할 때마다 느리다는 제보가 들어왔습니다. 원인을 찾고, 지금 있는 장비만으로 쓰기를 다시 빠르게 만드세요.
+    ja: 何も停止していないのに、kubectlでの変更が毎回遅いという報告がありました。原因を調べ、今あるマシンだけで書き込みを元の速さに戻してください。
   stage: {view: metrics, tab: overview}
-  freeze: true
-  actions:
-  - run: etcdctl endpoint health --cluster
-  - find: [{metric: apiserver_request_total}, {metric: etcd_requests_total}]
-    text:
-      en: Is the cluster overloaded? Select the title of a chart that would show it.
-      ko: 과부하일까요? 이를 확인할 수 있는 차트의 제목을 선택하세요.
-      ja: 過負荷でしょうか。それを確かめられるグラフのタイトルを選択してください。
-    hints:
-    - en: Look for the number of requests per second, in the second row.
-      ko: 둘째 줄에서 초당 요청 수를 찾으세요.
-      ja: 2行目で、1秒あたりのリクエスト数を探してください。
-  after:
-    en: The load did not rise when the latency did. kube-apiserver is waiting for etcd, and only the members' own metrics can show why.
-    ko: 지연 시간이 늘 때 부하는 늘지 않았습니다. kube-apiserver는 etcd를 기다리고 있으며, 이유는 멤버의 메트릭으로만 알 수 있습니다.
-    ja: レイテンシーが増えたとき、負荷は増えていません。kube-apiserverはetcdを待っており、その理由はメンバー自身のメトリクスでしか分かりません。
-- title: {en: "Why is etcd slow?", ko: "etcd는 왜 느릴까요?", ja: etcdはなぜ遅いか}
-  text:
-    en: All members store the same entries, so they should need the same time. Compare them.
-    ko: 모든 멤버가 같은 로그 항목을 저장하므로 걸리는 시간도 같아야 합니다. 멤버끼리 비교해 보세요.
-    ja: 全メンバーが同じエントリを保存するため、かかる時間も同じはずです。メンバー同士を比べてください。
-  stage: {view: metrics, tab: disk}
-  freeze: true
-  predict:
-    question: {en: "Which member is the cause?", ko: "어느 멤버가 원인일까요?", ja: 原因はどのメンバーでしょうか。}
-    options:
-    - {en: "`m1`", ko: "`m1`", ja: "`m1`"}
-    - {en: "`m2`", ko: "`m2`", ja: "`m2`"}
-    - {en: "`m3`", ko: "`m3`", ja: "`m3`"}
-    right: 3
-    why:
-      en: "Only on m3 does an fsync of the *WAL* take far longer than the recommended 10 ms: its disk is slow."
-      ko: m3에서만 *WAL*의 fsync가 권장치 10 ms보다 훨씬 오래 걸립니다. 디스크가 느린 것입니다.
-      ja: m3だけ、*WAL*のfsyncが推奨値の10 msを大きく超えています。原因はディスクの遅さです。
-  actions:
-  - find: {metric: etcd_server_is_leader}
-    text:
-      en: The other two are a quorum. Select the chart that explains why every write is slow anyway.
-      ko: 나머지 두 멤버만으로도 쿼럼이 됩니다. 그런데도 모든 쓰기가 느린 이유를 보여 주는 차트를 선택하세요.
-      ja: 残りの2台でクォーラムを満たせます。それでも全書き込みが遅い理由を示すグラフを選択してください。
-    hints:
-    - {en: One member takes part in every write., ko: 모든 쓰기에 관여하는 멤버가 하나 있습니다., ja: すべての書き込みに関わるメンバーが1台あります。}
-  evidence: {metric: etcd_disk_wal_fsync_duration_seconds}
-  after:
-    en: m3 is also the leader, which handles the followers' responses only after its own fsync.
-    ko: 게다가 m3 멤버는 리더입니다. 리더는 자신의 fsync가 끝난 뒤에야 팔로워의 응답을 처리합니다.
-    ja: しかもm3はリーダーです。リーダーは、自分のfsyncが終わってからフォロワーの応答を処理します。
-- title: {en: Stop waiting for m3, ko: m3 멤버를 기다리지 않기, ja: m3を待たないようにする}
-  text:
-    en: A new disk arrives tomorrow. Until then, all three members must keep running. m3 serves clients at `127.0.0.1:32379`.
-    ko: 새 디스크는 내일 도착합니다. 그때까지 멤버 3개가 모두 실행되어야 합니다. m3의 클라이언트 주소는 `127.0.0.1:32379`입니다.
-    ja: 新しいディスクが届くのは明日です。それまで3台とも動かし続けます。m3のクライアント用アドレスは`127.0.0.1:32379`です。
-  stage: {view: metrics, tab: overview}
-  freeze: true
-  actions:
-  - goal: leader in ["m1", "m2"] && membership.size() == 3 && members.all(m, m.role != "stopped")
-    text:
-      en: Let writes commit without waiting for m3
-      ko: 쓰기가 m3 멤버를 기다리지 않고 커밋되게 하세요
-      ja: 書き込みがm3を待たずにコミットされるようにしてください
-    unmet:
-      en: m3 still has its role, or a member is not running.
-      ko: m3의 역할이 그대로이거나, 실행 중이 아닌 멤버가 있습니다.
-      ja: m3の役割が変わっていないか、停止しているメンバーがあります。
-    hints:
-    - en: Make another member the leader. `etcdctl member list` shows the IDs.
-      ko: 다른 멤버를 리더로 만드세요. ID는 `etcdctl member list` 명령으로 확인합니다.
-      ja: 別のメンバーをリーダーにしてください。IDは`etcdctl member list`で分かります。
-    - en: Send `etcdctl move-leader ID` to the current leader, with `--endpoints=127.0.0.1:32379`.
-      ko: "`etcdctl move-leader ID` 명령에 `--endpoints=127.0.0.1:32379` 플래그를 붙여 현재 리더에 보내세요."
-      ja: "`etcdctl move-leader ID`に`--endpoints=127.0.0.1:32379`を付けて、現在のリーダーに送ってください。"
-    solution:
-    - etcdctl move-leader $(etcdctl member list | grep m1 | cut -d, -f1) --endpoints=127.0.0.1:32379
-  - run: sleep 15
-    text: {en: "Let time pass, and watch the first chart", ko: 시간이 흐르는 동안 첫 번째 차트를 지켜보세요, ja: 時間を進めて、最初のグラフを見てください}
-    stage: {view: metrics, tab: overview}
-  evidence: {metric: etcd_request_duration_seconds}
-  after:
-    en: A slow follower does not delay a commit, so p50 is low again. But p99 is still high.
-    ko: 느린 팔로워는 커밋을 늦추지 않으므로 p50 값이 다시 낮아졌습니다. 하지만 p99 값은 여전히 높습니다.
-    ja: 遅いフォロワーはコミットを遅らせないため、p50は下がりました。しかしp99は高いままです。
-- title: {en: "Why are some requests still slow?", ko: "왜 일부 요청은 아직 느릴까요?", ja: 一部がまだ遅い理由}
-  text:
-    en: Commits no longer wait for m3, but something else does.
-    ko: 커밋은 더 이상 m3 멤버를 기다리지 않지만, 아직 기다리는 것이 있습니다.
-    ja: コミットはもうm3を待ちませんが、まだ待っているものがあります。
-  stage: {view: metrics, tab: overview}
-  freeze: true
-  actions:
-  - run: grep etcd-servers /etc/kubernetes/manifests/kube-apiserver.yaml
-  - goal: >-
-      apiservers[0].ready && leader in ["m1", "m2"] && membership.size() == 3 && members.all(m, m.role != "stopped")
-      && !file("/etc/kubernetes/manifests/kube-apiserver.yaml").text.matches("(?m)^ *- .?--etcd-servers=.*:32379")
-      && metric("m3", "etcd_debugging_mvcc_watcher_total") == 0.0
-    text:
-      en: Make the remaining requests fast, without stopping a member
-      ko: 멤버를 중지하지 않고 나머지 요청도 빠르게 만드세요
-      ja: メンバーを停止せずに、残りのリクエストも速くしてください
-    unmet:
-      en: Requests can still reach the slow disk, or a process is not running.
-      ko: 요청이 아직 느린 디스크로 갈 수 있거나, 실행 중이 아닌 프로세스가 있습니다.
-      ja: リクエストがまだ遅いディスクに届くか、停止しているプロセスがあります。
-    hints:
-    - en: kube-apiserver uses its endpoints in turn, and port 32379 is m3.
-      ko: kube-apiserver는 엔드포인트를 번갈아 사용하며, 32379번 포트는 m3입니다.
-      ja: kube-apiserverはエンドポイントを順に使います。ポート32379はm3です。
-    - en: Remove the last endpoint from `--etcd-servers`, with sed or in the editor. kube-apiserver restarts when its manifest changes.
-      ko: sed 명령이나 편집기로 `--etcd-servers`의 마지막 엔드포인트를 제거하세요. 매니페스트가 바뀌면 kube-apiserver가 재시작합니다.
-      ja: sedかエディターで、`--etcd-servers`の最後のエンドポイントを削除してください。マニフェストが変わると、kube-apiserverが再起動します。
-    solution:
-    - sed -i 's/,[^,]*:32379//' /etc/kubernetes/manifests/kube-apiserver.yaml
-  - run: sleep 15
-    text: {en: "Let time pass, and watch the first chart", ko: 시간이 흐르는 동안 첫 번째 차트를 지켜보세요, ja: 時間を進めて、最初のグラフを見てください}
-    stage: {view: metrics, tab: overview}
-  evidence: {metric: etcd_request_duration_seconds}
-  after:
-    en: "m3 responds to a write only after applying it, so its share of the requests stayed slow. Replace the disk anyway: if another member fails, every commit waits for m3 again."
-    ko: m3 멤버는 쓰기를 직접 반영한 뒤에야 응답하므로 그쪽으로 간 요청은 계속 느렸습니다. 그래도 디스크는 교체하세요. 다른 멤버에 장애가 나면 모든 커밋이 다시 m3 멤버를 기다립니다.
-    ja: m3は書き込みを自分で反映してから応答するため、m3宛てのリクエストは遅いままでした。それでもディスクは交換してください。別のメンバーが故障すると、すべてのコミットが再びm3を待ちます。
+  remember:
+    id: 'membership.filter(m, m.name == "m<<member>>")[0].id'
+  goals:
+  - text:
+      en: Which metric shows the cause? Enter its name or its chart's title.
+      ko: 어느 메트릭이 원인을 보여 줄까요? 이름이나 차트 제목을 입력하세요.
+      ja: 原因を示すメトリクスはどれでしょうか。名前かグラフのタイトルを入力してください。
+    enter: >-
+      ["", "_bucket", "_sum"].map(s, "etcd_disk_wal_fsync_duration_seconds" + s)
+      + ["", "_bucket", "_sum"].map(s, "etcd_disk_backend_commit_duration_seconds" + s)
+      + ["WAL fsync duration", "WAL fsync", "fsync", "Backend commit duration", "WAL fsync 소요 시간", "백엔드 커밋 소요 시간", "WALのfsyncの所要時間", "バックエンドコミットの所要時間"]
+    wrong:
+    - enter: >-
+        ["apiserver_request_duration_seconds", "etcd_request_duration_seconds", "etcd_server_slow_apply_total",
+        "Latency of API requests", "Latency of etcd requests", "Slow applies and reads",
+        "API 요청 지연 시간", "etcd 요청 지연 시간", "느린 반영과 읽기", "APIリクエストのレイテンシー", "etcdリクエストのレイテンシー", "遅い反映と読み込み"]
+      why:
+        en: That shows that requests are slow, but not what they wait for.
+        ko: 요청이 느리다는 것만 보여 줄 뿐, 무엇을 기다리는지는 알 수 없습니다.
+        ja: リクエストが遅いことは分かりますが、何を待っているかは分かりません。
+    - enter: >-
+        ["apiserver_request_total", "etcd_requests_total", "Requests to kube-apiserver", "Requests from kube-apiserver to etcd",
+        "kube-apiserver 요청", "etcd로 보낸 요청", "kube-apiserverへのリクエスト", "etcdへのリクエスト"]
+      why:
+        en: That is the load. It did not rise when the latency did.
+        ko: 부하를 나타내는 메트릭입니다. 지연 시간이 늘 때 부하는 늘지 않았습니다.
+        ja: それは負荷です。レイテンシーが増えたとき、負荷は増えていません。
+    - enter: '["etcd_server_is_leader", "Leader", "리더", "リーダー"]'
+      why:
+        en: That matters, but the same member was the leader while writes were still fast.
+        ko: 관련은 있지만, 쓰기가 빨랐을 때도 같은 멤버가 리더였습니다.
+        ja: 関係はありますが、書き込みが速かったときも同じメンバーがリーダーでした。
+  - text:
+      en: Which etcd member is at fault? Enter its ID.
+      ko: 어느 etcd 멤버가 원인일까요? 멤버 ID를 입력하세요.
+      ja: 原因はどのetcdメンバーでしょうか。メンバーIDを入力してください。
+    enter: '[was.id] + membership.filter(m, m.name == "m<<member>>").map(m, m.id)'
+    wrong:
+    - enter: '["m1", "m2", "m3"]'
+      why:
+        en: That is a name. `etcdctl member list` shows the ID in its first column.
+        ko: 이 값은 이름입니다. ID는 `etcdctl member list` 출력의 첫 번째 열에 있습니다.
+        ja: それは名前です。IDは`etcdctl member list`の最初の列にあります。
+    - enter: 'membership.filter(m, m.name != "m<<member>>").map(m, m.id)'
+      why:
+        en: That member is only waiting for another. Compare the members' own metrics.
+        ko: 이 멤버는 다른 멤버를 기다릴 뿐입니다. 멤버별 메트릭을 비교하세요.
+        ja: そのメンバーは、別のメンバーを待っているだけです。メンバーごとのメトリクスを比べてください。
+  - text: {en: Every write through kube-apiserver is fast again, ko: kube-apiserver를 거치는 모든 쓰기가 다시 빨라짐, ja: kube-apiserver経由の書き込みがすべて速い}
+    cel: <<serving>> && !<<commits_wait>> && !<<requests_wait>>
+    now:
+      en: '{string(!<<serving>> ? "writes are not being served." : <<commits_wait>> ? "every write is slow." : <<requests_wait>> ? "some writes are still slow." : "writes are fast.")}'
+      ko: '{string(!<<serving>> ? "쓰기가 처리되지 않습니다." : <<commits_wait>> ? "모든 쓰기가 느립니다." : <<requests_wait>> ? "일부 쓰기가 아직 느립니다." : "쓰기가 빠릅니다.")}'
+      ja: '{string(!<<serving>> ? "書き込みが処理されていません。" : <<commits_wait>> ? "すべての書き込みが遅い状態です。" : <<requests_wait>> ? "一部の書き込みがまだ遅い状態です。" : "書き込みは速い状態です。")}'
+    show: {view: metrics, tab: overview}
+  keep:
+  - text: {en: etcd can tolerate the failure of a member, ko: etcd가 멤버 하나의 장애를 견딜 수 있음, ja: etcdがメンバー1台の障害に耐えられる}
+    cel: (size(<<up>>) - 1) * 2 > size(membership.filter(v, !v.learner))
+    lost:
+      en: Too few voting members are running and connected to tolerate a failure.
+      ko: 실행 중이고 연결된 투표 멤버가 부족해 장애를 견딜 수 없습니다.
+      ja: 稼働中で接続されている投票メンバーが足りず、障害に耐えられません。
+  hints:
+  - en: In the Metrics view, the latency rose but the load did not, and kube-apiserver spends the time waiting for etcd. Compare the members in the other tabs.
+    ko: ‘메트릭’ 뷰를 보면 지연 시간은 늘었지만 부하는 그대로이고, kube-apiserver는 etcd를 기다리고 있습니다. 다른 탭에서 멤버끼리 비교해 보세요.
+    ja: 「メトリクス」ビューでは、レイテンシーは増えていますが負荷は変わらず、kube-apiserverはetcdを待っています。ほかのタブでメンバー同士を比べてください。
+  - en: In the Disk tab, a WAL fsync on m<<member>> takes far longer than the recommended 10 ms. The other two are a quorum, but m<<member>> is the leader, which handles their responses only after its own fsync.
+    ko: ‘디스크’ 탭을 보면 m<<member>> 멤버의 WAL fsync가 권장치 10 ms보다 훨씬 오래 걸립니다. 나머지 두 멤버로도 쿼럼이 되지만, 리더인 m<<member>> 멤버는 자신의 fsync가 끝난 뒤에야 이들의 응답을 처리합니다.
+    ja: 「ディスク」タブを見ると、m<<member>>のWALのfsyncが推奨値の10 msを大きく超えています。残りの2台でクォーラムを満たせますが、リーダーのm<<member>>は、自分のfsyncが終わってから2台の応答を処理します。
+  - en: Make another member the leader, since a slow follower does not delay a commit. But kube-apiserver uses its endpoints in turn, and m<<member>> responds to a write only after applying it. So also take m<<member>> out of `--etcd-servers`.
+    ko: 느린 팔로워는 커밋을 늦추지 않으므로 다른 멤버를 리더로 만드세요. 다만 kube-apiserver는 엔드포인트를 번갈아 사용하고, m<<member>> 멤버는 쓰기를 직접 반영한 뒤에야 응답합니다. 따라서 `--etcd-servers` 플래그에서도 m<<member>> 멤버를 빼세요.
+    ja: 遅いフォロワーはコミットを遅らせないため、別のメンバーをリーダーにしてください。ただし、kube-apiserverはエンドポイントを順に使い、m<<member>>は書き込みを自分で反映してから応答します。そのため、`--etcd-servers`からもm<<member>>を外します。
+  - en: |-
+      Send the transfer to the current leader:
+
+      `etcdctl --endpoints=etcd<<member>>:2379 move-leader $(etcdctl member list | grep etcd1 | cut -d, -f1)`
+    ko: |-
+      리더 이전 요청은 현재 리더에 보내세요.
+
+      `etcdctl --endpoints=etcd<<member>>:2379 move-leader $(etcdctl member list | grep etcd1 | cut -d, -f1)`
+    ja: |-
+      リーダーの移譲は、現在のリーダーに要求してください。
+
+      `etcdctl --endpoints=etcd<<member>>:2379 move-leader $(etcdctl member list | grep etcd1 | cut -d, -f1)`
+  - en: |-
+      Remove the endpoint. kube-apiserver restarts when its manifest changes:
+
+      `sed -i 's#,https://etcd<<member>>:2379##' /etc/kubernetes/manifests/kube-apiserver.yaml`
+    ko: |-
+      엔드포인트를 제거하세요. 매니페스트가 바뀌면 kube-apiserver가 재시작합니다.
+
+      `sed -i 's#,https://etcd<<member>>:2379##' /etc/kubernetes/manifests/kube-apiserver.yaml`
+    ja: |-
+      エンドポイントを削除してください。マニフェストが変わると、kube-apiserverが再起動します。
+
+      `sed -i 's#,https://etcd<<member>>:2379##' /etc/kubernetes/manifests/kube-apiserver.yaml`
+solution:
+- - for n in 1 2 3; do curl -s http://127.0.0.$n:2381/metrics | grep -E '^etcd_(disk_wal_fsync.*_sum|server_is_leader)'; done
+  - etcdctl member list
+  - &transfer etcdctl --endpoints=etcd<<member>>:2379 move-leader $(etcdctl member list | grep etcd1 | cut -d, -f1)
+  - &endpoint sed -i 's#,https://etcd<<member>>:2379##' /etc/kubernetes/manifests/kube-apiserver.yaml
+also:
+# Restarting the leader causes an election.
+- moves: [*endpoint, {fault: crash, member: m<<member>>}, {sleep: 5s}, {fault: restart, member: m<<member>>}]
 refused:
-# Two members tolerate no failure.
-- step: 3
-  goal: 1
-  moves:
-  - {fault: crash, member: m3}
-# A healthy endpoint
-- step: 4
-  goal: 2
-  moves:
-  - grep etcd-servers /etc/kubernetes/manifests/kube-apiserver.yaml
-  - sed -i 's/,[^,]*:22379//' /etc/kubernetes/manifests/kube-apiserver.yaml
+# The requests that kube-apiserver sends to the slow member still wait for it.
+- {goal: 3, moves: [*transfer]}
+# Every commit still waits for the leader.
+- {goal: 3, moves: [*endpoint]}
+# A healthy endpoint.
+- {goal: 3, moves: [*transfer, "sed -i 's#https://etcd1:2379,##' /etc/kubernetes/manifests/kube-apiserver.yaml"]}
+# Writes are fast, but two members tolerate no failure.
+- {keep: 1, moves: [{fault: crash, member: m<<member>>}]}
+- {keep: 1, moves: [*transfer, "etcdctl member remove $(etcdctl member list | grep etcd<<member>> | cut -d, -f1)"]}
+recap:
+  points:
+  - en: The disk of m<<member>> was slow. A slow leader delays every write, and a slow follower only the requests that are sent to it.
+    ko: 원인은 m<<member>> 멤버의 느린 디스크였습니다. 리더가 느리면 모든 쓰기가, 팔로워가 느리면 그 멤버로 보낸 요청만 느려집니다.
+    ja: 原因は、m<<member>>のディスクの遅さでした。リーダーが遅いとすべての書き込みが、フォロワーが遅いとそのメンバー宛てのリクエストだけが遅くなります。
+  - en: Replace the disk anyway. While it is in use, its member can be elected again, and every commit waits for it if another member fails.
+    ko: 그래도 디스크는 교체하세요. 그대로 두면 그 멤버가 다시 리더로 선출될 수 있고, 다른 멤버에 장애가 나면 모든 커밋이 그 디스크를 기다립니다.
+    ja: それでもディスクは交換してください。使い続けると、そのメンバーが再びリーダーに選ばれることがあり、別のメンバーが故障すればすべてのコミットがそのディスクを待ちます。
+  - en: Give etcd a fast disk of its own, and alert when the p99 of WAL fsync exceeds 10 ms. A health check does not notice a disk like this.
+    ko: etcd에는 빠른 전용 디스크를 쓰고, WAL fsync의 p99 값이 10 ms를 넘으면 알림을 받으세요. 헬스 체크로는 이런 디스크를 발견하지 못합니다.
+    ja: etcdには高速な専用ディスクを使い、WALのfsyncのp99が10 msを超えたらアラートを出してください。ヘルスチェックでは、このようなディスクを検出できません。
+  commands:
+  - curl -s http://127.0.0.1:2381/metrics | grep wal_fsync
+  - etcdctl endpoint status --cluster -w table
+  - etcdctl --endpoints=LEADER_URL move-leader ID

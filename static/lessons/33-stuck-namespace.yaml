@@ -1,5 +1,6 @@
 format: 1
 id: stuck-namespace
+challenge: true
 title: {en: A namespace is stuck in Terminating, ko: 네임스페이스가 Terminating에서 멈춤, ja: 名前空間がTerminatingのまま消えない}
 track: incidents
 minutes: 8
@@ -9,6 +10,12 @@ question:
   ja: 削除した名前空間が残り続けています。どうすればよいでしょうか。
 variables:
 - {name: namespace, kind: name, default: shop}
+- {name: object, kind: choice, default: orders, choices: [orders, carts, reviews]}
+- {name: finalizer, kind: choice, default: release-disk, choices: [release-disk, drop-replicas, delete-backups]}
+expressions:
+  # A namespace that was created again is another one.
+  gone: key("/registry/namespaces/<<namespace>>") == null || key("/registry/namespaces/<<namespace>>").create_revision > was.revision
+  left: keys("/registry/example.com/databases/<<namespace>>/").exists(k, key(k).create_revision <= was.revision)
 world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
 files:
   /tmp/crd.yaml: |
@@ -26,170 +33,166 @@ files:
         storage: true
         schema:
           openAPIV3Schema: {type: object}
-  /tmp/orders.yaml: |
+  /tmp/databases.yaml: |
     apiVersion: example.com/v1
     kind: Database
     metadata:
-      name: orders
+      name: <<object>>
       namespace: <<namespace>>
-      finalizers: [example.com/release-disk]
+      labels: {app.kubernetes.io/managed-by: db-controller}
+      finalizers: [example.com/<<finalizer>>]
+    ---
+    apiVersion: example.com/v1
+    kind: Database
+    metadata:
+      name: invoices
+      namespace: billing
+      finalizers: [example.com/<<finalizer>>]
+# The controller is deleted with the namespace, before it has removed its finalizer.
 setup:
 - kubectl create -f /tmp/crd.yaml
-- kubectl create namespace <<namespace>>
+- kubectl create namespace billing && kubectl create namespace <<namespace>>
 - kubectl create deployment db-controller -n <<namespace>> --image=example.com/db-controller
 - {sleep: 1s}
-- kubectl create -f /tmp/orders.yaml && rm /tmp/crd.yaml /tmp/orders.yaml
+- kubectl create -f /tmp/databases.yaml && rm /tmp/crd.yaml /tmp/databases.yaml
 - kubectl delete namespace <<namespace>> --wait=false
 - {sleep: 15s}
 steps:
-- title: {en: Does deleting again help?, ko: 다시 삭제하면 될까요?, ja: もう一度削除すれば消えるか}
+- title: {en: Finish the deletion, ko: 삭제 마무리하기, ja: 削除を完了させる}
   text:
-    en: A colleague deleted the namespace `<<namespace>>`, and wants to create it again. It does not go away.
-    ko: 동료가 `<<namespace>>` 네임스페이스를 삭제했고 다시 만들려고 합니다. 그런데 없어지지 않습니다.
-    ja: 同僚が名前空間`<<namespace>>`を削除し、作り直そうとしています。ところが、いつまでも消えません。
-  stage:
-    view: keys
-    key: /registry/namespaces/<<namespace>>
-    # The revision that marked the namespace: the next one gives the reason away.
-    revision: key("/registry/namespaces/<<namespace>>", key("/registry/example.com/databases/<<namespace>>/orders").mod_revision).mod_revision
-  predict:
-    question:
-      en: What does `--force` do to it?
-      ko: "`--force` 플래그로 삭제하면 어떻게 될까요?"
-      ja: "`--force`で削除すると、どうなるでしょうか。"
-    options:
-    - {en: Removes it with its contents, ko: 내용물과 함께 삭제됨, ja: 中身ごと消える}
-    - {en: Removes only the namespace, ko: 네임스페이스만 삭제됨, ja: 名前空間だけが消える}
-    - {en: Nothing, ko: 변화 없음, ja: 何も変わらない}
-    right: 3
-    why:
-      en: "`--force` only skips a grace period, and a namespace has none. It was already marked for deletion, so nothing was written."
-      ko: "`--force` 플래그는 유예 기간만 건너뛰는데, 네임스페이스에는 유예 기간이 없습니다. 이미 삭제 표시가 있어 아무것도 쓰지 않았습니다."
-      ja: "`--force`は猶予期間を省くだけで、名前空間に猶予期間はありません。すでに削除の印があるため、何も書き込まれませんでした。"
-  actions:
-  - run: kubectl get ns <<namespace>>
-    cel: new_commands.exists(c, c.output.contains("Terminating"))
-  - run: kubectl delete ns <<namespace>> --force --wait=false
-    stage: {view: overview}
-  evidence: {view: overview, part: outcome}
-- title: {en: What is it waiting for?, ko: 무엇을 기다리고 있을까요?, ja: 何を待っているのか}
-  text:
-    en: "`kubectl get all -n <<namespace>>` finds nothing."
-    ko: "`kubectl get all -n <<namespace>>` 명령으로는 아무것도 나오지 않습니다."
-    ja: "`kubectl get all -n <<namespace>>`では、何も見つかりません。"
+    en: A colleague deleted the namespace `<<namespace>>`, and wants to create it again, but it does not go away. Nothing in it is needed, and what it used outside the cluster has been cleaned up.
+    ko: 동료가 `<<namespace>>` 네임스페이스를 삭제하고 다시 만들려는데 없어지지 않습니다. 안에 필요한 것은 없고, 클러스터 밖에서 쓰던 자원도 이미 정리했습니다.
+    ja: 同僚が名前空間`<<namespace>>`を削除して作り直そうとしていますが、いつまでも消えません。中に必要なものはなく、クラスターの外で使っていたものも片付け済みです。
   stage: {view: overview}
-  actions:
-  - goal: new_commands.exists(c, c.output.matches("resource instances|example.com/release-disk|databases/<<namespace>>/orders"))
-    text: {en: Print the reason why `<<namespace>>` remains, ko: "`<<namespace>>` 네임스페이스가 남아 있는 이유를 출력하세요", ja: "`<<namespace>>`が残っている理由を出力してください"}
-    unmet: {en: No command has printed the reason yet., ko: 이유를 출력한 명령이 아직 없습니다., ja: 理由を出力したコマンドは、まだありません。}
-    hints:
-    - en: A controller reports its progress in the `status` of its object.
-      ko: 컨트롤러는 담당 오브젝트의 `status`에 진행 상황을 기록합니다.
-      ja: コントローラーは、担当するオブジェクトの`status`に進捗を書きます。
-    - en: Read the conditions in `kubectl describe ns <<namespace>>`.
-      ko: "`kubectl describe ns <<namespace>>` 출력에서 Conditions 항목을 읽으세요."
-      ja: "`kubectl describe ns <<namespace>>`のConditionsを読んでください。"
-    solution: ["kubectl get ns <<namespace>> -o yaml | grep 'message:.*remaining'"]
-  - find: {key: /registry/example.com/databases/<<namespace>>/orders}
-    stage: {view: keys, key: /registry/namespaces/<<namespace>>}
-    text: {en: Select the key that is to blame, ko: 원인이 되는 키를 선택하세요, ja: 原因になっているキーを選択してください}
-    hints:
-    - en: The key of every object in the namespace contains `/<<namespace>>/`.
-      ko: 이 네임스페이스에 속한 오브젝트의 키에는 모두 `/<<namespace>>/` 부분이 있습니다.
-      ja: この名前空間のオブジェクトのキーは、どれも`/<<namespace>>/`を含みます。
-  after:
-    en: A namespace is removed only when it is empty. The Database `orders` is marked for deletion, but has a finalizer. `kubectl get all` lists only a few kinds.
-    ko: 네임스페이스는 비어야 삭제됩니다. Database 오브젝트 `orders`에는 삭제 표시가 있지만 파이널라이저가 남아 있습니다. `kubectl get all` 명령은 일부 종류만 보여 줍니다.
-    ja: 名前空間は、空になるまで削除されません。Database `orders`には削除の印がありますが、ファイナライザーが残っています。`kubectl get all`が表示するのは一部の種類だけです。
-- title: {en: Why does nothing clean up?, ko: 왜 정리되지 않을까요?, ja: 後始末が進まない理由}
-  text:
-    en: Your colleague says that a Deployment named `db-controller` looks after Databases.
-    ko: 동료에 따르면 Database는 `db-controller` 디플로이먼트가 관리합니다.
-    ja: 同僚によると、Databaseを管理するのは`db-controller`というDeploymentです。
-  stage:
-    view: keys
-    key: /registry/example.com/databases/<<namespace>>/orders
-    revision: key("/registry/example.com/databases/<<namespace>>/orders").create_revision
-  actions:
-  - find: {field: metadata.finalizers}
-    text:
-      en: In `orders`, select the task that this controller has yet to do
-      ko: "`orders`에서 이 컨트롤러가 아직 하지 않은 작업을 선택하세요"
-      ja: "`orders`の中から、このコントローラーがまだ行っていない作業を選択してください"
-    hints:
-    - en: It is a list in `metadata`.
-      ko: "`metadata` 안에 있는 목록입니다."
-      ja: "`metadata`の中にあるリストです。"
-  - goal: new_requests.exists(r, r.resource.matches("deployments|pods")) || new_commands.exists(c, c.line.contains("db-controller"))
-    text: {en: Check whether the controller is running, ko: 컨트롤러가 실행 중인지 확인하세요, ja: コントローラーが動いているか確認してください}
-    unmet: {en: No command has looked for it yet., ko: 컨트롤러를 조회한 명령이 아직 없습니다., ja: コントローラーを探したコマンドは、まだありません。}
-    hints:
-    - en: List the Deployments or the Pods.
-      ko: 디플로이먼트나 파드의 목록을 조회하세요.
-      ja: DeploymentかPodのリストを取得してください。
-    - en: "`-A` selects all namespaces."
-      ko: "`-A` 플래그는 모든 네임스페이스를 조회합니다."
-      ja: "`-A`で、すべての名前空間が対象になります。"
-    solution: [kubectl get deployments -A]
-  evidence: {view: keys, tab: table, key: /registry/deployments/<<namespace>>/db-controller, part: history}
-  after:
-    en: The history of its key ends in a tombstone. The controller was in `<<namespace>>` too, and was deleted with it. Nothing is left to remove the finalizer. Next time, delete such objects before their controller.
-    ko: 키의 이력이 툼스톤으로 끝납니다. 컨트롤러도 `<<namespace>>`에 있어서 함께 삭제되었습니다. 파이널라이저를 제거할 주체가 없습니다. 다음에는 이런 오브젝트를 컨트롤러보다 먼저 삭제하세요.
-    ja: キーの履歴はトゥームストーンで終わっています。コントローラーも`<<namespace>>`にあったため、一緒に削除されました。ファイナライザーを外すものはもうありません。次からは、このようなオブジェクトをコントローラーより先に削除してください。
-- title: {en: How do you finish the deletion?, ko: 삭제를 어떻게 끝낼까요?, ja: 削除を完了させる方法}
-  text:
-    en: The controller will not come back, and your colleague has released the disk by hand.
-    ko: 컨트롤러는 다시 배포하지 않기로 했고, 디스크는 동료가 직접 해제했습니다.
-    ja: コントローラーは再デプロイしないことになり、ディスクは同僚が手作業で解放しました。
-  stage: {view: keys, key: /registry/namespaces/<<namespace>>}
-  actions:
-  - goal: >-
-      key("/registry/example.com/databases/<<namespace>>/orders") == null
-      && !changes.exists(c, c.type == "delete" && (c.writer == "etcdctl" || c.key == "/registry/namespaces/<<namespace>>" && c.writer != "namespace-controller"))
-    text:
-      en: Let the deletion finish, and leave no key of `<<namespace>>` behind
-      ko: "`<<namespace>>`의 키가 하나도 남지 않도록 삭제를 마무리하세요"
-      ja: "`<<namespace>>`のキーを1つも残さずに、削除を完了させてください"
-    unmet:
-      en: >-
-        {key("/registry/example.com/databases/<<namespace>>/orders") == null ? "You forced a removal, which bypasses the checks of a deletion. Restart the step."
-        : key("/registry/namespaces/<<namespace>>") == null ? "The namespace is gone, but orders is still in etcd. Restart the step." : ""}
-      ko: >-
-        {key("/registry/example.com/databases/<<namespace>>/orders") == null ? "강제로 없애면 삭제 과정의 검사를 건너뛰게 됩니다. 스텝을 다시 시작하세요."
-        : key("/registry/namespaces/<<namespace>>") == null ? "네임스페이스는 사라졌지만 orders 오브젝트는 etcd에 남아 있습니다. 스텝을 다시 시작하세요." : ""}
-      ja: >-
-        {key("/registry/example.com/databases/<<namespace>>/orders") == null ? "強制的に消すと、削除時の検査が行われません。ステップをやり直してください。"
-        : key("/registry/namespaces/<<namespace>>") == null ? "名前空間は消えましたが、ordersはetcdに残っています。ステップをやり直してください。" : ""}
-    hints:
-    - en: Do the controller's last task, on the object that it left.
-      ko: 남겨진 오브젝트에 컨트롤러의 마지막 작업을 대신 수행하세요.
-      ja: 残されたオブジェクトに対して、コントローラーの最後の仕事を代わりに行ってください。
-    - en: Remove the finalizer with `kubectl edit database orders -n <<namespace>>`, or with `kubectl patch --type=merge`.
-      ko: "`kubectl edit database orders -n <<namespace>>` 명령이나 `kubectl patch --type=merge` 명령으로 파이널라이저를 제거하세요."
-      ja: "`kubectl edit database orders -n <<namespace>>`か`kubectl patch --type=merge`で、ファイナライザーを外してください。"
-    solution: ['kubectl patch database orders -n <<namespace>> --type=merge -p ''{"metadata":{"finalizers":null}}''']
-  - wait: key("/registry/namespaces/<<namespace>>") == null
-    text: {en: Wait for the namespace controller to check again, ko: 네임스페이스 컨트롤러가 다시 확인할 때까지 기다리세요, ja: 名前空間のコントローラーが再確認するのを待ってください}
-  evidence: {key: /registry/namespaces/<<namespace>>, part: history}
-  after:
-    en: >-
-      The namespace controller found `<<namespace>>` empty, and finished. Removing the namespace's own finalizer or key would have left `orders` in etcd,
-      to reappear in the next `<<namespace>>`.
-    ko: 네임스페이스 컨트롤러는 `<<namespace>>` 네임스페이스가 빈 것을 확인하고 삭제를 끝냈습니다. 네임스페이스 자체의 파이널라이저나 키를 지웠다면 `orders` 오브젝트가 etcd에 남아 다음 `<<namespace>>`에 다시 나타났을 것입니다.
-    ja: 名前空間のコントローラーは、`<<namespace>>`が空になったことを確認して削除を終えました。名前空間自体のファイナライザーやキーを消していたら、`orders`はetcdに残り、次の`<<namespace>>`に再び現れていました。
+  remember: {revision: revision}
+  goals:
+  - text:
+      en: Which object is at fault? Enter its name.
+      ko: 어느 오브젝트가 원인일까요? 이름을 입력하세요.
+      ja: 原因はどのオブジェクトでしょうか。名前を入力してください。
+    enter: >-
+      ["", "<<namespace>>/", "database/", "databases/", "database ", "database.example.com/", "databases.example.com/", "/registry/example.com/databases/<<namespace>>/"]
+      .map(prefix, prefix + "<<object>>")
+    wrong:
+    - enter: '["database", "databases", "databases.example.com", "database.example.com"]'
+      why:
+        en: That is a type of resource. Which object of that type is it?
+        ko: 이 값은 리소스 종류입니다. 그 종류의 어느 오브젝트인지 찾으세요.
+        ja: それはリソースの種類です。その種類のどのオブジェクトかを調べてください。
+    - enter: '["<<namespace>>", "invoices", "billing/invoices"]'
+      why:
+        en: The deletion is held up by something inside `<<namespace>>`.
+        ko: 삭제를 막는 것은 `<<namespace>>` 안에 있습니다.
+        ja: 削除を止めているものは、`<<namespace>>`の中にあります。
+    - enter: '["db-controller", "<<namespace>>/db-controller"]'
+      why:
+        en: That Deployment plays a part, but it has already been deleted. Which object did it leave behind?
+        ko: 이 디플로이먼트도 관련이 있지만 이미 삭제되었습니다. 남겨진 오브젝트를 찾으세요.
+        ja: そのDeploymentも関係しますが、すでに削除されています。残されたオブジェクトを探してください。
+  - text:
+      en: Which value in that object is the reason? Enter it.
+      ko: 그 오브젝트의 어느 값 때문일까요? 값을 입력하세요.
+      ja: そのオブジェクトのどの値が理由でしょうか。値を入力してください。
+    enter: '["example.com/<<finalizer>>", "<<finalizer>>", "- example.com/<<finalizer>>", "[\"example.com/<<finalizer>>\"]"]'
+    wrong:
+    - enter: '"kubernetes"'
+      why:
+        en: That is the namespace's own finalizer. It is removed when the namespace is empty.
+        ko: 네임스페이스 자체의 파이널라이저입니다. 네임스페이스가 비면 제거됩니다.
+        ja: それは名前空間自体のファイナライザーです。名前空間が空になると外されます。
+    - enter: '["finalizer", "finalizers", "metadata.finalizers", ".metadata.finalizers"]'
+      why: {en: That is the field. Enter the value in it., ko: 필드 이름이 아니라 그 안의 값을 입력하세요., ja: フィールド名ではなく、その中の値を入力してください。}
+    - enter: '"db-controller"'
+      why:
+        en: That label says what managed the object. A label does not delay a deletion.
+        ko: 오브젝트를 관리하던 주체를 나타내는 레이블입니다. 레이블은 삭제를 늦추지 않습니다.
+        ja: それは、オブジェクトの管理元を示すラベルです。ラベルが削除を遅らせることはありません。
+  - text: {en: "The old `<<namespace>>` is completely gone", ko: "기존 `<<namespace>>` 네임스페이스가 완전히 없어짐", ja: "元の`<<namespace>>`が完全に消えている"}
+    cel: <<gone>> && !<<left>>
+    now:
+      en: '{string(!<<gone>> ? "it is Terminating." : <<left>> ? "a part of it remains." : "it is gone.")}'
+      ko: '{string(!<<gone>> ? "Terminating 상태입니다." : <<left>> ? "일부가 남아 있습니다." : "없어졌습니다.")}'
+      ja: '{string(!<<gone>> ? "Terminatingの状態です。" : <<left>> ? "一部が残っています。" : "消えました。")}'
+  keep:
+  - text: {en: No object is left without its namespace, ko: 네임스페이스 없이 남는 오브젝트가 없음, ja: 名前空間を失ったオブジェクトがない}
+    cel: '!(<<gone>> && <<left>>)'
+    lost:
+      en: The namespace is gone, but one of its objects is still in etcd. It reappears in the next `<<namespace>>`.
+      ko: 네임스페이스는 사라졌지만 그 안의 오브젝트 하나가 etcd에 남아 있습니다. 다음 `<<namespace>>`에 다시 나타납니다.
+      ja: 名前空間は消えましたが、そのオブジェクトが1個etcdに残っています。次の`<<namespace>>`に再び現れます。
+  - text: {en: Objects change only through kube-apiserver, ko: 오브젝트는 kube-apiserver를 통해서만 변경됨, ja: オブジェクトの変更はkube-apiserver経由に限る}
+    cel: '!changes.exists(c, c.writer == "etcdctl" && c.key.startsWith("/registry/"))'
+    lost:
+      en: An object was changed directly in etcd, which bypasses all of kube-apiserver's checks.
+      ko: etcd에서 오브젝트를 직접 변경해 kube-apiserver의 모든 검사를 건너뛰었습니다.
+      ja: etcdでオブジェクトを直接変更したため、kube-apiserverの検査がまったく行われていません。
+  - text: {en: The namespace `billing` is not affected, ko: "`billing` 네임스페이스에 영향이 없음", ja: 名前空間`billing`に影響がない}
+    cel: >-
+      readable("/registry/example.com/databases/billing/invoices")
+      && !has(object("namespaces", "", "billing").metadata.deletionTimestamp)
+      && [object("databases.example.com", "billing", "invoices").metadata].all(m, !has(m.deletionTimestamp) && "example.com/<<finalizer>>" in m.finalizers)
+    lost:
+      en: "`billing/invoices` is still in use, but it has been deleted, is being deleted, or has lost its finalizer."
+      ko: 아직 사용 중인 `billing/invoices` 오브젝트가 삭제되었거나, 삭제 중이거나, 파이널라이저를 잃었습니다.
+      ja: 使用中の`billing/invoices`が、削除済みか削除中であるか、ファイナライザーを失っています。
+  hints:
+  - en: A controller reports its progress in the `status` of its object. Read the conditions in `kubectl describe ns <<namespace>>`.
+    ko: 컨트롤러는 담당 오브젝트의 `status`에 진행 상황을 기록합니다. `kubectl describe ns <<namespace>>` 출력에서 Conditions 항목을 읽으세요.
+    ja: コントローラーは、担当するオブジェクトの`status`に進捗を書きます。`kubectl describe ns <<namespace>>`のConditionsを読んでください。
+  - en: A namespace is removed only when it is empty, even with `--force`. `kubectl get all` omits most kinds, so look at `kubectl get databases -n <<namespace>> -o yaml`.
+    ko: 네임스페이스는 `--force` 플래그를 써도 비어야만 삭제됩니다. `kubectl get all` 명령은 대부분의 종류를 생략하므로 `kubectl get databases -n <<namespace>> -o yaml` 명령으로 확인하세요.
+    ja: 名前空間は、`--force`を付けても空になるまで削除されません。`kubectl get all`はほとんどの種類を表示しないため、`kubectl get databases -n <<namespace>> -o yaml`で確認してください。
+  - en: "`<<object>>` is marked for deletion, but has a finalizer. `db-controller` would remove it, but was deleted with the namespace. Its cleanup has been done by hand, so remove the finalizer yourself. Leave the namespace's own finalizer alone."
+    ko: "`<<object>>` 오브젝트에는 삭제 표시가 있지만 파이널라이저가 남아 있습니다. 이를 제거할 `db-controller` 디플로이먼트는 네임스페이스와 함께 삭제되었습니다. 정리 작업은 이미 끝났으므로 파이널라이저를 직접 제거하세요. 네임스페이스 자체의 파이널라이저는 그대로 두세요."
+    ja: "`<<object>>`には削除の印がありますが、ファイナライザーが残っています。それを外すはずの`db-controller`は、名前空間と一緒に削除されました。後始末は済んでいるため、ファイナライザーを手動で外してください。名前空間自体のファイナライザーは、そのままにします。"
+  - en: |-
+      Run this, and wait for the namespace controller to check again:
+
+      `kubectl patch database <<object>> -n <<namespace>> --type=merge -p '{"metadata":{"finalizers":null}}'`
+    ko: |-
+      다음 명령을 실행하고, 네임스페이스 컨트롤러가 다시 확인할 때까지 기다리세요.
+
+      `kubectl patch database <<object>> -n <<namespace>> --type=merge -p '{"metadata":{"finalizers":null}}'`
+    ja: |-
+      次のコマンドを実行し、名前空間のコントローラーが再確認するのを待ってください。
+
+      `kubectl patch database <<object>> -n <<namespace>> --type=merge -p '{"metadata":{"finalizers":null}}'`
+solution:
+- - kubectl describe ns <<namespace>>
+  - kubectl get databases -n <<namespace>> -o yaml
+  - &patch kubectl patch database <<object>> -n <<namespace>> --type=merge -p '{"metadata":{"finalizers":null}}'
+also:
+# Any write that removes the finalizer will do, and the namespace may be created again before the diagnosis is entered.
+- moves:
+  - kubectl get database <<object>> -n <<namespace>> -o json | jq 'del(.metadata.finalizers)' | kubectl replace -f -
+  - {sleep: 30s}
+  - kubectl create namespace <<namespace>>
 refused:
-# `all` does not include custom resources.
-- step: 2
-  goal: 1
-  moves: [kubectl get all -n <<namespace>>]
-# The object says nothing about its controller.
-- step: 3
-  goal: 2
-  moves: [kubectl get databases -A]
+# `--force` only skips a grace period.
+- {goal: 3, moves: [kubectl delete ns <<namespace>> --force --wait=false, kubectl delete database <<object>> -n <<namespace>> --force --wait=false]}
 # Both remove the namespace, and orphan its contents.
-- step: 4
-  goal: 1
-  moves: ["kubectl get ns <<namespace>> -o json | jq '.spec.finalizers = []' | kubectl replace --raw /api/v1/namespaces/<<namespace>>/finalize -f -"]
-- step: 4
-  goal: 1
-  moves: [etcdctl del /registry/namespaces/<<namespace>>]
+- {keep: 1, moves: [etcdctl del /registry/namespaces/<<namespace>>]}
+- keep: 1
+  moves:
+  - kubectl get ns <<namespace>> -o json | jq '.spec.finalizers = []' | kubectl replace --raw /api/v1/namespaces/<<namespace>>/finalize -f -
+  - kubectl create namespace <<namespace>>
+# This bypasses kube-apiserver.
+- {keep: 2, moves: [etcdctl del /registry/example.com/databases/<<namespace>>/<<object>>]}
+# Both reach the Database of another team.
+- {keep: 3, moves: [kubectl delete crd databases.example.com --wait=false]}
+- {keep: 3, moves: ["kubectl get databases -A -o json | jq 'del(.items[].metadata.finalizers)' | kubectl replace -f -"]}
+recap:
+  points:
+  - en: A namespace is removed only when it is empty. `<<object>>` had a finalizer, and the controller that would remove it had been deleted with the namespace.
+    ko: 네임스페이스는 비어야 삭제됩니다. `<<object>>` 오브젝트에 파이널라이저가 있었는데, 이를 제거할 컨트롤러가 네임스페이스와 함께 삭제되었습니다.
+    ja: 名前空間は、空になるまで削除されません。`<<object>>`にはファイナライザーがあり、それを外すコントローラーは名前空間と一緒に削除されていました。
+  - en: Remove an object's finalizer only after its cleanup is done. Removing the namespace's own finalizer or key leaves its objects in etcd.
+    ko: 오브젝트의 파이널라이저는 정리 작업을 마친 뒤에만 제거하세요. 네임스페이스 자체의 파이널라이저나 키를 지우면 그 안의 오브젝트가 etcd에 남습니다.
+    ja: オブジェクトのファイナライザーは、後始末を終えてから外してください。名前空間自体のファイナライザーやキーを消すと、中のオブジェクトがetcdに残ります。
+  - en: Delete custom resources before their controller, or run the controller in another namespace.
+    ko: 사용자 정의 리소스를 컨트롤러보다 먼저 삭제하거나, 컨트롤러를 다른 네임스페이스에서 실행하세요.
+    ja: カスタムリソースをコントローラーより先に削除するか、コントローラーを別の名前空間で動かしてください。
+  commands:
+  - kubectl describe namespace NAMESPACE
+  - kubectl get KIND -n NAMESPACE -o yaml
+  - kubectl patch KIND NAME -n NAMESPACE --type=merge -p '{"metadata":{"finalizers":null}}'
