@@ -337,8 +337,19 @@ test("teaching", async ({ app, page }) => {
     await page.waitForSelector(".lesson", { state: "detached" });
   }
   times.sort((a, b) => a - b);
-  row("a lesson opens, median, ms", times[times.length >> 1], 1000);
-  row("the slowest lesson opens, ms", times.at(-1)!, 1000);
+  row("a lesson or challenge opens, median, ms", times[times.length >> 1], 1000);
+  row("the slowest lesson or challenge opens, ms", times.at(-1)!, 1000);
+
+  await page.click('[data-lesson="encryption-challenge"]');
+  await app.expectVisible(".lesson.challenge");
+  await app.paste("kubectl delete secret db");
+  const entered = performance.now();
+  await page.keyboard.press("Enter");
+  await page.waitForFunction(() => document.querySelector('.lesson [data-status="broken"]'));
+  row("a challenge's checklist follows a command, ms", performance.now() - entered, 200);
+  await page.click('[data-do="exit"]');
+  await page.click('[data-do="leave"]');
+  await page.waitForSelector(".lesson", { state: "detached" });
 
   const [lessons, results] = [[...readExercises("lessons").values()], {} as Record<string, string>];
   for (let i = 0; i < 40; i++) {

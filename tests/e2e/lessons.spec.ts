@@ -4,7 +4,7 @@
 import { parse } from "yaml";
 import type { App } from "./support/app";
 import { JOURNEY, LAPTOP, type OpenOptions, PHONE, expect, test } from "./support/fixtures";
-import { CONTINUE, CURRENT, Learner, expectStep, readExercises } from "./support/lessons";
+import { CONFIRM, CONTINUE, CURRENT, Learner, expectStep, readExercises } from "./support/lessons";
 import { select } from "./support/selections";
 
 /** Returns what keeps a box from being seen whole. Its corners must be in the viewport, and show `region`. */
@@ -28,6 +28,8 @@ function observer(app: App, id: string, name: string, byKeyboard = false) {
     expect.soft(await app.text(".lesson-body"), `${moment}: a placeholder has no value`).not.toMatch(/(^|[\s=(])\?/);
     if (!isComplete) {
       expect.soft(await app.has(".evidence"), `${moment}: the evidence is shown early`).toBe(false);
+      // A challenge has no current action.
+      if (await app.has(".lesson.challenge")) return;
       return expect.soft(await obstacles(app, CURRENT, CURRENT), `${moment}: the action`).toEqual([]);
     }
     const isOutlined = await app.locator(".evidence").isVisible();
@@ -48,7 +50,7 @@ for (const text of readExercises("lessons").values()) {
   play(parse(text).id, "phone", PHONE);
 }
 
-for (const id of ["tour", "apply", "deployment", "partitioned-leader"]) {
+for (const id of ["tour", "apply", "deployment", "partitioned-leader", "encryption-challenge"]) {
   play(id, "ko", { ...LAPTOP, locale: "ko-KR" });
   play(id, "ja", { ...LAPTOP, locale: "ja-JP", dark: true });
 }
@@ -71,6 +73,9 @@ test("a step says what is missing, survives a reload, and restarts", async ({ op
   await app.click('[data-offer="run"]');
   await app.fill(".keys-view .prefix", "/registry/namespaces/default");
   await app.press("Home", '.ks [role="grid"]');
+  await app.expectText('[data-cell="pending"]', "Selected: the key /registry/namespaces/default");
+  await app.expectAbsent(`${CURRENT} .miss`);
+  await app.click(CONFIRM);
   const miss = "Not that one. You selected the key /registry/namespaces/default.";
   await app.expectText(`${CURRENT} .miss`, miss);
   await app.expectAccessible(".lesson");
@@ -114,17 +119,71 @@ test("the bytes stay where the learner has scrolled after a wrong selection", as
   expect(await grid.evaluate((element) => element.scrollTop)).toBe(200);
 });
 
-test("a wrong repair is named, and so is what restarting an earlier step undoes", async ({ open }) => {
-  const app = await open({ ...LAPTOP, path: "#lesson=stuck-namespace" });
-  const learner = new Learner(app, "stuck-namespace");
-  for (const step of [1, 2, 3]) await learner.solve(step);
-  await app.expectText(`${CURRENT} .reason`, /^$/);
-  await app.run("etcdctl del /registry/namespaces/shop");
-  await app.expectText(`${CURRENT} .reason`, "The namespace is gone, but orders is still in etcd.");
-  await app.do("before");
-  await app.expectAbsent('[data-cell="undoes-later"]');
+test("a step keeps its request on screen, and says what restarting it undoes", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=apply" });
+  await app.click('[data-offer="run"]');
+  await app.run("kubectl get pods");
+  await app.advance(1000);
+  await app.expectVisible('.phase[data-phase="store"]');
+  await app.do("again");
+  const learner = new Learner(app, "apply");
+  for (const step of [1, 2]) await learner.solve(step);
+  await app.click('.lesson .opt[data-option="3"]');
+  await app.expectVisible('.step-actions > [data-status="answered"]');
   await app.do("before");
   await app.expectVisible('[data-cell="undoes-later"]');
+});
+
+test("a challenge names a loss, goes back, and offers another variant", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=encryption-challenge" });
+  await app.expectAbsent(".lesson [data-offer]");
+  await app.run("kubectl -n shop delete secret api-token");
+  await app.run("kubectl get secrets -A", 2);
+  const loss = /shop\/api-token\s*Since: kubectl -n shop delete secret api-token/;
+  await app.expectText('[data-cell="loss"]', loss);
+  await app.expectAccessible(".lesson");
+  await app.reload();
+  await app.expectText('[data-cell="loss"]', loss);
+  await app.do("go-back");
+  await app.expectVisible('.keep [data-status="holds"]');
+  expect(await app.run("kubectl -n shop get secrets", 2)).toContain("api-token");
+  await new Learner(app, "encryption-challenge").solveAll();
+  await app.expectText(".lesson .done", "Solved without a hint");
+  await app.expectAccessible(".lesson");
+  await app.do("variant");
+  await app.expectText(".lesson-body", "The encryption key spring");
+  await app.reload();
+  await app.expectText(".lesson-body", "The encryption key spring");
+  await app.do("skip");
+  await app.expectText(".lesson .recap", "The first key writes");
+  await app.do("next");
+  await expect(app.page).toHaveURL(/lesson=kms/);
+});
+
+test("a step about a command's writes offers the way back to them", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=tour" });
+  const learner = new Learner(app, "tour");
+  for (const step of [1, 2, 3]) await learner.solve(step);
+  await app.click('[data-offer="run"]');
+  await app.advance(2000);
+  await app.run("kubectl create configmap other");
+  await app.expectText('[data-cell="elsewhere"]', "This step is about an earlier command.");
+  await app.do("show");
+  await app.expectText(".write-panel h2", "Deployment web");
+  await app.expectAbsent('[data-cell="elsewhere"]');
+});
+
+test("an election waits for Play, and can be replayed", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=partitioned-leader" });
+  await new Learner(app, "partitioned-leader").solve(1);
+  const elected = '.step-actions > li:first-child[data-status="met"]';
+  await app.advance(90_000);
+  await app.expectAbsent(elected);
+  await app.click('[data-offer="play"]');
+  await app.advanceTo(elected);
+  await app.do("replay");
+  await app.expectAbsent(elected);
+  await app.advanceTo(elected);
 });
 
 test("a lesson that replaces another closes the list and makes its own selection", async ({ open }) => {

@@ -1,5 +1,8 @@
 //! Runs the lesson checker on every lesson in `static/lessons`, as a test named `lessons/NN-NAME`.
 //!
+//! The variants and the slow and clumsy learners are played only if `ETCDSCOPE_FULL` is set, as it is by
+//! `cargo xtask test --full`.
+//!
 //! `main` lists the tests; `#[test]` has no effect in this file.
 
 use lesson::Rules;
@@ -27,6 +30,7 @@ fn main() -> ExitCode {
     tests.extend([
         Trial::test("correct_options_are_balanced", correct_options_are_balanced),
         Trial::test("the_files_are_in_the_order_of_their_tracks", the_files_are_in_the_order_of_their_tracks),
+        Trial::test("each_lesson_is_followed_by_its_challenge", each_lesson_is_followed_by_its_challenge),
         Trial::test("template_is_valid", || {
             check(&include_str!("../new.yaml").replace("id: NAME", "id: new"))
         }),
@@ -36,8 +40,9 @@ fn main() -> ExitCode {
 
 /// Plays a lesson under the strict rules.
 fn check(text: &str) -> Result<(), Failed> {
-    let problems: Vec<_> =
-        lesson::check::check(text, Rules::Strict).iter().map(ToString::to_string).collect();
+    let is_full = std::env::var_os("ETCDSCOPE_FULL").is_some();
+    let check = if is_full { lesson::check::check } else { lesson::check::check_solutions };
+    let problems: Vec<_> = check(text, Rules::Strict).iter().map(ToString::to_string).collect();
     if problems.is_empty() { Ok(()) } else { Err(problems.join("\n").into()) }
 }
 
@@ -57,5 +62,20 @@ fn the_files_are_in_the_order_of_their_tracks() -> Result<(), Failed> {
     let parse = |file| lesson::Lesson::parse(&std::fs::read_to_string(file).expect("a lesson is text"));
     let tracks: Vec<_> = files().into_iter().map(|file| parse(file).expect("a valid lesson").track).collect();
     assert!(tracks.is_sorted() && tracks[0] == Some(Track::Tour) && tracks[1] != tracks[0], "{tracks:?}");
+    Ok(())
+}
+
+fn each_lesson_is_followed_by_its_challenge() -> Result<(), Failed> {
+    let parse = |file| lesson::Lesson::parse(&std::fs::read_to_string(file).expect("a lesson is text"));
+    let mut all = files().into_iter().map(|file| parse(file).expect("a valid lesson"));
+    while let Some(lesson) = all.next() {
+        assert_eq!(lesson.follows, None, "{} is not after its lesson", lesson.id);
+        assert_eq!(lesson.is_challenge, lesson.track == Some(Track::Incidents), "{}", lesson.id);
+        if !matches!(lesson.track, Some(Track::Tour | Track::Incidents)) {
+            let challenge = all.next().filter(|next| next.follows.as_ref() == Some(&lesson.id));
+            let challenge = challenge.ok_or(format!("{} has no challenge", lesson.id))?;
+            assert!(lesson.minutes + challenge.minutes <= 12, "{} takes too long", lesson.id);
+        }
+    }
     Ok(())
 }

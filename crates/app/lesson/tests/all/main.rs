@@ -3,6 +3,7 @@
 mod actions;
 mod challenges;
 mod clumsy;
+mod course;
 mod drafts;
 mod exercises;
 mod keep;
