@@ -93,7 +93,7 @@ test("a result from another version can still be saved", async ({ open }) => {
 
 test("errors in a linked assignment are listed by line", async ({ open }) => {
   const app = await open({ path: pack(exercise("/a"), exercise("/b").replace("right: 2", "right: 7")) });
-  await app.expectText(".notice .lines", /^line 18: steps\[0\]\.predict\.right/);
+  await app.expectText(".notice .lines", /^line 19: steps\[0\]\.predict\.right/);
   await app.expectAbsent(".lesson");
 });
 

@@ -177,3 +177,13 @@ test("a preview is never saved", async () => {
   const reloaded = await listed();
   assert.deepEqual([reloaded.last("progress").lessons, await reloaded.keys()], [[null, null], ""]);
 });
+
+test("a lesson that was finished in another version is reported as finished", async () => {
+  const old = await halfDone();
+  const claims = old.claims.map((claim) => ({ ...claim, done: true }));
+  const tab = await listed();
+  assert.deepEqual(tab.last("progress").finished, []);
+  const bytes = serialize({ ...old, claims, lesson: { ...old.lesson, digest: "earlier" } });
+  await tab.send({ type: "import-progress", bytes });
+  assert.deepEqual([tab.last("progress").finished, tab.last("progress").lessons], [["first"], HALF_DONE]);
+});

@@ -173,9 +173,10 @@ export class Lessons {
           behind: entry.attempt !== attempt.id,
         }
       : null;
-    const finished = all.entries
-      .filter(({ result }) => progress.finished(result))
-      .map(({ result }) => result.lesson.id);
+    const isListed = (result: progress.Result) =>
+      this.listed.some(({ hash }) => all.versions[hash] === progress.versionOf(result));
+    const others = all.entries.map(({ result }) => result).filter((result) => !isListed(result));
+    const finished = others.filter(progress.finished).map(({ lesson }) => lesson.id);
     const text = JSON.stringify([lessons, finished, running, attempt?.id]);
     if (text !== this.reported) this.outbox.post({ type: "progress", lessons, finished, running });
     this.reported = text;

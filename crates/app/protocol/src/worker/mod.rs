@@ -126,7 +126,7 @@ pub enum Message {
     /// The cluster cannot be shared, because it cannot be reproduced from its inputs.
     ShareUnavailable,
     /// The stored progress of each exercise in the last [`Request::LoadProgress`], and the IDs of all that were
-    /// finished in any version or variant.
+    /// finished in another version or variant.
     Progress { lessons: Vec<Option<LessonProgress>>, finished: Vec<String>, running: Option<RunningLesson> },
     /// A progress file with `count` lessons was imported.
     ProgressImported { count: u32 },

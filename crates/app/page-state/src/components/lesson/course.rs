@@ -114,7 +114,7 @@ pub struct Course {
     pub opened: Option<Ptr<String>>,
     /// The progress of each of [`Course::boots`].
     pub progress: Ptr<Vec<Option<LessonProgress>>>,
-    /// The IDs of the exercises that were finished in any version or variant.
+    /// The IDs of the exercises that were finished in a version or variant that is not among [`Course::boots`].
     pub finished: Ptr<Vec<String>>,
     /// Derived from the progress. Until that is loaded, it is the value of the last visit.
     pub next_lesson: NextLesson,
