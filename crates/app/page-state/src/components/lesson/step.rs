@@ -171,6 +171,9 @@ impl Replay {
         let step = lesson.steps.get(index).filter(|step| step.is_sequence && has_progress(step))?;
         match view.view_kind {
             ViewKind::Overview => session.trace().map(|_| Replay::Playback),
+            ViewKind::Changes if step.command.is_some_and(|id| view.changes.shows_another_command(id)) => {
+                None
+            }
             ViewKind::Changes => transport::write_cursor(view).map(|_| Replay::Playback),
             _ if lesson.steps[index + 1..].iter().any(has_progress) => None,
             _ => step.replay.clone().map(|(position, inputs)| Replay::Rerun(position, inputs)),
