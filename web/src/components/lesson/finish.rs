@@ -36,7 +36,7 @@ pub fn recap(ui: &Ui, render: Render, lesson: &Lesson, course: Option<&Course>) 
             if let Some(recap) = &lesson.recap {
                 <ul class="plain recap">for point in &recap.points { <li>{ render(point) }</li> }</ul>
                 if !recap.commands.is_empty() {
-                    <h4>{ t.s(msg::LESSON_RECAP_REAL) }</h4>
+                    <h3 class="part-title">{ t.s(msg::LESSON_RECAP_REAL) }</h3>
                     { commands(&recap.commands) }
                 }
             }

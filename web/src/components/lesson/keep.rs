@@ -32,7 +32,7 @@ pub fn list(props: &Props, render: Render, step: &Step) -> Html {
     html! {
         <div class="keep" aria-live="polite">
             if !items.is_empty() {
-                <h4>{ t.s(if is_challenge { msg::LESSON_KEEP } else { msg::LESSON_KEEP_NEEDED }) }</h4>
+                <h3 class="part-title">{ t.s(if is_challenge { msg::LESSON_KEEP } else { msg::LESSON_KEEP_NEEDED }) }</h3>
                 <ul class="plain step-actions">{ items }</ul>
                 { earliest.map(|loss| way_back(props, loss)) }
             }
