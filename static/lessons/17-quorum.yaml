@@ -136,9 +136,9 @@ steps:
     cel: leader != "" && "m3" in <<running>> && members[2].applied == members[0].applied
   - goal: membership.all(m, m.id != was.id)
     text:
-      en: Look up the ID of m4 with `etcdctl member list`, and run `etcdctl member remove ID`
-      ko: "`etcdctl member list` 명령으로 m4의 ID를 찾아 `etcdctl member remove ID` 명령을 실행하세요"
-      ja: "`etcdctl member list`でm4のIDを調べ、`etcdctl member remove ID`を実行してください"
+      en: Look up that member's ID with `etcdctl member list`, and run `etcdctl member remove ID`
+      ko: "`etcdctl member list` 명령으로 그 멤버의 ID를 찾아 `etcdctl member remove ID` 명령을 실행하세요"
+      ja: "`etcdctl member list`でそのメンバーのIDを調べ、`etcdctl member remove ID`を実行してください"
     unmet:
       en: '{string(!("m3" in <<running>>) ? "m3 is stopped. Restart it, because the removal needs a quorum." : <<rejections>> == [] ? "Use the ID in the row of m4." : "The last removal failed (" + <<rejections>>[size(<<rejections>>) - 1] + "). Try again with the ID in the row of m4.")}'
       ko: '{string(!("m3" in <<running>>) ? "m3 멤버가 중지되어 있습니다. 제거에는 쿼럼이 필요하니 재시작하세요." : <<rejections>> == [] ? "m4 행의 ID를 사용하세요." : "마지막 제거가 실패했습니다(" + <<rejections>>[size(<<rejections>>) - 1] + "). m4 행의 ID로 다시 시도하세요.")}'

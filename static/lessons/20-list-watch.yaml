@@ -154,9 +154,9 @@ steps:
       && (<<watching>> || new_commands.exists(c, c.line.contains("allowWatchBookmarks") && c.output.contains("BOOKMARK")))
       && <<sent>> > was.sent + size(changes.filter(c, c.key.startsWith("/registry/configmaps/default/") && c.revision > was.last))
     text:
-      en: Wait for a bookmark, about a minute
-      ko: 북마크가 올 때까지 1분쯤 기다리세요
-      ja: ブックマークが届くまで、1分ほど待ってください
+      en: Wait for a bookmark, a minute or two
+      ko: 북마크가 올 때까지 1~2분 기다리세요
+      ja: ブックマークが届くまで、1〜2分待ってください
     unmet:
       en: '{string(<<watching>> ? "Leave the watch running, with its output going to watch.log." : "No watch is running. In terminal 2, recall it with the up arrow key, and run it again.")}'
       ko: '{string(<<watching>> ? "워치가 watch.log 파일에 기록하도록 계속 실행해 두세요." : "실행 중인 워치가 없습니다. 터미널 2에서 ↑ 키로 불러와 다시 실행하세요.")}'

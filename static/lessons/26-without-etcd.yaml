@@ -149,7 +149,7 @@ steps:
     question: {en: "What do they do when they cannot renew it?", ko: "리스를 갱신하지 못하면 어떻게 할까요?", ja: 更新できないと、どうするでしょうか。}
     options:
     - {en: Work on from their caches, ko: 캐시로 계속 동작함, ja: キャッシュで動作を続ける}
-    - {en: Exit, ko: 종료함, ja: 終了する}
+    - {en: Stop and exit, ko: 종료함, ja: 終了する}
     right: 2
     why:
       en: Another instance might have taken over, so they give up after about 10 seconds. The kubelet restarts them, and they wait for etcd.
@@ -206,9 +206,9 @@ steps:
   # The learner may have moved the manifest elsewhere, or deleted it.
   - run: '{string(file("~/etcd.yaml") != null ? "cp ~/etcd.yaml" : "cp /var/backups/etcd.yaml")} /etc/kubernetes/manifests/etcd.yaml'
     text:
-      en: 'Start etcd by putting its manifest back{string(file("~/etcd.yaml") != null ? "" : ". This command uses a spare copy")}'
-      ko: '매니페스트를 되돌려 놓아 etcd를 시작하세요{string(file("~/etcd.yaml") != null ? "" : ". 이 명령은 예비 사본을 사용합니다")}'
-      ja: 'マニフェストを戻して、etcdを起動してください{string(file("~/etcd.yaml") != null ? "" : "。このコマンドは予備のコピーを使います")}'
+      en: Start etcd by putting a copy of its manifest back
+      ko: 매니페스트의 사본을 되돌려 놓아 etcd를 시작하세요
+      ja: マニフェストのコピーを戻して、etcdを起動してください
     cel: members[0].role != "stopped"
   - wait: <<holder>> != was.holder
     text:
