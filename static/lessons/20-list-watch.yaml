@@ -103,9 +103,9 @@ steps:
     cel: <<deletions>>.exists(d, changes.exists(c, c.key == d.key && c.type == "create"))
   - run: kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion={was.listed}&timeoutSeconds=1' | jq -cf event.jq
     text:
-      en: Watch from revision {was.listed}, for one second. `event.jq` picks each event's type, name and `resourceVersion`
-      ko: 리비전 {was.listed}부터 1초 동안 워치하세요. `event.jq` 필터는 각 이벤트의 타입, 이름, `resourceVersion` 값만 고릅니다
-      ja: リビジョン{was.listed}から1秒間Watchしてください。`event.jq`は、各イベントのタイプ、名前、`resourceVersion`を取り出します
+      en: Watch from revision {was.listed}, for one second
+      ko: 리비전 {was.listed}부터 1초 동안 워치하세요
+      ja: リビジョン{was.listed}から1秒間Watchしてください
     cel: was.listed in <<starts>>
   - find: {write: {revision: "{<<deletions>>[size(<<deletions>>) - 1].revision}"}}
     text:

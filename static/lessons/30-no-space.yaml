@@ -125,7 +125,7 @@ also:
 # The ID as `etcdctl alarm list` prints it. The key's `version` survives the repair.
 - moves:
   - etcdctl alarm list
-  - {enter: "13195394291058371180", goal: 1}
+  - {enter: "{was.reporters[0].decimal_id}", goal: 1}
   - *compact
   - etcdctl defrag --cluster && etcdctl alarm disarm && kubectl create configmap check
   - etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'
