@@ -124,7 +124,7 @@ test("a forged result shows its status and scores nothing, and results outlast a
   await app.reload();
   expect(await app.cells(".grades :is(tbody, tfoot) tr")).toEqual([
     [learner, "unverified", "0 of 2", "✕ not met", "not reached", "–not answered", "Replay"],
-    ["Class of 1", "", "0 met", "0 met", "", "0 correct", ""],
+    ["Class of 1", "", "", "0 met", "0 met", "0 correct", ""],
   ]);
   await expect(app.locator(".grade-status b")).toBeInViewport({ ratio: 1 });
   await app.expectAccessible();
