@@ -28,11 +28,12 @@ pub fn list(props: &Props, render: Render, step: &Step) -> Html {
         Some(item(t, status, html! { <>{ render(&keep.text) }{ detail }</> }))
     };
     let items: Vec<Html> = step.keep.iter().filter_map(condition).collect();
+    let title = if is_challenge { msg::LESSON_KEEP } else { msg::LESSON_KEEP_NEEDED };
     let earliest = step.losses().min_by_key(|loss| (loss.before.event, loss.before.inputs));
     html! {
         <div class="keep" aria-live="polite">
             if !items.is_empty() {
-                <h3 class="part-title">{ t.s(if is_challenge { msg::LESSON_KEEP } else { msg::LESSON_KEEP_NEEDED }) }</h3>
+                <h3 class="part-title">{ t.s(title) }</h3>
                 <ul class="plain step-actions">{ items }</ul>
                 { earliest.map(|loss| way_back(props, loss)) }
             }
