@@ -12,6 +12,7 @@ import {
   clearStorage,
   command,
   engine,
+  follow,
   go,
   line,
   openTerminal,
@@ -65,6 +66,16 @@ test("a terminal opened for the previous cluster is not opened in the next", asy
   const tab = await new Tab().load();
   const [, output] = await Promise.all([tab.send({ type: "reset", boot: boot() }), tab.send(openTerminal())]);
   assert.doesNotMatch(output, /\$/);
+});
+
+test("a request of the previous cluster is not followed in the next", async (t) => {
+  const tab = await new Tab().load();
+  const { mock } = t.mock.method(Engine.prototype, "call");
+  const commands = () => mock.calls.filter(({ arguments: [op] }) => op === Op.Command).length;
+  await Promise.all([tab.send({ type: "reset", boot: boot() }), tab.send(follow(7))]);
+  assert.equal(commands(), 0);
+  await tab.send(follow(7));
+  assert.equal(commands(), 1);
 });
 
 test("under the manual clock, a command runs until it ends or for one second", async () => {

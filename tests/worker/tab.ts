@@ -34,6 +34,7 @@ export const share = (): ClusterRequest => ({ type: "share", focus: Uint8Array.o
 export const pause = () => command(2, 0);
 export const go = (speed = 1000) => command(2, 1, ...varint(speed));
 export const untilIdle = () => command(2, 6, ...varint(2e9));
+export const follow = (trace: number) => command(1, 4, 1, ...varint(trace));
 export const breakAtEtcdctl = () => command(1, 6, 1, ...string("etcdctl"), 0, 0, 0);
 
 // A wall clock that the test moves.
