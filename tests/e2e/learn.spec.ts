@@ -42,8 +42,37 @@ test("an answer's cluster is a guest, which survives a reload and can be shared"
   await app.do("restart-scenario");
   expect(await app.run(SECRET_NAMES)).toBe("secret/db");
   await app.do("own");
+  await expect(app.locator("#region-main")).toBeFocused();
   await app.reload();
   expect(await app.run(SECRET_NAMES)).toBe("secret/mine");
+});
+
+test("work in an answer's cluster can be restored after opening its lesson or another answer", async ({ open }) => {
+  const app = await open({ path: "#answer=secrets-base64" });
+  await app.run("kubectl create secret generic extra");
+  const restore = async () => {
+    await app.click(app.locator(".notice button", "Return to that work"));
+    await app.expectText(".scenario-bar", SECRETS);
+    await app.expectAbsent(".notice[role=alert]");
+    expect(await app.run(SECRET_NAMES)).toBe("secret/db\nsecret/extra");
+  };
+  await app.click(app.locator(".scenario-bar a", "Take the lesson"));
+  await expectStep(app, 1);
+  await restore();
+  await app.fill(".top .search-field", "too old resource version");
+  await app.click(".search-results button");
+  await app.do("own");
+  await app.expectVisible(".start");
+  await app.fill(".top .search-field", "base64");
+  await restore();
+  await app.do("restart-scenario");
+  const discard = app.locator(".notice button", "Discard");
+  // The second half of a double click on Restart.
+  await app.act(discard.dispatchEvent("click", { detail: 2 }));
+  await app.expectText(".notice[role=alert]", "unsaved work");
+  await app.click(discard);
+  await app.expectAbsent(".notice[role=alert]");
+  await expect(app.locator("#region-main")).toBeFocused();
 });
 
 test("the terminal continues with an answer's variables", async ({ app }) => {

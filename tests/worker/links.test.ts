@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { pack, unpack } from "../../web/js/input-log";
+import { Op } from "../../web/js/messages";
 import { BUDGET_SECONDS, Watchdog } from "../../web/js/watchdog";
-import { Tab, boot, line, openTerminal, share } from "./tab";
+import { Engine, EnginePanic } from "../../web/js/worker/engine";
+import { Tab, boot, go, line, openTerminal, savedKeys, share } from "./tab";
 
 const DOUBLING = "a=x; while true; do a=$a$a; done";
 
@@ -39,6 +41,62 @@ test("a link replays every visit as a guest, which survives a reload and leaves 
   assert.equal(await (await new Tab().load()).keys(), "/a /c /own");
 });
 
+const EXERCISE = { format: 1, id: "a", title: "A", world: { kube: false }, steps: [{ text: "B" }] };
+
+for (const request of [
+  { type: "leave-guest" },
+  { type: "reset", boot: boot() },
+  { type: "start-lesson", boot: boot(JSON.stringify(EXERCISE)), keepRunning: false },
+] as const) {
+  test(`work in a link's cluster can be restored after ${request.type}, also what was rewound`, async () => {
+    const link = await shared();
+    const unchanged = await new Tab().load({ link });
+    await unchanged.send(request);
+    assert.deepEqual(unchanged.notices, []);
+
+    const tab = await new Tab().load({ link });
+    const event = Number(tab.head.event);
+    await tab.send({ type: "advance", ms: 500 }, line("etcdctl put /guest 1"));
+    await tab.send({ type: "rewind", event });
+    // A double click sends it twice.
+    await tab.send(request);
+    await tab.send(request);
+    assert.deepEqual(tab.notices, ["guest-replaced"]);
+    await tab.send({ type: "restore-guest" });
+    assert.equal(await (await new Tab().load()).keys(), "/a /c /guest");
+    assert.equal(await savedKeys(), "/a /c /own");
+  });
+}
+
+test("the work in several guests is restored in turn, until it is discarded", async () => {
+  const tab = await new Tab().load({ link: await shared() });
+  for (const key of ["/x", "/y", "/z"]) {
+    await tab.send({ type: "reset", boot: boot() });
+    await tab.send(openTerminal(), go(), line(`etcdctl put ${key} 1`));
+  }
+  for (const key of ["/y", "/x", "/z", "/y"]) {
+    await tab.send({ type: "restore-guest" });
+    assert.equal(await tab.keys(), key);
+  }
+  assert.deepEqual(tab.all("resolved"), []);
+  await tab.send({ type: "discard-guests" }, { type: "restore-guest" });
+  assert.deepEqual([tab.last("resolved").kind, await tab.keys()], ["guest-replaced", "/y"]);
+});
+
+test("a guest whose replay panics is not saved as the user's own cluster", async (t) => {
+  const tab = await new Tab().load({ link: await shared() });
+  await tab.send(line("etcdctl put /offending 1"));
+  await tab.send({ type: "leave-guest" });
+  const { call } = Engine.prototype;
+  t.mock.method(Engine.prototype, "call", function (this: Engine, op: Op, body = new Uint8Array()) {
+    if (op === Op.Command && Buffer.from(body).includes("/offending")) throw new EnginePanic("unreachable");
+    return call.call(this, op, body);
+  });
+  await tab.send({ type: "restore-guest" });
+  assert.deepEqual([tab.notices, await savedKeys()], [["guest-replaced", "crashed"], "/a /c /own"]);
+  assert.equal(tab.all("guest").length, 2);
+});
+
 test("a link from another replay version is replayed by virtual time, also when it is shared again", async () => {
   const exact = await new Tab().load({ link: await shared() });
   await exact.send(share());
@@ -69,14 +127,7 @@ test("a link is stopped at its memory budget after it has opened", async () => {
 
 test("the set-up of a linked exercise has the same budgets", async () => {
   const tab = await new Tab().load();
-  const exercise = {
-    format: 1,
-    id: "a",
-    title: "A",
-    world: { kube: false },
-    setup: [DOUBLING],
-    steps: [{ text: "B" }],
-  };
+  const exercise = { ...EXERCISE, setup: [DOUBLING] };
   await tab.send({ type: "start-lesson", boot: boot(JSON.stringify(exercise)), keepRunning: true });
   const watched = tab.messages.flatMap((message) => (message.type === "watchdog" ? [message.enabled] : []));
   assert.deepEqual([tab.notices, watched.slice(-2), await tab.keys()], [["link-out-of-memory"], [true, false], ""]);

@@ -14,6 +14,8 @@ export type Request = { "type": "command", bytes: Bytes, }
   | { "type": "switch-timeline" }
   | { "type": "reset", boot: Bytes, }
   | { "type": "restore-backup" }
+  | { "type": "restore-guest" }
+  | { "type": "discard-guests" }
   | { "type": "import-cluster", bytes: Bytes, }
   | { "type": "export-cluster" }
   | { "type": "share", focus: Bytes, }
@@ -88,6 +90,7 @@ export type NoticeKind = "rejected"
   | "saved-cluster-damaged"
   | "saved-progress-damaged"
   | "cluster-replaced"
+  | "guest-replaced"
   | "revision-unavailable"
   | "link-damaged"
   | "link-incompatible"

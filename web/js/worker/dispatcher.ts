@@ -100,6 +100,10 @@ export class Dispatcher {
         return supervisor.reset(request.boot);
       case "restore-backup":
         return supervisor.restoreBackup();
+      case "restore-guest":
+        return supervisor.restoreGuest();
+      case "discard-guests":
+        return supervisor.discardGuests();
       case "import-cluster":
         return supervisor.importCluster(request.bytes);
       case "start-lesson":

@@ -17,6 +17,8 @@ import { ignore } from "./storage";
 import { type Origin, type Position, Timeline } from "./timeline";
 import { Unreadable } from "./unreadable";
 
+type GuestInputs = Omit<storage.Guest, "replayVersion">;
+
 export class Supervisor implements RunningCluster {
   // Set by the first successful start.
   timeline!: Timeline;
@@ -26,6 +28,8 @@ export class Supervisor implements RunningCluster {
   readonly lessons: Lessons;
   readonly unreadable: Unreadable;
   private readonly saver: Saver;
+  // The user's work in the clusters of answers and links that they have left, the next to restore last. Not stored.
+  private readonly replacedGuests: GuestInputs[] = [];
   private takingOver: Promise<void> | undefined;
   // Set while the engine is unusable and the saved cluster is being loaded.
   private restarting: Promise<void> | undefined;
@@ -141,18 +145,17 @@ export class Supervisor implements RunningCluster {
   }
 
   // Starts a guest cluster and replays its last run.
-  startGuest({ kind, origin, past, run, edited = false }: Omit<storage.Guest, "replayVersion">, evidence?: Bytes) {
+  startGuest({ kind, origin, past, run, edited = false }: GuestInputs, evidence?: Bytes) {
+    this.start(origin, past, "replaying");
+    this.guest = kind;
     try {
-      this.guest = kind;
-      this.start(origin, past, "replaying");
       this.timeline.replayRun(run);
       this.timeline.edited = edited;
-    } catch (error) {
-      this.guest = undefined;
-      throw error;
+    } finally {
+      // After a panic, what has been replayed continues as a guest.
+      if (kind === "link") this.outbox.post({ type: "guest" });
+      if (origin.answer) this.outbox.post({ type: "scenario", answer: origin.answer, evidence });
     }
-    if (kind === "link") this.outbox.post({ type: "guest" });
-    if (origin.answer) this.outbox.post({ type: "scenario", answer: origin.answer, evidence });
   }
 
   // Plays the scenario of an answer to get its inputs. They then start a guest, as those of a share link do.
@@ -245,6 +248,25 @@ export class Supervisor implements RunningCluster {
     await this.saveAsOwn();
   }
 
+  // Returns to the user's work in the cluster of an answer or a link.
+  restoreGuest() {
+    const guest = this.replacedGuests.pop();
+    if (!guest) return;
+    const others = this.replacedGuests.length;
+    if (others === 0) this.outbox.post({ type: "resolved", kind: "guest-replaced" });
+    this.prepareSwitch();
+    // Only a link's cluster has budgets.
+    this.outbox.post({ type: "watchdog", enabled: guest.origin.memoryLimit !== undefined });
+    this.startGuest(guest);
+    // Work that this has replaced waits behind the others, or two clusters would alternate and hide a third.
+    this.replacedGuests.unshift(...this.replacedGuests.splice(others));
+  }
+
+  discardGuests() {
+    this.replacedGuests.length = 0;
+    this.outbox.post({ type: "resolved", kind: "guest-replaced" });
+  }
+
   async importCluster(saved: Bytes) {
     this.prepareSwitch();
     this.start({ boot: this.newClusterBoot, saved }, undefined);
@@ -270,12 +292,24 @@ export class Supervisor implements RunningCluster {
 
   // Replaces the running cluster. If the engine rejects the boot message, throws and changes nothing.
   private start(origin: Origin, earlierRuns: Run[] | undefined, cause: Cause = "started") {
+    const work = this.guestWork();
     this.timeline = new Timeline(this.module, this.outbox, origin, earlierRuns, cause);
+    if (work) {
+      this.replacedGuests.push(work);
+      this.outbox.notice("guest-replaced");
+    }
     if (this.connection) this.outbox.post({ type: "forget-token" });
     this.connection?.close("relay-left");
     this.connection = undefined;
     this.saver.start();
     this.runner.start();
+  }
+
+  // Returns the running cluster if it is an answer's or a link's, has inputs of the user's, and has not crashed.
+  private guestWork(): GuestInputs | undefined {
+    if (this.guest !== "link" || !this.timeline.edited || this.restarting) return;
+    const { origin, earlierRuns } = this.timeline;
+    return { kind: "link", origin, past: earlierRuns, run: this.timeline.wholeRun(), edited: true };
   }
 
   // Announces another cluster, and saves the user's own or the lesson so that it can be returned to.

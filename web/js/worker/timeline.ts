@@ -109,6 +109,11 @@ export class Timeline {
     return { inputs: this.log.slice(0, this.applied), end: this.head.event, moment: this.moment() };
   }
 
+  // Returns this run with its future, if an earlier moment is shown.
+  wholeRun(): Run {
+    return { inputs: [...this.log], end: this.newest };
+  }
+
   send(response: Bytes) {
     this.outbox.response(response, "update", this.newest);
   }
@@ -200,7 +205,7 @@ export class Timeline {
     const first = count > 0 && inputs.filter(({ bytes }) => this.is(CommandKind.TerminalLine, bytes)).at(-count);
     if (!first) return false;
     const index = inputs.indexOf(first);
-    this.abandoned = { inputs: [...this.log], end: this.newest };
+    this.abandoned = this.wholeRun();
     this.outbox.post({ type: "undone", end: Number(this.newest), line: this.describe(first.bytes).text });
     // Memory never shrinks, and the command may have taken a lot.
     this.undo({ event: first.event, inputs: index }, { newInstance: true });
@@ -291,7 +296,7 @@ export class Timeline {
 
   // Keeps the current branch as the abandoned one. Its first `shared` inputs are common to both.
   private abandon(shared: number) {
-    this.abandoned = { inputs: [...this.log], end: this.newest };
+    this.abandoned = this.wholeRun();
     const line = this.log.slice(shared).find((input) => this.is(CommandKind.TerminalLine, input.bytes));
     this.outbox.post({
       type: "forked",

@@ -2,12 +2,14 @@
 
 use protocol::host::Boot;
 use protocol::socket::RelayInfo;
-use protocol::{Config, Fault, Input, Run, WorkloadAction};
+use protocol::{Config, Fault, Input, Run, ViewKind, WorkloadAction};
 use serde_bytes::Bytes;
 use trace::Safeguard;
 
+use crate::dom;
 use crate::host::{self, messages::Request};
 use crate::state::components::connection;
+use crate::state::frame::{FrameAction, Tab};
 use crate::state::session::{Guidance, Session, SessionAction, Share};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
@@ -30,12 +32,30 @@ pub fn export_unreadable() {
 
 /// Undoes the last reset or import.
 pub fn restore_backup() {
-    host::post(Request::RestoreBackup);
+    post_and_focus_view(Request::RestoreBackup);
+}
+
+/// Returns to the user's work in the cluster of an answer or a link, and shows their commands.
+pub fn restore_guest(ui: &Ui) {
+    ui.view.dispatch(ViewAction::Open(ViewKind::Overview));
+    ui.frame(FrameAction::Show(Tab::Terminal(1)));
+    post_and_focus_view(Request::RestoreGuest);
+}
+
+/// Forgets the work that [`restore_guest`] would return to.
+pub fn discard_guests() {
+    post_and_focus_view(Request::DiscardGuests);
 }
 
 /// Leaves a lesson or a shared cluster for the user's own.
 pub fn leave_guest() {
-    host::post(Request::LeaveGuest);
+    post_and_focus_view(Request::LeaveGuest);
+}
+
+/// Sends a request that makes its own button disappear, and moves the focus to the view.
+fn post_and_focus_view(request: Request) {
+    host::post(request);
+    dom::focus("#region-main");
 }
 
 /// Switches to the timeline that an input in the past abandoned.

@@ -168,7 +168,7 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
     }
 }
 
-/// Says that the cluster is from a link, and offers to return to the user's own.
+/// Says that the cluster is a guest, and offers to return to the user's own.
 fn guest(ui: &Ui) -> Html {
     html! {
         <div class="notice left" data-cell="guest">
@@ -185,10 +185,16 @@ fn guest(ui: &Ui) -> Html {
     }
 }
 
+/// Closes a notice, and moves the focus from its button to the view.
+fn dismiss(ui: &Ui, action: SessionAction) {
+    ui.session.dispatch(action);
+    crate::dom::focus("#region-main");
+}
+
 /// Renders the button that closes a notice.
 fn close(ui: &Ui, action: impl Fn() -> SessionAction + 'static) -> Html {
-    let session = ui.session.clone();
-    let onclick = move |_| session.dispatch(action());
+    let closer = ui.clone();
+    let onclick = move |_| dismiss(&closer, action());
     html! {
         <button class="tool sm" aria-label={ui.t.s(msg::PANEL_CLOSE)} {onclick}>{ icon("cross") }</button>
     }
@@ -198,12 +204,16 @@ fn close(ui: &Ui, action: impl Fn() -> SessionAction + 'static) -> Html {
 fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
     let button = |&(remedy, label): &(Remedy, Msg)| {
         let (label, ui, learner) = (ui.t.s(label), ui.clone(), session.course.learner.clone());
-        let onclick = move |_| match remedy {
-            Remedy::Dismiss => ui.session.dispatch(SessionAction::Dismiss(topic)),
+        let onclick = move |click: MouseEvent| match remedy {
+            // A notice can appear under the pointer between the two clicks of a double click.
+            _ if click.detail() > 1 => {}
+            Remedy::Dismiss => dismiss(&ui, SessionAction::Dismiss(topic)),
             Remedy::TakeOver => cluster::take_over(),
             Remedy::UndoCommand => cluster::undo_command(&ui),
             Remedy::Reload => page::reload(),
             Remedy::RestoreBackup => cluster::restore_backup(),
+            Remedy::RestoreGuest => cluster::restore_guest(&ui),
+            Remedy::DiscardGuests => cluster::discard_guests(),
             Remedy::ExportCluster => cluster::export(),
             Remedy::ExportProgress => lesson::export_progress(&learner),
             Remedy::ExportUnreadable => cluster::export_unreadable(),
@@ -218,7 +228,7 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
             </code>
             <span class="sp" />
             { for topic.remedies().iter().map(button) }
-            if topic != Topic::OtherTab { { close(ui, move || SessionAction::Dismiss(topic)) } }
+            if topic.has_close_button() { { close(ui, move || SessionAction::Dismiss(topic)) } }
         </div>
     }
 }

@@ -43,6 +43,7 @@ pub fn learn(props: &Props) -> Html {
         <main
             class="learn scroll"
             id="region-main"
+            tabindex="-1"
             aria-label={ui.t.s(msg::LEARN_TITLE)}
             data-drop={upload::hint(ui, &Target::Exercise)}
             ondrop={upload::on_drop(ui, Target::Exercise)}

@@ -13,7 +13,7 @@ use crate::host::{self, learn::use_catalog, messages::Request};
 use crate::state::components::lesson::step;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::session::AnswerScenario;
-use crate::state::view::View;
+use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -51,6 +51,12 @@ pub fn scenario_bar(Props { ui, scenario, view }: &Props) -> Html {
     let restart = text.map(|text| {
         move |_| host::post(Request::StartScenario { answer: &id, text: &text, keep_edited: false })
     });
+    let dispatcher = ui.view.clone();
+    let leave = move |_| {
+        // The view was chosen for the answer's evidence.
+        dispatcher.dispatch(ViewAction::Show(ViewKind::Overview));
+        cluster::leave_guest();
+    };
     html! {
         <nav class="notice left scenario-bar" tabindex="-1" aria-label={t.s(msg::SEARCH_ANSWER)}>
             <b>
@@ -67,9 +73,7 @@ pub fn scenario_bar(Props { ui, scenario, view }: &Props) -> Html {
                 </button>
             }
             if !host::embedded() {
-                <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
-                    { t.s(msg::CLUSTER_OWN) }
-                </button>
+                <button class="btn sm" data-do="own" onclick={leave}>{ t.s(msg::CLUSTER_OWN) }</button>
             }
         </nav>
     }

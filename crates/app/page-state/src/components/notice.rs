@@ -52,6 +52,7 @@ impl Topic {
             Topic::Worker(NoticeKind::SavedClusterDamaged) => msg::NOTICE_DAMAGED,
             Topic::Worker(NoticeKind::SavedProgressDamaged) => msg::NOTICE_DAMAGED_PROGRESS,
             Topic::Worker(NoticeKind::ClusterReplaced) => msg::NOTICE_REPLACED,
+            Topic::Worker(NoticeKind::GuestReplaced) => msg::NOTICE_GUEST_REPLACED,
             Topic::Worker(NoticeKind::RevisionUnavailable) => msg::NOTICE_REVISION_UNAVAILABLE,
             Topic::Worker(NoticeKind::LinkDamaged) => msg::NOTICE_LINK_DAMAGED,
             Topic::Worker(NoticeKind::LinkIncompatible) => msg::NOTICE_LINK_INCOMPATIBLE,
@@ -84,7 +85,7 @@ impl Topic {
         use NoticeKind::*;
         match self {
             Topic::OtherTab | Topic::UnsavedCopy => true,
-            Topic::Worker(SaveFailed | ClusterLarge | ProgressUnsaved) => true,
+            Topic::Worker(SaveFailed | ClusterLarge | ProgressUnsaved | GuestReplaced) => true,
             Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => true,
             _ => self.ends_with_cluster(),
         }
@@ -116,11 +117,17 @@ impl Topic {
     pub fn class(self) -> &'static str {
         use NoticeKind::*;
         match self {
-            Topic::Worker(ClusterReplaced | CopySaved | NothingToUndo | RelayLeft | RelayPrivate) => "left",
+            Topic::Worker(ClusterReplaced | GuestReplaced | CopySaved | NothingToUndo) => "left",
+            Topic::Worker(RelayLeft | RelayPrivate) => "left",
             Topic::Worker(RelayBusy | RelayStopped | RelayReset) => "warning",
             Topic::OtherTab | Topic::UnsavedCopy | Topic::Worker(ClusterLarge | LinkApproximate) => "warning",
             _ => "err",
         }
+    }
+
+    /// Whether the notice needs a close button, because none of its remedies dismisses it.
+    pub fn has_close_button(self) -> bool {
+        !self.remedies().iter().any(|(remedy, _)| matches!(remedy, Remedy::Dismiss | Remedy::DiscardGuests))
     }
 
     /// Returns the notice's buttons, each with the locale key of its label.
@@ -137,6 +144,10 @@ impl Topic {
             }
             Topic::Worker(ScriptUnavailable | RelayLogFull) => &[(Remedy::Reload, msg::DO_RELOAD)],
             Topic::Worker(ClusterReplaced) => &[(Remedy::RestoreBackup, msg::CLUSTER_RESTORE_BACKUP)],
+            Topic::Worker(GuestReplaced) => &[
+                (Remedy::RestoreGuest, msg::CLUSTER_RESTORE_GUEST),
+                (Remedy::DiscardGuests, msg::CLUSTER_DISCARD_GUEST),
+            ],
             Topic::Worker(CopySaved) => &[(Remedy::RestoreBackup, msg::TABS_RESTORE)],
             Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => {
                 &[(Remedy::ExportUnreadable, msg::NOTICE_DAMAGED_DOWNLOAD)]
@@ -159,6 +170,10 @@ pub enum Remedy {
     Reload,
     /// Returns to the cluster that was replaced.
     RestoreBackup,
+    /// Returns to the user's work in an answer's or a link's cluster.
+    RestoreGuest,
+    /// Gives up all such work.
+    DiscardGuests,
     /// Downloads the cluster.
     ExportCluster,
     /// Downloads the progress of all lessons.

@@ -50,6 +50,14 @@ fn the_offer_of_the_previous_cluster_ends_when_another_starts() {
 }
 
 #[test]
+fn the_offer_of_unsaved_work_outlasts_other_notices_and_clusters() {
+    let session =
+        running().reduce(notify(NoticeKind::GuestReplaced)).reduce(notify(NoticeKind::ClusterReplaced));
+    let session = session.reduce(response(Cause::Started, 0, vec![]));
+    assert_eq!(session.notices.list, [(Topic::Worker(NoticeKind::GuestReplaced), String::new())]);
+}
+
+#[test]
 fn a_cluster_is_rewound_before_its_newest_event() {
     assert!(!running().is_rewound());
     assert!(running().reduce(response(Cause::Rewound, 5, vec![])).is_rewound());

@@ -44,6 +44,10 @@ pub enum Request<'a> {
     Reset { boot: &'a Bytes },
     /// Restores that backup.
     RestoreBackup,
+    /// Returns to the last cluster that a [`NoticeKind::GuestReplaced`] was about. Repeating it visits each in turn.
+    RestoreGuest,
+    /// Forgets all those clusters.
+    DiscardGuests,
     /// Replaces the user's cluster with one from a file, and keeps a backup.
     ImportCluster { bytes: &'a Bytes },
     /// Requests the cluster as a [`Message::File`].
@@ -215,6 +219,8 @@ pub enum NoticeKind {
     SavedProgressDamaged,
     /// The previous cluster is available through [`Request::RestoreBackup`].
     ClusterReplaced,
+    /// The previous cluster was an answer's or a link's, and had the user's work. See [`Request::RestoreGuest`].
+    GuestReplaced,
     /// The revision is from before the page was loaded, so it has no position to rewind to.
     RevisionUnavailable,
     LinkDamaged,
