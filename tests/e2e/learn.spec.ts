@@ -75,6 +75,16 @@ test("work in an answer's cluster can be restored after opening its lesson or an
   await expect(app.locator("#region-main")).toBeFocused();
 });
 
+test("Back returns from one answer's cluster to another's", async ({ open }) => {
+  const app = await open({ path: "#answer=secrets-base64" });
+  await app.fill(".top .search-field", "too old resource version");
+  await app.click(".search-results button");
+  await app.act(app.page.goBack());
+  await app.act(app.page.goBack());
+  await app.expectText(".scenario-bar", SECRETS);
+  expect(await app.run(SECRET_NAMES)).toBe("secret/db");
+});
+
 test("the terminal continues with an answer's variables", async ({ app }) => {
   await app.fill(".top .search-field", "too old resource version");
   await app.click(".search-results button");

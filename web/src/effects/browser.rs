@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::address;
 use crate::keys::Keys;
 use crate::prefs::Prefs;
+use crate::state::learn::Launch;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::sizing::{Form, SizingAction};
@@ -40,7 +41,7 @@ pub fn use_worker(ui: &Ui, save_terminals: bool) {
 #[hook]
 pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
     let dispatcher = ui.view.clone();
-    use_effect_with((), move |()| {
+    use_effect_with(session.scenario.is_some(), move |&shows_answer| {
         let listener = EventListener::new(&window(), "popstate", move |_| {
             let learn = address::learn_page();
             if let Some(kind) = address::named() {
@@ -48,6 +49,11 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
                 if kind == ViewKind::Sizing {
                     dispatcher
                         .dispatch(ViewAction::Sizing(SizingAction::Set(Form::from_params(host::param))));
+                }
+                // Back leads from one answer's cluster to another's, but never out of a lesson or the user's own.
+                if let Some(answer) = host::param("answer").filter(|_| shows_answer) {
+                    dispatcher
+                        .dispatch(ViewAction::Launch(Some(Launch::Scenario { answer, keep_running: true })));
                 }
             }
             dispatcher.dispatch(ViewAction::Learn(learn));
