@@ -202,7 +202,7 @@ fn frame(props: &Props) -> Html {
                             word={view.glossary_term.clone()}
                             cluster={session.cluster.clone()}
                             messages={session.messages.clone()}
-                            connected={session.owner == Owner::Connected}
+                            reset_note={session.reset_note()}
                             paused={!session.in_real_time()}
                             files={html! { <FileList ui={ui.clone()} view={view.clone()} /> }}
                         />

@@ -30,8 +30,8 @@ pub struct Props {
     pub messages: Ptr<Messages>,
     /// The cluster is not running in real time.
     pub paused: bool,
-    /// The cluster is for real programs, so no backup of it is kept.
-    pub connected: bool,
+    /// What starting a new cluster does to this one.
+    pub reset_note: Msg,
 }
 
 /// Renders the open panel.
@@ -62,7 +62,12 @@ pub fn sheet(props: &Props) -> Html {
                 html! {
                     <>
                         { availability::section(&props.ui, network) }
-                        <ClusterPanel ui={props.ui.clone()} {processes} {hosts} connected={props.connected} />
+                        <ClusterPanel
+                            ui={props.ui.clone()}
+                            {processes}
+                            {hosts}
+                            reset_note={props.reset_note}
+                        />
                     </>
                 },
             )
@@ -108,7 +113,7 @@ struct ClusterPanelProps {
     ui: Ui,
     processes: Html,
     hosts: Html,
-    connected: bool,
+    reset_note: Msg,
 }
 
 #[component(ClusterPanel)]
@@ -248,9 +253,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
             <div class="row gap wrap">
                 <button class="btn" onclick={begin} data-do="reset">{ t.s(msg::CLUSTER_RESET) }</button>
             </div>
-            <p class="lab">
-                { t.s(if props.connected { msg::CLUSTER_RESET_CONNECTED } else { msg::CLUSTER_RESET_TEXT }) }
-            </p>
+            <p class="lab">{ t.s(props.reset_note) }</p>
             { props.processes.clone() }
             { props.hosts.clone() }
             <h3>{ t.s(msg::CLUSTER_FILE) }</h3>

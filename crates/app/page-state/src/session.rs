@@ -6,6 +6,7 @@ pub mod terminals;
 use std::mem;
 use std::rc::Rc;
 
+use i18n::{Msg, msg};
 use protocol::lesson::{Evidence, Lesson};
 use protocol::query::net::Messages;
 use protocol::query::network::Network;
@@ -371,6 +372,15 @@ impl Session {
     pub fn visible_notices(&self) -> impl Iterator<Item = &(Topic, String)> {
         let matters = self.lesson.is_none() && self.owner != Owner::Connected;
         self.notices.list.iter().filter(move |(topic, _)| matters || !topic.is_about_copy())
+    }
+
+    /// Says what starting a new cluster would do. Only the user's own cluster is kept as a backup.
+    pub fn reset_note(&self) -> Msg {
+        match self.owner {
+            Owner::User if self.lesson.is_none() => msg::CLUSTER_RESET_TEXT,
+            Owner::User | Owner::Guest | Owner::Preview => msg::CLUSTER_RESET_GUEST,
+            Owner::Connected => msg::CLUSTER_RESET_CONNECTED,
+        }
     }
 
     /// Whether a command is running in a terminal.

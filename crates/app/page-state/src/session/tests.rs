@@ -58,6 +58,12 @@ fn the_offer_of_unsaved_work_outlasts_other_notices_and_clusters() {
 }
 
 #[test]
+fn a_guest_is_not_promised_a_backup() {
+    assert_eq!(running().reset_note(), msg::CLUSTER_RESET_TEXT);
+    assert_eq!(running().reduce(SessionAction::Owner(Owner::Guest)).reset_note(), msg::CLUSTER_RESET_GUEST);
+}
+
+#[test]
 fn a_cluster_is_rewound_before_its_newest_event() {
     assert!(!running().is_rewound());
     assert!(running().reduce(response(Cause::Rewound, 5, vec![])).is_rewound());
