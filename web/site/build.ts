@@ -2,6 +2,9 @@
 //
 //   catalogs DIR                                  writes DIR/LANG.json, for esbuild to bundle
 //   pages DIR SCRIPT ICON IMAGE [BASE_URL]        writes DIR/learn, and completes DIR/index.html
+//
+// It needs no engine, because the output of each answer's scenario is committed. One template gives both the static
+// page and the article that Learn shows, so the two cannot differ.
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,4 +1,7 @@
 //! Plays a sequence of movements. CSS animates each one, so a component renders once per movement and not per frame.
+//!
+//! The next movement starts on `animationend`. What they show has already happened in the cluster, so ending the
+//! sequence early loses nothing.
 
 use gloo::events::{EventListener, EventListenerOptions};
 use yew::prelude::*;

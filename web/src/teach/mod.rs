@@ -1,4 +1,9 @@
 //! The teacher's tools: class results and the exercise editor.
+//!
+//! To show a learner's work, the page starts a guest cluster and feeds it the recorded inputs. The editor's preview is
+//! a guest too. Neither is saved, and the teacher's own cluster is not changed.
+//!
+//! The page stores the class's result files and not their grades, which always come from a replay.
 
 pub mod editor;
 pub mod library;

@@ -6,6 +6,10 @@
 //! |---|---|---|---|---|
 //! | 0 | `kube-apiserver` | `https://127.0.0.1:6443` | `kube-apiserver.yaml` | `encryption.yaml` |
 //! | 1 | `kube-apiserver-2` | `https://127.0.0.2:6443` | `kube-apiserver-2.yaml` | `encryption-2.yaml` |
+//!
+//! Each is a separate process with its own watch cache and encryption keys, so two can disagree about the same etcd.
+//! Queries therefore describe one server: the selected one or, for a request, the one that received it. Lesson goals
+//! read through the first that is running.
 
 pub(crate) const PORT: u16 = 6443;
 

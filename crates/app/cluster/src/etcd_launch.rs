@@ -1,4 +1,8 @@
 //! Starts an etcd member from a command line, with its data directory in the terminals' file system.
+//!
+//! Static Pods and the `etcd` command both start here. The member's disk is mounted at its data directory, so that the
+//! user can list, move or delete the files that it writes. In the basic profile, the cluster's own members are started
+//! directly and have no directory in the shell.
 
 use etcd_server::{Cluster, ExitReason, LogLine, MemberConfig};
 use shell::Fs;

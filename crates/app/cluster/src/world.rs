@@ -1,4 +1,8 @@
 //! Starts the processes of a cluster and runs scripts against them.
+//!
+//! One program can start thousands of clusters, so each must be freed. Tasks refer to the simulation that owns them,
+//! which is why dropping a `World` ends every process. A component with a reference cycle of its own must break it in
+//! `Process::on_exit`.
 
 use crate::apiserver_manifest::SERVICE_ACCOUNT_KEY;
 use crate::commands::commands;

@@ -10,6 +10,9 @@
 //!
 //! Nothing here changes the cluster. The replay of the recorded scripts checks every [`Explanation`] against the
 //! response, the store and the Raft logs.
+//!
+//! The diagram, the phone layout, the screen-reader text and `etcdscope run --explain` all read this one model, so they
+//! cannot disagree.
 
 #![warn(missing_docs)]
 

@@ -2,6 +2,8 @@
 //!
 //! Every score comes from a replay: the goals from that of the last attempt, and the first answers and the help from
 //! those of all attempts. A file that claims anything else is marked as unverified, and keeps the score of its replay.
+//!
+//! An assignment's variant is not taken from the file either: it is drawn again for the name in the result.
 
 use crate::action::Action;
 use crate::format::Lesson;

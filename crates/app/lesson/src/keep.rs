@@ -1,4 +1,7 @@
 //! Keep conditions: what must stay true during a step, and which input broke it.
+//!
+//! A broken condition is traced to the last input that changed the cluster. The learner can then go back to just before
+//! that input, instead of starting again.
 
 use crate::goal_scope::{GoalScope, Verdict, reads_store};
 use crate::markup::Text;

@@ -5,6 +5,10 @@
 //!                           ▲                            └─▶ ResultFile ─▶ replay ─▶ Grade
 //!             inputs from the page, a Player or a result file
 //! ```
+//!
+//! The engine judges every action, and the page judges none, so replaying a learner's inputs is enough to grade them.
+//! Even a selection in a view becomes an input when the learner confirms it. Answers and evidence stay in the engine
+//! until they are due.
 
 #![warn(missing_docs)]
 

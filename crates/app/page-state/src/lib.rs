@@ -3,6 +3,9 @@
 //! [`session`] is what the worker has reported, [`view`] what is open and selected, and [`highlight`] the highlighted
 //! field. [`query`] gets each view its data.
 //!
+//! Only the few query results that actions need in every view are part of the session. Any other belongs to the
+//! component that subscribed to it.
+//!
 //! # What belongs here
 //!
 //! State, the actions that change it, and the decisions that follow from it, such as which request is shown

@@ -1,4 +1,7 @@
 //! The position within the followed request, and the stepping options.
+//!
+//! The position is a cursor into the steps that the engine has recorded. The engine has to run only when the cursor
+//! passes the last of them, so stepping through a finished request does not move the cluster.
 
 use protocol::query::{Path, RequestStep, StageSpan, Stride};
 use protocol::{SpanId, TraceId};

@@ -3,6 +3,9 @@
 //! The page compresses this text into the URL. Reloading the page restarts every process from its disk and resets the
 //! event index, so a link holds one run per page load. Event indexes are valid only under the [`REPLAY_VERSION`] that
 //! the link names. Under another, each input gets a new one from its virtual time.
+//!
+//! A link comes from someone else, and can hold any command. Its cluster therefore runs under a memory limit, and the
+//! page reloads without the link if the worker stops responding (`web/js/watchdog.ts`).
 
 mod retime;
 

@@ -1,4 +1,7 @@
 //! The page's subscriptions. A query is evaluated when its inputs change, and sent when its result changes.
+//!
+//! Most events change nothing that an expensive query reads. Such a query has a *fingerprint*, a cheap summary of what
+//! it depends on, and is evaluated again only when that differs.
 
 use crate::outbox::Outbox;
 use crate::queries::{Fingerprint, QueryContext};

@@ -13,6 +13,8 @@
 //! Certificates are real X.509, and `rustls-webpki` verifies them. There is no key exchange and no record encryption:
 //! frames travel as plaintext, and a handshake takes no additional round trip. A peer proves that it holds a
 //! certificate's key by loading the matching key file. Only RSA keys are supported.
+//!
+//! The simulated cluster's certificates are committed files, which `data/generate.sh` creates.
 
 #![warn(missing_docs)]
 

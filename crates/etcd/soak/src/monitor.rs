@@ -1,4 +1,8 @@
 //! Observes the members: their committed log, their membership, Raft's invariants and the recovery paths they take.
+//!
+//! The checks need to know what should have happened. The monitor therefore applies the committed log to a reference
+//! store, with which watches, acknowledged writes and replicas are compared. In a cluster that is already in use, the
+//! start of the log may be gone, so that store begins as a copy of the leader's backend.
 
 use crate::{Coverage, Guarantee, Reached, Verdict, Violation};
 use checker::raft::{InvariantViolation, Observer};

@@ -7,6 +7,12 @@
 //! One [`schema`] table, generated from the released Go types, drives the codecs, patches and field management. An
 //! object is an [`object::Struct`], accessed through the generated [`types`] or by paths such as
 //! `spec.containers[0].image`. The [`catalog`] maps resources to kinds and etcd key prefixes.
+//!
+//! Every built-in kind has this one form in memory, so another kind adds no codec to the engine's download. Custom
+//! resources and patches are JSON.
+//!
+//! Prefer the generated types, because the compiler cannot check a path. `tests/all/paths.rs` finds only those that
+//! name no field of any type, and `cargo xtask tidy` keeps the number of paths from rising.
 
 #![warn(missing_docs)]
 

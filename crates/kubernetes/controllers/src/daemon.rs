@@ -5,6 +5,9 @@
 //!   kube-scheduler            list ─▶ acquire the Lease ─▶ work ─▶ lose it ─▶ try to release it ─▶ exit 1
 //!   kube-controller-manager   acquire the Lease ─▶ list ─▶ work ─▶ lose it ─▶ exit 1
 //! ```
+//!
+//! Opening a saved cluster restarts both programs, which would then wait for their own old Leases to expire. To avoid
+//! that, each notes its identity on its disk, and takes over that Lease at once when the cluster is opened.
 
 use crate::Config;
 use crate::manager::Manager;

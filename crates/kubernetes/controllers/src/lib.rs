@@ -2,6 +2,13 @@
 //!
 //! They use the same identities, User-Agents and field managers as upstream. An idle cluster does no polling:
 //! its only traffic is lease renewals and watch bookmarks.
+//!
+//! They also send what upstream sends, because the page shows their requests: most objects as protobuf, and patches as
+//! JSON. The garbage collector and the namespace controller request only metadata.
+//!
+//! To stay fast in a large cluster, controllers find related objects through informer indexes, and the scheduler keeps
+//! totals for each node. Their clients have upstream's rate limits, so a large ReplicaSet grows by 20 Pods per virtual
+//! second.
 
 #![warn(missing_docs)]
 

@@ -6,6 +6,9 @@
 //! A program is an async function from a [`Cmd`] (arguments, environment, streams, parent shell) to an exit
 //! status. The commands of a pipeline run concurrently, and Ctrl-C drops their futures.
 //!
+//! The shell and most of its tools are our own because the engine is deterministic and has no imports. The Rust shells
+//! and tools that we assessed need the wall clock, the host's randomness or its files, or have an incompatible licence.
+//!
 //! Not modelled here: stopped jobs (Ctrl-Z, `bg`) and `coproc`. `<(…)` completes before its reader starts.
 
 #![warn(missing_docs)]

@@ -6,6 +6,9 @@
 //! |---|---|---|---|---|---|
 //! | `m1` | `etcd1` | `127.0.0.1` | `etcd.yaml` | `/var/lib/etcd` | `/var/log/etcd.log` |
 //! | `m2` | `etcd2` | `127.0.0.2` | `etcd-2.yaml` | `/var/lib/etcd-2` | `/var/log/etcd-2.log` |
+//!
+//! As upstream, these members serve clients only once they have joined a quorum. Those of the basic profile serve at
+//! once.
 
 mod daemon_flags;
 pub(crate) mod daemon_program;

@@ -3,6 +3,13 @@
 //! Saving the manifest restarts the program with the flags in it, and removing the file stops the program. An
 //! invalid manifest or flag leaves it down, with the reason in its log. A program that exits is started again after
 //! a back-off, if its Pod asks for that. One that a fault has crashed stays down, so that the failure can be studied.
+//!
+//! The API servers always run this way. So do the members in the kubeadm profile and, with `Config::leader_elect`, the
+//! scheduler and the controller manager.
+//!
+//! Under kubeadm, every path goes through the container's volumes, so a forgotten mount fails as it does on a real
+//! host. Each start is an `Attempt` with its own log. `crictl` reads those directly, so it works while the API server
+//! is down.
 
 mod attempt;
 mod manifest;

@@ -4,6 +4,9 @@
 //!   journal ─▶ the scope's changes ─▶ without the folded ones ─┬─▶ a page ─▶ lanes, marks, arrows
 //!                                                              └─▶ the selected write, and its values ─▶ detail
 //! ```
+//!
+//! The journal has no values, so a diff reads them from the store. After a compaction the view can still say who wrote
+//! an old revision and why, but no longer what changed.
 
 mod describe;
 mod detail;

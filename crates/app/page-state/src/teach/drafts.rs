@@ -1,4 +1,6 @@
 //! The teacher's drafts of exercises, which several tabs can edit.
+//!
+//! No tab owns them, as one does the saved cluster. Each change is merged with what the other tabs have stored.
 
 use serde::{Deserialize, Serialize};
 

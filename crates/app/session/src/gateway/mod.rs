@@ -2,6 +2,9 @@
 //!
 //! Each call is a task with a connection of its own, in a process that is named after the program. The gateway passes
 //! requests and responses on unchanged. If a server fails, it aborts the call and invents no status.
+//!
+//! The `relay` crate ends TLS and HTTP/2, and turns each real request into the messages of `protocol::external`. They
+//! arrive here as ordinary inputs, so a session with real clients can be replayed without them.
 
 mod caller;
 mod grpc;

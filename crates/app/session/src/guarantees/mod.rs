@@ -2,6 +2,8 @@
 //!
 //! Random faults are the same [`Fault`]s that the page sends, so every view shows them. They are returned to the
 //! session, which injects them.
+//!
+//! Because the workload runs in the user's own cluster, its requests have traces and a run can be rewound.
 
 mod conditions;
 mod schedule;

@@ -1,4 +1,14 @@
 //! The server's background tasks: post-start hooks, leases, repair loops, CRD controllers and compaction.
+//!
+//! The repair loops are why some objects come back after their keys are deleted in etcd. Each has upstream's period,
+//! and writes only if it finds a difference.
+//!
+//! | Period | What is repaired |
+//! |---|---|
+//! | 10 s | The `kubernetes` Service, its endpoints and the default ServiceCIDR |
+//! | 1 min | System namespaces and flow control objects |
+//! | 3 min | IPAddresses and node ports |
+//! | 1 h | Expired identity Leases, which are deleted |
 
 mod bootstrap;
 mod crd_controller;

@@ -1,4 +1,8 @@
 //! kube-controller-manager: one process with shared informers and a ServiceAccount per controller.
+//!
+//! Some controllers also work periodically, which repairs what no event reports. The periods are upstream's: 15 seconds
+//! for volumes and claims, 20 seconds for the Pods of missing nodes, and five minutes for quota usage and terminating
+//! namespaces.
 
 mod autoscaler;
 mod consistency;
