@@ -87,7 +87,7 @@ impl Scorecard {
         out + "\nDetails by [command](#commands), [topic](#topics) and [kind](#kinds) follow, then the verdicts of\n\
                [upstream test suites](#upstream-test-suites) and of [generated requests](#generated-requests).\n\
                Server features that are missing are listed in \
-               [ARCHITECTURE.md](../ARCHITECTURE.md#not-modelled).\n"
+               [GAPS.md](GAPS.md).\n"
     }
 
     fn agreement_row(&self, title: &str, includes: impl Fn(&str) -> bool) -> String {
