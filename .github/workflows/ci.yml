@@ -75,6 +75,31 @@ jobs:
         run: cargo install --locked "$TOOL"
       - run: cargo deny --locked check
 
+  # Keeps the optional build with Trunk working. Its output is not published.
+  trunk:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    env:
+      TOOL: trunk@0.21.14
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+          cache: npm
+      - name: Install the toolchain of rust-toolchain.toml
+        run: rustup toolchain install --profile minimal
+      - id: tool
+        uses: actions/cache@v5
+        with:
+          path: ~/.cargo/bin/trunk
+          key: ${{ env.TOOL }}
+      - if: steps.tool.outputs.cache-hit != 'true'
+        run: cargo install --locked "$TOOL"
+      - run: trunk build --locked
+
   publish:
     if: github.ref == 'refs/heads/main'
     needs: test
