@@ -130,3 +130,21 @@ test("an exercise with a variable asks for the name first, and restarts when it 
   expect(await key()).not.toBe(first);
   expect((await saveResult(app)).name).toBe("revisions-Bo.json");
 });
+
+test("only an assignment requests persistent storage, and starts although that fails", async ({ newTab }) => {
+  const app = await newTab();
+  await app.page.addInitScript(() => {
+    if (!navigator.storage) return;
+    navigator.storage.persist = async () => {
+      document.body.dataset.requested = "";
+      throw new TypeError("storage is disabled");
+    };
+  });
+  await app.goto("#lesson=tour");
+  await app.expectAbsent("[data-requested]");
+  await app.goto(pack(exercise("/a")));
+  await app.expectVisible("[data-requested] .lesson");
+  await app.page.addInitScript("delete Navigator.prototype.storage");
+  await app.goto(pack(exercise("/b")));
+  await app.expectText(".lesson", "Put /b");
+});

@@ -76,6 +76,18 @@ test("a link that hangs the worker is stopped", async ({ open }) => {
   await app.expectAbsent(".notice");
 });
 
+test("a link that the browser has refused to copy has a Copy button", async ({ app }) => {
+  await app.page.evaluate(() => {
+    navigator.clipboard.write = () => Promise.reject(new DOMException("refused", "NotAllowedError"));
+  });
+  await app.do("share");
+  await app.expectText("[data-link]", "Copy this link");
+  await app.do("copy-link");
+  await app.expectText("[data-link]", "Link copied");
+  const link = await app.attribute("[data-link]", "data-link");
+  expect(await app.page.evaluate(() => navigator.clipboard.readText())).toBe(link);
+});
+
 test("the single file shares a cluster as a file", async ({ open }) => {
   const app = await open({ singleFile: true });
   expect((await app.download('[data-do="share"]')).text).toMatch(/^etcdscope world\n/);

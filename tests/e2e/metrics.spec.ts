@@ -46,3 +46,10 @@ test("the charts share a cursor, mark a compaction and follow the theme", async 
   await app.menu("theme");
   expect((await picture()) === light).toBe(false);
 });
+
+test("the charts load although the browser's language is not a valid tag", async ({ newTab }) => {
+  const app = await newTab();
+  await app.page.addInitScript(() => Object.defineProperty(Navigator.prototype, "language", { value: "C" }));
+  await app.goto("#view=metrics");
+  await app.advanceTo(".metric canvas");
+});

@@ -7,7 +7,7 @@ import { buildPages } from "../../web/site/pages";
 import { readSources } from "../../web/site/sources";
 
 const sources = readSources();
-const site = { script: "a.js", icon: "a.svg", image: "a.png" };
+const site = { css: "", script: "a.js", icon: "a.svg", image: "a.png" };
 const PAGE = "learn/ko/secrets-base64/";
 const secrets = sources.answers.find(({ id }) => id === "secrets-base64")!;
 

@@ -83,6 +83,26 @@ test("the work in several guests is restored in turn, until it is discarded", as
   assert.deepEqual([tab.last("resolved").kind, await tab.keys()], ["guest-replaced", "/y"]);
 });
 
+for (const type of ["restore-guest", "discard-guests"] as const) {
+  test(`work in a guest that was left guards the tab until ${type}`, async () => {
+    const tab = await new Tab().load({ link: await shared() });
+    await tab.send(line("etcdctl put /guest 1"));
+    assert.deepEqual(tab.all("at-risk"), []);
+    await tab.send({ type: "leave-guest" });
+    assert.equal(tab.last("at-risk").atRisk, true);
+    await tab.send({ type });
+    assert.equal(tab.last("at-risk").atRisk, false);
+  });
+}
+
+test("reopening after an error starts the user's own cluster, and offers the work in the guest", async () => {
+  await (await new Tab().load({ link: await shared() })).send(line("etcdctl put /guest 1"));
+  const tab = await new Tab().load({ reopened: true });
+  assert.deepEqual([await tab.keys(), tab.notices], ["/a /c /own", ["guest-replaced"]]);
+  await tab.send({ type: "restore-guest" });
+  assert.equal(await (await new Tab().load()).keys(), "/a /c /guest");
+});
+
 test("a guest whose replay panics is not saved as the user's own cluster", async (t) => {
   const tab = await new Tab().load({ link: await shared() });
   await tab.send(line("etcdctl put /offending 1"));

@@ -6,8 +6,10 @@
 import { assetUrl, embedded } from "./assets";
 import type { PlotHooks } from "./chart";
 import * as classFiles from "./class-files";
+import * as clipboard from "./clipboard";
 import { watchFileDrags } from "./drop-zones";
 import type { Editor, EditorHooks } from "./editor";
+import { ErrorNotice } from "./error-notice";
 import { outline, outlineOutput } from "./evidence";
 import * as files from "./files";
 import { JobPool } from "./jobs";
@@ -15,7 +17,7 @@ import type { Lang } from "./learn/catalog";
 import { loadCatalog, loadSearch } from "./learn/load";
 import { type Message, type Request, type SizingMessage, type SnapshotMessage, errorMessage } from "./messages";
 import { nextFrame, setPending, settled, track, watchRenderer } from "./pending";
-import { param, pref, setPref } from "./settings";
+import { param, pref, repairLanguage, setPref } from "./settings";
 import { startSizing } from "./sizing-run";
 import { SnapshotFile } from "./snapshot-file";
 import type { Term, TermHooks } from "./term";
@@ -33,12 +35,23 @@ function reload() {
   location.reload();
 }
 
+// Reloads without what could repeat an error: the URL's view and selection, and the guest cluster.
+function reopen() {
+  const params = new URLSearchParams({ reopened: "", lang: document.documentElement.lang });
+  history.replaceState(null, "", `${location.pathname}#${params}`);
+  reload();
+}
+
+repairLanguage();
+
 const token = takeToken();
 const workerUrl = assetUrl("worker-js") ?? "parts/worker.js";
 const worker = new WorkerClient(workerUrl, manualClock, () => {
   history.replaceState(null, "", "#timed-out");
   reload();
 });
+const errorNotice = new ErrorNotice((request) => worker.post(request), reopen);
+worker.intercept = (message) => errorNotice.intercept(message);
 const jobs = new JobPool(workerUrl, worker.engine);
 const snapshot = new SnapshotFile(workerUrl, worker.engine);
 
@@ -50,6 +63,8 @@ const lazy = <T>(part: Promise<T>): Promise<T> =>
   });
 
 const terms = lazy(import("./term"));
+// A failure has its own notice, and can occur before the first terminal opens.
+terms.catch(() => undefined);
 // Nonessential downloads wait until a second after the engine has started.
 const warmedUp = worker.started.then(() => track(new Promise((done) => setTimeout(done, manualClock ? 0 : 1000))));
 // Only `cargo xtask build` emits this link and the service worker; Trunk does not.
@@ -94,9 +109,11 @@ const api = {
     close: () => snapshot.close(),
   },
   start(boot: Uint8Array, persistent: boolean) {
-    const engine = embedded?.["engine-wasm"]?.blob;
+    // Until now, the first screen or the single file reports a failure.
+    errorNotice.watch();
     const [link, timedOut] = [param("world") ?? undefined, param("timed-out") !== null];
-    void track(worker.start({ boot: boot.slice(), persistent, link, token, timedOut, offline, engine }));
+    const reopened = param("reopened") !== null;
+    void track(worker.start({ boot: boot.slice(), persistent, link, token, timedOut, reopened, offline }));
     setPending(api, false);
   },
   param,
@@ -177,18 +194,10 @@ const api = {
   random(count: number): string {
     return btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(count))));
   },
-  async copy(text: string): Promise<void> {
-    if (navigator.clipboard) return track(navigator.clipboard.writeText(text));
-    // A page that is served over plain HTTP has only the older interface.
-    const oncopy = (e: ClipboardEvent) => {
-      e.clipboardData?.setData("text/plain", text);
-      e.preventDefault();
-    };
-    document.addEventListener("copy", oncopy, { capture: true });
-    const copied = document.execCommand("copy");
-    document.removeEventListener("copy", oncopy, { capture: true });
-    if (!copied) throw new Error("the browser refused to copy");
-  },
+  ...clipboard,
+  // A page that is served over plain HTTP has no `navigator.storage`.
+  persistStorage: () => void navigator.storage?.persist?.().catch(() => undefined),
+  reportPanic: (message: string) => errorNotice.show(message),
   pref,
   setPref,
 };

@@ -14,14 +14,17 @@ export interface StartOptions {
   ownerIsOpen?: boolean;
   // Whether the watchdog has reloaded the page.
   timedOut?: boolean;
+  // Whether the user has reopened the page after an error, which resuming a guest could repeat.
+  reopened?: boolean;
   // The payload of a share link.
   link?: string;
   // The token with which to connect to `etcdscope serve --page`.
   token?: string;
   // Whether a service worker will cache the page.
   offline: boolean;
-  // The engine module of the single file. In Chromium, a worker of a local file cannot fetch the page's blob URLs.
-  engine?: Blob;
+  // The engine module of the single file. A worker of a local file cannot fetch the page's blob URLs in Chromium, or
+  // read its blobs in WebKit.
+  engine?: ArrayBuffer;
 }
 
 // `advance` moves the manual clock by `ms` virtual milliseconds. `tabs-changed` is from tabs.ts.

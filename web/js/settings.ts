@@ -20,3 +20,12 @@ export function setPref(key: string, value: string) {
     // Storage may be unavailable in private windows; the preference then lasts until reload.
   }
 }
+
+// Replaces a `navigator.language` that `Intl` rejects, such as WebKitGTK's "C". uPlot would throw while it loads.
+export function repairLanguage() {
+  try {
+    Intl.getCanonicalLocales(navigator.language);
+  } catch {
+    Object.defineProperty(navigator, "language", { value: "en" });
+  }
+}

@@ -1,5 +1,6 @@
 // The page's end of the connection to the worker. It batches requests and paces the delivery of messages.
 
+import { embedded } from "./assets";
 import type { Call, ClusterRequest, FromWorker, Message, Pace, StartOptions, ToWorker } from "./messages";
 import { nextFrame, setPending } from "./pending";
 import { Tabs } from "./tabs";
@@ -30,6 +31,8 @@ export class WorkerClient {
   // Resolves when the first cluster has started.
   readonly started: Promise<void>;
   readonly engine: Promise<WebAssembly.Module>;
+  // Sees each message as it arrives, even if the page has stopped. Returns true to withhold it from the listener.
+  intercept: (message: Message) => boolean = () => false;
   private readonly worker: Worker;
   private readonly batch: Call[] = [];
   private readonly messages: (Message | { type: "done"; id: number })[] = [];
@@ -71,7 +74,7 @@ export class WorkerClient {
           else if (message.type === "pong") watchdog.reset();
           else if (message.type === "forget-token") forgetToken();
           else if (message.type === "at-risk") window.onbeforeunload = message.atRisk ? confirmLeaving : null;
-          else this.messages.push(message);
+          else if (message.type === "done" || !this.intercept(message)) this.messages.push(message);
         }
         this.deliver();
       };
@@ -87,7 +90,8 @@ export class WorkerClient {
   async start(options: StartOptions) {
     const onChange = (ownerIsOpen: boolean) => this.post({ type: "tabs-changed", ownerIsOpen });
     if (options.persistent) this.tabs = new Tabs(OWNER_TIMEOUT_MS[this.manualClock ? "test" : "normal"], onChange);
-    this.post({ type: "start", ...options, ownerIsOpen: await this.tabs?.shouldYield() });
+    const engine = await embedded?.["engine-wasm"]?.blob.arrayBuffer();
+    this.post({ type: "start", ...options, engine, ownerIsOpen: await this.tabs?.shouldYield() });
   }
 
   listen(listener: (message: Message) => void) {
@@ -106,7 +110,7 @@ export class WorkerClient {
 
   // Queues a message for the page, as if the worker had sent it.
   receive(message: Message) {
-    this.messages.push(message);
+    if (!this.intercept(message)) this.messages.push(message);
     this.deliver();
   }
 
@@ -126,6 +130,15 @@ export class WorkerClient {
     this.worker.postMessage({ type: "acknowledge", count, pace: pace() } satisfies ToWorker);
   }
 
+  // Calls the listener. If it throws, the other messages must still be delivered and acknowledged.
+  private notify(message: Message) {
+    try {
+      this.listener!(message);
+    } catch (error) {
+      reportError(error);
+    }
+  }
+
   private reportPending() {
     const hasNotice = this.messages.some((message) => message.type === "notice");
     setPending(this, hasNotice || (this.unanswered.size > 0 && !this.stalled));
@@ -142,7 +155,7 @@ export class WorkerClient {
       if (message.type === "response" && (message.cause === "started" || message.cause === "replaying")) this.cluster++;
       if (message.type === "download-failed") this.stalled = "engine";
       if (message.type === "done") this.unanswered.delete(message.id);
-      else this.listener(message);
+      else this.notify(message);
     }
     this.reportPending();
     void nextFrame().then(() => {

@@ -26,6 +26,9 @@ const outbox = new Outbox((messages) => {
 });
 let dispatcher: Dispatcher | undefined;
 
+// Only an error reaches the page, which then offers to save the work.
+self.onunhandledrejection = ({ reason }) => reportError(reason);
+
 self.onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | SizingRequest | SnapshotRequest>) => {
   switch (message.type) {
     case "job":

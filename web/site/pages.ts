@@ -2,9 +2,11 @@
 
 import { LANGUAGES, type Lang } from "../js/learn/catalog";
 import { Renderer } from "./renderer";
-import { type AnswerFile, type Sources, read } from "./sources";
+import type { AnswerFile, Sources } from "./sources";
 
 export interface Site {
+  // page.css, as esbuild has bundled and minified it.
+  css: string;
   // The names of web/js/static-page.ts and of the icons in the site's root.
   script: string;
   icon: string;
@@ -15,18 +17,16 @@ export interface Site {
 
 const LANGUAGE_NAMES = { en: "English", ko: "한국어", ja: "日本語" };
 
-// Returns the application's styles for an article. Here, the dark theme must also work without a script.
-function styles(): string {
-  const sheets = ["10-tokens", "15-base", "38-learn", "38-article"].map((name) => `static/styles/${name}.css`);
+// Makes the dark theme also work without a script.
+function withSystemTheme(css: string): string {
   const dark = (rule: string, colours: string) =>
     `@media screen{${rule}}@media screen and (prefers-color-scheme:dark){:root:not([data-theme="light"])${colours}}`;
-  const all = [...sheets, "web/site/page.css"].map(read).join("");
-  return all.replace(/\[data-theme="dark"\] (\{[^}]*\})/, dark).replace(/\/\*.*?\*\/|^ +/gms, "");
+  return css.replace(/\[data-theme=dark\](\{[^}]*\})/, dark);
 }
 
 // Returns the contents of each file by its path in the site.
 export function buildPages(sources: Sources, site: Site): Map<string, string> {
-  const css = styles();
+  const css = withSystemTheme(site.css);
   const page = (lang: Lang, answer?: AnswerFile) => {
     const pathIn = (lang: Lang) => `learn/${lang}/${answer ? `${answer.id}/` : ""}`;
     const renderer = new Renderer(sources, lang, answer ? "../../../" : "../../");

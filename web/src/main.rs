@@ -27,7 +27,10 @@ use protocol::host::Boot;
 const HEAP: usize = 12 << 20;
 
 fn main() {
-    console_error_panic_hook::set_once();
+    yew::set_custom_panic_hook(Box::new(|panic| {
+        console_error_panic_hook::hook(panic);
+        host::report_panic(&panic.to_string());
+    }));
     // Grow the memory once, because each growth can trigger a garbage collection in the middle of a frame.
     drop(std::hint::black_box(Vec::<u8>::with_capacity(HEAP)));
     let boot = protocol::encode(&Boot { config: Config::page(), ..Boot::default() });

@@ -3,3 +3,8 @@ declare module "catalogs/*" {
   const catalog: import("./catalog").Catalog;
   export default catalog;
 }
+
+declare module "catalogs/error-notice.json" {
+  const markup: Record<import("./catalog").Lang, string>;
+  export default markup;
+}

@@ -20,6 +20,8 @@ export interface RunningCluster {
   // Set for a connected guest.
   readonly connection: Connection | undefined;
   readonly lessons: Lessons;
+  // Whether the user has left work in a guest, which is then only in memory.
+  readonly hasReplacedGuests: boolean;
   // Runs `work`, reporting an engine error and recovering from a panic.
   guarded<T>(work: () => T): T | undefined;
 }
@@ -243,13 +245,14 @@ export class Saver {
     }
   }
 
-  private reportRisk() {
-    const { guest, timeline } = this.cluster;
+  // Notifies the page when leaving it would lose work, and when it no longer would.
+  reportRisk() {
+    const { guest, timeline, hasReplacedGuests } = this.cluster;
     // A command can go on writing after the save that followed its input.
     const isBehind = guest ? guest === "link" : this.error !== undefined;
     const hasWork = this.hasUnstoredEdits || (isBehind && timeline.edited);
     const isUnsaved = hasWork && (!this.store.isOwner || this.error !== undefined);
-    const atRisk = this.store.persistent && (isUnsaved || this.reported.has("progress-unsaved"));
+    const atRisk = this.store.persistent && (isUnsaved || hasReplacedGuests || this.reported.has("progress-unsaved"));
     if (atRisk !== this.atRisk) this.outbox.post({ type: "at-risk", atRisk });
     this.atRisk = atRisk;
   }

@@ -38,7 +38,7 @@ export class Startup {
 
   // Starts the first that there is of a share link, a connected cluster, an unfinished guest and the user's own.
   private async startFirstCluster(options: StartOptions): Promise<Supervisor> {
-    const { boot, persistent, ownerIsOpen, link, token, timedOut, offline, engine } = options;
+    const { boot, persistent, ownerIsOpen, link, token, timedOut, reopened, offline, engine } = options;
     const { outbox } = this;
     const download = this.download(offline, engine);
     const store = new ClusterStore(outbox, persistent);
@@ -59,6 +59,12 @@ export class Startup {
       // A link that fails must not cost the user their work in the previous one.
       if (guest && !(guest.kind === "link" && guest.edited)) await store.forget("guest");
       if (await this.startLink(supervisor, module, link)) return supervisor;
+    } else if (reopened && guest?.replayVersion === REPLAY_VERSION) {
+      await store.forget("guest");
+      await supervisor.startOwn(saved);
+      // A lesson continues from its stored progress.
+      if (guest.kind === "link" && guest.edited) supervisor.offerGuest(guest);
+      return supervisor;
     } else if (guest) {
       if (await this.resumeGuest(supervisor, guest)) return supervisor;
       await store.forget("guest");
@@ -116,7 +122,7 @@ export class Startup {
   }
 
   // Downloads the engine. After a failure, waits for the user to retry; saved data is not touched meanwhile.
-  private async download(offline: boolean, engine?: Blob): Promise<WebAssembly.Module> {
+  private async download(offline: boolean, engine?: ArrayBuffer): Promise<WebAssembly.Module> {
     const onProgress = (percent: number) => this.outbox.post({ type: "download-progress", percent });
     for (let reload = false; ; reload = true) {
       try {

@@ -248,6 +248,17 @@ export class Supervisor implements RunningCluster {
     await this.saveAsOwn();
   }
 
+  get hasReplacedGuests() {
+    return this.replacedGuests.length > 0;
+  }
+
+  // Keeps the user's work in a cluster that is no longer running, and offers to return to it.
+  offerGuest(work: GuestInputs) {
+    this.replacedGuests.push(work);
+    this.outbox.notice("guest-replaced");
+    this.saver.reportRisk();
+  }
+
   // Returns to the user's work in the cluster of an answer or a link.
   restoreGuest() {
     const guest = this.replacedGuests.pop();
@@ -260,10 +271,12 @@ export class Supervisor implements RunningCluster {
     this.startGuest(guest);
     // Work that this has replaced waits behind the others, or two clusters would alternate and hide a third.
     this.replacedGuests.unshift(...this.replacedGuests.splice(others));
+    this.saver.reportRisk();
   }
 
   discardGuests() {
     this.replacedGuests.length = 0;
+    this.saver.reportRisk();
     this.outbox.post({ type: "resolved", kind: "guest-replaced" });
   }
 
@@ -294,10 +307,7 @@ export class Supervisor implements RunningCluster {
   private start(origin: Origin, earlierRuns: Run[] | undefined, cause: Cause = "started") {
     const work = this.guestWork();
     this.timeline = new Timeline(this.module, this.outbox, origin, earlierRuns, cause);
-    if (work) {
-      this.replacedGuests.push(work);
-      this.outbox.notice("guest-replaced");
-    }
+    if (work) this.offerGuest(work);
     if (this.connection) this.outbox.post({ type: "forget-token" });
     this.connection?.close("relay-left");
     this.connection = undefined;

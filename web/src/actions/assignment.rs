@@ -38,6 +38,7 @@ pub fn start(boot: &Boot, index: Option<usize>, keep_running: bool) {
 
 /// Starts the exercise with this index, after asking for a name if the assignment needs one.
 pub fn begin(ui: &Ui, assignment: &Assignment, index: usize, keep_running: bool) {
+    host::persist_storage();
     change(ui, |all| assignment.put_first(all));
     match assignment.boots().nth(index) {
         Some(boot) if !assignment.needs_name() => start(&boot, Some(index), keep_running),

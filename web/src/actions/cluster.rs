@@ -76,6 +76,9 @@ pub fn take_over() {
 
 /// Shares the cluster or the running lesson, as a link if others can open one, and otherwise as a file.
 pub fn share(ui: &Ui, focus: protocol::view::Focus) {
+    if host::has_links() {
+        host::reserve_copy();
+    }
     if host::has_links() || ui.guidance != Guidance::Free {
         return host::post(Request::Share { focus: Bytes::new(&protocol::encode(&focus)) });
     }
@@ -86,7 +89,11 @@ pub fn share(ui: &Ui, focus: protocol::view::Focus) {
 /// Shows a link, and copies it if the browser allows that.
 pub fn copy_link(session: yew::UseReducerDispatcher<Session>, link: String) {
     session.dispatch(SessionAction::Shared(Share::Uncopied(link.clone())));
-    host::then(host::copy(&link), move |_| session.dispatch(SessionAction::Shared(Share::Link(link))));
+    host::then(host::copy_reserved(&link), move |copied| {
+        if copied.is_truthy() {
+            session.dispatch(SessionAction::Shared(Share::Link(link)));
+        }
+    });
 }
 
 /// Runs the cluster at `speed`/1000 times real time.

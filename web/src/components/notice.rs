@@ -237,12 +237,23 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
 fn share(ui: &Ui, session: &Session) -> Html {
     let Some(share) = &session.persistence.share else { return Html::default() };
     let (t, (key, link)) = (ui.t, share.report(session.lesson.is_some()));
+    let copy = |link: &String| {
+        let (session, link) = (ui.session.clone(), link.clone());
+        move |_| {
+            cluster::copy_link(session.clone(), link.clone());
+            // The button disappears once the link is copied.
+            crate::dom::focus("#region-main");
+        }
+    };
     html! {
         <div class="notice left" data-link={link.map(str::to_owned)}>
             <span role="alert">{ t.s(key) }</span>
             <span class="sp" />
             if let Share::Uncopied(link) = share {
                 <input readonly=true aria-label={t.s(msg::CLUSTER_LINK)} value={link.clone()} />
+                <button class="btn sm" data-do="copy-link" onclick={copy(link)}>
+                    { t.s(msg::HANDOUT_COPY) }
+                </button>
             } else if *share == Share::Unavailable {
                 <button class="btn sm" onclick={|_| cluster::export()}>{ t.s(msg::CLUSTER_EXPORT) }</button>
             }

@@ -86,9 +86,21 @@ extern "C" {
     /// Returns `count` cryptographically random bytes, in base64.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn random(count: u32) -> String;
-    /// Writes text to the clipboard.
+    /// Writes text to the clipboard. WebKit allows that only while a click or a key is being handled.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn copy(text: &str) -> Promise;
+    /// Uses the click or key that is being handled to allow a later [`copy_reserved`].
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = reserveCopy)]
+    pub fn reserve_copy();
+    /// Writes text that was not yet known at [`reserve_copy`] to the clipboard. Resolves to whether that succeeded.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = copyReserved)]
+    pub fn copy_reserved(text: &str) -> Promise;
+    /// Requests that the browser does not evict this site's storage. It may refuse, or prompt the user.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = persistStorage)]
+    pub fn persist_storage();
+    /// Shows the notice of an uncaught error, which does not depend on this module.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = reportPanic)]
+    pub fn report_panic(message: &str);
     /// Reads a preference from browser storage.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pref(key: &str) -> Option<String>;

@@ -12,6 +12,10 @@ use sha2::{Digest, Sha256};
 use crate::sh::{self, Result, cargo, cmd, root, run, step, target};
 use crate::tools::{self, WASM_TARGET};
 
+/// The oldest browsers that have what esbuild cannot lower: `subgrid` in Chrome and Edge, `zoom` in Firefox, and
+/// compression streams and lookbehind assertions in Safari. esbuild adds the prefixes and the syntax that they need.
+const BROWSERS: &str = "chrome117,edge117,firefox126,safari16.4,ios16.4";
+
 /// Returns the site's Content Security Policy, which also allows the scripts that `inline` names.
 pub fn policy(inline: &str) -> String {
     format!(
@@ -122,7 +126,8 @@ fn generate_bindings(profile: Profile) -> Result<PathBuf> {
 pub fn esbuild(args: &[&str]) -> Command {
     let launcher = if cfg!(windows) { "esbuild.cmd" } else { "esbuild" };
     let mut command = cmd(root().join("node_modules/.bin").join(launcher), args);
-    command.args(["--bundle", "--minify", "--target=es2022", "--log-level=warning"]);
+    let engines = if args.contains(&"--platform=node") { "node20" } else { BROWSERS };
+    command.args(["--bundle", "--minify", &format!("--target=es2022,{engines}"), "--log-level=warning"]);
     command
 }
 
@@ -253,8 +258,10 @@ pub fn build(profile: Profile, base_url: Option<&str>) -> Result {
         &dist.join("index.html"),
         html.replace("</body>", &format!("<script>{script}</script>\n</body>")),
     )?;
+    let page_styles = target().join("xtask/page.css");
+    sh::write(&page_styles, sh::output(&mut esbuild(&["web/site/page.css"]))?)?;
     let mut pages = cmd("node", &[]);
-    pages.arg(site_builder()).arg("pages").arg(&dist);
+    pages.arg(site_builder()).arg("pages").arg(&dist).arg(page_styles);
     for file in ["static-page.js", "icon.svg", "icon-512.png"] {
         pages.arg(hashed_name(&dist, file)?);
     }
