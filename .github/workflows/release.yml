@@ -43,6 +43,13 @@ jobs:
       - run: cargo xtask lint
       - name: Build dist/ with the single file, and run every test
         run: cargo xtask test --full
+      - name: Install WebKitGTK; the runner has Firefox and geckodriver
+        run: sudo apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb
+      - name: Run the journey in WebKitGTK and Firefox, on the same build
+        run: cargo xtask test browsers --full
+        env:
+          # Ubuntu 24.04 restricts the user namespaces that WebKit's sandbox needs. It opens only our own page.
+          WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: 1
       - uses: actions/upload-artifact@v6
         with:
           name: etcdscope-site

@@ -32,6 +32,8 @@ export default defineConfig<ProjectOptions>({
     // Every test, including the journeys.
     { name: "full", testMatch: "*.spec.ts", use: { axe: true } },
     { name: "controller", testMatch: "controller.ts", timeout: 180_000 },
+    // WebKitGTK and Firefox, through WebDriver. GECKODRIVER is the path of that program.
+    { name: "browsers", testDir: "../browsers", workers: 1, use: { trace: "off" } },
     { name: "shots", testMatch: "shots.ts", timeout: 0 },
     {
       name: "bench",

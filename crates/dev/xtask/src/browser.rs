@@ -4,7 +4,7 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::OnceLock;
 
-use crate::sh::{self, Result, cmd, run, step, target};
+use crate::sh::{Result, run, target};
 use crate::{serve, tools};
 
 /// In order of preference: the headless shell uses far less CPU than a full browser.
@@ -25,14 +25,8 @@ pub fn chromium() -> Result<String> {
 
 fn find_or_install() -> Result<String> {
     let find = || CHROMIUM_PATHS.into_iter().find(|path| Path::new(path).exists());
-    let is_root = || sh::output(&mut cmd("id", &["-u"])).is_ok_and(|id| id.trim() == "0");
-    if find().is_none() && Path::new("/etc/debian_version").exists() && is_root() {
-        step("installing Chromium", || {
-            run(&mut cmd("apt-get", &["update", "-qq"]))?;
-            run(cmd("apt-get", &["install", "-y", "-qq", "--no-install-recommends"])
-                .args(["chromium-headless-shell", "fonts-noto-cjk"])
-                .env("DEBIAN_FRONTEND", "noninteractive"))
-        })?;
+    if find().is_none() {
+        tools::debian_packages(&["chromium-headless-shell", "fonts-noto-cjk"])?;
     }
     Ok(find()
         .ok_or("browser tests require Chromium or Chrome: install it, or set CHROMIUM to its path")?
@@ -41,16 +35,14 @@ fn find_or_install() -> Result<String> {
 
 /// Serves `dist/` and returns a command that runs a project of `tests/e2e/playwright.config.ts`.
 pub fn playwright(project: &str) -> Result<Command> {
-    tools::npm_packages()?;
-    let mut command = cmd("node", &["node_modules/@playwright/test/cli.js", "test", "--config=tests/e2e"]);
-    command.arg(format!("--project={project}"));
+    let mut command = tools::playwright(project)?;
     command.env("CHROMIUM", chromium()?).env("PAGE", serve::start(0)?).env("SHOTS", target().join("shots"));
     Ok(command)
 }
 
-/// Takes screenshots of every view and prints their directory.
+/// Takes the guides' screenshots and the contact sheets, and prints their directories.
 pub fn screenshots() -> Result {
     run(&mut playwright("shots")?)?;
-    println!("{}", target().join("shots").display());
+    println!("docs/images\n{}", target().join("shots").display());
     Ok(())
 }

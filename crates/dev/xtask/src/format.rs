@@ -1,9 +1,7 @@
 //! `cargo xtask fmt`: formats Rust with rustfmt, the page's `html!` with yew-fmt, and scripts and styles with
 //! Biome.
 
-use std::path::PathBuf;
-
-use crate::sh::{Result, cargo, run, step, target};
+use crate::sh::{Result, cargo, run};
 use crate::tools;
 
 const YEW_FMT_VERSION: &str = "0.6.3";
@@ -23,7 +21,7 @@ pub fn format(mode: Mode) -> Result {
 
     // Only this flavour parses Yew's `for` loops.
     let mut page = cargo(&["fmt", "-p", "etcdscope-web", "--", "--config", "yew.html_flavor=\"Ext\""]);
-    run(page.env("RUSTFMT", yew_fmt()?).args(check))?;
+    run(page.env("RUSTFMT", tools::cargo_program("yew-fmt", YEW_FMT_VERSION)?).args(check))?;
     if mode == Mode::Write {
         // yew-fmt runs rustfmt first, which lays out the code around a macro by the macro's previous width.
         run(&mut page)?;
@@ -31,27 +29,4 @@ pub fn format(mode: Mode) -> Result {
 
     let write = (mode == Mode::Write).then_some("--write");
     run(tools::biome().arg("format").args(write))
-}
-
-/// Returns the path of yew-fmt, which is installed under the target directory on first use.
-fn yew_fmt() -> Result<PathBuf> {
-    let root = target().join(format!("xtask/yew-fmt-{YEW_FMT_VERSION}"));
-    let program = root.join(format!("bin/yew-fmt{}", std::env::consts::EXE_SUFFIX));
-    if !program.exists() {
-        step("installing yew-fmt", || {
-            run(cargo(&[
-                "install",
-                "yew-fmt",
-                "--quiet",
-                "--locked",
-                "--debug",
-                "--version",
-                YEW_FMT_VERSION,
-            ])
-            .env("CARGO_PROFILE_DEV_DEBUG", "false")
-            .arg("--root")
-            .arg(&root))
-        })?;
-    }
-    Ok(program)
 }

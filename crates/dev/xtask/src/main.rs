@@ -18,6 +18,7 @@ mod summary;
 mod test;
 mod tidy;
 mod tools;
+mod webdriver;
 
 use std::process::ExitCode;
 
@@ -47,7 +48,7 @@ enum Task {
     },
     /// Build the site and serve it on 127.0.0.1
     Serve(serve::Options),
-    /// Run all tests, or the named parts
+    /// Run the tests (by default, all parts except `browsers`)
     Test(test::Options),
     /// Check formatting, conventions, types, lints and documentation, or the named parts
     Lint { parts: Vec<lint::Part> },
@@ -77,7 +78,7 @@ enum Task {
         #[arg(allow_hyphen_values = true)]
         flags: Vec<String>,
     },
-    /// Save screenshots of the page to target/shots
+    /// Save screenshots of the page to docs/images and target/shots
     Shots {
         /// Use the existing dist/
         #[arg(long)]

@@ -10,7 +10,7 @@ use clap::ValueEnum;
 
 use crate::sh::{self, Result, cargo, root, run, step, target};
 use crate::summary::{self, Counts, Row};
-use crate::{browser, dist, single_file, tools};
+use crate::{browser, dist, single_file, tools, webdriver};
 
 #[derive(clap::Args)]
 pub struct Options {
@@ -52,26 +52,28 @@ enum Part {
     Site,
     /// The page in Chromium
     E2e,
+    /// One journey in WebKitGTK and in Firefox. It runs only when it is named
+    Browsers,
 }
 
 /// xtask is tested separately, because feature unification would rebuild its dependencies.
 pub const ALL_BUT_XTASK: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 
-/// Runs the selected parts, or all of them.
+/// Runs the selected parts, or all but [`Part::Browsers`].
 pub fn test(options: &Options) -> Result {
     use Part::*;
     let start = Instant::now();
     let parts = match options.parts.as_slice() {
-        _ if options.browser.is_some() => &[E2e],
-        [] => Part::value_variants(),
+        _ if options.browser.is_some() => &[E2e][..],
+        [] => &[Native, Wasm, Worker, Terminal, Site, E2e],
         parts => parts,
     };
-    let needs_site = [Wasm, Worker, E2e].iter().any(|part| parts.contains(part));
-    if options.full && !parts.contains(&Native) && !parts.contains(&E2e) {
-        return Err("--full applies only to the parts native and e2e".into());
+    let needs_site = [Wasm, Worker, E2e, Browsers].iter().any(|part| parts.contains(part));
+    if options.full && ![Native, E2e, Browsers].iter().any(|part| parts.contains(part)) {
+        return Err("--full applies only to the parts native, e2e and browsers".into());
     }
     if options.build.quick && !needs_site {
-        return Err("--quick applies only to the parts wasm, worker and e2e".into());
+        return Err("--quick applies only to the parts wasm, worker, e2e and browsers".into());
     }
     let run_group = |group: &[Part]| -> Vec<Row> {
         let selected = group.iter().filter(|part| parts.contains(part));
@@ -90,16 +92,20 @@ pub fn test(options: &Options) -> Result {
     if parts.contains(&Wasm) || parts.contains(&E2e) {
         browser::chromium()?;
     }
+    if parts.contains(&Browsers) {
+        webdriver::require()?;
+    }
 
     let mut rows = Vec::new();
     // Neither group keeps all cores busy on its own.
     thread::scope(|scope| {
         let page = needs_site.then(|| {
             scope.spawn(|| {
-                let build = if options.full_tier() { single_file::build } else { dist::build };
+                let needs_single_file = options.full_tier() || parts.contains(&Browsers);
+                let build = if needs_single_file { single_file::build } else { dist::build };
                 let mut rows = vec![Row::run("build site", |_| build(options.profile(), None))];
                 if passed(&rows) {
-                    rows.extend(run_group(&[Worker, Wasm, E2e]));
+                    rows.extend(run_group(&[Worker, Wasm, E2e, Browsers]));
                 }
                 rows
             })
@@ -142,6 +148,7 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
             command.args(options.browser.iter().flat_map(|pattern| ["--grep", pattern]));
             counts.run(command.env("ETCDSCOPE", native_program()?))
         }
+        Part::Browsers => counts.run(&mut webdriver::journey()?),
     }
 }
 

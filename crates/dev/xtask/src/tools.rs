@@ -1,9 +1,9 @@
 //! Checks for the tools that a command needs, so that a missing one is reported before a long compilation.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::sh::{self, Result, cmd, root, run, step};
+use crate::sh::{self, Result, cargo, cmd, root, run, step, target};
 
 /// The target of the engine and the page.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
@@ -40,6 +40,42 @@ fn check_node(version: &str) -> Result {
 /// Returns a command for Biome, which is one of the [`npm_packages`].
 pub fn biome() -> Command {
     cmd("node", &["node_modules/@biomejs/biome/bin/biome"])
+}
+
+/// Returns a command that runs a project of `tests/e2e/playwright.config.ts`.
+pub fn playwright(project: &str) -> Result<Command> {
+    npm_packages()?;
+    let project = format!("--project={project}");
+    Ok(cmd("node", &["node_modules/@playwright/test/cli.js", "test", "--config=tests/e2e", &project]))
+}
+
+/// Installs packages if we are root on Debian, and otherwise does nothing.
+pub fn debian_packages(packages: &[&str]) -> Result {
+    let is_root = || sh::output(&mut cmd("id", &["-u"])).is_ok_and(|id| id.trim() == "0");
+    if packages.is_empty() || !Path::new("/etc/debian_version").exists() || !is_root() {
+        return Ok(());
+    }
+    step(&format!("installing {}", packages.join(", ")), || {
+        run(&mut cmd("apt-get", &["update", "-qq"]))?;
+        run(cmd("apt-get", &["install", "-y", "-qq", "--no-install-recommends"])
+            .args(packages)
+            .env("DEBIAN_FRONTEND", "noninteractive"))
+    })
+}
+
+/// Returns the path of a program from crates.io, which is installed under the target directory on first use.
+pub fn cargo_program(name: &str, version: &str) -> Result<PathBuf> {
+    let root = target().join(format!("xtask/{name}-{version}"));
+    let program = root.join(format!("bin/{name}{}", std::env::consts::EXE_SUFFIX));
+    if !program.exists() {
+        step(&format!("installing {name}"), || {
+            run(cargo(&["install", name, "--quiet", "--locked", "--debug", "--version", version])
+                .env("CARGO_PROFILE_DEV_DEBUG", "false")
+                .arg("--root")
+                .arg(&root))
+        })?;
+    }
+    Ok(program)
 }
 
 /// Requires the standard library for wasm, and installs it if rustup is available.

@@ -1,0 +1,133 @@
+// One journey through the page in WebKitGTK and in Firefox. tests/e2e checks the details, in Chromium.
+
+import { expect } from "@playwright/test";
+import { PRIMARY } from "../e2e/support/app";
+import { CONFIRM, CONTINUE } from "../e2e/support/lessons";
+import { CONTROL, type Tab, test } from "./tab";
+import { BROWSERS } from "./webdriver";
+
+const VIEWS = "changes keys bytes raft cache encryption storage metrics sizing overview".split(" ");
+const SEARCH = ".top .search-field";
+
+/** Steps through a command's request until the panel is about the phase `last`, and then lets it finish. */
+async function stepThrough(tab: Tab, line: string, last: string) {
+  await tab.click('.transport [data-do="pause"]');
+  await tab.enter(line);
+  for (let steps = 0, phase = ""; phase !== last; steps++) {
+    expect(steps, `steps to ${last}`).toBeLessThan(12);
+    await tab.click(PRIMARY);
+    phase = await tab.read(".phase-panel", "attribute", "data-screen");
+    await tab.screenshot(`${line.split(" ")[1]}-${steps}-${phase}`);
+  }
+  await tab.click('.transport [data-do="run"]');
+  await tab.evaluate(() => etcdscope.advance(1000));
+}
+
+/** Returns the elements that have a horizontal scroll bar. */
+function scrollingSideways() {
+  const scrolls = (e: Element) => e.scrollWidth > e.clientWidth && /auto|scroll/.test(getComputedStyle(e).overflowX);
+  const found = [...document.querySelectorAll("#region-main, #region-main *, .lesson, .lesson *")].filter(scrolls);
+  return found.map((e) => `${e.className} by ${e.scrollWidth - e.clientWidth} px`);
+}
+
+async function openViews(tab: Tab, size: "wide" | "narrow") {
+  await tab.resize(size === "wide" ? 1366 : 450, 850);
+  for (const view of VIEWS) {
+    if (size === "narrow") await tab.click(`.view-select [value=${view}]`);
+    else if (await tab.shows(`[data-view=${view}]`)) await tab.click(`[data-view=${view}]`);
+    else for (const item of ["[data-do=more-views]", `[data-menu=${view}]`]) await tab.click(item);
+    await tab.screenshot(`${size}-${view}`);
+    expect(await tab.evaluate(() => location.hash)).toContain(`view=${view}`);
+    expect.soft(await tab.evaluate(scrollingSideways), `${size} ${view}`).toEqual([]);
+    if (view === "metrics") expect(await tab.shows(".metric canvas")).toBe(true);
+  }
+}
+
+async function playTour(tab: Tab) {
+  const run = '.lesson [data-offer="run"]';
+  const row = (key: string) => `.kr:has([title="/registry/${key}"])`;
+  const color = '.main [data-f="data.color"]';
+  const steps = [
+    [run, row("configmaps/"), row("configmaps/default/"), row("configmaps/default/hello"), CONFIRM],
+    [color, CONFIRM],
+    ['.lesson [data-option="2"]', run, color, CONFIRM, "[data-part=history] [data-revision]", CONFIRM],
+    [run, '.lesson [data-do="solution"]', '[data-do="select-solution"]'],
+  ];
+  await tab.click('[data-do="home"]');
+  await tab.click('[data-do="start-lesson"]');
+  expect(await tab.read(".term", "css", "text-decoration-style"), "a glossary term").toBe("dotted");
+  for (const [index, clicks] of steps.entries()) {
+    for (const target of clicks) {
+      await tab.click(target);
+      if (target === run) await tab.evaluate(() => etcdscope.advance(5000));
+    }
+    await tab.screenshot(`tour-${index + 1}`);
+    expect.soft(await tab.evaluate(scrollingSideways), `step ${index + 1}`).toEqual([]);
+    await tab.click(CONTINUE);
+  }
+  expect(await tab.shows(".lesson .recap")).toBe(true);
+}
+
+async function expectStored(tab: Tab, marker: string) {
+  await tab.enter(`kubectl get cm a -o jsonpath=${marker}-{.data.color}`);
+  expect(await tab.terminal()).toContain(`${marker}-teal`);
+}
+
+/** Each browser has its own format of stack traces, by which the page recognizes its errors. */
+async function expectErrorNotice(tab: Tab) {
+  await tab.evaluate(() => {
+    setTimeout(Reflect.get(etcdscope, "random"), 0, -1);
+    return new Promise<void>((done) => addEventListener("error", () => done()));
+  });
+  expect(await tab.texts("#error-notice")).toEqual([expect.stringContaining("RangeError")]);
+}
+
+for (const engine of BROWSERS) {
+  test.describe(() => {
+    test.use({ engine });
+
+    test(engine, async ({ tab }) => {
+      await tab.goto("");
+      await tab.resize(1366, 850);
+      await tab.screenshot("start");
+
+      await test.step("step through a write and a read", async () => {
+        await stepThrough(tab, "kubectl create cm a --from-literal=color=teal", "store");
+        expect(await tab.terminal()).toContain("configmap/a created");
+        await stepThrough(tab, "kubectl get cm a", "decode");
+      });
+      await test.step("open every view", async () => {
+        await tab.enter("kubectl create deployment a-name-that-is-wider-than-a-select --image=nginx");
+        await tab.evaluate(() => etcdscope.advance(10_000));
+        await openViews(tab, "narrow");
+        await openViews(tab, "wide");
+      });
+      await test.step("reload", async () => {
+        await tab.reload();
+        await expectStored(tab, "reloaded");
+      });
+      await test.step("share, and open the pasted link", async () => {
+        await tab.click('[data-do="share"]');
+        expect(await tab.texts("[data-link]")).toEqual([expect.stringContaining("Link copied")]);
+        await tab.type(SEARCH, `${CONTROL}v`);
+        await tab.goto(await tab.read(SEARCH, "property", "value"));
+        await expectStored(tab, "shared");
+        await tab.click('[data-do="own"]');
+        await tab.click(".notice[role=alert] .btn:last-of-type");
+      });
+      await test.step("play the tour", () => playTour(tab));
+      await test.step("search", async () => {
+        await tab.type(SEARCH, "base64");
+        await tab.click('.search-results a[href$="secrets-base64"]');
+        await tab.screenshot("answer");
+        expect(await tab.evaluate(() => document.title)).toContain("Are Secrets encrypted");
+      });
+      await test.step("provoke an error", () => expectErrorNotice(tab));
+      await test.step("open the single file from the disk", async () => {
+        await tab.goto(new URL("../../dist/etcdscope.html#view=keys", import.meta.url).href);
+        expect(await tab.texts(".kr")).toContainEqual(expect.stringContaining("configmaps"));
+        await expectErrorNotice(tab);
+      });
+    });
+  });
+}
