@@ -232,3 +232,10 @@ test("the evidence returns into view when a search is cleared", async ({ open })
   }
   await new Learner(app, "sizing", { observe }).solve(1);
 });
+
+test("Continue stays inside the narrowest panel, beside Previous", async ({ open }) => {
+  const app = await open({ width: 1280, height: 720, path: "#lesson=tour" });
+  await new Learner(app, "tour").solve(1);
+  const [foot, button] = [await app.box(".lesson-foot"), await app.box(".lesson-foot .primary")];
+  expect(button.x + button.width).toBeLessThan(foot.x + foot.width);
+});
