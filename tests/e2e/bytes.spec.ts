@@ -115,3 +115,15 @@ test("Bytes leaves a component's write for the user's first", async ({ app }) =>
   await app.run("kubectl apply -f db-password.yaml");
   await app.expectText("#node-title", "data.password");
 });
+
+test("the selector names a revision from before the key existed", async ({ app }) => {
+  await app.showView("keys");
+  await app.run("etcdctl put /demo/a one; etcdctl put /demo/a two");
+  await app.do("cursor-left");
+  await app.run("kubectl apply -f db-password.yaml");
+  await app.showView("bytes");
+  const selector = app.element(".main select.pick");
+  await app.expectText(".main", `does not exist at revision ${await selector.inputValue()}.`);
+  await app.act(selector.selectOption({ index: 0 }));
+  await app.expectText(".main", "data.password");
+});

@@ -170,6 +170,10 @@ pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) 
                                 }
                             </option>
                         }
+                        // The selected revision is older than every version.
+                        if let Some(revision) = props.revision.filter(|_| shown.is_none()) {
+                            <option selected=true>{ revision }</option>
+                        }
                     </select>
                 </label>
             }
