@@ -25,6 +25,8 @@ use crate::ui::{Ui, icon};
 const APPLY: &str = "kubectl apply";
 /// The command that is followed in a cluster without an API server.
 const PUT: &str = "etcdctl put /demo/greeting hello";
+/// The command that a connected page suggests.
+const CREATE: &str = "kubectl create deployment web --image=nginx";
 
 /// The state that the start screen acts on. It is a context, so that Overview is not rendered whenever it changes.
 #[derive(Clone, PartialEq)]
@@ -47,6 +49,9 @@ pub fn start(Props { ui }: &Props) -> Html {
     if ui.in_lesson() {
         return Html::default();
     }
+    if state.session.relay.is_some() {
+        return connected(ui, &state.session);
+    }
     html! {
         <div class="start scroll" tabindex="0" role="group" aria-labelledby="start-title">
             <div class="start-content">
@@ -65,6 +70,21 @@ pub fn start(Props { ui }: &Props) -> Html {
                     { examples(ui, &state) }
                     { answers(ui) }
                 }
+            </div>
+        </div>
+    }
+}
+
+/// Says how to send a first request from a real program. It offers no lesson, which would disconnect the programs.
+fn connected(ui: &Ui, session: &Session) -> Html {
+    html! {
+        <div class="start scroll" tabindex="0" role="group" aria-labelledby="start-title">
+            <div class="start-content">
+                <h2 id="start-title">{ ui.t.s(msg::START_CONNECTED_TITLE) }</h2>
+                <p class="start-text">{ ui.t.s(msg::START_CONNECTED_TEXT) }</p>
+                <p class="start-text">
+                    <code lang="en">{ if session.has_api_server() { CREATE } else { PUT } }</code>
+                </p>
             </div>
         </div>
     }
