@@ -40,6 +40,8 @@ pub enum Message {
     /// A complete HTTP request. `target` is the path and the query.
     Http {
         server: Server,
+        /// The [`Message::Connect`] of the real connection that carried it.
+        connection: CallId,
         method: String,
         target: String,
         headers: Headers,

@@ -66,8 +66,8 @@ async fn serve(
     if simulated.next().await != Reply::Connected {
         return;
     }
-    let (io, service) =
-        (TokioIo::new(stream), service_fn(move |request| service::handle(router.clone(), server, request)));
+    let (io, id) = (TokioIo::new(stream), simulated.id);
+    let service = service_fn(move |request| service::handle(router.clone(), server, id, request));
     let connection = async {
         if is_http2 {
             let mut builder = http2::Builder::new(TokioExecutor::new());

@@ -23,6 +23,7 @@ pub struct Aborted;
 pub async fn handle(
     router: Arc<Router>,
     server: Server,
+    connection: CallId,
     request: Request<Incoming>,
 ) -> Result<Response<Replies>, Aborted> {
     let (head, body) = request.into_parts();
@@ -40,9 +41,8 @@ pub async fn handle(
         }
         _ => {
             let (body, _permits) = read_body(&router, body).await.ok_or(Aborted)?;
-            router
-                .call(Message::Http { server, method: head.method.to_string(), target, headers, body })
-                .await
+            let method = head.method.to_string();
+            router.call(Message::Http { server, connection, method, target, headers, body }).await
         }
     };
     let Reply::Head { status, headers, end } = call.next().await else { return Err(Aborted) };

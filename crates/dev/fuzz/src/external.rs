@@ -38,7 +38,8 @@ pub fn run(data: &[u8]) {
         "RAW" => body,
         _ => {
             headers.push(("authorization".into(), format!("Bearer {ADMIN_TOKEN}")));
-            let request = Message::Http { server: Server::ApiServer(0), method, target, headers, body };
+            let request =
+                Message::Http { server: Server::ApiServer(0), connection: 0, method, target, headers, body };
             return KUBERNETES.with(|session| call(&mut session.borrow_mut(), vec![request]));
         }
     };

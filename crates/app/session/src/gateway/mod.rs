@@ -18,7 +18,7 @@ use cluster::World;
 use explain::request_trace::is_lease_renewal;
 use futures::FutureExt;
 use futures::channel::mpsc;
-use program::{Program, UNNAMED, program_name};
+use program::{Program, Run, UNNAMED, program_name};
 use protocol::external::{CallId, Headers, Message, Reply, Server};
 use protocol::query;
 use sim::{Attribution, Cause, Duration, LinkState, Origin};
@@ -58,7 +58,7 @@ impl Gateway {
     /// Starts, continues or closes a call. Data for an unknown call is ignored. A new call replaces one with its ID.
     pub fn handle(&mut self, id: CallId, message: Message, world: &World) {
         let (requests, incoming) = mpsc::unbounded();
-        let purpose = Purpose::of(&message);
+        let (purpose, run) = (Purpose::of(&message), Run::of(&message));
         let (caller, work);
         match message {
             Message::Close => return self.close(id),
@@ -72,16 +72,16 @@ impl Gateway {
                 return;
             }
             Message::Connect(server) => {
-                caller = self.caller(id, server, &Headers::new(), purpose, world);
+                caller = self.caller(id, server, &Headers::new(), purpose, run, world);
                 work = hold_connection(caller.clone()).boxed_local();
             }
-            Message::Http { server, method, target, headers, body } => {
-                caller = self.caller(id, server, &headers, purpose, world);
+            Message::Http { server, method, target, headers, body, .. } => {
+                caller = self.caller(id, server, &headers, purpose, run, world);
                 let request = wire::http::Request { method, target, headers, ..Default::default() };
                 work = http::call(caller.clone(), request.with_body(body)).boxed_local();
             }
             Message::GrpcOpen { member, path, headers } => {
-                caller = self.caller(id, Server::Member(member), &headers, purpose, world);
+                caller = self.caller(id, Server::Member(member), &headers, purpose, run, world);
                 work = grpc::call(caller.clone(), path, headers, incoming).boxed_local();
             }
         }
@@ -146,6 +146,7 @@ impl Gateway {
         server: Server,
         headers: &Headers,
         purpose: Purpose,
+        run: Option<Run>,
         world: &World,
     ) -> Caller {
         let name = name_in(headers);
@@ -155,9 +156,10 @@ impl Gateway {
             UNNAMED
         };
         let program = self.programs.entry(name.to_owned()).or_insert_with(|| Program::new(name, world.sim()));
+        let is_tool = run.is_some() || matches!(server, Server::Member(_));
         let (cause, is_new) = match purpose {
             Purpose::Background => (Cause::from_origin(Origin::Periodic), false),
-            Purpose::Watch | Purpose::Request => program.join_burst(headers),
+            Purpose::Watch | Purpose::Request => program.join_burst(headers, run),
         };
         let caller = Caller {
             id,
@@ -167,8 +169,7 @@ impl Gateway {
             endpoint: Endpoint::of(server, world),
             replies: self.replies.clone(),
         };
-        // A program that already watches is a controller at work. kubectl and etcdctl can run beside their own watch.
-        let is_tool = program::session(headers).is_some() || matches!(server, Server::Member(_));
+        // A program that already watches is a controller at work. A tool can run beside its own watch.
         if is_new && (is_tool || !self.is_watching(name)) {
             self.started = Some(name.to_owned());
         }

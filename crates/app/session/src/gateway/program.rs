@@ -1,14 +1,17 @@
 //! What the gateway knows about one real program.
 //!
-//! Why a real program sends a request is unknown. Its requests are therefore grouped by time alone: a burst of them,
-//! such as those of `helm install`, is one command in the journal.
+//! Why a real program sends a request is unknown. A burst of its requests is therefore one command in the journal:
+//! those of one [`Run`] of kubectl or Helm, and for other programs, those that follow each other closely.
 
-use protocol::external::{Headers, process_name};
+use protocol::external::{CallId, Headers, Message, process_name};
 use sim::{Cause, Duration, Process, Sim, Time};
+use std::collections::VecDeque;
 use wire::http::header;
 
 /// A program that sends no request for this long has ended its burst.
 const BURST_GAP: Duration = Duration::from_secs(1);
+/// A run can continue its burst until the program has started this many others.
+const MAX_RECENT: usize = 64;
 const MAX_NAME: usize = 32;
 /// The name of a program that gives none.
 pub const UNNAMED: &str = "client";
@@ -20,14 +23,14 @@ pub struct Program {
     pub requests: Process,
     pub watch_delay: Duration,
     bursts: u64,
-    burst: Option<Burst>,
+    /// The latest bursts, newest first.
+    recent: VecDeque<Burst>,
 }
 
 struct Burst {
     cause: Cause,
     last_request: Time,
-    /// The ID that kubectl gives each of its runs (KEP-859).
-    session: Option<String>,
+    run: Option<Run>,
 }
 
 impl Program {
@@ -38,16 +41,15 @@ impl Program {
             requests: sim.process(&format!("{} requests", process_name(name))),
             watch_delay: Duration::ZERO,
             bursts: 0,
-            burst: None,
+            recent: VecDeque::new(),
         }
     }
 
-    /// Adds a request to the current burst or starts one. Returns the burst's cause, and whether it is new.
-    pub fn join_burst(&mut self, headers: &Headers) -> (Cause, bool) {
-        let (sim, session) = (self.requests.sim(), session(headers));
-        if let Some(burst) = &mut self.burst
-            && burst.session.as_deref() == session
-            && (session.is_some() || sim.now() < burst.last_request + BURST_GAP)
+    /// Adds a request to its burst or starts one. Returns the burst's cause, and whether it is new.
+    pub fn join_burst(&mut self, headers: &Headers, run: Option<Run>) -> (Cause, bool) {
+        let sim = self.requests.sim();
+        if let Some(burst) = self.recent.iter_mut().find(|burst| burst.run == run)
+            && (run.is_some() || sim.now() < burst.last_request + BURST_GAP)
         {
             burst.last_request = sim.now();
             return (burst.cause.clone(), false);
@@ -55,15 +57,32 @@ impl Program {
         self.bursts += 1;
         let command = header(headers, "kubectl-command").unwrap_or(&self.name);
         let cause = sim.new_command(&format!("{command} #{}", self.bursts));
-        self.burst =
-            Some(Burst { cause: cause.clone(), last_request: sim.now(), session: session.map(Into::into) });
+        self.recent.push_front(Burst { cause: cause.clone(), last_request: sim.now(), run });
+        self.recent.truncate(MAX_RECENT);
         (cause, true)
     }
 }
 
-/// Returns the ID of the run of kubectl that sent a request.
-pub fn session(headers: &Headers) -> Option<&str> {
-    header(headers, "kubectl-session")
+/// Identifies one run of a command-line tool.
+#[derive(PartialEq)]
+pub enum Run {
+    /// The ID that kubectl gives each of its runs (KEP-859).
+    Kubectl(String),
+    /// The connection that Helm keeps until it exits. A controller keeps one too, but for many unrelated reactions.
+    Helm(CallId),
+}
+
+impl Run {
+    /// Returns the run that sent a message, if that is known.
+    pub fn of(message: &Message) -> Option<Run> {
+        let Message::Http { headers, connection, .. } = message else { return None };
+        if let Some(session) = header(headers, "kubectl-session") {
+            return Some(Run::Kubectl(session.into()));
+        }
+        program_name(header(headers, "user-agent")?)
+            .eq_ignore_ascii_case("helm")
+            .then_some(Run::Helm(*connection))
+    }
 }
 
 /// Returns the first word of a User-Agent, such as `Helm` for `Helm/4.2.0`.

@@ -23,6 +23,7 @@ fn http_with(headers: &[(&str, &str)], method: &str, target: &str, body: &str) -
     let headers = headers.map(|&(name, value)| (name.into(), value.into())).collect();
     vec![Message::Http {
         server: API,
+        connection: 0,
         method: method.into(),
         target: target.into(),
         headers,
@@ -153,11 +154,25 @@ fn a_burst_of_requests_is_one_command_whose_first_write_is_followed() {
 #[test]
 fn a_controller_at_work_does_not_replace_the_request_on_screen() {
     let page = &mut Page::bare(1, 1);
-    send(page, 1, http("GET", &format!("{CONFIGMAPS}?watch=1"), ""));
+    let headers = &[("user-agent", "my-operator")];
+    send(page, 1, http_with(headers, "GET", &format!("{CONFIGMAPS}?watch=1"), ""));
     page.enter(1, "sleep 1; kubectl get cm none");
-    send(page, 2, http("POST", CONFIGMAPS, GREETING));
+    send(page, 2, http_with(headers, "POST", CONFIGMAPS, GREETING));
     assert_eq!(followed(page), "GET /none");
-    assert_eq!(commands(page).last().unwrap(), "Helm #2");
+    assert_eq!(commands(page).last().unwrap(), "my-operator #2");
+}
+
+#[test]
+fn one_run_of_helm_is_one_command_however_long_it_waits() {
+    let page = &mut Page::bare(1, 0);
+    for (id, run) in (1..).zip([100, 100, 200, 100]) {
+        let mut request = http("GET", CONFIGMAPS, "");
+        let Message::Http { connection, .. } = &mut request[0] else { unreachable!() };
+        *connection = run;
+        send(page, id, request);
+        page.pass(5);
+    }
+    assert_eq!(commands(page), ["Helm #1", "Helm #2"]);
 }
 
 #[test]
