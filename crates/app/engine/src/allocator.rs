@@ -38,14 +38,21 @@ struct Heap {
 struct Allocator(UnsafeCell<Heap>);
 
 // SAFETY: a wasm instance has one thread.
+#[cfg(target_arch = "wasm32")]
 unsafe impl Sync for Allocator {}
 
+#[cfg(target_arch = "wasm32")]
 #[global_allocator]
-static ALLOCATOR: Allocator = Allocator(UnsafeCell::new({
-    let mut large = Dlmalloc::new();
-    assert!(large.set_granularity(GROWTH_STEP));
-    Heap { large, free: [ptr::null_mut(); MAX_SMALL / UNIT + 1], chunk: ptr::null_mut(), remaining: 0 }
-}));
+static ALLOCATOR: Allocator = Allocator::new();
+
+impl Allocator {
+    const fn new() -> Allocator {
+        let mut large = Dlmalloc::new();
+        assert!(large.set_granularity(GROWTH_STEP));
+        let free = [ptr::null_mut(); MAX_SMALL / UNIT + 1];
+        Allocator(UnsafeCell::new(Heap { large, free, chunk: ptr::null_mut(), remaining: 0 }))
+    }
+}
 
 /// Returns the size class in units, or `None` if the allocation goes to dlmalloc.
 #[inline]
@@ -56,8 +63,11 @@ fn units(size: usize, align: usize) -> Option<usize> {
 impl Heap {
     /// Returns dlmalloc for an allocation of `size` bytes. Traps if growing by as much would exceed [`LIMIT`].
     fn large_for(&mut self, size: usize) -> &mut Dlmalloc {
-        let used = std::arch::wasm32::memory_size(0).saturating_mul(PAGE_SIZE);
-        if used.saturating_add(size) > LIMIT.load(Relaxed) {
+        let pages: usize = cfg_select! {
+            target_arch = "wasm32" => std::arch::wasm32::memory_size(0),
+            _ => 0,
+        };
+        if pages.saturating_mul(PAGE_SIZE).saturating_add(size) > LIMIT.load(Relaxed) {
             LIMIT_EXCEEDED.store(true, Relaxed);
             std::process::abort();
         }
@@ -162,5 +172,90 @@ unsafe impl GlobalAlloc for Allocator {
             }
         }
         moved
+    }
+}
+
+// These run natively. tests/wasm/engine.test.mjs checks the growth and the limit of the module's memory.
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::slice::from_raw_parts;
+
+    /// The sizes on both sides of each boundary.
+    const SIZES: [usize; 9] = [1, 7, 8, 9, 504, 511, 512, 513, 20_000];
+
+    fn layout(size: usize, align: usize) -> Layout {
+        Layout::from_size_align(size, align).unwrap()
+    }
+
+    fn layouts() -> impl Iterator<Item = Layout> + Clone {
+        SIZES.into_iter().flat_map(|size| [1, 8, 16, 256].map(|align| layout(size, align)))
+    }
+
+    #[test]
+    fn live_blocks_are_aligned_and_keep_their_bytes() {
+        let (heap, mut live) = (Allocator::new(), Vec::new());
+        let free = |(block, layout, byte): (*mut u8, Layout, u8)| unsafe {
+            assert!(from_raw_parts(block, layout.size()) == vec![byte; layout.size()], "{layout:?}");
+            heap.dealloc(block, layout);
+        };
+        for (index, layout) in layouts().cycle().take(5000).enumerate() {
+            let block = unsafe { heap.alloc(layout) };
+            assert_eq!(block.addr() % layout.align(), 0, "{layout:?}");
+            unsafe { block.write_bytes(index as u8, layout.size()) };
+            live.push((block, layout, index as u8));
+            if index % 3 == 0 {
+                free(live.swap_remove(index * 7919 % live.len()));
+            }
+        }
+        live.into_iter().for_each(free);
+    }
+
+    #[test]
+    fn a_freed_block_is_reused_only_by_its_size_class() {
+        let heap = Allocator::new();
+        unsafe {
+            let block = heap.alloc(layout(17, 1));
+            heap.dealloc(block, layout(17, 1));
+            let reused = [16, 25, 24, 24].map(|size| heap.alloc(layout(size, 8)) == block);
+            assert_eq!(reused, [false, false, true, false]);
+        }
+    }
+
+    #[test]
+    fn the_end_of_a_chunk_is_not_lost() {
+        let heap = Allocator::new();
+        // 32 blocks of 504 bytes leave 256, so the next one starts a new chunk.
+        let blocks = [504; 33].map(|size| unsafe { heap.alloc(layout(size, 8)) });
+        assert_eq!(unsafe { heap.alloc(layout(256, 8)) }, blocks[0].wrapping_add(32 * 504));
+    }
+
+    #[test]
+    fn a_reused_block_is_zeroed_on_request() {
+        let heap = Allocator::new();
+        for layout in layouts().flat_map(|layout| [layout; 2]) {
+            unsafe {
+                let block = heap.alloc_zeroed(layout);
+                assert!(from_raw_parts(block, layout.size()) == vec![0; layout.size()], "{layout:?}");
+                block.write_bytes(0xff, layout.size());
+                heap.dealloc(block, layout);
+            }
+        }
+    }
+
+    #[test]
+    fn resizing_keeps_the_bytes_and_the_alignment() {
+        let heap = Allocator::new();
+        for (index, (old, size)) in layouts().flat_map(|old| SIZES.map(|size| (old, size))).enumerate() {
+            let bytes: Vec<u8> = (index..).take(old.size().min(size)).map(|n| n as u8).collect();
+            unsafe {
+                let block = heap.alloc(old);
+                block.copy_from(bytes.as_ptr(), bytes.len());
+                let block = heap.realloc(block, old, size);
+                assert_eq!(block.addr() % old.align(), 0, "{old:?} to {size}");
+                assert!(from_raw_parts(block, bytes.len()) == bytes, "{old:?} to {size}");
+                heap.dealloc(block, layout(size, old.align()));
+            }
+        }
     }
 }

@@ -5,13 +5,13 @@
 
 #![warn(missing_docs)]
 
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(target_arch = "wasm32", test))]
 mod allocator;
 // In a native build, the exported `free` would replace the C library's.
 #[cfg(target_arch = "wasm32")]
 mod export;
 mod host;
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(target_arch = "wasm32", test))]
 mod memcmp;
 mod running_cluster;
 

@@ -5,7 +5,7 @@
 ///
 /// # Safety
 /// `a` and `b` must be valid for reads of `len` bytes.
-#[unsafe(no_mangle)]
+#[cfg_attr(target_arch = "wasm32", unsafe(no_mangle))]
 unsafe extern "C" fn memcmp(a: *const u8, b: *const u8, len: usize) -> i32 {
     let mut at = 0;
     // SAFETY: nothing is read beyond `len`.
@@ -24,4 +24,17 @@ unsafe extern "C" fn memcmp(a: *const u8, b: *const u8, len: usize) -> i32 {
         }
     }
     0
+}
+
+#[test]
+fn the_first_difference_within_the_length_decides() {
+    for at in 0..25 {
+        let (a, mut b) = ([0x7f; 26], [0x7f; 26]);
+        (b[at], b[at + 1]) = (0x80, 0);
+        for len in 0..=26 {
+            let signs =
+                [(a, b), (b, a)].map(|(a, b)| unsafe { memcmp(a.as_ptr(), b.as_ptr(), len) }.signum());
+            assert_eq!(signs, if at < len { [-1, 1] } else { [0, 0] }, "byte {at} of {len}");
+        }
+    }
 }
