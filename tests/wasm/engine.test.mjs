@@ -231,3 +231,40 @@ test("a lesson result from the module gets the same grade natively", async () =>
     await rm(folder, { recursive: true });
   }
 });
+
+test("unbounded recursion ends its command before the stack does", () => {
+  const commands = [
+    "jq -n 'def f: 1 + f; f'",
+    "jq -n 'def f: {a: .} | with_entries(.value |= (if true then [f] else 0 end)); f'",
+    "awk 'function f() { f() } BEGIN { f() }'",
+    "etcdctl put k v",
+  ];
+  const jq = "jq: error: not modelled here: recursion deeper than 256 calls\n";
+  assert.equal(terminal(session(1, commands).responses).out, `${jq}${jq}awk: function call nesting too deep\nOK\n`);
+});
+
+const MIB = 2 ** 20;
+
+test("memory grows in steps of 1 MiB, and freed blocks are reused", () => {
+  const { x } = new Engine();
+  const initial = x.memory.buffer.byteLength;
+  for (const size of [100, 10_000]) {
+    for (let i = 0; i < 20_000; i++) x.free(x.alloc(size), size);
+  }
+  x.alloc(MIB / 2);
+  assert.equal(x.memory.buffer.byteLength - initial, MIB);
+});
+
+test("small and large blocks trap at the memory limit", () => {
+  for (const size of [512, 100_000]) {
+    const { x } = new Engine();
+    const limit = x.memory.buffer.byteLength + 4 * MIB;
+    x.set_memory_limit(limit);
+    const allocate = (total) => Array.from({ length: total / size }, () => x.alloc(size));
+    allocate(2 * MIB);
+    assert.equal(x.memory_limit_exceeded(), 0);
+    assert.throws(() => allocate(3 * MIB), WebAssembly.RuntimeError);
+    assert.equal(x.memory_limit_exceeded(), 1);
+    assert.ok(x.memory.buffer.byteLength <= limit);
+  }
+});

@@ -109,3 +109,39 @@ macro_rules! recordings {
 }
 
 recordings!(text, grep, sed, sort, bytes, files, jq, lang, awk, misc, programs, everyday, openssl);
+
+/// Upstream's jq runs these until its memory ends, so they have no recording.
+#[test]
+fn unbounded_recursion_ends_only_its_command() {
+    for program in [
+        "def f: 1+f; f",
+        "def f: f; f",
+        "def f: [1] | map(walk(f)); f",
+        "def f: f+f; f",
+        "def f: try f catch f; f",
+        "def f: 1, f; [f]",
+        "def f(g; $x): [f(g|g; $x)]; f(.; 1)",
+        "def f: def g: {a: f}; g; f",
+        "def f: .a|f; path(f)",
+        "def f: f|.; f |= 1",
+        r#"limit(1; "\(def f:-f; f)")"#,
+    ] {
+        let expected = "jq: error: not modelled here: recursion deeper than 256 calls\n5\n";
+        assert_eq!(run(&format!("jq -n '{program}'; echo $?")).0, expected, "{program}");
+    }
+    let awk = "awk 'function f(x) { return 1 + f(x) } BEGIN { f(1) }'; echo $?";
+    assert_eq!(run(awk).0, "awk: function call nesting too deep\n2\n");
+}
+
+#[test]
+fn bounded_recursion_gives_its_result() {
+    for (program, result) in [
+        ("def sum: if . == 0 then 0 else . + (. - 1 | sum) end; 255 | sum", "32640"),
+        ("def inc: . + 1; 0 | until(. == 1000; inc)", "1000"),
+        ("def f: 1, f; [limit(3; f)]", "[1,1,1]"),
+        ("def a: .a; {a: 1} | [path(a), (a |= 2)]", r#"[["a"],{"a":2}]"#),
+        ("def f: {def: \"def g: 1;\"} # ;\n; [f, range(def g: 1; g; 2)]", r#"[{"def":"def g: 1;"},1]"#),
+    ] {
+        assert_eq!(run(&format!("jq -cn '{program}'")), (format!("{result}\n"), 0), "{program}");
+    }
+}

@@ -3,8 +3,9 @@
 //! ```text
 //!   text ─ parse ─▶ values ─ jaq (jq's definitions in prelude.jq) ─▶ values ─ write ─▶ text
 //! ```
-//! Between two outputs virtual time advances, so a program that prints without end can be stopped. One that neither
-//! prints nor ends, and recursion without end, are not stopped here: where that matters, run it in a worker of its own.
+//! Between two outputs virtual time advances, so a program that prints without end can be stopped, and `recursion`
+//! bounds the depth of its functions. jaq cannot be interrupted otherwise: a loop that neither prints nor ends blocks
+//! the simulation, and a computed value with thousands of levels can overflow the stack.
 //!
 //! Not modelled here: colours, modules (`import`, `include`, `-L`), `--stream`, `--seq`, `input_filename`,
 //! `input_line_number`, `$__loc__`, SQL-style operators.
@@ -12,6 +13,7 @@
 mod args;
 mod errors;
 mod parse;
+mod recursion;
 mod stream;
 mod value;
 mod write;
@@ -37,6 +39,7 @@ struct Data<'a> {
     inputs: Inputs<'a, Val>,
     /// Output of `debug` and `stderr`.
     diagnostics: &'a RefCell<String>,
+    depth: &'a recursion::Depth,
 }
 
 struct Kind;
@@ -113,6 +116,7 @@ fn functions() -> impl Iterator<Item = Fun<Kind>> {
         .filter(|f| !NOT.contains(&f.0))
         .chain(own.into_iter().map(|f| run::<Kind>(f)))
         .chain(jaq_std::input::funs().into_vec().into_iter().map(run))
+        .chain([recursion::guard()])
 }
 
 /// Decodes UTF-8, replacing invalid sequences and a truncated tail with U+FFFD.
@@ -272,6 +276,22 @@ fn object(entries: impl IntoIterator<Item = (String, Val)>) -> Val {
     Val::object(entries.into_iter().map(|(k, v)| (k.into(), v)))
 }
 
+/// Compiles a program with these global variables. The error is jq's message.
+fn compile(code: &str, variables: &[String]) -> Result<jaq_core::Filter<Kind>, String> {
+    let prelude = jaq_core::load::parse(include_str!("prelude.jq"), |p| p.defs()).expect("our definitions");
+    // A definition hides a native function, and jaq's `delpaths` creates the missing parents of a path.
+    let defs = jaq_core::defs().chain(jaq_std::defs()).filter(|def| def.name != "delpaths").chain(prelude);
+    let arena = Arena::default();
+    let modules = Loader::new(defs)
+        .load(&arena, File { code, path: () })
+        .map_err(|errors| errors.iter().map(|(_, e)| errors::load(code, e)).collect::<String>())?;
+    Compiler::default()
+        .with_funs(functions())
+        .with_global_vars(variables.iter().map(String::as_str))
+        .compile(modules)
+        .map_err(|errors| errors::undefined(code, &errors.iter().flat_map(|e| &e.1).collect::<Vec<_>>()))
+}
+
 /// Runs the program on everything in `files`, and, with `more`, on what comes from the standard input afterwards.
 async fn program(
     cmd: &Cmd,
@@ -294,31 +314,16 @@ async fn program(
             values.push(v);
         }
     }
-    let prelude = jaq_core::load::parse(include_str!("prelude.jq"), |p| p.defs()).expect("our definitions");
-    // A definition hides a native function, and jaq's `delpaths` creates the missing parents of a path.
-    let defs = jaq_core::defs().chain(jaq_std::defs()).filter(|def| def.name != "delpaths").chain(prelude);
-    let arena = Arena::default();
     let code = if args.program.trim().is_empty() { "." } else { &args.program };
-    let modules = match Loader::new(defs).load(&arena, File { code, path: () }) {
-        Ok(m) => m,
-        Err(errors) => {
-            let text: String = errors.iter().map(|(_, e)| errors::load(&args.program, e)).collect();
-            cmd.err(text).await?;
-            return Ok(3);
-        }
-    };
-    let compiled = Compiler::default()
-        .with_funs(functions())
-        .with_global_vars(names.iter().map(String::as_str))
-        .compile(modules);
+    // Errors quote the program, so they come from its original text.
+    let compiled = compile(code, &names).and_then(|filter| {
+        recursion::guard_definitions(code).map_or(Ok(filter), |guarded| compile(&guarded, &names))
+    });
     let filter = match compiled {
-        Ok(f) => f,
-        Err(errors) => {
-            let all: Vec<_> = errors.iter().flat_map(|e| e.1.iter()).collect();
-            cmd.err(errors::undefined(&args.program, &all)).await?;
-            return Ok(3);
-        }
+        Ok(filter) => filter,
+        Err(text) => return fail(cmd, 3, &text).await,
     };
+    let depth = recursion::Depth::default();
     let at = Position::default();
     let diagnostics = RefCell::new(String::new());
     let mut status = 0;
@@ -327,7 +332,7 @@ async fn program(
     loop {
         let now = core::mem::take(&mut files);
         let source = RcIter::new(inputs(&now, &args.mode, &at));
-        let data = Data { lut: &filter.lut, inputs: &source, diagnostics: &diagnostics };
+        let data = Data { lut: &filter.lut, inputs: &source, diagnostics: &diagnostics, depth: &depth };
         loop {
             let input = if args.mode.null_input { null.take() } else { (&source).next() };
             let input = match input {
@@ -346,6 +351,11 @@ async fn program(
                 let text = core::mem::take(&mut *diagnostics.borrow_mut());
                 if !text.is_empty() {
                     cmd.err(text).await?;
+                }
+                if depth.is_exceeded() {
+                    let limit = recursion::MAX_DEPTH;
+                    let text = format!("jq: error: not modelled here: recursion deeper than {limit} calls\n");
+                    return fail(cmd, 5, &text).await;
                 }
                 match output {
                     None => break,

@@ -22,7 +22,7 @@ def from_entries: reduce .[] as $e ({};
 def with_entries(f): to_entries | map(f) | from_entries;
 def join($s): reduce .[] as $x (null; (if . == null then "" else . + $s end) +
   ($x | if . == null then "" elif type == "boolean" or type == "number" then tojson else . end)) // "";
-def walk(f): def w: if type == "object" then map_values(w) elif type == "array" then map(w) else . end | f; w;
+def walk(f): def w: __guard(if type == "object" then map_values(w) elif type == "array" then map(w) else . end | f); w;
 def del(f): delpaths([path(f)]);
 def paths: path(..) | select(length > 0);
 def paths(f): path(.. | select(f)) | select(length > 0);

@@ -8,8 +8,9 @@ use apimachinery::patch::go_value;
 use gocompat::strconv::quote;
 use std::borrow::Cow;
 
-/// Limits on template call depth and execution steps.
-const DEPTH: u32 = 100;
+/// No template is called from within this many templates and blocks.
+const DEPTH: u32 = 300;
+/// The most nodes that one execution visits.
 const STEPS: u32 = 2_000_000;
 
 #[derive(Clone, Debug)]
@@ -153,7 +154,10 @@ impl<'a> Run<'a> {
     }
 
     fn list(&mut self, dot: &Value<'a>, nodes: &'a [Node]) -> ExecResult<()> {
-        nodes.iter().try_for_each(|n| self.walk(dot, n))
+        self.depth += 1;
+        let walked = nodes.iter().try_for_each(|n| self.walk(dot, n));
+        self.depth -= 1;
+        walked
     }
 
     fn walk(&mut self, dot: &Value<'a>, node: &'a Node) -> ExecResult<()> {
@@ -195,7 +199,7 @@ impl<'a> Run<'a> {
         let Some(nodes) = self.trees.get(name) else {
             return self.fail(format!("template {} not defined", quote(name)));
         };
-        if self.depth == DEPTH {
+        if self.depth >= DEPTH {
             return self.fail("exceeded maximum template depth (100000)");
         }
         let dot = match pipe {
@@ -204,9 +208,7 @@ impl<'a> Run<'a> {
         };
         let vars = core::mem::replace(&mut self.vars, vec![("$", dot.clone())]);
         let outer = core::mem::replace(&mut self.name, name);
-        self.depth += 1;
         self.list(&dot, nodes)?;
-        self.depth -= 1;
         (self.vars, self.name) = (vars, outer);
         Ok(())
     }

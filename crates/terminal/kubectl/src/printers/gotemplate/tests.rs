@@ -279,3 +279,17 @@ fn output_matches_go() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+#[test]
+fn blocks_count_towards_the_depth_of_a_recursive_template() {
+    let call = r#"{{template "a"}}"#;
+    for (blocks, calls) in [(0, 299), (149, 2)] {
+        let text =
+            [r#"{{define "a"}}x"#, &"{{if 1}}".repeat(blocks), call, &"{{end}}".repeat(blocks + 1), call];
+        let Err(failure) = Template::parse(&text.concat()).unwrap().execute(&Json::Null) else {
+            panic!("no error")
+        };
+        assert!(failure.error.ends_with("exceeded maximum template depth (100000)"), "{}", failure.error);
+        assert_eq!(failure.printed, "x".repeat(calls));
+    }
+}
