@@ -2,9 +2,9 @@
 
 use cluster::UnmodelledSetting;
 use protocol::{Config, Profile, Topology};
-use std::io::Write;
 
 #[derive(clap::Args)]
+#[command(next_help_heading = "Cluster")]
 pub struct ClusterFlags {
     /// Random seed; the same seed and script give the same output
     #[arg(long, value_name = "N", default_value_t = 1)]
@@ -79,6 +79,5 @@ impl ClusterFlags {
 
 /// Reports that a setting of the process `server` has no effect.
 pub fn warn(server: &str, setting: &UnmodelledSetting) {
-    // Ignore a closed pipe.
-    let _ = writeln!(std::io::stderr(), "etcdscope: warning: not modelled here: {server} {setting}");
+    crate::output::report(&format!("warning: not modelled here: {server} {setting}"));
 }

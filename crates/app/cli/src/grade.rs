@@ -6,6 +6,7 @@ mod copies;
 mod files;
 mod table;
 
+use crate::progress;
 use protocol::lesson::Lang;
 use protocol::teach::table::{Row, csv, mark_duplicates};
 use protocol::teach::{FileError, Grade, MarkingSchemes};
@@ -108,6 +109,7 @@ fn grade_all(options: &Options) -> Result<(), String> {
             s.spawn(|| {
                 loop {
                     let Some((i, file)) = next.lock().expect("lock poisoned").next() else { return };
+                    progress::show(|| format!("Grading: file {} of {}", i + 1, files.len()));
                     let grade = match &file.contents {
                         Ok(bytes) => grade_in_subprocess(bytes, &copies, options.timeout)
                             .unwrap_or_else(|e| refused(format!("the replay could not start: {e}"))),
@@ -118,6 +120,7 @@ fn grade_all(options: &Options) -> Result<(), String> {
             });
         }
     });
+    progress::clear();
     let mut rows: Vec<Row> = Vec::new();
     for (file, grades) in files.iter().zip(grades.into_inner().expect("lock poisoned")) {
         rows.extend(grades.into_iter().map(|grade| (file.name.clone(), grade)));

@@ -7,6 +7,7 @@ mod grade;
 mod inspect;
 mod lessons;
 mod output;
+mod progress;
 mod run;
 mod serve;
 mod size;
@@ -17,9 +18,23 @@ use clap::{CommandFactory, Parser, Subcommand};
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+const EXAMPLES: &str = "\
+Examples:
+  etcdscope run                        Open a prompt in a new cluster
+  etcdscope run -c 'kubectl get ns'    Run one command in a new cluster
+  etcdscope serve --dir cluster        Serve a cluster for your own kubectl
+  etcdscope inspect snapshot.db        Find out what fills a snapshot
+  etcdscope size --nodes 100           Project the growth of the database
+  etcdscope grade results.zip          Grade the results of a class";
+
+const COMPLETION_EXAMPLES: &str = "\
+Examples:
+  source <(etcdscope completion bash)
+  etcdscope completion fish | source";
+
 /// The storage path of Kubernetes, simulated
 #[derive(Parser)]
-#[command(name = "etcdscope", version, args_override_self = true)]
+#[command(name = "etcdscope", version, args_override_self = true, after_help = EXAMPLES)]
 struct Cli {
     #[command(subcommand)]
     command: Option<Command>,
@@ -27,7 +42,7 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Run a shell script in a new cluster and exit with its status
+    /// Run a command or a shell script in a new cluster, or open a prompt there
     Run(Box<run::Options>),
     /// Run a cluster in real time, on loopback ports for real kubectl, Helm, etcdctl and controllers
     Serve(Box<serve::Options>),
@@ -42,6 +57,9 @@ enum Command {
     Inspect(inspect::Options),
     /// Measure a cluster under load and project the growth of its database
     Size(Box<size::Options>),
+    /// Print a script that completes this program's arguments in your shell
+    #[command(after_help = COMPLETION_EXAMPLES)]
+    Completion { shell: clap_complete::Shell },
 }
 
 fn main() {
@@ -53,6 +71,13 @@ fn main() {
         Some(Command::Grade(options)) => grade::run(&options).map(|()| 0),
         Some(Command::Inspect(options)) => inspect::run(&options),
         Some(Command::Size(options)) => size::run(&options).map(|()| 0),
+        Some(Command::Completion { shell }) => {
+            // The generator panics at a closed pipe.
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut Cli::command(), "etcdscope", &mut script);
+            output::print(&script);
+            Ok(0)
+        }
         None => Cli::command().print_help().map(|()| 0).map_err(|e| e.to_string()),
     };
     std::process::exit(status.unwrap_or_else(|error| {

@@ -1,5 +1,6 @@
 //! What a run writes: its terminal's output, and the files that describe its requests and revisions.
 
+use crate::progress;
 use cluster::World;
 use std::io::Write;
 
@@ -34,6 +35,18 @@ impl Reports {
         [&self.changes, &self.explain, &self.trace].into_iter().flatten().any(|file| real(file) == real(path))
     }
 
+    /// Fails if a requested file cannot be written. Creates those that are missing.
+    pub fn check_writable(&self) -> Result<(), String> {
+        [&self.changes, &self.explain, &self.trace].into_iter().flatten().try_for_each(|f| {
+            std::fs::File::options()
+                .append(true)
+                .create(true)
+                .open(f)
+                .map(drop)
+                .map_err(|e| format!("{f}: {e}"))
+        })
+    }
+
     /// Writes the requested files. That can advance the cluster.
     pub fn write(&self, world: &World) -> Result<(), String> {
         let write = |file: &Option<String>, text: fn(&World) -> String| {
@@ -47,6 +60,13 @@ impl Reports {
 
 /// Writes to standard output at once, and ignores a closed pipe.
 pub fn print(data: &[u8]) {
+    progress::before_output(data);
     let mut out = std::io::stdout();
     let _ = out.write_all(data).and_then(|()| out.flush());
+}
+
+/// Writes a line to standard error after the program's name, and ignores a closed pipe.
+pub fn report(message: &str) {
+    progress::clear();
+    let _ = writeln!(std::io::stderr(), "etcdscope: {message}");
 }

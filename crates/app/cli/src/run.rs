@@ -1,44 +1,125 @@
-//! `etcdscope run`: runs a shell script in a new cluster.
+//! `etcdscope run`: runs a command, a shell script or a prompt in a new cluster.
+
+mod file_hints;
+mod files;
+mod line_editor;
+mod prompt;
 
 use crate::cluster_flags::{ClusterFlags, warn};
-use crate::output::{Reports, print};
-use cluster::ScriptStatus;
-use std::io::Read;
+use crate::output::{Reports, print, report};
+use crate::progress;
+use cluster::{ScriptStatus, World};
+use file_hints::FileHints;
+use files::HostFiles;
+use shell::Input;
+use std::io::{BufRead, IsTerminal, Read, stderr, stdin, stdout};
+use std::path::PathBuf;
+use std::time::Duration;
+
+const EXAMPLES: &str = "\
+Examples:
+  # Open a prompt, with a copy of a folder
+  etcdscope run --file manifests
+
+  # Apply a manifest, and print the stored bytes
+  etcdscope run --file pod.yaml -c 'kubectl apply -f pod.yaml &&
+    etcdctl get /registry/pods/ --prefix --print-value-only | hexdump -C'
+
+  # Run a script with five members, and exit with its status
+  etcdscope run --members 5 script.sh";
 
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Options {
-    #[command(flatten)]
-    cluster: ClusterFlags,
+    /// The script, or - for standard input [default: a prompt on a terminal, otherwise standard input]
+    script: Option<String>,
+    /// Run this command instead of a script. It can read standard input
+    #[arg(short, long, conflicts_with = "script")]
+    command: Option<String>,
+    /// Copy a file or folder into the cluster's home directory; repeatable. Nothing is copied back
+    #[arg(long = "file", value_name = "PATH")]
+    files: Vec<PathBuf>,
     #[command(flatten)]
     reports: Reports,
-    /// The script; standard input if omitted or -
-    file: Option<String>,
+    #[command(flatten)]
+    cluster: ClusterFlags,
 }
 
-fn read_script(file: Option<&str>) -> Result<String, String> {
-    let mut bytes = Vec::new();
-    match file {
-        None | Some("-") => {
-            std::io::stdin().read_to_end(&mut bytes).map(drop).map_err(|e| format!("standard input: {e}"))?
+impl Options {
+    /// Returns the text to run, or `None` if a person enters it at a prompt.
+    fn read_script(&self) -> Result<Option<String>, String> {
+        let mut bytes = Vec::new();
+        match self.script.as_deref() {
+            None if self.command.is_some() => return Ok(self.command.clone()),
+            None if stdin().is_terminal() && stdout().is_terminal() => return Ok(None),
+            None | Some("-") => {
+                if stdin().is_terminal() {
+                    report("reading the script from the terminal; end it with Ctrl-D");
+                }
+                stdin().read_to_end(&mut bytes).map_err(|e| format!("standard input: {e}"))?;
+            }
+            Some(f) => {
+                let advice = if f.contains(' ') { "; to run a command, use -c" } else { "" };
+                bytes = std::fs::read(f).map_err(|e| format!("{f}: {e}{advice}"))?;
+            }
         }
-        Some(f) => bytes = std::fs::read(f).map_err(|e| format!("{f}: {e}"))?,
+        String::from_utf8(bytes).map(Some).map_err(|_| "the script is not UTF-8 text".to_owned())
     }
-    String::from_utf8(bytes).map_err(|_| "the script is not UTF-8 text".to_owned())
 }
 
-/// Runs the script and returns its exit status.
+/// Returns the exit status of the shell.
 pub fn run(options: Options) -> Result<i32, String> {
     let config = options.cluster.config()?;
     let traced = options.reports.are_requested()?;
-    let text = read_script(options.file.as_deref())?;
-    let (outcome, world) = session::run_script(config, &text, traced, print, warn)?;
+    let files = HostFiles::read(&options.files)?;
+    let script = options.read_script()?;
+    progress::show_now("Starting the cluster");
+    let world = session::start_for_script(config, traced, warn);
+    progress::clear();
+    let world = world?;
+    let hints = FileHints::watch(world.files(), files.copy_into(&world)?);
+    let status = match script {
+        Some(text) => run_script(&world, &text, &options, &hints),
+        None => {
+            // What a person types cannot be run again with another path.
+            options.reports.check_writable()?;
+            prompt::run(&world, &hints)
+        }
+    };
     options.reports.write(&world)?;
+    status
+}
+
+fn run_script(world: &World, text: &str, options: &Options, hints: &FileHints) -> Result<i32, String> {
+    let start = world.sim().now();
+    let describe = || {
+        let elapsed = Duration::from_secs((world.sim().now() - start).as_secs());
+        let elapsed = gocompat::time::format_std_duration(elapsed);
+        format!("Running: {elapsed} of virtual time, revision {}", world.revision())
+    };
+    let input = if options.command.is_some() { Input::from_fn(read_line) } else { Input::empty() };
+    let outcome = world.run_script_with(text, input, print, || progress::show(describe));
+    progress::clear();
+    // The log of a script that succeeds must not depend on the host's files.
+    if options.command.is_some() || stderr().is_terminal() || outcome != ScriptStatus::Exited(0) {
+        hints.report(text);
+    }
     match outcome {
         ScriptStatus::Exited(s) => Ok(s),
         ScriptStatus::StillRunning => {
             Err("the script was still running after three days of virtual time".to_owned())
         }
     }
+}
+
+/// Reads standard input by lines, so that a run does not depend on when the data arrives. Virtual time waits meanwhile.
+fn read_line() -> Vec<u8> {
+    progress::clear();
+    let mut line = Vec::new();
+    if let Err(error) = stdin().lock().take(shell::PIPE_BYTES as u64).read_until(b'\n', &mut line) {
+        report(&format!("standard input: {error}"));
+    }
+    line
 }
 
 #[cfg(test)]

@@ -11,13 +11,13 @@ mod recording;
 pub mod replay;
 
 use crate::cluster_flags::ClusterFlags;
-use crate::output::print;
+use crate::output::{print, report};
 use engine::Engine;
 use protocol::{Config, Input};
 use recording::Recorder;
 use relay::{Ports, Relay};
 use sim::Detail;
-use std::io::BufRead;
+use std::io::{BufRead, IsTerminal};
 use std::path::PathBuf;
 use std::time::{Duration, SystemTime};
 use tokio::sync::mpsc;
@@ -30,7 +30,13 @@ const STARTUP: Duration = Duration::from_secs(3);
 const SLICE: u64 = 2000;
 const TERMINAL: protocol::TermId = 1;
 
+const EXAMPLES: &str = "\
+Examples:
+  etcdscope serve --dir cluster
+  kubectl --kubeconfig cluster/kubeconfig get nodes    # in another terminal";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Options {
     /// Write the kubeconfig, etcd.env and the client certificate here
     #[arg(long)]
@@ -94,12 +100,18 @@ async fn start_relay(options: &Options, config: &Config) -> Result<Relay, String
     Relay::start(&options).await.map_err(|e| e.to_string())
 }
 
-/// Prints the line that says that the ports are ready.
+/// Prints the line that says that the ports are ready, and tells a person how to use them.
 fn announce(options: &Options, relay: &Relay) -> Result<(), String> {
     if options.etcd_plaintext {
         eprintln!("etcdscope: warning: with --etcd-plaintext, any local user can read and write this etcd");
     }
     print((serde_json::to_string(&relay.addresses).map_err(|e| e.to_string())? + "\n").as_bytes());
+    if std::io::stderr().is_terminal() {
+        let setup = relay.addresses.setup_command();
+        report(&format!(
+            "serving until Ctrl-C. To connect your programs, run this in another terminal:\n\n    {setup}\n"
+        ));
+    }
     Ok(())
 }
 

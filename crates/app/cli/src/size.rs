@@ -2,9 +2,10 @@
 
 mod table;
 
+use crate::progress;
 use protocol::sizing::{MEMORY_LIMIT, Parameter, Parameters, Plan, Report, Tier, Update};
 use serde::Serialize;
-use std::io::{ErrorKind, IsTerminal, Write};
+use std::io::{ErrorKind, Write};
 
 /// Simulation events between two progress reports.
 const SLICE: u32 = 200_000;
@@ -141,18 +142,13 @@ impl Options {
 /// Prints the report. Reaching the quota is a result, not an error.
 pub fn run(options: &Options) -> Result<(), String> {
     let mut run = sizing::Run::start(options.plan()?)?;
-    let show = |progress: &str| {
-        if std::io::stderr().is_terminal() {
-            eprint!("\r\x1b[K{progress}");
-        }
-    };
     let (report, csv) = loop {
         match run.advance(SLICE) {
-            Update::Running(progress) => show(&format!("Measuring: {} %", progress.percent)),
+            Update::Running(run) => progress::show(|| format!("Measuring: {} %", run.percent)),
             Update::Done { report, csv } => break (report, csv),
         }
     };
-    show("");
+    progress::clear();
     let text = match options.format {
         Format::Table => table::report(&report),
         Format::Csv => csv,

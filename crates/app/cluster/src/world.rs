@@ -388,6 +388,17 @@ impl World {
     /// Runs a script in a new terminal. `print` receives standard output and standard error in the order
     /// written.
     pub fn run_script(&self, text: &str, print: impl Fn(&[u8]) + 'static) -> ScriptStatus {
+        self.run_script_with(text, shell::Input::empty(), print, || ())
+    }
+
+    /// Runs like [`World::run_script`] with this standard input, and calls `observe` after every event.
+    pub fn run_script_with(
+        &self,
+        text: &str,
+        stdin: shell::Input,
+        print: impl Fn(&[u8]) + 'static,
+        observe: impl Fn(),
+    ) -> ScriptStatus {
         let emit = move |e: SessionEvent| {
             if let SessionEvent::Output(d) = e {
                 print(&d);
@@ -397,12 +408,13 @@ impl World {
         let done: Rc<Cell<Option<i32>>> = Rc::default();
         let (d, text) = (done.clone(), text.to_owned());
         self.sim.process("terminal").spawn(async move {
-            let status = session.script(&text).await;
+            let status = session.script_with_input(&text, stdin).await;
             d.set(Some(status));
         });
         let deadline = self.sim.now() + SCRIPT_TIMEOUT;
         while done.get().is_none() && self.sim.next_event_at().is_some_and(|t| t <= deadline) {
             self.sim.step();
+            observe();
         }
         done.get().map_or(ScriptStatus::StillRunning, ScriptStatus::Exited)
     }

@@ -123,13 +123,8 @@ fn run_script(body: &[u8]) -> Result<Vec<u8>, String> {
     let (config, script) = protocol::decode::<(Config, String)>(body)?;
     let output = Rc::new(RefCell::new(Vec::new()));
     let sink = output.clone();
-    let (_, world) = session::run_script(
-        config,
-        &script,
-        true,
-        move |d| sink.borrow_mut().extend_from_slice(d),
-        |_, _| (),
-    )?;
+    let world = session::start_for_script(config, true, |_, _| ())?;
+    world.run_script(&script, move |d| sink.borrow_mut().extend_from_slice(d));
     let (output, traces) = (output.take(), session::traces_data(world.sim()));
     Ok([&(output.len() as u32).to_le_bytes()[..], &output, traces.as_bytes()].concat())
 }

@@ -38,6 +38,7 @@ pub use otlp::traces_data;
 pub use probe::{
     ApiServerState, MemberState, NO_MEMBER, Probe, RangeSummary, RequestSummary, StoredKey, parse_prefix,
 };
-pub use script::run_script;
+pub use queries::shell_completion::complete;
+pub use script::start_for_script;
 pub use session::Session;
 pub use snapshot::SnapshotSession;

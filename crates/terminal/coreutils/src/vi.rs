@@ -7,7 +7,8 @@ pub(crate) async fn editor(cmd: Cmd) -> CommandResult {
         return cmd.fail(1, "a file is needed").await;
     };
     if !cmd.host().has_editor() {
-        return cmd.fail(1, "not modelled here: an editor without an interactive terminal").await;
+        let missing = if cmd.io.stdout.is_terminal() { "the page" } else { "an interactive terminal" };
+        return cmd.fail(1, &format!("not modelled here: an editor without {missing}")).await;
     }
     let path = cmd.path(&file);
     let old = cmd.fs().read(&path).unwrap_or_default();

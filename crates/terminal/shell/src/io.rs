@@ -76,6 +76,7 @@ enum Source {
     /// Zeros or random bytes.
     Endless(sim::Sim, Option<sim::Rng>),
     Pipe(PipeReader),
+    Function(Box<dyn FnMut() -> Vec<u8>>),
 }
 
 struct Reading {
@@ -117,6 +118,11 @@ impl Input {
     /// Creates an input from bytes.
     pub fn data(data: impl Into<Bytes>) -> Input {
         Source::Data(data.into()).into()
+    }
+
+    /// Creates an input that calls `read` whenever a command needs more data. An empty result is the end of input.
+    pub fn from_fn(read: impl FnMut() -> Vec<u8> + 'static) -> Input {
+        Source::Function(Box::new(read)).into()
     }
 
     /// Opens `/dev/zero`. Each chunk takes [`crate::TURN`], so readers can be interrupted.
@@ -161,6 +167,7 @@ impl Input {
                 Source::Empty => Poll::Ready(None),
                 Source::Data(d) if d.is_empty() => Poll::Ready(None),
                 Source::Data(d) => Poll::Ready(Some(core::mem::take(d))),
+                Source::Function(read) => Poll::Ready(Some(Bytes::from(read())).filter(|d| !d.is_empty())),
                 Source::Endless(_, None) => Poll::Ready(Some(Bytes::from_static(&[0; 4096]))),
                 Source::Endless(_, Some(rng)) => {
                     let mut bytes = vec![0; 4096];
@@ -262,6 +269,11 @@ enum Target {
 pub struct Output(Rc<Target>);
 
 impl Output {
+    /// Reports whether this is a pipe whose reader is waiting for data.
+    pub(crate) fn is_awaited(&self) -> bool {
+        matches!(&*self.0, Target::Pipe(writer) if writer.0.borrow().read_waker.is_some())
+    }
+
     /// Reports whether both handles share a destination.
     pub fn same(&self, other: &Output) -> bool {
         Rc::ptr_eq(&self.0, &other.0)

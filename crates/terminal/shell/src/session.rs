@@ -78,6 +78,11 @@ impl Session {
         self.busy.get()
     }
 
+    /// Reports whether the foreground command has tried to read input that has not been typed yet.
+    pub fn awaits_input(&self) -> bool {
+        self.running.borrow().as_ref().is_some_and(|(_, stdin, _)| stdin.is_awaited())
+    }
+
     /// Lists the foreground command, then the background jobs.
     pub fn running(&self) -> Vec<String> {
         let front = self.shell.shared.history.borrow().last().filter(|_| self.busy()).cloned();
@@ -224,8 +229,13 @@ impl Session {
 
     /// Runs a script and returns its exit status. Output is streamed, but programs do not see a terminal.
     pub async fn script(&self, text: &str) -> i32 {
+        self.script_with_input(text, Input::empty()).await
+    }
+
+    /// Runs like [`Session::script`], with this standard input.
+    pub async fn script_with_input(&self, text: &str, stdin: Input) -> i32 {
         let (stdout, stderr) = (Output::sink(self.emits()), Output::sink(self.emits()));
-        let io = Io { stdin: Input::empty(), stdout, stderr };
+        let io = Io { stdin, stdout, stderr };
         let (status, _) = self.shell.run(text, &io).await;
         self.shell.at_exit(&io).await;
         status

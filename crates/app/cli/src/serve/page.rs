@@ -1,12 +1,12 @@
 //! `etcdscope serve --page`: leads the ports to a cluster in a browser tab. Each tab starts a new one.
 
 use super::{Engine, Options, announce, start_date, start_relay, stop_signal};
+use crate::output::report;
 use protocol::host::Boot;
 use protocol::socket::{RelayInfo, Welcome};
 use protocol::{Config, REPLAY_VERSION};
 use relay::Page;
 use sim::Detail;
-use std::io::Write;
 use std::path::Path;
 
 /// Serves until the process is interrupted or terminated.
@@ -37,9 +37,4 @@ pub async fn serve(options: &Options, config: Config, site: &Path) -> Result<(),
         () = stopped => Ok(()),
         never = serve_tabs => never,
     }
-}
-
-fn report(news: &str) {
-    // Ignore a closed pipe.
-    let _ = writeln!(std::io::stderr(), "etcdscope: {news}");
 }

@@ -31,3 +31,18 @@ fn leader_election_is_refused_where_it_would_have_no_effect() {
         assert_eq!(exit_code(&format!("run --leader-elect {flag} -")), Some(2), "{flag}");
     }
 }
+
+#[test]
+fn a_command_replaces_the_script() {
+    assert_eq!(exit_code("run --world etcd -c false"), Some(1));
+    assert_eq!(exit_code("run --world etcd -c true -"), Some(2));
+}
+
+#[test]
+fn flags_are_suggested_and_completed() {
+    let output = |args: [&str; 2]| Command::new(env!("CARGO_BIN_EXE_etcdscope")).args(args).output().unwrap();
+    let error = String::from_utf8(output(["run", "--member"]).stderr).unwrap();
+    assert!(error.contains("a similar argument exists: '--members'"), "{error}");
+    let script = String::from_utf8(output(["completion", "bash"]).stdout).unwrap();
+    assert!(script.contains("--leader-elect"), "{script}");
+}

@@ -4,9 +4,12 @@ mod archives;
 mod arguments;
 mod changes;
 mod explain;
+mod files;
 mod grade;
 mod grade_files;
 mod inspect;
+#[cfg(unix)]
+mod prompt;
 mod serve;
 mod size;
 mod trace;

@@ -47,6 +47,7 @@ fn words(line: &str) -> (Vec<String>, usize) {
     (out, start)
 }
 
+/// Completes the word that ends at byte `at` of a command line. Returns where that word starts, and the candidates.
 pub fn complete(world: &World, cwd: String, line: &str, at: usize) -> (usize, Vec<Suggestion>) {
     let mut at = at.min(line.len());
     while !line.is_char_boundary(at) {

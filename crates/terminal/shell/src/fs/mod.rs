@@ -9,7 +9,7 @@ use bytes::Bytes;
 use core::task::{Poll, Waker};
 use mount::{Content, Inode, Mount};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// A file system error, displayed as by `strerror`.
@@ -65,6 +65,17 @@ struct Tree {
     changes: u64,
     clock: i64,
     wakers: Vec<Waker>,
+    /// See [`Fs::take_missing`].
+    missing: Option<RefCell<BTreeSet<String>>>,
+}
+
+impl Tree {
+    fn create(&mut self, path: &str, node: Node) {
+        if let Some(missing) = &mut self.missing {
+            missing.get_mut().remove(path);
+        }
+        self.nodes.insert(path.to_owned(), node);
+    }
 }
 
 /// A handle to the tree.
@@ -225,9 +236,21 @@ impl Fs {
         }
     }
 
+    /// Returns the paths that were not found since the last call, and were not created afterwards. The first call
+    /// starts to record them.
+    pub fn take_missing(&self) -> BTreeSet<String> {
+        let mut t = self.0.borrow_mut();
+        let mut missing = t.missing.get_or_insert_default().take();
+        missing.retain(|path| !t.nodes.contains_key(path));
+        missing
+    }
+
     fn missing(&self, path: &str) -> FsError {
         if path == LOOP {
             return FsError::Loop;
+        }
+        if let Some(missing) = &self.0.borrow().missing {
+            missing.borrow_mut().insert(path.to_owned());
         }
         let mut p = parent(path);
         loop {
@@ -280,7 +303,7 @@ impl Fs {
                 }
                 _ => {
                     let data = Rc::new(RefCell::new(Content::Memory(content.to_vec())));
-                    t.nodes.insert(path.to_owned(), Node::File { data, mtime: clock, mode: 0o644 });
+                    t.create(path, Node::File { data, mtime: clock, mode: 0o644 });
                 }
             }
         }
@@ -319,7 +342,7 @@ impl Fs {
         }
         let mut t = self.0.borrow_mut();
         let mtime = t.clock;
-        t.nodes.insert(path.to_owned(), Node::Dir { mtime });
+        t.create(path, Node::Dir { mtime });
         drop(t);
         self.record_change();
         Ok(())

@@ -1,0 +1,124 @@
+//! Reads lines from the terminal, on a thread of its own so that the cluster keeps running meanwhile.
+
+#![expect(clippy::disallowed_methods, reason = "the thread only waits for the keyboard")]
+
+use crate::output::report;
+use rustyline::completion::{Completer, Pair};
+use rustyline::config::Configurer;
+use rustyline::error::ReadlineError;
+use rustyline::history::DefaultHistory;
+use rustyline::{Cmd, CompletionType, Context, Editor, KeyEvent};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::time::Duration;
+
+/// If Ctrl-C has not been handled after this long, one event blocks the simulation, such as an endless loop in jq.
+const INTERRUPT_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// What the user has done.
+pub enum Event {
+    /// The end of a [`LineEditor::read`].
+    Read(Typed),
+    /// Ctrl-C while no line is being read.
+    Signal { handled: Sender<()> },
+    /// Tab. The editor waits for the offset of the word before `cursor`, and its candidates. Offsets are in bytes.
+    Complete { line: String, cursor: usize, reply: Sender<(usize, Vec<String>)> },
+}
+
+/// How a line has ended.
+pub enum Typed {
+    /// Enter. Pasted text can have several lines.
+    Text(String),
+    /// Ctrl-C.
+    Interrupt,
+    /// Ctrl-D.
+    End,
+    /// The terminal cannot be read.
+    Failed(String),
+}
+
+/// Who gets a line.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Reader {
+    Shell,
+    /// The running command. Its input is data: it has no history or completion, and pasted lines arrive at once.
+    Command,
+}
+
+pub struct LineEditor {
+    prompts: Sender<(String, Reader)>,
+    pub events: Receiver<Event>,
+}
+
+impl LineEditor {
+    /// Takes over the terminal's input and Ctrl-C. The history is kept in memory only.
+    pub fn start() -> Result<LineEditor, Box<dyn std::error::Error>> {
+        let ((prompts, requests), (sender, events)) = (mpsc::channel::<(String, Reader)>(), mpsc::channel());
+        let signals = sender.clone();
+        ctrlc::set_handler(move || {
+            let (handled, response) = mpsc::channel();
+            let _ = signals.send(Event::Signal { handled });
+            if response.recv_timeout(INTERRUPT_TIMEOUT) == Err(RecvTimeoutError::Timeout) {
+                let key = if cfg!(windows) { "close the window" } else { "press Ctrl-\\" };
+                report(&format!("the command does not respond. To quit and discard the cluster, {key}"));
+            }
+        })?;
+        let mut editor = Editor::<Helper, DefaultHistory>::new()?;
+        editor.set_completion_type(CompletionType::List);
+        editor.set_helper(Some(Helper(sender.clone())));
+        // As in bash. The editor could not restore the terminal's mode after `fg` from this thread.
+        editor.bind_sequence(KeyEvent::ctrl('Z'), Cmd::Noop);
+        std::thread::spawn(move || {
+            requests.iter().all(|(prompt, reader)| {
+                let is_shell = reader == Reader::Shell;
+                editor.set_auto_add_history(is_shell);
+                editor.enable_bracketed_paste(is_shell);
+                let tab = if is_shell { Cmd::Complete } else { Cmd::Insert(1, "\t".into()) };
+                editor.bind_sequence(KeyEvent::from('\t'), tab);
+                sender.send(Event::Read(typed(editor.readline(&prompt)))).is_ok()
+            })
+        });
+        Ok(LineEditor { prompts, events })
+    }
+
+    /// Replaces the terminal's current line with `prompt`, and starts to read a line after it.
+    pub fn read(&self, prompt: String, reader: Reader) {
+        self.prompts.send((prompt, reader)).expect("the thread runs as long as the editor exists");
+    }
+}
+
+fn typed(line: rustyline::Result<String>) -> Typed {
+    match line {
+        Ok(text) => Typed::Text(text),
+        Err(ReadlineError::Interrupted) => Typed::Interrupt,
+        Err(ReadlineError::Eof) => Typed::End,
+        Err(ReadlineError::Io(error)) if error.kind() == std::io::ErrorKind::InvalidData => {
+            report("the line is not UTF-8 text");
+            Typed::Interrupt
+        }
+        Err(error) => Typed::Failed(error.to_string()),
+    }
+}
+
+struct Helper(Sender<Event>);
+
+impl Completer for Helper {
+    type Candidate = Pair;
+
+    fn complete(&self, line: &str, cursor: usize, _: &Context) -> rustyline::Result<(usize, Vec<Pair>)> {
+        let (reply, response) = mpsc::channel();
+        let _ = self.0.send(Event::Complete { line: line.to_owned(), cursor, reply });
+        let (start, words) = response.recv().unwrap_or_default();
+        let candidate = |word: String| {
+            let separator = if word.ends_with(['/', '=']) { "" } else { " " };
+            Pair { replacement: format!("{word}{separator}"), display: word }
+        };
+        Ok((start, words.into_iter().map(candidate).collect()))
+    }
+}
+
+impl rustyline::hint::Hinter for Helper {
+    type Hint = String;
+}
+impl rustyline::highlight::Highlighter for Helper {}
+impl rustyline::validate::Validator for Helper {}
+impl rustyline::Helper for Helper {}
