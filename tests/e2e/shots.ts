@@ -1,19 +1,130 @@
-// `cargo xtask shots`: the README's animation, and one contact sheet per state of the page, in three sizes, three
-// languages and both themes. ONLY=walkthrough,bytes selects among them.
+// `cargo xtask shots` writes the guides' screenshots to docs/images. To target/shots, it writes the README's animation
+// and one contact sheet per state of the page, in three sizes, three languages and both themes.
+// ONLY=guide,walkthrough,bytes selects among them.
 
 import { mkdir, writeFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
 import { type App, PRIMARY } from "./support/app";
 import { LAPTOP, PHONE, test } from "./support/fixtures";
+import { Learner, saveResult } from "./support/lessons";
 import { currentScreen, panelTab, showStages, step, stepToScreen } from "./support/stepping";
+import { grade } from "./support/teaching";
 
 const DIR = process.env.SHOTS ?? "target/shots";
+const IMAGES = fileURLToPath(new URL("../../docs/images", import.meta.url));
+const GUIDE_SIZE = { width: 1280, height: 720 };
 const SIZES = [LAPTOP, { width: 1920, height: 1080 }, PHONE];
 const LOCALES = ["en-US", "ko-KR", "ja-JP"];
 const wanted = (name: string) => process.env.ONLY?.split(",").includes(name) ?? true;
 
-test.beforeAll(() => mkdir(DIR, { recursive: true }));
+test.beforeAll(() => Promise.all([DIR, IMAGES].map((path) => mkdir(path, { recursive: true }))));
+
+// The examples of docs/PAGE.md, each in a new cluster. Change an example and its section together.
+const EXAMPLES = Object.entries<(app: App) => Promise<void>>({
+  overview: (app) => stepToScreen(app, "encode"),
+  changes: async (app) => {
+    await app.run("kubectl apply -f web.yaml");
+    await app.advance(3000);
+    await app.showView("changes");
+    await app.click('.lanes .write[aria-label*="kube-scheduler assigned"]');
+  },
+  keys: async (app) => {
+    await app.showView("keys");
+    await app.run("etcdctl put /demo/a one; etcdctl put /demo/b red");
+    await app.run("etcdctl put /demo/a two; etcdctl del /demo/a");
+    await app.do("cursor-left");
+  },
+  bytes: async (app) => {
+    await app.run("kubectl apply -f db-password.yaml");
+    await app.advance(1000);
+    await app.showView("bytes");
+  },
+  raft: async (app) => {
+    await app.showView("raft");
+    await app.do("scenarios");
+    await app.click('[data-scenario="minority"]');
+    await app.advanceTo(PRIMARY, /Next: Election/, 500);
+    await app.click(PRIMARY);
+    await app.advanceTo(PRIMARY, /Next: Heal/, 500);
+  },
+  cache: async (app) => {
+    await app.showView("cache");
+    await app.select(".wc select.pick", "secrets");
+    await app.enter("kubectl get secrets -w", 2);
+    await app.run("kubectl create secret generic early");
+    await app.advance(1000);
+    await app.do("hold-reflector");
+    await app.run("kubectl create secret generic late");
+  },
+  encryption: async (app) => {
+    await app.showView("encryption");
+    await app.run("kubectl create secret generic old --from-literal=password=hunter2");
+    await app.enableEncryption();
+    await app.run("kubectl create secret generic new --from-literal=password=hunter2");
+  },
+  storage: async (app) => {
+    await app.showView("storage");
+    await app.run('for i in $(seq 10); do etcdctl put /app/big "$(seq 20000)"; done');
+    await app.advance(1000);
+  },
+  metrics: async (app) => {
+    await app.showView("metrics");
+    await app.advance(40_000);
+    await app.run("kubectl create deployment many --image=nginx --replicas=30");
+    await app.advance(80_000);
+  },
+  sizing: async (app) => {
+    await app.showView("sizing");
+    await app.fill('.sz-form [name="compaction-minutes"]', "0");
+    await app.do("sizing-run");
+    await app.act(app.locator('[data-done="true"]').waitFor({ timeout: 0 }));
+  },
+  lesson: async (app) => {
+    const learner = new Learner(app, "tour");
+    await learner.begin();
+    await learner.solve(1);
+  },
+});
+
+// The other images show only the view, so that its text is legible at the width of a document.
+const WHOLE_WINDOW = ["overview", "lesson", "results"];
+
+async function saveImage(app: App, name: string) {
+  await app.act(app.page.mouse.move(0, 0));
+  const subject = WHOLE_WINDOW.includes(name) ? app.page : app.element(".main");
+  const image = PNG.sync.read(await subject.screenshot());
+  // Text on flat colours compresses best without PNG's filters.
+  await writeFile(`${IMAGES}/${name}.png`, PNG.sync.write(image, { colorType: 2, filterType: 0, deflateStrategy: 0 }));
+}
+
+test.describe("guide", () => {
+  test.skip(!wanted("guide"));
+
+  for (const [name, play] of EXAMPLES) {
+    test(name, async ({ open }) => {
+      const app = await open(GUIDE_SIZE);
+      await play(app);
+      await saveImage(app, name);
+    });
+  }
+
+  // The first task of docs/TEACHING.md, with learners who stop after different steps of the tour.
+  test("results", async ({ open }) => {
+    const results: Record<string, string> = {};
+    for (const [name, steps] of Object.entries({ Ann: 3, Bo: 1 })) {
+      const app = await open({ path: "#lesson=tour" });
+      for (let n = 1; n <= steps; n++) await new Learner(app, "tour").solve(n);
+      results[`${name}.json`] = (await saveResult(app, name)).text;
+      await app.page.close();
+    }
+    const app = await open({ ...GUIDE_SIZE, height: 420 });
+    await app.do("teach");
+    await grade(app, results, 2);
+    await saveImage(app, "results");
+  });
+});
 
 // Records the first walk as a GIF: each phase of the write and of the read, after the token's way there.
 test("walkthrough", async ({ open }) => {
