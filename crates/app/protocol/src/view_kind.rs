@@ -79,7 +79,7 @@ mod tests {
         let lists = [
             ("static/lesson.schema.json", format!("{ids:?}")),
             ("docs/LESSONS.md", format!("({})", ids.join(", "))),
-            ("docs/USAGE.md", format!("({})", ids.join(", "))),
+            ("docs/HOSTING.md", format!("({})", ids.join(", "))),
         ];
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
         for (file, list) in lists {
