@@ -7,6 +7,9 @@ use std::collections::BTreeMap;
 use wire::grpc::{self, Frame, Headers, MessageReader};
 use wire::rpc::{Code, Status};
 
+/// The version that the plugin reports. It is not that of the crate, so that a release alone changes no run.
+const RUNTIME_VERSION: &str = "0.1.0";
+
 /// gRPC's default limit, in bytes.
 const MAX_MESSAGE: u32 = 4 << 20;
 
@@ -84,8 +87,7 @@ pub(crate) fn handle(plugin: &Plugin, method: &str, body: Bytes) -> Result<Bytes
             Ok(v2::DecryptResponse { plaintext: plugin.decrypt(&request.key_id, &request.ciphertext)? })
         }),
         v1beta1::VersionRequest::METHOD => run(body, |_: v1beta1::VersionRequest| {
-            let (runtime_name, runtime_version) =
-                (plugin.process().name().into(), env!("CARGO_PKG_VERSION").into());
+            let (runtime_name, runtime_version) = (plugin.process().name().into(), RUNTIME_VERSION.into());
             Ok(v1beta1::VersionResponse { version: v1beta1::VERSION.into(), runtime_name, runtime_version })
         }),
         v1beta1::EncryptRequest::METHOD => run(body, |request: v1beta1::EncryptRequest| {
