@@ -239,7 +239,7 @@ test("unbounded recursion ends its command before the stack does", () => {
     "awk 'function f() { f() } BEGIN { f() }'",
     "etcdctl put k v",
   ];
-  const jq = "jq: error: not modelled here: recursion deeper than 256 calls\n";
+  const jq = "jq: error: not modelled here: recursion deeper than 128 calls\n";
   assert.equal(terminal(session(1, commands).responses).out, `${jq}${jq}awk: function call nesting too deep\nOK\n`);
 });
 

@@ -126,7 +126,7 @@ fn unbounded_recursion_ends_only_its_command() {
         "def f: f|.; f |= 1",
         r#"limit(1; "\(def f:-f; f)")"#,
     ] {
-        let expected = "jq: error: not modelled here: recursion deeper than 256 calls\n5\n";
+        let expected = "jq: error: not modelled here: recursion deeper than 128 calls\n5\n";
         assert_eq!(run(&format!("jq -n '{program}'; echo $?")).0, expected, "{program}");
     }
     let awk = "awk 'function f(x) { return 1 + f(x) } BEGIN { f(1) }'; echo $?";
@@ -136,7 +136,7 @@ fn unbounded_recursion_ends_only_its_command() {
 #[test]
 fn bounded_recursion_gives_its_result() {
     for (program, result) in [
-        ("def sum: if . == 0 then 0 else . + (. - 1 | sum) end; 255 | sum", "32640"),
+        ("def sum: if . == 0 then 0 else . + (. - 1 | sum) end; 127 | sum", "8128"),
         ("def inc: . + 1; 0 | until(. == 1000; inc)", "1000"),
         ("def f: 1, f; [limit(3; f)]", "[1,1,1]"),
         ("def a: .a; {a: 1} | [path(a), (a |= 2)]", r#"[["a"],{"a":2}]"#),

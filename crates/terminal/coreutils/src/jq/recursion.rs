@@ -12,8 +12,8 @@ use jaq_core::native::Fun;
 use jaq_core::{Bind, Exn, Native, ValXs};
 use std::cell::Cell;
 
-/// The most nested calls: as many as an input can have levels. They must fit into the stack of a browser's worker.
-pub(super) const MAX_DEPTH: u32 = 256;
+/// The most nested calls. With twice as many, a body that uses `with_entries` overflows the stack of Node.js.
+pub(super) const MAX_DEPTH: u32 = 128;
 const GUARD: &str = "__guard";
 
 /// The nesting of a running program's calls.
