@@ -234,7 +234,7 @@ test("a lesson result from the module gets the same grade natively", async () =>
 
 test("unbounded recursion ends its command before the stack does", () => {
   const commands = [
-    "jq -n 'def f: 1 + f; f'",
+    "jq -n 'def f: {a: .} | map_values(if true then 1 + f else 0 end); f'",
     "jq -n 'def f: {a: .} | with_entries(.value |= (if true then [f] else 0 end)); f'",
     "awk 'function f() { f() } BEGIN { f() }'",
     "etcdctl put k v",

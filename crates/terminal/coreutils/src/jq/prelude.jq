@@ -19,7 +19,8 @@ def from_entries: reduce .[] as $e ({};
       elif has("name") and .name != null then .name elif has("Name") then .Name elif has("Key") then .Key elif has("K") then .K
       else null end else .[0] end) | if type == "string" then . elif type == "null" then "null" else tojson end):
     ($e | if type == "object" then if has("value") then .value elif has("v") then .v elif has("Value") then .Value else null end else .[1] end)});
-def with_entries(f): to_entries | map(f) | from_entries;
+# Functions often recurse through this and `walk`, which need much stack, so both count as calls (recursion.rs).
+def with_entries(f): __guard(to_entries | map(__guard(f)) | from_entries);
 def join($s): reduce .[] as $x (null; (if . == null then "" else . + $s end) +
   ($x | if . == null then "" elif type == "boolean" or type == "number" then tojson else . end)) // "";
 def walk(f): def w: __guard(if type == "object" then map_values(w) elif type == "array" then map(w) else . end | f); w;

@@ -12,7 +12,7 @@ use jaq_core::native::Fun;
 use jaq_core::{Bind, Exn, Native, ValXs};
 use std::cell::Cell;
 
-/// The most nested calls. With twice as many, a body that uses `with_entries` overflows the stack of Node.js.
+/// The most nested calls. With twice as many, a body that uses `map_values` overflows the stack of Node.js.
 pub(super) const MAX_DEPTH: u32 = 128;
 const GUARD: &str = "__guard";
 
