@@ -243,6 +243,13 @@ test("unbounded recursion ends its command before the stack does", () => {
   assert.equal(terminal(session(1, commands).responses).out, `${jq}${jq}awk: function call nesting too deep\nOK\n`);
 });
 
+// Here, because the native tests run jq without optimization.
+test("an endless loop of jq ends its command", () => {
+  const programs = ["[recurse(.missing)]", "last(repeat(1))", "try until(false; .)"];
+  const { out } = terminal(session(1, [programs.map((program) => `jq -n '${program}'`).join("; ")]).responses);
+  assert.equal(out, "jq: error: not modelled here: more than 1000000 iterations without output\n".repeat(3));
+});
+
 const MIB = 2 ** 20;
 
 test("memory grows in steps of 1 MiB, and freed blocks are reused", () => {

@@ -116,6 +116,7 @@ fn unbounded_recursion_ends_only_its_command() {
     for program in [
         "def f: 1+f; f",
         "def f: f; f",
+        "recurse(.a) |= .",
         "def f: [1] | map(walk(f)); f",
         "def f: f+f; f",
         "def f: try f catch f; f",
@@ -138,6 +139,7 @@ fn bounded_recursion_gives_its_result() {
     for (program, result) in [
         ("def sum: if . == 0 then 0 else . + (. - 1 | sum) end; 127 | sum", "8128"),
         ("def inc: . + 1; 0 | until(. == 1000; inc)", "1000"),
+        ("[[1]] | [path(recurse(.[]?))], (recurse(.[]?) | numbers) += 1", "[[],[0],[0,0]]\n[[2]]"),
         ("def f: 1, f; [limit(3; f)]", "[1,1,1]"),
         ("def a: .a; {a: 1} | [path(a), (a |= 2)]", r#"[["a"],{"a":2}]"#),
         ("def f: {def: \"def g: 1;\"} # ;\n; [f, range(def g: 1; g; 2)]", r#"[{"def":"def g: 1;"},1]"#),

@@ -4,7 +4,7 @@
 //!   text ─ parse ─▶ values ─ jaq (jq's definitions in prelude.jq) ─▶ values ─ write ─▶ text
 //! ```
 //! Between two outputs virtual time advances, so a program that prints without end can be stopped, and `recursion`
-//! bounds the depth of its functions. jaq cannot be interrupted otherwise: a loop that neither prints nor ends blocks
+//! bounds its functions and loops. jaq cannot be interrupted otherwise: an endless `range` without output blocks
 //! the simulation, and a computed value with thousands of levels can overflow the stack.
 //!
 //! Not modelled here: colours, modules (`import`, `include`, `-L`), `--stream`, `--seq`, `input_filename`,
@@ -39,7 +39,7 @@ struct Data<'a> {
     inputs: Inputs<'a, Val>,
     /// Output of `debug` and `stderr`.
     diagnostics: &'a RefCell<String>,
-    depth: &'a recursion::Depth,
+    limits: &'a recursion::Limits,
 }
 
 struct Kind;
@@ -116,7 +116,7 @@ fn functions() -> impl Iterator<Item = Fun<Kind>> {
         .filter(|f| !NOT.contains(&f.0))
         .chain(own.into_iter().map(|f| run::<Kind>(f)))
         .chain(jaq_std::input::funs().into_vec().into_iter().map(run))
-        .chain([recursion::guard()])
+        .chain([recursion::guard(), recursion::iteration()])
 }
 
 /// Decodes UTF-8, replacing invalid sequences and a truncated tail with U+FFFD.
@@ -323,7 +323,7 @@ async fn program(
         Ok(filter) => filter,
         Err(text) => return fail(cmd, 3, &text).await,
     };
-    let depth = recursion::Depth::default();
+    let limits = recursion::Limits::default();
     let at = Position::default();
     let diagnostics = RefCell::new(String::new());
     let mut status = 0;
@@ -332,7 +332,7 @@ async fn program(
     loop {
         let now = core::mem::take(&mut files);
         let source = RcIter::new(inputs(&now, &args.mode, &at));
-        let data = Data { lut: &filter.lut, inputs: &source, diagnostics: &diagnostics, depth: &depth };
+        let data = Data { lut: &filter.lut, inputs: &source, diagnostics: &diagnostics, limits: &limits };
         loop {
             let input = if args.mode.null_input { null.take() } else { (&source).next() };
             let input = match input {
@@ -352,10 +352,8 @@ async fn program(
                 if !text.is_empty() {
                     cmd.err(text).await?;
                 }
-                if depth.is_exceeded() {
-                    let limit = recursion::MAX_DEPTH;
-                    let text = format!("jq: error: not modelled here: recursion deeper than {limit} calls\n");
-                    return fail(cmd, 5, &text).await;
+                if let Err(limit) = limits.check() {
+                    return fail(cmd, 5, &format!("jq: error: not modelled here: {limit}\n")).await;
                 }
                 match output {
                     None => break,

@@ -75,3 +75,9 @@ def trimstr($x): ltrimstr($x) | rtrimstr($x);
 def pick(f): . as $top | reduce path(f) as $p (null; setpath($p; $top | getpath($p)));
 def combinations: if length == 0 then [] else .[0][] as $x | (.[1:] | combinations) as $w | [$x] + $w end;
 def combinations($n): . as $dot | [range($n)] | map($dot) | combinations;
+# The loops, with their iterations counted (recursion.rs).
+def repeat(f): def r: __iteration | (f, r); r;
+def recurse(f): def r: __iteration | (., (f | r)); r;
+def recurse(f; cond): recurse(f | select(cond));
+def while(cond; update): def r: __iteration | if cond then ., (update | r) else empty end; r;
+def until(cond; update): def r: __iteration | if cond then . else update | r end; r;
