@@ -7,7 +7,10 @@ use rustyline::completion::{Completer, Pair};
 use rustyline::config::Configurer;
 use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
-use rustyline::{Cmd, CompletionType, Context, Editor, KeyEvent};
+use rustyline::{
+    Cmd, CompletionType, ConditionalEventHandler, Context, Editor, EventContext, EventHandler, KeyEvent,
+    RepeatCount,
+};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::time::Duration;
 
@@ -74,6 +77,13 @@ impl LineEditor {
                 editor.enable_bracketed_paste(is_shell);
                 let tab = if is_shell { Cmd::Complete } else { Cmd::Insert(1, "\t".into()) };
                 editor.bind_sequence(KeyEvent::from('\t'), tab);
+                // Linux turns a Ctrl-D that arrives between two lines into NUL.
+                for key in ['\x04', '\0'] {
+                    editor.bind_sequence(
+                        KeyEvent::from(key),
+                        EventHandler::Conditional(Box::new(EndKey(reader))),
+                    );
+                }
                 sender.send(Event::Read(typed(editor.readline(&prompt)))).is_ok()
             })
         });
@@ -96,6 +106,16 @@ fn typed(line: rustyline::Result<String>) -> Typed {
             Typed::Interrupt
         }
         Err(error) => Typed::Failed(error.to_string()),
+    }
+}
+
+/// Ctrl-D. For a command, it submits an unfinished line, so a second one ends the input.
+struct EndKey(Reader);
+
+impl ConditionalEventHandler for EndKey {
+    fn handle(&self, _: &rustyline::Event, _: RepeatCount, _: bool, context: &EventContext) -> Option<Cmd> {
+        let command = if context.line().is_empty() { Cmd::EndOfFile } else { Cmd::AcceptLine };
+        (self.0 == Reader::Command).then_some(command)
     }
 }
 

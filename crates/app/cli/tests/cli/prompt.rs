@@ -76,6 +76,7 @@ fn lines_are_edited_and_reach_whoever_reads_them() {
     // The prompt must not erase output without a line feed.
     terminal.press("printf %x 3054\r", &["bee\r\n", PROMPT]);
     terminal.press("wc -c\rfo\tur\r\x04", &["6\r\n", PROMPT]);
+    terminal.press("tr a-z A-Z | sort\runfinished\x04\0", &["UNFINISHED\r\n", PROMPT]);
     let pasted = "\x1b[200~tr a-z A-Z <<E\nhere\nE\nread n\n20\necho $((n + 1))\x1b[201~\r";
     terminal.press(pasted, &["HERE\r\n21\r\n", PROMPT]);
     terminal.press("\x04", &["\n"]);
