@@ -11,7 +11,7 @@ const GREETING = { metadata: { name: "greeting" } };
 test("a real request appears in Overview and Changes, and stepping does not disturb it", async ({ open, relay }) => {
   const app = await open({ path: relay.page, realTime: true });
   expect(app.page.url()).not.toContain("connect");
-  await app.expectText(".start", "Run your own kubectl");
+  await app.expectText(".start", /export KUBECONFIG=.*kubectl create/s);
   await expect(app.locator("[data-do=start-lesson]")).toHaveCount(0);
   await app.click(".connection .setup button");
   const copied = await app.page.evaluate(() => navigator.clipboard.readText());

@@ -26,7 +26,7 @@ const APPLY: &str = "kubectl apply";
 /// The command that is followed in a cluster without an API server.
 const PUT: &str = "etcdctl put /demo/greeting hello";
 /// The command that a connected page suggests.
-const CREATE: &str = "kubectl create deployment web --image=nginx";
+const CREATE: &str = "kubectl create configmap hello";
 
 /// The state that the start screen acts on. It is a context, so that Overview is not rendered whenever it changes.
 #[derive(Clone, PartialEq)]
@@ -49,8 +49,8 @@ pub fn start(Props { ui }: &Props) -> Html {
     if ui.in_lesson() {
         return Html::default();
     }
-    if state.session.relay.is_some() {
-        return connected(ui, &state.session);
+    if let Some(relay) = &state.session.relay {
+        return connected(ui, &relay.setup, if state.session.has_api_server() { CREATE } else { PUT });
     }
     html! {
         <div class="start scroll" tabindex="0" role="group" aria-labelledby="start-title">
@@ -76,15 +76,15 @@ pub fn start(Props { ui }: &Props) -> Html {
 }
 
 /// Says how to send a first request from a real program. It offers no lesson, which would disconnect the programs.
-fn connected(ui: &Ui, session: &Session) -> Html {
+///
+/// The command always follows the `setup`, without which it would reach the user's real cluster.
+fn connected(ui: &Ui, setup: &str, command: &str) -> Html {
     html! {
         <div class="start scroll" tabindex="0" role="group" aria-labelledby="start-title">
             <div class="start-content">
                 <h2 id="start-title">{ ui.t.s(msg::START_CONNECTED_TITLE) }</h2>
                 <p class="start-text">{ ui.t.s(msg::START_CONNECTED_TEXT) }</p>
-                <p class="start-text">
-                    <code lang="en">{ if session.has_api_server() { CREATE } else { PUT } }</code>
-                </p>
+                <pre class="start-commands mono" lang="en">{ format!("{setup}\n{command}") }</pre>
             </div>
         </div>
     }
