@@ -33,7 +33,7 @@ class Relay implements Socket {
 
   // Writes a key through the first member's JSON gateway.
   put(key: string) {
-    const http = [1, 1, 0, ...string("POST"), ...string("/v3/kv/put"), 0, ...string(`{"key":"${btoa(key)}"}`)];
+    const http = [1, 1, 0, 0, ...string("POST"), ...string("/v3/kv/put"), 0, ...string(`{"key":"${btoa(key)}"}`)];
     this.worker.message(Uint8Array.of(...CLOSE_ALL.slice(0, 2), ++this.calls, ...http));
   }
 
