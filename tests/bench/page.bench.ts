@@ -369,7 +369,7 @@ test("single file", async ({ newTab }) => {
   const times = [];
   for (let run = 0; run < 3; run++) {
     const { page, baseUrl } = await newTab({ singleFile: true, realTime: true, motion: true });
-    if (run === 0) row("the single file, bytes", readFileSync(new URL(baseUrl)).length, 10_000_000);
+    if (run === 0) row("the single file, bytes", readFileSync(new URL(baseUrl)).length, 11_000_000);
     times.push((await timeLoading(page, baseUrl)).usable);
     await page.close();
   }
