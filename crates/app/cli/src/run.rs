@@ -33,9 +33,9 @@ Examples:
 pub struct Options {
     /// The script, or - for standard input [default: a prompt on a terminal, otherwise standard input]
     script: Option<String>,
-    /// Run this command instead of a script. It can read standard input
+    /// Run this command instead of a script; repeatable. It can read standard input
     #[arg(short, long, conflicts_with = "script")]
-    command: Option<String>,
+    command: Vec<String>,
     /// Copy a file or folder into the cluster's home directory; repeatable. Nothing is copied back
     #[arg(long = "file", value_name = "PATH")]
     files: Vec<PathBuf>,
@@ -50,7 +50,7 @@ impl Options {
     fn read_script(&self) -> Result<Option<String>, String> {
         let mut bytes = Vec::new();
         match self.script.as_deref() {
-            None if self.command.is_some() => return Ok(self.command.clone()),
+            None if !self.command.is_empty() => return Ok(Some(self.command.join("\n"))),
             None if stdin().is_terminal() && stdout().is_terminal() => return Ok(None),
             None | Some("-") => {
                 if stdin().is_terminal() {
@@ -97,11 +97,11 @@ fn run_script(world: &World, text: &str, options: &Options, hints: &FileHints) -
         let elapsed = gocompat::time::format_std_duration(elapsed);
         format!("Running: {elapsed} of virtual time, revision {}", world.revision())
     };
-    let input = if options.command.is_some() { Input::from_fn(read_line) } else { Input::empty() };
+    let input = if options.command.is_empty() { Input::empty() } else { Input::from_fn(read_line) };
     let outcome = world.run_script_with(text, input, print, || progress::show(describe));
     progress::clear();
     // The log of a script that succeeds must not depend on the host's files.
-    if options.command.is_some() || stderr().is_terminal() || outcome != ScriptStatus::Exited(0) {
+    if !options.command.is_empty() || stderr().is_terminal() || outcome != ScriptStatus::Exited(0) {
         hints.report(text);
     }
     match outcome {

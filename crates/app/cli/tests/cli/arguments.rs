@@ -35,6 +35,7 @@ fn leader_election_is_refused_where_it_would_have_no_effect() {
 #[test]
 fn a_command_replaces_the_script() {
     assert_eq!(exit_code("run --world etcd -c false"), Some(1));
+    assert_eq!(exit_code("run --world etcd -c x=false -c $x"), Some(1));
     assert_eq!(exit_code("run --world etcd -c true -"), Some(2));
 }
 
