@@ -63,7 +63,7 @@ impl Sub for Val {
 fn merge(a: &mut Object, b: &Object, depth: u32) {
     for (k, v) in b {
         match (a.get_mut(k), v) {
-            (Some(Val::Obj(x)), Val::Obj(y)) if depth < 1000 => merge(Rc::make_mut(x), y, depth + 1),
+            (Some(Val::Obj(x)), Val::Obj(y)) if depth < 1000 => merge(&mut Rc::make_mut(x).0, y, depth + 1),
             _ => drop(a.insert(k.clone(), v.clone())),
         }
     }
@@ -88,7 +88,7 @@ impl Mul for Val {
                 Ok(Val::from(s.repeat(times)))
             }
             (Val::Obj(mut a), Val::Obj(b)) => {
-                merge(Rc::make_mut(&mut a), &b, 0);
+                merge(&mut Rc::make_mut(&mut a).0, &b, 0);
                 Ok(Val::Obj(a))
             }
             (a, b) => cannot(&a, &b, "multiplied"),

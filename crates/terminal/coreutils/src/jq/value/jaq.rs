@@ -1,6 +1,6 @@
 //! Implements jaq's value traits.
 
-use super::{LIMIT, Object, R, Val, X, fail};
+use super::{Children, LIMIT, Object, R, Val, X, fail};
 use jaq_core::box_iter::BoxIter;
 use jaq_core::path::Opt;
 use jaq_core::val::Range;
@@ -23,7 +23,7 @@ impl jaq_core::ValT for Val {
                 k => return fail(format!("Object keys must be strings, not {}", k.type_name())),
             }
         }
-        Ok(Val::Obj(Rc::new(o)))
+        Ok(Val::Obj(Rc::new(Children(o))))
     }
 
     fn key_values(self) -> BoxIter<'static, Result<(Val, Val), Error<Val>>> {
@@ -78,7 +78,7 @@ impl jaq_core::ValT for Val {
                         out.insert(k.clone(), v?);
                     }
                 }
-                Ok(Val::Obj(Rc::new(out)))
+                Ok(Val::Obj(Rc::new(Children(out))))
             }
             v => opt.fail(v, |v| Exn::from(Error::new(Val::from(v.iterate())))),
         }

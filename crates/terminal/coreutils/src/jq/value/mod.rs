@@ -4,9 +4,11 @@
 //! arithmetic, as in jq 1.7.
 
 mod arith;
+mod children;
 mod jaq;
 
 use super::write::Style;
+use children::{Children, Container};
 use core::cmp::Ordering;
 use core::fmt;
 use indexmap::IndexMap;
@@ -29,8 +31,8 @@ pub(super) enum Val {
     Int(i64),
     Float(f64),
     Str(Rc<str>),
-    Arr(Rc<Vec<Val>>),
-    Obj(Rc<Object>),
+    Arr(Rc<Children<Vec<Val>>>),
+    Obj(Rc<Children<Object>>),
 }
 
 type R<T = Val> = Result<T, Error<Val>>;
@@ -98,7 +100,7 @@ impl Val {
     }
 
     pub(super) fn object(entries: impl IntoIterator<Item = (Rc<str>, Val)>) -> Val {
-        Val::Obj(Rc::new(entries.into_iter().collect()))
+        Val::Obj(Rc::new(Children(entries.into_iter().collect())))
     }
 
     /// `length`
@@ -245,7 +247,7 @@ impl Val {
 
     fn array(self) -> Result<Vec<Val>, Val> {
         match self {
-            Val::Arr(a) => Ok(Rc::try_unwrap(a).unwrap_or_else(|a| (*a).clone())),
+            Val::Arr(a) => Ok(Rc::unwrap_or_clone(a).take_values()),
             v => Err(v),
         }
     }
@@ -399,7 +401,7 @@ impl From<Range<Val>> for Val {
 
 impl FromIterator<Val> for Val {
     fn from_iter<I: IntoIterator<Item = Val>>(iter: I) -> Val {
-        Val::Arr(Rc::new(iter.into_iter().collect()))
+        Val::Arr(Rc::new(Children(iter.into_iter().collect())))
     }
 }
 
