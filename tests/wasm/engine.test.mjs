@@ -243,6 +243,17 @@ test("unbounded recursion ends its command before the stack does", () => {
   assert.equal(terminal(session(1, commands).responses).out, `${jq}${jq}awk: function call nesting too deep\nOK\n`);
 });
 
+test("unbounded tail calls end their command before the stack does", () => {
+  const programs = [
+    "def f($x): f([{a: $x}]); f(1)",
+    "def f: if [.] == . then . else [.] | f end; f",
+    "def f: if . then {a: null} | map_values(if true then 1 + f else 0 end) else 1 | f end; f",
+  ];
+  const { out } = terminal(session(1, [programs.map((program) => `jq -n '${program}'`).join("; ")]).responses);
+  const error = (calls) => `jq: error: not modelled here: recursion deeper than ${calls} calls\n`;
+  assert.equal(out, error(10000) + error(128).repeat(2));
+});
+
 // Here, because the native tests run jq without optimization.
 test("an endless loop of jq ends its command", () => {
   const programs = ["[recurse(.missing)]", "last(repeat(1))", "try until(false; .)"];

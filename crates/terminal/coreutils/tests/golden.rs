@@ -115,12 +115,14 @@ recordings!(text, grep, sed, sort, bytes, files, jq, lang, awk, misc, programs, 
 fn unbounded_recursion_ends_only_its_command() {
     for program in [
         "def f: 1+f; f",
-        "def f: f; f",
+        "def f(g): f(g|g); f(.)",
+        "def f: def g: f; g; f",
         "recurse(.a) |= .",
         "def f: [1] | map(walk(f)); f",
         "def f: f+f; f",
+        "def f: [{a: .}, .] | f; f",
         "def f: try f catch f; f",
-        "def f: 1, f; [f]",
+        "def f: .a|f; f |= 1",
         "def f(g; $x): [f(g|g; $x)]; f(.; 1)",
         "def f: def g: {a: f}; g; f",
         "def f: .a|f; path(f)",
@@ -130,14 +132,38 @@ fn unbounded_recursion_ends_only_its_command() {
         let expected = "jq: error: not modelled here: recursion deeper than 128 calls\n5\n";
         assert_eq!(run(&format!("jq -n '{program}'; echo $?")).0, expected, "{program}");
     }
+    for program in [
+        "def f: f; try f",
+        "def f: 1, f; [f]",
+        "def f: f, f; last(f)",
+        "def f(g; $x): g // f(g; [$x]); f(.; 1)",
+    ] {
+        let expected = "jq: error: not modelled here: recursion deeper than 10000 calls\n5\n";
+        assert_eq!(run(&format!("jq -n '{program}'; echo $?")).0, expected, "{program}");
+    }
     let awk = "awk 'function f(x) { return 1 + f(x) } BEGIN { f(1) }'; echo $?";
     assert_eq!(run(awk).0, "awk: function call nesting too deep\n2\n");
+}
+
+#[test]
+fn a_deeply_nested_value_is_freed() {
+    assert_eq!(run("jq -n 'reduce range(50000) as $i (0; [{a: .}]) | length'"), ("1\n".to_owned(), 0));
 }
 
 #[test]
 fn bounded_recursion_gives_its_result() {
     for (program, result) in [
         ("def sum: if . == 0 then 0 else . + (. - 1 | sum) end; 127 | sum", "8128"),
+        ("def f: if . < 10000 then . + 1 | f else . end; 0, 1 | f", "10000\n10000"),
+        ("def f($n; g): if $n == 0 then . else g | f ($n - 1; g) end; 0 | f(500; . + 2)", "1000"),
+        ("def f(a; b): if . > 9 then . else a | f(b; a) end; 1 | f(. + 1; . * 3)", "21"),
+        ("def f(g): if . then g else def g: 2; true | f(g) end; f(1)", "2"),
+        ("def f: def f: 1; f; def f($x): f; f(0)", "1"),
+        ("def f: if . > 100 then . - 10 else . + 11 | f | f end; 1 | f", "91"),
+        (
+            "def f: if .a then .a | f else .b end; {a: {}} | [path(f), (f = 1)]",
+            r#"[["a","b"],{"a":{"b":1}}]"#,
+        ),
         ("def inc: . + 1; 0 | until(. == 1000; inc)", "1000"),
         ("[[1]] | [path(recurse(.[]?))], (recurse(.[]?) | numbers) += 1", "[[],[0],[0,0]]\n[[2]]"),
         ("def f: 1, f; [limit(3; f)]", "[1,1,1]"),

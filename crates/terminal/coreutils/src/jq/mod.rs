@@ -5,7 +5,7 @@
 //! ```
 //! Between two outputs virtual time advances, so a program that prints without end can be stopped, and `recursion`
 //! bounds its functions and loops. jaq cannot be interrupted otherwise: an endless `range` without output blocks
-//! the simulation, and a computed value with thousands of levels can overflow the stack.
+//! the simulation, and comparing or walking a value with thousands of levels can overflow the stack.
 //!
 //! Not modelled here: colours, modules (`import`, `include`, `-L`), `--stream`, `--seq`, `input_filename`,
 //! `input_line_number`, `$__loc__`, SQL-style operators.
@@ -14,6 +14,7 @@ mod args;
 mod errors;
 mod parse;
 mod recursion;
+mod rewrite;
 mod stream;
 mod value;
 mod write;
@@ -116,7 +117,7 @@ fn functions() -> impl Iterator<Item = Fun<Kind>> {
         .filter(|f| !NOT.contains(&f.0))
         .chain(own.into_iter().map(|f| run::<Kind>(f)))
         .chain(jaq_std::input::funs().into_vec().into_iter().map(run))
-        .chain([recursion::guard(), recursion::iteration()])
+        .chain([recursion::guard(), recursion::iteration(), recursion::tail_calls()])
 }
 
 /// Decodes UTF-8, replacing invalid sequences and a truncated tail with U+FFFD.
@@ -317,7 +318,7 @@ async fn program(
     let code = if args.program.trim().is_empty() { "." } else { &args.program };
     // Errors quote the program, so they come from its original text.
     let compiled = compile(code, &names).and_then(|filter| {
-        recursion::guard_definitions(code).map_or(Ok(filter), |guarded| compile(&guarded, &names))
+        rewrite::guard_definitions(code).map_or(Ok(filter), |guarded| compile(&guarded, &names))
     });
     let filter = match compiled {
         Ok(filter) => filter,
