@@ -100,8 +100,8 @@ fn run_script(world: &World, text: &str, options: &Options, hints: &FileHints) -
     let input = if options.command.is_empty() { Input::empty() } else { Input::from_fn(read_line) };
     let outcome = world.run_script_with(text, input, print, || progress::show(describe));
     progress::clear();
-    // The log of a script that succeeds must not depend on the host's files.
-    if !options.command.is_empty() || stderr().is_terminal() || outcome != ScriptStatus::Exited(0) {
+    // The log of a script without `--file` must not depend on the host's files.
+    if !options.command.is_empty() || !options.files.is_empty() || stderr().is_terminal() {
         hints.report(text);
     }
     match outcome {

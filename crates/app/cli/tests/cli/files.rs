@@ -93,3 +93,12 @@ fn a_command_reads_standard_input() {
     let output = program.args(["run", "-c", "kubectl apply -f -"]).stdin(manifest).output().unwrap();
     assert_eq!(String::from_utf8_lossy(&output.stdout), "configmap/local created\n");
 }
+
+#[test]
+fn the_log_of_a_script_has_no_hint() {
+    let dir = directory("log");
+    fs::write(dir.join("script"), "cat secret").unwrap();
+    let mut program = Command::new(env!("CARGO_BIN_EXE_etcdscope"));
+    let output = program.args(["run", "--world=etcd", "script"]).current_dir(dir).output().unwrap();
+    assert_eq!((output.status.code(), &*String::from_utf8_lossy(&output.stderr)), (Some(1), ""));
+}
