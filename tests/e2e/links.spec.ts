@@ -88,6 +88,16 @@ test("a link that the browser has refused to copy has a Copy button", async ({ a
   expect(await app.page.evaluate(() => navigator.clipboard.readText())).toBe(link);
 });
 
+test("a link that the Copy button cannot copy is selected", async ({ app }) => {
+  await app.page.evaluate(() => {
+    const refuse = () => Promise.reject(new DOMException("refused", "NotAllowedError"));
+    Object.assign(navigator.clipboard, { write: refuse, writeText: refuse });
+  });
+  await app.do("share");
+  await app.do("copy-link");
+  expect(await app.page.evaluate(() => String(getSelection()))).toBe(await app.attribute("[data-link]", "data-link"));
+});
+
 test("the single file shares a cluster as a file", async ({ open }) => {
   const app = await open({ singleFile: true });
   expect((await app.download('[data-do="share"]')).text).toMatch(/^etcdscope world\n/);

@@ -86,12 +86,14 @@ pub fn share(ui: &Ui, focus: protocol::view::Focus) {
     ui.session.dispatch(SessionAction::Shared(Share::File));
 }
 
-/// Shows a link, and copies it if the browser allows that.
+/// Shows a link, and copies it. If the browser refuses, the link is selected instead.
 pub fn copy_link(session: yew::UseReducerDispatcher<Session>, link: String) {
     session.dispatch(SessionAction::Shared(Share::Uncopied(link.clone())));
     host::then(host::copy_reserved(&link), move |copied| {
         if copied.is_truthy() {
             session.dispatch(SessionAction::Shared(Share::Link(link)));
+        } else {
+            crate::dom::focus(".notice[data-link] input");
         }
     });
 }

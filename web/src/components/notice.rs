@@ -1,6 +1,7 @@
 //! The notices above the view.
 
 use protocol::query::{Outage, OutageCause};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::actions::{cluster, files, lesson, page};
@@ -250,7 +251,12 @@ fn share(ui: &Ui, session: &Session) -> Html {
             <span role="alert">{ t.s(key) }</span>
             <span class="sp" />
             if let Share::Uncopied(link) = share {
-                <input readonly=true aria-label={t.s(msg::CLUSTER_LINK)} value={link.clone()} />
+                <input
+                    readonly=true
+                    aria-label={t.s(msg::CLUSTER_LINK)}
+                    value={link.clone()}
+                    onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
+                />
                 <button class="btn sm" data-do="copy-link" onclick={copy(link)}>
                     { t.s(msg::HANDOUT_COPY) }
                 </button>
