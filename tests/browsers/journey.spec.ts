@@ -1,5 +1,6 @@
 // One journey through the page in WebKitGTK and in Firefox. tests/e2e checks the details, in Chromium.
 
+import { fileURLToPath } from "node:url";
 import { expect } from "@playwright/test";
 import { PRIMARY } from "../e2e/support/app";
 import { CONFIRM, CONTINUE } from "../e2e/support/lessons";
@@ -7,6 +8,8 @@ import { CONTROL, type Tab, test } from "./tab";
 import { BROWSERS } from "./webdriver";
 
 const VIEWS = "changes keys bytes raft cache encryption storage metrics sizing overview".split(" ");
+const SINGLE_FILE = new URL("../../dist/etcdscope.html", import.meta.url).href;
+const SNAPSHOT = fileURLToPath(new URL("../golden/snapshots/kubernetes.db.zip", import.meta.url));
 const SEARCH = ".top .search-field";
 
 /** Steps through a command's request until the panel is about the phase `last`, and then lets it finish. */
@@ -106,14 +109,16 @@ for (const engine of BROWSERS) {
         await tab.reload();
         await expectStored(tab, "reloaded");
       });
-      await test.step("share, and open the pasted link", async () => {
+      const link = await test.step("share, and open the pasted link", async () => {
         await tab.click('[data-do="share"]');
         expect(await tab.texts("[data-link]")).toEqual([expect.stringContaining("Link copied")]);
         await tab.type(SEARCH, `${CONTROL}v`);
-        await tab.goto(await tab.read(SEARCH, "property", "value"));
+        const pasted = await tab.read(SEARCH, "property", "value");
+        await tab.goto(pasted);
         await expectStored(tab, "shared");
         await tab.click('[data-do="own"]');
         await tab.click(".notice[role=alert] .btn:last-of-type");
+        return new URL(pasted);
       });
       await test.step("play the tour", () => playTour(tab));
       await test.step("search", async () => {
@@ -124,9 +129,16 @@ for (const engine of BROWSERS) {
       });
       await test.step("provoke an error", () => expectErrorNotice(tab));
       await test.step("open the single file from the disk", async () => {
-        await tab.goto(new URL("../../dist/etcdscope.html#view=keys", import.meta.url).href);
+        await tab.goto(`${SINGLE_FILE}#view=keys`);
         expect(await tab.texts(".kr")).toContainEqual(expect.stringContaining("configmaps"));
         await expectErrorNotice(tab);
+      });
+      await test.step("open a snapshot and a link in the single file", async () => {
+        await tab.goto(`${SINGLE_FILE}#view=storage`);
+        await tab.upload('[data-do="open-snapshot"]', SNAPSHOT);
+        expect(await tab.texts('[data-cell="keys"]')).toEqual([expect.stringContaining("400")]);
+        await tab.goto(SINGLE_FILE + link.hash);
+        expect(await tab.shows('[data-do="own"]')).toBe(true);
       });
     });
   });

@@ -64,6 +64,19 @@ export class Tab {
     await this.act(`${await this.find(selector)}/value`, { text });
   }
 
+  /** Clicks a button that opens the file chooser, and chooses a file. WebDriver needs its input in the document. */
+  async upload(button: string, path: string) {
+    await this.evaluate(() => {
+      HTMLInputElement.prototype.click = function () {
+        document.body.append(Object.assign(this, { id: "chooser" }));
+        Reflect.set(window, "chosen", new Promise<void>((done) => this.addEventListener("change", () => done())));
+      };
+    });
+    await this.click(button);
+    await this.type("#chooser", path);
+    await this.evaluate(() => Reflect.get(window, "chosen").then(() => etcdscope.settled()));
+  }
+
   /** Types a command into the first terminal. */
   async enter(line: string) {
     if (!(await this.shows('[data-term="1"]'))) await this.click('[data-tab="terminal-1"]');

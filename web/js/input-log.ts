@@ -62,8 +62,8 @@ export function decodeLog(data: Uint8Array): { boot: Bytes; runs: Run[] } {
   return { boot, runs };
 }
 
-// Links are encoded with deflate and base64url.
-const streamed = (bytes: Uint8Array) => new Blob([bytes as BlobPart]).stream();
+// Links are encoded with deflate and base64url. They avoid `Blob`, which not every worker can read (slices.ts).
+const streamed = (bytes: Uint8Array) => new Response(bytes as BodyInit).body!;
 const all = async (stream: ReadableStream) => new Uint8Array(await new Response(stream).arrayBuffer());
 
 // The engine's size limit for a link. It also guards against decompression bombs.

@@ -76,7 +76,12 @@ export type JobRequest = { type: "job"; module: WebAssembly.Module; bytes: Bytes
 
 // From snapshot-file.ts to the worker of an open database file. `bytes` are a postcard `Request`.
 export type SnapshotRequest =
-  { type: "snapshot-open"; module: WebAssembly.Module; file: File } | { type: "snapshot-request"; bytes: Bytes };
+  | { type: "snapshot-open"; module: WebAssembly.Module; file: File }
+  | { type: "snapshot-request"; bytes: Bytes }
+  | { type: "snapshot-slice"; id: number; bytes: ArrayBuffer };
+
+// From a worker that cannot read the file itself. The page answers with `snapshot-slice`.
+export type SliceRequest = { type: "read"; id: number; start: number; end: number };
 
 // From sizing-run.ts to the worker of a run. `plan` is a postcard `Plan`, and `memoryLimit` is in bytes.
 export type SizingRequest = { type: "sizing"; module: WebAssembly.Module; plan: Uint8Array; memoryLimit: number };

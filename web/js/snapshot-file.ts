@@ -2,7 +2,7 @@
 //
 // The file gets a worker and an engine instance of its own. Closing the file, or cancelling, terminates the worker.
 
-import type { Bytes, SnapshotMessage, SnapshotRequest } from "./messages";
+import { type Bytes, type SliceRequest, type SnapshotMessage, type SnapshotRequest, errorMessage } from "./messages";
 import { setPending } from "./pending";
 
 export class SnapshotFile {
@@ -33,7 +33,15 @@ export class SnapshotFile {
       if (message.type === "reply") this.sendNext();
       this.listener(message);
     };
-    worker.onmessage = ({ data }) => receive(data);
+    const read = async ({ id, start, end }: SliceRequest) => {
+      try {
+        const bytes = await file.slice(start, end).arrayBuffer();
+        worker.postMessage({ type: "snapshot-slice", id, bytes } satisfies SnapshotRequest, [bytes]);
+      } catch (error) {
+        receive({ type: "failed", error: errorMessage(error) });
+      }
+    };
+    worker.onmessage = ({ data }) => (data.type === "read" ? read(data) : receive(data));
     worker.onerror = (e) => receive({ type: "failed", error: e.message ?? "" });
     this.busy = true;
     this.listener({ type: "opening", name: file.name });

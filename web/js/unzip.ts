@@ -1,15 +1,27 @@
 // Reads zip archives in slices, as crates/app/cli/src/zip.rs does for the command line.
 
-import { BlobReader, type FileEntry, ZipReader } from "@zip.js/zip.js/lib/zip-core-custom.js";
+import { type FileEntry, Reader, ZipReader } from "@zip.js/zip.js/lib/zip-core-custom.js";
 import { isMetadata } from "./os-metadata";
+import type { Slices } from "./slices";
 
 // The compression methods: store and deflate.
 const METHODS = [0, 8];
 
+class SliceReader extends Reader<Slices> {
+  constructor(private readonly file: Slices) {
+    super(file);
+    this.size = file.size;
+  }
+
+  override async readUint8Array(start: number, length: number) {
+    return new Uint8Array(await this.file.slice(start, start + length).arrayBuffer());
+  }
+}
+
 // Lists the entries other than folders and metadata. Throws if the archive is damaged.
-export async function entries(archive: Blob): Promise<FileEntry[]> {
+export async function entries(archive: Slices): Promise<FileEntry[]> {
   // Several tools write UTF-8 names without marking them as such. A name is only shown, so it may be any path.
-  const reader = new ZipReader(new BlobReader(archive), {
+  const reader = new ZipReader(new SliceReader(archive), {
     filenameEncoding: "utf-8",
     filenameValidation: "tolerant",
     useWebWorkers: false,

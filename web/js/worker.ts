@@ -37,6 +37,7 @@ self.onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | Sizing
       return void runSizing(message, (update) => postMessage(update));
     case "snapshot-open":
     case "snapshot-request":
+    case "snapshot-slice":
       return void snapshot.handle(message);
     case "ping":
       return outbox.post({ type: "pong" });

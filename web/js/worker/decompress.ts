@@ -2,6 +2,7 @@
 //
 // The result is an array, not a Blob: a browser may move a large Blob to disk, and with it the cluster's Secrets.
 
+import type { Slices } from "../slices";
 import * as zip from "../unzip";
 
 const LIMIT = 2 ** 30;
@@ -14,14 +15,14 @@ const EMPTY = "it contains no data";
 type Progress = (done: number) => void;
 
 // Returns the contents of a compressed file, or `undefined` for any other.
-export async function decompress(file: Blob, progress: Progress, limit = LIMIT): Promise<Uint8Array | undefined> {
+export async function decompress(file: Slices, progress: Progress, limit = LIMIT): Promise<Uint8Array | undefined> {
   const head = String.fromCharCode(...new Uint8Array(await file.slice(0, 4).arrayBuffer()));
   if (head.startsWith("\x1f\x8b")) return gunzip(file, progress, limit);
   if (head === "PK\x03\x04" || head === "PK\x05\x06") return unzip(file, progress, limit);
 }
 
 // Decompresses twice. gzip does not declare its size, and measuring it first refuses a bomb without filling the memory.
-async function gunzip(file: Blob, progress: Progress, limit: number) {
+async function gunzip(file: Slices, progress: Progress, limit: number) {
   const pass = (n: number) => chunks(file, (done) => progress((n + done) / 2));
   let size = 0;
   try {
@@ -44,7 +45,7 @@ async function gunzip(file: Blob, progress: Progress, limit: number) {
 }
 
 // Extracts the only file of an archive.
-async function unzip(file: Blob, progress: Progress, limit: number) {
+async function unzip(file: Slices, progress: Progress, limit: number) {
   const files = await zip.entries(file).catch(damaged);
   const [entry] = files;
   if (!entry) throw new Error(EMPTY);
@@ -58,7 +59,7 @@ async function unzip(file: Blob, progress: Progress, limit: number) {
 // The browser inflates all that it is given at once, up to a thousand times the size, so it gets small slices.
 const SLICE = 64 << 10;
 
-async function* chunks(blob: Blob, progress: Progress) {
+async function* chunks(blob: Slices, progress: Progress) {
   let at = 0;
   const slices = new ReadableStream<Uint8Array<ArrayBuffer>>({
     async pull(controller) {

@@ -1,31 +1,55 @@
 // Serves a database file to an engine instance, one slice at a time. `Step` in crates/app/protocol/src/snapshot.rs
 // defines the responses.
 
-import { Op, type SnapshotMessage, type SnapshotRequest, errorMessage } from "../messages";
+import { Op, type SliceRequest, type SnapshotMessage, type SnapshotRequest, errorMessage } from "../messages";
+import type { Slices } from "../slices";
 import { decompress } from "./decompress";
 import { Engine } from "./engine";
 
 export class SnapshotReader {
-  private opened: { engine: Engine; file: File; extracted?: Uint8Array } | undefined;
+  private opened: { engine: Engine; file: Slices; extracted?: Uint8Array } | undefined;
   private percent = 0;
   private buffer = new ArrayBuffer(0);
   // Without this reference, Chromium can collect the stream during a read, which then never completes.
   private reader: ReadableStreamBYOBReader | undefined;
+  // The reads that await the page, by ID.
+  private readonly reads = new Map<number, (bytes: ArrayBuffer) => void>();
+  private nextRead = 0;
 
-  constructor(private readonly post: (message: SnapshotMessage) => void) {}
+  constructor(private readonly post: (message: SnapshotMessage | SliceRequest) => void) {}
 
   // The page sends a request only after the reply to the previous one.
   async handle(request: SnapshotRequest) {
     try {
       if (request.type === "snapshot-request") return await this.run(Op.SnapshotRequest, request.bytes);
-      const { module, file } = request;
+      if (request.type === "snapshot-slice") {
+        this.reads.get(request.id)!(request.bytes);
+        return void this.reads.delete(request.id);
+      }
+      const file = await this.readable(request.file);
       // Decompressing counts as the first half of the work.
       const extracted = await decompress(file, (done) => this.report(50 * done));
-      this.opened = { engine: new Engine(module), file, extracted };
+      this.opened = { engine: new Engine(request.module), file, extracted };
       await this.run(Op.SnapshotOpen, new Uint8Array(BigUint64Array.of(BigInt(extracted?.length ?? file.size)).buffer));
     } catch (error) {
       this.post({ type: "failed", error: errorMessage(error) });
     }
+  }
+
+  // Returns the file if this worker can read it, and otherwise a substitute that asks the page.
+  private async readable(file: File): Promise<Slices> {
+    try {
+      await file.slice(0, 1).arrayBuffer();
+      return file;
+    } catch {
+      return { size: file.size, slice: (start, end) => ({ arrayBuffer: () => this.readInPage(start, end) }) };
+    }
+  }
+
+  private readInPage(start: number, end: number) {
+    const id = this.nextRead++;
+    this.post({ type: "read", id, start, end });
+    return new Promise<ArrayBuffer>((resolve) => this.reads.set(id, resolve));
   }
 
   // Calls the engine, and reads what it wants until it has a reply.
@@ -52,7 +76,8 @@ export class SnapshotReader {
 
   // Reads a slice into the same buffer each time. With a new one for each, hundreds of megabytes would await garbage
   // collection.
-  private async read(slice: Blob): Promise<Uint8Array> {
+  private async read(slice: ReturnType<Slices["slice"]>): Promise<Uint8Array> {
+    if (!("stream" in slice)) return new Uint8Array(await slice.arrayBuffer());
     try {
       this.reader = slice.stream().getReader({ mode: "byob" });
     } catch {
