@@ -33,7 +33,7 @@ steps:
   stage: {view: overview}
   remember:
     names: objects("secrets", "shop").map(o, o.metadata.name)
-    received: metric("kube-apiserver", "apiserver_watch_cache_events_received_total")
+    stale: cached("secrets", "shop")
   goals:
   - text:
       en: The name of the Secret that it shows, but that no longer exists
@@ -73,7 +73,7 @@ steps:
   - text: {en: The cache stays behind, ko: 캐시가 뒤처진 채로 있음, ja: キャッシュが遅れたままである}
     cel: >-
       processes.exists(p, p.name == "kube-apiserver" && p.running && p.starts == 1)
-      && metric("kube-apiserver", "apiserver_watch_cache_events_received_total") == was.received
+      && cached("secrets", "shop") == was.stale
     lost:
       en: The reflectors have resumed, or kube-apiserver has been stopped. The stale list is gone.
       ko: reflector가 재개되었거나 kube-apiserver가 중지되어 오래된 목록이 사라졌습니다.

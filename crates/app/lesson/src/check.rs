@@ -1,10 +1,11 @@
 //! Validates a lesson file by playing its actions, its solution, its alternatives, its wrong answers and some variants.
 
-use crate::check_offer::{self, Pace};
+use crate::check_offer;
 use crate::check_slips::{self, Slip};
 use crate::format::{Branch, Lesson, Obstacle};
 use crate::lesson_session::LessonSession;
 use crate::moves::Move;
+use crate::pace::{FIRST_READING, Pace, READING};
 use crate::player::Player;
 use crate::reader::{Diagnostics, Rules};
 use crate::replay::Replayer;
@@ -20,7 +21,8 @@ const IDLE: u64 = 30_000_000_000;
 enum Depth {
     /// The solution, the alternatives, the wrong answers and the `echo` test.
     Solutions,
-    /// Also the variants and, under the strict rules, a slow and a clumsy learner.
+    /// Also the variants, and a slow learner in a challenge. The strict rules add a slow and a clumsy learner to every
+    /// lesson.
     Full,
 }
 
@@ -59,18 +61,14 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
         problems.warn("setup", Warning::SetupFailed, check_offer::describe_failure(command));
     }
     let mut idle_goals = BTreeSet::new();
-    let is_solved = play_steps(lesson, &mut player, Pace::Quick, &mut idle_goals, &problems);
+    let is_solved = play_steps(lesson, &mut player, &mut idle_goals, &problems);
     if is_solved {
         check_references(lesson, &player, &problems);
         check_slips::check_echo(text, &player, &problems);
     }
     let is_full_strict = rules == Rules::Strict && depth == Depth::Full;
-    if is_full_strict
-        && problems.is_empty()
-        && !lesson.is_challenge
-        && let Ok(mut slow) = Player::new(text)
-    {
-        play_steps(lesson, &mut slow, Pace::Slow, &mut idle_goals, &problems);
+    if is_solved && depth == Depth::Full && (lesson.is_challenge || is_full_strict) {
+        play_slowly(lesson, text, &player, &mut idle_goals, &problems);
     }
     if (rules == Rules::Basic || lesson.is_challenge)
         && let Ok(mut idle) = Player::new(text)
@@ -92,10 +90,31 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
     if is_solved && depth == Depth::Full && !lesson.variables.is_empty() {
         check_variants(lesson, text, player, &problems);
     }
-    if is_full_strict && problems.is_empty() {
+    if is_full_strict && !problems.has_errors() {
         Slip::ALL.into_iter().for_each(|slip| check_slips::check(text, slip, &problems));
     }
     problems.into_list()
+}
+
+/// Plays the steps again as a slow reader, unless they have an error. `quick` has solved them without pauses.
+fn play_slowly(
+    lesson: &Lesson,
+    text: &str,
+    quick: &Player,
+    idle_goals: &mut BTreeSet<(usize, usize)>,
+    problems: &Diagnostics,
+) {
+    let Some(attempt) = quick.engine.attempt().filter(|_| !problems.has_errors()) else { return };
+    let time = quick.engine.progress().now - attempt.start;
+    let Some(pace) = lesson.deadline.map_or(Some(Pace::Slow), |deadline| Pace::within(deadline, time)) else {
+        let seconds = time.div_ceil(1_000_000_000);
+        return problems
+            .report("deadline", format!("is too short: the solution takes {seconds} s without a pause"));
+    };
+    if let Ok(mut slow) = Player::new(text) {
+        slow.pace = pace;
+        play_steps(lesson, &mut slow, idle_goals, problems);
+    }
 }
 
 /// Returns the names of at least two learners, who between them draw every choice of every variable.
@@ -155,15 +174,19 @@ fn goals_met(lesson: &Lesson, player: &Player, step: usize) -> Vec<(usize, usize
 fn play_steps(
     lesson: &Lesson,
     player: &mut Player,
-    pace: Pace,
     idle_goals: &mut BTreeSet<(usize, usize)>,
     problems: &Diagnostics,
 ) -> bool {
+    let pace = player.pace;
+    let report = |(path, reason): (String, String)| {
+        problems.report(&path, pace.describe(lesson.is_challenge, &reason))
+    };
     for (index, step) in lesson.steps.iter().enumerate() {
-        idle_goals.extend(goals_met(lesson, player, index));
-        if let Err((path, reason)) = check_offer::check_start(index, player) {
-            problems.report(&path, format!("{}{reason}", pace.prefix()));
+        check_offer::check_start(index, player).unwrap_or_else(report);
+        if lesson.is_challenge {
+            player.pause(if index == 0 { FIRST_READING } else { READING });
         }
+        idle_goals.extend(goals_met(lesson, player, index));
         let played =
             if lesson.solution.get(index).is_some_and(|moves| lesson.is_challenge || !moves.is_empty()) {
                 let ended = player
@@ -171,10 +194,10 @@ fn play_steps(
                     .and_then(|ended| if ended { Ok(()) } else { Err(stuck(player)) });
                 ended.map_err(|reason| ("solution".to_owned(), reason))
             } else {
-                check_offer::play_step(step, index, player, pace, problems)
+                check_offer::play_step(step, index, player, problems)
             };
-        if let Err((path, reason)) = played {
-            problems.report(&path, format!("{}{reason}", pace.prefix()));
+        if let Err(problem) = played {
+            report(problem);
             return false;
         }
         if player.is_at(index) {
@@ -183,9 +206,7 @@ fn play_steps(
             problems.warn(&format!("steps[{index}]"), Warning::NoSolution, message);
             return false;
         }
-        if let Err((path, reason)) = check_offer::check_result(player, index, problems.is_strict()) {
-            problems.report(&path, format!("{}{reason}", pace.prefix()));
-        }
+        check_offer::check_result(player, index, problems.is_strict()).unwrap_or_else(report);
     }
     true
 }

@@ -4,6 +4,7 @@ use crate::action::{Action, Kind, Mistake};
 use crate::attempt::Attempt;
 use crate::format::Step;
 use crate::goal_scope::{GoalScope, Verdict};
+use crate::pace::READING;
 use crate::player::Player;
 use crate::progress::{self, has_failed, is_same_line};
 use crate::reader::Diagnostics;
@@ -11,31 +12,6 @@ use crate::view::ViewSelection;
 use protocol::lesson::{Lang, Mark, Reading, Selection};
 use protocol::teach::Warning;
 use session::{CommandRecord, Session};
-
-/// How long a slow reader takes before each action and prediction, in virtual nanoseconds.
-const READING: u64 = 40_000_000_000;
-
-/// How quickly the scripted learner acts.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Pace {
-    /// As soon as the action before is met.
-    Quick,
-    /// After reading, while the cluster runs unless the step is frozen.
-    Slow,
-}
-
-impl Pace {
-    /// Returns the start of a message about a problem at this pace.
-    pub fn prefix(self) -> &'static str {
-        if self == Pace::Slow { "for a learner who reads for 40 s before each action: " } else { "" }
-    }
-
-    fn read(self, player: &mut Player) {
-        if self == Pace::Slow {
-            player.wait(READING, |engine| engine.attempt().is_some_and(|a| a.is_frozen(engine.session())));
-        }
-    }
-}
 
 /// Describes a command that exited with an error.
 pub fn describe_failure(command: &CommandRecord) -> String {
@@ -76,20 +52,19 @@ pub fn play_step(
     step: &Step,
     index: usize,
     player: &mut Player,
-    pace: Pace,
     problems: &Diagnostics,
 ) -> Result<(), (String, String)> {
     let whole = |reason| (format!("steps[{index}]"), reason);
     let is_met =
         |player: &Player, n: usize| player.engine.attempt().is_some_and(|a| a.steps[index].actions[n].met);
     if step.predict.is_some() {
-        pace.read(player);
+        player.pause(READING);
         player.answer(index).map_err(whole)?;
     }
     for (n, action) in step.actions[..step.ordered].iter().enumerate() {
         let path = format!("steps[{index}].actions[{n}]");
         if action.kind != Kind::Wait {
-            pace.read(player);
+            player.pause(READING);
         }
         match &action.kind {
             Kind::Wait if is_met(player, n) => {}

@@ -4,7 +4,7 @@ use crate::action::{Action, Kind};
 use crate::evidence::Evidence;
 use crate::keep::Keep;
 use crate::markup::Text;
-use crate::moves::Move;
+use crate::moves::{self, Move};
 use crate::reader::{Diagnostics, Node, Rules};
 use crate::strict;
 use crate::variables::{self, Variable, Variant};
@@ -34,6 +34,9 @@ pub struct Lesson {
     pub track: Option<Track>,
     /// Whether it is a challenge: its `goals` must all be true at once, and the page gives no advice of its own.
     pub is_challenge: bool,
+    /// The virtual seconds after which this challenge may no longer be solvable. The page shows it, and the check's
+    /// slow reader keeps to it. What happens afterwards is up to the cluster and the keep conditions.
+    pub deadline: Option<u32>,
     /// The ID of the lesson that this challenge ends.
     pub follows: Option<String>,
     /// The commands that the learner has been taught, as a reminder.
@@ -260,7 +263,7 @@ fn digest(lesson: &Json) -> String {
 }
 
 fn lesson(node: &Node) -> Lesson {
-    const FIELDS: [&str; 20] = [
+    const FIELDS: [&str; 21] = [
         "format",
         "id",
         "title",
@@ -268,6 +271,7 @@ fn lesson(node: &Node) -> Lesson {
         "minutes",
         "question",
         "challenge",
+        "deadline",
         "follows",
         "commands",
         "recap",
@@ -320,12 +324,16 @@ fn lesson(node: &Node) -> Lesson {
     let track = node.get("track").required_if_strict().one_of(&Track::ALL.map(Track::id));
     let is_challenge = node.get("challenge").boolean(false);
     let follows = Some(node.get("follows").string()).filter(|id| !id.is_empty());
-    if follows.is_some() && !is_challenge {
-        node.get("follows").report("requires `challenge: true`");
+    let deadline = deadline(&node.get("deadline"));
+    for (field, is_set) in [("follows", follows.is_some()), ("deadline", deadline.is_some())] {
+        if is_set && !is_challenge {
+            node.get(field).report("requires `challenge: true`");
+        }
     }
     Lesson {
         id,
         is_challenge,
+        deadline,
         follows,
         commands: commands(&node.get("commands")),
         recap: recap(&node.get("recap")),
@@ -344,6 +352,18 @@ fn lesson(node: &Node) -> Lesson {
         variables: Vec::new(),
         variant: page::Variant::Default,
     }
+}
+
+/// Reads an optional `deadline`, in whole seconds.
+fn deadline(node: &Node) -> Option<u32> {
+    if node.is_missing() {
+        return None;
+    }
+    let seconds = moves::duration(&node.string()).map(|nanos| (nanos / 1_000_000_000) as u32).filter(|n| *n > 0);
+    if seconds.is_none() {
+        node.report("must be a time such as 90s or 3m, from 1s to 1h");
+    }
+    seconds
 }
 
 fn commands(node: &Node) -> Vec<String> {

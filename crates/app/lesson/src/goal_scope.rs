@@ -24,7 +24,7 @@ const STORE_NAMES: [&str; 10] = [
 /// All other valid names, separated by white space.
 const OTHER_NAMES: &str = "members leader apiservers processes running_pods disabled_safeguards verdicts \
     requests etcd_requests all_requests commands new_requests new_etcd_requests new_commands selected changes answers was \
-    page() file() metric() providers() format_size() \
+    page() file() cached() metric() providers() format_size() \
     size() contains() startsWith() endsWith() matches() string() int() double() bytes() dyn() has() \
     exists() all() map() filter() split() join() trim() replace() substring() indexOf() sum()";
 
@@ -240,6 +240,10 @@ impl Scope for GoalScope<'_> {
                 let text = core::str::from_utf8(&data).unwrap_or_default();
                 Value::map([("size", Value::Int(data.len() as i64)), ("text", text.into())])
             })),
+            ("cached", [Value::Text(resource), Value::Text(namespace), rest @ ..]) => {
+                let names = session.probe().cached(resource, namespace, server(rest)?);
+                names.map(|all| Value::list(all.iter().map(|name| name.as_str().into())))
+            }
             ("metric", [Value::Text(process), Value::Text(name)]) => {
                 session.probe().metric(process, name).map(Value::Double)
             }

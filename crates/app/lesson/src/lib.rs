@@ -30,6 +30,7 @@ mod keep;
 mod lesson_session;
 mod markup;
 mod moves;
+mod pace;
 mod player;
 mod progress;
 mod reader;

@@ -76,8 +76,8 @@ const MAX_SLEEP: u64 = 3600;
 /// Maximum duration of an fsync, in seconds.
 const MAX_FSYNC: u64 = 60;
 
-/// Parses a Go duration into nanoseconds.
-fn duration(text: &str) -> Option<u64> {
+/// Parses a Go duration of at most an hour into nanoseconds.
+pub(crate) fn duration(text: &str) -> Option<u64> {
     let nanos = u64::try_from(gocompat::time::parse_duration(text).ok()?).ok()?;
     (nanos <= MAX_SLEEP * 1_000_000_000).then_some(nanos)
 }

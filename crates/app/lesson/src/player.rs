@@ -4,6 +4,7 @@ use crate::action::Kind;
 use crate::attempt::Attempt;
 use crate::lesson_session::LessonSession;
 use crate::moves::Move;
+use crate::pace::{Pace, READING};
 use crate::progress;
 use crate::variables::Variant;
 use protocol::lesson::{LessonAction, Selection};
@@ -27,6 +28,7 @@ pub struct Player {
     pub engine: LessonSession,
     /// Every input, with the event at which it was applied.
     pub log: Vec<LoggedInput>,
+    pub(crate) pace: Pace,
     terminals: BTreeSet<u32>,
     /// Added to the terminal number of each move.
     terminal_offset: u32,
@@ -58,6 +60,7 @@ impl Player {
         Player {
             engine,
             log: Vec::new(),
+            pace: Pace::Quick,
             terminals: BTreeSet::new(),
             terminal_offset,
             rejections: Vec::new(),
@@ -99,6 +102,14 @@ impl Player {
             self.collect_rejections();
         }
         condition(&self.engine)
+    }
+
+    /// Reads for as much of `time`, in virtual nanoseconds, as the player's pace allows.
+    pub(crate) fn pause(&mut self, time: u64) {
+        let time = self.pace.take(time);
+        if time > 0 {
+            self.wait(time, |engine| engine.attempt().is_some_and(|a| a.is_frozen(engine.session())));
+        }
     }
 
     fn collect_rejections(&mut self) {
@@ -225,7 +236,10 @@ impl Player {
         if !moves.iter().any(|m| matches!(m, Move::Answer(_))) {
             self.answer(index)?;
         }
-        for m in moves {
+        for (n, m) in moves.iter().enumerate() {
+            if n > 0 {
+                self.pause(READING);
+            }
             self.do_implied_actions(index)?;
             while !matches!(m, Move::Enter { .. }) && self.is_at_ordered_value(index) && self.do_action()? {
                 self.do_implied_actions(index)?;
@@ -274,10 +288,13 @@ impl Player {
     /// Enters the right value wherever the step with this index asks for one, and no move has answered.
     fn enter_values(&mut self, index: usize) {
         for number in self.open_values() {
+            if !self.is_at(index) || self.entered.contains(&(self.step(), number)) {
+                continue;
+            }
+            self.pause(READING);
             let Some(attempt) = self.engine.attempt().filter(|_| self.is_at(index)) else { return };
             let action = &attempt.lesson.steps[index].actions[usize::from(number) - 1];
-            let value = progress::value(action, &attempt.scope(self.engine.session()));
-            if let (Ok(value), false) = (value, self.entered.contains(&(self.step(), number))) {
+            if let Ok(value) = progress::value(action, &attempt.scope(self.engine.session())) {
                 self.enter(number, &value);
             }
         }

@@ -59,7 +59,11 @@ impl Diagnostics {
                 None => break self.positions.first().map_or(0, |p| p.line),
             }
         };
-        self.list.borrow_mut().push(Problem { line, path: path.to_owned(), message, warning });
+        let problem = Problem { line, path: path.to_owned(), message, warning };
+        // The check plays a lesson several times.
+        if !self.list.borrow().contains(&problem) {
+            self.list.borrow_mut().push(problem);
+        }
     }
 
     /// Reports whether the rules for built-in lessons apply.
@@ -67,9 +71,9 @@ impl Diagnostics {
         self.rules == Rules::Strict
     }
 
-    /// Reports whether nothing has been reported.
-    pub fn is_empty(&self) -> bool {
-        self.list.borrow().is_empty()
+    /// Reports whether anything but a warning has been reported.
+    pub fn has_errors(&self) -> bool {
+        self.list.borrow().iter().any(|problem| problem.warning.is_none())
     }
 
     /// Returns the diagnostics, sorted by line.

@@ -79,6 +79,7 @@ impl Attempt {
             steps: self.lesson.steps.iter().zip(&self.steps).enumerate().map(step).collect(),
             done: self.done,
             is_frozen: self.is_frozen(session),
+            deadline: self.lesson.deadline,
             commands: self.lesson.commands.clone(),
             recap: recap(&self.lesson, lang).filter(|_| self.done || self.lesson.follows.is_some()),
         }

@@ -21,6 +21,7 @@ pub fn worksheet(exercise: &str, lang: Lang) -> Result<Vec<Block>, String> {
     let lesson = parse(exercise, Variant::Labels).or_else(|_| parse(exercise, Variant::Default))?;
     let names = lesson.variables.iter().map(|variable| (variable.name.clone(), String::new()));
     let mut blocks = vec![Block::Title(about(&lesson, lang).title), Block::Variables(names.collect())];
+    blocks.extend(lesson.deadline.map(Block::Deadline));
     for (index, step) in lesson.steps.iter().enumerate() {
         blocks.extend(tasks(index, step, None, lang, false));
         blocks.push(Block::Notes);
@@ -32,6 +33,7 @@ pub fn worksheet(exercise: &str, lang: Lang) -> Result<Vec<Block>, String> {
 pub fn answer_key(exercise: &str, lang: Lang) -> Result<Vec<Block>, String> {
     let (lesson, mut player) = (parse(exercise, Variant::Default)?, Player::new(exercise)?);
     let mut blocks = vec![Block::Title(about(&lesson, lang).title), Block::Variables(lesson.values())];
+    blocks.extend(lesson.deadline.map(Block::Deadline));
     let mut is_solved = true;
     for (index, step) in lesson.steps.iter().enumerate() {
         let first = player.log.len();

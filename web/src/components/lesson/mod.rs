@@ -94,7 +94,12 @@ pub fn lesson_panel(props: &Props) -> Html {
                 }
                 if let Some(step) = step {
                     if !step.title.is_empty() { <h3 class="step-title">{ render(&step.title) }</h3> }
-                    for paragraph in &step.text { <p>{ render(paragraph) }</p> }
+                    if let Some(n) = lesson.deadline.filter(|_| !lesson.done) {
+                        <p data-cell="deadline"><b>{ say!(t, msg::LESSON_DEADLINE, n) }</b></p>
+                    }
+                    for paragraph in &step.text {
+                        <p>{ render(paragraph) }</p>
+                    }
                     { actions::list(props, &render, step, &guide) }
                     { keep::list(props, &render, step) }
                     <div role="status">{ blocked(t, step) }</div>

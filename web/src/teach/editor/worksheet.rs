@@ -77,6 +77,7 @@ fn block(ui: &Ui, block: &Block, is_key: bool) -> Html {
                 for (name, value) in all { <p><code>{ format!("‹{name}› = {value}") }</code></p> }
             }
         },
+        Block::Deadline(n) => html! { <p><b>{ say!(t, msg::LESSON_DEADLINE, n) }</b></p> },
         Block::Step(n, title) => html! { <h2>{ format!("{n}. ") }{ line(title) }</h2> },
         Block::Text(text) => html! { <p>{ line(text) }</p> },
         Block::Option(n, text, right) => {

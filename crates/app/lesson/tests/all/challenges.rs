@@ -135,3 +135,67 @@ fn what_decides_a_grade_is_in_the_digest_and_wording_is_not() {
     assert_eq!(graded.map(same), [false; 4]);
     assert_eq!([(" left\"", " more\""), ("is gone", "is lost"), ("a range", "a span")].map(same), [true; 3]);
 }
+
+/// Returns a challenge with two moves and a value, which is lost when a lease of `ttl` seconds expires.
+fn expiring(ttl: u32, fields: &str) -> String {
+    format!(
+        r#"
+format: 1
+id: hurry
+title: Hurry
+challenge: true
+{fields}
+world: {{kube: false, members: 1}}
+setup: ["etcdctl put /lock ann --lease $(etcdctl lease grant {ttl} | cut -d' ' -f2)"]
+steps:
+- text: Write two keys while the lock is held.
+  goals: [{{text: Both exist, cel: 'size(keys("/k/")) == 2'}}, {{text: The holder, enter: '"ann"'}}]
+  keep: [{{text: The lock is held, cel: 'key("/lock") != null'}}]
+solution: [[etcdctl put /k/a 1; sleep 5, etcdctl put /k/b 1]]
+"#
+    )
+}
+
+#[test]
+fn a_challenge_must_outlast_a_slow_reader() {
+    // Two minutes before the first move, and 40 s before the second and before the value.
+    assert_eq!(problems(&expiring(215, ""), Rules::Basic), [""; 0]);
+    assert_eq!(
+        problems(&expiring(195, ""), Rules::Basic),
+        ["solution: for a learner who reads for 2 minutes, and for 40 s between moves: stuck in step 1: \
+            a keep condition is broken: key(\"/lock\") != null \
+            (if the challenge is meant to have a time limit, add `deadline`)"]
+    );
+}
+
+#[test]
+fn a_deadline_is_shown_and_must_be_true() {
+    let text = expiring(65, "deadline: 1m");
+    assert_eq!(problems(&text, Rules::Basic), [""; 0]);
+    let player = Player::new(&text).unwrap();
+    assert_eq!(player.engine.attempt().unwrap().render(player.engine.session(), Lang::En).deadline, Some(60));
+    let printed = lesson::job::run(Job::Worksheet { exercise: text, lang: Lang::En, answers: false });
+    assert!(matches!(printed, JobResult::Worksheet(Ok(blocks)) if blocks.contains(&Block::Deadline(60))));
+
+    let first = |text: String| problems(&text, Rules::Basic).remove(0);
+    assert!(
+        first(expiring(55, "deadline: 1m"))
+            .starts_with("solution: for a slow learner who meets the `deadline`")
+    );
+    assert!(first(expiring(65, "deadline: 3s")).starts_with("deadline: is too short: the solution takes"));
+    assert_eq!(
+        first(expiring(65, "deadline: soon")),
+        "deadline: must be a time such as 90s or 3m, from 1s to 1h"
+    );
+    let guided = expiring(65, "deadline: 1m").replace("challenge: true", "");
+    assert_eq!(first(guided), "deadline: requires `challenge: true`");
+}
+
+#[test]
+fn the_stale_list_stays_stale_while_other_resources_change() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../static/lessons/19-cache_challenge.yaml");
+    let mut player = Player::new(&std::fs::read_to_string(path).unwrap()).unwrap();
+    // kube-apiserver renews its Lease every 10 s.
+    player.play(&Move::Sleep(30_000_000_000)).unwrap();
+    assert_eq!(player.solve_step(0), Ok(true));
+}

@@ -159,6 +159,8 @@ pub struct Lesson {
     pub done: bool,
     /// The lesson has paused the cluster until the learner acts.
     pub is_frozen: bool,
+    /// The virtual seconds from its start within which a challenge must be solved.
+    pub deadline: Option<u32>,
     /// The commands that the learner has been taught, as a reminder during a challenge.
     pub commands: Vec<String>,
     /// The last screen, once the lesson is done. A challenge that follows a lesson can be skipped, and always has it.

@@ -118,6 +118,8 @@ pub enum Block {
     Title(Line),
     /// The variables, each with the value that the key assumes; empty on a worksheet.
     Variables(Vec<(String, String)>),
+    /// The virtual seconds within which a challenge must be solved.
+    Deadline(u32),
     /// The number and the title of a step.
     Step(usize, Line),
     Text(Line),

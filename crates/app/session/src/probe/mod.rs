@@ -196,6 +196,26 @@ impl Probe<'_> {
         self.with_registry(resource, server, |r| Ok(r.storage.store.transformer().prefixes()))
     }
 
+    /// Returns the names of the objects of a resource in a running API server's watch cache, which can be stale. An
+    /// empty `namespace` selects all.
+    ///
+    /// # Errors
+    /// See [`Probe::object`]. Also if the resource has no watch cache, or that is not ready.
+    pub fn cached(
+        &self,
+        resource: &str,
+        namespace: &str,
+        server: Option<&str>,
+    ) -> Result<Vec<String>, String> {
+        self.with_registry(resource, server, |r| {
+            let cacher = r.storage.cacher.as_ref().filter(|cacher| cacher.ready());
+            let cacher = cacher.ok_or_else(|| format!("there is no ready watch cache of {resource}"))?;
+            let scope = if namespace.is_empty() { String::new() } else { format!("{namespace}/") };
+            let objects = cacher.peek_all(&format!("{}/{scope}", r.storage.store.resource_prefix));
+            Ok(objects.iter().map(|object| object.name().to_owned()).collect())
+        })
+    }
+
     /// Returns the members, the API servers, the KMS plugin, the controllers and the kubelets.
     pub fn processes(&self) -> Vec<Process> {
         let world = self.world;
