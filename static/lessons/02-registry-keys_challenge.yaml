@@ -108,9 +108,18 @@ steps:
   - en: Count with a prefix that ends in `/`. Search all keys for the Service's name. The last key tells you the type, the namespace and the name to give to `kubectl create`.
     ko: "`/` 문자로 끝나는 접두사로 개수를 세고, 전체 키에서 서비스 이름을 검색하세요. 마지막 키에는 `kubectl create` 명령에 줄 종류, 네임스페이스, 이름이 들어 있습니다."
     ja: "`/`で終わるプレフィックスで数え、すべてのキーからServiceの名前を検索してください。最後のキーからは、`kubectl create`に渡す種類、名前空間、名前が分かります。"
-  - en: "`etcdctl get --keys-only --prefix /registry/ | grep /<<team>>/` lists the keys in the namespace. `kubectl create configmap flags -n <<team>>-test` creates the object."
-    ko: "`etcdctl get --keys-only --prefix /registry/ | grep /<<team>>/` 명령으로 네임스페이스의 키를 나열하고, `kubectl create configmap flags -n <<team>>-test` 명령으로 오브젝트를 생성할 수 있습니다."
-    ja: "`etcdctl get --keys-only --prefix /registry/ | grep /<<team>>/`で名前空間のキーを表示し、`kubectl create configmap flags -n <<team>>-test`でオブジェクトを作成できます。"
+  - en: |-
+      List the keys in the namespace, and create the object:
+      `etcdctl get --keys-only --prefix /registry/ | grep /<<team>>/`
+      `kubectl create configmap flags -n <<team>>-test`
+    ko: |-
+      네임스페이스의 키를 나열하고 오브젝트를 생성하세요.
+      `etcdctl get --keys-only --prefix /registry/ | grep /<<team>>/`
+      `kubectl create configmap flags -n <<team>>-test`
+    ja: |-
+      名前空間のキーを表示し、オブジェクトを作成してください。
+      `etcdctl get --keys-only --prefix /registry/ | grep /<<team>>/`
+      `kubectl create configmap flags -n <<team>>-test`
 solution:
 - - etcdctl get --keys-only --prefix /registry/configmaps/<<team>>/
   - etcdctl get --keys-only --prefix /registry/ | grep <<service>>

@@ -109,9 +109,21 @@ steps:
   - en: The Secret's key follows the usual pattern. Read the end of its value, and its `ModRevision`. Then read the start of the file. In a hexdump, a word can continue on the next line.
     ko: 시크릿의 키는 일반 규칙을 따릅니다. 값의 끝부분과 `ModRevision` 값을 읽고, 파일의 앞부분을 읽으세요. hexdump에서는 단어가 다음 줄로 이어질 수 있습니다.
     ja: Secretのキーは通常の規則どおりです。値の末尾と`ModRevision`を読み、次にファイルの先頭を読んでください。hexdumpでは、単語が次の行に続くことがあります。
-  - en: "`etcdctl get /registry/secrets/default/db | hexdump -C` shows the password; with `-w fields` in place of the pipe, you get the revisions. For the file, use `hexdump -C value.bin`."
-    ko: "`etcdctl get /registry/secrets/default/db | hexdump -C` 명령으로 비밀번호를 볼 수 있고, 파이프 대신 `-w fields` 옵션을 주면 리비전이 나옵니다. 파일은 `hexdump -C value.bin` 명령으로 보세요."
-    ja: "`etcdctl get /registry/secrets/default/db | hexdump -C`でパスワードが見え、パイプの代わりに`-w fields`を付けるとリビジョンが出ます。ファイルには`hexdump -C value.bin`を使ってください。"
+  - en: |-
+      These show the password, the revisions and the bytes of the file:
+      `etcdctl get /registry/secrets/default/db | hexdump -C`
+      `etcdctl get /registry/secrets/default/db -w fields`
+      `hexdump -C value.bin`
+    ko: |-
+      다음 명령으로 비밀번호, 리비전, 파일의 바이트를 차례로 볼 수 있습니다.
+      `etcdctl get /registry/secrets/default/db | hexdump -C`
+      `etcdctl get /registry/secrets/default/db -w fields`
+      `hexdump -C value.bin`
+    ja: |-
+      次のコマンドで、パスワード、リビジョン、ファイルのバイト列を順に確認できます。
+      `etcdctl get /registry/secrets/default/db | hexdump -C`
+      `etcdctl get /registry/secrets/default/db -w fields`
+      `hexdump -C value.bin`
 solution:
 - - etcdctl get /registry/secrets/default/db --print-value-only | hexdump -C | tail -n 5
   - etcdctl get /registry/secrets/default/db -w fields | grep Revision

@@ -91,14 +91,18 @@ steps:
   - en: Find the marked ConfigMap with `kubectl get configmaps -o yaml`, and remove its finalizer. Delete the Deployment before you deal with its Pod, or the Pod is replaced.
     ko: "`kubectl get configmaps -o yaml` 명령으로 삭제 표시된 컨피그맵을 찾아 파이널라이저를 제거하세요. 파드보다 디플로이먼트를 먼저 삭제해야 파드가 다시 생기지 않습니다."
     ja: "`kubectl get configmaps -o yaml`で削除の印があるConfigMapを探し、ファイナライザーを外します。Podより先にDeploymentを削除しないと、Podが作り直されます。"
-  - en: >-
-      The Pod has a finalizer too. After `kubectl delete deployment <<app>>`, run
-      `kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":null}}'`.
-    ko: >-
-      파드에도 파이널라이저가 있습니다. `kubectl delete deployment <<app>>` 명령 다음에
-      `kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":null}}'` 명령을 실행하세요.
-    ja: >-
-      Podにもファイナライザーがあります。`kubectl delete deployment <<app>>`の後に、`kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":null}}'`を実行してください。
+  - en: |-
+      The Pod has a finalizer too. Delete the Deployment, and then remove that finalizer:
+      `kubectl delete deployment <<app>>`
+      `kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":null}}'`
+    ko: |-
+      파드에도 파이널라이저가 있습니다. 디플로이먼트를 삭제한 뒤 그 파이널라이저를 제거하세요.
+      `kubectl delete deployment <<app>>`
+      `kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":null}}'`
+    ja: |-
+      Podにもファイナライザーがあります。Deploymentを削除してから、そのファイナライザーを取り除いてください。
+      `kubectl delete deployment <<app>>`
+      `kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":null}}'`
 solution:
 - - kubectl get configmaps -o custom-columns=NAME:.metadata.name,DELETED:.metadata.deletionTimestamp
   - &finish kubectl patch configmap <<stuck>> -p '{"metadata":{"finalizers":null}}'

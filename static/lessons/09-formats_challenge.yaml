@@ -96,9 +96,18 @@ steps:
   - en: Look for a value that does not start with `k8s`. Delete the flag from the manifest, and save it. After the restart, write that ConfigMap again.
     ko: "`k8s` 글자로 시작하지 않는 값을 찾으세요. 매니페스트에서 플래그를 지워 저장하고, 재시작이 끝나면 그 컨피그맵을 다시 쓰세요."
     ja: "`k8s`で始まらない値を探します。マニフェストからフラグを削除して保存し、再起動の後でそのConfigMapを書き込み直します。"
-  - en: '`etcdctl get --prefix /registry/configmaps/<<ns>>/ | grep -a ''"kind"''` prints the values that are JSON. `kubectl -n <<ns>> get configmaps -o json | kubectl replace -f -` writes them all again.'
-    ko: '`etcdctl get --prefix /registry/configmaps/<<ns>>/ | grep -a ''"kind"''` 명령은 JSON 값만 출력합니다. `kubectl -n <<ns>> get configmaps -o json | kubectl replace -f -` 명령으로 모두 다시 쓸 수 있습니다.'
-    ja: '`etcdctl get --prefix /registry/configmaps/<<ns>>/ | grep -a ''"kind"''`は、JSONの値だけを出力します。`kubectl -n <<ns>> get configmaps -o json | kubectl replace -f -`で、すべてを書き込み直せます。'
+  - en: |-
+      Print the values that are JSON, and write them all again:
+      `etcdctl get --prefix /registry/configmaps/<<ns>>/ | grep -a '"kind"'`
+      `kubectl -n <<ns>> get configmaps -o json | kubectl replace -f -`
+    ko: |-
+      JSON 값만 출력한 뒤 모두 다시 쓰세요.
+      `etcdctl get --prefix /registry/configmaps/<<ns>>/ | grep -a '"kind"'`
+      `kubectl -n <<ns>> get configmaps -o json | kubectl replace -f -`
+    ja: |-
+      JSONの値だけを出力し、すべてを書き込み直してください。
+      `etcdctl get --prefix /registry/configmaps/<<ns>>/ | grep -a '"kind"'`
+      `kubectl -n <<ns>> get configmaps -o json | kubectl replace -f -`
 solution:
 - - etcdctl get --prefix /registry/configmaps/<<ns>>/ | grep -a '"kind"'
   - &default sed -i /storage-media-type/d /etc/kubernetes/manifests/kube-apiserver.yaml && sleep 3

@@ -94,9 +94,18 @@ steps:
   - en: Isolate m1, and wait for a new leader. Write through m2, and read from m1. Switch ReadIndex on under Guarantees, read again, and reconnect m1.
     ko: m1 멤버를 격리하고 새 리더를 기다리세요. m2에 쓰고 m1에서 읽으세요. ‘보장’ 탭에서 ReadIndex를 켜고 다시 읽은 뒤 m1 멤버를 다시 연결하세요.
     ja: m1を隔離し、新しいリーダーを待ちます。m2に書き込み、m1から読み込みます。「保証」タブでReadIndexをオンにしてもう一度読み込み、m1を再接続します。
-  - en: "With m1 isolated, run `etcdctl --endpoints=127.0.0.1:22379 put /access/<<user>> denied`, and then `etcdctl get /access/<<user>>`."
-    ko: "m1 멤버를 격리한 채로 `etcdctl --endpoints=127.0.0.1:22379 put /access/<<user>> denied` 명령과 `etcdctl get /access/<<user>>` 명령을 차례로 실행하세요."
-    ja: "m1を隔離したまま、`etcdctl --endpoints=127.0.0.1:22379 put /access/<<user>> denied`、`etcdctl get /access/<<user>>`の順に実行します。"
+  - en: |-
+      With m1 isolated, run these in order:
+      `etcdctl --endpoints=127.0.0.1:22379 put /access/<<user>> denied`
+      `etcdctl get /access/<<user>>`
+    ko: |-
+      m1 멤버를 격리한 채로 다음 명령을 차례로 실행하세요.
+      `etcdctl --endpoints=127.0.0.1:22379 put /access/<<user>> denied`
+      `etcdctl get /access/<<user>>`
+    ja: |-
+      m1を隔離したまま、次のコマンドを順に実行してください。
+      `etcdctl --endpoints=127.0.0.1:22379 put /access/<<user>> denied`
+      `etcdctl get /access/<<user>>`
 solution:
 - - &isolate {fault: isolate, member: m1}
   - {sleep: 5s}

@@ -75,9 +75,18 @@ steps:
   - en: Rule out the tokens of the Secrets that still exist. The Keys view lists the versions of `<<large>>`. Its current row is in a long run of blue pages.
     ko: 아직 있는 시크릿의 토큰은 제외하세요. `<<large>>` 컨피그맵의 버전은 ‘키’ 뷰에 나옵니다. 현재 행은 길게 이어진 페이지 중 파란색 부분에 있습니다.
     ja: まだ存在するSecretのトークンを除外してください。`<<large>>`のバージョンは「キー」ビューで確認できます。現在の行は、長く連続したページのうち青いものにあります。
-  - en: Compare `strings /var/lib/etcd/member/snap/db | grep tok-` with `etcdctl get /registry/secrets --prefix | strings | grep tok-`.
-    ko: "`strings /var/lib/etcd/member/snap/db | grep tok-` 결과를 `etcdctl get /registry/secrets --prefix | strings | grep tok-` 결과와 비교하세요."
-    ja: "`strings /var/lib/etcd/member/snap/db | grep tok-`と`etcdctl get /registry/secrets --prefix | strings | grep tok-`の結果を比べてください。"
+  - en: |-
+      Compare the output of these commands:
+      `strings /var/lib/etcd/member/snap/db | grep tok-`
+      `etcdctl get /registry/secrets --prefix | strings | grep tok-`
+    ko: |-
+      다음 두 명령의 결과를 비교하세요.
+      `strings /var/lib/etcd/member/snap/db | grep tok-`
+      `etcdctl get /registry/secrets --prefix | strings | grep tok-`
+    ja: |-
+      次の2つのコマンドの結果を比べてください。
+      `strings /var/lib/etcd/member/snap/db | grep tok-`
+      `etcdctl get /registry/secrets --prefix | strings | grep tok-`
 solution:
 - - strings /var/lib/etcd/member/snap/db | grep tok-
   - etcdctl get /registry/secrets --prefix | strings | grep tok-

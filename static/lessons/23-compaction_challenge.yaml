@@ -68,9 +68,18 @@ steps:
   - en: In the Keys view, select versions of `catalog` until you find the label `<<release>>`. Compact at that version's revision, and then defragment all three members.
     ko: ‘키’ 뷰에서 `catalog` 컨피그맵의 버전을 하나씩 선택해 `<<release>>` 레이블을 찾으세요. 그 버전의 리비전에서 컴팩션한 뒤 세 멤버 모두 조각 모음을 합니다.
     ja: 「キー」ビューで`catalog`のバージョンを順に選択し、ラベル`<<release>>`を探します。そのリビジョンでコンパクションしてから、3台すべてをデフラグしてください。
-  - en: Run `etcdctl compaction {was.needed}`, and then `etcdctl defrag --cluster`.
-    ko: "`etcdctl compaction {was.needed}` 명령을 실행한 뒤 `etcdctl defrag --cluster` 명령을 실행하세요."
-    ja: "`etcdctl compaction {was.needed}`を実行してから、`etcdctl defrag --cluster`を実行してください。"
+  - en: |-
+      Run these in order:
+      `etcdctl compaction {was.needed}`
+      `etcdctl defrag --cluster`
+    ko: |-
+      다음 명령을 차례로 실행하세요.
+      `etcdctl compaction {was.needed}`
+      `etcdctl defrag --cluster`
+    ja: |-
+      次のコマンドを順に実行してください。
+      `etcdctl compaction {was.needed}`
+      `etcdctl defrag --cluster`
 solution:
 - - &search >-
     key=/registry/configmaps/default/catalog; rev=$(etcdctl get $key -w json | jq '.kvs[0].create_revision');

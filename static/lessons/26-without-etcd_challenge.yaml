@@ -84,9 +84,21 @@ steps:
   - en: "`crictl` works without kube-apiserver. It shows what has exited, and why. Its line `not modelled here:` names the running Pods of the Deployments."
     ko: "`crictl` 명령은 kube-apiserver 없이도 동작합니다. 무엇이 왜 종료되었는지 보여 주며, 실행 중인 디플로이먼트의 파드는 `not modelled here:` 줄에 나옵니다."
     ja: "`crictl`はkube-apiserverなしで動きます。何がなぜ終了したかを確認でき、動いているDeploymentのPodは`not modelled here:`の行に表示されます。"
-  - en: Read the log of the exited etcd container, and correct its manifest. `sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/etcd.yaml` replaces the text OLD with NEW. When kubectl responds again, run `kubectl scale deployment cart --replicas=8`.
-    ko: 종료된 etcd 컨테이너의 로그를 읽고 매니페스트를 고치세요. `sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/etcd.yaml` 명령은 OLD 문자열을 NEW로 바꿉니다. kubectl이 다시 응답하면 `kubectl scale deployment cart --replicas=8` 명령을 실행합니다.
-    ja: 終了したetcdのコンテナのログを読み、マニフェストを修正します。`sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/etcd.yaml`で、文字列OLDをNEWに置き換えられます。kubectlが応答したら、`kubectl scale deployment cart --replicas=8`を実行してください。
+  - en: |-
+      Read the log of the exited etcd container, and correct its manifest. This replaces the text OLD with NEW:
+      `sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/etcd.yaml`
+      When kubectl responds again, run:
+      `kubectl scale deployment cart --replicas=8`
+    ko: |-
+      종료된 etcd 컨테이너의 로그를 읽고 매니페스트를 고치세요. 다음 명령은 OLD 문자열을 NEW로 바꿉니다.
+      `sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/etcd.yaml`
+      kubectl이 다시 응답하면 다음 명령을 실행하세요.
+      `kubectl scale deployment cart --replicas=8`
+    ja: |-
+      終了したetcdのコンテナのログを読み、マニフェストを修正します。次のコマンドで、文字列OLDをNEWに置き換えられます。
+      `sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/etcd.yaml`
+      kubectlが応答したら、次のコマンドを実行してください。
+      `kubectl scale deployment cart --replicas=8`
   - en: "`crictl logs $(crictl ps -a --name etcd -q | head -1)` names a misspelled flag. Remove its last letter."
     ko: "`crictl logs $(crictl ps -a --name etcd -q | head -1)` 명령에 철자가 틀린 플래그가 나옵니다. 마지막 글자를 지우세요."
     ja: "`crictl logs $(crictl ps -a --name etcd -q | head -1)`で、つづりの誤ったフラグが分かります。最後の1文字を削除してください。"

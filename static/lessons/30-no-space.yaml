@@ -86,9 +86,18 @@ steps:
       ko: '{string(<<lost>> == [] ? "etcd 멤버가 제거되었습니다." : "삭제되었거나 바뀐 컨피그맵: " + <<lost>>.join(", "))}'
       ja: '{string(<<lost>> == [] ? "etcdメンバーが削除されました。" : "削除または変更されたConfigMap: " + <<lost>>.join(", "))}'
   hints:
-  - en: The error of a write comes from etcd. Run `etcdctl endpoint status --cluster -w table` and `etcdctl alarm list`.
-    ko: 쓰기 오류는 etcd가 보낸 것입니다. `etcdctl endpoint status --cluster -w table`, `etcdctl alarm list` 명령을 실행하세요.
-    ja: 書き込みのエラーはetcdが返しています。`etcdctl endpoint status --cluster -w table`と`etcdctl alarm list`を実行してください。
+  - en: |-
+      The error of a write comes from etcd. Look at its status and its alarms:
+      `etcdctl endpoint status --cluster -w table`
+      `etcdctl alarm list`
+    ko: |-
+      쓰기 오류는 etcd가 보낸 것입니다. etcd의 상태와 알람을 확인하세요.
+      `etcdctl endpoint status --cluster -w table`
+      `etcdctl alarm list`
+    ja: |-
+      書き込みのエラーはetcdが返しています。etcdの状態とアラームを確認してください。
+      `etcdctl endpoint status --cluster -w table`
+      `etcdctl alarm list`
   - en: A member's database file reached its quota and raised the `NOSPACE` alarm. Now the whole cluster accepts only reads and deletes. The current objects are far smaller than the file.
     ko: 한 멤버의 데이터베이스 파일이 쿼터에 도달해 `NOSPACE` 알람이 발생했습니다. 이제 클러스터 전체가 읽기와 삭제만 받습니다. 현재 오브젝트를 모두 합쳐도 파일보다 훨씬 작습니다.
     ja: あるメンバーのデータベースファイルがクォータに達し、`NOSPACE`アラームが発生しました。クラスター全体が読み込みと削除しか受け付けません。現在のオブジェクトの合計は、ファイルよりはるかに小さい値です。
@@ -104,9 +113,21 @@ steps:
   - en: Drop the old revisions, then shrink the file of every member to less than half of the quota. The alarm does not clear itself.
     ko: 이전 리비전을 버린 다음 모든 멤버의 파일을 쿼터의 절반 미만으로 줄이세요. 알람은 저절로 해제되지 않습니다.
     ja: 古いリビジョンを捨ててから、全メンバーのファイルをクォータの半分未満に縮めてください。アラームは自動では解除されません。
-  - en: Run `etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`, `etcdctl defrag --cluster` and `etcdctl alarm disarm`. Then create a ConfigMap.
-    ko: "`etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`, `etcdctl defrag --cluster`, `etcdctl alarm disarm` 명령을 차례로 실행한 뒤 컨피그맵을 생성하세요."
-    ja: "`etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`、`etcdctl defrag --cluster`、`etcdctl alarm disarm`の順に実行し、ConfigMapを作成してください。"
+  - en: |-
+      Run these in order, and then create a ConfigMap:
+      `etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`
+      `etcdctl defrag --cluster`
+      `etcdctl alarm disarm`
+    ko: |-
+      다음 명령을 차례로 실행한 뒤 컨피그맵을 생성하세요.
+      `etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`
+      `etcdctl defrag --cluster`
+      `etcdctl alarm disarm`
+    ja: |-
+      次のコマンドを順に実行し、ConfigMapを作成してください。
+      `etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`
+      `etcdctl defrag --cluster`
+      `etcdctl alarm disarm`
 solution:
 - - etcdctl endpoint status --cluster -w table
   - etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'

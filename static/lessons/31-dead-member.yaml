@@ -111,9 +111,21 @@ steps:
       ko: 정상이던 멤버의 데이터 파일이 없어졌습니다. 당장은 실행되더라도 재시작하면 데이터를 잃습니다.
       ja: 正常だったメンバーのデータファイルがなくなりました。今は動いていても、再起動するとデータを失います。
   hints:
-  - en: "`etcdctl endpoint health --cluster` names the endpoint, and `etcdctl member list` its member. Then read the end of that member's log in `/var/log`."
-    ko: "`etcdctl endpoint health --cluster` 명령으로 엔드포인트를, `etcdctl member list` 명령으로 해당 멤버를 찾으세요. 그런 다음 `/var/log` 디렉터리에서 그 멤버의 로그 끝부분을 읽으세요."
-    ja: "`etcdctl endpoint health --cluster`でエンドポイントを、`etcdctl member list`でそのメンバーを特定します。次に、`/var/log`にあるそのメンバーのログの末尾を読んでください。"
+  - en: |-
+      Find the unhealthy endpoint and its member:
+      `etcdctl endpoint health --cluster`
+      `etcdctl member list`
+      Then read the end of that member's log in `/var/log`.
+    ko: |-
+      비정상 엔드포인트와 해당 멤버를 찾으세요.
+      `etcdctl endpoint health --cluster`
+      `etcdctl member list`
+      그런 다음 `/var/log` 디렉터리에서 그 멤버의 로그 끝부분을 읽으세요.
+    ja: |-
+      異常なエンドポイントと、そのメンバーを特定してください。
+      `etcdctl endpoint health --cluster`
+      `etcdctl member list`
+      次に、`/var/log`にあるそのメンバーのログの末尾を読んでください。
   - en: "`has already been bootstrapped` means that m<<member>> starts as if the cluster were new, while the others already know its ID. To see why, compare the members with `du -sh /var/lib/etcd*`."
     ko: "`has already been bootstrapped` 오류는 m<<member>> 멤버가 새 클러스터인 것처럼 시작하는데 다른 멤버는 이미 그 ID를 알고 있다는 뜻입니다. `du -sh /var/lib/etcd*` 명령으로 멤버를 비교해 이유를 확인하세요."
     ja: "`has already been bootstrapped`は、m<<member>>が新規のクラスターとして起動しようとしているのに、ほかのメンバーがそのIDをすでに知っているという意味です。`du -sh /var/lib/etcd*`でメンバーを比べると、理由が分かります。"

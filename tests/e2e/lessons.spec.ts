@@ -239,3 +239,10 @@ test("Continue stays inside the narrowest panel, beside Previous", async ({ open
   const [foot, button] = [await app.box(".lesson-foot"), await app.box(".lesson-foot .primary")];
   expect(button.x + button.width).toBeLessThan(foot.x + foot.width);
 });
+
+test("each command of a hint is on a line of its own", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=dead-member" });
+  while (await app.has('[data-do="hint"]')) await app.do("hint");
+  const lines = (await app.locator(".lesson .hint").last().innerText()).split("\n").filter((line) => line);
+  expect(lines.map((line) => line.split(" ")[0])).toEqual(["Start", "rm", "sed", "etcdctl"]);
+});

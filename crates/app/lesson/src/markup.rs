@@ -1,5 +1,7 @@
 //! Lesson markup: `` `code` ``, `*term*`, `{expression}`, and blank lines between paragraphs.
 //!
+//! In a text of several lines, code that is alone on its line is a command, which is shown on a line of its own.
+//!
 //! `{` starts an expression only before a letter and not after `$`, so JSON, JSONPath and `${name}` need no escaping.
 
 use cel::Program;
@@ -25,6 +27,7 @@ impl Piece {
 enum Part {
     Plain(Piece),
     Code(Vec<Piece>),
+    Command(Vec<Piece>),
     Term(String),
 }
 
@@ -83,15 +86,22 @@ fn expression(text: &str) -> Option<usize> {
 impl Markup {
     /// Parses markup. Fails on an unclosed delimiter or an invalid expression.
     pub fn parse(text: &str) -> Result<Markup, String> {
-        let mut paragraphs = Vec::new();
+        let (mut paragraphs, has_lines) = (Vec::new(), text.trim().contains('\n'));
         for paragraph in text.trim().split("\n\n").map(str::trim).filter(|p| !p.is_empty()) {
             let (mut parts, mut rest) = (Vec::new(), paragraph);
             while !rest.is_empty() {
                 if let Some(code) = rest.strip_prefix('`') {
                     let (inside, after) = pieces(code, &['`'])?;
-                    parts.push(Part::Code(inside));
                     let unclosed = || format!("the backtick before {code:?} is not closed");
+                    let before = &paragraph[..paragraph.len() - rest.len()];
                     rest = after.strip_prefix('`').ok_or_else(unclosed)?;
+                    let neighbours = [before.rsplit('\n').next(), rest.split('\n').next()];
+                    let is_alone = neighbours.iter().flatten().all(|text| text.trim().is_empty());
+                    parts.push(if has_lines && is_alone {
+                        Part::Command(inside)
+                    } else {
+                        Part::Code(inside)
+                    });
                 } else if let Some(term) = rest.strip_prefix('*') {
                     let (inside, after) = term.split_once('*').ok_or("a * is not closed")?;
                     parts.push(Part::Term(inside.to_owned()));
@@ -112,7 +122,7 @@ impl Markup {
         fn inside(part: &Part) -> &[Piece] {
             match part {
                 Part::Plain(p) => core::slice::from_ref(p),
-                Part::Code(list) => list,
+                Part::Code(list) | Part::Command(list) => list,
                 Part::Term(_) => &[],
             }
         }
@@ -121,25 +131,24 @@ impl Markup {
 
     /// Renders the paragraphs, using `fill` to evaluate placeholders.
     pub fn paragraphs(&self, fill: &dyn Fn(&Program) -> String) -> Vec<Line> {
+        let text = |piece: &Piece| match piece {
+            Piece::Text(t) => t.clone(),
+            Piece::Placeholder(f) => fill(f),
+        };
         let run = |part: &Part| match part {
             Part::Plain(Piece::Text(t)) => Run::Text(t.clone()),
             Part::Plain(Piece::Placeholder(f)) => Run::Value(fill(f)),
             Part::Term(t) => Run::Term(t.clone()),
-            Part::Code(list) => {
-                let text = |p: &Piece| match p {
-                    Piece::Text(t) => t.clone(),
-                    Piece::Placeholder(f) => fill(f),
-                };
-                Run::Code(list.iter().map(text).collect())
-            }
+            Part::Code(list) => Run::Code(list.iter().map(text).collect()),
+            Part::Command(list) => Run::Command(list.iter().map(text).collect()),
         };
         self.paragraphs.iter().map(|p| p.iter().map(run).collect()).collect()
     }
 
-    /// Renders all paragraphs as one line.
+    /// Renders all paragraphs as one text. The page shows the line feed between two as a space.
     pub fn line(&self, fill: &dyn Fn(&Program) -> String) -> Line {
         let lines = self.paragraphs(fill);
-        lines.join(&Run::Text(" ".to_owned()))
+        lines.join(&Run::Text("\n".to_owned()))
     }
 }
 
@@ -216,6 +225,18 @@ mod tests {
         assert_eq!(line("{key(\"a}`\").version}"), [value("<key(\"a}`\").version>")]);
         assert_eq!(line("`'{\"a\":{}}' {.data}`"), [code("'{\"a\":{}}' {.data}")]);
         assert_eq!(Markup::parse("a\nb\n\nc").unwrap().paragraphs(&|_| String::new()).len(), 2);
+    }
+
+    #[test]
+    fn code_that_is_alone_on_one_of_several_lines_is_a_command() {
+        let commands = |text| {
+            let command = |run| if let Run::Command(command) = run { Some(command) } else { None };
+            line(text).into_iter().filter_map(command).collect::<Vec<_>>()
+        };
+        assert_eq!(commands("Run:\n\n`rm -rf a`\n\n`ls {leader}`"), ["rm -rf a", "ls <leader>"]);
+        assert_eq!(commands("`rm -rf a` \n `ls`\nThen see `b`\n`c` and `d`."), ["rm -rf a", "ls"]);
+        assert_eq!(commands("`cd a\nls`"), ["cd a\nls"]);
+        assert_eq!(commands("`NOSPACE`\n"), [""; 0]);
     }
 
     #[test]

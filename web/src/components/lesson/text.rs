@@ -46,6 +46,7 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
     let run = |run: &Run| match run {
         Run::Text(text) => html! { { text } },
         Run::Code(text) => html! { <code lang="en">{ words(text) }</code> },
+        Run::Command(text) => html! { <code lang="en" class="cmd own-line">{ words(text) }</code> },
         Run::Value(text) => html! { <b class="filled">{ text }</b> },
         Run::Term(text) => {
             match [text, &text.to_lowercase()].iter().find_map(|t| next_term(t, &glossary.0, &[])) {
@@ -86,5 +87,5 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
 
 /// Returns a line without its formatting.
 pub fn plain(line: &Line) -> String {
-    line.iter().map(|(Run::Text(s) | Run::Code(s) | Run::Term(s) | Run::Value(s))| s.as_str()).collect()
+    line.iter().map(Run::text).collect()
 }

@@ -29,7 +29,7 @@ pub fn shown(player: &Player) -> Step {
 
 /// Returns a line without its formatting.
 pub fn plain(line: &Line) -> String {
-    line.iter().map(|(Span::Text(s) | Span::Code(s) | Span::Term(s) | Span::Value(s))| s.as_str()).collect()
+    line.iter().map(Span::text).collect()
 }
 
 /// Returns the index of the current action and why it is not met.

@@ -67,12 +67,23 @@ pub struct Position {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Run {
     Text(String),
-    /// A command or its output.
+    /// A command or its output, within a sentence.
     Code(String),
+    /// A command on a line of its own.
+    Command(String),
     /// A term of the glossary at its first use.
     Term(String),
     /// A value computed from the running cluster.
     Value(String),
+}
+
+impl Run {
+    /// Returns the text without its formatting.
+    pub fn text(&self) -> &str {
+        let (Run::Text(text) | Run::Code(text) | Run::Command(text) | Run::Term(text) | Run::Value(text)) =
+            self;
+        text
+    }
 }
 
 /// One sentence or short text.
