@@ -54,7 +54,7 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
   const { solution, ...full } = parse(text, { version: "1.1" });
   expect([full.setup, solution[1], full.steps[1].hints]).toEqual([["kubectl create namespace shop"], [patch], ["no"]]);
   delete full.steps[1].hints;
-  expect(exercises(await handoutLink(app))).toStrictEqual([full]);
+  expect(exercises(await handoutLink(app))).toStrictEqual([{ ...full, hide_solutions: true }]);
   await app.do("close-handout");
 
   await app.showView("keys");
@@ -69,7 +69,7 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
 
 test("the YAML and the form stay in step, and only valid assignments are handed out", async ({ app, open }) => {
   const link = await writeAndHandOut(app, SMALL_EXERCISE);
-  expect(exercises(link)).toStrictEqual([parse(SMALL_EXERCISE)]);
+  expect(exercises(link)).toStrictEqual([{ ...parse(SMALL_EXERCISE), hide_solutions: true }]);
   const learner = await open({ path: link });
   await learner.expectText(".lesson h2", /^Store a ConfigMap$/);
 
@@ -154,4 +154,13 @@ test("a challenge is written in the form, and tried in the preview", async ({ op
   await app.do("check");
   await app.do("on");
   await app.expectText(".lesson .recap", "Keys have values.");
+});
+
+test("a handout without solutions reveals no value, and a challenge shows its deadline", async ({ app, open }) => {
+  const fields = "challenge: true, deadline: 90s, world: {kube: false}";
+  const exercise = `{format: 1, id: a, title: A, ${fields}, steps: [{text: B, goals: [{text: C, enter: revision}]}]}`;
+  const learner = await open({ path: await writeAndHandOut(app, exercise) });
+  await learner.expectText('[data-cell="deadline"]', "Time limit: 90 seconds");
+  await learner.expectVisible('[data-do="value"]');
+  await learner.expectAbsent('[data-do="solution"]');
 });

@@ -94,6 +94,9 @@ class Exercise {
   handout(solutions: boolean, hints: boolean): string {
     return this.edit((doc) => {
       if (!solutions) for (const key of ["solution", "also", "refused", "note"]) doc.delete(key);
+      // A value to enter and a target to find cannot be left out, because the learner's browser judges them.
+      if (solutions) doc.delete("hide_solutions");
+      else doc.set("hide_solutions", true);
       for (let step = 0; step < this.count("steps"); step++) {
         if (!solutions) doc.deleteIn(["steps", step, "claims"]);
         if (!hints) doc.deleteIn(["steps", step, "hints"]);

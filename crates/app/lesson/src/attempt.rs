@@ -401,6 +401,7 @@ impl Attempt {
             _ if self.done => {}
             LessonAction::Continue { step: n } => state.continued |= usize::from(*n) == number,
             LessonAction::Play { .. } => {}
+            LessonAction::Solution if self.lesson.hides_solutions => {}
             LessonAction::Solution => {
                 state.helped_action().into_iter().for_each(|n| state.actions[n].solution_revealed = true)
             }

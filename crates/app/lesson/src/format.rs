@@ -55,6 +55,8 @@ pub struct Lesson {
     pub steps: Vec<Step>,
     /// The moves that complete each step that has `goals`; possibly for only the first steps, or none.
     pub solution: Vec<Vec<Move>>,
+    /// Whether the learner cannot reveal any solution, not even a value or a selection that the cluster determines.
+    pub hides_solutions: bool,
     /// Alternative solutions that the goals must accept.
     pub alternatives: Vec<Branch>,
     /// Wrong answers that the goals must reject.
@@ -263,7 +265,7 @@ fn digest(lesson: &Json) -> String {
 }
 
 fn lesson(node: &Node) -> Lesson {
-    const FIELDS: [&str; 21] = [
+    const FIELDS: [&str; 22] = [
         "format",
         "id",
         "title",
@@ -282,6 +284,7 @@ fn lesson(node: &Node) -> Lesson {
         "setup",
         "steps",
         "solution",
+        "hide_solutions",
         "also",
         "refused",
         "note",
@@ -346,6 +349,7 @@ fn lesson(node: &Node) -> Lesson {
         files: files(&node.get("files")),
         steps,
         solution,
+        hides_solutions: node.get("hide_solutions").boolean(false),
         alternatives,
         wrong_answers,
         digest: String::new(),
@@ -359,7 +363,8 @@ fn deadline(node: &Node) -> Option<u32> {
     if node.is_missing() {
         return None;
     }
-    let seconds = moves::duration(&node.string()).map(|nanos| (nanos / 1_000_000_000) as u32).filter(|n| *n > 0);
+    let seconds =
+        moves::duration(&node.string()).map(|nanos| (nanos / 1_000_000_000) as u32).filter(|n| *n > 0);
     if seconds.is_none() {
         node.report("must be a time such as 90s or 3m, from 1s to 1h");
     }

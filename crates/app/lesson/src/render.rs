@@ -319,7 +319,8 @@ impl StepRenderer<'_> {
     }
 
     fn has_solution(&self, action: &Action) -> bool {
-        action.is_find() || action.kind == Kind::Enter || !self.inputs(self.moves(action)).is_empty()
+        !self.attempt.lesson.hides_solutions
+            && (action.is_find() || action.kind == Kind::Enter || !self.inputs(self.moves(action)).is_empty())
     }
 
     /// Adds the hints and the solution of the current action, as far as they have been revealed.

@@ -354,3 +354,21 @@ fn a_command_that_blocks_the_terminal_is_named() {
     };
     assert_eq!([2, 5, 60].map(&mut after), [None, Some("sleep 60".into()), None]);
 }
+
+#[test]
+fn hidden_solutions_reveal_no_value_and_no_selection() {
+    for action in ["actions: [{enter: revision", "goals: [{enter: revision", "actions: [{find: {member: m2}"]
+    {
+        let text = exercise(&format!("{action}, text: C}}]"));
+        let hidden = text.replace("format: 1", "format: 1, hide_solutions: true");
+        let revealed = |text: &str| {
+            let mut player = Player::new(text).unwrap();
+            player.engine.handle(Command::Input(Input::Lesson(LessonAction::Solution)));
+            let step = shown(&player);
+            [step.has_solution, step.help.solution_used, !step.solution.is_empty() || step.found.is_some()]
+        };
+        assert_eq!((revealed(&text), revealed(&hidden)), ([true; 3], [false; 3]), "{action}");
+        // A result of the learners' copy is graded against the teacher's.
+        assert_eq!(Lesson::parse(&text).unwrap().digest, Lesson::parse(&hidden).unwrap().digest);
+    }
+}
