@@ -75,3 +75,16 @@ test("gzip and k3s's zip open, and the terminal says what it queries", async ({ 
   await app.click(app.locator(".listing button", "shop/rewritten"));
   expect((await app.download('[data-do="snapshot-export"]')).text).toContain("name: rewritten");
 });
+
+test("plaintext in free pages is reported for a snapshot, and is unknown for a simulated member", async ({ open }) => {
+  const app = await open({ view: "storage" });
+  await app.select('[data-do="listing"]', "Unencrypted Secrets");
+  await app.expectText(".unused-space", "The contents of free pages are not modelled here");
+
+  await app.upload(OPEN, "backup.db.gz", recording("plaintext-in-free-pages.db.gz"));
+  await app.click(app.locator(".findings button", "2 plaintext copies of Secrets in unused space"));
+  await app.expectText(".listing", "None in the stored revisions");
+  await app.expectText(".unused-space", "Searched: 4 free pages");
+  await expect(app.locator(".listing li", "secrets/default/s11")).toContainText("Page 5");
+  await app.expectAccessible(".listing");
+});

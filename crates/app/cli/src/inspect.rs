@@ -89,7 +89,7 @@ fn output(options: &Options) -> Result<(String, Checksum), Failure> {
     while let Some(range) = scan.wanted() {
         scan.feed(&file.read(range).map_err(unreadable)?.into()).map_err(damaged)?;
     }
-    let snapshot = scan.finish().map_err(damaged)?;
+    let snapshot = scan.finish();
     if let [first, others @ ..] = &snapshot.freelist_errors[..] {
         let more = if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
         eprintln!("etcdscope: {path}: warning: the freelist fails etcdutl's integrity check: {first}{more}");

@@ -54,7 +54,7 @@ impl SnapshotSession {
         if let Some(range) = scan.wanted() {
             return Ok(Step::Read { range, percent: self.scan.insert(scan).percent() });
         }
-        let snapshot = scan.finish().map_err(|e| e.to_string())?;
+        let snapshot = scan.finish();
         let info = snapshot.info.clone();
         self.file = Some(OpenFile { snapshot, decrypter: Decrypter::default(), fetched: BTreeMap::new() });
         Ok(Step::Done(Reply::Opened(info)))

@@ -23,6 +23,8 @@ pub const PAGE_SIZE: u32 = 4096;
 pub const META_PAGES: u64 = 2;
 /// The size of a page header, in bytes.
 pub const PAGE_HEADER: usize = 16;
+/// The size of the fields of a meta page, which follow its header, in bytes.
+pub const META_SIZE: usize = 64;
 /// The size of a branch or leaf element, in bytes.
 pub const ELEMENT: usize = 16;
 /// The size of a bucket value without its inline page, in bytes.

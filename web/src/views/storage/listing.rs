@@ -2,7 +2,7 @@
 
 use protocol::ViewKind;
 use protocol::lesson::Part;
-use protocol::query::storage::{Database, PageRef, UndecodableRow, Usage};
+use protocol::query::storage::{Database, PageRef, UndecodableRow, UnusedSpace, Usage};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -61,6 +61,8 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
     };
     let items: Vec<Usage> = items.iter().map(counted).collect();
     let undecodable = if listing == Listing::Undecodable { &database.undecodable.items[..] } else { &[] };
+    let is_secrets = listing == Listing::UnencryptedSecrets;
+    let none = if is_secrets { msg::STORAGE_BY_NO_ROW } else { msg::STORAGE_BY_NONE };
     let (largest, shown) =
         (items.iter().map(Usage::bytes).max().unwrap_or(0), items.len() + undecodable.len());
     html! {
@@ -89,9 +91,12 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
             >
                 { for items.iter().map(|item| usage(ui, item, largest, listing)) }
                 { for undecodable.iter().map(|row| undecodable_row(ui, row)) }
-                if shown == 0 { <li class="ink2">{ t.s(msg::STORAGE_BY_NONE) }</li> }
+                if shown == 0 { <li class="ink2">{ t.s(none) }</li> }
                 if count > shown as u64 {
                     <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(count - shown as u64)) }</li>
+                }
+                if is_secrets {
+                    { unused_space(ui, database.unused_space.as_ref()) }
                 }
             </ol>
         </section>
@@ -104,6 +109,50 @@ fn key_link(ui: &Ui, key: &[u8], revision: Option<i64>) -> Html {
         <button class="l name" lang="en" onclick={move |_| open_key(&ui, &key, revision, ViewKind::Keys)}>
             { text }
         </button>
+    }
+}
+
+fn page_link(ui: &Ui, page: u64) -> Html {
+    let (t, ui) = (ui.t, ui.clone());
+    let onclick = move |_| select(&ui, StorageAction::Page(Some(PageRef::Id(page))));
+    html! { <button class="l" {onclick}>{ say!(t, msg::STORAGE_PAGE_NUMBER, id = num(page)) }</button> }
+}
+
+/// Renders what the search for Secrets outside the rows has found, and what it has examined.
+fn unused_space(ui: &Ui, space: Option<&UnusedSpace>) -> Html {
+    let t = ui.t;
+    let Some(UnusedSpace { bytes, free_pages, copies, secrets }) = space else {
+        return html! { <li class="unused-space ink2">{ t.s(msg::STORAGE_UNUSED_NOT_MODELLED) }</li> };
+    };
+    let searched = say!(t, msg::STORAGE_UNUSED_SEARCHED, n = num(*free_pages), size = size(*bytes));
+    let more = secrets.count - secrets.items.len() as u64;
+    html! {
+        <>
+            <li class="unused-space">
+                if *copies == 0 {
+                    <span>{ t.s(msg::STORAGE_UNUSED_NONE) }</span>
+                } else {
+                    <b>{ say!(t, msg::STORAGE_UNUSED_FOUND, n = num(*copies)) }</b>
+                }
+                <span
+                    class="lab"
+                >
+                    { searched }
+                </span>
+            </li>
+            for secret in &secrets.items {
+                <li>
+                    if let Some(key) = &secret.key {
+                        <span class="name" lang="en">{ key_text(key) }</span>
+                    } else {
+                        <span class="name">{ t.s(msg::STORAGE_UNUSED_NO_KEY) }</span>
+                    }
+                    <span class="lab">{ say!(t, msg::STORAGE_UNUSED_COPIES, n = num(secret.copies)) }</span>
+                    { page_link(ui, secret.page) }
+                </li>
+            }
+            if more > 0 { <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(more)) }</li> }
+        </>
     }
 }
 
@@ -138,8 +187,7 @@ fn usage(ui: &Ui, item: &Usage, largest: u64, listing: Listing) -> Html {
 }
 
 fn undecodable_row(ui: &Ui, row: &UndecodableRow) -> Html {
-    let (t, page, page_ui) = (ui.t, row.page, ui.clone());
-    let show_page = move |_| select(&page_ui, StorageAction::Page(Some(PageRef::Id(page))));
+    let t = ui.t;
     html! {
         <li>
             if row.key.is_empty() {
@@ -152,9 +200,7 @@ fn undecodable_row(ui: &Ui, row: &UndecodableRow) -> Html {
             >
                 { say!(t, msg::STORAGE_ROW_REVISION, revision = num(row.revision.unsigned_abs())) }
             </span>
-            <button class="l" onclick={show_page}>
-                { say!(t, msg::STORAGE_PAGE_NUMBER, id = num(page)) }
-            </button>
+            { page_link(ui, row.page) }
             <code class="lab reason" lang="en">{ &row.error }</code>
         </li>
     }

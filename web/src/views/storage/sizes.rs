@@ -156,9 +156,11 @@ fn findings(ui: &Ui, database: &Database) -> Html {
             }
         }
     };
+    let leftovers = database.unused_space.as_ref().map_or(0, |space| space.copies);
     html! {
         <ul class="findings">
             { link(Listing::UnencryptedSecrets, msg::STORAGE_FOUND_SECRETS, database.unencrypted_secrets.count) }
+            { link(Listing::UnencryptedSecrets, msg::STORAGE_FOUND_LEFTOVERS, leftovers) }
             { link(Listing::Undecodable, msg::STORAGE_FOUND_UNDECODABLE, database.undecodable.count) }
         </ul>
     }

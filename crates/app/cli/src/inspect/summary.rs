@@ -29,7 +29,24 @@ pub struct Summary {
     pub most_rewritten_keys: Vec<Usage>,
     pub secrets: u64,
     pub unencrypted_secrets: List<Usage>,
+    pub unused_space: Option<UnusedSpace>,
     pub undecodable: List<Undecodable>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct UnusedSpace {
+    pub searched_bytes: u64,
+    pub free_pages: u64,
+    pub plaintext_copies: u64,
+    pub secrets: List<LeftoverSecret>,
+}
+
+#[derive(Serialize)]
+pub struct LeftoverSecret {
+    pub key: Option<String>,
+    pub copies: u64,
+    pub page: u64,
 }
 
 #[derive(Serialize)]
@@ -87,6 +104,20 @@ fn usages(list: &[storage::Usage]) -> Vec<Usage> {
     list.iter().map(usage).collect()
 }
 
+fn unused_space(space: &storage::UnusedSpace) -> UnusedSpace {
+    let secret = |&storage::LeftoverSecret { ref key, copies, page }| LeftoverSecret {
+        key: key.as_deref().map(text),
+        copies,
+        page,
+    };
+    UnusedSpace {
+        searched_bytes: space.bytes,
+        free_pages: space.free_pages,
+        plaintext_copies: space.copies,
+        secrets: List { count: space.secrets.count, items: space.secrets.items.iter().map(secret).collect() },
+    }
+}
+
 impl Summary {
     pub fn new(Snapshot { info, summary: db, .. }: &Snapshot) -> Summary {
         let sizes = |layout: &Layout| Sizes { size: layout.size, size_in_use: layout.size_in_use };
@@ -125,6 +156,7 @@ impl Summary {
             most_rewritten_keys: usages(&db.most_rewritten_keys),
             secrets: db.secrets,
             unencrypted_secrets: ranking(&db.unencrypted_secrets),
+            unused_space: db.unused_space.as_ref().map(unused_space),
             undecodable: List { count: db.undecodable.count, items: undecodable.collect() },
         }
     }

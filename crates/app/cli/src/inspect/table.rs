@@ -1,6 +1,6 @@
 //! The `table` format of `etcdscope inspect`.
 
-use super::summary::{Sizes, Summary, Usage};
+use super::summary::{Sizes, Summary, UnusedSpace, Usage};
 use gocompat::tabwriter::TabWriter;
 use inspect::database::History;
 use protocol::query::storage::RowState;
@@ -43,6 +43,21 @@ fn keys(title: &str, list: &[Usage]) -> String {
     section([title, "REVISIONS", "CURRENT", "OLD"], list.iter().take(TOP).map(row), 0)
 }
 
+/// Says what the search for Secrets has found, and what it has examined.
+fn unused_space(space: &UnusedSpace) -> String {
+    let pages = if space.free_pages == 1 { "page" } else { "pages" };
+    let searched = format!(
+        "{} free {pages} and the rest of the other pages ({})",
+        space.free_pages,
+        size(space.searched_bytes)
+    );
+    match space.plaintext_copies {
+        0 => format!("no plaintext Secret found in {searched}; a partly overwritten one can be missed"),
+        1 => format!("1 plaintext copy of a Secret found in {searched}; defragment to remove it"),
+        n => format!("{n} plaintext copies of Secrets found in {searched}; defragment to remove them"),
+    }
+}
+
 fn properties(s: &Summary) -> String {
     let checksum = match s.checksum {
         Checksum::Absent => "absent",
@@ -58,7 +73,11 @@ fn properties(s: &Summary) -> String {
         ("Compact revision:", s.compact_revision.to_string()),
         ("Keys:", format!("{} ({})", s.keys, size(s.current_bytes))),
         ("Old revisions:", format!("{} ({})", s.rows - s.keys, size(s.old_bytes))),
-        ("Secrets:", format!("{} ({} with plaintext in the file)", s.secrets, s.unencrypted_secrets.count)),
+        (
+            "Secrets:",
+            format!("{} ({} with plaintext in a stored revision)", s.secrets, s.unencrypted_secrets.count),
+        ),
+        ("Unused space:", s.unused_space.as_ref().map_or("<unknown>".to_owned(), unused_space)),
         ("Alarms:", or(alarms.join(", "), "<none>")),
     ];
     align(rows.map(|(name, value)| [name.to_owned(), value]))
@@ -77,6 +96,13 @@ pub fn summary(s: &Summary) -> String {
         let exposed = if secret.keys > 0 { "current value" } else { "old revisions only" };
         [secret.name.clone(), exposed.to_owned()]
     });
+    let leftovers = s.unused_space.as_ref().map(|space| {
+        let rows = space.secrets.items.iter().map(|secret| {
+            let key = secret.key.as_deref().unwrap_or("<unknown key>");
+            [key.to_owned(), secret.copies.to_string(), secret.page.to_string()]
+        });
+        section(["PLAINTEXT IN UNUSED SPACE", "COPIES", "FIRST PAGE"], rows, space.secrets.count)
+    });
     let undecodable = s.undecodable.items.iter();
     let undecodable =
         undecodable.map(|r| [r.key.clone(), r.revision.to_string(), r.page.to_string(), r.error.clone()]);
@@ -88,6 +114,7 @@ pub fn summary(s: &Summary) -> String {
         keys("LARGEST KEYS", &s.largest_keys),
         keys("MOST REWRITTEN KEYS", &s.most_rewritten_keys),
         section(["UNENCRYPTED SECRETS", "PLAINTEXT IN"], secrets, s.unencrypted_secrets.count),
+        leftovers.unwrap_or_default(),
         section(["UNDECODABLE", "REVISION", "PAGE", "ERROR"], undecodable, s.undecodable.count),
     ]
     .concat()

@@ -107,6 +107,33 @@ fn reports_what_fills_a_cluster() {
 }
 
 #[test]
+fn finds_secrets_that_are_left_in_free_pages() {
+    // Twelve Secrets were written in plaintext, overwritten with ciphertext and compacted. `grep` finds two.
+    let mut data = database("plaintext-in-free-pages");
+    let summary = json(&data, &[]);
+    assert_eq!((&summary["secrets"], &summary["unencryptedSecrets"]["count"]), (&json!(12), &json!(0)));
+    let secret = |name| json!({"key": format!("/registry/secrets/default/{name}"), "copies": 1, "page": 5});
+    assert_eq!(
+        summary["unusedSpace"]["secrets"],
+        json!({"count": 2, "items": [secret("s11"), secret("s12")]})
+    );
+    let table = inspect(&data, &[]).unwrap();
+    assert!(table.contains("2 plaintext copies of Secrets found in 4 free pages"), "{table}");
+    assert!(!format!("{table}{summary}").contains("made-up-password"));
+
+    // The same bytes are found in the unused rest of a page that is in use, here of a branch.
+    data.truncate(data.len() - 32);
+    let (free, branch) = (5 * 4096, 7 * 4096);
+    data.copy_within(free..free + 1000, branch + 3000);
+    data[free..free + 4096].fill(0);
+    let moved = &json(&data, &[])["unusedSpace"];
+    assert_eq!((&moved["plaintextCopies"], &moved["secrets"]["items"][0]["page"]), (&json!(2), &json!(7)));
+
+    data[branch + 3000..branch + 4096].fill(0);
+    assert!(inspect(&data, &[]).unwrap().contains("no plaintext Secret found in 4 free pages and the rest"));
+}
+
+#[test]
 fn exports_objects_as_kubectl_shows_them() {
     let data = database("kubernetes");
     assert_eq!(inspect(&data, &["--key", "/registry/deployments/shop/web"]), Ok(text("deployment.yaml")));

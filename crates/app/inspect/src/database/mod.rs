@@ -82,7 +82,7 @@ impl<V: Value> Model<V> {
         self.index().rows().last().map_or(1, |row| row.revision).max(self.contents.compacted)
     }
 
-    /// Computes the sizes, rankings and previews. [`Database::owner`] is not set.
+    /// Computes the sizes, rankings and previews. [`Database::owner`] and [`Database::unused_space`] are not set.
     pub fn summary(&self) -> Database {
         let layout = |tree: &bolt::Database<V>| Layout {
             size: tree.size(),

@@ -2,13 +2,10 @@
 
 use super::KEY_BUCKET;
 use super::index::{Index, Row};
-use bolt::format::{META_PAGES, PAGE_HEADER};
+use bolt::format::{META_PAGES, META_SIZE, PAGE_HEADER};
 use bolt::{Content, Database, Element, Extent, Value};
 use mvcc::BucketKey;
 use protocol::query::storage::{self, MAX_CELLS, Page, PageMap, PageUse, RowState};
-
-/// The length of a meta page's fields, in bytes.
-const META_FIELDS: usize = 64;
 
 fn row_of<'a, V>(index: &'a Index, element: &Element<V>) -> Option<&'a Row> {
     index.row(BucketKey::from_bytes(element.key)?)
@@ -61,7 +58,7 @@ pub(super) fn describe<V: Value>(tree: &Database<V>, index: &Index, id: u64, usa
         let meta = tree.meta_pages()[id as usize];
         return Page {
             meta: Some((meta.txid, meta.root)),
-            used_bytes: (PAGE_HEADER + META_FIELDS) as u64,
+            used_bytes: (PAGE_HEADER + META_SIZE) as u64,
             ..blank
         };
     }

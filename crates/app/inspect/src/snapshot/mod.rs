@@ -5,6 +5,7 @@
 
 mod export;
 mod scan;
+mod unused;
 
 pub use export::{Decrypter, ValueError};
 pub use scan::{OpenError, Scan};
@@ -24,7 +25,7 @@ pub struct Snapshot {
     pub info: FileInfo,
     /// The pages and rows. The tree has only the length of each value.
     pub model: Model<u32>,
-    /// The result of [`Model::summary`].
+    /// The result of [`Model::summary`], with what the search of the unused space has found.
     pub summary: Database,
     /// Why `etcdutl snapshot status` rejects the file, although it can be read.
     pub freelist_errors: Vec<bolt::read::FreelistError>,

@@ -1,10 +1,12 @@
-//! Reads a file once for its pages, and once more for its SHA-256 if it has one.
+//! Reads a file once for its pages, and once more for its unused space and its SHA-256.
 
 use super::Snapshot;
+use super::unused::{CONTEXT, Search};
 use crate::database::{ContentsBuilder, Model, REVISION_SIZE};
 use bolt::read::{self, Reader};
 use bytes::Bytes;
 use mvcc::Bucket;
+use protocol::query::storage::Database;
 use protocol::snapshot::{Checksum, FileInfo};
 use sha2::{Digest, Sha256};
 use std::ops::Range;
@@ -12,8 +14,8 @@ use std::ops::Range;
 /// The length of a SHA-256 in bytes. As in etcdutl, a file has one if it is that much longer than whole sectors.
 const DIGEST: u64 = 32;
 const SECTOR: u64 = 512;
-/// The number of bytes that are hashed at a time.
-const HASH_SLICE: u64 = 4 << 20;
+/// The number of bytes by which the second pass advances at a time.
+const SLICE: u64 = 4 << 20;
 
 /// Why a file cannot be opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -44,80 +46,120 @@ pub struct Scan {
     contents: ContentsBuilder,
     /// The number of bytes that `reader` has taken.
     read: u64,
+    /// `None` until `reader` has read every page that is in use.
+    second_pass: Option<SecondPass>,
+}
+
+/// Reads the whole file in order, once it is known which of its bytes are in use.
+struct SecondPass {
+    tree: bolt::Database<u32>,
+    freelist_errors: Vec<read::FreelistError>,
+    search: Search,
+    /// The offset up to which the file has been searched and hashed.
+    position: u64,
+    /// The size of the file without its SHA-256.
+    end: u64,
     hasher: Sha256,
-    hashed: u64,
-    /// `None` until the file has been hashed.
+    /// `None` until the file's SHA-256 has been compared.
     checksum: Option<Checksum>,
+}
+
+impl SecondPass {
+    fn start(reader: Reader<u32>, size: u64) -> Result<SecondPass, OpenError> {
+        let freelist_errors = reader.freelist_errors();
+        let tree = reader.finish()?;
+        let is_missing = |name: &&str| !tree.buckets().any(|bucket| **bucket == *name.as_bytes());
+        if let Some(name) = [Bucket::Key.name(), Bucket::Meta.name()].into_iter().find(is_missing) {
+            return Err(OpenError::NotEtcd(tree.meta().root, name));
+        }
+        let (end, checksum) =
+            if size % SECTOR == DIGEST { (size - DIGEST, None) } else { (size, Some(Checksum::Absent)) };
+        let search = Search::new(&tree, end);
+        Ok(SecondPass { tree, freelist_errors, search, position: 0, end, hasher: Sha256::new(), checksum })
+    }
+
+    /// Returns the next slice with the end of the one before, or else the SHA-256.
+    fn wanted(&self) -> Option<Range<u64>> {
+        match self.position < self.end {
+            true => Some(self.position.saturating_sub(CONTEXT)..self.end.min(self.position + SLICE)),
+            false => self.checksum.is_none().then_some(self.end..self.end + DIGEST),
+        }
+    }
+
+    fn feed(&mut self, data: &[u8]) {
+        let Some(slice) = self.wanted() else { return };
+        if slice.start == self.end {
+            let valid = self.hasher.finalize_reset()[..] == *data;
+            self.checksum = Some(if valid { Checksum::Valid } else { Checksum::Mismatch });
+            return;
+        }
+        self.search.feed(slice.start, data, self.position);
+        if self.checksum.is_none() {
+            self.hasher.update(data.get((self.position - slice.start) as usize..).unwrap_or_default());
+        }
+        self.position = slice.end;
+    }
 }
 
 impl Scan {
     /// Starts to read a file of `size` bytes.
     pub fn new(size: u64) -> Scan {
-        let checksum = (size % SECTOR != DIGEST).then_some(Checksum::Absent);
-        let (reader, contents) = (Reader::new(size), ContentsBuilder::default());
-        Scan { size, reader, contents, read: 0, hasher: Sha256::new(), hashed: 0, checksum }
+        Scan {
+            size,
+            reader: Reader::new(size),
+            contents: ContentsBuilder::default(),
+            read: 0,
+            second_pass: None,
+        }
     }
 
     /// Returns the byte range to supply next, or `None` when the scan can finish.
     pub fn wanted(&self) -> Option<Range<u64>> {
-        self.reader.wanted().or_else(|| self.checksum.is_none().then(|| self.next_to_hash()))
-    }
-
-    /// Returns the next slice before the SHA-256, or else the SHA-256.
-    fn next_to_hash(&self) -> Range<u64> {
-        match self.size - DIGEST - self.hashed {
-            0 => self.hashed..self.size,
-            rest => self.hashed..self.hashed + rest.min(HASH_SLICE),
-        }
+        self.second_pass.as_ref().map_or_else(|| self.reader.wanted(), SecondPass::wanted)
     }
 
     /// Takes the bytes at [`Scan::wanted`].
     ///
     /// # Errors
-    /// If the file is not a bbolt database, is truncated or has a damaged page.
+    /// If the file is not a bbolt database, is truncated, has a damaged page or tree, or is not etcd's.
     pub fn feed(&mut self, data: &Bytes) -> Result<(), OpenError> {
-        if self.reader.wanted().is_some() {
-            self.read += data.len() as u64;
-            return self.reader.feed(data, |bucket, key, value| {
-                self.contents.add(bucket, key, value);
-                Ok(value.len() as u32)
-            });
+        if let Some(pass) = &mut self.second_pass {
+            pass.feed(data);
+            return Ok(());
         }
-        let Some(slice) = self.wanted() else { return Ok(()) };
-        if slice.end == self.size {
-            let valid = self.hasher.finalize_reset()[..] == data[..];
-            self.checksum = Some(if valid { Checksum::Valid } else { Checksum::Mismatch });
-        } else {
-            self.hasher.update(data);
-            self.hashed = slice.end;
+        self.read += data.len() as u64;
+        self.reader.feed(data, |bucket, key, value| {
+            self.contents.add(bucket, key, value);
+            Ok::<_, OpenError>(value.len() as u32)
+        })?;
+        if self.reader.wanted().is_none() {
+            let reader = std::mem::replace(&mut self.reader, Reader::new(self.size));
+            self.second_pass = Some(SecondPass::start(reader, self.size)?);
         }
         Ok(())
     }
 
     /// Estimates the progress. It stays below 100, because [`Scan::finish`] takes time too.
     pub fn percent(&self) -> u8 {
-        let passes = if self.checksum == Some(Checksum::Absent) { 1 } else { 2 };
-        let done = if self.hashed > 0 { self.size + self.hashed } else { self.read.min(self.size) };
-        (done * 95 / (self.size * passes).max(1)) as u8
+        let done =
+            self.second_pass.as_ref().map_or(self.read.min(self.size), |pass| self.size + pass.position);
+        (done * 95 / (self.size * 2).max(1)) as u8
     }
 
     /// Builds the index and the summary.
     ///
-    /// # Errors
-    /// If the pages do not form a valid tree, or the database is not etcd's.
-    pub fn finish(self) -> Result<Snapshot, OpenError> {
-        let freelist_errors = self.reader.freelist_errors();
-        let tree = self.reader.finish()?;
-        let is_missing = |name: &&str| !tree.buckets().any(|bucket| **bucket == *name.as_bytes());
-        if let Some(name) = [Bucket::Key.name(), Bucket::Meta.name()].into_iter().find(is_missing) {
-            return Err(OpenError::NotEtcd(tree.meta().root, name));
-        }
-        let model = Model::new(tree, self.contents.finish(), REVISION_SIZE as u32);
+    /// # Panics
+    /// If [`Scan::wanted`] still returns a range.
+    pub fn finish(self) -> Snapshot {
+        let pass = self.second_pass.filter(|pass| pass.wanted().is_none()).expect("the file has been read");
+        let unused_space = Some(pass.search.finish());
+        let model = Model::new(pass.tree, self.contents.finish(), REVISION_SIZE as u32);
         let info = FileInfo {
             size: self.size,
-            checksum: self.checksum.unwrap_or_default(),
+            checksum: pass.checksum.unwrap_or_default(),
             version: model.cluster_version().to_owned(),
         };
-        Ok(Snapshot { info, summary: model.summary(), model, freelist_errors })
+        let summary = Database { unused_space, ..model.summary() };
+        Snapshot { info, summary, model, freelist_errors: pass.freelist_errors }
     }
 }

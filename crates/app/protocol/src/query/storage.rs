@@ -45,6 +45,8 @@ pub struct Database {
     pub secrets: u64,
     /// Secrets that have a row in plaintext. `current_bytes` and `old_bytes` count only those rows.
     pub unencrypted_secrets: Examples<Usage>,
+    /// What the file has outside its rows. `None` for a simulated member, whose free pages have no modelled contents.
+    pub unused_space: Option<UnusedSpace>,
     /// Rows that cannot be decoded.
     pub undecodable: Examples<UndecodableRow>,
     /// The rows of the `alarm` bucket.
@@ -137,6 +139,32 @@ pub struct Examples<T> {
     /// The length of the whole list.
     pub count: u64,
     pub items: Vec<T>,
+}
+
+/// The result of searching a file's free pages, and the unused rest of its other pages, for Secrets in plaintext.
+///
+/// bbolt does not erase a page that it frees. The search misses a value whose first bytes have been overwritten, so an
+/// empty result proves nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UnusedSpace {
+    /// The number of bytes that were searched.
+    pub bytes: u64,
+    /// The number of free pages among them.
+    pub free_pages: u64,
+    /// The number of values that were found.
+    pub copies: u64,
+    /// Those values by key, in key order.
+    pub secrets: Examples<LeftoverSecret>,
+}
+
+/// The plaintext copies of one Secret in [`UnusedSpace`]. No request can read them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LeftoverSecret {
+    /// The etcd key, or `None` for all copies that do not follow the intact start of their row.
+    pub key: Option<Vec<u8>>,
+    pub copies: u64,
+    /// The ID of the page in which the first copy starts.
+    pub page: u64,
 }
 
 /// A row of the `key` bucket whose `KeyValue` or Kubernetes object is malformed.

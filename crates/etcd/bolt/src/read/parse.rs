@@ -1,15 +1,15 @@
 //! Parses single pages. [`crate::format`] has their layout.
 
 use super::{Error, Problem};
-use crate::format::{self, BUCKET, BUCKET_HEADER, ELEMENT, LEAF, MAGIC, NO_FREELIST, PAGE_HEADER, VERSION};
+use crate::format::{
+    self, BUCKET, BUCKET_HEADER, ELEMENT, LEAF, MAGIC, META_SIZE, NO_FREELIST, PAGE_HEADER, VERSION,
+};
 use crate::{Key, Meta, PageId};
 use bytes::Bytes;
 use std::ops::RangeInclusive;
 
 /// Page sizes are those of the operating system: 4 KiB on most, up to 64 KiB on ARM and POWER.
 const PAGE_SIZES: RangeInclusive<u32> = 1024..=65_536;
-/// The length of a meta page's fields, in bytes.
-const META_SIZE: usize = 64;
 /// The number of bytes at the start of a file that contain both meta pages, whatever the page size.
 pub(super) const HEAD_SIZE: u64 = *PAGE_SIZES.end() as u64 + (PAGE_HEADER + META_SIZE) as u64;
 
