@@ -12,6 +12,7 @@ use crate::ExitReason;
 use crate::certificates::is_https;
 use crate::config::host_port;
 use crate::member::{Member, Slot};
+use crate::membership::MemberInfo;
 use bytes::Bytes;
 use core::time::Duration;
 use sim::{Conn, ConnectError, Ctx, Net, Task, Time};
@@ -145,13 +146,22 @@ async fn dial_loop(m: Rc<Member>, id: u64, urls: Vec<String>) {
 }
 
 impl Member {
-    /// Returns the peer URLs of the other members, by ID. Until the log has been applied, they include those of the
-    /// initial cluster.
+    /// Returns the members by ID. Until the log has been applied, they include those of the initial cluster.
+    pub(crate) fn known_members(&self) -> BTreeMap<u64, MemberInfo> {
+        let (membership, mut known) = (self.membership.borrow(), BTreeMap::new());
+        for info in self.initial_members.iter().filter(|info| !membership.removed.contains(&info.id)) {
+            // `--initial-cluster` has only names and peer URLs.
+            let (id, name, peer_urls) = (info.id, info.name.clone(), info.peer_urls.clone());
+            known.insert(id, MemberInfo { id, name, peer_urls, ..MemberInfo::default() });
+        }
+        known.extend(membership.members.clone());
+        known
+    }
+
+    /// Returns the peer URLs of the other [known members](Member::known_members), by ID.
     pub(crate) fn peer_urls(&self) -> BTreeMap<u64, Vec<String>> {
-        let membership = self.membership.borrow();
-        let known = self.initial_members.iter().chain(membership.members.values());
-        let others = known.filter(|info| info.id != self.id && !membership.removed.contains(&info.id));
-        others.map(|info| (info.id, info.peer_urls.clone())).collect()
+        let others = self.known_members().into_iter().filter(|(id, _)| *id != self.id);
+        others.map(|(id, info)| (id, info.peer_urls)).collect()
     }
 
     /// Dials new members and changed URLs, and disconnects removed members.

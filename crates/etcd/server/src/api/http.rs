@@ -4,6 +4,7 @@
 use super::{Credentials, Port, cluster, gateway, lease};
 use crate::member::corrupt_check::HASH_KV;
 use crate::member::{CLUSTER_VERSION, Member, VERSION};
+use crate::membership::MemberInfo;
 use crate::metrics::{BACKEND_COMMIT, DEFRAG, MetricsSample, SLOW_APPLIES, WAL_FSYNC};
 use crate::transport;
 use bytes::Bytes;
@@ -192,12 +193,8 @@ async fn handle_peer(m: &Rc<Member>, req: &Request, conn: &Conn) -> Response {
             Err((status, reason)) => text(status, format!("{reason}\n")),
         },
         ("GET", "/members") => {
-            let members = m.membership.borrow();
-            let list: Vec<String> = members
-                .members
-                .values()
-                .map(|i| String::from_utf8_lossy(&i.to_json()).into_owned())
-                .collect();
+            let to_text = |info: &MemberInfo| String::from_utf8_lossy(&info.to_json()).into_owned();
+            let list: Vec<String> = m.known_members().values().map(to_text).collect();
             json(200, format!("[{}]\n", list.join(",")))
                 .with_header(transport::CLUSTER_ID, format!("{:x}", m.cluster_id))
         }

@@ -149,3 +149,23 @@ fn a_membership_change_waits_for_a_leader() {
     w.settle();
     assert!(w.cluster.membership().unwrap().1.iter().all(|member| member.peer_urls != [FOURTH]));
 }
+
+#[test]
+fn a_member_can_join_through_one_that_has_received_no_entries() {
+    let w = World::with_flags(1, 1, "--max-learners=2");
+    let url = |n| format!("http://127.0.0.1:{n}2380");
+    for n in [2, 3] {
+        add(&w, &url(n), true).unwrap();
+    }
+    w.sim.net().hold(sim::HoldRule { from: "m1".into(), to: "m2".into(), kind: String::new() });
+    // m3 requests the members from m2, whose URL sorts first.
+    for n in [2, 3] {
+        let config = etcd_server::ClusterConfig { members: 1, ..Default::default() };
+        let mut config = config.with_flags("--max-learners=2").unwrap().member(n - 1).unwrap();
+        config.initial_cluster = format!("m1=http://127.0.0.1:2380,m2={},m3={}", url(2), url(3));
+        w.cluster.start_member(w.cluster.add_slot(&format!("m{n}")), config);
+        w.run(Duration::from_secs(1));
+    }
+    assert_eq!((w.cluster.applied(1), w.cluster.exit_reason(2)), (Some(0), None));
+    assert_eq!(w.cluster.applied(2), w.cluster.applied(0));
+}
