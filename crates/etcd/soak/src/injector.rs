@@ -191,6 +191,7 @@ impl Injector {
     /// Brings every process, disk and link into the state that the conditions call for.
     fn reconcile(&self) {
         let (conditions, members) = (self.conditions.borrow(), self.members());
+        let obstacles = if conditions.is_empty() { self.obstacles_to_joining() } else { Vec::new() };
         for slot in 0..self.cluster.len() {
             let own = || conditions.values().filter(|(slots, _)| slots.contains(&slot)).map(|(_, c)| c);
             let process = self.cluster.process(slot);
@@ -200,6 +201,8 @@ impl Injector {
             if down && process.alive() {
                 self.cluster.crash(slot);
                 self.monitor.count(Reached::Crash);
+            } else if obstacles.contains(&slot) {
+                self.cluster.stop(slot);
             } else if !down && !process.alive() && members.contains_key(&slot) {
                 self.start_member(slot);
             }
@@ -213,6 +216,25 @@ impl Injector {
                 self.sim.net().set_link(process.name(), self.cluster.process(to).name(), state);
             }
         }
+    }
+
+    /// Returns the running members that keep a new one from joining, and that an operator would stop meanwhile.
+    ///
+    /// A joining member believes the first peer that responds, and exits if that peer has missed its addition. If the
+    /// quorum needs the new member, there is no leader to update that peer, so etcd stays unavailable too.
+    fn obstacles_to_joining(&self) -> Vec<usize> {
+        let members = self.members();
+        let is_refused = |slot: &usize| {
+            matches!(self.cluster.exit_reason(*slot), Some(ExitReason::PeerUrlMismatch { .. }))
+        };
+        if self.cluster.leader().is_some() || !members.keys().any(is_refused) {
+            return Vec::new();
+        }
+        let ids: BTreeSet<u64> = members.values().map(|member| member.id).collect();
+        let is_behind = |slot: &usize| {
+            self.cluster.applied_membership(*slot).is_some_and(|known| known.members.keys().ne(&ids))
+        };
+        members.keys().copied().filter(is_behind).collect()
     }
 
     /// Starts a member that is down, unless it exited for a reason that no fault explains.

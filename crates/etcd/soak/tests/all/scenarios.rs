@@ -94,3 +94,16 @@ fn invalid_scenarios_are_rejected() {
     let loss = FaultKind::Loss { target: Target::All, percent: 101 };
     assert_eq!(error(scenario([loss])), "percent is 101, but must be between 0 and 100");
 }
+
+#[test]
+fn a_learner_that_has_missed_the_addition_of_a_second_voter_is_stopped_until_that_has_joined() {
+    let mut scenario = scenario([]);
+    (scenario.members, scenario.flags) = (1, "--strict-reconfig-check=false".into());
+    scenario.faults = vec![
+        Fault { at_ms: 500, duration_ms: 0, kind: FaultKind::AddMember { learner: true } },
+        Fault { at_ms: 2000, duration_ms: 5000, kind: isolate(Target::Member(1)) },
+        Fault { at_ms: 3000, duration_ms: 0, kind: FaultKind::AddMember { learner: false } },
+    ];
+    let report = run(&scenario).unwrap();
+    assert!(report.verdicts.values().all(|verdict| *verdict == Verdict::Passed), "{:?}", report.verdicts);
+}
