@@ -152,7 +152,7 @@ async fn handle_ready(
     }
     for quorum in rd.read_quorums {
         let round = ReadRound { leader: m.id, voters: m.conf_state.borrow().voters.clone(), quorum };
-        m.shared.read_rounds.borrow_mut().insert(round.quorum.requester, round);
+        m.shared.read_rounds.borrow_mut().entry(round.quorum.requester).or_default().push(round);
     }
     if let Some(rs) = rd.read_states.into_iter().last() {
         m.read.push(rs);

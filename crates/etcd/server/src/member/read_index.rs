@@ -84,46 +84,57 @@ pub(super) async fn read_loop(m: Rc<Member>) {
     }
 }
 
+/// Requests the leader's commit index until it responds (etcd `requestCurrentIndex`).
+///
+/// Each retry has a new ID, as since etcd 3.6.9. The leader counts heartbeat responses by that ID, and confirms all
+/// earlier reads together with it. If a delayed retry had the ID of a confirmed request, a response from before another
+/// leader's election could confirm it again, and with it a read that began after that election.
 async fn current_index(m: &Member) -> Result<ConfirmedRead, Status> {
-    let id = m.ids.next_id();
-    let context = Bytes::copy_from_slice(&id.to_be_bytes());
-    let leader_changed = m.raft.leader_changed.count();
-    let first_commit = m.raft.first_commit_in_term.count();
     m.read.confirmed.borrow_mut().clear();
-    let send_request = || {
-        m.node.borrow_mut().read_index(context.clone());
-        m.raft.wake.notify();
-    };
-    send_request();
+    m.shared.read_rounds.borrow_mut().remove(&m.id);
     let timeout = m.sim.sleep(m.config.request_timeout()).fuse();
-    let changed = m.raft.leader_changed.changed_since(leader_changed).fuse();
-    let first = m.raft.first_commit_in_term.changed_since(first_commit).fuse();
-    pin_mut!(timeout, changed, first);
+    let leader_changed = m.raft.leader_changed.changed_since(m.raft.leader_changed.count()).fuse();
+    pin_mut!(timeout, leader_changed);
+    let mut sent = Vec::new();
     loop {
-        let arrivals = m.read.arrived.count();
-        while let Some(rs) = m.read.confirmed.borrow_mut().pop_front() {
-            if rs.context == context {
-                let round = m.shared.read_rounds.borrow_mut().remove(&m.id);
-                let round = round.filter(|round| round.quorum.context == context).map(Rc::new);
-                return Ok(ConfirmedRead { index: rs.index, round });
-            }
-            m.metrics.slow_read_indexes.inc();
-        }
-        let arrived = m.read.arrived.changed_since(arrivals).fuse();
+        let context = Bytes::copy_from_slice(&m.ids.next_id().to_be_bytes());
+        sent.push(context.clone());
+        m.node.borrow_mut().read_index(context);
+        m.raft.wake.notify();
+
+        let response = response_to(m, &sent).fuse();
+        let first_commit =
+            m.raft.first_commit_in_term.changed_since(m.raft.first_commit_in_term.count()).fuse();
         let retry = m.sim.sleep(RETRY_INTERVAL).fuse();
-        pin_mut!(arrived, retry);
+        pin_mut!(response, first_commit, retry);
         futures::select_biased! {
-            _ = arrived => {}
-            _ = changed => {
+            _ = leader_changed => {
                 m.metrics.read_indexes_failed.inc();
                 return Err(errors::LEADER_CHANGED.into());
             }
-            _ = first => send_request(),
-            () = retry => send_request(),
+            read = response => return Ok(read),
+            _ = first_commit => {}
+            () = retry => {}
             () = timeout => {
                 m.metrics.slow_read_indexes.inc();
                 return Err(errors::TIMEOUT.into());
             }
         }
+    }
+}
+
+/// Waits for the response to any of the requests with these contexts, and discards those to earlier reads.
+async fn response_to(m: &Member, sent: &[Bytes]) -> ConfirmedRead {
+    loop {
+        let arrivals = m.read.arrived.count();
+        while let Some(rs) = m.read.confirmed.borrow_mut().pop_front() {
+            if sent.contains(&rs.context) {
+                let rounds = m.shared.read_rounds.borrow_mut().remove(&m.id).unwrap_or_default();
+                let round = rounds.into_iter().find(|round| round.quorum.context == rs.context);
+                return ConfirmedRead { index: rs.index, round: round.map(Rc::new) };
+            }
+            m.metrics.slow_read_indexes.inc();
+        }
+        m.read.arrived.changed_since(arrivals).await;
     }
 }

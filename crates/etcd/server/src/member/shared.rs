@@ -25,8 +25,8 @@ pub(crate) struct Shared {
     revisions: RefCell<BTreeMap<i64, Ctx>>,
     /// Append spans of pending proposals, by request ID, each with the ID of the leader that is expected to append.
     pub append_spans: RefCell<BTreeMap<u64, (u64, Span)>>,
-    /// The latest confirmed read of each member, by its ID.
-    pub read_rounds: RefCell<BTreeMap<u64, ReadRound>>,
+    /// How the leader has confirmed each member's current read and its retries, by the member's ID.
+    pub read_rounds: RefCell<BTreeMap<u64, Vec<ReadRound>>>,
     pub observer: RefCell<Option<MemberObserver>>,
     /// Whether the members record their revisions in the simulation's journal.
     pub keeps_journal: Cell<bool>,

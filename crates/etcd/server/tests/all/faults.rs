@@ -1,7 +1,7 @@
 //! Durability and client-visible errors under crashes, pauses and partitions.
 
 use crate::common::*;
-use sim::{Duration, Sim};
+use sim::{Duration, HoldRule, Sim};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -395,4 +395,58 @@ fn health_and_metrics_over_http() {
         (503, "{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n".into())
     );
     assert_eq!(http_get("127.0.0.1:2379", "/health?serializable=true").0, 200);
+}
+
+/// The stale read of etcd-io/etcd#20418.
+#[test]
+fn a_delayed_retry_of_a_read_does_not_confirm_a_deposed_leader() {
+    let w = World::new(1, 3);
+    w.put("k", "old");
+    let leader = w.cluster.leader().unwrap();
+    let (follower, other, net) = ((leader + 1) % 3, (leader + 2) % 3, w.sim.net());
+    let hold = |from: usize, kind: &str| {
+        let [from, to] = [from, leader].map(|member| w.cluster.process(member).name().to_owned());
+        net.hold(HoldRule { from, to, kind: kind.into() });
+    };
+    let held = |kind: &str| -> Vec<_> { net.held().into_iter().filter(|h| h.packet.kind == kind).collect() };
+    let read = |member| {
+        let (client, value) = (member_client(&w, member), Rc::new(RefCell::new(None)));
+        let result = value.clone();
+        w.sim.process("client").spawn(async move {
+            *result.borrow_mut() = Some(client.range(None, get("k")).await.unwrap().kvs[0].value.clone());
+        });
+        value
+    };
+
+    // The follower's read is confirmed, but its retry and the other member's heartbeat response are delayed.
+    hold(follower, "MsgReadIndex");
+    hold(other, "MsgHeartbeatResp");
+    let first = read(follower);
+    w.run(Duration::from_millis(600));
+    let [request, retry] = &held("MsgReadIndex")[..] else { panic!("expected one retry") };
+    net.deliver(request.id);
+    w.run(Duration::from_millis(50));
+    assert_eq!(first.take().unwrap(), "old");
+    let responses = held("MsgHeartbeatResp");
+
+    // The others elect a leader and accept a write, which the paused leader does not notice.
+    w.cluster.pause(leader);
+    hold(follower, "");
+    hold(other, "");
+    w.run(Duration::from_secs(5));
+    let client = member_client(&w, follower);
+    w.block(async move { client.put(None, put("k", "new")).await }).unwrap();
+    w.cluster.process(leader).resume();
+
+    let second = read(leader);
+    for delayed in [std::slice::from_ref(retry), &responses] {
+        w.run(Duration::from_millis(20));
+        delayed.iter().for_each(|packet| assert!(net.deliver(packet.id)));
+    }
+    w.run(Duration::from_millis(20));
+    assert_eq!(second.take(), None);
+
+    net.hold_rules().iter().for_each(|rule| net.release(rule));
+    w.run(Duration::from_secs(2));
+    assert_eq!(second.take().unwrap(), "new");
 }
