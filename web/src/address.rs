@@ -6,7 +6,6 @@ use std::rc::Rc;
 use protocol::ViewKind;
 use protocol::lesson::BytesTab;
 use trace::Stage;
-use yew::Reducible;
 
 use crate::actions::open;
 use crate::host;

@@ -36,6 +36,7 @@ use crate::state::highlight::{Highlight, Slots};
 use crate::state::session::{Owner, Session};
 use crate::state::teach::TeachTab;
 use crate::state::view::View;
+use crate::store::{Dispatcher, Store};
 use crate::teach::editor::{Cluster, ExerciseEditor};
 use crate::teach::{self, Teach};
 use crate::terminals;
@@ -47,7 +48,7 @@ use i18n::{T, msg, terms};
 /// fields.
 #[component(App)]
 pub fn app() -> Html {
-    let highlight = use_reducer_eq(Highlight::default);
+    let highlight = use_reducer_eq(Store::<Highlight>::default);
     let latest = use_memo((), |()| Ptr::<RefCell<Highlight>>::default());
     latest.replace((*highlight).clone());
     html! {
@@ -59,7 +60,7 @@ pub fn app() -> Html {
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    highlight: UseReducerDispatcher<Highlight>,
+    highlight: Dispatcher<Highlight>,
     /// The highlighted field, for keyboard shortcuts.
     latest: Ptr<RefCell<Highlight>>,
 }
@@ -67,8 +68,10 @@ struct Props {
 #[component(Frame)]
 fn frame(props: &Props) -> Html {
     let prefs = use_reducer(Prefs::load);
-    let session = use_reducer(Session::default);
-    let view = use_reducer_eq(|| address::read(View { frame: prefs::saved_frame(), ..edit::initial_view() }));
+    let session = use_reducer(Store::<Session>::default);
+    let view = use_reducer_eq(|| {
+        Store::new(address::read(View { frame: prefs::saved_frame(), ..edit::initial_view() }))
+    });
     let window = use_window_size();
     prefs::use_saved_sizes(&view.frame);
     let t = T(prefs.lang);

@@ -7,9 +7,9 @@ use protocol::lesson::{Evidence, Mark, Selection};
 use trace::Phase;
 use yew::prelude::*;
 
+use crate::highlight::use_highlight;
 use crate::host;
 use crate::state::components::lesson::views::Pick;
-use crate::state::highlight::use_highlight;
 use crate::state::view::View;
 
 /// The element that shows a [`Selection`]. A variant without a value marks only the item that is selected.

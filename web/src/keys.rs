@@ -7,7 +7,6 @@ use std::rc::Rc;
 use protocol::ViewKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
-use yew::UseReducerHandle;
 
 use crate::actions::{changes, primary, step};
 use crate::components::field_footer;
@@ -22,6 +21,7 @@ use crate::state::learn::LearnPage;
 use crate::state::session::Session;
 use crate::state::stepper::Position;
 use crate::state::view::{KeysAction, Panel, View, ViewAction};
+use crate::store::Handle;
 use crate::terminals;
 use crate::ui::Ui;
 
@@ -32,8 +32,8 @@ pub const VIEW_KEYS: [&str; 10] = ["1", "2", "3", "4", "5", "6", "7", "8", "9", 
 #[derive(Clone, PartialEq)]
 pub struct Keys {
     pub ui: Ui,
-    pub session: UseReducerHandle<Session>,
-    pub view: UseReducerHandle<View>,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
     pub inspected: Inspected,
     pub highlight: Ptr<RefCell<Highlight>>,
 }

@@ -3,7 +3,6 @@
 use std::cell::Cell;
 
 use protocol::Event;
-use yew::UseReducerDispatcher;
 
 use crate::actions::{cluster, edit, lesson};
 use crate::components::editor;
@@ -14,10 +13,9 @@ use crate::state::components::lesson::course::CourseAction;
 use crate::state::components::notice::Topic;
 use crate::state::session::{self, AnswerScenario, Fork, Owner, Session, SessionAction, Share};
 use crate::state::view::{DocumentAction, ViewAction};
+use crate::store::Dispatcher;
 use crate::terminals;
 use crate::ui::Ui;
-
-type Dispatcher = UseReducerDispatcher<Session>;
 
 /// Handles messages for the lifetime of the page. `shows_own_cluster` reports whether the user's own cluster
 /// is on screen at its newest event, in which case its terminals are saved before anything replaces them.
@@ -48,7 +46,7 @@ pub fn listen(Ui { session, view, .. }: Ui, shows_own_cluster: impl Fn() -> bool
     });
 }
 
-fn receive(session: &Dispatcher, message: Message) {
+fn receive(session: &Dispatcher<Session>, message: Message) {
     match message {
         Message::Response(response) => {
             if let Err(error) = receive_response(session, &response) {
@@ -105,7 +103,7 @@ fn receive(session: &Dispatcher, message: Message) {
 }
 
 /// Passes the engine's events to the terminals, the editor, the session and the queries.
-fn receive_response(session: &Dispatcher, response: &Response) -> Result<(), String> {
+fn receive_response(session: &Dispatcher<Session>, response: &Response) -> Result<(), String> {
     let &Response { cause, newest, sequence, replayed_at, .. } = response;
     let (progress, body) = protocol::host::split(&response.bytes)?;
     let events: Vec<Event> = protocol::decode(body)?;
@@ -132,7 +130,7 @@ fn receive_response(session: &Dispatcher, response: &Response) -> Result<(), Str
     Ok(())
 }
 
-fn notify(session: &Dispatcher, kind: NoticeKind, detail: String) {
+fn notify(session: &Dispatcher<Session>, kind: NoticeKind, detail: String) {
     terminals::hold(false);
     session.dispatch(SessionAction::Notify(Topic::Worker(kind), detail));
 }

@@ -1,3 +1,3 @@
-//! The page's state: the stores of `page_state`.
+//! The page's state, from `page_state`.
 
 pub use page_state::*;

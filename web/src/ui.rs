@@ -8,6 +8,7 @@ use crate::state::highlight::Highlight;
 use crate::state::session::{Guidance, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
+use crate::store::Dispatcher;
 use i18n::{T, msg};
 
 /// The translations and the dispatchers. It changes only with the language, the selected API server and the lesson.
@@ -16,9 +17,9 @@ pub struct Ui {
     pub t: T,
     pub server: SelectedServer,
     pub guidance: Guidance,
-    pub view: UseReducerDispatcher<View>,
-    pub highlight: UseReducerDispatcher<Highlight>,
-    pub session: UseReducerDispatcher<Session>,
+    pub view: Dispatcher<View>,
+    pub highlight: Dispatcher<Highlight>,
+    pub session: Dispatcher<Session>,
 }
 
 impl Ui {

@@ -12,7 +12,6 @@ use protocol::teach::exercise_id;
 use protocol::worker::NoticeKind;
 use protocol::{View as ViewCommand, ViewKind, view::Breakpoint};
 use serde_bytes::ByteBuf;
-use yew::UseReducerDispatcher;
 
 use super::assignment::{self, start};
 use crate::host::{self, messages::Request};
@@ -27,6 +26,7 @@ use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, View, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::state::views::sizing::SizingAction;
+use crate::store::Dispatcher;
 use crate::terminals;
 use crate::ui::Ui;
 use i18n::Lang;
@@ -104,7 +104,7 @@ fn encode(boots: impl Iterator<Item = Boot>) -> Vec<ByteBuf> {
 }
 
 /// Has the exercises of a link or file validated, and then assigned.
-pub fn open(session: &UseReducerDispatcher<Session>, text: &str) {
+pub fn open(session: &Dispatcher<Session>, text: &str) {
     let text = text.trim_start_matches('\u{feff}').to_owned();
     session.dispatch(SessionAction::Course(CourseAction::Opened(Some(text))));
 }
@@ -129,7 +129,7 @@ pub fn linked() -> Option<(Linked, bool)> {
 /// Starts the lesson that a link refers to.
 pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
     let (session, shared) = (ui.session.clone(), *shared);
-    let missing = move |session: &UseReducerDispatcher<Session>, topic| {
+    let missing = move |session: &Dispatcher<Session>, topic| {
         if shared {
             session.dispatch(SessionAction::Notify(topic, String::new()));
         }
@@ -157,7 +157,7 @@ pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
 }
 
 /// Copies a link to the running lesson, given its encoded `Boot` message.
-pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
+pub fn share(session: Dispatcher<Session>, boot: &[u8]) {
     let Some(text) = protocol::decode::<Boot>(boot).ok().and_then(|boot| boot.lesson) else { return };
     if !host::has_links() {
         host::download(&format!("{}.yaml", exercise_id(&text).unwrap_or("exercise")), text.as_bytes());

@@ -11,6 +11,7 @@ use super::{files, lesson, snapshot};
 use crate::host::files::{Upload, UploadError};
 use crate::host::{self, messages::Request};
 use crate::state::components::files::Prompt;
+use crate::state::components::files::handler::Handler;
 use crate::state::components::files::rules::{OpenError, uploaded_text};
 use crate::state::components::files::upload::Target;
 use crate::state::components::snapshot::SnapshotAction;
@@ -64,7 +65,7 @@ fn receive(ui: &Ui, target: Target, upload: Upload) {
 
 fn warn(ui: &Ui, target: Target, upload: Upload) {
     let (name, receiver) = (upload.name.clone(), ui.clone());
-    let confirm = Callback::from(move |()| {
+    let confirm = Handler::new(move |()| {
         files::close_prompt(&receiver);
         accept(&receiver, &target, &upload);
     });
@@ -95,8 +96,8 @@ fn deliver(ui: &Ui, target: &Target, upload: &Upload) -> Result<(), OpenError> {
         Target::Cluster => host::post(Request::ImportCluster { bytes }),
         Target::Exercise => lesson::open(&ui.session, &text()?),
         Target::Progress => host::post(Request::ImportProgress { bytes }),
-        Target::TeachersCopy(add) => add.emit(text()?),
-        Target::Drafts(add) => exercises(&text()?).into_iter().for_each(|(_, text)| add.emit(text.into())),
+        Target::TeachersCopy(add) => add.call(text()?),
+        Target::Drafts(add) => exercises(&text()?).into_iter().for_each(|(_, text)| add.call(text.into())),
     }
     Ok(())
 }

@@ -4,7 +4,8 @@ use i18n::{msg, say};
 use protocol::explanation::{Comparison, Diff, DiffLine, LineKind};
 use yew::prelude::*;
 
-use crate::state::highlight::{HighlightAction, use_highlight};
+use crate::highlight::use_highlight;
+use crate::state::highlight::HighlightAction;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]

@@ -10,9 +10,10 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::actions::edit;
+use crate::highlight::use_highlight;
 use crate::host::{self, Editor, Hooks};
 use crate::state::Ptr;
-use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
+use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::state::view::{Doc, DocumentAction, ViewAction};
 use crate::ui::Ui;
 

@@ -5,8 +5,9 @@ use protocol::query::{Field, Role, Value};
 use yew::prelude::*;
 
 use super::tree::{origin_key, range};
+use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::highlight::{HighlightAction, use_highlight};
+use crate::state::highlight::HighlightAction;
 use crate::ui::{Ui, icon};
 
 #[derive(Properties, PartialEq)]

@@ -3,8 +3,8 @@
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::highlight::use_highlight;
 use crate::host;
-use crate::state::highlight::use_highlight;
 
 /// How long the pointer must stay on a field before other panes scroll, in ms.
 const HOVER_DELAY: u32 = 150;

@@ -12,12 +12,13 @@ use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::snapshot::{OpenFile, SnapshotAction, Status};
 use crate::state::view::{View, ViewAction};
+use crate::store::Handle;
 use crate::ui::{Ui, icon, typed};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub view: UseReducerHandle<View>,
+    pub view: Handle<View>,
     /// The value of the selected key.
     pub value: Option<Ptr<Value>>,
 }

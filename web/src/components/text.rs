@@ -8,8 +8,9 @@ use yew::prelude::*;
 
 use super::hex::LayerRef;
 use super::scroll_to_field::use_scroll_to_field;
+use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
+use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 
 /// Longer texts are truncated, with a note.

@@ -8,8 +8,9 @@ use protocol::query::{Field, Form, Origin, Role, Value};
 use yew::prelude::*;
 
 use super::scroll_to_field::use_scroll_to_field;
+use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
+use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 
 /// Returns the CSS class of an origin's tint and texture.

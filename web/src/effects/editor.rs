@@ -10,11 +10,12 @@ use crate::state::components::files::{Prompt, rules};
 use crate::state::components::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::{DocumentAction, View, ViewAction};
+use crate::store::Handle;
 use crate::ui::Ui;
 
 /// With `own`, the user's own cluster is running and unsaved text is stored for the next visit.
 #[hook]
-pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>, own: bool) {
+pub fn use_documents(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, own: bool) {
     // Open the document of a command such as `kubectl edit`.
     {
         let (ui, session) = (ui.clone(), session.clone());

@@ -11,11 +11,12 @@ use crate::state::stepper::StepperAction;
 use crate::state::view::{Panel, View, ViewAction};
 use crate::state::views::overview::OverviewAction;
 use crate::state::views::overview::example::{Next, Observed};
+use crate::store::Handle;
 use crate::ui::Ui;
 
 /// Performs each step of the example as soon as the cluster is ready for it.
 #[hook]
-pub fn use_example(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
+pub fn use_example(ui: &Ui, session: &Handle<Session>, view: &View) {
     let running = view.overview.example.as_ref();
     let encryption = use_query(running.map(|_| EncryptionQuery { draft: None })).found();
     let messages = use_query(running.map(|_| MessagesQuery { count: 0, heartbeats: false })).found();

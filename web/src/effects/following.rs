@@ -14,6 +14,7 @@ use crate::state::frame::transport;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{View, ViewAction};
+use crate::store::Handle;
 use crate::terminals;
 use crate::ui::Ui;
 
@@ -25,7 +26,7 @@ const PLAY_STAGE: u32 = 1500;
 
 /// Follows typed commands and breakpoints, and steps while Play is on.
 #[hook]
-pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+pub fn use_following(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
     use_typed_commands(ui, session, view);
     use_breakpoints(ui, session);
     use_request_server(ui, session, view);
@@ -35,7 +36,7 @@ pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
 
 /// Performs the [`Decision`] about the request of each typed command.
 #[hook]
-fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+fn use_typed_commands(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
     let requests = use_query(following::is_about_write(session, view).then(query::user_requests));
     let candidate = Candidate::of(session, view, &requests.found().unwrap_or_default());
     let handled = use_mut_ref(|| None);
@@ -59,7 +60,7 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
 
 /// Shows the stage at which a breakpoint has paused the cluster, whichever step was selected before.
 #[hook]
-fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
+fn use_breakpoints(ui: &Ui, session: &Handle<Session>) {
     let (ui, trace) = (ui.clone(), following::breakpoint(session));
     use_effect_with(session.at_breakpoint().then_some(session.progress.event), move |_| {
         if let Some(trace) = trace {
@@ -74,7 +75,7 @@ fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
 
 /// Keeps the API server of the request on screen selected.
 #[hook]
-fn use_request_server(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+fn use_request_server(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
     let dispatcher = ui.view.clone();
     use_effect_with(api_server::correction(session, view), move |index| {
         if let Some(index) = *index {
@@ -85,7 +86,7 @@ fn use_request_server(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
 
 /// Pauses at the start of each typed command while "Step commands" is on.
 #[hook]
-fn use_step_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+fn use_step_commands(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
     let options = view.stepper.step_commands.then_some((view.stepper.stride, !session.paused()));
     use_effect_with((ui.clone(), options), |(ui, options)| {
         let (ui, options) = (ui.clone(), *options);
@@ -107,7 +108,7 @@ fn use_step_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
 
 /// Presses Next at reading speed, and stops at the end of the request or at its failure.
 #[hook]
-fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+fn use_play(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
     let (steps, at) = (&session.path.steps, view.stepper.cursor(&session.path).step);
     let at_end = steps.finished && at == steps.passed.len().checked_sub(1);
     // In the Raft view, Play steps by message and has no end.

@@ -7,11 +7,12 @@ use crate::host::{self, learn::use_catalog, messages::Request};
 use crate::state::learn::{Launch, LearnPage};
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
+use crate::store::Handle;
 use crate::ui::Ui;
 
 /// Performs [`View::launch`]. A link to an answer without a scenario opens Learn, which needs no engine.
 #[hook]
-pub fn use_launch(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
+pub fn use_launch(ui: &Ui, session: &Handle<Session>, view: &View) {
     let catalog = use_catalog(ui.t.0, matches!(view.launch, Some(Launch::Scenario { .. })));
     let is_ready = session.is_usable() && !session.cluster.processes.is_empty();
     let (ui, session) = (ui.clone(), session.clone());

@@ -19,6 +19,7 @@ use crate::state::inspected::Inspected;
 use crate::state::session::SessionAction;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
+use crate::store::Handle;
 use crate::ui::{Ui, icon};
 use crate::views::raft::messages;
 use crate::{actions, dom, terminals, views};
@@ -26,8 +27,8 @@ use crate::{actions, dom, terminals, views};
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub session: UseReducerHandle<Session>,
-    pub view: UseReducerHandle<View>,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
     pub inspected: Inspected,
     pub layout: Layout,
     /// The view's detail panel is in the main area.

@@ -13,14 +13,15 @@ use crate::state::components::files::upload::Target;
 use crate::state::inspected::Inspected;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
+use crate::store::Handle;
 use crate::ui::Ui;
 use crate::views;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub session: UseReducerHandle<Session>,
-    pub view: UseReducerHandle<View>,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
     pub inspected: Inspected,
     /// Shows the view's detail panel here instead of in the dock.
     pub detail: bool,

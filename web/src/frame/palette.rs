@@ -8,25 +8,26 @@ use yew::prelude::*;
 
 use crate::actions::{cluster, command, encrypt, open, page, primary, step, upload};
 use crate::dom::{self, reveal};
+use crate::highlight::use_highlight;
 use crate::host::{self, learn::use_search};
 use crate::keys::{Keys, VIEW_KEYS};
 use crate::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::components::files::upload::Target;
 use crate::state::frame::FrameAction;
-use crate::state::highlight::use_highlight;
 use crate::state::learn::catalog::{Hit, HitKind};
 use crate::state::learn::{Launch, LearnPage};
 use crate::state::session::{Owner, Session};
 use crate::state::view::{Panel, Subject, View, ViewAction};
 use crate::state::views::bytes::BytesAction;
+use crate::store::Handle;
 use crate::ui::{Ui, typed};
 use i18n::{Lang, Msg, T, msg, num, say, terms};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub session: UseReducerHandle<Session>,
-    pub view: UseReducerHandle<View>,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
     pub prefs: UseReducerHandle<Prefs>,
     pub keys: Keys,
 }

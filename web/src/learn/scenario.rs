@@ -14,13 +14,14 @@ use crate::state::components::lesson::step;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::session::AnswerScenario;
 use crate::state::view::{View, ViewAction};
+use crate::store::Handle;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub scenario: AnswerScenario,
-    pub view: UseReducerHandle<View>,
+    pub view: Handle<View>,
 }
 
 #[component(ScenarioBar)]

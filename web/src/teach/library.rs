@@ -6,11 +6,13 @@ use yew::prelude::*;
 
 use crate::actions::upload;
 use crate::host::{jobs, stored};
+use crate::state::components::files::handler::Handler;
 use crate::state::components::files::upload::Target;
 use crate::state::components::notice::Topic;
 use crate::state::session::SessionAction;
 use crate::state::teach::results::{Action, Results};
 use crate::state::teach::{library, problems};
+use crate::store::Handle;
 use crate::ui::{Ui, icon};
 
 const KEY: &str = "teach.copies";
@@ -36,9 +38,9 @@ async fn add(file: String) -> Result<(), (Topic, String)> {
 }
 
 /// Renders the copies, and the button that adds one. They are folded unless `open` is set.
-pub fn list(ui: &Ui, results: &UseReducerHandle<Results>, open: bool) -> Html {
+pub fn list(ui: &Ui, results: &Handle<Results>, open: bool) -> Html {
     let (t, session, dispatcher) = (ui.t, ui.session.clone(), results.dispatcher());
-    let target = Target::TeachersCopy(Callback::from(move |file| {
+    let target = Target::TeachersCopy(Handler::new(move |file| {
         let (session, dispatcher) = (session.clone(), dispatcher.clone());
         wasm_bindgen_futures::spawn_local(async move {
             session.dispatch(match add(file).await {

@@ -19,6 +19,7 @@ use crate::state::session::{Owner, Session};
 use crate::state::teach::TeachTab;
 use crate::state::teach::results::{Action, Results};
 use crate::state::view::{View, ViewAction};
+use crate::store::Store;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -33,7 +34,7 @@ pub struct Props {
 
 #[component(Teach)]
 pub fn teach(props: &Props) -> Html {
-    let results = use_reducer(Results::default);
+    let results = use_reducer(Store::<Results>::default);
     let (is_loaded, dispatcher) = (use_mut_ref(|| false), results.dispatcher());
     use_effect_with(props.tab, move |tab| {
         if *tab == Some(TeachTab::Results) && !is_loaded.replace(true) {

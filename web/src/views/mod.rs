@@ -35,13 +35,14 @@ use crate::state::Ptr;
 use crate::state::inspected::Inspected;
 use crate::state::session::{Owner, Session};
 use crate::state::view::{ValueFormat, View};
+use crate::store::Handle;
 use crate::ui::Ui;
 
 /// Renders the current view for a main area of the given size.
 pub fn main(
     ui: &Ui,
-    session: &UseReducerHandle<Session>,
-    view: &UseReducerHandle<View>,
+    session: &Handle<Session>,
+    view: &Handle<View>,
     inspected: &Inspected,
     size: Size,
 ) -> Html {

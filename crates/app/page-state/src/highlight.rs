@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use protocol::lesson::Selection;
 use protocol::query::{Field, Origin, Value};
-use yew::prelude::*;
 
 use crate::{Ptr, inspected};
 
@@ -128,10 +127,9 @@ pub enum HighlightAction {
     NewCluster,
 }
 
-impl Reducible for Highlight {
-    type Action = HighlightAction;
-
-    fn reduce(self: Rc<Self>, action: HighlightAction) -> Rc<Self> {
+impl Highlight {
+    /// Returns the state after an action, which is the same `Rc` if nothing has changed.
+    pub fn reduce(self: Rc<Self>, action: HighlightAction) -> Rc<Self> {
         let pin = |pinned, picked: Option<Rc<str>>| {
             let picked = picked.map(Ptr::new).or(self.picked.clone());
             Highlight { hover: None, pinned, bytes: None, picked, kind: self.kind.clone() }
@@ -167,15 +165,6 @@ impl Reducible for Highlight {
             HighlightAction::NewCluster => Highlight::default(),
         };
         if next == *self { self } else { next.into() }
-    }
-}
-
-/// Returns the highlight and the slots, and renders the component again when either changes.
-#[hook]
-pub fn use_highlight() -> FieldHighlight {
-    FieldHighlight {
-        state: use_context::<Highlight>().unwrap_or_default(),
-        slots: use_context::<Ptr<Slots>>().unwrap_or_default(),
     }
 }
 

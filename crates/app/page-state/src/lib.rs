@@ -1,4 +1,4 @@
-//! The page's state, as Yew reducers. Nothing here calls the browser or the engine.
+//! The page's state, and the reducers that change it. Nothing here uses Yew, the browser or the engine.
 //!
 //! [`session`] is what the worker has reported, [`view`] what is open and selected, and [`highlight`] the highlighted
 //! field. [`query`] gets each view its data.

@@ -16,7 +16,6 @@ use protocol::socket::RelayInfo;
 use protocol::view::Focus;
 use protocol::worker::{Cause, NoticeKind, Ownership};
 use protocol::{Diagnostic, Event, Mode, RunProgress, TermId, TraceId};
-use yew::Reducible;
 
 use crate::Ptr;
 use crate::components::lesson::course::{Course, CourseAction};
@@ -459,12 +458,9 @@ impl Session {
             | Event::Suggestions { .. } => {}
         }
     }
-}
 
-impl Reducible for Session {
-    type Action = SessionAction;
-
-    fn reduce(self: Rc<Self>, action: SessionAction) -> Rc<Self> {
+    /// Returns the state after an action.
+    pub fn reduce(self: Rc<Self>, action: SessionAction) -> Rc<Self> {
         let mut s = (*self).clone();
         match action {
             SessionAction::Response(response) => s.respond(response),

@@ -6,7 +6,6 @@ use std::rc::Rc;
 use protocol::ViewKind;
 use protocol::lesson::{self, BytesTab, SelectionKind, ViewSelection};
 use protocol::view::Breakpoint;
-use yew::{AttrValue, Reducible};
 
 use crate::Ptr;
 use crate::components::documents::Documents;
@@ -93,7 +92,7 @@ pub struct View {
     /// The page of Learn that is shown in place of the view.
     pub learn: Option<LearnPage>,
     /// The text of Learn's search. It can be a pasted log, so it is neither stored nor put in the URL.
-    pub search: AttrValue,
+    pub search: Rc<str>,
     /// What starts as soon as the engine runs.
     pub launch: Option<Launch>,
     /// The last replay that was started; see [`View::replay`].
@@ -165,7 +164,7 @@ pub enum ViewAction {
     /// Opens a page of Learn, or leaves it.
     Learn(Option<LearnPage>),
     /// Opens Learn with the results for this text.
-    Search(AttrValue),
+    Search(Rc<str>),
     /// Sets [`View::launch`].
     Launch(Option<Launch>),
     /// Leaves the teacher's tools for a replay.
@@ -226,7 +225,7 @@ impl View {
             picked: None,
             teach: None,
             learn: None,
-            search: AttrValue::default(),
+            search: Rc::default(),
             launch: None,
             replaying: None,
         }
@@ -318,12 +317,9 @@ impl View {
             self.frame.apply(FrameAction::Select(Tab::Terminal(terminal)));
         }
     }
-}
 
-impl Reducible for View {
-    type Action = ViewAction;
-
-    fn reduce(self: Rc<Self>, action: ViewAction) -> Rc<Self> {
+    /// Returns the state after an action.
+    pub fn reduce(self: Rc<Self>, action: ViewAction) -> Rc<Self> {
         let mut v = (*self).clone();
         v.picked = v.pick(&action).map(Ptr::new).or(v.picked);
         v.learn.take_if(|_| action.leaves_learn());

@@ -12,13 +12,14 @@ use crate::state::components::files::rules::{
 };
 use crate::state::components::files::{Download, Prompt};
 use crate::state::view::View;
+use crate::store::Handle;
 use crate::ui::Ui;
 use i18n::{Msg, T, msg, say, size, vars};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub view: UseReducerHandle<View>,
+    pub view: Handle<View>,
 }
 
 #[component(FileDialog)]
@@ -129,6 +130,7 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             (named(msg::FILES_OPEN_TITLE, &name), form)
         }
         Prompt::ContainsKeys { name, confirm } => {
+            let confirm = confirm.clone();
             // A modal dialog focuses its first button, which makes Cancel the default.
             let body = html! {
                 <>
@@ -138,7 +140,7 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                     </div>
                     <div class="dialog-buttons">
                         <button class="btn strong" onclick={oncancel}>{ t.s(msg::FILES_CANCEL) }</button>
-                        <button class="btn" onclick={confirm.reform(|_| ())}>
+                        <button class="btn" onclick={move |_| confirm.call(())}>
                             { t.s(msg::FILES_KEYS_CONFIRM) }
                         </button>
                     </div>

@@ -9,6 +9,7 @@ use crate::state::components::files::Prompt;
 use crate::state::components::files::rules::{HOME, abbreviate, file_name, join, parent};
 use crate::state::components::files::upload::Target;
 use crate::state::view::View;
+use crate::store::Handle;
 use crate::ui::{Ui, icon};
 use i18n::{Msg, msg, num, say, vars};
 
@@ -18,7 +19,7 @@ const CONTROL_PLANE: &str = "/etc/kubernetes";
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub view: UseReducerHandle<View>,
+    pub view: Handle<View>,
 }
 
 impl Props {

@@ -5,9 +5,10 @@ use protocol::lesson::{LessonAction, Selection, SelectionKind};
 use yew::prelude::*;
 
 use crate::actions::lesson;
-use crate::state::highlight::use_highlight;
+use crate::highlight::use_highlight;
 use crate::state::session::Session;
 use crate::state::view::View;
+use crate::store::Handle;
 use crate::ui::typed;
 
 #[derive(Properties, PartialEq)]
@@ -17,8 +18,8 @@ pub struct ConfirmProps {
     pub step: u16,
     /// What the action asks for.
     pub kind: SelectionKind,
-    pub session: UseReducerHandle<Session>,
-    pub view: UseReducerHandle<View>,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
 }
 
 /// Names what is selected, and sends it as the answer when the learner presses the button.

@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::actions::{cluster, lesson};
+use crate::highlight::use_highlight;
 use crate::host::{self, recorder};
 use crate::state::components::lesson::step::{Replay, has_progress, is_measuring};
 use crate::state::components::lesson::views::Pick;
-use crate::state::highlight::use_highlight;
 use crate::state::stepper::Screen;
 use crate::state::view::ViewAction;
 use crate::{dom, evidence};

@@ -19,6 +19,7 @@ use crate::state::components::lesson::step;
 use crate::state::learn::LearnPage;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
+use crate::store::Handle;
 use crate::ui::{Ui, icon};
 use i18n::{T, msg, say, terms};
 
@@ -30,8 +31,8 @@ pub struct Props {
     pub index: usize,
     /// `None` while the teacher replays or previews.
     pub course: Option<Course>,
-    pub session: UseReducerHandle<Session>,
-    pub view: UseReducerHandle<View>,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
 }
 
 impl Props {

@@ -14,6 +14,7 @@ use self::strip::TraceStrip;
 use super::size::use_size;
 use crate::query::use_query;
 use crate::state::session::Session;
+use crate::store::Handle;
 use crate::ui::Ui;
 
 /// The virtual time that is shown when no request is followed, in ns.
@@ -22,7 +23,7 @@ const STRIP: u64 = 12_000_000_000;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub session: UseReducerHandle<Session>,
+    pub session: Handle<Session>,
     pub table: bool,
     /// Spaces the spans evenly instead of by time.
     pub even: bool,

@@ -19,13 +19,14 @@ use crate::state::frame::transport::primary::Primary;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::View;
+use crate::store::Handle;
 use crate::ui::{Seg, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub session: UseReducerHandle<Session>,
-    pub view: UseReducerHandle<View>,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
 }
 
 impl Props {

@@ -33,6 +33,7 @@ use self::toolbar::DraftBar;
 use crate::actions::{lesson, upload};
 use crate::host::exercise::{self, Tools};
 use crate::state::Ptr;
+use crate::state::components::files::handler::Handler;
 use crate::state::components::files::upload::Target as UploadTarget;
 use crate::state::teach::TeachTab;
 use crate::ui::Ui;
@@ -130,8 +131,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
         Callback::from(move |()| handing_out.set(open))
     };
     let dispatcher = drafts.dispatcher();
-    let file_target =
-        UploadTarget::Drafts(Callback::from(move |text| dispatcher.dispatch(Action::Add(text))));
+    let file_target = UploadTarget::Drafts(Handler::new(move |text| dispatcher.dispatch(Action::Add(text))));
     let form = exercise.as_ref().clone().map(|exercise| Form {
         t,
         exercise,

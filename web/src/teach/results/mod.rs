@@ -15,12 +15,13 @@ use crate::components::lesson::text::plain;
 use crate::host::{self, files, jobs};
 use crate::state::teach::class::{Class, classes};
 use crate::state::teach::results::{Action, Entry, Results, rows};
+use crate::store::Handle;
 use crate::ui::{Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub results: UseReducerHandle<Results>,
+    pub results: Handle<Results>,
     /// The number of the running cluster.
     pub cluster: u32,
     pub narrow: bool,
@@ -30,7 +31,7 @@ pub struct Props {
 
 /// Queues a job for each file that needs one.
 #[hook]
-fn use_grading(ui: &Ui, results: &UseReducerHandle<Results>) {
+fn use_grading(ui: &Ui, results: &Handle<Results>) {
     let (lang, results) = (lesson::language(ui.t.0), results.clone());
     let (files, dispatcher) = (results.unqueued(), results.dispatcher());
     // This or another tab may have handed out an exercise since the last files were added.

@@ -11,8 +11,9 @@ use crate::components::cells::{
     Cells, StyledByte, byte_under_pointer, field_at, first_byte, letters, styled_bytes,
 };
 use crate::components::scroll_to_field::use_scroll_to_field;
+use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::highlight::{HighlightAction, use_highlight};
+use crate::state::highlight::HighlightAction;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 

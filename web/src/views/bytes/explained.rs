@@ -11,8 +11,9 @@ use yew::prelude::*;
 use super::node_panel::{node_panel, segment_hex};
 use crate::components::size::use_size;
 use crate::dom;
+use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::highlight::{HighlightAction, use_highlight};
+use crate::state::highlight::HighlightAction;
 use crate::state::views::bytes::rows::{Folding, Row, featured, node_at, node_of, subtree};
 use crate::ui::{Ui, hex_text};
 

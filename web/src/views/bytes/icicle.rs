@@ -5,8 +5,9 @@ use yew::prelude::*;
 
 use crate::components::size::Size;
 use crate::components::tree::{label, origin_class};
+use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
+use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 use i18n::num;
 

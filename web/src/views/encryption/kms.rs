@@ -53,7 +53,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     html! {
         <div class="kms">
             <section class="sec">
-                <h3 lang="en">{ &ui.server.name }</h3>
+                <h3 lang="en">{ &*ui.server.name }</h3>
                 { for kms.providers.iter().map(|provider| self::provider(t, kms, provider)) }
                 if let Some(config) = kms.enable.clone() {
                     <p>{ t.s(msg::KMS_INTRO) }</p>

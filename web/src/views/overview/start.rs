@@ -19,6 +19,7 @@ use crate::state::session::Session;
 use crate::state::view::{Subject, View, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::overview::example::Example;
+use crate::store::Handle;
 use crate::ui::{Ui, icon};
 
 /// The command that the heading names.
@@ -31,8 +32,8 @@ const CREATE: &str = "kubectl create configmap hello";
 /// The state that the start screen acts on. It is a context, so that Overview is not rendered whenever it changes.
 #[derive(Clone, PartialEq)]
 pub struct StartContext {
-    pub session: UseReducerHandle<Session>,
-    pub view: UseReducerHandle<View>,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
 }
 
 #[derive(Properties, PartialEq)]

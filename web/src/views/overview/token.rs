@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::geometry::Layout;
 use crate::components::motion::travel;
+use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::highlight::use_highlight;
 use crate::state::views::overview::diagram::Diagram;
 use crate::state::views::overview::motion::Hop;
 use crate::state::views::overview::token::{Token, TokenKind, Tokens, last_hop};

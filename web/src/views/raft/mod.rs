@@ -43,6 +43,7 @@ use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::raft::RaftAction;
 use crate::state::views::raft::scenario::{Progress, Step};
+use crate::store::Handle;
 use crate::ui::{Seg, Ui};
 
 /// Below this width, in px, the logs are placed under the topology.
@@ -121,8 +122,8 @@ fn term_color(term: u64) -> String {
 #[derive(Properties, PartialEq)]
 pub struct RaftProps {
     pub ui: Ui,
-    pub session: UseReducerHandle<Session>,
-    pub view: UseReducerHandle<View>,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
     pub size: Size,
 }
 

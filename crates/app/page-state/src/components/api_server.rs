@@ -1,8 +1,9 @@
 //! The API server that the views show, and that buttons act on.
 
+use std::rc::Rc;
+
 use protocol::ViewKind;
 use protocol::query::Cluster;
-use yew::AttrValue;
 
 use crate::session::Session;
 use crate::view::{Subject, View};
@@ -16,9 +17,9 @@ pub struct SelectedServer {
     /// Its position in the cluster's list.
     pub index: usize,
     /// The name of its process.
-    pub name: AttrValue,
+    pub name: Rc<str>,
     /// Its URL, unless it is the first, which the kubeconfig names.
-    url: Option<AttrValue>,
+    url: Option<Rc<str>>,
     /// Whether the cluster has other API servers.
     pub several: bool,
     /// Whether any two servers have different EncryptionConfigurations.
@@ -32,8 +33,8 @@ impl SelectedServer {
         let server = cluster.apiservers.get(index);
         SelectedServer {
             index,
-            name: server.map_or(FIRST.into(), |server| server.process.name.clone().into()),
-            url: server.filter(|_| index > 0).map(|server| server.url.clone().into()),
+            name: server.map_or(FIRST.into(), |server| server.process.name.as_str().into()),
+            url: server.filter(|_| index > 0).map(|server| server.url.as_str().into()),
             several: cluster.apiservers.len() > 1,
             encryption_differs: cluster.apiservers.iter().any(|server| server.encryption_differs),
         }

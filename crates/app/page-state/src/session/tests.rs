@@ -131,7 +131,7 @@ fn a_challenge_does_not_name_the_fault_that_it_opens_with() {
     lesson.about.is_challenge = true;
     let lesson = || SessionAction::Lesson(Some(Ptr::new(lesson.clone())));
     for opening in [[lesson(), cluster(&["a"])], [cluster(&["a"]), lesson()]] {
-        let session = opening.into_iter().fold(running(), Reducible::reduce);
+        let session = opening.into_iter().fold(running(), Session::reduce);
         assert!(session.notices.outages_dismissed);
         assert!(!session.reduce(cluster(&["a", "b"])).notices.outages_dismissed);
     }

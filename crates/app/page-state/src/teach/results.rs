@@ -7,7 +7,6 @@ use protocol::teach::table::{Row, mark_duplicates};
 use protocol::teach::{FileError, Grade, JobResult, MarkingSchemes, Replay, Work};
 use serde::Deserialize;
 use serde_bytes::ByteBuf;
-use yew::Reducible;
 
 use super::{JobError, TIMEOUT};
 
@@ -180,10 +179,9 @@ pub fn rows(entries: &[Entry]) -> Vec<Row> {
     entries.iter().map(|entry| (entry.file.clone(), entry.grade.clone())).collect()
 }
 
-impl Reducible for Results {
-    type Action = Action;
-
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+impl Results {
+    /// Returns the state after an action.
+    pub fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut r = Rc::unwrap_or_clone(self);
         match action {
             Action::Add(Batch { files, stored }) => {

@@ -24,7 +24,7 @@ const RESTRICTED: [(&str, &[&str]); 6] = [
 /// each other.
 const PAGE: [&str; 5] = ["web", "app/page-state", "app/i18n", "app/protocol", "base/trace"];
 
-/// Third-party crates that need a browser. Only `web` may use them, except that its state implements Yew's `Reducible`.
+/// Third-party crates that need a browser. Only `web` may use them.
 const BROWSER: [&str; 7] =
     ["yew", "web-sys", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "gloo", "serde-wasm-bindgen"];
 
@@ -70,9 +70,7 @@ fn group(name: &str) -> Option<usize> {
 
 fn is_allowed(name: &str, dependency: &str) -> bool {
     if group(dependency).is_none() {
-        return name == "web"
-            || (name, dependency) == ("app/page-state", "yew")
-            || !BROWSER.contains(&dependency);
+        return name == "web" || !BROWSER.contains(&dependency);
     }
     if PAGE.contains(&name) && !PAGE.contains(&dependency) {
         return false;
@@ -95,6 +93,7 @@ fn dependencies_point_down_and_clients_do_not_link_servers() {
         ("app/protocol", "base/sim", false),
         ("app/engine", "js-sys", false),
         ("app/page-state", "web-sys", false),
+        ("app/page-state", "yew", false),
         ("web", "app/protocol", true),
         ("web", "app/session", false),
     ] {

@@ -1,5 +1,6 @@
 //! State of the file list and of the dialog that creates, imports, renames and deletes files.
 
+pub mod handler;
 mod key_material;
 pub mod rules;
 pub mod upload;
@@ -7,8 +8,8 @@ pub mod upload;
 use std::rc::Rc;
 
 use protocol::query::FileEntry;
-use yew::Callback;
 
+use crate::components::files::handler::Handler;
 use crate::components::files::rules::{HOME, OpenError, Taken, abbreviate, file_name, parent};
 use crate::view::{Panel, View};
 
@@ -29,7 +30,7 @@ pub enum Prompt {
         /// The file's name.
         name: String,
         /// Accepts the file.
-        confirm: Callback<()>,
+        confirm: Handler<()>,
     },
     /// Asks for a file's new name.
     Rename {

@@ -2,8 +2,8 @@
 
 use i18n::{Msg, msg};
 use protocol::ViewKind;
-use yew::Callback;
 
+use crate::components::files::handler::Handler;
 use crate::components::files::key_material::contains_keys;
 use crate::components::files::rules::MAX_MIB;
 use crate::components::snapshot::Status;
@@ -28,10 +28,10 @@ pub enum Target {
     Exercise,
     /// A learner's exported progress.
     Progress,
-    /// The exercise editor. The callback adds a draft.
-    Drafts(Callback<String>),
-    /// The exercises that results are graded against. The callback gets the whole file.
-    TeachersCopy(Callback<String>),
+    /// The exercise editor. The handler adds a draft.
+    Drafts(Handler<String>),
+    /// The exercises that results are graded against. The handler gets the whole file.
+    TeachersCopy(Handler<String>),
 }
 
 impl Target {
@@ -121,7 +121,7 @@ mod tests {
     #[test]
     fn only_targets_that_save_a_file_warn_about_its_keys() {
         let key = b"-----BEGIN PRIVATE KEY-----";
-        for target in [Target::Editor, Target::Exercise, Target::Drafts(Callback::noop())] {
+        for target in [Target::Editor, Target::Exercise, Target::Drafts(Handler::new(drop))] {
             assert!(target.needs_warning(key) && !target.needs_warning(b"kind: Pod"), "{target:?}");
         }
         assert!(!Target::SnapshotConfig.needs_warning(key) && !Target::DecoderConfig.needs_warning(key));

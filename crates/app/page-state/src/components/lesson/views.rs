@@ -152,10 +152,9 @@ impl View {
 mod tests {
     use super::*;
     use std::rc::Rc;
-    use yew::Reducible;
 
     fn picked(actions: Vec<ViewAction>) -> Option<Pick> {
-        let view = actions.into_iter().fold(Rc::new(View::new("", "")), Reducible::reduce);
+        let view = actions.into_iter().fold(Rc::new(View::new("", "")), View::reduce);
         view.picked.as_deref().cloned()
     }
 
@@ -173,8 +172,7 @@ mod tests {
     #[test]
     fn a_key_stays_selected_while_its_history_is_read() {
         let clicks = [KeysAction::Select(Some(b"/a"[..].into())), KeysAction::Revision(Some(3))];
-        let view =
-            clicks.into_iter().map(ViewAction::Keys).fold(Rc::new(View::new("", "")), Reducible::reduce);
+        let view = clicks.into_iter().map(ViewAction::Keys).fold(Rc::new(View::new("", "")), View::reduce);
         let selected = |kind| view.selected(kind, &Path::default(), None);
         assert_eq!(
             [SelectionKind::Key, SelectionKind::Member].map(selected),
