@@ -15,7 +15,7 @@ use crate::state::stepper::{Position, StepperAction};
 use crate::state::teach::TeachTab;
 use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction};
 use crate::state::views::sizing::Form;
-use crate::ui::key_text;
+use i18n::key_text;
 
 /// Returns the view that the URL names.
 pub fn named() -> Option<ViewKind> {

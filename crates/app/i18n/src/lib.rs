@@ -14,21 +14,26 @@
 
 pub mod answer;
 pub mod availability;
+pub mod breakpoints;
 pub mod cache;
 pub mod changes;
+pub mod cluster_events;
 pub mod explain;
+mod key;
 pub mod lesson;
 mod message;
 pub mod metrics;
 pub mod outcome;
 pub mod outline;
 pub mod raft;
+pub mod raft_messages;
 pub mod read;
 pub mod sizing;
 pub mod terms;
 pub mod versions;
 pub mod view_answer;
 
+pub use key::key_text;
 pub use message::{Argument, Msg, Variable, Variables, msg, variables, vars};
 
 /// A language of the page; the three are equals.
@@ -132,6 +137,13 @@ pub fn duration(ns: u64) -> String {
     }
 }
 
+/// Formats virtual nanoseconds as `00:13`, with hours if there are any, and returns the fraction separately.
+pub fn clock(ns: u64) -> (String, String) {
+    let s = ns / 1_000_000_000;
+    let hours = if s >= 3600 { format!("{}:", s / 3600) } else { String::new() };
+    (format!("{hours}{:02}:{:02}", s / 60 % 60, s % 60), format!(".{:06}", ns / 1_000 % 1_000_000))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -152,5 +164,11 @@ mod tests {
         assert_eq!(duration(66_000), "66\u{a0}µs");
         assert_eq!(duration(1_214_000), "1.2\u{a0}ms");
         assert_eq!(duration(3_500_000_000), "3.5\u{a0}s");
+    }
+
+    #[test]
+    fn the_clock_has_microseconds_and_optional_hours() {
+        assert_eq!(clock(13_080_414_000), ("00:13".into(), ".080414".into()));
+        assert_eq!(clock(3_661_000_000_000).0, "1:01:01");
     }
 }

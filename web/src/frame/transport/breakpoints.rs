@@ -1,5 +1,6 @@
 //! Breakpoints, which pause the cluster and follow the request when a matching one passes a stage.
 
+use i18n::breakpoints::requests;
 use i18n::msg;
 use protocol::view::Breakpoint;
 use trace::Stage;
@@ -15,13 +16,6 @@ const VERBS: [&str; 10] = ["", "GET", "POST", "PUT", "PATCH", "DELETE", "get", "
 pub struct Props {
     pub ui: Ui,
     pub list: Vec<Breakpoint>,
-}
-
-/// Describes the requests that a breakpoint matches, such as `PUT configmaps`.
-fn requests(b: &Breakpoint, any: &str) -> String {
-    let words: Vec<&str> =
-        [b.verb.as_str(), b.resource.as_str()].into_iter().filter(|w| !w.is_empty()).collect();
-    if words.is_empty() { any.to_string() } else { words.join(" ") }
 }
 
 /// Lists the breakpoints, with a form to add one.
@@ -108,22 +102,5 @@ pub fn breakpoints(props: &Props) -> Html {
             </div>
             <p class="lab">{ t.s(msg::BREAK_HINT) }</p>
         </section>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_breakpoint_says_which_requests() {
-        let b = |verb: &str, resource: &str| Breakpoint {
-            stage: Stage::Codec,
-            trace: None,
-            verb: verb.into(),
-            resource: resource.into(),
-        };
-        assert_eq!(requests(&b("PUT", "configmaps"), "any"), "PUT configmaps");
-        assert_eq!(requests(&b("", ""), "any"), "any");
     }
 }

@@ -3,7 +3,7 @@
 mod breakpoints;
 mod status;
 
-use i18n::msg;
+use i18n::{clock, msg};
 use protocol::query::Stride;
 use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -34,13 +34,6 @@ impl Props {
         let (ui, session, view) = (self.ui.clone(), self.session.clone(), self.view.clone());
         Callback::from(move |_| action(&ui, &session, &view))
     }
-}
-
-/// Formats virtual nanoseconds as `00:13`, with hours if there are any, and returns the fraction separately.
-fn clock(ns: u64) -> (String, String) {
-    let s = ns / 1_000_000_000;
-    let hours = if s >= 3600 { format!("{}:", s / 3600) } else { String::new() };
-    (format!("{hours}{:02}:{:02}", s / 60 % 60, s % 60), format!(".{:06}", ns / 1_000 % 1_000_000))
 }
 
 #[component(Transport)]
@@ -259,14 +252,5 @@ fn options(props: &Props) -> Html {
                 </div>
             }
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn the_clock_has_microseconds_and_optional_hours() {
-        assert_eq!(super::clock(13_080_414_000), ("00:13".into(), ".080414".into()));
-        assert_eq!(super::clock(3_661_000_000_000).0, "1:01:01");
     }
 }

@@ -5,9 +5,8 @@ use crate::state::session::cluster_changes;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::Screen;
 use crate::state::view::View;
-use crate::views::overview::cluster_events;
 use crate::views::raft;
-use i18n::{T, availability, explain, msg, num, say};
+use i18n::{T, availability, cluster_events, explain, msg, num, raft_messages, say};
 use protocol::ViewKind;
 use protocol::query::DataSource;
 
@@ -58,7 +57,7 @@ pub fn status(t: T, s: &Session, v: &View, in_incident: bool) -> Status {
         return plain(t.s(key).into());
     }
     let in_raft = v.view_kind == ViewKind::Raft;
-    let message = raft::message_text::status(t, &s.replication.messages, s.progress.now)
+    let message = raft_messages::status(t, &s.replication.messages, s.progress.now)
         .filter(|_| in_raft && !s.in_real_time())
         .map(|(label, text)| Status { label, ..plain(text) });
     // The Raft view does not show the steps of the followed request.

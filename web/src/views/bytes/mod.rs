@@ -34,8 +34,8 @@ use crate::state::Ptr;
 use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction};
 use crate::state::views::bytes::layers::{self, Level};
 use crate::state::views::bytes::{BytesAction, choice};
-use crate::ui::{Seg, Ui, key_text};
-use i18n::{msg, num, say, view_answer};
+use crate::ui::{Seg, Ui};
+use i18n::{key_text, msg, num, say, view_answer};
 
 /// Below this height in px, the layers and the hex do not fit together.
 const SHORT: i32 = 440;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use i18n::{msg, say};
+use i18n::{key_text, msg, say};
 use protocol::query::{Key, Keys, Path, Request, StageSpan};
 use trace::Stage;
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use super::Props;
 use crate::evidence::Item;
 use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
-use crate::ui::{key_text, typed};
+use crate::ui::typed;
 
 /// Names a span by its stage. A repeated stage is qualified by its process, watcher or attempt.
 fn stage(path: &Path, span: &StageSpan) -> String {

@@ -10,8 +10,8 @@ use crate::actions::{apply, encrypt};
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::bytes::rows::node_at;
-use crate::ui::{Ui, key_text, typed};
-use i18n::{Msg, T, msg, say};
+use crate::ui::{Ui, typed};
+use i18n::{Msg, T, key_text, msg, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

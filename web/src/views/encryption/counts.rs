@@ -6,8 +6,8 @@ use protocol::query::encryption::{Encryption, StoredState, StoredValues};
 use yew::prelude::*;
 
 use crate::state::view::{KeysAction, ViewAction};
-use crate::ui::{Ui, key_text};
-use i18n::{Msg, msg, num, say};
+use crate::ui::Ui;
+use i18n::{Msg, key_text, msg, num, say};
 
 /// Returns the locale key of a state's description.
 pub fn state_key(state: StoredState) -> Msg {

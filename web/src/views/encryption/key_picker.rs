@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use i18n::msg;
+use i18n::{key_text, msg};
 use protocol::lesson::Part;
 use protocol::query::Keys;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::EncryptionAction;
-use crate::ui::{Ui, icon, key_text, typed};
+use crate::ui::{Ui, icon, typed};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

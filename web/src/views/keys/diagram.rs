@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use i18n::{msg, num, say, versions as words};
+use i18n::{key_text, msg, num, say, versions as words};
 use protocol::lesson::Part;
 use protocol::query::versions::{Bar, KeyVersions, Versions};
 use yew::prelude::*;
@@ -12,7 +12,7 @@ use super::{cursor, select};
 use crate::components::size::Size;
 use crate::evidence::Item;
 use crate::state::view::KeysAction;
-use crate::ui::{Ui, key_text};
+use crate::ui::Ui;
 
 /// What stands out in the diagram.
 #[derive(Clone, Copy)]

@@ -6,7 +6,7 @@ mod history;
 mod tree;
 mod version;
 
-use i18n::{msg, say, view_answer};
+use i18n::{key_text, msg, say, view_answer};
 use protocol::query::{Cluster, DataSource, KeyQuery, Keys, Value, VersionsQuery};
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::keys::KeySelection;
 use crate::state::views::keys::list::KeyListAction;
-use crate::ui::{TableToggle, Ui, key_text, typed};
+use crate::ui::{TableToggle, Ui, typed};
 
 /// etcd's error for a read before the last compaction.
 const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted";

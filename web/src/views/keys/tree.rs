@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use i18n::{msg, num};
+use i18n::{key_text, msg, num};
 use protocol::query::{KeyRow, Keys};
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::evidence::Item;
 use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::keys::list::{KeyListAction, last_segment};
-use crate::ui::{Ui, key_text};
+use crate::ui::Ui;
 
 /// Height of a row, px.
 pub const ROW: i32 = 24;

@@ -1,6 +1,6 @@
 //! The selected version of a key: who wrote it, and its stored bytes beside its decoded difference.
 
-use i18n::{Msg, T, msg, view_answer};
+use i18n::{Msg, T, key_text, msg, view_answer};
 use protocol::ViewKind;
 use protocol::explanation::{Comparison, LineKind};
 use protocol::lesson::Part;
@@ -22,7 +22,7 @@ use crate::state::views::changes::ChangesAction;
 use crate::state::views::keys::compares_ciphertext;
 use crate::state::views::keys::excerpt::{Excerpt, LINE, decoded_text, excerpt};
 use crate::state::views::keys::list::last_segment;
-use crate::ui::{Ui, key_text};
+use crate::ui::Ui;
 
 /// The lines of a difference that are shown until the user asks for all.
 const DIFF_ROWS: usize = 40;

@@ -1,25 +1,10 @@
 //! The faults and elections during a request, and whether any acknowledged write was lost.
 
 use protocol::query::Path;
-use trace::{ClusterEvent, ClusterEventKind};
 use yew::prelude::*;
 
+use i18n::cluster_events::sentence;
 use i18n::{T, duration, msg, num, say};
-
-/// Describes a cluster event.
-pub fn sentence(t: T, h: &ClusterEvent) -> String {
-    let process = &h.process;
-    match &h.kind {
-        ClusterEventKind::Crashed => say!(t, msg::STORY_CRASHED, process),
-        ClusterEventKind::Restarted => say!(t, msg::STORY_RESTARTED, process),
-        ClusterEventKind::Paused => say!(t, msg::STORY_PAUSED, process),
-        ClusterEventKind::Resumed => say!(t, msg::STORY_RESUMED, process),
-        ClusterEventKind::LinkCut(to) => say!(t, msg::STORY_CUT, process, to),
-        ClusterEventKind::LinkHealed(to) => say!(t, msg::STORY_HEALED, process, to),
-        ClusterEventKind::BecameCandidate(term) => say!(t, msg::STORY_CAMPAIGNS, process, term),
-        ClusterEventKind::BecameLeader(term) => say!(t, msg::STORY_LEADS, process, term),
-    }
-}
 
 /// Lists the events, if there are any.
 pub fn cluster_events(t: T, path: &Path) -> Html {
@@ -54,22 +39,5 @@ pub fn cluster_events(t: T, path: &Path) -> Html {
                 </p>
             }
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use i18n::Lang;
-
-    #[test]
-    fn an_election_names_the_leader_and_the_term() {
-        let h = ClusterEvent {
-            time: 0,
-            process: "m2".into(),
-            kind: ClusterEventKind::BecameLeader(3),
-            log_line: String::new(),
-        };
-        assert_eq!(sentence(T(Lang::En), &h), "m2 is the leader of term 3");
     }
 }

@@ -1,7 +1,7 @@
 //! Overview: the outcome of the followed request, a diagram of its path, and a panel for the current phase.
 
 pub mod changes;
-pub mod cluster_events;
+mod cluster_events;
 mod diagram;
 mod envelope;
 mod following;

@@ -6,13 +6,13 @@ use protocol::{Fault, ViewKind};
 use yew::prelude::*;
 
 use super::faults;
-use super::message_text::{describe, sentence};
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::raft::RaftAction;
 use crate::ui::Ui;
+use i18n::raft_messages::{describe, sentence};
 use i18n::{T, duration, msg, num, say};
 
 /// The number of recent messages that are searched for those in flight.

@@ -7,7 +7,6 @@ mod layout;
 mod links;
 mod logs;
 mod member;
-pub mod message_text;
 pub mod messages;
 mod node;
 pub mod scenario;

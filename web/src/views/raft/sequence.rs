@@ -5,13 +5,13 @@ use protocol::query::Cluster;
 use protocol::query::net::{Delivery, Message, Messages};
 use yew::prelude::*;
 
-use super::message_text::{delivery_text, describe};
 use super::messages::held_actions;
 use crate::actions::step;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::raft::RaftAction;
 use crate::ui::Ui;
+use i18n::raft_messages::{delivery_text, describe};
 use i18n::{T, msg, num, say};
 
 /// The distance between lifelines, in px.

@@ -5,10 +5,10 @@ use protocol::query::net::{Delivery, Message};
 use yew::prelude::*;
 
 use super::layout::{Point, Space, along, text_width};
-use super::message_text::just_sent;
 use super::topology::at;
 use super::{Props, term_color};
 use crate::components::motion::travel;
+use i18n::raft_messages::just_sent;
 
 /// While time runs, a delivered message stays on its link for this long, in virtual ns: just over a heartbeat interval.
 const RECENT: u64 = 120_000_000;

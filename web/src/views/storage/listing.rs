@@ -11,8 +11,8 @@ use super::sizes::segment;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::storage::{Listing, StorageAction};
-use crate::ui::{Ui, key_text};
-use i18n::{Msg, msg, num, say, size};
+use crate::ui::Ui;
+use i18n::{Msg, key_text, msg, num, say, size};
 
 const LISTINGS: [(Listing, Msg); 6] = [
     (Listing::Resources, msg::STORAGE_BY_RESOURCE),

@@ -8,8 +8,8 @@ use super::listing::open_key;
 use super::select;
 use crate::query::{self, QueryState, use_query};
 use crate::state::views::storage::{StorageAction, StorageSelection};
-use crate::ui::{Ui, key_text};
-use i18n::{Msg, T, msg, num, say, size, terms};
+use crate::ui::Ui;
+use i18n::{Msg, T, key_text, msg, num, say, size, terms};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

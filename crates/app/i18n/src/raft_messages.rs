@@ -2,7 +2,7 @@
 
 use protocol::query::net::{Delivery, Message};
 
-use i18n::{T, duration, msg, num, say};
+use crate::{T, duration, msg, num, say};
 
 /// Describes a message's type, term and entries.
 pub fn describe(t: T, m: &Message) -> String {
@@ -103,7 +103,7 @@ pub fn status(t: T, log: &[Message], now: u64) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use i18n::Lang;
+    use crate::Lang;
 
     fn message(kind: &str, from: &str, to: &str, sent: u64) -> Message {
         let (kind, from, to) = (kind.into(), from.into(), to.into());
