@@ -87,28 +87,3 @@ pub fn use_outline(evidence: Option<Evidence>, view: &View, shown: u32) {
         || host::outline(Vec::new())
     });
 }
-
-#[cfg(test)]
-mod tests {
-    use std::fs;
-    use std::path::Path;
-
-    use protocol::lesson::Part;
-
-    fn sources(path: &Path) -> String {
-        match fs::read_dir(path) {
-            Ok(entries) => entries.map(|entry| sources(&entry.unwrap().path())).collect(),
-            Err(_) => String::from_utf8_lossy(&fs::read(path).unwrap()).into_owned(),
-        }
-    }
-
-    /// The views render only in a browser, so this reads their source.
-    #[test]
-    fn every_part_is_marked_in_a_view() {
-        let views = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/views"));
-        for part in Part::ALL {
-            let mark = format!("Part::{part:?}.name()");
-            assert!(views.contains(&mark), "no view has data-part={{{mark}}}");
-        }
-    }
-}

@@ -9,10 +9,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use crate::actions::{changes, primary, step};
-use crate::components::field_footer;
 use crate::dom::{exists, focus, next_region, press};
 use crate::host;
 use crate::state::Ptr;
+use crate::state::components::field_footer;
 use crate::state::frame::transport;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::{Highlight, HighlightAction, parent, related};

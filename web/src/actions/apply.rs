@@ -6,6 +6,7 @@ use protocol::query::Stride;
 use super::{command, edit, step};
 use crate::host;
 use crate::state::session::{Session, SessionAction};
+use crate::state::shell::quoted;
 use crate::state::view::{Doc, View};
 use crate::terminals;
 use crate::ui::Ui;
@@ -69,25 +70,4 @@ pub fn pause_for_command(ui: &Ui, term: u32, stride: Stride, running: bool) -> R
 /// Follows a command that was entered while the cluster was paused.
 pub fn follow_command(ui: &Ui, term: u32, stride: Stride) {
     host::run(step::follow_next_command(ui, term, stride));
-}
-
-/// Quotes a file name as one shell word.
-pub fn quoted(name: &str) -> String {
-    if !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-/~".contains(c)) {
-        name.to_string()
-    } else {
-        format!("'{}'", name.replace('\'', "'\\''"))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::quoted;
-
-    #[test]
-    fn names_become_one_word() {
-        assert_eq!(quoted("dnsutils.yaml"), "dnsutils.yaml");
-        assert_eq!(quoted("my file.yaml"), "'my file.yaml'");
-        assert_eq!(quoted("it's"), "'it'\\''s'");
-    }
 }

@@ -3,25 +3,18 @@
 use protocol::query::{Field, Layer};
 use yew::prelude::*;
 
-use super::cells::{Cells, byte_under_pointer, field_at, first_byte, letters, styled_bytes};
+use super::cells::{Cells, byte_under_pointer, letters, styled_bytes};
 use super::scroll_to_field::use_scroll_to_field;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
+use crate::state::components::cells::{field_at, first_byte};
+use crate::state::components::hex::shift;
 use crate::state::highlight::HighlightAction;
 use crate::ui::Ui;
 
 /// Returns the row height in px. Rows of eight bytes are used on touch screens, so they are taller.
 pub fn row_height(wide: usize) -> i32 {
     if wide == 8 { 24 } else { 20 }
-}
-
-/// Returns the number of blank cells before the first byte that aligns rows with cipher blocks.
-fn shift(layer: &Layer, wide: usize) -> usize {
-    if layer.block == 0 {
-        0
-    } else {
-        (wide - layer.block_start.saturating_sub(layer.at) as usize % wide) % wide
-    }
 }
 
 /// Refers to a layer of a query result without copying it.
@@ -237,19 +230,5 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
                 }) }
             </div>
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_row_is_one_cipher_block() {
-        // 23 bytes of prefix and 16 of IV are before the first block.
-        let encrypted = Layer { block: 16, block_start: 39, ..Layer::default() };
-        assert_eq!(shift(&encrypted, 16), 9);
-        assert_eq!((39 + shift(&encrypted, 16)) % 16, 0);
-        assert_eq!(shift(&Layer::default(), 16), 0);
     }
 }

@@ -7,15 +7,13 @@ use gloo::events::{EventListener, EventListenerOptions};
 use yew::prelude::*;
 
 use crate::state::Ptr;
+use crate::state::components::motion::{Point, point_on};
 
 /// The duration of a movement, and the limit for a sequence, in ms.
 const HOP_MS: usize = 300;
 const SEQUENCE_MS: usize = 1500;
 /// The number of intervals in `@keyframes travel`.
 const INTERVALS: usize = 8;
-
-/// A position in px.
-type Point = (f64, f64);
 
 /// The movement in progress.
 #[derive(Clone, PartialEq)]
@@ -94,19 +92,6 @@ where
     })
 }
 
-/// Returns the point after a fraction of the length of a line through `points`.
-fn point_on(points: &[Point], fraction: f64) -> Point {
-    let lines = || points.iter().zip(&points[1..]).map(|(a, b)| (a, b, (b.0 - a.0).hypot(b.1 - a.1)));
-    let mut rest = fraction * lines().map(|(.., length)| length).sum::<f64>();
-    for (a, b, length) in lines() {
-        if rest < length {
-            return (a.0 + (b.0 - a.0) * rest / length, a.1 + (b.1 - a.1) * rest / length);
-        }
-        rest -= length;
-    }
-    points[points.len() - 1]
-}
-
 /// Returns the style of a token that travels along a line at an even speed, or rests at its end.
 pub fn travel(points: &[Point]) -> String {
     let stop = |index| {
@@ -114,10 +99,4 @@ pub fn travel(points: &[Point]) -> String {
         format!("--p{index}:{x:.0}px {y:.0}px;")
     };
     (0..=INTERVALS).map(stop).collect()
-}
-
-#[test]
-fn a_token_follows_corners() {
-    let line = [(0.0, 0.0), (30.0, 0.0), (30.0, 0.0), (30.0, 10.0)];
-    assert_eq!([0.5, 0.875, 1.0].map(|at| point_on(&line, at)), [(20.0, 0.0), (30.0, 5.0), (30.0, 10.0)]);
 }

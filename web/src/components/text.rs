@@ -1,21 +1,16 @@
 //! Shows a text layer (YAML, JSON or an HTTP message) line by line, with its fields underlined.
 
-use std::rc::Rc;
-
 use i18n::{msg, say};
-use protocol::query::{Field, Layer, Origin, Role};
 use yew::prelude::*;
 
 use super::hex::LayerRef;
 use super::scroll_to_field::use_scroll_to_field;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
+use crate::state::components::text::{LINES, Piece, lines, shown};
 use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 
-/// Longer texts are truncated, with a note.
-const LINES: usize = 400;
-const BYTES: usize = 32 * 1024;
 /// The number of lines in the first render, and the delay in ms before the rest.
 const FIRST: (usize, u32) = (32, 200);
 
@@ -34,57 +29,6 @@ impl<W> PartialEq for Props<W> {
             && self.label == other.label
             && self.numbers == other.numbers
     }
-}
-
-/// A segment of a line, and the field that it belongs to.
-struct Piece {
-    text: AttrValue,
-    field: Option<(Rc<str>, Origin)>,
-    tag: bool,
-}
-
-/// Returns the length of a text after truncation.
-fn shown(data: &[u8]) -> usize {
-    let mut ends = data.iter().enumerate().filter(|(_, b)| **b == b'\n');
-    ends.nth(LINES - 1).map_or(data.len(), |(i, _)| i + 1).min(BYTES)
-}
-
-/// Splits a layer's text into lines of segments. Inner fields take precedence over their parents.
-fn lines(layer: &Layer, fields: &[Field]) -> Vec<Ptr<Vec<Piece>>> {
-    let base = layer.at as usize;
-    let data = &layer.data[..shown(&layer.data)];
-    let mut owner: Vec<Option<(&Field, bool)>> = vec![None; data.len()];
-    for mark in layer.marks.iter().filter(|m| matches!(m.role, Role::Value | Role::Tag)) {
-        let Some(field) = fields.get(mark.field as usize).filter(|f| f.leaf) else { continue };
-        let start = (mark.start as usize).clamp(base, base + owner.len()) - base;
-        let end = (mark.end as usize).clamp(base, base + owner.len()) - base;
-        for slot in owner.get_mut(start..end).unwrap_or_default() {
-            *slot = Some((field, mark.role == Role::Tag));
-        }
-    }
-    let mut lines = vec![Vec::new()];
-    let mut from = 0;
-    for i in 0..=data.len() {
-        let ends = i == data.len() || data[i] == b'\n';
-        let changes = i > from
-            && i < data.len()
-            && owner[i].map(|(f, t)| (&f.path, t)) != owner[from].map(|(f, t)| (&f.path, t));
-        if (ends || changes) && i > from {
-            let (field, tag) =
-                owner[from].map_or((None, false), |(f, t)| (Some((f.path.as_str().into(), f.origin)), t));
-            let text = String::from_utf8_lossy(&data[from..i]).into_owned().into();
-            lines.last_mut().expect("never empty").push(Piece { text, field, tag });
-            from = i;
-        }
-        if ends && i < data.len() {
-            lines.push(Vec::new());
-            from = i + 1;
-        }
-    }
-    if lines.last().is_some_and(Vec::is_empty) {
-        lines.pop();
-    }
-    lines.into_iter().map(Ptr::new).collect()
 }
 
 /// Scrolls a pane to its first highlighted line, without scrolling its ancestors.
@@ -177,7 +121,7 @@ fn line(props: &LineProps) -> Html {
 
 fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
     let Some((field, origin)) = piece.field.as_ref().filter(|_| !piece.tag) else {
-        return html! { <span class="k">{ &piece.text }</span> };
+        return html! { <span class="k">{ piece.text.clone() }</span> };
     };
     let (hue, pattern) = highlight.style(field);
     let path = field.clone();
@@ -207,29 +151,7 @@ fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
             onmouseleave={leave}
             onclick={click}
         >
-            { &piece.text }
+            { piece.text.clone() }
         </span>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use protocol::query::Mark;
-
-    #[test]
-    fn a_text_is_cut_at_its_fields_and_lines() {
-        let fields = [Field { path: "kind".into(), leaf: true, ..Field::default() }];
-        let data = b"kind: Pod\nspec:\n".to_vec();
-        let marks = vec![
-            Mark { field: 0, start: 0, end: 4, role: Role::Tag },
-            Mark { field: 0, start: 6, end: 9, role: Role::Value },
-        ];
-        let layer = Layer { total: 16, data, marks, ..Layer::default() };
-        let lines = lines(&layer, &fields);
-        assert_eq!(lines.len(), 2);
-        let texts: Vec<&str> = lines[0].iter().map(|p| p.text.as_str()).collect();
-        assert_eq!(texts, ["kind", ": ", "Pod"]);
-        assert!(lines[0][2].field.is_some() && !lines[0][2].tag);
     }
 }

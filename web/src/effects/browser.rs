@@ -7,7 +7,6 @@ use protocol::ViewKind;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::address;
 use crate::keys::Keys;
 use crate::prefs::Prefs;
 use crate::state::learn::Launch;
@@ -16,6 +15,7 @@ use crate::state::view::{View, ViewAction};
 use crate::state::views::sizing::{Form, SizingAction};
 use crate::terminals;
 use crate::ui::Ui;
+use crate::{address, state};
 use crate::{host, receive};
 
 /// Receives the worker's messages. While `save_terminals` is set, the terminals' text is saved when the page or cluster
@@ -64,7 +64,7 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
     let starting = session.cluster_number <= 1 && session.lesson.is_none();
     let linked =
         ["lesson", "pack"].into_iter().filter(|_| starting).find_map(|name| Some((name, host::param(name)?)));
-    let params: Vec<_> = address::write(view, session).into_iter().chain(linked).collect();
+    let params: Vec<_> = state::address::write(view, session).into_iter().chain(linked).collect();
     use_effect_with(params, move |params| {
         if !embedded {
             host::address(

@@ -7,18 +7,19 @@ use i18n::{msg, say};
 use protocol::ViewKind;
 use yew::prelude::*;
 
-use super::layout::{Layout, Mode};
 use crate::components::editor_pane::EditorPane;
 use crate::components::files::FileButtons;
 use crate::components::splitter::Splitter;
 use crate::components::tabs::{TabItem, TabList};
 use crate::components::terminal_pane::TerminalPane;
 use crate::state::components::notice::Topic;
+use crate::state::frame::layout::{Layout, Mode};
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::inspected::Inspected;
 use crate::state::session::SessionAction;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
+use crate::state::views::raft::messages::title as messages_title;
 use crate::store::Handle;
 use crate::ui::{Ui, icon};
 use crate::views::raft::messages;
@@ -105,7 +106,7 @@ pub fn dock(props: &Props) -> Html {
     if messages_tab {
         panels.push(TabItem {
             tab: Tab::Messages,
-            title: messages::title(t, session, &recent.list),
+            title: messages_title(t, session, &recent.list),
             abbreviation: None,
             badge: None,
         });
@@ -170,7 +171,7 @@ pub fn dock(props: &Props) -> Html {
                     <div class="detail" role="tabpanel" aria-label={detail_title}>
                         { views::detail(ui, session, view, inspected) }
                         if raft && !messages_tab {
-                            <h3 class="messages-title">{ messages::title(t, session, &recent.list) }</h3>
+                            <h3 class="messages-title">{ messages_title(t, session, &recent.list) }</h3>
                             { message_list() }
                         }
                     </div>

@@ -7,7 +7,7 @@ use protocol::query::{Cluster, Host};
 use yew::prelude::*;
 
 use crate::actions::cluster;
-use crate::views::raft::describe_host_failure;
+use crate::state::views::raft::consequences;
 use i18n::{T, msg};
 
 /// Returns the label and the fault that stop a running host or start a stopped one.
@@ -26,7 +26,7 @@ pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
     let row = |host: &Host| {
         let (label, fault) = toggle(t, host);
         let preview = match host.running {
-            true => describe_host_failure(t, Network { cluster, holds: &messages.rules }, host),
+            true => consequences::of_host(t, Network { cluster, holds: &messages.rules }, host),
             false => t.s(msg::HOST_STOPPED).to_owned(),
         };
         let id = format!("host-preview-{}", host.name);

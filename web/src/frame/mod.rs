@@ -3,7 +3,6 @@
 mod availability;
 pub mod dock;
 mod hosts;
-pub mod layout;
 pub mod main_area;
 pub mod palette;
 pub mod panels;

@@ -14,6 +14,8 @@ use crate::keys::{Keys, VIEW_KEYS};
 use crate::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::components::files::upload::Target;
 use crate::state::frame::FrameAction;
+use crate::state::frame::palette::fits;
+use crate::state::frame::transport::primary::Primary;
 use crate::state::learn::catalog::{Hit, HitKind};
 use crate::state::learn::{Launch, LearnPage};
 use crate::state::session::{Owner, Session};
@@ -80,7 +82,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     };
     {
         let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
-        let name = primary::label(t, &props.session, &props.view);
+        let name = Primary::of(&props.session, &props.view).label(t, &props.session, &props.view);
         add(name, "Ctrl ⏎", Box::new(move || primary::press(&ui, &session, &view)));
     }
     for (at, view_kind) in ViewKind::ALL.into_iter().enumerate() {
@@ -306,12 +308,6 @@ fn buttons() -> Vec<Button> {
     found.iter().filter(|a| found.iter().filter(|b| a.name == b.name).count() == 1).cloned().collect()
 }
 
-/// Reports whether the name contains every typed word.
-fn fits(name: &str, typed: &str) -> bool {
-    let name = name.to_lowercase();
-    typed.split_whitespace().all(|word| name.contains(&word.to_lowercase()))
-}
-
 #[component(Palette)]
 pub fn palette(props: &Props) -> Html {
     let t = props.ui.t;
@@ -437,17 +433,5 @@ pub fn palette(props: &Props) -> Html {
                 }) }
             </ul>
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::fits;
-
-    #[test]
-    fn every_word_counts() {
-        assert!(fits("View: Watch cache", "cache view"));
-        assert!(!fits("View: Watch cache", "cache bytes"));
-        assert!(fits("anything", ""));
     }
 }

@@ -9,14 +9,16 @@
 //! # What belongs here
 //!
 //! State, the actions that change it, and the decisions that follow from it, such as which request is shown
-//! ([`following`]). What is true of the cluster belongs in `explain`, wording in `i18n`, and geometry and markup in
-//! `web`, even if the code is pure.
+//! ([`following`]). So does any calculation of a component that has a unit test, such as a layout or a scale, because
+//! `web` is compiled only for the browser. What is true of the cluster belongs in `explain`, wording in `i18n`, and
+//! markup in `web`.
 //!
 //! [`views`], [`components`], [`frame`], [`learn`] and [`teach`] match the folders of `web/src`. Each view has a struct
 //! and an action of its own. [`view::View`] combines them, and applies the effects of one on another.
 
 #![warn(missing_docs)]
 
+pub mod address;
 pub mod components;
 #[cfg(test)]
 mod fixtures;
@@ -28,6 +30,7 @@ pub mod learn;
 pub mod query;
 pub mod session;
 pub mod share;
+pub mod shell;
 pub mod stepper;
 pub mod teach;
 pub mod view;

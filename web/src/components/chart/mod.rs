@@ -3,17 +3,14 @@
 //! The legend has the values under the cursor, or else the latest. To the keyboard and to screen readers the plot is a
 //! slider over the samples, whose value is the legend's text.
 
-mod data;
 mod plot;
-mod unit;
 
 use std::rc::Rc;
 
 use i18n::{T, msg, say};
 use yew::prelude::*;
 
-pub use self::data::{ChartData, Mark, MarkKind, Series, Stroke, Threshold};
-pub use self::unit::{Unit, format_time};
+use crate::state::components::chart::{ChartData, MarkKind, Series, format_time};
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {

@@ -6,9 +6,9 @@ use i18n::T;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-use super::{ChartData, Unit, format_time};
 use crate::host::Hooks;
 use crate::host::chart::{self, LineStyle, MarkStyle, Plot, Style};
+use crate::state::components::chart::{ChartData, Unit, format_time};
 
 /// Draws `data` in the element of `node`, and returns the index of the sample under the cursor.
 #[hook]

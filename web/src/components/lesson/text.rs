@@ -3,7 +3,8 @@
 use protocol::lesson::{Line, Run};
 use yew::prelude::*;
 
-use crate::components::glossary::{Glossary, next_term};
+use crate::components::glossary::Glossary;
+use crate::state::components::glossary::next_term;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 use i18n::lesson::Control;

@@ -3,7 +3,6 @@
 mod playhead;
 mod spans;
 mod strip;
-mod time_scale;
 
 use i18n::msg;
 use protocol::query::StripQuery;

@@ -3,8 +3,8 @@
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::time_scale::TimeScale;
 use crate::actions::step;
+use crate::state::components::timeline::time_scale::TimeScale;
 use crate::ui::Ui;
 use i18n::{duration, msg};
 

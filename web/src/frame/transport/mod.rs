@@ -1,7 +1,6 @@
 //! The transport bar: Back, Play and Next for the followed request, the status line, and the cluster's clock.
 
 mod breakpoints;
-mod status;
 
 use i18n::{clock, msg};
 use protocol::query::Stride;
@@ -9,13 +8,13 @@ use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use self::breakpoints::Breakpoints;
-use self::status::Tone;
 use crate::actions::primary;
 use crate::actions::step;
 use crate::components::popover::use_popover;
 use crate::state::frame::FrameAction;
 use crate::state::frame::transport;
 use crate::state::frame::transport::primary::Primary;
+use crate::state::frame::transport::status::{self, Tone};
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::View;
@@ -84,7 +83,7 @@ pub fn transport(props: &Props) -> Html {
                     aria-disabled={action.is_disabled().to_string()}
                     onclick={props.on_click(primary::press)}
                 >
-                    { primary::label(t, s, v) }
+                    { action.label(t, s, v) }
                     if action.is_step() { { icon("right") } }
                 </button>
             }

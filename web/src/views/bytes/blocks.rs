@@ -6,15 +6,14 @@ use protocol::lesson::Part;
 use protocol::query::{Form, Layer, Value};
 use yew::prelude::*;
 
-use super::icicle::inner;
-use crate::components::cells::{
-    Cells, StyledByte, byte_under_pointer, field_at, first_byte, letters, styled_bytes,
-};
+use crate::components::cells::{Cells, StyledByte, byte_under_pointer, letters, styled_bytes};
 use crate::components::scroll_to_field::use_scroll_to_field;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
+use crate::state::components::cells::{field_at, first_byte};
 use crate::state::highlight::HighlightAction;
 use crate::state::view::ViewAction;
+use crate::state::views::bytes::icicle::inner;
 use crate::ui::Ui;
 
 const ROW: i32 = 20;

@@ -4,14 +4,13 @@ use i18n::msg;
 use protocol::explanation::changes::{Arrow, Changes, Folded, Lane, Mark, Verb};
 use yew::prelude::*;
 
-use super::arrow::{Curve, Point};
 use crate::actions::changes;
 use crate::state::Ptr;
 use crate::state::views::changes::ChangesAction;
+use crate::state::views::changes::arrow::{Curve, Point};
+use crate::state::views::changes::diagram::{MAX_COLUMN, column_width};
 use crate::ui::Ui;
 
-/// The width of the widest column, in px.
-const MAX_COLUMN: i32 = 64;
 /// The width of the rows' labels and the margin after the last column, in px.
 const LABELS: i32 = 200;
 const MARGIN: i32 = 16;
@@ -42,11 +41,6 @@ impl Grid {
     fn centre(self, mark: &Mark) -> Point {
         (self.x(mark.column).into(), (HEAD + mark.lane as i32 * ROW + ROW / 2).into())
     }
-}
-
-/// Fits a column to the `available` px, but never makes it narrower than a revision of this many digits.
-fn column_width(available: i32, digits: i32) -> i32 {
-    available.min(MAX_COLUMN).max(digits.max(3) * 7 + 3)
 }
 
 #[component(Diagram)]
@@ -170,16 +164,5 @@ pub fn fold_button(ui: &Ui, folded: &Folded) -> Html {
             <span aria-hidden="true">{ if folded.is_open { "▾ " } else { "▸ " } }</span>
             { i18n::changes::fold(ui.t, folded.fold, folded.count) }
         </button>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn a_bumped_revision_widens_its_column() {
-        assert_eq!(
-            [(10, 3), (500, 3), (500, 10)].map(|(px, digits)| super::column_width(px, digits)),
-            [24, 64, 73]
-        );
     }
 }

@@ -1,6 +1,5 @@
 //! Changes: the writes that a command caused, and the chain of the selected one.
 
-mod arrow;
 mod detail;
 mod diagram;
 mod pause;

@@ -2,7 +2,6 @@
 
 mod configuration;
 mod counts;
-mod excerpt;
 mod key_picker;
 mod kms;
 mod providers;

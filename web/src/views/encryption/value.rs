@@ -9,10 +9,10 @@ use protocol::query::{Form, Layer, Source, Value};
 use yew::prelude::*;
 
 use super::counts::state_key;
-use super::excerpt::{Excerpt, Line, Note};
 use super::key_picker::KeyPicker;
 use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
+use crate::state::views::encryption::excerpt::{Excerpt, Line, Note};
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 

@@ -9,13 +9,14 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::{COMPACTED, select};
-use crate::actions::{apply, changes, command};
+use crate::actions::{changes, command};
 use crate::components::diff::comparison;
 use crate::components::inspector::absent;
 use crate::highlight::use_highlight;
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
+use crate::state::shell::quoted;
 use crate::state::view::{KeysAction, Subject, ViewAction};
 use crate::state::views::bytes::{BytesAction, layers};
 use crate::state::views::changes::ChangesAction;
@@ -264,7 +265,7 @@ fn read_command(view: &super::Props, key: &Key, revision: Option<i64>) -> Option
     let name = Some(key_text(&key.key))
         .filter(|name| name.as_bytes() == key.key && !name.starts_with('-') && !view.ui.in_lesson())?;
     let at = revision.map(|revision| format!(" --rev={revision}")).unwrap_or_default();
-    let (line, paused) = (view.etcdctl(&format!("get {}{at}", apply::quoted(&name)))?, view.paused);
+    let (line, paused) = (view.etcdctl(&format!("get {}{at}", quoted(&name)))?, view.paused);
     let text = line.clone();
     Some(html! {
         <p class="read-command">

@@ -3,7 +3,7 @@
 use i18n::{T, msg};
 use protocol::query::metrics::{self, Aggregation, Line, METRICS, Metric, Metrics, Program, Subject};
 
-use crate::components::chart::{ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
+use crate::state::components::chart::{ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
 
 /// Processes often have equal values, and these keep a line visible under the next.
 const STROKES: [Stroke; 3] = [Stroke::Solid, Stroke::Dashed, Stroke::Dotted];

@@ -10,9 +10,10 @@ use protocol::query::metrics::{Aggregation, METRICS, MetricsTab, PERCENTILES, Ti
 use yew::prelude::*;
 
 pub use self::definition::Definition;
-use crate::components::chart::{Chart, ChartData};
+use crate::components::chart::Chart;
 use crate::evidence::Item;
 use crate::query::{self, use_query};
+use crate::state::components::chart::ChartData;
 use crate::state::view::ViewAction;
 use crate::state::views::metrics::{MetricsAction, MetricsSelection};
 use crate::ui::{Seg, TableToggle, Ui};

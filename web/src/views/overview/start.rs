@@ -146,7 +146,7 @@ fn explore(ui: &Ui, state: &StartContext) -> Html {
     let put = action == Primary::NoApiServer;
     let text =
         if session.has_api_server() { t.s(msg::START_EXPLORE_TEXT) } else { t.s(msg::START_EXPLORE_ETCD) };
-    let label = if put { t.s(msg::START_EXPLORE_PUT).to_owned() } else { primary::label(t, &session, &view) };
+    let label = if put { t.s(msg::START_EXPLORE_PUT).to_owned() } else { action.label(t, &session, &view) };
     let disabled = action.is_disabled() && !put;
     let onclick = move |_| {
         keep_focus();

@@ -6,9 +6,10 @@ use protocol::query::network::Network;
 use protocol::query::{Cluster, Link};
 use yew::prelude::*;
 
-use super::{consequences, faults};
+use super::faults;
 use crate::actions::cluster;
 use crate::components::glossary::Prose;
+use crate::state::views::raft::consequences;
 use crate::ui::Ui;
 use i18n::{Msg, T, duration, msg, say, vars};
 

@@ -5,9 +5,9 @@ use protocol::query::network::Network;
 use protocol::query::{Cluster, Member, RaftRole, Startup};
 use yew::prelude::*;
 
-use super::consequences;
 use super::faults;
 use crate::state::Ptr;
+use crate::state::views::raft::consequences;
 use crate::state::views::raft::faults::Action;
 use crate::ui::Ui;
 use i18n::{msg, num, say};

@@ -11,12 +11,11 @@ use crate::state::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::raft::RaftAction;
+use crate::state::views::raft::messages::{SEARCHED, pending};
 use crate::ui::Ui;
 use i18n::raft_messages::{describe, sentence};
 use i18n::{T, duration, msg, num, say};
 
-/// The number of recent messages that are searched for those in flight.
-const SEARCHED: u16 = 512;
 /// The maximum number of messages listed.
 const LISTED: usize = 50;
 
@@ -27,30 +26,6 @@ pub fn use_recent(session: &Session, view: &View) -> Ptr<Messages> {
     use_query(needed.then_some(MessagesQuery { count: SEARCHED, heartbeats: true }))
         .found()
         .unwrap_or_default()
-}
-
-/// Returns the messages that have not arrived, newest first. While time runs, only held ones last long enough to list.
-pub fn pending<'a>(session: &'a Session, recent: &'a [Message]) -> Vec<&'a Message> {
-    let now = session.progress.now;
-    let in_flight = |m: &&Message| matches!(m.delivery, Delivery::Arrives(at) if (m.sent..at).contains(&now));
-    let recent = recent.iter().filter(|_| !session.in_real_time());
-    let mut list: Vec<&Message> = recent.filter(in_flight).chain(&session.messages.held).collect();
-    list.sort_by_key(|m| std::cmp::Reverse(m.id));
-    list.dedup_by_key(|m| m.id);
-    list
-}
-
-/// Returns the panel's title, with the number of pending messages if it is known.
-pub fn title(t: T, session: &Session, recent: &[Message]) -> String {
-    let count = pending(session, recent).len();
-    if session.in_real_time() && count == 0 {
-        return t.s(msg::NET_TITLE).into();
-    }
-    // Messages older than those searched can still be on a slow link.
-    let slowest = session.cluster.links.iter().map(|link| link.latency).max().unwrap_or(0);
-    let partial = session.in_real_time()
-        || recent.len() == usize::from(SEARCHED) && recent[0].sent + slowest > session.progress.now;
-    format!("{} ({count}{})", t.s(msg::NET_TITLE), if partial { "+" } else { "" })
 }
 
 /// Renders the panel. The newest message is expanded unless the selected one is still pending.
@@ -131,34 +106,5 @@ pub fn held_actions(t: T, m: &Message) -> Html {
                 { t.s(msg::NET_DUPLICATE) }
             </button>
         </>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use protocol::{Mode, RunProgress};
-
-    use super::*;
-    use i18n::Lang;
-
-    #[test]
-    fn messages_are_pending_until_they_arrive() {
-        let message = |id, sent, delivery| Message { id, sent, delivery, ..Message::default() };
-        let held = message(2, 4, Delivery::Held);
-        let recent = vec![
-            message(1, 3, Delivery::Arrives(10)),
-            held.clone(),
-            message(3, 5, Delivery::Lost),
-            message(4, 10, Delivery::Arrives(11)),
-        ];
-        let mut session = Session {
-            progress: RunProgress { now: 10, mode: Mode::Paused, ..RunProgress::default() },
-            messages: Ptr::new(Messages { held: vec![held], ..Messages::default() }),
-            ..Session::default()
-        };
-        assert_eq!(pending(&session, &recent).iter().map(|m| m.id).collect::<Vec<_>>(), [4, 2]);
-        assert_eq!(title(T(Lang::En), &session, &recent), "Messages (2)");
-        session.progress.mode = Mode::RealTime { speed: 1000 };
-        assert_eq!(title(T(Lang::En), &session, &recent), "Messages (1+)");
     }
 }

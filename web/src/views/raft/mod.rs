@@ -1,9 +1,7 @@
 //! The Raft view: the topology and the members' logs, with tabs for the sequence diagram, tables and guarantees.
 
-mod consequences;
 mod faults;
 mod guarantees;
-mod layout;
 mod links;
 mod logs;
 mod member;
@@ -27,9 +25,7 @@ use protocol::query::replication::Replication;
 use protocol::query::{Cluster, GuaranteesQuery};
 use yew::prelude::*;
 
-pub use self::consequences::of_host as describe_host_failure;
 pub use self::member::MemberDetail;
-pub use self::scenario_controls::describe as describe_scenario;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
 use crate::actions;
@@ -41,6 +37,7 @@ use crate::state::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::raft::RaftAction;
+use crate::state::views::raft::messages::pending;
 use crate::state::views::raft::scenario::{Progress, Step};
 use crate::store::Handle;
 use crate::ui::{Seg, Ui};
@@ -130,7 +127,7 @@ pub struct RaftProps {
 #[component(Raft)]
 pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
     let recent = messages::use_recent(session, view);
-    let pending = messages::pending(session, &recent.list);
+    let pending = pending(session, &recent.list);
     let props = Props {
         ui: ui.clone(),
         cluster: session.cluster.clone(),

@@ -5,13 +5,13 @@ use protocol::query::{Member, RaftRole};
 use yew::prelude::*;
 
 use super::faults;
-use super::layout::{Point, Rect, Space, text_width};
 use super::topology::at;
-use super::{Props, consequences, member, term_color};
+use super::{Props, member, term_color};
 use crate::evidence::Item;
 use crate::state::view::ViewAction;
-use crate::state::views::raft::RaftAction;
 use crate::state::views::raft::faults::Action;
+use crate::state::views::raft::layout::{Point, Rect, Space, text_width};
+use crate::state::views::raft::{RaftAction, consequences};
 
 /// The number of fault buttons beside a member.
 const ACTIONS: usize = 2;

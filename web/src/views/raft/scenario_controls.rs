@@ -8,9 +8,9 @@ use super::{Props, faults};
 use crate::actions::scenario::{begin_step, exit};
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::views::raft::faults::recover;
-use crate::state::views::raft::scenario::{Progress, Scenario, Step};
+use crate::state::views::raft::scenario::{Progress, Scenario, describe, title};
 use crate::ui::{Ui, icon};
-use i18n::{Msg, T, msg, say};
+use i18n::msg;
 
 #[component(ScenarioMenu)]
 pub fn scenario_menu(props: &Props) -> Html {
@@ -80,18 +80,6 @@ pub fn scenario_menu(props: &Props) -> Html {
     }
 }
 
-/// Returns the title of a scenario and the description of its current step.
-pub fn describe(t: T, progress: &Progress) -> (String, String) {
-    let (n, all) = (progress.index() + 1, progress.scenario.steps().len());
-    let text = match progress.step() {
-        Some(step) => {
-            format!("{} {}", say!(t, msg::RAFT_STEP, all, n), describe_step(t, step, &progress.leader))
-        }
-        None => t.s(msg::RAFT_STEP_FINISHED).to_string(),
-    };
-    (t.s(title(progress.scenario)).into(), text)
-}
-
 /// Renders the description of the current step, and the button that exits the scenario.
 pub fn scenario_bar(ui: &Ui, progress: &Progress) -> Html {
     let (t, ui) = (ui.t, ui.clone());
@@ -103,28 +91,5 @@ pub fn scenario_bar(ui: &Ui, progress: &Progress) -> Html {
                 { t.s(msg::RAFT_STEP_EXIT) }
             </button>
         </div>
-    }
-}
-
-/// Returns the title of a scenario.
-fn title(scenario: Scenario) -> Msg {
-    match scenario {
-        Scenario::MinorityLeader => msg::RAFT_SCENARIO_MINORITY,
-        Scenario::LeaderCrash => msg::RAFT_SCENARIO_CRASH,
-        Scenario::QuorumLoss => msg::RAFT_SCENARIO_QUORUM,
-    }
-}
-
-/// Says what a step does. `leader` was the leader when the scenario started.
-fn describe_step(t: T, step: Step, leader: &str) -> String {
-    match step {
-        Step::Write => say!(t, msg::RAFT_STEP_WRITE, leader),
-        Step::PartitionAndWrite => say!(t, msg::RAFT_STEP_PARTITION, leader),
-        Step::CrashFollowersAndWrite => say!(t, msg::RAFT_STEP_CRASH_FOLLOWERS, leader),
-        Step::CrashLeader => say!(t, msg::RAFT_STEP_CRASH_LEADER, leader),
-        Step::AwaitElection => t.s(msg::RAFT_STEP_ELECTION).into(),
-        Step::AwaitTimeout => t.s(msg::RAFT_STEP_TIMEOUT).into(),
-        Step::Heal => say!(t, msg::RAFT_STEP_HEAL, leader),
-        Step::Restart => t.s(msg::RAFT_STEP_RESTART).into(),
     }
 }

@@ -7,7 +7,8 @@ use protocol::query::{Entry, EntryState, Member, RaftRole};
 use yew::prelude::*;
 
 use super::faults;
-use super::{Props, consequences, node};
+use super::{Props, node};
+use crate::state::views::raft::consequences;
 use crate::state::views::raft::faults::Action;
 use i18n::{msg, num, terms};
 

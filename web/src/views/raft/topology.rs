@@ -4,10 +4,11 @@ use protocol::query::Member;
 use protocol::query::network::{Network, Outlook};
 use yew::prelude::*;
 
-use super::layout::{self, Point, Rect, Space, between, text_width};
 use super::traffic::traffic;
-use super::{Props, consequences, faults, node};
+use super::{Props, faults, node};
+use crate::state::views::raft::consequences;
 use crate::state::views::raft::faults::set_link;
+use crate::state::views::raft::layout::{self, Point, Rect, Space, between, text_width};
 use i18n::{T, msg, say};
 
 /// Returns the style that positions an element at a point.

@@ -4,10 +4,10 @@ use protocol::query::Member;
 use protocol::query::net::{Delivery, Message};
 use yew::prelude::*;
 
-use super::layout::{Point, Space, along, text_width};
 use super::topology::at;
 use super::{Props, term_color};
 use crate::components::motion::travel;
+use crate::state::views::raft::layout::{Point, Space, along, text_width};
 use i18n::raft_messages::just_sent;
 
 /// While time runs, a delivered message stays on its link for this long, in virtual ns: just over a heartbeat interval.

@@ -2,12 +2,11 @@
 //!
 //! A kind is marked by its name, a sign and a line style: `=` and solid, `≈` and dashed, `“` and double.
 
+use crate::state::components::chart::Unit;
 use i18n::{T, msg, num, say};
 use protocol::lesson::SizingTab;
 use protocol::sizing::Tier;
 use yew::prelude::*;
-
-use crate::components::chart::Unit;
 
 pub const KINDS: [SizingTab; 3] = [SizingTab::Measured, SizingTab::Projected, SizingTab::Quoted];
 

@@ -8,7 +8,8 @@ use yew::prelude::*;
 
 use super::figures::{self, bytes_per_second, run_name};
 use super::summary::no_report;
-use crate::components::chart::{Chart, ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
+use crate::components::chart::Chart;
+use crate::state::components::chart::{ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
 use crate::state::views::sizing::{Question, Run};
 
 #[derive(Clone, Copy, PartialEq)]

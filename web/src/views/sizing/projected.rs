@@ -7,7 +7,8 @@ use protocol::sizing::{Projection, Report, Term};
 use yew::prelude::*;
 
 use super::figures::{self, bytes_per_second, decimal};
-use crate::components::chart::{Chart, ChartData, Series, Stroke, Threshold, Unit};
+use crate::components::chart::Chart;
+use crate::state::components::chart::{ChartData, Series, Stroke, Threshold, Unit};
 use i18n::sizing::period;
 
 /// The number of intervals on the chart's time axis.

@@ -3,7 +3,6 @@
 mod listing;
 mod page_detail;
 mod page_map;
-mod page_scale;
 mod previews;
 mod sizes;
 
@@ -17,7 +16,6 @@ use yew::prelude::*;
 
 pub use self::page_detail::PageDetail;
 use self::page_map::PageMapPanel;
-use self::page_scale::PeakSizes;
 use crate::actions::upload;
 use crate::components::answer_line::answer_line;
 use crate::components::size::Size;
@@ -26,6 +24,7 @@ use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::files::{Download, FilesAction};
 use crate::state::view::ViewAction;
+use crate::state::views::storage::page_scale::PeakSizes;
 use crate::state::views::storage::{StorageAction, StorageSelection};
 use crate::ui::{Seg, Ui};
 

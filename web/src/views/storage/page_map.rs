@@ -3,17 +3,16 @@
 //! The grid is one slider for keyboards and screen readers. Each use of a page is drawn as one SVG path, so the number
 //! of elements does not grow with the file.
 
-use std::fmt::Write;
-
 use protocol::query::storage::{Database, MAX_CELLS, Page, PageMap, PageRef, PageUse};
 use yew::prelude::*;
 
-use super::page_scale::{Extent, ScaledMap};
 use super::select;
 use crate::components::size::use_size;
 use crate::evidence::Item;
 use crate::state::Ptr;
 use crate::state::views::storage::StorageAction;
+use crate::state::views::storage::page_map::{Grid, moved};
+use crate::state::views::storage::page_scale::{Extent, ScaledMap};
 use crate::ui::Ui;
 use i18n::{msg, num, say, terms};
 
@@ -32,74 +31,21 @@ const USES: [(PageUse, &str, &str); 9] = [
 /// The smallest pitch at which letters are drawn, in px.
 const LETTER_PITCH: usize = 14;
 
-/// Square cells in rows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Grid {
-    pub columns: usize,
-    pub rows: usize,
-    /// The distance between cells, in px.
-    pub pitch: usize,
-}
-
-impl Grid {
-    /// Returns the grid with the largest pitch, up to `max_pitch`, at which all cells fit.
-    pub fn fit(cells: usize, (width, height): (usize, usize), max_pitch: usize) -> Grid {
-        let at = |pitch: usize| {
-            let columns = (width / pitch).max(1);
-            Grid { columns, rows: cells.div_ceil(columns), pitch }
-        };
-        (3..=max_pitch).rev().map(at).find(|grid| grid.rows * grid.pitch <= height).unwrap_or(at(2))
-    }
-
-    /// Returns the top left corner of a cell.
-    fn corner(self, cell: usize) -> (usize, usize) {
-        (cell % self.columns * self.pitch, cell / self.columns * self.pitch)
-    }
-
-    /// Returns the path of a square for each cell, or of the lower left half of each.
-    fn squares(self, cells: impl Iterator<Item = usize>, half: bool) -> String {
-        let side = self.pitch - if self.pitch > 8 { 3 } else { 1 };
-        cells.map(|cell| self.corner(cell)).fold(String::new(), |mut path, (x, y)| {
-            let top = if half { String::new() } else { format!("v-{side}") };
-            _ = write!(path, "M{x}.5 {y}.5v{side}h{side}{top}z");
-            path
-        })
-    }
-
-    /// Returns the path of an outline around the cells from `first` to `last`, with one rectangle for each row.
-    fn outline(self, first: usize, last: usize) -> String {
-        (first / self.columns..=last / self.columns).fold(String::new(), |mut path, row| {
-            let (from, to) = (first.max(row * self.columns), last.min((row + 1) * self.columns - 1));
-            let ((x, y), width) = (self.corner(from), (to - from + 1) * self.pitch);
-            _ = write!(path, "M{x} {y}m-1 -1h{width}v{}h-{width}z", self.pitch);
-            path
-        })
-    }
-
-    /// Returns the path of one outline around the first `count` cells.
-    fn boundary(self, count: usize) -> String {
-        let (x, y) = self.corner(count.saturating_sub(1));
-        let (end, width) = (x + self.pitch - 2, count.min(self.columns) * self.pitch - 2);
-        format!("M0.5 0.5H{width}.5V{y}.5H{end}.5v{}H0.5z", self.pitch - 1)
-    }
-
-    /// Draws the cells of a map, inside an outline of its earlier size. Their patterns are in [`patterns`].
-    pub fn draw(self, map: &ScaledMap) -> Html {
-        let cells = &map.cells;
-        let of = |usage| (0..cells.len()).filter(move |cell| cells[*cell] == usage);
-        let letters =
-            USES.into_iter().filter(|(.., letter)| !letter.is_empty() && self.pitch >= LETTER_PITCH);
-        html! {
-            <>
-                if let Some(count) = map.earlier_cells { <path class="released" d={self.boundary(count)} /> }
-                { for USES.map(|(usage, class, _)| html! { <path {class} d={self.squares(of(usage), false)} /> }) }
-                <path class="current" d={self.squares(of(PageUse::Mixed), true)} />
-                { for letters.flat_map(|(usage, class, letter)| of(usage).map(move |cell| {
-                let ((x, y), middle) = (self.corner(cell), self.pitch / 2 - 1);
-                html! { <text {class} x={(x + middle).to_string()} y={(y + middle).to_string()}>{ letter }</text> }
-            })) }
-            </>
-        }
+/// Draws the cells of a map, inside an outline of its earlier size. Their patterns are in [`patterns`].
+pub fn draw(grid: Grid, map: &ScaledMap) -> Html {
+    let cells = &map.cells;
+    let of = |usage| (0..cells.len()).filter(move |cell| cells[*cell] == usage);
+    let letters = USES.into_iter().filter(|(.., letter)| !letter.is_empty() && grid.pitch >= LETTER_PITCH);
+    html! {
+        <>
+            if let Some(count) = map.earlier_cells { <path class="released" d={grid.boundary(count)} /> }
+            { for USES.map(|(usage, class, _)| html! { <path {class} d={grid.squares(of(usage), false)} /> }) }
+            <path class="current" d={grid.squares(of(PageUse::Mixed), true)} />
+            { for letters.flat_map(|(usage, class, letter)| of(usage).map(move |cell| {
+            let ((x, y), middle) = (grid.corner(cell), grid.pitch / 2 - 1);
+            html! { <text {class} x={(x + middle).to_string()} y={(y + middle).to_string()}>{ letter }</text> }
+        })) }
+        </>
     }
 }
 
@@ -119,23 +65,6 @@ pub fn patterns() -> Html {
             </pattern>
         </svg>
     }
-}
-
-/// Returns the page that a key moves the selection to. `step` is the number of pages in a cell.
-fn moved(key: &str, page: Option<&Page>, step: u64, columns: u64, pages: u64) -> Option<u64> {
-    let (first, last) = page.map_or((0, 0), |page| (page.id, page.id + u64::from(page.overflow)));
-    let target = match key {
-        "Home" => 0,
-        "End" => u64::MAX,
-        "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown" if page.is_none() => 0,
-        "ArrowLeft" => first.saturating_sub(step),
-        "ArrowUp" => first.checked_sub(step * columns).unwrap_or(first),
-        // A page's overflow pages would select it again.
-        "ArrowRight" => (first + step).max(last + 1),
-        "ArrowDown" => (first + step * columns).max(last + 1),
-        _ => return None,
-    };
-    Some(target.min(pages.saturating_sub(1)))
 }
 
 #[derive(Properties, PartialEq)]
@@ -238,7 +167,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                 {onkeydown}
             >
                 <svg class="page-cells" aria-hidden="true">
-                    { grid.draw(&map) }
+                    { draw(grid, &map) }
                     <path class="selected" data-part={Item::Page.name()} d={outline} />
                 </svg>
             </div>
@@ -254,31 +183,5 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                 }
             </ul>
         </section>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn cells_shrink_until_they_fit() {
-        assert_eq!(Grid::fit(345, (576, 200), 20), Grid { columns: 32, rows: 11, pitch: 18 });
-        assert_eq!(Grid::fit(6, (576, 200), 20), Grid { columns: 28, rows: 1, pitch: 20 });
-        assert_eq!(Grid::fit(1024, (0, 0), 0).pitch, 2);
-    }
-
-    #[test]
-    fn an_outline_wraps_with_the_rows() {
-        let grid = Grid { columns: 4, rows: 2, pitch: 10 };
-        assert_eq!(grid.outline(3, 5), "M30 0m-1 -1h10v10h-10zM0 10m-1 -1h20v10h-20z");
-    }
-
-    #[test]
-    fn arrows_skip_overflow_pages_and_stay_in_the_file() {
-        let page = Page { id: 5, overflow: 2, ..Page::default() };
-        let keys = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "End", "a"];
-        let targets = keys.map(|key| moved(key, Some(&page), 1, 10, 12));
-        assert_eq!(targets, [Some(4), Some(8), Some(5), Some(11), Some(11), None]);
     }
 }

@@ -5,9 +5,10 @@ use protocol::query::storage::{Database, Layout};
 use yew::prelude::*;
 
 use super::etcdctl;
-use super::page_map::Grid;
-use super::page_scale::{Extent, ScaledMap};
+use super::page_map::draw;
 use crate::actions::command;
+use crate::state::views::storage::page_map::Grid;
+use crate::state::views::storage::page_scale::{Extent, ScaledMap};
 use crate::ui::Ui;
 use i18n::{T, msg, num, say, size};
 
@@ -102,7 +103,7 @@ fn outcome(t: T, before: &Layout, after: &Layout, largest: u64) -> Html {
                 height={MINIATURE.1.to_string()}
                 aria-hidden="true"
             >
-                { grid.draw(&map) }
+                { draw(grid, &map) }
             </svg>
             <dl class="facts" data-part={Part::Previews.name()}>
                 { change(t.s(msg::STORAGE_IN_USE), before.size_in_use, after.size_in_use) }

@@ -6,8 +6,8 @@ use protocol::query::cache::{Cache, CacheEvent, CacheWatcher, Change, Delivery, 
 use yew::prelude::*;
 
 use super::Props;
-use super::short_names::short_names;
 use crate::components::size::Size;
+use crate::state::views::watch_cache::short_names::short_names;
 use crate::state::views::watch_cache::{CacheAction, CachePanel};
 
 /// The characters of an object's name that fit in a column.

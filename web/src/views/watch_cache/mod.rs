@@ -4,7 +4,6 @@ mod events;
 mod panel;
 mod path;
 mod reads;
-mod short_names;
 mod table;
 mod try_request;
 

@@ -1,9 +1,18 @@
-//! The state of the components that belong to no single view.
+//! The state and the calculations of the components that belong to no single view.
 
 pub mod api_server;
+pub mod cells;
+pub mod chart;
 pub mod connection;
 pub mod documents;
+pub mod field_footer;
 pub mod files;
+pub mod glossary;
+pub mod hex;
 pub mod lesson;
+pub mod motion;
 pub mod notice;
 pub mod snapshot;
+pub mod text;
+pub mod timeline;
+pub mod tree;

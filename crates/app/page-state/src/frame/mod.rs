@@ -1,5 +1,7 @@
 //! State of the frame around the views: the dock's tabs and sizes, the timeline and presenter mode.
 
+pub mod layout;
+pub mod palette;
 pub mod transport;
 
 use protocol::{TermId, ViewKind};

@@ -1,4 +1,4 @@
-//! The state of each view, in a folder named as in `web/src/views`.
+//! The state and the calculations of each view, in a folder named as in `web/src/views`.
 
 pub mod bytes;
 pub mod changes;

@@ -4,14 +4,8 @@ use protocol::query::{Field, Layer, Part, Role};
 use yew::prelude::*;
 
 use crate::state::highlight::FieldHighlight;
+use crate::state::views::overview::stages::ruler::span;
 use i18n::{T, msg, say};
-
-/// Returns the left and right edge of a byte range, in px.
-fn span(layer: &Layer, start: u32, end: u32, longest: u32, width: f64) -> (f64, f64) {
-    let scale = width / f64::from(longest.max(1));
-    let total = layer.total.max(1);
-    (f64::from(start.min(total)) * scale, f64::from(end.min(total)) * scale)
-}
 
 /// Returns the smallest byte range that covers the highlighted field's marks of the given roles.
 fn highlighted_range(
@@ -169,18 +163,5 @@ fn bar(layer: &Layer, y: f64, longest: u32, width: f64, highlight: Option<(u32, 
                 }
             }) }
         </g>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn both_bars_share_one_scale() {
-        const WIDTH: f64 = 480.0;
-        let short = Layer { total: 100, ..Layer::default() };
-        assert_eq!(span(&short, 0, 100, 200, WIDTH), (0.0, WIDTH / 2.0));
-        assert_eq!(span(&short, 50, 999, 200, WIDTH), (WIDTH / 4.0, WIDTH / 2.0));
     }
 }

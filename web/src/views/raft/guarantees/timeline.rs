@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::fault_strip::condition_name;
 use crate::actions::changes;
+use crate::state::views::raft::guarantees::timeline::grid_lines;
 use crate::ui::Ui;
 use i18n::{T, msg, say, terms};
 
@@ -116,17 +117,6 @@ fn summary(t: T, operation: &Operation) -> String {
     format!("{request} → {response}")
 }
 
-/// Returns the grid lines, from 0, at which each operation starts and ends.
-fn grid_lines(operations: &[Operation]) -> Vec<(usize, usize)> {
-    // At one instant, responses come before the calls that they lead to. An operation that takes no time ends last.
-    let span = |o: &Operation| [(o.start, 1), (o.end, if o.end == o.start { 2 } else { 0 })];
-    let mut times: Vec<_> = operations.iter().flat_map(span).collect();
-    times.sort_unstable();
-    times.dedup();
-    let line = |time| times.partition_point(|other| *other < time);
-    operations.iter().map(|operation| span(operation).map(line).into()).collect()
-}
-
 fn lanes(props: &Props, operations: &[Operation]) -> Html {
     let t = props.ui.t;
     let mut clients: Vec<u32> = operations.iter().map(|operation| operation.client).collect();
@@ -180,29 +170,5 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
             { for clients.iter().enumerate().map(lane) }
             { for operations.iter().zip(grid_lines(operations)).map(bar) }
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn bars_overlap_only_if_the_operations_do() {
-        let operation = |(start, end)| Operation {
-            number: 0,
-            client: 0,
-            key: String::new(),
-            request: Request::Get,
-            response: Response::Failed,
-            revision: 0,
-            servers: Vec::new(),
-            start,
-            end,
-            trace: None,
-            marked: false,
-        };
-        let operations = [(10, 500), (20, 21), (500, 500), (500, 950)].map(operation);
-        assert_eq!(grid_lines(&operations), [(0, 3), (1, 2), (4, 5), (4, 6)]);
     }
 }

@@ -151,6 +151,7 @@ impl View {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use protocol::lesson::Part;
     use std::rc::Rc;
 
     fn picked(actions: Vec<ViewAction>) -> Option<Pick> {
@@ -185,5 +186,22 @@ mod tests {
         let click = || ViewAction::Raft(RaftAction::Member("m1".into()));
         let first = Rc::new(View::new("", "")).reduce(click());
         assert!(first.clone().reduce(click()).picked != first.picked);
+    }
+
+    fn sources(path: &std::path::Path) -> String {
+        match std::fs::read_dir(path) {
+            Ok(entries) => entries.map(|entry| sources(&entry.unwrap().path())).collect(),
+            Err(_) => String::from_utf8_lossy(&std::fs::read(path).unwrap()).into_owned(),
+        }
+    }
+
+    /// The views render only in a browser, so this reads their source.
+    #[test]
+    fn every_part_is_marked_in_a_view() {
+        let views = sources(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../web/src/views"));
+        for part in Part::ALL {
+            let mark = format!("Part::{part:?}.name()");
+            assert!(views.contains(&mark), "no view has data-part={{{mark}}}");
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Where the transport can move: by write in Changes, by message in Raft, and elsewhere through the followed request.
 
 pub mod primary;
+pub mod status;
 
 use protocol::ViewKind;
 use protocol::explanation::changes::Cursor;

@@ -1,10 +1,12 @@
-//! What the primary button does next.
+//! What the primary button does next, and its label.
 
-use protocol::TermId;
+use i18n::{T, explain, msg, say};
+use protocol::query::Stride;
+use protocol::{TermId, ViewKind};
 use trace::{Phase, Stage};
 
 use super::{steps_by_message, write_cursor};
-use crate::session::Session;
+use crate::session::{Lifecycle, Session};
 use crate::view::View;
 use crate::views::raft::scenario::Step;
 
@@ -115,6 +117,56 @@ impl Primary {
     pub fn is_disabled(&self) -> bool {
         self.is_waiting() || matches!(self, Primary::NoApiServer | Primary::Loading)
     }
+
+    /// Returns the button's label for this action.
+    pub fn label(&self, t: T, s: &Session, v: &View) -> String {
+        let key = match *self {
+            Primary::Next(Some((stage, phase))) => {
+                let name = match v.stepper.stride {
+                    Stride::Stage => stage.name().to_owned(),
+                    Stride::Phase => explain::phase_name(t, stage, phase),
+                };
+                return say!(t, msg::DO_NEXT_NAMED, name);
+            }
+            Primary::Next(None) => msg::DO_NEXT,
+            Primary::NextWrite | Primary::LastWrite => msg::CHANGES_NEXT,
+            Primary::NextMessage => msg::RAFT_NEXT_MESSAGE,
+            Primary::ScenarioStep(step) => {
+                let name = match step {
+                    Step::CrashLeader => msg::RAFT_ACTION_CRASH_LEADER,
+                    Step::AwaitElection => msg::RAFT_ACTION_ELECTION,
+                    Step::AwaitTimeout => msg::RAFT_ACTION_TIMEOUT,
+                    Step::Heal => msg::RAFT_ACTION_HEAL,
+                    Step::Restart => msg::RAFT_ACTION_RESTART,
+                    // A scenario starts with its write, so that is never the next step.
+                    Step::Write | Step::PartitionAndWrite | Step::CrashFollowersAndWrite => {
+                        return t.s(msg::DO_NEXT).into();
+                    }
+                };
+                return say!(t, msg::DO_NEXT_NAMED, name = t.s(name));
+            }
+            Primary::ScenarioRunning => msg::RAFT_STEP_RUNNING,
+            Primary::Release => msg::HOLD_RELEASE,
+            Primary::Follow(_) => msg::DO_FOLLOW,
+            Primary::ReturnToNow => msg::DO_RETURN,
+            Primary::ReadBack(_) => msg::DO_READ,
+            Primary::Resume | Primary::ScenarioResume => msg::DO_RESUME,
+            Primary::Apply if v.view_kind == ViewKind::Changes => {
+                if v.editor.doc.is_script() {
+                    msg::EDITOR_RUN
+                } else {
+                    msg::EDITOR_APPLY
+                }
+            }
+            Primary::Apply if v.editor.doc.is_script() => msg::DO_RUN,
+            Primary::Apply | Primary::NoApiServer => msg::DO_APPLY,
+            Primary::Busy => msg::DO_BUSY,
+            Primary::Loading if s.download.error.is_some() => msg::DO_UNAVAILABLE,
+            Primary::Loading if s.lifecycle == Lifecycle::Restoring => msg::DO_RESTORING,
+            Primary::Loading => msg::DO_LOADING,
+        };
+        t.s(key).into()
+    }
 }
 
 #[cfg(test)]
@@ -173,5 +225,28 @@ mod tests {
         assert_eq!(primary(path(&GET, None), &[]), Primary::Resume);
         let write = Path { read_back: Some("etcdctl get /a".into()), ..path(&GET, None) };
         assert_eq!(primary(write, &[]), Primary::ReadBack("etcdctl get /a".into()));
+    }
+
+    #[test]
+    fn the_label_names_the_action() {
+        let label = |action: Primary, stride| {
+            let mut view = View::new("~/a.yaml", "");
+            view.stepper.stride = stride;
+            action.label(T::default(), &Session::default(), &view)
+        };
+        assert_eq!(label(Primary::Next(Some((Stage::Http, Phase::Request))), Stride::Stage), "Next: HTTP");
+        for (action, text) in [
+            (Primary::Next(Some((Stage::Route, Phase::Route))), "Next: Route"),
+            (Primary::Next(Some((Stage::ReadIndex, Phase::ReadIndex))), "Next: ReadIndex"),
+            (Primary::ScenarioStep(Step::AwaitElection), "Next: Election"),
+            (Primary::ScenarioRunning, "Running…"),
+            (Primary::ScenarioResume, "Resume the cluster"),
+            (Primary::Resume, "Resume the cluster"),
+            (Primary::ReturnToNow, "Return to now"),
+            (Primary::Apply, "Apply and follow"),
+            (Primary::ReadBack(String::new()), "Read it back"),
+        ] {
+            assert_eq!(label(action, Stride::Phase), text);
+        }
     }
 }

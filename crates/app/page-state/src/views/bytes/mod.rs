@@ -1,6 +1,7 @@
 //! The source of the Bytes view: a stored key, a request, or bytes supplied by the user.
 
 pub mod choice;
+pub mod icicle;
 pub mod layers;
 pub mod rows;
 

@@ -1,5 +1,8 @@
 //! What is selected in Changes.
 
+pub mod arrow;
+pub mod diagram;
+
 use protocol::explanation::changes::{Cursor, Fold, Scope, Selection};
 
 /// The selection, and what the transport needs of its result.

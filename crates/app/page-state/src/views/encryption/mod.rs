@@ -1,5 +1,7 @@
 //! The state of the Encryption view.
 
+pub mod configuration;
+pub mod excerpt;
 pub mod turn_on;
 
 use std::rc::Rc;

@@ -2,7 +2,9 @@
 
 pub mod diagram;
 pub mod example;
+pub mod following;
 pub mod motion;
+pub mod stages;
 pub mod token;
 
 /// The state that only Overview has. The position in the request is the [`crate::stepper::Stepper`]'s, which the

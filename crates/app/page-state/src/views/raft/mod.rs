@@ -1,7 +1,13 @@
 //! The state of the Raft view.
 
+pub mod consequences;
 pub mod faults;
+pub mod guarantees;
+pub mod layout;
+pub mod logs;
+pub mod messages;
 pub mod scenario;
+pub mod sequence;
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,6 @@
-//! The Raft scenarios, and the progress of the one that has been started.
+//! The Raft scenarios, their descriptions, and the progress of the one that has been started.
 
+use i18n::{Msg, T, msg, say};
 use protocol::{TermId, TraceId};
 
 /// A guided sequence of faults.
@@ -103,6 +104,41 @@ impl Progress {
     pub fn at(&self, event: u64) -> Option<Progress> {
         let boundaries: Vec<u64> = self.boundaries.iter().copied().take_while(|at| *at <= event).collect();
         (!boundaries.is_empty()).then(|| Progress { boundaries, ..self.clone() })
+    }
+}
+
+/// Returns the title of a scenario and the description of its current step.
+pub fn describe(t: T, progress: &Progress) -> (String, String) {
+    let (n, all) = (progress.index() + 1, progress.scenario.steps().len());
+    let text = match progress.step() {
+        Some(step) => {
+            format!("{} {}", say!(t, msg::RAFT_STEP, all, n), describe_step(t, step, &progress.leader))
+        }
+        None => t.s(msg::RAFT_STEP_FINISHED).to_string(),
+    };
+    (t.s(title(progress.scenario)).into(), text)
+}
+
+/// Returns the title of a scenario.
+pub fn title(scenario: Scenario) -> Msg {
+    match scenario {
+        Scenario::MinorityLeader => msg::RAFT_SCENARIO_MINORITY,
+        Scenario::LeaderCrash => msg::RAFT_SCENARIO_CRASH,
+        Scenario::QuorumLoss => msg::RAFT_SCENARIO_QUORUM,
+    }
+}
+
+/// Says what a step does. `leader` was the leader when the scenario started.
+fn describe_step(t: T, step: Step, leader: &str) -> String {
+    match step {
+        Step::Write => say!(t, msg::RAFT_STEP_WRITE, leader),
+        Step::PartitionAndWrite => say!(t, msg::RAFT_STEP_PARTITION, leader),
+        Step::CrashFollowersAndWrite => say!(t, msg::RAFT_STEP_CRASH_FOLLOWERS, leader),
+        Step::CrashLeader => say!(t, msg::RAFT_STEP_CRASH_LEADER, leader),
+        Step::AwaitElection => t.s(msg::RAFT_STEP_ELECTION).into(),
+        Step::AwaitTimeout => t.s(msg::RAFT_STEP_TIMEOUT).into(),
+        Step::Heal => say!(t, msg::RAFT_STEP_HEAL, leader),
+        Step::Restart => t.s(msg::RAFT_STEP_RESTART).into(),
     }
 }
 

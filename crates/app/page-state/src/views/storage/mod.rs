@@ -1,5 +1,8 @@
 //! What is selected in the Storage view.
 
+pub mod page_map;
+pub mod page_scale;
+
 use protocol::lesson::StorageTab;
 use protocol::query::storage::PageRef;
 

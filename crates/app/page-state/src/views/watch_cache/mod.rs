@@ -1,6 +1,7 @@
 //! The state of the Watch cache view.
 
 pub mod motion;
+pub mod short_names;
 
 use protocol::TraceId;
 use protocol::lesson::CacheTab;

@@ -4,6 +4,7 @@ use i18n::{T, msg, num, say, size};
 
 /// The unit of a chart's y axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the variants name the units")]
 pub enum Unit {
     #[default]
     Count,

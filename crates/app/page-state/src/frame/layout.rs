@@ -5,9 +5,7 @@
 
 use std::ops::RangeInclusive;
 
-use yew::{Classes, classes};
-
-use crate::state::frame::{Frame, NARROW, Tab};
+use crate::frame::{Frame, NARROW, Tab};
 
 /// From this window width the type is larger.
 const LARGE: i32 = 1680;
@@ -142,16 +140,17 @@ impl Layout {
     }
 
     /// Returns the CSS classes that select the grid.
-    pub fn classes(&self) -> Classes {
-        classes!(
-            if self.side_column { "with-column" } else { "with-drawer" },
+    pub fn classes(&self) -> Vec<&'static str> {
+        let classes = [
+            Some(if self.side_column { "with-column" } else { "with-drawer" }),
             self.narrow.then_some("narrow"),
             (self.widened == Some(true)).then_some("widened"),
             self.presenting.then_some("presenting"),
             (self.mode == Mode::Lesson).then_some("in-lesson"),
             self.two_terminals.then_some("two-terminals"),
             (self.mode == Mode::Embed).then_some("embed"),
-        )
+        ];
+        classes.into_iter().flatten().collect()
     }
 
     /// Returns the sizes as CSS variables.

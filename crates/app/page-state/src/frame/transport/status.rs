@@ -1,11 +1,11 @@
 //! The status line: the current step, or else the state of the cluster.
 
-use crate::state::frame::transport;
-use crate::state::session::cluster_changes;
-use crate::state::session::{Lifecycle, Session};
-use crate::state::stepper::Screen;
-use crate::state::view::View;
-use crate::views::raft;
+use crate::frame::transport;
+use crate::session::cluster_changes;
+use crate::session::{Lifecycle, Session};
+use crate::stepper::Screen;
+use crate::view::View;
+use crate::views::raft::scenario;
 use i18n::{T, availability, cluster_events, explain, msg, num, raft_messages, say};
 use protocol::ViewKind;
 use protocol::query::DataSource;
@@ -19,10 +19,13 @@ const LONG: usize = 88;
 /// Whether the status line reports the present, the past or a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
+    /// The present.
     Present,
     /// The present, with a revision or a countdown that changes too often to be announced.
     Idle,
+    /// The cluster is rewound.
     Past,
+    /// The download or the current phase has failed.
     Failure,
 }
 
@@ -30,7 +33,9 @@ pub enum Tone {
 pub struct Status {
     /// Empty if the text needs none.
     pub label: String,
+    /// What follows the label.
     pub text: String,
+    /// Decides its colour, and whether it is announced.
     pub tone: Tone,
 }
 
@@ -76,7 +81,7 @@ pub fn status(t: T, s: &Session, v: &View, in_incident: bool) -> Status {
     }
     // The Raft view has a bar for this.
     if let Some(progress) = v.raft.active_scenario().filter(|_| !in_raft) {
-        let (label, text) = raft::describe_scenario(t, progress);
+        let (label, text) = scenario::describe(t, progress);
         return Status { label, ..plain(text) };
     }
     if let Some(held) = s.held() {
@@ -161,7 +166,7 @@ fn idle(t: T, s: &Session, in_incident: bool) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::Ptr;
+    use crate::Ptr;
     use i18n::Lang;
     use protocol::query::{ApiServer, Cluster, Process, StoreCopy};
 

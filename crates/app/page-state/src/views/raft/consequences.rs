@@ -4,7 +4,7 @@ use protocol::Fault;
 use protocol::query::network::{Network, Outlook, Transfer};
 use protocol::query::{Cluster, Host, Link, Member, Startup};
 
-use crate::state::views::raft::faults::{Action, host_crashes};
+use crate::views::raft::faults::{Action, host_crashes};
 use i18n::{T, msg, say};
 
 /// Returns the second half of a sentence that starts with a condition.

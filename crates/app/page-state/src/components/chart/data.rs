@@ -7,10 +7,13 @@ use super::Unit;
 /// Series of one unit over virtual time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ChartData {
+    /// The unit of the y axis.
     pub unit: Unit,
     /// The time of each sample in virtual seconds, ascending.
     pub times: Vec<f64>,
+    /// The lines, in the order of the legend.
     pub series: Vec<Series>,
+    /// A limit to compare the lines with.
     pub threshold: Option<Threshold>,
     /// Those outside of `times` are left out.
     pub marks: Vec<Mark>,
@@ -20,19 +23,19 @@ pub struct ChartData {
 
 impl ChartData {
     /// Returns the index of the last time at which a series has a value, or else of the last time.
-    pub(super) fn latest(&self) -> usize {
+    pub fn latest(&self) -> usize {
         let has_value = |index: &usize| self.series.iter().any(|series| series.at(*index).is_finite());
         (0..self.times.len()).rfind(has_value).unwrap_or(self.times.len().saturating_sub(1))
     }
 
     /// Returns the marks between the first and the last sample.
-    pub(super) fn visible_marks(&self) -> impl Iterator<Item = &Mark> {
+    pub fn visible_marks(&self) -> impl Iterator<Item = &Mark> {
         let span = self.times.first().zip(self.times.last());
         self.marks.iter().filter(move |m| span.is_some_and(|(from, to)| (*from..=*to).contains(&m.time)))
     }
 
     /// Returns the marks after the sample before `index`, up to that at `index`.
-    pub(super) fn marks_at(&self, index: usize) -> impl Iterator<Item = &Mark> {
+    pub fn marks_at(&self, index: usize) -> impl Iterator<Item = &Mark> {
         self.visible_marks().filter(move |mark| self.times.partition_point(|t| *t < mark.time) == index)
     }
 }
@@ -40,11 +43,13 @@ impl ChartData {
 /// One line.
 #[derive(Clone, Debug, Default)]
 pub struct Series {
+    /// Its name in the legend.
     pub label: String,
     /// One value per sample time; NaN leaves a gap.
     pub values: Vec<f64>,
     /// An index into the palette, which repeats after eight colours.
     pub color: usize,
+    /// The pattern of the line.
     pub stroke: Stroke,
 }
 
@@ -55,12 +60,12 @@ impl Series {
     }
 
     /// Returns a sample, or NaN if there is none.
-    pub(super) fn at(&self, index: usize) -> f64 {
+    pub fn at(&self, index: usize) -> f64 {
         self.values.get(index).copied().unwrap_or(f64::NAN)
     }
 
     /// Returns the CSS variable of the colour. Neighbours in the palette are far apart in hue.
-    pub(super) fn color_variable(&self) -> String {
+    pub fn color_variable(&self) -> String {
         format!("--f{}", [3, 7, 5, 1, 6, 4, 2, 8][self.color % 8])
     }
 }
@@ -75,6 +80,7 @@ impl PartialEq for Series {
 
 /// The pattern of a line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the variants are CSS border styles")]
 pub enum Stroke {
     #[default]
     Solid,
@@ -84,7 +90,7 @@ pub enum Stroke {
 
 impl Stroke {
     /// Returns the CSS border style, and the lengths of dashes and gaps in px.
-    pub(super) fn pattern(self) -> (&'static str, &'static [u8]) {
+    pub fn pattern(self) -> (&'static str, &'static [u8]) {
         match self {
             Stroke::Solid => ("solid", &[]),
             Stroke::Dashed => ("dashed", &[6, 3]),
@@ -96,7 +102,9 @@ impl Stroke {
 /// A limit, such as a quota. It is always in the legend, and is drawn if the y axis reaches it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Threshold {
+    /// Its name in the legend.
     pub label: String,
+    /// In the chart's unit.
     pub value: f64,
 }
 
@@ -105,22 +113,27 @@ pub struct Threshold {
 pub struct Mark {
     /// Virtual seconds.
     pub time: f64,
+    /// What happened.
     pub kind: MarkKind,
 }
 
 /// The event that a [`Mark`] represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
+    /// A leader was elected.
     Election,
+    /// The store was compacted.
     Compaction,
+    /// A database file was defragmented.
     Defragmentation,
 }
 
 impl MarkKind {
-    pub(super) const ALL: [MarkKind; 3] =
-        [MarkKind::Election, MarkKind::Compaction, MarkKind::Defragmentation];
+    /// Every kind, in the order of the legend.
+    pub const ALL: [MarkKind; 3] = [MarkKind::Election, MarkKind::Compaction, MarkKind::Defragmentation];
 
-    pub(super) fn symbol(self) -> &'static str {
+    /// Returns the symbol above its line and in the legend.
+    pub fn symbol(self) -> &'static str {
         match self {
             MarkKind::Election => "◆",
             MarkKind::Compaction => "▼",
@@ -128,7 +141,8 @@ impl MarkKind {
         }
     }
 
-    pub(super) fn name(self, t: T) -> &'static str {
+    /// Returns its name in the legend.
+    pub fn name(self, t: T) -> &'static str {
         match self {
             MarkKind::Election => t.s(msg::CHART_ELECTION),
             MarkKind::Compaction => t.s(msg::CHART_COMPACTION),

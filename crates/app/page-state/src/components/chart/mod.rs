@@ -1,0 +1,7 @@
+//! What a chart shows, and how its values are formatted.
+
+mod data;
+mod unit;
+
+pub use self::data::{ChartData, Mark, MarkKind, Series, Stroke, Threshold};
+pub use self::unit::{Unit, format_time};

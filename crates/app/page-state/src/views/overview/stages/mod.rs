@@ -1,0 +1,4 @@
+//! What Overview's panel shows for a single stage.
+
+pub mod members;
+pub mod ruler;

@@ -1,0 +1,3 @@
+//! The Raft view's Guarantees tab.
+
+pub mod timeline;
