@@ -6,6 +6,7 @@ mod file_size;
 mod i18n;
 mod layout;
 mod line_width;
+mod page_tests;
 mod references;
 mod string_paths;
 
@@ -46,6 +47,7 @@ pub fn tidy() -> Result {
     file_size::check(&files, &mut report);
     string_paths::check(&files, &mut report);
     line_width::check(&files, &mut report);
+    page_tests::check(&files, &mut report);
     references::outside(&files, &mut report);
     references::links(&files, &mut report);
     i18n::locales(&files, &mut report);
