@@ -248,7 +248,7 @@ impl Scope for GoalScope<'_> {
                 session.probe().metric(process, name).map(Value::Double)
             }
             ("format_size", [Value::Int(bytes)]) => match u64::try_from(*bytes) {
-                Ok(bytes) => Ok(i18n::size(bytes).as_str().into()),
+                Ok(bytes) => Ok(protocol::format_size(bytes).as_str().into()),
                 Err(_) => Err(format!("format_size: {bytes} is negative")),
             },
             ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name), rest @ ..]) => {

@@ -179,7 +179,7 @@ impl ResultFile {
             version: u32,
         }
         if bytes.len() > MAX_FILE_SIZE {
-            return Err(format!("longer than {}", i18n::size(MAX_FILE_SIZE as u64)));
+            return Err(format!("longer than {}", protocol::format_size(MAX_FILE_SIZE as u64)));
         }
         let head: Head = serde_json::from_slice(bytes).map_err(|e| {
             match str::from_utf8(bytes).ok().and_then(exercise_id) {

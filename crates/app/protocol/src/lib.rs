@@ -18,6 +18,7 @@ pub mod host;
 pub mod lesson;
 pub mod query;
 pub mod samples;
+mod size;
 pub mod sizing;
 pub mod snapshot;
 pub mod socket;
@@ -28,6 +29,7 @@ pub mod worker;
 
 pub use deployment::{Profile, Topology};
 pub use query::{AnyQuery, Query, QueryResult, SubscriptionId};
+pub use size::format_size;
 pub use view::{Diagnostic, Suggestion, View};
 pub use view_kind::ViewKind;
 
