@@ -5,7 +5,6 @@
 use clap::ValueEnum;
 
 use crate::sh::{self, Result, cargo, step};
-use crate::test::ALL_BUT_XTASK;
 
 /// The commands for the files that this one leaves alone.
 pub const OTHER_FILES: &str = "\
@@ -52,9 +51,8 @@ pub fn generate(parts: &[Part]) -> Result {
 
 /// Runs the tests that `selection` names, and shows their output only if they fail.
 fn run_tests(selection: [&str; 2]) -> Result {
-    // With the same packages as `cargo xtask test`, the two commands share one build.
     let mut command = cargo(&["test", "--quiet"]);
-    command.args(ALL_BUT_XTASK).args(selection).env("ETCDSCOPE_GENERATE", "1");
+    command.args(selection).env("ETCDSCOPE_GENERATE", "1");
     let mut output = String::new();
     let result = sh::for_each_line(&mut command, |line| {
         output.extend([line, "\n"]);

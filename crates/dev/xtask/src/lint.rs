@@ -1,5 +1,6 @@
 //! `cargo xtask lint`: runs the checks that only read the code, the quickest first.
 
+use std::process::Command;
 use std::time::Instant;
 
 use clap::ValueEnum;
@@ -43,8 +44,8 @@ pub fn lint(parts: &[Part]) -> Result {
 fn require_tools(part: Part) -> Result {
     match part {
         Part::Types | Part::Biome | Part::Fmt => tools::npm_packages(),
-        Part::Clippy => tools::wasm_target(),
-        Part::Tidy | Part::Doc => Ok(()),
+        Part::Clippy | Part::Doc => tools::wasm_target(),
+        Part::Tidy => Ok(()),
     }
 }
 
@@ -58,22 +59,18 @@ fn run_part(part: Part) -> Result {
             }),
         Part::Biome => run(tools::biome().args(["lint", "--error-on-warnings"])),
         Part::Fmt => format::format(format::Mode::Check),
-        Part::Clippy => {
-            run(&mut cargo(&["clippy", "--workspace", "--all-targets", "--", "-Dwarnings"]))?;
-            // Only the engine has code that is specific to wasm, and `--lib` leaves the page out. Naming the site's
-            // profile and packages lets its build reuse these macros and build scripts.
-            run(cargo(&["clippy", "--lib", "--target", WASM_TARGET, "--profile", "wasm"]).args([
-                "-p",
-                "etcdscope-engine",
-                "-p",
-                "etcdscope-web",
-                "--",
-                "--no-deps",
-                "-Dwarnings",
-            ]))
-        }
-        Part::Doc => {
-            run(cargo(&["doc", "--workspace", "--no-deps", "--keep-going"]).env("RUSTDOCFLAGS", "-Dwarnings"))
-        }
+        Part::Clippy => for_both_targets("clippy", &["--all-targets"], |command| command.args(["--", "--no-deps", "-Dwarnings"])),
+        Part::Doc => for_both_targets("doc", &[], |command| {
+            command.args(["--no-deps", "--keep-going"]).env("RUSTDOCFLAGS", "-Dwarnings")
+        }),
     }
+}
+
+/// Runs a Cargo subcommand for this machine, with the `native` flags, and then for wasm. `finish` adds to both.
+fn for_both_targets(subcommand: &str, native: &[&str], finish: fn(&mut Command) -> &mut Command) -> Result {
+    run(finish(cargo(&[subcommand, "--workspace", "--exclude", "etcdscope-web"]).args(native)))?;
+    // Only the engine and the page have code that is specific to wasm. Naming the site's profile and packages lets its
+    // build reuse these macros and build scripts.
+    let modules = ["-p", "etcdscope-engine", "-p", "etcdscope-web"];
+    run(finish(cargo(&[subcommand, "--target", WASM_TARGET, "--profile", "wasm"]).args(modules)))
 }

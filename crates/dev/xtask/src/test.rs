@@ -56,9 +56,6 @@ enum Part {
     Browsers,
 }
 
-/// xtask is tested separately, because feature unification would rebuild its dependencies.
-pub const ALL_BUT_XTASK: [&str; 3] = ["--workspace", "--exclude", "xtask"];
-
 /// Runs the selected parts, or all but [`Part::Browsers`].
 pub fn test(options: &Options) -> Result {
     use Part::*;
@@ -126,12 +123,12 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
     match part {
         Part::Native => {
             let mut command = cargo(&["test", "--quiet", "--no-fail-fast"]);
-            command.args(ALL_BUT_XTASK).envs(options.full.then_some(("ETCDSCOPE_FULL", "1")));
+            command.envs(options.full.then_some(("ETCDSCOPE_FULL", "1")));
             let mut workspace = counts.run(&mut command);
             if options.full {
                 let soak = ["--test", "soak", "--", "--ignored"];
                 workspace =
-                    workspace.and(counts.run(cargo(&["test", "--quiet"]).args(ALL_BUT_XTASK).args(soak)));
+                    workspace.and(counts.run(cargo(&["test", "--quiet"]).args(soak)));
             }
             workspace.and(counts.run(&mut cargo(&["test", "--quiet", "--profile", "dev", "-p", "xtask"])))
         }
@@ -162,7 +159,7 @@ pub fn native_program() -> Result<PathBuf> {
 
 /// Builds the test binaries that the `selection` of targets names, or all of them.
 fn build_tests(selection: &[&str]) -> Result {
-    run(cargo(&["test", "--no-run"]).args(ALL_BUT_XTASK).args(selection))
+    run(cargo(&["test", "--no-run"]).args(selection))
 }
 
 /// Compiles `tests/FOLDER/*.test.ts`, because Node.js 20 cannot run TypeScript, and returns the resulting files.
