@@ -6,7 +6,7 @@ use std::path::PathBuf;
 const HEAD: &str =
     "# Scripts whose replay differs from what was recorded, and why. One a line: `world/name: reason`.
 # A script named here that agrees fails the run, as does one that differs and is not named.
-# `cargo run --profile test -p etcdscope-golden -- --bless` brings this file up to date.
+# `cargo xtask golden --bless` brings this file up to date.
 
 ";
 

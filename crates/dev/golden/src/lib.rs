@@ -4,7 +4,7 @@
 //!   *.golden ─▶ run in a new cluster ─▶ mask both outputs ─▶ compare each step ─▶ diffs, scorecard
 //! ```
 //!
-//! `cargo run --profile test -p etcdscope-golden -- --help` describes the command line. Each script is also a test,
+//! `cargo xtask golden --help` describes the command line. Each script is also a test,
 //! which fails unless the script either agrees or is listed in `expected-differences.txt`.
 
 #![warn(missing_docs)]

@@ -108,7 +108,7 @@ fn check_documents(score: &Scorecard) -> Result<(), Failed> {
     let [scorecard, differences] = score.documents()?;
     let is_current = |(path, text): &(_, String)| std::fs::read_to_string(path).is_ok_and(|old| old == *text);
     if !is_current(&differences) {
-        let bless = "cargo run --profile test -p etcdscope-golden -- --bless";
+        let bless = "cargo xtask golden --bless";
         return Err(
             format!("the replays do not match docs/DIFFERENCES.md; to accept that, run `{bless}`").into()
         );

@@ -19,8 +19,8 @@ These were taken from upstream by hand. Their first line, or the README beside t
   apimachinery/data/catalog.tsv, api/data/timezones.txt, apiserver/data/bootstrap.jsonl
 
 These record accepted behaviour. Update them only for an intended change, and read the diff:
-  expected-differences.txt, DIFFERENCES.md  cargo run --profile test -p etcdscope-golden -- --bless
-  snapshots of explanations                 INSTA_UPDATE=always cargo test -p etcdscope-session
+  expected-differences.txt, DIFFERENCES.md  cargo xtask golden --bless
+  snapshots of explanations                 INSTA_UPDATE=always cargo test explanations::
   digests of the reference runs             see crates/app/lesson/tests/all/versions.rs";
 
 #[derive(ValueEnum, Clone, Copy, Debug)]

@@ -67,6 +67,12 @@ enum Task {
         #[arg(allow_hyphen_values = true)]
         flags: Vec<String>,
     },
+    /// Replay the recordings of upstream and show the differences (see `golden --help`)
+    #[command(disable_help_flag = true)]
+    Golden {
+        #[arg(allow_hyphen_values = true)]
+        flags: Vec<String>,
+    },
     /// Fuzz the formats that users paste or open (requires a C++ compiler)
     Fuzz(fuzz::Options),
     /// Create lessons
@@ -118,9 +124,8 @@ fn run(task: Task) -> sh::Result {
         Task::Tidy => tidy::tidy(),
         Task::Generate { parts } => generate::generate(&parts),
         Task::Bench { parts } => bench::bench(&parts),
-        Task::Soak { flags } => {
-            sh::run(sh::cargo(&["run", "--profile", "test", "-p", "etcdscope-soak", "--"]).args(flags))
-        }
+        Task::Soak { flags } => sh::run(sh::cmd(test::build_program("soak")?, &[]).args(flags)),
+        Task::Golden { flags } => sh::run(sh::cmd(test::build_program("golden")?, &[]).args(flags)),
         Task::Fuzz(options) => fuzz::fuzz(&options),
         Task::Lesson(lesson::Command::New { name }) => lesson::create(&name),
         Task::Record { flags } => record::record(&flags),

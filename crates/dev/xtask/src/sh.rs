@@ -43,9 +43,12 @@ pub fn cmd(program: impl AsRef<OsStr>, args: &[&str]) -> Command {
 /// Creates a command for the Cargo that started xtask.
 pub fn cargo(args: &[&str]) -> Command {
     let mut command = cmd(std::env::var("CARGO").unwrap_or_else(|_| "cargo".into()), args);
-    // These variables describe xtask and must not leak into the nested build.
-    for key in ["CARGO_MANIFEST_DIR", "CARGO_PKG_NAME", "CARGO_PKG_VERSION", "CARGO_MANIFEST_PATH"] {
-        command.env_remove(key);
+    // These variables describe xtask. ring's build script depends on them, so if they reached the nested build, a
+    // plain `cargo test` would compile ring again, and with it every crate that uses TLS.
+    for (key, _) in std::env::vars_os() {
+        if ["CARGO_MANIFEST_", "CARGO_PKG_"].iter().any(|prefix| key.to_string_lossy().starts_with(prefix)) {
+            command.env_remove(key);
+        }
     }
     // Huge pages in jemalloc make rustc about 10% faster.
     if Path::new("/sys/kernel/mm/transparent_hugepage").exists() {

@@ -108,7 +108,8 @@ pub fn test(options: &Options) -> Result {
             })
         });
         if parts.contains(&Native) {
-            rows.push(Row::run("build native", |_| native_program().and_then(|_| build_tests(&[]))));
+            rows.push(Row::run("build native", |_| {
+ native_program().and_then(|_| run(&mut cargo(&["test", "--no-run"])))}));
         }
         if passed(&rows) {
             rows.extend(run_group(&[Native]));
@@ -151,15 +152,15 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
 
 /// Builds the native program, once, and returns its path.
 pub fn native_program() -> Result<PathBuf> {
-    static BUILT: OnceLock<Result> = OnceLock::new();
-    // Building it for its own tests resolves the same features as the other tests, which then reuse its crates.
-    BUILT.get_or_init(|| step("building the native program", || build_tests(&["--test", "cli"]))).clone()?;
-    Ok(target().join("debug/etcdscope"))
+    static BUILT: OnceLock<Result<PathBuf>> = OnceLock::new();
+    BUILT.get_or_init(|| step("building the native program", || build_program("etcdscope"))).clone()
 }
 
-/// Builds the test binaries that the `selection` of targets names, or all of them.
-fn build_tests(selection: &[&str]) -> Result {
-    run(cargo(&["test", "--no-run"]).args(selection))
+/// Builds one of the workspace's programs from the same crates as the tests, and returns its path.
+pub fn build_program(name: &str) -> Result<PathBuf> {
+    // Cargo enables the features of dev-dependencies only if it builds a test. Any will do, and this one is small.
+    run(&mut cargo(&["build", "--profile", "test", "--bin", name, "--test", "transcripts"]))?;
+    Ok(target().join("debug").join(name))
 }
 
 /// Compiles `tests/FOLDER/*.test.ts`, because Node.js 20 cannot run TypeScript, and returns the resulting files.
