@@ -40,9 +40,8 @@ jobs:
             ~/.cargo/registry
             target
           key: cargo-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}
-      - name: Run the lints and the default tests
-        run: .ci/run
-      - name: Build dist/ for publishing, with the single file, and run the full tier
+      - run: CARGO_INCREMENTAL=0 cargo xtask lint
+      - name: Build dist/ for publishing, with the single file, and run the full tier, which includes the default one
         run: CARGO_INCREMENTAL=0 cargo xtask test --full
       - name: Add the sitemap and link previews
         if: vars.BASE_URL != ''

@@ -22,14 +22,18 @@ pub enum Part {
     Fmt,
     /// Clippy, for this machine and for wasm
     Clippy,
-    /// Warnings of rustdoc, such as broken links
+    /// Warnings of rustdoc, such as broken links. It runs only when it is named, and in `cargo xtask test --full`
     Doc,
 }
 
-/// Runs `parts`, or all of them if it is empty, until one fails.
+/// Runs `parts`, or all but [`Part::Doc`] if it is empty, until one fails.
 pub fn lint(parts: &[Part]) -> Result {
     let start = Instant::now();
-    let parts = if parts.is_empty() { Part::value_variants() } else { parts };
+    let parts = if parts.is_empty() {
+        &[Part::Tidy, Part::Types, Part::Biome, Part::Fmt, Part::Clippy]
+    } else {
+        parts
+    };
     parts.iter().try_for_each(|part| require_tools(*part))?;
     let mut rows = Vec::new();
     for part in parts {
@@ -49,7 +53,8 @@ fn require_tools(part: Part) -> Result {
     }
 }
 
-fn run_part(part: Part) -> Result {
+/// Runs one check, whose tools must be installed.
+pub fn run_part(part: Part) -> Result {
     match part {
         Part::Tidy => tidy::tidy(),
         Part::Types => ["web/js", "web/site", "tests/site", "tests/worker", "tests/terminal", "tests/e2e"]
@@ -59,7 +64,9 @@ fn run_part(part: Part) -> Result {
             }),
         Part::Biome => run(tools::biome().args(["lint", "--error-on-warnings"])),
         Part::Fmt => format::format(format::Mode::Check),
-        Part::Clippy => for_both_targets("clippy", &["--all-targets"], |command| command.args(["--", "--no-deps", "-Dwarnings"])),
+        Part::Clippy => for_both_targets("clippy", &["--all-targets"], |command| {
+            command.args(["--", "--no-deps", "-Dwarnings"])
+        }),
         Part::Doc => for_both_targets("doc", &[], |command| {
             command.args(["--no-deps", "--keep-going"]).env("RUSTDOCFLAGS", "-Dwarnings")
         }),

@@ -50,7 +50,7 @@ enum Task {
     Serve(serve::Options),
     /// Run the tests (by default, all parts except `browsers`)
     Test(test::Options),
-    /// Check formatting, conventions, types, lints and documentation, or the named parts
+    /// Check formatting, conventions, types and lints, or the named parts
     Lint { parts: Vec<lint::Part> },
     /// Format the Rust, TypeScript and CSS
     Fmt,

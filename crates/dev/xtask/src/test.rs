@@ -10,13 +10,14 @@ use clap::ValueEnum;
 
 use crate::sh::{self, Result, cargo, root, run, step, target};
 use crate::summary::{self, Counts, Row};
-use crate::{browser, dist, single_file, tools, webdriver};
+use crate::{browser, dist, lint, single_file, tools, webdriver};
 
 #[derive(clap::Args)]
 pub struct Options {
     parts: Vec<Part>,
     /// Add the browser tests beyond the main journeys, with languages, viewports and accessibility scans, and check the
-    /// explanations of background requests and of soak runs. Builds the site as `cargo xtask build` does
+    /// explanations of background requests and of soak runs. Builds the site as `cargo xtask build` does. Without
+    /// parts, also runs `cargo xtask lint doc`
     #[arg(long)]
     full: bool,
     /// Run only the browser tests, of either tier, whose file or title matches
@@ -109,7 +110,8 @@ pub fn test(options: &Options) -> Result {
         });
         if parts.contains(&Native) {
             rows.push(Row::run("build native", |_| {
- native_program().and_then(|_| run(&mut cargo(&["test", "--no-run"])))}));
+                native_program().and_then(|_| run(&mut cargo(&["test", "--no-run"])))
+            }));
         }
         if passed(&rows) {
             rows.extend(run_group(&[Native]));
@@ -117,6 +119,9 @@ pub fn test(options: &Options) -> Result {
         rows.extend(page.into_iter().flat_map(|thread| thread.join().expect("test thread panicked")));
     });
     rows.extend(run_group(&[Terminal, Site]));
+    if options.full && options.parts.is_empty() && options.browser.is_none() {
+        rows.push(Row::run("doc", |_| lint::run_part(lint::Part::Doc)));
+    }
     summary::conclude(rows, start)
 }
 
@@ -128,8 +133,7 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
             let mut workspace = counts.run(&mut command);
             if options.full {
                 let soak = ["--test", "soak", "--", "--ignored"];
-                workspace =
-                    workspace.and(counts.run(cargo(&["test", "--quiet"]).args(soak)));
+                workspace = workspace.and(counts.run(cargo(&["test", "--quiet"]).args(soak)));
             }
             workspace.and(counts.run(&mut cargo(&["test", "--quiet", "--profile", "dev", "-p", "xtask"])))
         }
