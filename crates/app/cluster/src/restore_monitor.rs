@@ -3,14 +3,14 @@
 //! This is for the page's warning only. Nothing in the simulated API server depends on it.
 
 use etcd_server::Cluster;
+use indexmap::IndexMap;
 use sim::{Duration, Sim};
-use std::collections::BTreeMap;
 
 const INTERVAL: Duration = Duration::from_secs(1);
 
 /// Waits until the leader has a lower revision than it had before.
 pub(crate) async fn revision_went_back(sim: &Sim, etcd: &Cluster) {
-    let mut highest = BTreeMap::new();
+    let mut highest = IndexMap::new();
     loop {
         sim.sleep(INTERVAL).await;
         for index in 0..etcd.len() {

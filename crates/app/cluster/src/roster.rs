@@ -4,6 +4,7 @@
 //! before it has a process.
 
 use crate::{Slot, World};
+use collect::CollectTree;
 use etcd_server::{MemberInfo, Membership};
 use protocol::query::Standing;
 use std::cmp::Reverse;
@@ -54,7 +55,7 @@ fn in_raft(slot: &Slot) -> Option<Membership> {
             let info = known.members.get(&id).cloned().unwrap_or_default();
             (id, MemberInfo { id, is_learner: conf.learners.contains(&id), ..info })
         };
-        known.members = conf.voters.iter().chain(&conf.learners).map(member).collect();
+        known.members = conf.voters.iter().chain(&conf.learners).map(member).collect_tree();
     }
     Some(known)
 }

@@ -6,6 +6,7 @@ use crate::steps::is_open;
 use crate::walk::Walk;
 use crate::{ending, summary};
 use apimachinery::json::Json;
+use indexmap::IndexMap;
 use protocol::explanation::{
     Action, AdmissionSummary, Change, Effect, Explanation, Failure, NoWrite, Outcome, Source, Subject,
     Summary, Verdict, WriteKind,
@@ -123,7 +124,7 @@ fn marks(admission: &AdmissionSummary) -> bool {
 
 fn collection_deleted(walk: &Walk) -> Change {
     // An object without a grace period can be marked and then deleted; its last write counts.
-    let mut keys = std::collections::BTreeMap::new();
+    let mut keys = IndexMap::new();
     let phases = [Phase::Admission, Phase::Key].into_iter();
     for span in phases.flat_map(|phase| walk.spans(phase)) {
         if find!(span.attributes, Attribute::StorageResult(StorageResult::Written { .. }) => ()).is_some() {

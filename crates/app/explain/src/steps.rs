@@ -14,10 +14,10 @@
 
 use crate::request_trace::{info, server};
 use crate::{ending, phases};
+use indexmap::IndexMap;
 use protocol::explanation::Failure;
 use protocol::query::{Pipeline, RequestStep, Steps};
 use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
-use std::collections::BTreeMap;
 use trace::{Attribute, MvccResult, Phase, Stage, StorageResult, find};
 use wire::Message;
 use wire::etcdserverpb::{MemberListRequest, RangeRequest, TxnRequest};
@@ -223,7 +223,7 @@ fn main_line(t: &TraceRecord) -> Vec<&SpanRecord> {
     passed.sort_by_key(|span| (response.is_some_and(|response| response.id == span.id), span.end_event));
     let mut line: Vec<&SpanRecord> = Vec::new();
     // The furthest stage of each proposal. Whichever member gets further first provides the step.
-    let mut progress: BTreeMap<Option<SpanId>, Stage> = BTreeMap::new();
+    let mut progress: IndexMap<Option<SpanId>, Stage> = IndexMap::new();
     for span in passed {
         let (stage, previous) = (stage_of(span), line.last().copied());
         if PROPOSAL.contains(&stage) {

@@ -10,6 +10,7 @@ use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use apimachinery::codec::{self, spans::FieldSpan};
 use apimachinery::types::metav1::WatchEvent;
 use bytes::Bytes;
+use indexmap::IndexMap;
 use protocol::query::{Field, Form, Layer, Mark, Origin, Part, Role};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -31,7 +32,7 @@ pub struct ValueBytes {
 #[derive(Default)]
 pub struct Fields {
     list: Vec<Field>,
-    at: BTreeMap<(String, String), u32>,
+    at: IndexMap<(String, String), u32>,
 }
 
 fn key(path: &str, label: &str) -> (String, String) {
@@ -40,7 +41,7 @@ fn key(path: &str, label: &str) -> (String, String) {
 }
 
 /// Returns the display text of each value in an object, by path.
-fn texts(data: &[u8]) -> BTreeMap<String, String> {
+fn texts(data: &[u8]) -> IndexMap<String, String> {
     let json = match object_form(data) {
         Some(Form::Protobuf | Form::Cbor) => {
             crate::decode::object_json(data).ok().flatten().unwrap_or_default().to_vec()
@@ -266,7 +267,7 @@ pub fn layer(
         let name = out.name.clone();
         part(&mut out, &name, 0..b.len());
     }
-    out.marks.sort_by_key(|m| (m.start, m.end));
+    sort_marks(&mut out);
     out
 }
 
@@ -357,6 +358,10 @@ fn encrypted(
     }
 }
 
+fn sort_marks(l: &mut Layer) {
+    l.marks.sort_by_key(|m| (m.start, m.end));
+}
+
 /// Builds a YAML layer and marks the known fields in it.
 pub fn yaml(text: &str, fields: &Fields) -> Layer {
     let mut l = Layer {
@@ -378,7 +383,7 @@ pub fn yaml(text: &str, fields: &Fields) -> Layer {
         }
     }
     l.marks.retain(|m| m.end > m.start);
-    l.marks.sort_by_key(|m| (m.start, m.end));
+    sort_marks(&mut l);
     l
 }
 

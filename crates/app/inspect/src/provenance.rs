@@ -7,6 +7,8 @@ use crate::elide;
 use crate::layers::{MAX_DISPLAYED, unquoted};
 use apimachinery::codec::spans::{FieldSpan, json_spans};
 use apimachinery::json::Json;
+use collect::CollectTree;
+use indexmap::IndexMap;
 use protocol::query::{Change, Origin};
 use std::collections::BTreeMap;
 
@@ -15,7 +17,7 @@ pub const LAST_APPLIED: &str = "metadata.annotations[\"kubectl.kubernetes.io/las
 
 /// Origins of leaves by path.
 #[derive(Clone, Debug, Default)]
-pub struct Provenance(BTreeMap<String, Origin>);
+pub struct Provenance(IndexMap<String, Origin>);
 
 /// Returns the JSON text of each leaf in a document, by path.
 pub fn leaves(json: &[u8]) -> BTreeMap<String, &[u8]> {
@@ -24,7 +26,7 @@ pub fn leaves(json: &[u8]) -> BTreeMap<String, &[u8]> {
         let leaf = spans.get(i + 1).is_none_or(|n| n.depth <= s.depth);
         (leaf && !s.path.is_empty()).then(|| (s.path.clone(), &json[s.value.clone()]))
     };
-    spans.iter().enumerate().filter_map(leaf).collect()
+    spans.iter().enumerate().filter_map(leaf).collect_tree()
 }
 
 /// Returns the leaves that differ between two JSON objects.

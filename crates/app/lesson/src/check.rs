@@ -10,6 +10,7 @@ use crate::player::Player;
 use crate::reader::{Diagnostics, Rules};
 use crate::replay::Replayer;
 use crate::variables::{Kind, Variable, Variant};
+use indexmap::IndexSet;
 use protocol::teach::{Problem, Warning, exercises};
 use std::collections::BTreeSet;
 
@@ -119,7 +120,7 @@ fn play_slowly(
 
 /// Returns the names of at least two learners, who between them draw every choice of every variable.
 fn sample_learners(lesson: &Lesson) -> Vec<String> {
-    let (mut names, mut drawn) = (Vec::new(), BTreeSet::new());
+    let (mut names, mut drawn) = (Vec::new(), IndexSet::new());
     for name in (1..=200).map(|n| format!("Learner {n}")) {
         let (variant, before) = (Variant::Learner(&name), drawn.len());
         let choices = lesson.variables.iter().filter(|variable| matches!(variable.kind, Kind::Choice(_)));

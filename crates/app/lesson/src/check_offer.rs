@@ -9,6 +9,7 @@ use crate::player::Player;
 use crate::progress::{self, has_failed, is_same_line};
 use crate::reader::Diagnostics;
 use crate::view::ViewSelection;
+use collect::CollectTree;
 use protocol::lesson::{Lang, Mark, Reading, Selection};
 use protocol::teach::Warning;
 use session::{CommandRecord, Session};
@@ -183,7 +184,7 @@ pub fn check_request(player: &Player, strict: bool) -> Result<(), String> {
         return Ok(());
     };
     let shown = attempt.render(session, Lang::En).steps.pop().and_then(|step| step.request);
-    let request = session.probe().requests(u64::MAX, &shown.into_iter().collect(), |_| true).pop();
+    let request = session.probe().requests(u64::MAX, &shown.into_iter().collect_tree(), |_| true).pop();
     match request.and_then(|request| request.pipeline.position(phase)) {
         Some(_) => Ok(()),
         None => Err(format!("no request that met an earlier action has the phase {}", phase.id())),

@@ -12,6 +12,7 @@ use crate::view::{ViewSelection, view};
 use apimachinery::json;
 use apimachinery::json::Json;
 use cel::Program;
+use collect::CollectTree;
 use protocol::lesson::{self as page, Stop, Track};
 use protocol::teach::Problem;
 use protocol::{Config, Profile, Topology};
@@ -196,7 +197,7 @@ impl Lesson {
 
     /// Returns the variables and functions that the lesson's expressions use.
     pub fn names(&self) -> BTreeSet<String> {
-        self.steps.iter().flat_map(Step::programs).flat_map(Program::names).collect()
+        self.steps.iter().flat_map(Step::programs).flat_map(Program::names).collect_tree()
     }
 }
 

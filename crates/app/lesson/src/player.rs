@@ -7,6 +7,7 @@ use crate::moves::Move;
 use crate::pace::{Pace, READING};
 use crate::progress;
 use crate::variables::Variant;
+use indexmap::IndexSet;
 use protocol::lesson::{LessonAction, Selection};
 use protocol::{Command, Event, Input};
 use session::input_log::LoggedInput;
@@ -35,7 +36,7 @@ pub struct Player {
     /// Messages of rejected inputs.
     rejections: Vec<String>,
     /// The step and the action of each value that a move has entered. The player does not correct them.
-    entered: BTreeSet<(u16, u16)>,
+    entered: IndexSet<(u16, u16)>,
 }
 
 impl Player {
@@ -64,7 +65,7 @@ impl Player {
             terminals: BTreeSet::new(),
             terminal_offset,
             rejections: Vec::new(),
-            entered: BTreeSet::new(),
+            entered: IndexSet::new(),
         }
     }
 
@@ -252,7 +253,7 @@ impl Player {
     /// Does what no move expresses, and gives the step with this index time to end. Returns whether it does.
     pub(crate) fn conclude_step(&mut self, index: usize) -> Result<bool, String> {
         // A goal of a challenge can become unmet again, so a position can recur.
-        let mut seen = BTreeSet::new();
+        let mut seen = IndexSet::new();
         loop {
             self.do_implied_actions(index)?;
             self.enter_values(index);

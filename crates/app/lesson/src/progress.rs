@@ -4,6 +4,7 @@ use crate::action::{Action, Kind, Mistake, Run};
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::target::{self, Target};
 use cel::{Program, Value};
+use collect::CollectTree;
 use protocol::lesson::{Miss, Position, Selection};
 use protocol::{Fault, Input};
 use session::CommandRecord;
@@ -19,7 +20,7 @@ pub type Placeholders = BTreeMap<String, String>;
 
 /// Evaluates placeholders.
 pub fn capture<'a>(scope: &GoalScope, programs: impl Iterator<Item = &'a Program>) -> Placeholders {
-    programs.filter_map(|p| Some((p.source().to_owned(), scope.display(p)?))).collect()
+    programs.filter_map(|p| Some((p.source().to_owned(), scope.display(p)?))).collect_tree()
 }
 
 /// The learner's progress in one action.

@@ -12,6 +12,7 @@ use crate::moves::Move;
 use crate::player::{BACKEND_PAUSE, Player};
 use crate::reader::{Diagnostics, Node, Rules};
 use cel::Program;
+use collect::CollectTree;
 use protocol::Config;
 use protocol::lesson::{self as page, Mark};
 use session::CommandRecord;
@@ -80,7 +81,7 @@ impl Scenario {
         }
         let programs = self.steps.iter().flat_map(|step| &step.claims).chain(self.evidence.programs());
         let mut context =
-            GoalContext::new(&programs.flat_map(Program::names).collect(), player.engine.session());
+            GoalContext::new(&programs.flat_map(Program::names).collect_tree(), player.engine.session());
         self.play_steps(player, &mut context)
             .map_err(|reason| context.commands().fold(reason, |text, command| text + &transcript(&command)))
     }

@@ -7,6 +7,7 @@
 use crate::reader::Node;
 use apimachinery::json::Json;
 use base64::prelude::{BASE64_STANDARD, Engine};
+use collect::CollectTree;
 use protocol::lesson as page;
 use sha2::{Digest, Sha256};
 
@@ -229,7 +230,7 @@ pub fn substitute(node: &Node, variables: &[Variable], expressions: &[Variable],
                 }
                 (fill(name, node, variables), new)
             };
-            Json::Obj(fields.iter().map(field).collect())
+            Json::Obj(fields.iter().map(field).collect_tree())
         }
         other => other.clone(),
     }

@@ -3,10 +3,10 @@
 use crate::outbox::Outbox;
 use crate::raft_state::{self, EntryId};
 use cluster::{Slot, World};
+use indexmap::IndexMap;
 use protocol::query::Member;
 use protocol::query::replication::TermRange;
 use protocol::{Event, Fault};
-use std::collections::BTreeMap;
 use trace::ClusterEventKind;
 
 /// The longest delay that can be added to a link or a disk, in nanoseconds.
@@ -15,13 +15,13 @@ pub const MAX_DELAY: u64 = 60_000_000_000;
 #[derive(Default)]
 pub struct FaultInjector {
     /// The persisted Raft state of each stopped member, by member index.
-    pub crashed_members: BTreeMap<usize, Member>,
+    pub crashed_members: IndexMap<usize, Member>,
     /// The terms in each stopped member's WAL, by member index.
-    pub crashed_terms: BTreeMap<usize, Vec<TermRange>>,
+    pub crashed_terms: IndexMap<usize, Vec<TermRange>>,
     /// The last entry that each member had committed before a fault, by member index.
-    pub committed: BTreeMap<usize, EntryId>,
+    pub committed: IndexMap<usize, EntryId>,
     /// How often each member's disk had changed when it was last read.
-    changes_read: BTreeMap<usize, u64>,
+    changes_read: IndexMap<usize, u64>,
     /// The target of the leadership transfer in progress.
     transferee: Option<usize>,
 }
@@ -154,9 +154,9 @@ impl FaultInjector {
             }
             let disk = world.sim().disk(process.name());
             if world.is_wal_removed(i) {
-                self.crashed_members.remove(&i);
-                self.crashed_terms.remove(&i);
-                self.changes_read.remove(&i);
+                self.crashed_members.swap_remove(&i);
+                self.crashed_terms.swap_remove(&i);
+                self.changes_read.swap_remove(&i);
             } else if self.changes_read.insert(i, disk.changes()) != Some(disk.changes()) {
                 self.crashed_members.insert(i, raft_state::member_on_disk(world, i).unwrap_or_default());
                 self.crashed_terms.insert(i, raft_state::terms_on_disk(world, i).unwrap_or_default());

@@ -6,8 +6,8 @@
 //! [OTLP file format]: https://opentelemetry.io/docs/specs/otel/protocol/file-exporter/
 
 use apimachinery::json::append_string;
+use indexmap::IndexMap;
 use sim::{Ctx, Sim, SpanRecord, TraceId, TraceRecord, Trigger};
-use std::collections::BTreeMap;
 use std::io::{Result, Write};
 
 fn string_value(out: &mut Vec<u8>, value: &str) {
@@ -85,9 +85,9 @@ fn span(
 }
 
 /// Returns the traced causes of each request that wrote, or lost a conflict.
-fn causes(sim: &Sim) -> BTreeMap<TraceId, Vec<(Trigger, Ctx)>> {
+fn causes(sim: &Sim) -> IndexMap<TraceId, Vec<(Trigger, Ctx)>> {
     let journal = sim.journal().records();
-    let (mut revisions, mut causes) = (BTreeMap::new(), BTreeMap::new());
+    let (mut revisions, mut causes) = (IndexMap::<i64, _>::new(), IndexMap::new());
     for change in journal.replaced().iter().chain(journal.changes()) {
         let traced = |trigger: &Trigger| Some((*trigger, (*revisions.get(&trigger.revision)?)?));
         let links: Vec<_> = change.cause.triggers().iter().filter_map(traced).collect();

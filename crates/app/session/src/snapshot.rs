@@ -5,6 +5,7 @@
 use crate::queries::{keys, value, versions};
 use bytes::Bytes;
 use explain::compare::Values;
+use indexmap::IndexMap;
 use inspect::database::Row;
 use inspect::decode::{self, add_layers};
 use inspect::layers::ValueBytes;
@@ -14,7 +15,6 @@ use protocol::query::{
     AnyQuery, Key, KeyQuery, Keys, KeysQuery, Placement, Query, QueryResult, Source, Value, ValueQuery, Write,
 };
 use protocol::snapshot::{Reply, Request, Step};
-use std::collections::BTreeMap;
 use std::ops::Range;
 use wire::Message;
 use wire::mvccpb::KeyValue;
@@ -56,7 +56,7 @@ impl SnapshotSession {
         }
         let snapshot = scan.finish();
         let info = snapshot.info.clone();
-        self.file = Some(OpenFile { snapshot, decrypter: Decrypter::default(), fetched: BTreeMap::new() });
+        self.file = Some(OpenFile { snapshot, decrypter: Decrypter::default(), fetched: IndexMap::new() });
         Ok(Step::Done(Reply::Opened(info)))
     }
 
@@ -86,7 +86,7 @@ struct OpenFile {
     snapshot: Snapshot,
     decrypter: Decrypter,
     /// The bytes read for the current request, by offset.
-    fetched: BTreeMap<u64, Bytes>,
+    fetched: IndexMap<u64, Bytes>,
 }
 
 impl OpenFile {

@@ -5,6 +5,7 @@ use crate::outbox::Outbox;
 use cluster::World;
 use futures::channel::oneshot;
 use futures::future::LocalBoxFuture;
+use indexmap::IndexMap;
 use protocol::{Event, TermId};
 use shell::{Host, SessionEvent};
 use std::cell::RefCell;
@@ -15,12 +16,12 @@ use std::rc::Rc;
 pub struct Terminals {
     shells: BTreeMap<TermId, Rc<shell::Session>>,
     /// The running commands as last reported to the page.
-    reported: BTreeMap<TermId, Vec<String>>,
+    reported: IndexMap<TermId, Vec<String>>,
     edits: Rc<RefCell<PendingEdits>>,
     /// The terminal that received the last input.
     active: TermId,
     /// Whether each shell's last prompt asked for the rest of an incomplete command.
-    incomplete: Rc<RefCell<BTreeMap<TermId, bool>>>,
+    incomplete: Rc<RefCell<IndexMap<TermId, bool>>>,
     /// See [`crate::Session::lines_since_command`].
     pub lines_since_command: Option<u32>,
     pub log: Rc<CommandLog>,

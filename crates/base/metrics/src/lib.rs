@@ -9,6 +9,7 @@ mod text;
 
 pub use read::{Buckets, quantile};
 
+use indexmap::IndexMap;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -42,7 +43,7 @@ struct Series {
 
 struct Inner {
     families: &'static [Family],
-    series: BTreeMap<&'static str, BTreeMap<Labels, Series>>,
+    series: IndexMap<&'static str, BTreeMap<Labels, Series>>,
     changes: u64,
 }
 
@@ -53,7 +54,7 @@ pub struct Registry(Rc<RefCell<Inner>>);
 impl Registry {
     /// Creates an empty registry. Only the listed families are rendered, in the given order.
     pub fn new(families: &'static [Family]) -> Registry {
-        Registry(Rc::new(RefCell::new(Inner { families, series: BTreeMap::new(), changes: 0 })))
+        Registry(Rc::new(RefCell::new(Inner { families, series: IndexMap::new(), changes: 0 })))
     }
 
     /// Changes a series. The labels are copied only if it is new.
@@ -97,7 +98,7 @@ impl Registry {
         let mut inner = self.0.borrow_mut();
         inner.changes += 1;
         if inner.series.get_mut(name).is_some_and(|all| all.remove(labels).is_some() && all.is_empty()) {
-            inner.series.remove(name);
+            inner.series.swap_remove(name);
         }
     }
 
@@ -105,7 +106,7 @@ impl Registry {
     pub fn reset(&self, name: &str) {
         let mut inner = self.0.borrow_mut();
         inner.changes += 1;
-        inner.series.remove(name);
+        inner.series.swap_remove(name);
     }
 
     /// Records `value` in a histogram. Does nothing if `name` is not declared as one.

@@ -12,6 +12,7 @@
 
 use crate::{Sim, latency};
 use bytes::{Bytes, BytesMut};
+use collect::CollectTree;
 use std::any::Any;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -328,6 +329,6 @@ impl Disk {
     /// Replaces the disk's contents with exported files, which become durable.
     pub fn import(&self, files: Vec<(String, Vec<Bytes>)>) {
         let file = |(name, parts)| (name, File::durable(parts));
-        self.change(|d| d.files = files.into_iter().map(file).collect());
+        self.change(|d| d.files = files.into_iter().map(file).collect_tree());
     }
 }

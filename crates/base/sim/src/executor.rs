@@ -7,6 +7,7 @@ use core::future::Future;
 use core::pin::Pin;
 use core::task::{Context, Poll, Waker};
 use core::time::Duration;
+use indexmap::IndexMap;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -74,11 +75,11 @@ pub(crate) struct Inner {
     free: RefCell<Vec<u32>>,
     ready: Arc<Mutex<VecDeque<Arc<TaskWaker>>>>,
     timers: RefCell<BTreeMap<(Time, u64), TimerAction>>,
-    rngs: RefCell<BTreeMap<String, Rng>>,
+    rngs: RefCell<IndexMap<String, Rng>>,
     pub(crate) procs: RefCell<Vec<ProcState>>,
     pub(crate) parked: RefCell<BTreeMap<ProcId, Vec<Waker>>>,
     pub(crate) net: RefCell<NetState>,
-    pub(crate) disks: RefCell<BTreeMap<String, Rc<RefCell<DiskState>>>>,
+    pub(crate) disks: RefCell<IndexMap<String, Rc<RefCell<DiskState>>>>,
     pub(crate) trace: RefCell<TraceState>,
     pub(crate) journal: RefCell<crate::journal::Records>,
     /// The process and the attribution of the task that is being polled.

@@ -5,7 +5,6 @@ use core::cell::RefCell;
 use rsa::BoxedUint;
 use rustls_pki_types::{AlgorithmIdentifier, InvalidSignature, SignatureVerificationAlgorithm, alg_id};
 use sha2::{Digest, Sha256, Sha384, Sha512};
-use std::collections::BTreeSet;
 
 pub(crate) const ALGORITHMS: &[&dyn SignatureVerificationAlgorithm] =
     &[&RsaPkcs1::Sha256, &RsaPkcs1::Sha384, &RsaPkcs1::Sha512];
@@ -15,7 +14,7 @@ const CACHE_LIMIT: usize = 256;
 
 thread_local! {
     /// Digests of the signatures that were found valid. A cluster checks the same few on every connection.
-    static VALID: RefCell<BTreeSet<[u8; 32]>> = const { RefCell::new(BTreeSet::new()) };
+    static VALID: RefCell<Vec<[u8; 32]>> = const { RefCell::new(Vec::new()) };
 }
 
 /// RSASSA-PKCS1-v1_5 with a hash function.
@@ -59,7 +58,7 @@ impl SignatureVerificationAlgorithm for RsaPkcs1 {
                 if valid.len() == CACHE_LIMIT {
                     valid.clear();
                 }
-                valid.insert(digest);
+                valid.push(digest);
             }
             Ok(())
         })

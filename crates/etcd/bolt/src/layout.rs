@@ -8,6 +8,7 @@ use crate::format::{Extent, META_PAGES, Meta, PageId};
 use crate::freelist::Freelist;
 use crate::node::{Entries, Node};
 use crate::row::{Key, Row, Value};
+use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -66,9 +67,9 @@ pub struct Layout<V> {
     freelist: Option<Extent>,
 }
 
-type Branches = BTreeMap<PageId, (u32, Vec<(Key, PageId)>)>;
+type Branches = IndexMap<PageId, (u32, Vec<(Key, PageId)>)>;
 type Buckets<V> = Vec<(Key, BucketRoot<V>)>;
-type Leaves<V> = BTreeMap<PageId, Rc<Node<V>>>;
+type Leaves<V> = IndexMap<PageId, Rc<Node<V>>>;
 
 fn extent(first: PageId, overflow: u32) -> Extent {
     Extent { first, count: u64::from(overflow) + 1 }
@@ -79,8 +80,8 @@ impl<V: Value> Layout<V> {
     pub fn new(meta: Meta) -> Layout<V> {
         Layout {
             meta,
-            branches: BTreeMap::new(),
-            leaves: BTreeMap::new(),
+            branches: Branches::new(),
+            leaves: Leaves::new(),
             root_leaves: BTreeMap::new(),
             freelist: None,
         }
@@ -140,7 +141,7 @@ impl<V: Value> Layout<V> {
             bucket_leaves.insert(id, Node::stored(extent(id, overflow), Entries::Leaf(rows)));
         }
         let (root, _) = linker.link(meta.root, &mut bucket_leaves, (None, None), 0)?;
-        if let Some(&page) = bucket_leaves.keys().next() {
+        if let Some(&page) = bucket_leaves.keys().min() {
             return Err(LayoutError { page, problem: LayoutProblem::Missing });
         }
         let db = Database::of(Version { meta, root, buckets }, linker.freelist()?);
@@ -177,8 +178,8 @@ impl Linker {
         let ensure = |holds: bool, problem| if holds { Ok(()) } else { Err(error(problem)) };
         ensure((META_PAGES..self.meta.pages).contains(&id), LayoutProblem::OutOfBounds)?;
         ensure(self.used.insert(id, 1).is_none(), LayoutProblem::MultipleReferences)?;
-        let (node, height) = match self.branches.remove(&id) {
-            None => (leaves.remove(&id).ok_or(error(LayoutProblem::Missing))?, 0),
+        let (node, height) = match self.branches.swap_remove(&id) {
+            None => (leaves.swap_remove(&id).ok_or(error(LayoutProblem::Missing))?, 0),
             Some((overflow, references)) => {
                 ensure(depth < MAX_DEPTH, LayoutProblem::Unbalanced)?;
                 let mut children = Vec::with_capacity(references.len());

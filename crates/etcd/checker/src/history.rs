@@ -4,6 +4,7 @@ use crate::linearizability::{self, Operation, Verdict};
 use crate::register::{Register, RegisterInput, RegisterOutput};
 use bytes::Bytes;
 use etcd_client::Client;
+use indexmap::IndexMap;
 use serde::{Deserialize, Serialize};
 use sim::{Ctx, Detail, Sim, Time, TraceId};
 use std::cell::RefCell;
@@ -153,17 +154,18 @@ impl History {
     /// Checks that every write has a unique revision and that revisions respect real-time order.
     pub fn check_revisions(&self) -> Result<(), RevisionError> {
         let all = &self.0.borrow().all;
-        let mut by_revision: BTreeMap<i64, usize> = BTreeMap::new();
+        let mut by_revision: IndexMap<i64, usize> = IndexMap::new();
         for (i, n) in all.iter().enumerate().filter(|(_, n)| n.wrote) {
             if let Some(other) = by_revision.insert(n.revision, i) {
                 return Err(RevisionError::Duplicate(other, i, n.revision));
             }
         }
-        let completed: Vec<usize> = (0..all.len()).filter(|i| all[*i].revision > 0).collect();
-        let mut by_return = completed.clone();
-        by_return.sort_by_key(|i| all[*i].op.ret);
-        let mut by_call = completed;
-        by_call.sort_by_key(|i| all[*i].op.call);
+        let completed_by = |time: fn(&RecordedOp) -> u64| {
+            let mut completed: Vec<usize> = (0..all.len()).filter(|i| all[*i].revision > 0).collect();
+            completed.sort_by_key(|i| time(&all[*i]));
+            completed
+        };
+        let (by_return, by_call) = (completed_by(|n| n.op.ret), completed_by(|n| n.op.call));
         let (mut done, mut highest) = (by_return.iter().peekable(), None::<usize>);
         for later in by_call {
             while let Some(i) = done.next_if(|i| all[**i].op.ret < all[later].op.call) {

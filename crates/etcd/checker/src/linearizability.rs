@@ -128,7 +128,8 @@ pub fn check<M: Model>(model: &M, history: &[Operation<M::Input, M::Output>], ma
         by_call.into_iter().partition(|&op| history[op].output.is_some());
     let mut frontier = Frontier::default();
     frontier.advance(history, &completed);
-    let mut seen = BTreeMap::from([((frontier.clone(), model.init()), vec![BTreeSet::new()])]);
+    let mut seen = BTreeMap::new();
+    seen.insert((frontier.clone(), model.init()), vec![BTreeSet::new()]);
     let mut stack = vec![Prefix { frontier, state: model.init(), unknown: BTreeSet::new(), last: None }];
     let mut links = Vec::new();
     // The order with the most completed operations: their number, its end, and the operation that blocks it.

@@ -120,8 +120,8 @@ impl Store {
     }
 
     fn store_hash(&mut self, hash: KeyValueHash) {
-        self.hashes.push(hash);
-        self.hashes.sort_by_key(|h| h.revision);
+        let at = self.hashes.partition_point(|h| h.revision <= hash.revision);
+        self.hashes.insert(at, hash);
         let old = self.hashes.len().saturating_sub(MAX_STORED_HASHES);
         self.hashes.drain(..old);
     }

@@ -6,8 +6,9 @@
 
 use crate::backend::{BatchTx, Bucket, Write};
 use bytes::Bytes;
+use indexmap::IndexMap;
 use prost::Message;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use wire::leasepb;
 
 /// Maximum lease TTL in seconds.
@@ -90,10 +91,10 @@ pub enum Renewal {
 /// All leases of a member.
 #[derive(Debug, Default)]
 pub struct Lessor {
-    leases: BTreeMap<i64, Lease>,
-    items: BTreeMap<Bytes, i64>,
+    leases: IndexMap<i64, Lease>,
+    items: IndexMap<Bytes, i64>,
     // The time of each lease's next expiry check, indexed by ID and by time.
-    due: BTreeMap<i64, u64>,
+    due: IndexMap<i64, u64>,
     by_time: BTreeSet<(u64, i64)>,
     primary: bool,
     min_ttl: i64,
@@ -124,10 +125,10 @@ impl Lessor {
         self.leases.get(&id)
     }
 
-    /// Returns all leases, ordered by expiry.
+    /// Returns all leases, ordered by expiry and then by ID.
     pub fn leases(&self) -> Vec<&Lease> {
         let mut all: Vec<&Lease> = self.leases.values().collect();
-        all.sort_by_key(|l| l.expiry.unwrap_or(u64::MAX));
+        all.sort_by_key(|l| (l.expiry.unwrap_or(u64::MAX), l.id));
         all
     }
 
@@ -150,7 +151,7 @@ impl Lessor {
 
     /// Removes a lease and deletes its row.
     pub(crate) fn remove(&mut self, id: i64, tx: &mut BatchTx) {
-        self.leases.remove(&id);
+        self.leases.swap_remove(&id);
         self.cancel_check(id);
         tx.push(Write::Delete(Bucket::Lease, row_key(id)));
     }
@@ -173,7 +174,7 @@ impl Lessor {
     pub(crate) fn detach(&mut self, id: i64, key: &Bytes) {
         if let Some(l) = self.leases.get_mut(&id) {
             l.items.remove(key);
-            self.items.remove(key);
+            self.items.swap_remove(key);
         }
     }
 
@@ -249,7 +250,7 @@ impl Lessor {
     }
 
     fn cancel_check(&mut self, id: i64) {
-        if let Some(t) = self.due.remove(&id) {
+        if let Some(t) = self.due.swap_remove(&id) {
             self.by_time.remove(&(t, id));
         }
     }

@@ -13,6 +13,7 @@ use crate::revision::{BucketKey, Revision};
 use crate::row::Row;
 use crate::watchers::Watchers;
 use bytes::Bytes;
+use indexmap::IndexMap;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use wire::etcdserverpb::ResponseHeader;
 use wire::mvccpb::KeyValue;
@@ -153,11 +154,11 @@ impl Store {
         if let Some(rev) = self.finished_compact {
             self.compact_rev = rev;
         }
-        let mut leases: BTreeMap<Bytes, i64> = BTreeMap::new();
+        let mut leases: IndexMap<Bytes, i64> = IndexMap::new();
         for (k, kv) in backend.rows() {
             self.current_rev = self.current_rev.max(k.rev.main);
             if k.tombstone || kv.lease == 0 {
-                leases.remove(&kv.key);
+                leases.swap_remove(&kv.key);
             } else {
                 leases.insert(kv.key.clone(), kv.lease);
             }

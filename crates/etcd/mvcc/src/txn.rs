@@ -215,20 +215,7 @@ fn execute_range(
                 && (r.min_create_revision == 0 || kv.create_revision >= r.min_create_revision)
         });
     }
-    let target = SortTarget::try_from(r.sort_target).unwrap_or(SortTarget::Key);
-    let descend = r.sort_order == SortOrder::Descend as i32;
-    let by = |a: &KeyValue, b: &KeyValue| match target {
-        SortTarget::Key => a.key.cmp(&b.key),
-        SortTarget::Version => a.version.cmp(&b.version),
-        SortTarget::Create => a.create_revision.cmp(&b.create_revision),
-        SortTarget::Mod => a.mod_revision.cmp(&b.mod_revision),
-        SortTarget::Value => a.value.cmp(&b.value),
-    };
-    if descend {
-        kvs.sort_by(|a, b| by(b, a));
-    } else if target != SortTarget::Key {
-        kvs.sort_by(by);
-    }
+    sort(kvs, r);
     let mut more = false;
     if r.limit > 0 && kvs.len() as i64 > r.limit {
         kvs.truncate(r.limit as usize);
@@ -240,6 +227,22 @@ fn execute_range(
         }
     }
     Ok(RangeResponse { header: header(found.rev), kvs: found.kvs, more, count: found.count })
+}
+
+/// Sorts `kvs`, which are in key order, as the request specifies.
+fn sort(kvs: &mut [KeyValue], r: &RangeRequest) {
+    let target = SortTarget::try_from(r.sort_target).unwrap_or(SortTarget::Key);
+    let descend = r.sort_order == SortOrder::Descend as i32;
+    let by = |a: &KeyValue, b: &KeyValue| match target {
+        SortTarget::Key => a.key.cmp(&b.key),
+        SortTarget::Version => a.version.cmp(&b.version),
+        SortTarget::Create => a.create_revision.cmp(&b.create_revision),
+        SortTarget::Mod => a.mod_revision.cmp(&b.mod_revision),
+        SortTarget::Value => a.value.cmp(&b.value),
+    };
+    if descend || target != SortTarget::Key {
+        kvs.sort_by(|a, b| if descend { by(b, a) } else { by(a, b) });
+    }
 }
 
 fn execute_put(txn: &mut WriteTxn<'_>, r: &PutRequest) -> Result<PutResponse, Error> {

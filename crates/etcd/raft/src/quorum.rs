@@ -4,7 +4,7 @@
 //! fourth voter raises the quorum from 2 to 3 and tolerates no additional failure, which is why clusters have odd
 //! sizes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The outcome of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,13 +28,13 @@ pub fn committed_index(voters: &BTreeSet<u64>, acked: impl Fn(u64) -> u64) -> u6
     acks[acks.len() - (acks.len() / 2 + 1)]
 }
 
-/// Tallies the `votes` received so far. An empty set of voters wins.
-pub fn vote_result(voters: &BTreeSet<u64>, votes: &BTreeMap<u64, bool>) -> VoteResult {
+/// Tallies the votes so far: `vote` returns `None` for a voter that has not responded. An empty set of voters wins.
+pub fn vote_result(voters: &BTreeSet<u64>, vote: impl Fn(u64) -> Option<bool>) -> VoteResult {
     if voters.is_empty() {
         return VoteResult::Won;
     }
-    let granted = voters.iter().filter(|v| votes.get(v) == Some(&true)).count();
-    let missing = voters.iter().filter(|v| !votes.contains_key(v)).count();
+    let granted = voters.iter().filter(|v| vote(**v) == Some(true)).count();
+    let missing = voters.iter().filter(|v| vote(**v).is_none()).count();
     let quorum = voters.len() / 2 + 1;
     if granted >= quorum {
         VoteResult::Won

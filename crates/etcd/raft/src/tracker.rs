@@ -2,6 +2,8 @@
 
 use crate::progress::{Inflights, Progress};
 use crate::quorum::{self, VoteResult};
+use collect::CollectTree;
+use indexmap::IndexMap;
 use std::collections::{BTreeMap, BTreeSet};
 use wire::raftpb::ConfState;
 
@@ -9,17 +11,17 @@ pub(crate) struct Tracker {
     pub(crate) voters: BTreeSet<u64>,
     pub(crate) learners: BTreeSet<u64>,
     pub(crate) progress: BTreeMap<u64, Progress>,
-    pub(crate) votes: BTreeMap<u64, bool>,
+    pub(crate) votes: IndexMap<u64, bool>,
     max_inflight: usize,
 }
 
 impl Tracker {
     pub(crate) fn new(cs: &ConfState, last_index: u64, max_inflight: usize) -> Tracker {
         let mut t = Tracker {
-            voters: cs.voters.iter().copied().collect(),
-            learners: cs.learners.iter().copied().collect(),
+            voters: cs.voters.iter().copied().collect_tree(),
+            learners: cs.learners.iter().copied().collect_tree(),
             progress: BTreeMap::new(),
-            votes: BTreeMap::new(),
+            votes: IndexMap::new(),
             max_inflight,
         };
         let ids: Vec<u64> = t.voters.union(&t.learners).copied().collect();
@@ -91,9 +93,8 @@ impl Tracker {
 
     /// Returns whether a quorum has responded since the last check (`ProgressTracker.QuorumActive`).
     pub(crate) fn quorum_active(&self) -> bool {
-        let active = |(id, p): (&u64, &Progress)| (!p.is_learner).then_some((*id, p.recent_active));
-        quorum::vote_result(&self.voters, &self.progress.iter().filter_map(active).collect())
-            == VoteResult::Won
+        let active = |id| self.progress.get(&id).filter(|p| !p.is_learner).map(|p| p.recent_active);
+        quorum::vote_result(&self.voters, active) == VoteResult::Won
     }
 
     /// Returns the numbers of granted and rejected votes, and the outcome.
@@ -101,6 +102,6 @@ impl Tracker {
         let is_voter = |(id, _): &(&u64, &bool)| self.voters.contains(id);
         let granted = self.votes.iter().filter(is_voter).filter(|(_, v)| **v).count();
         let rejected = self.votes.iter().filter(is_voter).filter(|(_, v)| !**v).count();
-        (granted, rejected, quorum::vote_result(&self.voters, &self.votes))
+        (granted, rejected, quorum::vote_result(&self.voters, |id| self.votes.get(&id).copied()))
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::id;
 use crate::membership::MemberInfo;
+use collect::CollectTree;
 use etcd_client::parse_urls;
 use sim::Net;
 use std::collections::{BTreeMap, BTreeSet};
@@ -106,7 +107,7 @@ pub(crate) fn compare_urls(net: &Net, a: &[String], b: &[String]) -> Result<(), 
         }
         _ => url.clone(),
     };
-    let [a, b] = [a, b].map(|urls| urls.iter().map(resolve).collect::<BTreeSet<String>>());
+    let [a, b] = [a, b].map(|urls| urls.iter().map(resolve).collect_tree::<BTreeSet<String>>());
     a.iter()
         .zip(&b)
         .find(|(a, b)| a != b)

@@ -4,6 +4,7 @@
 //! its name and client URLs once it starts. The state is persisted in the `members` and `cluster` buckets.
 
 use bytes::Bytes;
+use collect::CollectTree;
 use mvcc::{Backend, Bucket};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -82,9 +83,9 @@ impl Membership {
             .bucket(Bucket::Members)
             .filter_map(|(_, json)| MemberInfo::from_json(json))
             .map(|m| (m.id, m))
-            .collect();
+            .collect_tree();
         let id = |k: &[u8]| u64::from_str_radix(core::str::from_utf8(k).ok()?, 16).ok();
-        let removed = backend.bucket(Bucket::MembersRemoved).filter_map(|(k, _)| id(k)).collect();
+        let removed = backend.bucket(Bucket::MembersRemoved).filter_map(|(k, _)| id(k)).collect_tree();
         let cluster_version =
             backend.get(Bucket::Cluster, b"clusterVersion").map(|v| String::from_utf8_lossy(v).into_owned());
         Membership { members, removed, cluster_version }

@@ -8,6 +8,7 @@
 //! They hold no keys. A member recovers from the newest snapshot record of its WAL that has a valid file.
 
 use crate::membership::MemberInfo;
+use collect::CollectTree;
 use prost::Message;
 use serde_json::{Map, Value, json};
 use sim::Disk;
@@ -87,7 +88,7 @@ fn v2_store<'a>(members: impl Iterator<Item = &'a MemberInfo>) -> Value {
         let key = json!({"Path": format!("{path}/raftAttributes"), "Value": attributes});
         (id, json!({"Path": path, "Children": {"raftAttributes": key}}))
     };
-    let members = json!({"Path": "/0/members", "Children": members.map(member).collect::<Map<_, _>>()});
+    let members = json!({"Path": "/0/members", "Children": members.map(member).collect_tree::<Map<_, _>>()});
     let children =
         json!({"0": {"Path": "/0", "Children": {"members": members}}, "1": {"Path": "/1", "Children": {}}});
     json!({"Root": {"Path": "/", "Children": children}, "CurrentVersion": 2})

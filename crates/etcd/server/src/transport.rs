@@ -158,8 +158,8 @@ impl Member {
         known
     }
 
-    /// Returns the peer URLs of the other [known members](Member::known_members), by ID.
-    pub(crate) fn peer_urls(&self) -> BTreeMap<u64, Vec<String>> {
+    /// Returns the ID and the peer URLs of each other [known member](Member::known_members), ordered by ID.
+    pub(crate) fn peer_urls(&self) -> Vec<(u64, Vec<String>)> {
         let others = self.known_members().into_iter().filter(|(id, _)| *id != self.id);
         others.map(|(id, info)| (id, info.peer_urls)).collect()
     }

@@ -4,6 +4,7 @@
 //! state of the processes, disks and links is always derived from all that are in effect.
 
 use crate::{Fault, FaultKind, InjectedFault, Monitor, Reached, Target, Violation};
+use collect::CollectTree;
 use etcd_server::{Cluster, ClusterConfig, ExitReason};
 use sim::{Duration, LinkState, Process, Sim};
 use std::cell::RefCell;
@@ -101,7 +102,7 @@ impl Injector {
         let with_slot = |member: wire::etcdserverpb::Member| {
             Some((urls.iter().position(|url| member.peer_urls.contains(url))?, member))
         };
-        self.monitor.members().into_iter().filter_map(with_slot).collect()
+        self.monitor.members().into_iter().filter_map(with_slot).collect_tree()
     }
 
     fn resolve(&self, target: Target) -> Vec<usize> {
@@ -230,7 +231,7 @@ impl Injector {
         if self.cluster.leader().is_some() || !members.keys().any(is_refused) {
             return Vec::new();
         }
-        let ids: BTreeSet<u64> = members.values().map(|member| member.id).collect();
+        let ids: BTreeSet<u64> = members.values().map(|member| member.id).collect_tree();
         let is_behind = |slot: &usize| {
             self.cluster.applied_membership(*slot).is_some_and(|known| known.members.keys().ne(&ids))
         };

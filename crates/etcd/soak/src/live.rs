@@ -5,6 +5,7 @@ use crate::workload::{PREFIX, TIMEOUT, key};
 use crate::{Injector, Monitor, Report, Scenario, Workload};
 use bytes::Bytes;
 use checker::history::History;
+use collect::CollectTree;
 use etcd_client::Client;
 use etcd_server::Cluster;
 use futures::FutureExt;
@@ -160,7 +161,7 @@ fn user_keys(monitor: &Monitor) -> BTreeSet<Bytes> {
     let rows = reference.rows_from(mvcc::Revision::new(monitor.first_revision(), 0));
     rows.filter(|(revision, _)| is_by_user(revision.main) == Some(true))
         .map(|(_, row)| row.kv.key.clone())
-        .collect()
+        .collect_tree()
 }
 
 /// Keeps reading from each member in turn. The other clients rarely read from an isolated member, because their writes

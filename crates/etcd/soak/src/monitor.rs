@@ -7,6 +7,7 @@
 use crate::{Coverage, Guarantee, Reached, Verdict, Violation};
 use checker::raft::{InvariantViolation, Observer};
 use etcd_server::{Cluster, MemberEvent};
+use indexmap::IndexMap;
 use mvcc::backend::meta::CONSISTENT_INDEX;
 use mvcc::{Backend, Bucket};
 use prost::Message as _;
@@ -91,7 +92,7 @@ impl Monitor {
     }
 
     async fn sample_loop(self) {
-        let mut starts = BTreeMap::new();
+        let mut starts = IndexMap::new();
         loop {
             self.sim.sleep(SAMPLE_INTERVAL).await;
             for slot in 0..self.cluster.len() {

@@ -4,6 +4,7 @@ use crate::watchers::Watcher;
 use crate::workload::{self, Clients, PREFIX, TIMEOUT};
 use crate::{Guarantee, Injector, Monitor, Report, Scenario, ScenarioError, Violation, verify};
 use checker::history::History;
+use collect::CollectTree;
 use etcd_server::Cluster;
 use futures::FutureExt;
 use sim::{Detail, Duration, Process, Sim, Task};
@@ -113,7 +114,7 @@ impl Driver {
             monitor.report_unknown(Guarantee::Watch);
         }
         Report {
-            verdicts: Guarantee::ALL.iter().map(|g| (*g, monitor.verdict(*g))).collect(),
+            verdicts: Guarantee::ALL.iter().map(|g| (*g, monitor.verdict(*g))).collect_tree(),
             history: self.history.operations().iter().map(Into::into).collect(),
             faults: self.injector.injected(),
             coverage: monitor.coverage(),

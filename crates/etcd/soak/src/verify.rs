@@ -6,12 +6,13 @@ use crate::{Guarantee, Injector, Monitor, Reached, Verdict, Violation};
 use bytes::Bytes;
 use checker::RegisterInput;
 use checker::history::{History, LinearizabilityError, RecordedOp};
+use indexmap::IndexMap;
 use mvcc::{KeyRange, Revision, Store};
 use std::collections::BTreeMap;
 use wire::mvccpb::KeyValue;
 
 /// The revisions at which a key was given a value, or was deleted for `None`.
-type Changes = BTreeMap<(Bytes, Option<Bytes>), Vec<i64>>;
+type Changes = IndexMap<(Bytes, Option<Bytes>), Vec<i64>>;
 
 /// Returns the change that an operation makes if it succeeds.
 fn change_of(operation: &RecordedOp) -> Option<(Bytes, Option<Bytes>)> {

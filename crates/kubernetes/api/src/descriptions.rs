@@ -1,16 +1,16 @@
 //! Short type and field descriptions for `kubectl explain`, written for this project.
 
 use apimachinery::schema::Type;
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../data/descriptions.tsv");
 
 /// Returns descriptions by type and field. The empty field name describes the type itself.
-fn texts() -> &'static BTreeMap<(&'static str, &'static str), &'static str> {
-    static TEXTS: OnceLock<BTreeMap<(&str, &str), &str>> = OnceLock::new();
+fn texts() -> &'static IndexMap<(&'static str, &'static str), &'static str> {
+    static TEXTS: OnceLock<IndexMap<(&str, &str), &str>> = OnceLock::new();
     TEXTS.get_or_init(|| {
-        let (mut out, mut of) = (BTreeMap::new(), "");
+        let (mut out, mut of) = (IndexMap::new(), "");
         for line in DATA.lines().filter(|l| !l.starts_with('#')) {
             let (name, text) = line.split_once('\t').unwrap_or((line, ""));
             match name.strip_prefix(' ') {

@@ -4,7 +4,7 @@
 use apimachinery::codec::json::{to_text, value_text};
 use apimachinery::json::{append_string, indent_text};
 use apimachinery::object::{Struct, Value};
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../data/internal.tsv");
@@ -35,7 +35,7 @@ struct Field {
     kind: Kind,
 }
 
-type Table = BTreeMap<&'static str, Vec<Field>>;
+type Table = IndexMap<&'static str, Vec<Field>>;
 
 fn table() -> &'static Table {
     static TABLE: OnceLock<Table> = OnceLock::new();

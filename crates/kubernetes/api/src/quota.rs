@@ -4,6 +4,7 @@ use crate::resources::{ResourceList, is_native, list_at, of_pod, qos_class};
 use apimachinery::object::Struct;
 use apimachinery::quantity::{Format, Quantity};
 use apimachinery::time::Time;
+use collect::CollectTree;
 use std::collections::{BTreeMap, BTreeSet};
 
 const BY_CLASS: &str = ".storageclass.storage.k8s.io/";
@@ -47,7 +48,8 @@ pub fn tracks(group: &str, resource: &str, name: &str) -> bool {
 
 /// Returns an object's usage by quota resource name. `object` is `None` for a custom resource.
 pub fn usage(group: &str, resource: &str, object: Option<&Struct>, now: Time) -> ResourceList {
-    let mut used = ResourceList::from([(count_name(group, resource), number(1))]);
+    let mut used = ResourceList::new();
+    used.insert(count_name(group, resource), number(1));
     match (group, resource, object) {
         ("", "pods", Some(pod)) => used.extend(pod_usage(pod, now)),
         ("", "services", Some(s)) => used.extend(service_usage(s)),
@@ -76,7 +78,8 @@ fn pod_usage(pod: &Struct, now: Time) -> ResourceList {
 
 /// Requests and limits by the names that quotas have for them.
 fn by_quota_names(requests: &ResourceList, limits: &ResourceList) -> ResourceList {
-    let mut used = ResourceList::from([("pods".to_owned(), number(1))]);
+    let mut used = ResourceList::new();
+    used.insert("pods".to_owned(), number(1));
     for (name, q) in requests {
         let plain = matches!(name.as_str(), "cpu" | "memory" | "ephemeral-storage");
         if plain || name.starts_with("hugepages-") {
@@ -101,8 +104,9 @@ fn service_usage(s: &Struct) -> ResourceList {
         _ => (0, 0),
     };
     [("services", 1), ("services.nodeports", nodeports), ("services.loadbalancers", balancers)]
+        .into_iter()
         .map(|(name, n)| (name.to_owned(), number(n)))
-        .into()
+        .collect_tree()
 }
 
 fn claim_usage(claim: &Struct) -> ResourceList {

@@ -3,6 +3,7 @@
 
 use apimachinery::object::{Struct, Value};
 use apimachinery::quantity::Quantity;
+use collect::CollectTree;
 use std::collections::BTreeMap;
 
 /// Amounts by resource name: `cpu`, `memory`.
@@ -11,7 +12,7 @@ pub type ResourceList = BTreeMap<String, Quantity>;
 /// Returns the resource list at a path, empty when nil.
 pub fn list_at(s: &Struct, path: &str) -> ResourceList {
     let Some(m) = s.map_at(path) else { return ResourceList::new() };
-    m.iter().filter_map(|(k, v)| v.as_quantity().map(|q| (k.clone(), q.clone()))).collect()
+    m.iter().filter_map(|(k, v)| v.as_quantity().map(|q| (k.clone(), q.clone()))).collect_tree()
 }
 
 fn add(to: &mut ResourceList, list: &ResourceList) {
@@ -102,7 +103,9 @@ pub fn qos_class(spec: &Struct) -> &'static str {
     let mut collect = |holder: &Struct| {
         let of = |side: &str| -> ResourceList {
             let l = list_at(holder, &format!("resources.{side}"));
-            l.into_iter().filter(|(k, q)| matches!(k.as_str(), "cpu" | "memory") && q.sign() > 0).collect()
+            l.into_iter()
+                .filter(|(k, q)| matches!(k.as_str(), "cpu" | "memory") && q.sign() > 0)
+                .collect_tree()
         };
         add(&mut requests, &of("requests"));
         let l = of("limits");

@@ -1,6 +1,6 @@
 //! The catalog of built-in resources: their names, served and stored versions, and etcd key prefixes.
 
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../data/catalog.tsv");
@@ -230,7 +230,7 @@ fn load() -> Vec<Resource> {
         });
     }
     // Discovery order: groups by priority, then name; versions as listed (the preferred first); resources by name.
-    let mut order: BTreeMap<(String, String), usize> = BTreeMap::new();
+    let mut order: IndexMap<(String, String), usize> = IndexMap::new();
     for r in &out {
         let n = order.len();
         order.entry((r.group.clone(), r.version.clone())).or_insert(n);

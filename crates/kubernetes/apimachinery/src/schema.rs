@@ -5,13 +5,13 @@
 //! registered kind. Fields of inlined structs (`VolumeSource` in `Volume`) are flattened into their parent,
 //! as in JSON; [`Field::wrappers`] lists the messages that enclose them in protobuf.
 
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../data/schema.tsv");
 
 /// Index of a struct type in the [`Schema`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct TypeId(pub u16);
 
 /// Index of a field in [`Type::fields`].
@@ -269,7 +269,7 @@ pub struct Schema {
     types: Vec<OnceLock<Type>>,
     /// The unparsed lines of each type.
     lines: Vec<&'static str>,
-    names: BTreeMap<&'static str, TypeId>,
+    names: IndexMap<&'static str, TypeId>,
     /// Sorted by group, version, kind.
     kinds: Vec<(&'static str, &'static str, &'static str, TypeId)>,
     /// The Go modules from which the table was generated.
@@ -316,7 +316,7 @@ pub fn schema() -> &'static Schema {
 }
 
 fn load(text: &'static str) -> Schema {
-    let mut names = BTreeMap::new();
+    let mut names = IndexMap::new();
     let mut lines = Vec::new();
     let mut kinds = Vec::new();
     let mut provenance = Vec::new();
@@ -346,7 +346,7 @@ fn load(text: &'static str) -> Schema {
 }
 
 /// Parses a `T` line and the `F` lines after it.
-fn parse_type(id: TypeId, text: &'static str, names: &BTreeMap<&'static str, TypeId>) -> Type {
+fn parse_type(id: TypeId, text: &'static str, names: &IndexMap<&'static str, TypeId>) -> Type {
     let mut lines = text.lines();
     let mut head = lines.next().unwrap_or("").split('\t').skip(1);
     let (name, go_type) = (head.next().unwrap_or(""), head.next().unwrap_or(""));
@@ -362,7 +362,7 @@ fn parse_type(id: TypeId, text: &'static str, names: &BTreeMap<&'static str, Typ
     Type { id, name, go_type, go_name, atomic, object_meta, names: FieldIndex::of(&fields), steps, fields }
 }
 
-fn parse_field(id: FieldId, line: &'static str, names: &BTreeMap<&'static str, TypeId>) -> Field {
+fn parse_field(id: FieldId, line: &'static str, names: &IndexMap<&'static str, TypeId>) -> Field {
     let mut c = line.split('\t').skip(1);
     let mut col = || c.next().unwrap_or("");
     let number = col().parse().expect("field number");
@@ -434,7 +434,7 @@ fn list(s: &'static str) -> Vec<&'static str> {
     if s.is_empty() { Vec::new() } else { s.split(',').collect() }
 }
 
-fn parse_kind(s: &'static str, names: &BTreeMap<&'static str, TypeId>) -> Kind {
+fn parse_kind(s: &'static str, names: &IndexMap<&'static str, TypeId>) -> Kind {
     if let Some(e) = s.strip_prefix("[]") {
         return Kind::List(Box::new(parse_kind(e, names)));
     }

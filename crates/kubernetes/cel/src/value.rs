@@ -2,6 +2,7 @@
 
 use apimachinery::json::Json;
 use bytes::Bytes;
+use collect::CollectTree;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -33,7 +34,7 @@ pub enum Value {
 impl Value {
     /// Creates a map.
     pub fn map<const N: usize>(fields: [(&str, Value); N]) -> Value {
-        Value::Map(Rc::new(fields.into_iter().map(|(k, v)| (k.into(), v)).collect()))
+        Value::Map(Rc::new(fields.into_iter().map(|(k, v)| (k.into(), v)).collect_tree()))
     }
 
     /// Creates a list.
@@ -118,7 +119,7 @@ impl From<&Json> for Value {
             Json::Str(s) => Value::from(s.as_str()),
             Json::Arr(a) => Value::list(a.iter().map(Value::from)),
             Json::Obj(o) => {
-                Value::Map(Rc::new(o.iter().map(|(k, v)| (k.as_str().into(), v.into())).collect()))
+                Value::Map(Rc::new(o.iter().map(|(k, v)| (k.as_str().into(), v.into())).collect_tree()))
             }
         }
     }

@@ -98,7 +98,9 @@ impl<T: ApiType> Informer<T> {
 
     /// Returns the values in `index` that some object has, in order.
     pub fn index_values(&self, index: Index) -> Vec<String> {
-        self.0.store.borrow_mut().index(index).keys().cloned().collect()
+        let mut values: Vec<String> = self.0.store.borrow_mut().index(index).keys().cloned().collect();
+        values.sort();
+        values
     }
 
     fn collect(&self, objects: &mut dyn Iterator<Item = &Struct>) -> Vec<T> {

@@ -1,6 +1,7 @@
 //! An informer's objects and their secondary indexes (`cache.Indexer`).
 
 use apimachinery::object::Struct;
+use indexmap::IndexMap;
 use std::collections::BTreeMap;
 
 /// Objects by key (`namespace/name`).
@@ -44,7 +45,7 @@ pub struct Index {
 
 struct BuiltIndex {
     index: Index,
-    by_value: BTreeMap<String, Objects>,
+    by_value: IndexMap<String, Objects>,
 }
 
 impl BuiltIndex {
@@ -54,7 +55,7 @@ impl BuiltIndex {
             let Some(objects) = self.by_value.get_mut(&value) else { continue };
             objects.remove(key);
             if objects.is_empty() {
-                self.by_value.remove(&value);
+                self.by_value.swap_remove(&value);
             }
         }
         let Some(new) = new else { return };
@@ -91,9 +92,9 @@ impl Store {
     }
 
     /// Returns the objects by their values in `index`.
-    pub fn index(&mut self, index: Index) -> &BTreeMap<String, Objects> {
+    pub fn index(&mut self, index: Index) -> &IndexMap<String, Objects> {
         let at = self.indexes.iter().position(|built| built.index.name == index.name).unwrap_or_else(|| {
-            let mut built = BuiltIndex { index, by_value: BTreeMap::new() };
+            let mut built = BuiltIndex { index, by_value: IndexMap::new() };
             self.objects.iter().for_each(|(key, object)| built.update(key, None, Some(object)));
             self.indexes.push(built);
             self.indexes.len() - 1

@@ -4,9 +4,10 @@
 
 use crate::signal::Signal;
 use futures::StreamExt;
+use indexmap::IndexMap;
 use sim::{Attribution, Cause, Duration, Origin, Process, Time};
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::pin::pin;
 use std::rc::Rc;
 
@@ -17,10 +18,10 @@ const MAX_DELAY: Duration = Duration::from_secs(1000);
 #[derive(Default)]
 struct State {
     queue: VecDeque<String>,
-    dirty: BTreeMap<String, Cause>,
+    dirty: IndexMap<String, Cause>,
     processing: BTreeSet<String>,
-    failures: BTreeMap<String, u32>,
-    waiting: BTreeMap<String, (Time, Cause)>,
+    failures: IndexMap<String, u32>,
+    waiting: IndexMap<String, (Time, Cause)>,
 }
 
 /// A queue of keys. Clones share it.
@@ -87,7 +88,7 @@ impl WorkQueue {
         self.0.process.spawn(async move {
             sim.sleep_until(at).await;
             let due = queue.0.state.borrow().waiting.get(&key).is_some_and(|(deadline, _)| *deadline == at);
-            let entry = due.then(|| queue.0.state.borrow_mut().waiting.remove(&key)).flatten();
+            let entry = due.then(|| queue.0.state.borrow_mut().waiting.swap_remove(&key)).flatten();
             if let Some((_, cause)) = entry {
                 sim.with_cause(cause, || queue.add(&key));
             }
@@ -112,7 +113,7 @@ impl WorkQueue {
 
     /// Resets a key's backoff.
     pub fn forget(&self, key: &str) {
-        self.0.state.borrow_mut().failures.remove(key);
+        self.0.state.borrow_mut().failures.swap_remove(key);
     }
 
     /// Waits for the next key, whose cause becomes the task's. The caller must pass it to [`WorkQueue::done`].
@@ -121,7 +122,7 @@ impl WorkQueue {
             {
                 let mut s = self.0.state.borrow_mut();
                 if let Some(key) = s.queue.pop_front() {
-                    self.sim().set_cause(s.dirty.remove(&key).unwrap_or_default());
+                    self.sim().set_cause(s.dirty.swap_remove(&key).unwrap_or_default());
                     s.processing.insert(key.clone());
                     return key;
                 }

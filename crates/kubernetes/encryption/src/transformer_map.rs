@@ -7,12 +7,14 @@ use crate::envelope::{KmsEnv, KmsProvider};
 use crate::provider::Provider;
 use crate::transformer::Transformer;
 use base64::Engine;
+use collect::CollectTree;
+use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
 /// A resource of a group, as a configuration names it (`secrets`, `deployments.apps`, `*.`, `*.*`).
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct GroupResource {
     /// Empty for the core group.
     pub group: String,
@@ -68,7 +70,7 @@ impl TransformerMap {
     /// The message begins with `error while building transformers: `.
     pub fn with_config(&self, config: &EncryptionConfiguration) -> Result<TransformerMap, ConfigError> {
         let mut kms_providers = Vec::new();
-        let mut lists: BTreeMap<GroupResource, Vec<Rc<Provider>>> = BTreeMap::new();
+        let mut lists: IndexMap<GroupResource, Vec<Rc<Provider>>> = IndexMap::new();
         for entry in &config.resources {
             let providers = entry
                 .providers
@@ -95,7 +97,7 @@ impl TransformerMap {
                 lists.entry(gr).or_default().extend(providers.iter().cloned());
             }
         }
-        let transformers = lists.into_iter().map(|(gr, list)| (gr, Transformer::new(list))).collect();
+        let transformers = lists.into_iter().map(|(gr, list)| (gr, Transformer::new(list))).collect_tree();
         Ok(TransformerMap { transformers, kms_providers, env: self.env.clone() })
     }
 

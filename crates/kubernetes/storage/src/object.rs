@@ -6,6 +6,7 @@ use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use apimachinery::types::metav1::{ManagedFieldsEntry, ObjectMeta};
 use apimachinery::types::{ApiKind, ApiType};
+use collect::CollectTree;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -242,7 +243,7 @@ impl Object {
 
     /// Returns a copy of `metadata.labels`.
     pub fn labels(&self) -> BTreeMap<String, String> {
-        self.iter_labels().map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
+        self.iter_labels().map(|(key, value)| (key.to_owned(), value.to_owned())).collect_tree()
     }
 
     /// Sets `metadata.managedFields`.

@@ -2,6 +2,7 @@
 
 use crate::getopt::{Opt, opts};
 use crate::report_error;
+use indexmap::IndexMap;
 use shell::{Cmd, CommandResult};
 
 pub(crate) async fn du(cmd: Cmd) -> CommandResult {
@@ -60,9 +61,9 @@ pub(crate) async fn du(cmd: Cmd) -> CommandResult {
             }
             all.push((path, depth, own, s.dir));
         }
-        let mut sums: std::collections::BTreeMap<usize, u64> = Default::default();
+        let mut sums: IndexMap<usize, u64> = IndexMap::new();
         for (path, depth, own, dir) in all.iter().rev() {
-            let below = if *dir { sums.remove(&(depth + 1)).unwrap_or(0) } else { 0 };
+            let below = if *dir { sums.swap_remove(&(depth + 1)).unwrap_or(0) } else { 0 };
             let sum = own + below;
             *sums.entry(*depth).or_default() += sum;
             if *depth <= depth_limit && (*dir || *depth == 0 || o.has('a')) {

@@ -3,9 +3,9 @@
 use apimachinery::json::Json;
 use core::cell::RefCell;
 use etcd_client::FailedAttempt;
+use indexmap::IndexMap;
 use shell::{Cmd, Exit, Io};
 use sim::{Rng, Sim};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Logger names of the default client and of a client created by a command.
@@ -47,7 +47,7 @@ pub(crate) struct Log {
     waiting: RefCell<String>,
     rng: Rng,
     /// The source port of the connection to each member.
-    ports: RefCell<BTreeMap<String, u64>>,
+    ports: RefCell<IndexMap<String, u64>>,
 }
 
 impl Log {

@@ -21,11 +21,16 @@ pub(crate) fn below(parent: Option<&'static Command>) -> impl Iterator<Item = &'
     })
 }
 
-pub(crate) fn inherited(command: &Command) -> Vec<Spec> {
-    let group = command.path.split_once(' ').and_then(|(g, _)| COMMANDS.iter().find(|c| c.path == g));
-    let mut all: Vec<Spec> = group.map_or(&[][..], |g| g.flags).iter().chain(GLOBAL).copied().collect();
+/// Returns the flags of two lists, sorted by name.
+fn sorted_flags(first: &[Spec], second: &[Spec]) -> Vec<Spec> {
+    let mut all = [first, second].concat();
     all.sort_by_key(|s| s.name);
     all
+}
+
+pub(crate) fn inherited(command: &Command) -> Vec<Spec> {
+    let group = command.path.split_once(' ').and_then(|(g, _)| COMMANDS.iter().find(|c| c.path == g));
+    sorted_flags(group.map_or(&[], |g| g.flags), GLOBAL)
 }
 
 /// Resolves a command by exact name, then by unique prefix. Fails with the unknown-command message.
@@ -81,9 +86,7 @@ fn options(specs: &[Spec], name: &str) -> String {
 
 /// Returns the default usage text for a request inside a transaction.
 pub(crate) fn request(command: &Command) -> String {
-    let mut specs = command.flags.to_vec();
-    specs.push(HELP);
-    specs.sort_by_key(|s| s.name);
+    let specs = sorted_flags(command.flags, &[HELP]);
     let rows: Vec<_> = specs.iter().map(|s| (s, s.plain())).collect();
     let width = rows.iter().map(|r| r.1.0.len()).max().unwrap_or(0) + 3;
     let mut out = format!("Usage:\n   {} [flags]\n\nFlags:\n", command.usage);
@@ -123,9 +126,7 @@ pub(crate) fn usage(command: Option<&'static Command>) -> String {
         out += "\nDESCRIPTION:\n";
         c.long.lines().for_each(|l| out += &format!("  {l}\n"));
     }
-    let mut own = command.map_or(GLOBAL, |c| c.flags).to_vec();
-    own.push(HELP);
-    own.sort_by_key(|s| s.name);
+    let own = sorted_flags(command.map_or(GLOBAL, |c| c.flags), &[HELP]);
     out += &format!("\nOPTIONS:\n{}", options(&own, command.map_or("etcdctl", Command::name)));
     if let Some(c) = command {
         out += &format!("\nGLOBAL OPTIONS:\n{}", options(&inherited(c), ""));

@@ -1,6 +1,8 @@
 //! Glob patterns: `*`, `?`, `[…]` and `@(a|b)`. Quoted characters are literal.
 
+use collect::CollectTree;
 use std::collections::BTreeSet;
+use std::iter;
 
 /// A character of a word and whether it was quoted.
 pub type Char = (char, bool);
@@ -39,12 +41,13 @@ fn ends(pattern: &[Char], text: &[char], from: &BTreeSet<usize>, depth: u32) -> 
             (Some((alternatives, after)), (kind, _)) => {
                 p = after;
                 let once = |from: &BTreeSet<usize>| -> BTreeSet<usize> {
-                    alternatives.iter().flat_map(|a| ends(a, text, from, depth + 1)).collect()
+                    alternatives.iter().flat_map(|a| ends(a, text, from, depth + 1)).collect_tree()
                 };
                 let mut reached = once(&now);
                 if "*+".contains(kind) {
                     loop {
-                        let more: BTreeSet<usize> = once(&reached).difference(&reached).copied().collect();
+                        let more: BTreeSet<usize> =
+                            once(&reached).difference(&reached).copied().collect_tree();
                         if more.is_empty() {
                             break;
                         }
@@ -55,10 +58,10 @@ fn ends(pattern: &[Char], text: &[char], from: &BTreeSet<usize>, depth: u32) -> 
                     '?' | '*' => reached.extend(&now),
                     '!' => {
                         let one = |s: &usize| {
-                            let hit = once(&BTreeSet::from([*s]));
+                            let hit = once(&iter::once(*s).collect_tree());
                             (*s..=text.len()).filter(|e| !hit.contains(e)).collect::<Vec<_>>()
                         };
-                        reached = now.iter().flat_map(one).collect();
+                        reached = now.iter().flat_map(one).collect_tree();
                     }
                     _ => {}
                 }
@@ -66,7 +69,7 @@ fn ends(pattern: &[Char], text: &[char], from: &BTreeSet<usize>, depth: u32) -> 
             }
             (None, ('*', false)) => {
                 p += 1;
-                now.first().map_or_else(BTreeSet::new, |first| (*first..=text.len()).collect())
+                now.first().map_or_else(BTreeSet::new, |first| (*first..=text.len()).collect_tree())
             }
             (None, (c, quoted)) => {
                 let mut after = p + 1;
@@ -80,7 +83,8 @@ fn ends(pattern: &[Char], text: &[char], from: &BTreeSet<usize>, depth: u32) -> 
                 {
                     after = end;
                 }
-                let step = now.iter().filter(|s| text.get(**s).is_some_and(fits)).map(|s| s + 1).collect();
+                let step =
+                    now.iter().filter(|s| text.get(**s).is_some_and(fits)).map(|s| s + 1).collect_tree();
                 p = after;
                 step
             }
@@ -98,7 +102,7 @@ pub(crate) fn is_pattern(field: &[Char]) -> bool {
 /// Reports whether all of `text` matches. One backtracking point bounds the work to |pattern|·|text| steps.
 pub fn matches(pattern: &[Char], text: &[char]) -> bool {
     if (0..pattern.len()).any(|at| group(pattern, at).is_some()) {
-        return ends(pattern, text, &BTreeSet::from([0]), 0).contains(&text.len());
+        return ends(pattern, text, &iter::once(0).collect_tree(), 0).contains(&text.len());
     }
     let (mut p, mut t) = (0, 0);
     let mut back: Option<(usize, usize)> = None;

@@ -4,6 +4,8 @@ use crate::ast::{Command, List};
 use crate::io::{Input, Output};
 use crate::parse::Aliases;
 use crate::signal::Signals;
+use collect::CollectTree;
+use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -94,7 +96,7 @@ pub(crate) struct State {
     pub(crate) nounset: bool,
     pub(crate) pipefail: bool,
     /// Values that `local` hides, one map per function call.
-    pub(crate) locals: Vec<BTreeMap<String, Option<Var>>>,
+    pub(crate) locals: Vec<IndexMap<String, Option<Var>>>,
     pub(crate) last_background: u32,
     /// Traps for EXIT, ERR and signals.
     pub(crate) traps: BTreeMap<String, String>,
@@ -191,7 +193,7 @@ impl State {
     }
 
     pub(crate) fn set_array(&mut self, name: &str, values: impl IntoIterator<Item = String>) {
-        let all = values.into_iter().enumerate().map(|(i, v)| (i as u64, v)).collect();
+        let all = values.into_iter().enumerate().map(|(i, v)| (i as u64, v)).collect_tree();
         self.vars.entry(name.to_owned()).or_default().array = Some(Elements::Indexed(all));
     }
 
@@ -211,6 +213,6 @@ impl State {
             .iter()
             .filter(|(_, v)| v.exported && v.array.is_none())
             .map(|(k, v)| (k.clone(), v.value.clone()))
-            .collect()
+            .collect_tree()
     }
 }

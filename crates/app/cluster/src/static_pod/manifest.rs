@@ -3,6 +3,7 @@
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{FieldValidation, decode};
 use apimachinery::json::Json;
+use collect::CollectTree;
 use kube_client::object;
 use shell::Fs;
 use std::collections::BTreeMap;
@@ -76,7 +77,7 @@ impl Container {
         let variable = |v: &Json| Some((v.str_at("name").to_owned(), v.get("value")?.as_str()?.to_owned()));
         Ok(Container {
             args: command.into_iter().skip(1).chain(words("args")?).collect(),
-            env: container.items_at("env").iter().filter_map(variable).collect(),
+            env: container.items_at("env").iter().filter_map(variable).collect_tree(),
             mounts: mounts(&pod, container)?,
             root: String::new(),
             pod,

@@ -18,12 +18,12 @@ pub(crate) use attempt::{Attempt, KILLED, LogOptions};
 pub(crate) use manifest::{Container, add_volume, command_items, control_plane_pod};
 
 use apiserver::UnmodelledSetting;
+use indexmap::IndexMap;
 use protocol::Profile;
 use protocol::query::OutageCause;
 use shell::Fs;
 use sim::{Duration, Process, Sim, Task, Time};
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The process in which manifests are watched.
@@ -100,7 +100,7 @@ pub struct StaticPod {
     /// The latest container, followed by the one before it.
     attempts: RefCell<Vec<Rc<Attempt>>>,
     /// The kubelet of each host that is a Node. Nothing is started or stopped while that of its own is down.
-    kubelets: RefCell<BTreeMap<String, Process>>,
+    kubelets: RefCell<IndexMap<String, Process>>,
     on_change: RefCell<Option<ChangeHandler>>,
     /// The time of the last failure and the delay that followed it.
     backoff: Cell<Option<(Time, Duration)>>,

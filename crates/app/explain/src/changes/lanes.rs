@@ -2,9 +2,9 @@
 
 use super::describe::target;
 use crate::compare::printable;
+use indexmap::IndexMap;
 use protocol::explanation::changes::Lane;
 use sim::journal::{Change, ObjectName, Subject};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// More objects of one kind and one owner than this are folded.
@@ -25,7 +25,7 @@ struct Node<'a> {
 
 /// Returns the rows that `page` needs, and the row of each of its writes. Siblings are counted in all of `shown`.
 pub(super) fn arrange(shown: &[&Change], page: &[&Change]) -> (Vec<Lane>, Vec<usize>) {
-    let (mut nodes, mut index) = (Vec::new(), BTreeMap::new());
+    let (mut nodes, mut index) = (Vec::new(), IndexMap::new());
     for Change { subject, .. } in shown {
         index.entry(Rc::as_ptr(subject)).or_insert_with(|| {
             let object = subject.object.borrow().clone().filter(|o| !o.name.is_empty()).unwrap_or_default();
@@ -51,10 +51,11 @@ pub(super) fn arrange(shown: &[&Change], page: &[&Change]) -> (Vec<Lane>, Vec<us
 fn owners(nodes: &[Node]) -> Vec<Option<usize>> {
     const MAX_DEPTH: usize = 8;
     let names = nodes.iter().map(|Node { object: o, .. }| (&*o.name, &*o.kind, &*o.namespace));
-    let names: BTreeMap<_, _> = names.zip(0..).collect();
+    let names: IndexMap<_, _> = names.zip(0..).collect();
     let owner = |Node { object, .. }: &Node| {
         let (kind, name) = object.owner.as_ref()?;
-        [&*object.namespace, ""].iter().find_map(|namespace| names.get(&(name, kind, namespace)).copied())
+        let find = |namespace| names.get(&(&**name, &**kind, namespace)).copied();
+        [&*object.namespace, ""].into_iter().find_map(find)
     };
     let owners: Vec<Option<usize>> = nodes.iter().map(owner).collect();
     let has_root = |i: &usize| core::iter::successors(Some(*i), |i| owners[*i]).nth(MAX_DEPTH).is_none();

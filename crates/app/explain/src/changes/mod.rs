@@ -17,6 +17,8 @@ pub use describe::{describe, effect_name};
 
 use crate::compare::Decrypt;
 use cluster::World;
+use collect::CollectTree;
+use indexmap::IndexMap;
 use protocol::explanation::changes::{
     Arrow, Changes, Cursor, Fold, Folded, Gap, Mark, Scope, Selection, Totals, Waiting,
 };
@@ -154,10 +156,11 @@ pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
 /// Returns the newest command that wrote or tried to. A repeated line counts too, or else `kubectl apply` would
 /// print "unchanged" beside the writes of its first run.
 fn latest_command(journal: &Records) -> Option<u64> {
-    let writers: BTreeSet<_> = journal.changes().iter().filter_map(|c| Some(c.cause.command()?.id)).collect();
+    let writers: BTreeSet<_> =
+        journal.changes().iter().filter_map(|c| Some(c.cause.command()?.id)).collect_tree();
     let all = journal.commands();
     let tried = all.iter().filter(|command| command.tried_to_write.get() || writers.contains(&command.id));
-    let lines: BTreeSet<_> = tried.map(|command| &command.line).collect();
+    let lines: BTreeSet<_> = tried.map(|command| &command.line).collect_tree();
     all.iter().filter(|command| lines.contains(&command.line)).map(|command| command.id).max()
 }
 
@@ -245,7 +248,7 @@ fn waiting(world: &World, all: &[&Change]) -> Vec<Waiting> {
     }
     // The response to a write has the same trace as its events.
     let writes = all.iter().filter(|change| change.is_write());
-    let by_trace: BTreeMap<_, _> = writes.filter_map(|change| Some((change.ctx()?.trace, *change))).collect();
+    let by_trace: IndexMap<_, _> = writes.filter_map(|change| Some((change.ctx()?.trace, *change))).collect();
     let mut revisions = BTreeMap::<_, BTreeSet<_>>::new();
     for (process, ctx) in unread {
         if let Some(change) = by_trace.get(&ctx.trace).filter(|change| change.writer.process != process) {

@@ -3,6 +3,7 @@
 use super::{MAX_LINE_CHARS, pairs, shorten};
 use apimachinery::json::{Json, Map, PathElem, append_path};
 use apimachinery::yaml;
+use collect::CollectTree;
 use inspect::elide;
 use protocol::explanation::{Diff, DiffLine, LineKind};
 use similar::DiffTag;
@@ -66,7 +67,7 @@ fn field<'a>(sides: Sides<'a>, key: &str) -> Sides<'a> {
 }
 
 fn keys(sides: Sides<'_>) -> BTreeSet<&String> {
-    sides.into_iter().flatten().filter_map(Json::as_obj).flat_map(Map::keys).collect()
+    sides.into_iter().flatten().filter_map(Json::as_obj).flat_map(Map::keys).collect_tree()
 }
 
 /// The state of a comparison.
@@ -127,7 +128,7 @@ impl Differ {
         self.changed.extend(inner.iter().filter(|_| kind != LineKind::Context).map(|at| at.path.clone()));
         self.push(|| {
             let text =
-                at.yaml(Json::Obj(label.map(|(k, v)| (k.to_owned(), v.clone())).into_iter().collect()));
+                at.yaml(Json::Obj(label.map(|(k, v)| (k.to_owned(), v.clone())).into_iter().collect_tree()));
             let text = text.strip_suffix(" {}\n").filter(|_| label.is_none()).unwrap_or(&text);
             // A dash alone would look like the sign of a removed line.
             let text = if text == "-" && kind == LineKind::Context { "- …" } else { text };
@@ -141,9 +142,7 @@ impl Differ {
         if kind_of(sides) == LineKind::Context {
             // Only the first lines are shown at once. `phase: Running` says more than the start of a list, and a new
             // image more than the generation that it raises.
-            keys.sort_by_cached_key(|key| {
-                (!field(sides, key).into_iter().flatten().all(is_leaf), *key != "spec")
-            });
+            keys.sort_by_key(|key| (!field(sides, key).into_iter().flatten().all(is_leaf), *key != "spec"));
         }
         for key in keys {
             self.value(&at.child(&PathElem::Key(key.clone()), indent), field(sides, key));

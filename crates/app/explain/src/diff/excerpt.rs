@@ -3,6 +3,7 @@
 use super::{MAX_LINE_CHARS, MAX_LINES, shorten, without_folded};
 use apimachinery::json::Json;
 use apimachinery::yaml;
+use collect::CollectTree;
 use protocol::explanation::{Diff, DiffLine, LineKind};
 use std::collections::BTreeSet;
 
@@ -67,7 +68,7 @@ pub(crate) fn excerpt(object: &Json, fields: &[&str]) -> Diff {
             .min_by_key(|(_, line)| usize::MAX - line.outer.len())
             .map(|(i, _)| i)
     };
-    let marked: BTreeSet<_> = fields.iter().filter_map(nearest).collect();
+    let marked: BTreeSet<_> = fields.iter().filter_map(nearest).collect_tree();
     let kind = |i| if marked.contains(&i) { LineKind::Invalid } else { LineKind::Context };
     with_context(all.into_iter().enumerate().map(|(i, line)| (kind(i), line)))
 }

@@ -1,7 +1,8 @@
 //! Decides which items of two lists are the same item, so that a condition is never compared with another one.
 
 use apimachinery::json::Json;
-use std::collections::{BTreeMap, VecDeque};
+use indexmap::IndexMap;
+use std::collections::VecDeque;
 
 /// An item's index in the old list and in the new one; `None` where it is absent.
 pub(super) type Pair = (Option<usize>, Option<usize>);
@@ -18,7 +19,7 @@ pub(super) fn of(old: &[Json], new: &[Json]) -> Vec<Pair> {
         Some((field, value)) => (field, value.to_owned()),
         None => ("", item.to_text()),
     };
-    let mut indexes = BTreeMap::<_, VecDeque<_>>::new();
+    let mut indexes = IndexMap::<_, VecDeque<_>>::new();
     old.iter().enumerate().for_each(|(i, item)| indexes.entry(key(item)).or_default().push_back(i));
     let (mut anchors, mut next) = (Vec::new(), 0);
     for (j, item) in new.iter().enumerate() {

@@ -1,6 +1,8 @@
 //! Replicate and ReadIndex: who sent what to whom. Senders and receivers are those that the members recorded.
 
 use crate::walk::Walk;
+use collect::CollectTree;
+use indexmap::IndexSet;
 use protocol::explanation::{
     CommitResult, Exchange, Lane, MessageKind, Node, NodeKind, ReadIndexResult, ReadIndexSummary,
     ReplicateSummary, Sequence,
@@ -17,7 +19,7 @@ pub(crate) fn entry_index(span: &SpanRecord) -> Option<u64> {
 /// Returns the members that have written the described entry to their WAL.
 pub(crate) fn holders(walk: &Walk) -> Vec<String> {
     let written = walk.caused(Stage::Append).filter(|span| span.passed && entry_index(span).is_some());
-    written.map(|span| span.process.to_string()).collect::<BTreeSet<_>>().into_iter().collect()
+    written.map(|span| span.process.to_string()).collect_tree::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// Returns the leader that a span's member knew of, and its term.
@@ -53,14 +55,15 @@ impl<'a> Builder<'a> {
     /// Gives each voter a lane. If no quorum has named them, they are the cluster's present voters.
     fn finish(self, walk: &Walk, voters: Option<&[String]>, leader: Option<&str>) -> Sequence {
         let members = walk.context.voters();
-        let mut names: BTreeSet<_> = self.nodes.iter().map(|(member, ..)| (*member).to_owned()).collect();
+        let mut names: BTreeSet<_> =
+            self.nodes.iter().map(|(member, ..)| (*member).to_owned()).collect_tree();
         names.extend(leader.map(str::to_owned));
         match voters {
             Some(voters) => names.extend(voters.iter().cloned()),
             None if members.iter().any(|member| names.contains(member)) => names.extend(members),
             None => {}
         }
-        let columns: BTreeSet<_> = self.nodes.iter().map(|(_, column, _)| *column).collect();
+        let columns: BTreeSet<_> = self.nodes.iter().map(|(_, column, _)| *column).collect_tree();
         let node = |(member, column, kind): (&str, usize, NodeKind)| Node {
             lane: names.iter().take_while(|name| *name != member).count(),
             column: columns.range(..column).count(),
@@ -109,7 +112,7 @@ pub(super) fn replicate(walk: &Walk) -> Option<ReplicateSummary> {
         current = Some(name);
         let Some(source) = source else { continue };
         let quorum = acknowledged(wait);
-        let mut followers = BTreeSet::new();
+        let mut followers = IndexSet::new();
         for span in appends.iter().filter(|span| span.passed && leader(span) == Some((name, term))) {
             if followers.insert(&span.process) {
                 let late = quorum.is_some() && span.start_event > wait.end_event;

@@ -9,8 +9,8 @@
 
 use super::index::Index;
 use apimachinery::catalog;
+use indexmap::IndexMap;
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 
 /// The default of kube-apiserver's `--etcd-prefix`, with a slash.
 pub const REGISTRY: &str = "/registry/";
@@ -30,7 +30,7 @@ pub(super) struct Classifier<'a> {
     /// The prefixes of the Kubernetes clusters in the database.
     roots: Vec<&'a [u8]>,
     /// The built-in resources by their part of the key, such as `services/specs/`.
-    built_in: BTreeMap<&'static [u8], &'static str>,
+    built_in: IndexMap<&'static [u8], &'static str>,
 }
 
 /// Splits a path after its first slash, ignoring a leading one.

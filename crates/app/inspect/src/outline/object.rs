@@ -5,9 +5,9 @@ use crate::provenance::{LAST_APPLIED, Provenance};
 use apimachinery::codec::spans::{Content, Damage, FieldSpan, readable_spans};
 use apimachinery::codec::truncated;
 use base64::prelude::{BASE64_STANDARD, Engine};
+use indexmap::IndexMap;
 use protocol::query::outline::{Node, NodeKind, SegmentKind};
 use protocol::query::{Field, Form};
-use std::collections::BTreeMap;
 
 /// The fields after this many are left as one node.
 const MAX_FIELDS: usize = 4000;
@@ -18,7 +18,7 @@ struct Object<'a> {
     data: &'a [u8],
     form: Form,
     /// The decoded fields by path. A damaged or very large object has none.
-    fields: BTreeMap<&'a str, &'a Field>,
+    fields: IndexMap<&'a str, &'a Field>,
 }
 
 pub(super) fn drafts(data: &[u8], form: Form, fields: &[Field]) -> Vec<Draft> {

@@ -1,9 +1,9 @@
 //! Nests the drafts of an outline, folds what the user did not write, and gives each node its end.
 
 use super::{Draft, escaped};
+use indexmap::IndexMap;
 use protocol::query::Origin;
 use protocol::query::outline::{HEAD_BYTES, Node, NodeKind, Segment};
-use std::collections::BTreeMap;
 use std::iter::Peekable;
 
 /// More siblings than this are folded in groups of this size.
@@ -20,7 +20,7 @@ struct Tree {
 
 pub(super) fn build(drafts: Vec<Draft>, data: &[u8]) -> Vec<Node> {
     let roots = nest(&mut drafts.into_iter().peekable(), None);
-    let mut out = Outline { data, nodes: Vec::new(), open_rows: 0, occurrences: BTreeMap::new() };
+    let mut out = Outline { data, nodes: Vec::new(), open_rows: 0, occurrences: IndexMap::new() };
     out.add(fold(roots, true), 0, data.len());
     out.nodes
 }
@@ -115,7 +115,7 @@ struct Outline<'a> {
     nodes: Vec<Node>,
     open_rows: usize,
     /// How many nodes have had each path and name.
-    occurrences: BTreeMap<String, usize>,
+    occurrences: IndexMap<String, usize>,
 }
 
 impl Outline<'_> {

@@ -6,6 +6,7 @@ use crate::store;
 use apiserver::ApiServer;
 use cluster::{ApiServerSupervisor, World};
 use encryption::{Transformer, TransformerMap};
+use indexmap::IndexMap;
 use inspect::ENCRYPTED_PREFIX;
 use inspect::decode::value_prefix;
 use mvcc::Store;
@@ -41,7 +42,7 @@ struct Inputs {
 pub struct CensusCache {
     inputs: RefCell<Option<Inputs>>,
     /// By the index of the server and the text of the draft.
-    results: RefCell<BTreeMap<(usize, Option<String>), Census>>,
+    results: RefCell<IndexMap<(usize, Option<String>), Census>>,
 }
 
 impl CensusCache {

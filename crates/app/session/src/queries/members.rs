@@ -3,11 +3,11 @@
 use super::availability::{self, seconds};
 use crate::raft_state::{MAX_LOG_ENTRIES, entry};
 use cluster::{ApiServerSupervisor, RosterEntry, Slot, World};
+use indexmap::IndexMap;
 use protocol::query::{
     Cluster, Link, Member, Outage, OutageCause, Process, ProcessState, RaftRole, Setting, Standing, Startup,
 };
 use raft::StateRole;
-use std::collections::BTreeMap;
 
 pub(super) fn row(process: &sim::Process, ready: bool) -> Process {
     let state = match (process.alive(), process.paused()) {
@@ -100,7 +100,7 @@ fn cluster_id_mismatch(world: &World) -> Option<Outage> {
 pub(crate) fn cluster(
     world: &World,
     selected: Option<&ApiServerSupervisor>,
-    crashed: &BTreeMap<usize, Member>,
+    crashed: &IndexMap<usize, Member>,
 ) -> Cluster {
     let (sim, roster) = (world.sim(), world.roster());
     let mut out = Cluster {

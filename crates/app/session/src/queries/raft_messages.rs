@@ -4,7 +4,6 @@ use bytes::Bytes;
 use cluster::{Slot, World};
 use protocol::query::net::{Delivery, HoldRule, Message, Messages, Timer};
 use sim::{DeliveryStatus, Time, TraceRecord};
-use std::collections::BTreeSet;
 use trace::Stage;
 use wire::Message as _;
 
@@ -103,9 +102,11 @@ pub(super) fn lost(world: &World, t: &TraceRecord) -> Vec<(String, String)> {
             None => m.context.is_some_and(|context| !context.is_empty()),
         })
     };
-    let links: BTreeSet<_> =
+    let mut links: Vec<_> =
         candidates.iter().filter(is_for_request).map(|m| (m.from.to_string(), m.to.to_string())).collect();
-    links.into_iter().collect()
+    links.sort();
+    links.dedup();
+    links
 }
 
 fn timers(world: &World) -> Vec<Timer> {

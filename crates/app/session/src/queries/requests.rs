@@ -8,6 +8,7 @@ use explain::request_trace::{
     written_row,
 };
 use explain::{provenance, stage_source, steps};
+use indexmap::IndexMap;
 use inspect::layers::{self, Fields};
 use inspect::provenance::Provenance;
 use inspect::{encodings, indent};
@@ -17,7 +18,6 @@ use protocol::query::{
 };
 use sim::{Duration, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::{LazyCell, RefCell};
-use std::collections::BTreeMap;
 use trace::{Attribute, Client, Stage, StorageOp, find};
 
 const MAX_CACHED_SPANS: usize = 2000;
@@ -32,8 +32,8 @@ const FOLLOW_TIMEOUT: Duration = Duration::from_secs(30);
 #[derive(Default)]
 pub struct RequestCache {
     /// The number of fields that each finished span changed.
-    changed_fields: RefCell<BTreeMap<SpanId, u32>>,
-    explanations: RefCell<BTreeMap<TraceId, (explain::Progress, Explanation)>>,
+    changed_fields: RefCell<IndexMap<SpanId, u32>>,
+    explanations: RefCell<IndexMap<TraceId, (explain::Progress, Explanation)>>,
 }
 
 /// The command that the user ran last.

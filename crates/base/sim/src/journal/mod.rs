@@ -15,8 +15,9 @@ pub use change::{Change, Effect, ObjectName, Subject, TracedRequest};
 
 use crate::{Attribution, Cause, Command, Ctx, Detail, Sim, Time, Trigger};
 use bytes::Bytes;
+use indexmap::IndexMap;
 use std::cell::Ref;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 use trace::{Origin, Request};
 
@@ -74,9 +75,9 @@ pub struct Records {
     changes: VecDeque<Change>,
     /// Those of earlier histories, if memory is unbounded.
     replaced: Vec<Change>,
-    subjects: BTreeMap<Bytes, Rc<Subject>>,
+    subjects: IndexMap<Bytes, Rc<Subject>>,
     /// By request ID, each with its sequence number.
-    proposals: BTreeMap<u64, (u64, Attribution)>,
+    proposals: IndexMap<u64, (u64, Attribution)>,
     commands: VecDeque<Rc<Command>>,
     /// The IDs of the latest commands that wrote.
     writing: VecDeque<u64>,
@@ -270,7 +271,7 @@ impl<'a> Journal<'a> {
     /// Records the `rows` that an entry wrote at `revision`, unless another member has already applied it.
     pub fn apply(self, request_id: u64, revision: i64, rows: impl FnOnce() -> Vec<Row>) {
         self.update(|records| {
-            let Some((_, attribution)) = records.proposals.remove(&request_id) else { return };
+            let Some((_, attribution)) = records.proposals.swap_remove(&request_id) else { return };
             let rows = rows();
             records.advance(revision - i64::from(!rows.is_empty()), revision, self.0.now());
             if !rows.is_empty() {

@@ -10,7 +10,8 @@ use super::Net;
 use crate::{Ctx, Process, Time};
 use bytes::Bytes;
 use core::task::{Poll, Waker};
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use indexmap::{IndexMap, IndexSet};
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 /// Capacity of the message log, which feeds the space-time diagram.
@@ -98,9 +99,9 @@ pub(super) struct Packets {
     held: BTreeMap<u64, HeldPacket>,
     log: VecDeque<MessageRecord>,
     count: u64,
-    never_duplicated: BTreeSet<&'static str>,
+    never_duplicated: IndexSet<&'static str>,
     /// The latest scheduled arrival per link, which keeps packets in order.
-    not_before: BTreeMap<(Rc<str>, Rc<str>), Time>,
+    not_before: IndexMap<(Rc<str>, Rc<str>), Time>,
 }
 
 struct InboxState {

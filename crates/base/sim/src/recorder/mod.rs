@@ -18,7 +18,8 @@ pub use record::{Ctx, SpanId, SpanRecord, TraceId, TraceRecord};
 pub use span::Span;
 
 use crate::Sim;
-use std::collections::{BTreeMap, VecDeque};
+use indexmap::IndexMap;
+use std::collections::VecDeque;
 use std::rc::Rc;
 use trace::{Attribute, Attributes, Client, ClusterEvent, ClusterEventKind, Request, Stage};
 
@@ -79,7 +80,7 @@ pub(crate) struct TraceState {
     breakpoints: Vec<Breakpoint>,
     holds: Vec<Hold>,
     waiting: Vec<breakpoint::Waiter>,
-    links: BTreeMap<u64, Ctx>,
+    links: IndexMap<u64, Ctx>,
     /// The keys of `links`, oldest first. An ID's value says nothing about its age: it starts with the member's.
     link_order: VecDeque<u64>,
     cluster_events: VecDeque<ClusterEvent>,
@@ -234,7 +235,7 @@ impl Trace {
             if t.links.len() > MAX_LINKS
                 && let Some(oldest) = t.link_order.pop_front()
             {
-                t.links.remove(&oldest);
+                t.links.swap_remove(&oldest);
             }
         });
     }
@@ -305,7 +306,7 @@ impl TraceState {
         }
         let (recent, oldest_kept) = (self.last_trace_id.saturating_sub(RECENT_TRACES), self.oldest_kept);
         for kept_effects in [usize::MAX, FIRST_EFFECTS] {
-            let mut seen = BTreeMap::<u64, usize>::new();
+            let mut seen = IndexMap::<u64, usize>::new();
             self.traces.retain(|record| {
                 let is_kept = match record.effect_of.filter(|command| *command >= oldest_kept) {
                     Some(command) => *seen.entry(command).and_modify(|n| *n += 1).or_default() < kept_effects,

@@ -7,11 +7,11 @@ use std::rc::Rc;
 use trace::{Attributes, Client, Request, Stage};
 
 /// Identifies a trace. IDs increase from 1.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TraceId(pub u64);
 
 /// Identifies a span among all traces. IDs increase from 1.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SpanId(pub u64);
 
 /// The trace context, propagated through calls and alongside network frames.

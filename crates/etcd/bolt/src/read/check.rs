@@ -3,7 +3,7 @@
 //! Reading does not need the freelist. A writer that trusts a wrong one overwrites live pages, or never reuses others.
 
 use crate::PageId;
-use std::collections::BTreeSet;
+use indexmap::IndexSet;
 
 /// A page about which the stored freelist is wrong. The messages are bbolt's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -25,7 +25,7 @@ pub(super) fn freelist(
     nodes: &[PageId],
     unreachable: impl Iterator<Item = PageId>,
 ) -> Vec<FreelistError> {
-    let mut freed = BTreeSet::new();
+    let mut freed = IndexSet::new();
     let mut errors: Vec<_> =
         stored.iter().copied().filter(|id| !freed.insert(*id)).map(FreelistError::AlreadyFreed).collect();
     errors.extend(nodes.iter().copied().filter(|id| freed.contains(id)).map(FreelistError::ReachableFreed));

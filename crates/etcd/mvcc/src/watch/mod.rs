@@ -25,6 +25,7 @@ use crate::row::Row;
 use crate::store::{Store, header};
 use crate::watchers::group::WatcherGroup;
 use crate::watchers::{WatcherKey, WatcherState};
+use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use wire::etcdserverpb::WatchResponse;
 use wire::mvccpb::event::EventType;
@@ -181,8 +182,8 @@ impl Store {
             chosen.add(&w.range, key);
             keys.push((key, w.min_rev));
         }
-        let from: BTreeMap<WatcherKey, i64> = keys.iter().copied().collect();
-        let mut batches: BTreeMap<WatcherKey, Batch> = BTreeMap::new();
+        let from: IndexMap<WatcherKey, i64> = keys.iter().copied().collect();
+        let mut batches: IndexMap<WatcherKey, Batch> = IndexMap::new();
         // One scan serves all chosen watchers. The rows are in revision order, so it also passes over the changes
         // to every other key (`watchableStore.syncWatchers`).
         if min_rev <= current {
@@ -197,7 +198,7 @@ impl Store {
             }
         }
         for (key, previous_min_rev) in keys {
-            let Some(batch) = batches.remove(&key) else {
+            let Some(batch) = batches.swap_remove(&key) else {
                 if let Some(w) = self.watchers.watcher(key) {
                     w.min_rev = previous_min_rev.max(current + 1);
                 }

@@ -35,7 +35,7 @@ impl Store {
         for id in ids {
             self.remove_watcher((stream, id));
         }
-        self.watchers.streams.remove(&stream);
+        self.watchers.streams.swap_remove(&stream);
         self.watchers.ready.remove(&stream);
     }
 

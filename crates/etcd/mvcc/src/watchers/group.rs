@@ -3,12 +3,13 @@
 use super::WatcherKey;
 use crate::range::KeyRange;
 use bytes::Bytes;
+use indexmap::IndexMap;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Single keys are looked up directly. Ranges are scanned in order of their start key.
 #[derive(Debug, Default)]
 pub(crate) struct WatcherGroup {
-    single: BTreeMap<Bytes, BTreeSet<WatcherKey>>,
+    single: IndexMap<Bytes, BTreeSet<WatcherKey>>,
     ranges: BTreeMap<(Bytes, KeyRange), BTreeSet<WatcherKey>>,
 }
 
@@ -30,7 +31,7 @@ impl WatcherGroup {
                 if let Some(set) = self.single.get_mut(k) {
                     set.remove(&key);
                     if set.is_empty() {
-                        self.single.remove(k);
+                        self.single.swap_remove(k);
                     }
                 }
             }
@@ -54,7 +55,7 @@ impl WatcherGroup {
         single.chain(ranges).copied()
     }
 
-    /// Removes and returns all watchers.
+    /// Removes and returns all watchers, in no particular order.
     pub(crate) fn take(&mut self) -> Vec<WatcherKey> {
         let g = std::mem::take(self);
         g.single.into_values().chain(g.ranges.into_values()).flatten().collect()

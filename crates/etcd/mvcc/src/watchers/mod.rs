@@ -4,6 +4,7 @@ pub(crate) mod group;
 
 use crate::range::KeyRange;
 use group::WatcherGroup;
+use indexmap::IndexMap;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use wire::etcdserverpb::WatchResponse;
 use wire::mvccpb::Event;
@@ -66,7 +67,7 @@ pub(crate) struct Outgoing {
 /// All watch streams of a store.
 #[derive(Debug, Default)]
 pub(crate) struct Watchers {
-    pub streams: BTreeMap<StreamId, Stream>,
+    pub streams: IndexMap<StreamId, Stream>,
     pub next_stream: u64,
     pub synced: WatcherGroup,
     pub unsynced: BTreeSet<WatcherKey>,

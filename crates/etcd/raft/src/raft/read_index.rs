@@ -13,7 +13,8 @@ use super::{Raft, ReadQuorum, ReadState};
 use crate::quorum::{self, VoteResult};
 use crate::{NONE, ReadOnlyOption};
 use bytes::Bytes;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
 use wire::raftpb::{Message, MessageType};
 
 impl Raft {
@@ -55,13 +56,14 @@ impl Raft {
             return;
         }
         let Some(acks) = self.read_only.ack(m.from, &ctx) else { return };
-        let votes = acks.iter().map(|id| (*id, true)).collect();
-        if quorum::vote_result(&self.tracker.voters, &votes) != VoteResult::Won {
+        let vote = |id| acks.contains(&id).then_some(true);
+        if quorum::vote_result(&self.tracker.voters, vote) != VoteResult::Won {
             return;
         }
+        let acks: Vec<u64> = acks.iter().copied().collect();
         // The heartbeat was also sent after all earlier reads, so it confirms them too (`readOnly.advance`).
         for read in self.read_only.advance(&ctx) {
-            self.respond_to_read(read.request, read.index, votes.keys().copied().collect());
+            self.respond_to_read(read.request, read.index, acks.clone());
         }
     }
 
@@ -106,8 +108,7 @@ struct ReadIndexStatus {
 /// Read requests waiting for a heartbeat quorum, in arrival order.
 #[derive(Default)]
 pub(super) struct ReadOnly {
-    pending: BTreeMap<Bytes, ReadIndexStatus>,
-    queue: VecDeque<Bytes>,
+    pending: IndexMap<Bytes, ReadIndexStatus>,
 }
 
 /// Returns the context that identifies a read request.
@@ -118,11 +119,7 @@ pub(super) fn context(m: &Message) -> Bytes {
 impl ReadOnly {
     fn add(&mut self, index: u64, request: Message) {
         let ctx = context(&request);
-        if self.pending.contains_key(&ctx) {
-            return;
-        }
-        self.pending.insert(ctx.clone(), ReadIndexStatus { request, index, acks: BTreeSet::new() });
-        self.queue.push_back(ctx);
+        self.pending.entry(ctx).or_insert(ReadIndexStatus { request, index, acks: BTreeSet::new() });
     }
 
     /// Records an acknowledgement and returns all nodes that have acknowledged the request.
@@ -134,11 +131,11 @@ impl ReadOnly {
 
     /// Removes and returns the request with context `ctx` and all earlier ones.
     fn advance(&mut self, ctx: &Bytes) -> Vec<ReadIndexStatus> {
-        let Some(at) = self.queue.iter().position(|c| c == ctx) else { return Vec::new() };
-        self.queue.drain(..=at).filter_map(|c| self.pending.remove(&c)).collect()
+        let Some(at) = self.pending.get_index_of(ctx) else { return Vec::new() };
+        self.pending.drain(..=at).map(|(_, read)| read).collect()
     }
 
     pub(super) fn last_context(&self) -> Option<Bytes> {
-        self.queue.back().cloned()
+        self.pending.last().map(|(ctx, _)| ctx.clone())
     }
 }

@@ -50,7 +50,8 @@ pub(super) async fn post(m: &Member, req: Request, deadline: Time) -> Result<Opt
         }
     }
     let req = req.with_header("Content-Type", "application/protobuf");
-    for url in m.peer_urls().remove(&m.raft.lead.get()).unwrap_or_default() {
+    let leader = m.peer_urls().into_iter().find(|(id, _)| *id == m.raft.lead.get());
+    for url in leader.map(|(_, urls)| urls).unwrap_or_default() {
         let exchange = transport::round_trip(&m.slot, &url, req.clone());
         if let Ok((_, response)) = m.sim.timeout(left(), exchange).await.map_err(|_| errors::TIMEOUT)? {
             return Ok(Some((response.status, response.body)));

@@ -10,6 +10,7 @@ mod permission;
 pub(crate) mod token;
 
 use bytes::Bytes;
+use collect::CollectTree;
 use mvcc::backend::BatchTx;
 use mvcc::{Backend, Bucket};
 use permission::Ranges;
@@ -78,8 +79,8 @@ impl AuthStore {
         let mut s = AuthStore {
             enabled,
             revision: revision.map_or(0, u64::from_be_bytes),
-            users: backend.bucket(Bucket::AuthUsers).filter_map(user).collect(),
-            roles: backend.bucket(Bucket::AuthRoles).filter_map(role).collect(),
+            users: backend.bucket(Bucket::AuthUsers).filter_map(user).collect_tree(),
+            roles: backend.bucket(Bucket::AuthRoles).filter_map(role).collect_tree(),
             tokens: Tokens::default(),
         };
         if s.revision == 0 {

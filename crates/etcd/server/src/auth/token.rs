@@ -1,15 +1,15 @@
 //! Simple tokens of the form `<random letters>.<log index>` (etcd `server/auth/simple_token.go`).
 
 use core::time::Duration;
+use indexmap::IndexMap;
 use sim::Time;
-use std::collections::BTreeMap;
 
 /// Idle time after which a token expires (`--auth-token-ttl`).
 const TTL: Duration = Duration::from_secs(300);
 
 /// Maps each token to its user and its time of last use.
 #[derive(Default)]
-pub(super) struct Tokens(BTreeMap<String, (String, Time)>);
+pub(super) struct Tokens(IndexMap<String, (String, Time)>);
 
 /// Extracts the log index from a token. A member only recognizes the token after applying that entry.
 pub(crate) fn index(token: &str) -> Option<u64> {

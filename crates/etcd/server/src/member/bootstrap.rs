@@ -13,6 +13,7 @@ use crate::membership::{MemberInfo, Membership};
 use crate::transport::{CLUSTER_ID, PeerError, round_trip};
 use crate::wal::{Contents, Wal};
 use crate::{ExitReason, MemberConfig, id, snap};
+use collect::CollectTree;
 use core::time::Duration;
 use mvcc::Bucket;
 use mvcc::backend::meta;
@@ -116,7 +117,7 @@ pub(super) async fn bootstrap(
         // A new cluster ignores the members in an existing database. The entries that add its own are skipped up to
         // the consistent index.
         let skipped = members.iter().zip(0..consistent_index);
-        membership.members = skipped.map(|(info, _)| (info.id, info.clone())).collect();
+        membership.members = skipped.map(|(info, _)| (info.id, info.clone())).collect_tree();
         (Origin::NewCluster, ids, members)
     };
     log_ids(slot, "starting local member", ids);
@@ -186,7 +187,7 @@ async fn fetch_members(
     let urls = members.iter().filter(|info| info.name != config.name).flat_map(|info| &info.peer_urls);
     // Members that start together would only wait for each other.
     let is_joining = timeout == JOIN_TIMEOUT;
-    for url in urls.filter(|url| is_joining || !shared.is_starting(url)).collect::<BTreeSet<_>>() {
+    for url in urls.filter(|url| is_joining || !shared.is_starting(url)).collect_tree::<BTreeSet<_>>() {
         let exchange = round_trip(slot, url, Request::new("GET", "/members"));
         let timed_out = |_| Err(PeerError::Timeout);
         match shared.sim.timeout(timeout, exchange).await.unwrap_or_else(timed_out) {
@@ -254,7 +255,7 @@ async fn force_new_cluster(wal: &mut Wal, contents: &mut Contents, consistent_in
     let commit = contents.hard_state.commit.max(consistent_index);
     contents.entries.retain(|entry| entry.index <= commit);
     let conf_state = snapshot_conf_state(contents);
-    let mut ids: BTreeSet<u64> = conf_state.voters.into_iter().chain(conf_state.learners).collect();
+    let mut ids: BTreeSet<u64> = conf_state.voters.into_iter().chain(conf_state.learners).collect_tree();
     let changes = contents.entries.iter().filter(|entry| entry.r#type == ENTRY_CONF_CHANGE);
     for change in changes.filter_map(|entry| ConfChange::decode(entry.payload()).ok()) {
         match change.r#type {

@@ -47,9 +47,11 @@ use crate::transport::PeerState;
 use crate::wal::Wal;
 use crate::{ExitReason, MemberConfig};
 use bootstrap::{Bootstrapped, Origin};
+use collect::CollectTree;
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
 use futures::channel::{mpsc, oneshot};
+use indexmap::IndexMap;
 use mvcc::{Bucket, Store, StreamId};
 use prost::Message as _;
 use raft::{MemoryStorage, RawNode, StateRole};
@@ -76,7 +78,7 @@ pub(crate) struct RaftState {
     /// The simulation event in which this member last became leader.
     pub elected_in: Cell<u64>,
     /// When this leader last sent a heartbeat to each peer.
-    pub heartbeats_sent: RefCell<BTreeMap<u64, Time>>,
+    pub heartbeats_sent: RefCell<IndexMap<u64, Time>>,
     pub committed: Cell<u64>,
     pub applied: Cell<u64>,
     /// Term of the last applied entry.
@@ -318,5 +320,5 @@ pub(crate) enum Apply {
 /// Reads the active alarms as (member ID, alarm type) pairs.
 fn stored_alarms(rows: &mvcc::Backend) -> BTreeSet<(u64, i32)> {
     let alarms = rows.bucket(Bucket::Alarm).filter_map(|(k, _)| AlarmMember::decode(k).ok());
-    alarms.map(|a| (a.member_id, a.alarm)).collect()
+    alarms.map(|a| (a.member_id, a.alarm)).collect_tree()
 }

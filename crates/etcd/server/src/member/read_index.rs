@@ -91,7 +91,7 @@ pub(super) async fn read_loop(m: Rc<Member>) {
 /// leader's election could confirm it again, and with it a read that began after that election.
 async fn current_index(m: &Member) -> Result<ConfirmedRead, Status> {
     m.read.confirmed.borrow_mut().clear();
-    m.shared.read_rounds.borrow_mut().remove(&m.id);
+    m.shared.read_rounds.borrow_mut().swap_remove(&m.id);
     let timeout = m.sim.sleep(m.config.request_timeout()).fuse();
     let leader_changed = m.raft.leader_changed.changed_since(m.raft.leader_changed.count()).fuse();
     pin_mut!(timeout, leader_changed);
@@ -129,7 +129,7 @@ async fn response_to(m: &Member, sent: &[Bytes]) -> ConfirmedRead {
         let arrivals = m.read.arrived.count();
         while let Some(rs) = m.read.confirmed.borrow_mut().pop_front() {
             if sent.contains(&rs.context) {
-                let rounds = m.shared.read_rounds.borrow_mut().remove(&m.id).unwrap_or_default();
+                let rounds = m.shared.read_rounds.borrow_mut().swap_remove(&m.id).unwrap_or_default();
                 let round = rounds.into_iter().find(|round| round.quorum.context == rs.context);
                 return ConfirmedRead { index: rs.index, round: round.map(Rc::new) };
             }

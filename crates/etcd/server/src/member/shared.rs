@@ -7,6 +7,7 @@ use super::event::MemberObserver;
 use super::trace_attributes::ReadRound;
 use bytes::Bytes;
 use core::cell::{Cell, RefCell};
+use indexmap::IndexMap;
 use sim::journal::{Effect, Row};
 use sim::{Ctx, Sim, Span};
 use std::collections::BTreeMap;
@@ -26,7 +27,7 @@ pub(crate) struct Shared {
     /// Append spans of pending proposals, by request ID, each with the ID of the leader that is expected to append.
     pub append_spans: RefCell<BTreeMap<u64, (u64, Span)>>,
     /// How the leader has confirmed each member's current read and its retries, by the member's ID.
-    pub read_rounds: RefCell<BTreeMap<u64, Vec<ReadRound>>>,
+    pub read_rounds: RefCell<IndexMap<u64, Vec<ReadRound>>>,
     pub observer: RefCell<Option<MemberObserver>>,
     /// Whether the members record their revisions in the simulation's journal.
     pub keeps_journal: Cell<bool>,

@@ -10,7 +10,7 @@ mod workloads;
 
 use apimachinery::object::{Struct, Value};
 use apimachinery::schema::{Field, FieldId, Kind, Type, TypeId, schema};
-use std::collections::BTreeSet;
+use indexmap::IndexSet;
 use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../../data/defaults.tsv");
@@ -172,7 +172,7 @@ fn reaches(t: &'static Type) -> bool {
         }
     }
     let amounts = |f: &Field| matches!(&f.kind, Kind::Map(e) if **e == Kind::Quantity);
-    let mut seen = BTreeSet::from([t.id]);
+    let mut seen = IndexSet::from([t.id]);
     let mut next = vec![t];
     while let Some(t) = next.pop() {
         if code(t).is_some()

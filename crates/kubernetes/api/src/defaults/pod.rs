@@ -4,6 +4,7 @@ use super::part;
 use crate::image;
 use crate::resources::{self, ResourceList};
 use apimachinery::object::{Struct, Value};
+use collect::CollectTree;
 
 pub(super) fn pod(s: &mut Struct) {
     drop_init_container_annotations(s);
@@ -102,7 +103,7 @@ fn write(spec: &mut Struct, side: &str, list: &ResourceList) {
         return;
     }
     if let Some(m) = spec.ensure_map(&format!("resources.{side}")) {
-        *m = list.iter().map(|(k, q)| (k.clone(), Value::Quantity(q.clone()))).collect();
+        *m = list.iter().map(|(k, q)| (k.clone(), Value::Quantity(q.clone()))).collect_tree();
     }
 }
 

@@ -3,7 +3,7 @@
 use super::{keep, same};
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
-use std::collections::BTreeSet;
+use indexmap::IndexSet;
 
 pub(super) fn create_nothing(_: &mut Struct, _: Time) {}
 
@@ -113,7 +113,7 @@ fn drop_type_dependent(new: &mut Struct, old: &Struct) {
     }
     let needs_ports = |k: &str| ["NodePort", "LoadBalancer"].contains(&k);
     if needs_ports(&was) && !needs_ports(&is) {
-        let ports = |s: &Struct| -> BTreeSet<i64> {
+        let ports = |s: &Struct| -> IndexSet<i64> {
             s.structs_at("spec.ports").filter_map(|p| p.int_at("nodePort")).filter(|n| *n != 0).collect()
         };
         if ports(old).is_superset(&ports(new)) {

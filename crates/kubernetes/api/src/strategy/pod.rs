@@ -4,6 +4,7 @@ use super::{keep, keep_meta_for_status, same};
 use crate::resources::qos_class;
 use apimachinery::object::{Struct, Value};
 use apimachinery::time::Time;
+use indexmap::IndexMap;
 use std::collections::BTreeMap;
 
 pub(super) fn create(pod: &mut Struct, now: Time) {
@@ -203,7 +204,7 @@ fn keep_observed_generation(new: &mut Struct, old: &Struct) {
     if new.int_at("status.observedGeneration") == Some(0) {
         keep(new, old, "status.observedGeneration");
     }
-    let mut before: BTreeMap<String, Vec<i64>> = BTreeMap::new();
+    let mut before: IndexMap<String, Vec<i64>> = IndexMap::new();
     for c in old.structs_at("status.conditions") {
         before
             .entry(c.str_at("type").to_owned())

@@ -7,6 +7,7 @@ use crate::internal;
 use apimachinery::field::{BadValue, FieldError, Path};
 use apimachinery::meta::{is_valid_label_value, name_is_dns_label, name_is_dns_subdomain};
 use apimachinery::object::{Struct, Value};
+use collect::CollectTree;
 use std::collections::{BTreeMap, BTreeSet};
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
@@ -194,8 +195,8 @@ pub(super) fn match_label_keys(out: &mut Errors, t: &Struct, mismatch: &[&str], 
         }
     }
     if let Some(s) = selector {
-        let places: BTreeMap<&str, usize> = keys.iter().enumerate().map(|(i, k)| (*k, i)).collect();
-        let mut seen: BTreeSet<String> = s.str_map_at("matchLabels").into_keys().collect();
+        let places: BTreeMap<&str, usize> = keys.iter().enumerate().map(|(i, k)| (*k, i)).collect_tree();
+        let mut seen: BTreeSet<String> = s.str_map_at("matchLabels").into_keys().collect_tree();
         for e in s.structs_at("matchExpressions") {
             let key = e.str_at("key");
             if let Some(i) = places.get(key).filter(|_| seen.contains(key)) {
@@ -351,13 +352,10 @@ pub(super) fn only_added_tolerations(
 
 /// `validateOnlyDeletedSchedulingGates` (upstream goes over a map; here in the order of the names)
 pub(super) fn only_deleted_gates(out: &mut Errors, new: &Struct, old: &Struct, path: &Path) {
-    let mut added: BTreeMap<&str, usize> = BTreeMap::new();
-    for (i, g) in new.structs_at("spec.schedulingGates").enumerate() {
-        added.insert(g.str_at("name"), i);
-    }
-    for g in old.structs_at("spec.schedulingGates") {
-        added.remove(g.str_at("name"));
-    }
+    let before: BTreeSet<&str> =
+        old.structs_at("spec.schedulingGates").map(|g| g.str_at("name")).collect_tree();
+    let gates = new.structs_at("spec.schedulingGates").enumerate().map(|(i, g)| (g.str_at("name"), i));
+    let added: BTreeMap<&str, usize> = gates.filter(|(name, _)| !before.contains(name)).collect_tree();
     for (name, i) in added {
         let m = format!("only deletion is allowed, but found new scheduling gate '{name}'");
         out.push(FieldError::forbidden(&path.index(i).child("name"), m));

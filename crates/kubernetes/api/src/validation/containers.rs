@@ -8,7 +8,9 @@ use super::{Errors, env, resources, security};
 use apimachinery::field::{FieldError, Path};
 use apimachinery::meta::{is_valid_port_name, is_valid_port_num};
 use apimachinery::object::{Struct, Value};
-use std::collections::{BTreeMap, BTreeSet};
+use collect::CollectTree;
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
 
 /// Pod-level context for validating containers.
 pub(super) struct Pod<'a> {
@@ -78,7 +80,7 @@ fn ports(out: &mut Errors, c: &Struct, path: &Path) {
 }
 
 fn volume_mounts(out: &mut Errors, c: &Struct, pod: &Pod, path: &Path) {
-    let devices: BTreeMap<&str, &str> =
+    let devices: IndexMap<&str, &str> =
         c.structs_at("volumeDevices").map(|d| (d.str_at("name"), d.str_at("devicePath"))).collect();
     let mut seen = BTreeSet::new();
     for (i, m) in c.structs_at("volumeMounts").enumerate() {
@@ -145,7 +147,7 @@ fn propagation(out: &mut Errors, m: &Struct, c: &Struct, path: &Path) {
 }
 
 fn volume_devices(out: &mut Errors, c: &Struct, pod: &Pod, path: &Path) {
-    let mounts: BTreeMap<&str, &str> =
+    let mounts: IndexMap<&str, &str> =
         c.structs_at("volumeMounts").map(|m| (m.str_at("name"), m.str_at("mountPath"))).collect();
     let (mut names, mut paths) = (BTreeSet::new(), BTreeSet::new());
     for (i, d) in c.structs_at("volumeDevices").enumerate() {
@@ -288,7 +290,8 @@ pub(super) fn containers(out: &mut Errors, pod: &Pod, path: &Path) {
 
 /// `validateInitContainers`
 pub(super) fn init_containers(out: &mut Errors, pod: &Pod, path: &Path) {
-    let mut names: BTreeSet<&str> = pod.spec.structs_at("containers").map(|c| c.str_at("name")).collect();
+    let mut names: BTreeSet<&str> =
+        pod.spec.structs_at("containers").map(|c| c.str_at("name")).collect_tree();
     for (i, c) in pod.spec.structs_at("initContainers").enumerate() {
         let p = path.index(i);
         common(out, c, &p, pod);
@@ -350,7 +353,7 @@ pub(super) fn ephemeral_containers(out: &mut Errors, pod: &Pod, path: &Path) {
     let others: BTreeSet<&str> = ["containers", "initContainers"]
         .iter()
         .flat_map(|l| pod.spec.structs_at(l).map(|c| c.str_at("name")))
-        .collect();
+        .collect_tree();
     let mut names = others.clone();
     for (i, c) in pod.spec.structs_at("ephemeralContainers").enumerate() {
         let p = path.index(i);

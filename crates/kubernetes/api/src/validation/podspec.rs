@@ -10,6 +10,7 @@ use apimachinery::meta::{
     inclusive_range_error, is_dns1123_subdomain_with_underscore, name_is_dns_subdomain, validate_labels,
 };
 use apimachinery::object::Struct;
+use collect::CollectTree;
 use std::collections::BTreeSet;
 
 /// `ValidatePodTemplateSpec`
@@ -36,7 +37,7 @@ pub(super) fn spec(out: &mut Errors, s: &Struct, pod: Option<&Struct>, path: &Pa
     let name = pod.map_or("", Struct::name);
     let volumes = volumes::validate(out, s, name, &path.child("volumes"), opts);
     let claims: BTreeSet<&str> =
-        s.structs_at("resourceClaims").map(|c| c.str_at("name")).filter(|n| !n.is_empty()).collect();
+        s.structs_at("resourceClaims").map(|c| c.str_at("name")).filter(|n| !n.is_empty()).collect_tree();
     resource_claims(out, s, pod, &path.child("resourceClaims"));
     let shared = Pod {
         spec: s,

@@ -11,7 +11,8 @@ use crate::internal;
 use apimachinery::field::{BadValue, FieldError, Path};
 use apimachinery::meta::{is_valid_user_id, name_is_dns_subdomain};
 use apimachinery::object::{Struct, Value};
-use std::collections::{BTreeMap, BTreeSet};
+use indexmap::{IndexMap, IndexSet};
+use std::collections::BTreeSet;
 
 /// Status list and the spec's list of containers.
 const LISTS: [(&str, &str); 3] = [
@@ -167,7 +168,7 @@ fn claim_statuses(out: &mut Errors, new: &Struct, path: &Path) {
 
 fn extended_claim(out: &mut Errors, new: &Struct, path: &Path) {
     let Some(s) = new.struct_at("status.extendedResourceClaimStatus") else { return };
-    let mut containers: BTreeMap<&str, &Struct> = BTreeMap::new();
+    let mut containers: IndexMap<&str, &Struct> = IndexMap::new();
     for l in ["spec.initContainers", "spec.containers"] {
         containers.extend(new.structs_at(l).map(|c| (c.str_at("name"), c)));
     }
@@ -175,7 +176,7 @@ fn extended_claim(out: &mut Errors, new: &Struct, path: &Path) {
     if s.list_at("requestMappings").is_empty() {
         out.push(FieldError::required(&mappings, "at least one request mapping is required"));
     }
-    let mut seen = BTreeSet::new();
+    let mut seen = IndexSet::new();
     for (i, m) in s.structs_at("requestMappings").enumerate() {
         let p = mappings.index(i);
         let key @ (container, resource, request) =

@@ -6,13 +6,15 @@ use super::{Errors, claim, projected, volumes_legacy as legacy};
 use apimachinery::field::{FieldError, Path};
 use apimachinery::meta::{inclusive_range_error, is_dns1123_subdomain, name_is_dns_subdomain};
 use apimachinery::object::Struct;
+use collect::CollectTree;
 use gocompat::strconv::quote;
-use std::collections::{BTreeMap, BTreeSet};
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
 
 const FILE_MODE: &str = "must be a number between 0 and 0777 (octal), both inclusive";
 
 /// Sources of the valid volumes, by name.
-pub(super) type Sources<'a> = BTreeMap<&'a str, &'a Struct>;
+pub(super) type Sources<'a> = IndexMap<&'a str, &'a Struct>;
 
 /// The name of the Pod whose volumes these are; empty for a template.
 pub(super) fn validate<'a>(
@@ -28,7 +30,7 @@ pub(super) fn validate<'a>(
         .structs_at("volumes")
         .filter(|v| !pod_name.is_empty() && v.has("ephemeral"))
         .map(|v| format!("{pod_name}-{}", v.str_at("name")))
-        .collect();
+        .collect_tree();
     for (i, v) in spec.structs_at("volumes").enumerate() {
         let p = path.index(i);
         let name = v.str_at("name");

@@ -5,13 +5,14 @@ use crate::catalog::Gvk;
 use crate::json::{Json, JsonError, Map, append_go_float, append_string, parse_node};
 use crate::object::{Struct, Value};
 use crate::schema::{Field, Kind, Type, schema};
+use collect::CollectTree;
 use gocompat::time::format_duration;
 
 /// Converts an object to its unstructured form, omitting fields that contain an invalid raw extension.
 pub fn encode(s: &Struct) -> Json {
     tree(s.ty(), Some(s)).unwrap_or_else(|_| {
         let field = |(f, v): (&Field, &Value)| Some((f.name.to_owned(), tree_value(&f.kind, v).ok()?));
-        Json::Obj(s.iter().filter_map(field).collect())
+        Json::Obj(s.iter().filter_map(field).collect_tree())
     })
 }
 
@@ -45,8 +46,11 @@ pub(crate) fn tree_value(kind: &Kind, v: &Value) -> Result<Json, JsonError> {
             Json::Arr(l.iter().map(|v| tree_value(elem(), v)).collect::<Result<_, _>>()?)
         }
         Value::Map(m) => {
-            let member = |(k, v): (&String, &Value)| Ok((k.clone(), tree_value(elem(), v)?));
-            Json::Obj(m.iter().map(member).collect::<Result<_, _>>()?)
+            let mut members = Map::new();
+            for (k, v) in m {
+                members.insert(k.clone(), tree_value(elem(), v)?);
+            }
+            Json::Obj(members)
         }
         Value::Struct(s) => tree(s.ty(), Some(s))?,
         Value::Quantity(q) => Json::Str(q.as_str().to_owned()),

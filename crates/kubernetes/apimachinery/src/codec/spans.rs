@@ -4,6 +4,7 @@ use super::cbor;
 use super::proto::{MAGIC, ProtoError, Reader, envelope};
 use crate::json::{JsonError, NodeKind, PathElem, append_path, parse_node};
 use crate::schema::{Kind, ProtoStep, TypeId, schema};
+use indexmap::IndexMap;
 use std::ops::Range;
 
 /// The bytes of one field, list element, map entry or part of the envelope.
@@ -283,7 +284,7 @@ impl SpanCollector<'_> {
         let t = schema().ty(ty);
         let data = self.data;
         let mut r = Reader { b: &data[..to], at: from };
-        let mut counts: std::collections::BTreeMap<u32, usize> = std::collections::BTreeMap::new();
+        let mut counts: IndexMap<u32, usize> = IndexMap::new();
         while let Some((n, wire, start, tag_end)) = self.tag(&mut r)? {
             let (a, b) = self.content(&mut r, wire)?;
             let at = [start, tag_end, a, b];

@@ -2,6 +2,7 @@
 //! extensions and field spans.
 
 use super::{Json, Map};
+use collect::CollectTree;
 use std::ops::Range;
 
 /// A value with the byte range of its text.
@@ -43,7 +44,7 @@ impl Node {
             NodeKind::Str(s) => Json::Str(s.clone()),
             NodeKind::Arr(a) => Json::Arr(a.iter().map(Node::to_json).collect()),
             NodeKind::Obj(o) => {
-                Json::Obj(o.iter().map(|(k, _, v)| (k.clone(), v.to_json())).collect::<Map>())
+                Json::Obj(o.iter().map(|(k, _, v)| (k.clone(), v.to_json())).collect_tree::<Map>())
             }
         }
     }

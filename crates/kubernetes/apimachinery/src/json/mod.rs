@@ -18,6 +18,7 @@ pub use path::{Elem, PathElem, append_path};
 pub(crate) use print::append_go_float;
 pub use print::{append_logged, append_string, indent_text};
 
+use collect::CollectTree;
 use std::collections::BTreeMap;
 
 /// An object's members, sorted by key bytes.
@@ -289,7 +290,7 @@ impl FromIterator<Json> for Json {
 }
 impl<K: Into<String>> FromIterator<(K, Json)> for Json {
     fn from_iter<I: IntoIterator<Item = (K, Json)>>(it: I) -> Json {
-        Json::Obj(it.into_iter().map(|(k, v)| (k.into(), v)).collect())
+        Json::Obj(it.into_iter().map(|(k, v)| (k.into(), v)).collect_tree())
     }
 }
 

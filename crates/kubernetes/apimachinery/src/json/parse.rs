@@ -2,6 +2,7 @@
 
 use super::ast::{Node, NodeKind};
 use super::{Json, Map};
+use collect::CollectTree;
 use gocompat::strconv::quote;
 use std::ops::Range;
 
@@ -55,7 +56,7 @@ impl Build for ToJson {
         Json::Arr(items)
     }
     fn obj(&self, members: Vec<(String, Range<u32>, Json)>, _: Range<u32>) -> Json {
-        Json::Obj(members.into_iter().map(|(k, _, v)| (k, v)).collect::<Map>())
+        Json::Obj(members.into_iter().map(|(k, _, v)| (k, v)).collect_tree::<Map>())
     }
 }
 

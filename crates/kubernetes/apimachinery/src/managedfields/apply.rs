@@ -11,6 +11,7 @@ use super::{
 };
 use crate::catalog::Gvk;
 use crate::json::Json;
+use collect::CollectTree;
 use gocompat::strconv::quote;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
@@ -106,7 +107,7 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
                 .into_iter()
                 .map(|(id, set)| (id, set.difference(&own)))
                 .filter(|(_, set)| !set.is_empty())
-                .collect();
+                .collect_tree();
             if !remaining.is_empty() {
                 return Err(Conflicts(remaining));
             }
@@ -145,7 +146,7 @@ fn merge_into(
     let conflicts: BTreeMap<ManagerId, Set> = others
         .map(|(other, o)| (other.clone(), o.set.intersection(&changes[&o.api_version].changed)))
         .filter(|(_, set)| !set.is_empty())
-        .collect();
+        .collect_tree();
     if !force && !conflicts.is_empty() {
         return Err(Conflicts(conflicts));
     }
@@ -174,7 +175,7 @@ fn prune(merged: &Json, managers: &Managers, last: &VersionedSet, r: &Update<'_>
     let mut pruned = remove(&merged, &applied, &shape);
     // Add back what has an owner, starting in the version of the last apply.
     let versions: BTreeSet<_> =
-        managers.values().map(|o| (o.api_version != last.api_version, &o.api_version)).collect();
+        managers.values().map(|o| (o.api_version != last.api_version, &o.api_version)).collect_tree();
     for (_, version) in versions {
         let Some((whole, shape)) = r.in_version(merged.clone(), version) else { continue };
         let owners = managers.values().filter(|o| o.api_version == *version);

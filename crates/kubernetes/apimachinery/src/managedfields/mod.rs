@@ -24,6 +24,7 @@ use crate::json::{Json, parse_node};
 use crate::object::Struct;
 use crate::time::Time;
 use crate::types::metav1::ManagedFieldsEntry;
+use indexmap::IndexMap;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::mem::take;
@@ -233,8 +234,10 @@ fn apply_update<T: Tracked>(mut managers: Managers, u: &Update<'_, T>) -> Manage
         owned.set = take(&mut owned.set).difference(&diff.changed).difference(&diff.removed);
     }
     managers.retain(|_, o| !o.set.is_empty());
-    let set =
-        changes.remove(u.api_version).map(|own| own.changed.difference(&NEVER_TRACKED)).unwrap_or_default();
+    let set = changes
+        .swap_remove(u.api_version)
+        .map(|own| own.changed.difference(&NEVER_TRACKED))
+        .unwrap_or_default();
     if !set.is_empty() {
         let id = ManagerId {
             manager: u.manager.to_owned(),
@@ -261,7 +264,7 @@ fn cap_update_managers(mut managers: Managers) -> Managers {
     }
     updaters.sort();
     let mut length = updaters.len();
-    let mut first_of: BTreeMap<String, ManagerId> = BTreeMap::new();
+    let mut first_of: IndexMap<String, ManagerId> = IndexMap::new();
     for (_, id) in updaters {
         if length <= MAX_UPDATE_MANAGERS {
             break;

@@ -4,6 +4,7 @@ use super::compare::item_key;
 use super::set::{PathElement, Set};
 use super::shape::{ListRule, Shape};
 use crate::json::{Json, Map};
+use collect::CollectTree;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the path of every leaf and list item in an object.
@@ -59,9 +60,9 @@ pub fn merge(old: Option<&Json>, new: Option<&Json>, shape: &Shape<'_>) -> Optio
             if a.is_empty() && b.is_empty() {
                 return kept();
             }
-            let names: BTreeSet<&String> = a.keys().chain(b.keys()).collect();
+            let names: BTreeSet<&String> = a.keys().chain(b.keys()).collect_tree();
             let merged = |n: &String| Some((n.clone(), merge(a.get(n), b.get(n), &shape.member(n))?));
-            Some(Json::Obj(names.into_iter().filter_map(merged).collect()))
+            Some(Json::Obj(names.into_iter().filter_map(merged).collect_tree()))
         }
         Some(Json::Arr(_)) if shape.list_rule() != ListRule::Atomic => {
             let of = |v: Option<&Json>| v.and_then(Json::as_arr).cloned().unwrap_or_default();

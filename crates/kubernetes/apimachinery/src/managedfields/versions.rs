@@ -3,7 +3,7 @@
 use super::{Comparison, Managers, Node, Set, Shape, Update, compare};
 use crate::catalog::Gvk;
 use crate::json::Json;
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 
 /// The API versions of a kind, other than the request's.
 pub trait Versions {
@@ -46,9 +46,9 @@ impl<T> Update<'_, T> {
         old: Node<'_>,
         new: Node<'_>,
         managers: &mut Managers,
-    ) -> BTreeMap<String, Changes> {
+    ) -> IndexMap<String, Changes> {
         let own = compare(old, new, self.shape).without(self.reset_fields);
-        let mut all = BTreeMap::from([(self.api_version.to_owned(), own.into())]);
+        let mut all = IndexMap::from([(self.api_version.to_owned(), own.into())]);
         managers.retain(|_, entry| {
             let version = &entry.api_version;
             if !all.contains_key(version)

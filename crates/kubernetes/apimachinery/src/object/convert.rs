@@ -4,6 +4,7 @@ use super::{Struct, Value};
 use crate::json::Json;
 use crate::quantity::Quantity;
 use crate::time::Time;
+use collect::CollectTree;
 use std::collections::BTreeMap;
 
 macro_rules! from {
@@ -26,7 +27,7 @@ from! {
     Struct => |v| Value::Struct(v),
     Vec<Struct> => |v| Value::List(v.into_iter().map(Value::from).collect()),
     Vec<String> => |v| Value::List(v.into_iter().map(Value::Str).collect()),
-    BTreeMap<String, String> => |v| Value::Map(v.into_iter().map(|(k, v)| (k, Value::Str(v))).collect()),
+    BTreeMap<String, String> => |v| Value::Map(v.into_iter().map(|(k, v)| (k, Value::Str(v))).collect_tree()),
     &Json => |v| json(v),
     Json => |v| json(&v),
 }

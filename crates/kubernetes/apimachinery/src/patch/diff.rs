@@ -152,7 +152,7 @@ fn diff_lists(
         {
             let only_key = |v: &Json| {
                 let value = v.get(merge_key).cloned().unwrap_or(Json::Null);
-                Json::Obj(Map::from([(merge_key.to_owned(), value)]))
+                Json::from_iter([(merge_key, value)])
             };
             order = modified.iter().map(only_key).collect();
         }
@@ -261,10 +261,10 @@ fn diff_lists_of_maps(
             }
             (Some((_, key, _)), _) => {
                 if !options.ignore_deletions {
-                    deletions.push(Json::Obj(Map::from([
+                    deletions.push(Json::from_iter([
                         (merge_key.to_owned(), key.clone()),
                         (DIRECTIVE.to_owned(), Json::from("delete")),
-                    ])));
+                    ]));
                 }
                 i += 1;
             }

@@ -7,6 +7,7 @@ use super::lists::{
 use super::meta::{Meta, Strategy};
 use super::{GO_LIST, GO_MAP, PatchError, bad_arg, govalue, no_merge_key};
 use crate::json::{Json, Map};
+use collect::CollectTree;
 
 pub(super) const DIRECTIVE: &str = "$patch";
 pub(super) const RETAIN_KEYS: &str = "$retainKeys";
@@ -226,7 +227,7 @@ pub(super) fn without_directives(j: Json) -> Option<Json> {
     match j {
         Json::Obj(m) if m.contains_key(DIRECTIVE) => None,
         Json::Obj(m) => Some(Json::Obj(
-            m.into_iter().filter_map(|(k, v)| without_directives(v).map(|v| (k, v))).collect(),
+            m.into_iter().filter_map(|(k, v)| without_directives(v).map(|v| (k, v))).collect_tree(),
         )),
         Json::Arr(l) => Some(Json::Arr(l.into_iter().filter_map(without_directives).collect())),
         other => Some(other),
@@ -312,7 +313,7 @@ fn merge_list(
     for v in plain {
         let Json::Obj(m) = v else { return Err(bad_arg(GO_MAP, &v)) };
         let Some(key) = m.get(merge_key).cloned() else { return Err(no_merge_key(&m, merge_key)) };
-        patch_order.push(Json::Obj(Map::from([(merge_key.to_owned(), key.clone())])));
+        patch_order.push(Json::from_iter([(merge_key, key.clone())]));
         match find_map(have.items(), merge_key, &key)? {
             Some(i) => {
                 let Json::Obj(o) = std::mem::take(have.at(i)) else { continue };

@@ -58,9 +58,13 @@ pub(super) fn coerce(kind: &Kind, v: Value) -> Option<Value> {
         (Kind::PropsOrStrings(_), Value::List(l)) => {
             Value::List(l.into_iter().map(|v| coerce(&Kind::Str, v)).collect::<Option<Vec<_>>>()?)
         }
-        (Kind::Map(e), Value::Map(m)) => Value::Map(
-            m.into_iter().map(|(k, v)| coerce(e, v).map(|v| (k, v))).collect::<Option<BTreeMap<_, _>>>()?,
-        ),
+        (Kind::Map(e), Value::Map(m)) => {
+            let mut coerced = BTreeMap::new();
+            for (k, v) in m {
+                coerced.insert(k, coerce(e, v)?);
+            }
+            Value::Map(coerced)
+        }
         (kind, Value::Raw(text)) => crate::codec::json::decode_kind(kind, &Json::parse(&text).ok()?).ok()?,
         _ => return None,
     })

@@ -12,6 +12,7 @@ use crate::quantity::Quantity;
 use crate::schema::{Field, Kind, schema};
 use crate::time::Time;
 use coerce::coerce;
+use collect::CollectTree;
 use std::collections::BTreeMap;
 
 static FALSE: Value = Value::Bool(false);
@@ -205,7 +206,7 @@ impl Struct {
     /// Returns the map of strings at a path, empty when nil.
     pub fn str_map_at(&self, path: &str) -> BTreeMap<String, String> {
         let Some(m) = self.map_at(path) else { return BTreeMap::new() };
-        m.iter().map(|(k, v)| (k.clone(), v.as_str().unwrap_or("").to_string())).collect()
+        m.iter().map(|(k, v)| (k.clone(), v.as_str().unwrap_or("").to_string())).collect_tree()
     }
 
     /// Sets the value at `path`, creating missing parents and converting the value to the field's kind. An

@@ -166,9 +166,11 @@ impl Selector {
     }
     /// Parses a selector (`labels.Parse`). The error is upstream's message text.
     pub fn parse(s: &str) -> Result<Selector, String> {
-        let mut requirements = Parser { items: lex(s), at: 0 }.parse()?;
+        Parser { items: lex(s), at: 0 }.parse().map(Selector::sorted_by_key)
+    }
+    fn sorted_by_key(mut requirements: Vec<Requirement>) -> Selector {
         requirements.sort_by(|a, b| a.key.cmp(&b.key));
-        Ok(Selector { requirements, nothing: false })
+        Selector { requirements, nothing: false }
     }
     /// Returns a selector that requires every label in `set`.
     pub fn from_set(set: &BTreeMap<String, String>) -> Selector {
@@ -196,8 +198,7 @@ impl Selector {
             };
             requirements.push(Requirement::new(e.key(), op, e.values().to_vec())?);
         }
-        requirements.sort_by(|a, b| a.key.cmp(&b.key));
-        Ok(Selector { requirements, nothing: false })
+        Ok(Selector::sorted_by_key(requirements))
     }
     /// Converts an unstructured `LabelSelector`, like [`Selector::from_label_selector`].
     pub fn from_json(s: Option<&Json>) -> Result<Selector, String> {

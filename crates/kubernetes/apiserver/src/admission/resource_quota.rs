@@ -13,6 +13,7 @@ use apimachinery::quantity::{Format, Quantity};
 use apimachinery::time::Time;
 use apimachinery::types::Map;
 use apimachinery::types::corev1::{Pod, ResourceQuota};
+use collect::CollectTree;
 use futures::future::LocalBoxFuture;
 use sim::Ctx;
 use storage::{Env, Object};
@@ -81,7 +82,7 @@ fn subtract(from: &ResourceList, other: &ResourceList) -> ResourceList {
         let left = other.get(name).map_or_else(|| q.clone(), |w| q.sub(w));
         (name.clone(), left)
     };
-    from.iter().map(one).collect()
+    from.iter().map(one).collect_tree()
 }
 
 /// Returns the names in `hard` that the request's resource counts towards.

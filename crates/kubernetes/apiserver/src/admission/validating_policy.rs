@@ -12,6 +12,7 @@ use apimachinery::types::admissionregistrationv1::{
     MatchCondition, ParamKind, ParamRef, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
 };
 use cel::{EvalError, Program, Value};
+use indexmap::IndexMap;
 use sim::Ctx;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -103,7 +104,7 @@ impl AdmissionRequest<'_> {
     /// Evaluates a policy, and returns the message and reason of each failed validation.
     fn failures(&self, policy: &ValidatingAdmissionPolicy, params: Value) -> Vec<(String, StatusReason)> {
         let object = |o: Option<&Object>| o.map_or(Value::Null, |o| Value::from(&o.to_json()));
-        let mut names = Variables(BTreeMap::from([
+        let mut names = Variables(IndexMap::from([
             ("object", object(self.obj)),
             ("oldObject", object(self.old)),
             ("namespaceObject", object(self.namespace.as_deref())),

@@ -7,7 +7,9 @@
 use apimachinery::errors::StatusCause;
 use apimachinery::json::Json;
 use cel::{EvalError, Program, Scope, Value};
+use collect::CollectTree;
 use gocompat::strconv::quote;
+use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -15,7 +17,7 @@ const RULES: &str = "x-kubernetes-validations";
 const MAX_DEPTH: u32 = 200;
 
 /// The variables of an expression.
-pub(crate) struct Variables(pub(crate) BTreeMap<&'static str, Value>);
+pub(crate) struct Variables(pub(crate) IndexMap<&'static str, Value>);
 
 impl Scope for Variables {
     fn variable(&self, name: &str) -> Option<Result<Value, String>> {
@@ -104,7 +106,7 @@ fn to_cel(v: &Json, schema: &Json, depth: u32) -> Value {
                 _ if preserve_unknown || properties.is_none() => Some((k.as_str().into(), Value::from(v))),
                 _ => None,
             };
-            Value::Map(Rc::new(map.iter().filter_map(member).collect()))
+            Value::Map(Rc::new(map.iter().filter_map(member).collect_tree()))
         }
         Json::Arr(items) if depth < MAX_DEPTH => match schema.get("items") {
             Some(s) => Value::list(items.iter().map(|i| to_cel(i, s, depth + 1))),
@@ -144,7 +146,7 @@ fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, errors: &mut Ve
     let rules = schema.items_at(RULES);
     if !rules.is_empty() {
         let of = |v: &Json| if depth == 0 { root(v, schema) } else { to_cel(v, schema, 0) };
-        let mut names = Variables(BTreeMap::from([("self", of(v))]));
+        let mut names = Variables(IndexMap::from([("self", of(v))]));
         if let Some(old) = old {
             names.0.insert("oldSelf", of(old));
         }

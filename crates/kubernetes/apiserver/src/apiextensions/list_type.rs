@@ -4,7 +4,7 @@ use super::pruning::member_schema;
 use apimachinery::errors::StatusCause;
 use apimachinery::field::{FieldError, Path};
 use apimachinery::json::Json;
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 
 /// Returns an error for the second occurrence of each duplicate.
 pub(super) fn check(object: &Json, schema: &Json) -> Vec<StatusCause> {
@@ -46,7 +46,7 @@ fn check_list(items: &[Json], schema: &Json, path: &Path, errors: &mut Vec<Field
         }
         _ => return,
     };
-    let mut occurrences = BTreeMap::new();
+    let mut occurrences = IndexMap::new();
     for (i, key) in keys.iter().enumerate() {
         if *occurrences.entry(key.to_vec()).and_modify(|count| *count += 1).or_insert(1) == 2 {
             errors.push(FieldError::duplicate(&path.index(i), key));

@@ -7,9 +7,9 @@ pub mod service_account;
 
 use crate::lister::Lister;
 use apimachinery::types::authenticationv1::UserInfo;
+use indexmap::IndexMap;
 use service_account::{ServiceAccountTokens, TokenError};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use trace::AuthMethod;
 use wire::http::Request;
 
@@ -71,9 +71,9 @@ type CacheKey = (String, Vec<String>);
 /// Identifies the user of a request or token.
 pub struct Authenticator {
     pub service_accounts: ServiceAccountTokens,
-    static_tokens: BTreeMap<String, User>,
+    static_tokens: IndexMap<String, User>,
     /// Recently validated ServiceAccount tokens, with the Unix time of the validation.
-    cache: RefCell<BTreeMap<CacheKey, (i64, TokenIdentity)>>,
+    cache: RefCell<IndexMap<CacheKey, (i64, TokenIdentity)>>,
     anonymous: bool,
 }
 
@@ -119,7 +119,7 @@ impl Authenticator {
         service_accounts: ServiceAccountTokens,
         anonymous: bool,
     ) -> Result<Authenticator, TokenFileError> {
-        let mut tokens = BTreeMap::new();
+        let mut tokens = IndexMap::new();
         for (i, line) in token_file.lines().enumerate() {
             if line.trim().is_empty() {
                 continue;

@@ -7,8 +7,10 @@ use apimachinery::errors::ApiError;
 use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 use apimachinery::types::apiregistrationv1::{APIService, APIServiceSpec};
 use apimachinery::types::metav1::ObjectMeta;
+use collect::CollectTree;
+use indexmap::IndexMap;
 use sim::{Cause, Origin};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::Duration;
 use storage::Operation;
 use storage::etcd3::Received;
@@ -24,7 +26,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(5);
 #[derive(Default)]
 pub(super) struct Registration {
     /// The APIService names, such as `v1.stable.example.com`, by the name of their definition.
-    wanted: BTreeMap<String, Vec<String>>,
+    wanted: IndexMap<String, Vec<String>>,
     /// The names at the last successful sync.
     synced: BTreeSet<String>,
     /// Whether an APIService may have changed since then.
@@ -47,7 +49,7 @@ impl Registration {
     }
 
     pub fn remove(&mut self, definition: &str) {
-        self.wanted.remove(definition);
+        self.wanted.swap_remove(definition);
     }
 
     /// Waits until an APIService changes, or a failed sync is due for a retry.
@@ -71,7 +73,7 @@ impl Registration {
 
     /// Creates, restores and deletes APIServices if they or the served versions have changed.
     pub async fn sync(&mut self, client: &LoopbackClient) {
-        let wanted: BTreeSet<String> = self.wanted.values().flatten().cloned().collect();
+        let wanted: BTreeSet<String> = self.wanted.values().flatten().cloned().collect_tree();
         if self.outdated || wanted != self.synced {
             self.outdated = self.reconcile(client, &wanted).await.is_err();
             if !self.outdated {

@@ -8,8 +8,9 @@ use crate::registry::service::PortSnapshot;
 use crate::request::ListQuery;
 use apimachinery::errors::ApiError;
 use apimachinery::types::corev1::{Service, ServiceSpec};
+use indexmap::{IndexMap, IndexSet};
 use kube_client::{SeriesRecorder, reference};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::time::Duration;
 use storage::SelectionPredicate;
@@ -25,13 +26,13 @@ struct Repair {
     plane: Rc<ControlPlane>,
     events: SeriesRecorder,
     /// The number of rounds that have found each port allocated but unused.
-    leaks: BTreeMap<u16, u8>,
+    leaks: IndexMap<u16, u8>,
 }
 
 /// Runs the first round, which creates a new cluster's bitmap, and spawns the loop.
 pub(super) async fn start(plane: &Rc<ControlPlane>) {
     let events = plane.recorder("portallocator-repair-controller");
-    let mut repair = Repair { plane: plane.clone(), events, leaks: BTreeMap::new() };
+    let mut repair = Repair { plane: plane.clone(), events, leaks: IndexMap::new() };
     let mut has_succeeded = repair.round().await;
     let sim = plane.factory.env.sim.clone();
     plane.factory.env.process.spawn(async move {
@@ -75,7 +76,7 @@ impl Repair {
                     warn("PortOutOfRange", &problem);
                     continue;
                 };
-                self.leaks.remove(&port);
+                self.leaks.swap_remove(&port);
                 if !ports.insert(port) {
                     warn(
                         "PortAlreadyAllocated",
@@ -100,7 +101,7 @@ impl Repair {
 /// Returns a Service's node ports. Different protocols may share one; any other repetition is kept, to be reported.
 fn node_ports(spec: &ServiceSpec) -> Vec<i64> {
     let declared = spec.ports().iter().map(|port| (port.node_port(), port.protocol()));
-    let (mut ports, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut ports, mut seen) = (Vec::new(), IndexSet::new());
     for (port, protocol) in declared.chain([(spec.health_check_node_port(), "TCP")]) {
         if port != 0 && (!seen.insert((port, protocol)) || !ports.contains(&port)) {
             ports.push(port);

@@ -1,6 +1,7 @@
 //! `--feature-gates` (`k8s.io/component-base/featuregate`).
 
 use super::table::{self, rows};
+use collect::CollectTree;
 use gocompat::strconv::parse_bool;
 use std::collections::BTreeMap;
 
@@ -139,7 +140,7 @@ impl GateSettings {
         let changed =
             gates().filter(|gate| self.value(gate) != gate.default && !table::is_supported(gate.name));
         let features = changed.filter(|gate| STAGE_GATES.iter().all(|(name, _)| *name != gate.name));
-        features.filter_map(|gate| self.entry(&gate)).collect()
+        features.filter_map(|gate| self.entry(&gate)).collect_tree()
     }
 }
 

@@ -12,6 +12,7 @@ mod unmodelled;
 mod validation;
 
 use crate::admission::plugins;
+use collect::CollectTree;
 pub use feature_gates::FeatureGates;
 use feature_gates::GateSettings;
 pub use files::{Files, NoFiles};
@@ -128,7 +129,7 @@ impl Default for Flags {
             encryption_provider_config_automatic_reload: false,
             feature_gates: FeatureGates::default(),
             watch_cache: true,
-            uncached: BTreeSet::from(["events".to_owned()]),
+            uncached: std::iter::once("events".to_owned()).collect_tree(),
             request_timeout: secs(60),
             min_request_timeout: 1800,
             enable_admission_plugins: BTreeSet::new(),

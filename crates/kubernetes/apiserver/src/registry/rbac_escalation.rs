@@ -8,10 +8,11 @@ use apimachinery::errors::ApiError;
 use apimachinery::types::OrZero;
 use apimachinery::types::rbacv1::{ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding};
 use gocompat::strconv::quote;
-use std::collections::{BTreeMap, BTreeSet};
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
 use storage::Object;
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Target {
     Resource { group: String, resource: String, name: Option<String> },
     Path(String),
@@ -66,7 +67,7 @@ fn quoted(list: &[String]) -> String {
 /// Formats permissions as rules, combining the verbs of each resource.
 fn lines(missing: Vec<(Target, String)>) -> BTreeSet<String> {
     let mut out = BTreeSet::new();
-    let mut resources: BTreeMap<Target, Vec<String>> = BTreeMap::new();
+    let mut resources: IndexMap<Target, Vec<String>> = IndexMap::new();
     for (target, verb) in missing {
         match target {
             Target::Path(path) => {

@@ -4,7 +4,7 @@
 //! node-2, and 10.247.231.0/24 for node-1000.
 
 use core::net::Ipv4Addr;
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 
 const NODE_NETWORK: Ipv4Addr = Ipv4Addr::new(172, 18, 0, 0);
 const POD_NETWORK: Ipv4Addr = Ipv4Addr::new(10, 244, 0, 0);
@@ -20,7 +20,7 @@ pub(super) struct PodAddresses {
     /// The last byte of the latest allocation.
     last: u32,
     /// The UID of the Pod that has each address.
-    used: BTreeMap<Ipv4Addr, String>,
+    used: IndexMap<Ipv4Addr, String>,
 }
 
 impl PodAddresses {
@@ -28,7 +28,7 @@ impl PodAddresses {
         PodAddresses {
             network: POD_NETWORK.to_bits() + (node_index - 1) * 256,
             last: 1,
-            used: BTreeMap::new(),
+            used: IndexMap::new(),
         }
     }
 

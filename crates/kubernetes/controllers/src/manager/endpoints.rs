@@ -13,6 +13,7 @@ use apimachinery::types::corev1::{
 use apimachinery::types::discoveryv1::{Endpoint, EndpointConditions, EndpointPort, EndpointSlice};
 use apimachinery::types::metav1::{DeleteOptions, ObjectMeta};
 use apimachinery::types::{IntOrString, OrZero};
+use indexmap::IndexMap;
 use kube_client::{Change, Client, Informer, RequestError, WorkQueue, key_of, owner_reference, split_key};
 use sim::Duration;
 use std::cell::RefCell;
@@ -27,22 +28,22 @@ const HEADLESS: &str = "service.kubernetes.io/headless";
 const TRIGGER_TIME: &str = "endpoints.kubernetes.io/last-change-trigger-time";
 
 /// A Service's creation time and each Pod's last readiness transition.
-type Changes = (Option<Time>, BTreeMap<String, Time>);
+type Changes = (Option<Time>, IndexMap<String, Time>);
 
 /// Trigger times from each Service's previous sync (`TriggerTimeTracker`).
 #[derive(Default)]
-struct Triggers(RefCell<BTreeMap<String, Changes>>);
+struct Triggers(RefCell<IndexMap<String, Changes>>);
 
 impl Triggers {
     /// Returns the earliest change since the last sync, or the Service's creation time on the first one.
     fn trigger_time(&self, key: &str, service: Option<&Service>, pods: &Informer<Pod>) -> Option<Time> {
-        let previous = self.0.borrow_mut().remove(key);
+        let previous = self.0.borrow_mut().swap_remove(key);
         let service = service?;
         let created = service.metadata().creation_timestamp();
         let transition =
             |pod: &Pod| Some((pod.name().to_owned(), condition(pod, "Ready")?.last_transition_time()?));
-        let mut now = BTreeMap::new();
-        now.extend(indexes::pods_of_service(pods, service).iter().filter_map(transition));
+        let now: IndexMap<_, _> =
+            indexes::pods_of_service(pods, service).iter().filter_map(transition).collect();
         self.0.borrow_mut().insert(key.to_owned(), (created, now.clone()));
         let Some((service_was, pods_were)) = previous else { return created };
         let changed = now.into_iter().filter(|(name, t)| pods_were.get(name).is_none_or(|was| t > was));
@@ -185,7 +186,7 @@ fn subset(service: &Service, ports: &[EndpointPort], mut pods: Vec<Pod>) -> Endp
             .with_app_protocol(p.app_protocol())
     };
     let mut ports: Vec<_> = ports.iter().map(convert).collect();
-    ports.sort_by_cached_key(|port| deep_hash("core/v1.EndpointPort", &port.to_json()));
+    ports.sort_by_key(|port| deep_hash("core/v1.EndpointPort", &port.to_json()));
     pods.sort_by_cached_key(|pod| pod.status().pod_ip().parse::<std::net::IpAddr>().ok());
     let mut subset = EndpointSubset::new().with_ports(ports);
     for pod in &pods {
@@ -233,7 +234,7 @@ async fn sync_endpoints(
     let mut groups = groups(service, pods, service.spec().publish_not_ready_addresses());
     groups.retain(|(ports, _)| !ports.is_empty() || (headless(service) && service.spec().ports().is_empty()));
     let mut subsets: Vec<_> = groups.into_iter().map(|(ports, pods)| subset(service, &ports, pods)).collect();
-    subsets.sort_by_cached_key(|subset| deep_hash("core/v1.EndpointSubset", &subset.to_json()));
+    subsets.sort_by_key(|subset| deep_hash("core/v1.EndpointSubset", &subset.to_json()));
     let old = own.get(key);
     let mut new = old.clone().unwrap_or(empty).with_subsets(subsets);
     set_labels(new.metadata_mut(), service, &[("endpoints.kubernetes.io/managed-by", "endpoint-controller")]);

@@ -1,9 +1,10 @@
 //! Tracks Pod creations and deletions that the informer has not yet observed (`ControllerExpectations`).
 //! Expectations expire after five minutes.
 
+use indexmap::IndexMap;
 use sim::{Duration, Sim, Time};
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const TIMEOUT: Duration = Duration::from_secs(5 * 60);
 
@@ -16,7 +17,7 @@ struct Expected {
 
 /// Expectations by owner key.
 #[derive(Default)]
-pub(super) struct Expectations(RefCell<BTreeMap<String, Expected>>);
+pub(super) struct Expectations(RefCell<IndexMap<String, Expected>>);
 
 impl Expectations {
     /// Records pending creations and deletions.
@@ -48,6 +49,6 @@ impl Expectations {
 
     /// Drops the expectations of a deleted owner.
     pub fn forget(&self, owner: &str) {
-        self.0.borrow_mut().remove(owner);
+        self.0.borrow_mut().swap_remove(owner);
     }
 }

@@ -5,6 +5,7 @@ use super::pods::{seconds, terminal};
 use super::{Context, spawn};
 use apimachinery::types::corev1::{Namespace, NamespaceCondition, Pod};
 use apimachinery::types::metav1::{DeleteOptions, PartialObjectMetadataList};
+use indexmap::IndexMap;
 use kube_client::{ApiResource, Client, RequestError, WorkQueue, now};
 use sim::Duration;
 use std::collections::BTreeMap;
@@ -204,7 +205,7 @@ async fn delete_all(
 
 /// Writes changed conditions, ignoring errors.
 async fn report(api: &Client, ns: &mut Namespace, total: &Total, whole: bool) {
-    let mut trouble: BTreeMap<&str, (&str, String)> = BTreeMap::new();
+    let mut trouble: IndexMap<&str, (&str, String)> = IndexMap::new();
     if !total.failures.is_empty() {
         let mut texts: Vec<&str> = total.failures.iter().map(|f| f.message.as_str()).collect();
         texts.sort_unstable();
@@ -230,7 +231,7 @@ async fn report(api: &Client, ns: &mut Namespace, total: &Total, whole: bool) {
     }
     let mut conditions = ns.status().conditions().to_vec();
     for (kind, reason, message) in OK_CONDITIONS {
-        let (status, reason, message) = match trouble.remove(kind) {
+        let (status, reason, message) = match trouble.swap_remove(kind) {
             Some((reason, text)) => ("True", reason, text),
             None => ("False", reason, message.to_owned()),
         };

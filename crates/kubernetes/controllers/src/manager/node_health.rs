@@ -15,9 +15,9 @@ use super::{Context, spawn};
 use apimachinery::time::Time;
 use apimachinery::types::coordinationv1::Lease;
 use apimachinery::types::corev1::{Node, NodeCondition, Pod};
+use indexmap::IndexMap;
 use kube_client::{Client, CoreRecorder, Informer, RequestError, now, reference, set_timer_cause};
 use sim::Duration;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// `--node-monitor-period`
@@ -47,7 +47,7 @@ struct Monitor {
     leases: Informer<Lease>,
     pods: Informer<Pod>,
     /// By UID.
-    health: BTreeMap<String, Health>,
+    health: IndexMap<String, Health>,
     /// Whether no Node is Ready (upstream's "master disruption mode").
     are_all_down: bool,
 }
@@ -56,7 +56,7 @@ pub(super) fn start(context: &Rc<Context>) {
     let (nodes, leases, pods) = (context.informer(), context.informer(), context.informer());
     spawn(context, "node-controller", vec![nodes.untyped(), leases.untyped(), pods.untyped()], |_, api| {
         let events = CoreRecorder::new(&api, "node-controller", "");
-        Monitor { api, events, nodes, leases, pods, health: BTreeMap::new(), are_all_down: false }.run()
+        Monitor { api, events, nodes, leases, pods, health: IndexMap::new(), are_all_down: false }.run()
     });
 }
 
@@ -86,7 +86,8 @@ impl Monitor {
     async fn check_nodes(&mut self) {
         let (mut previous, mut nodes) = (core::mem::take(&mut self.health), Vec::new());
         for node in self.nodes.list() {
-            let (uid, mut health) = (node.uid().to_owned(), self.observe(&node, previous.remove(node.uid())));
+            let (uid, mut health) =
+                (node.uid().to_owned(), self.observe(&node, previous.swap_remove(node.uid())));
             // A Node that cannot be updated is skipped until the next period.
             nodes.extend(self.update(node, &mut health).await);
             self.health.insert(uid, health);

@@ -4,9 +4,9 @@ use super::{Context, spawn};
 use apimachinery::json;
 use apimachinery::json::Json;
 use apimachinery::types::corev1::{Node, NodeCondition, Taint};
+use indexmap::IndexMap;
 use kube_client::{Change, Client, CoreRecorder, RequestError, WorkQueue, now, reference};
 use sim::Duration;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Upstream's node monitor period, at which new and deleted nodes are announced.
@@ -77,12 +77,12 @@ fn ignore_gone(r: Result<Node, RequestError>) -> Result<(), RequestError> {
 }
 
 async fn announce(context: Rc<Context>, news: WorkQueue, recorder: CoreRecorder) {
-    let mut known = BTreeMap::new();
+    let mut known = IndexMap::new();
     loop {
         let name = news.next().await;
         let about =
             context.informer::<Node>().get(&name).map(|node| reference(&node).with_resource_version(""));
-        match (known.remove(&name), about.clone()) {
+        match (known.swap_remove(&name), about.clone()) {
             (old, Some(new)) if old != about => {
                 let text = format!("Node {name} event: Registered Node {name} in Controller");
                 recorder.event(new, true, "RegisteredNode", &text);

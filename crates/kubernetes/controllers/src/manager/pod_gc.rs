@@ -11,10 +11,10 @@ use apimachinery::json;
 use apimachinery::types::OrZero;
 use apimachinery::types::corev1::{Node, Pod};
 use apimachinery::types::metav1::DeleteOptions;
+use indexmap::IndexMap;
 use kube_client::{Change, Client, Index, Informer, RequestError, WorkQueue, now, object};
 use sim::{Duration, Time};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const PERIOD: Duration = Duration::from_secs(20);
@@ -41,7 +41,7 @@ struct Collector {
     queue: WorkQueue,
     started: Time,
     /// Missing nodes, and since when.
-    missing: RefCell<BTreeMap<String, Time>>,
+    missing: RefCell<IndexMap<String, Time>>,
 }
 
 pub(super) fn start(context: &Rc<Context>) {

@@ -12,6 +12,7 @@ use apimachinery::selector::labels::Selector;
 use apimachinery::time::Time;
 use apimachinery::types::appsv1::{ReplicaSet, ReplicaSetCondition, ReplicaSetStatus};
 use apimachinery::types::corev1::Pod;
+use collect::CollectTree;
 use futures::future::join_all;
 use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, key_of, now};
 use sim::Duration;
@@ -146,7 +147,7 @@ impl Controller {
                 sort_for_deletion(&mut pods, &self.related(set), sim.unix_nanos());
             }
             pods.truncate(count);
-            self.expectations.expect(sim, key, 0, pods.iter().map(|p| key_of(p)).collect());
+            self.expectations.expect(sim, key, 0, pods.iter().map(|p| key_of(p)).collect_tree());
             let deletes = pods.iter().map(|p| async move {
                 let done = control.delete(p, set).await;
                 if done.is_err() {

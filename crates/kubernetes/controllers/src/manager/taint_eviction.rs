@@ -8,10 +8,10 @@ use crate::scheduler::tolerates;
 use apimachinery::json;
 use apimachinery::types::corev1::{Node, ObjectReference, Pod, PodSpec, Taint};
 use apimachinery::types::metav1::DeleteOptions;
+use indexmap::IndexMap;
 use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, now, split_key};
 use sim::{Duration, Time};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 struct Controller {
@@ -19,7 +19,7 @@ struct Controller {
     nodes: Informer<Node>,
     queue: WorkQueue,
     /// When each Pod's `tolerationSeconds` started.
-    since: RefCell<BTreeMap<String, Time>>,
+    since: RefCell<IndexMap<String, Time>>,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
@@ -96,7 +96,7 @@ impl Controller {
         };
         let stay = pod.as_ref().zip(node.as_ref()).and_then(|(p, n)| toleration_time(p, n));
         let (Some(pod), Some(stay)) = (pod, stay) else {
-            if self.since.borrow_mut().remove(key).is_some() {
+            if self.since.borrow_mut().swap_remove(key).is_some() {
                 record_event("Cancelling deletion of");
             }
             return Ok(());
@@ -108,7 +108,7 @@ impl Controller {
             self.queue.add_after(key, left);
             return Ok(());
         }
-        self.since.borrow_mut().remove(key);
+        self.since.borrow_mut().swap_remove(key);
         record_event("Marking for deletion");
         match evict(api, &pod).await {
             Err(f) if !f.is_not_found() => Err(f),

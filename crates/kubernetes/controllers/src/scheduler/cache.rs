@@ -2,6 +2,7 @@
 
 use super::node_info::{NodeInfo, PodInfo};
 use apimachinery::types::corev1::{Node, Pod};
+use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -15,7 +16,7 @@ pub struct Cache {
     /// The node of each Pod that is bound, or assumed to be while its binding is in flight.
     assigned: BTreeMap<String, String>,
     /// Pending Pods that have preempted others, and their nominated nodes.
-    nominated: BTreeMap<String, (Rc<PodInfo>, String)>,
+    nominated: IndexMap<String, (Rc<PodInfo>, String)>,
 }
 
 impl Cache {
@@ -54,7 +55,7 @@ impl Cache {
     /// Records a pending Pod's `status.nominatedNodeName`, which may be empty.
     pub fn nominate(&mut self, key: &str, pod: &Pod, node: &str) {
         if node.is_empty() || self.is_assigned(key) {
-            self.nominated.remove(key);
+            self.nominated.swap_remove(key);
         } else {
             self.nominated.insert(key.to_owned(), (PodInfo::new(pod), node.to_owned()));
         }
@@ -62,7 +63,7 @@ impl Cache {
 
     /// Forgets a Pod's assignment or nomination.
     pub fn remove_pod(&mut self, key: &str) {
-        self.nominated.remove(key);
+        self.nominated.swap_remove(key);
         let Some(name) = self.assigned.remove(key) else { return };
         if let Some(node) = self.nodes.get_mut(&name) {
             node.remove(key);

@@ -9,7 +9,7 @@ use apimachinery::selector::labels::Selector;
 use apimachinery::types::corev1::{Pod, PodAffinityTerm};
 use apimachinery::types::metav1::LabelSelector;
 use apimachinery::types::{List, OrZero};
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 
 /// The only namespace label that this scheduler models.
 const NAME: &str = "kubernetes.io/metadata.name";
@@ -97,7 +97,7 @@ struct Spread<'a> {
     max_skew: i64,
     min_domains: i64,
     /// The number of matching Pods in each eligible domain.
-    domains: BTreeMap<&'a str, i64>,
+    domains: IndexMap<&'a str, i64>,
     /// The number of domains by their number of matching Pods.
     sizes: Totals<i64>,
 }
@@ -142,7 +142,7 @@ impl<'a> Placement<'a> {
             selector: parse(c.label_selector()),
             max_skew: c.max_skew(),
             min_domains: c.min_domains().unwrap_or(1),
-            domains: BTreeMap::new(),
+            domains: IndexMap::new(),
             sizes: Totals::default(),
         });
         let mut me = Placement {

@@ -1,5 +1,6 @@
 //! The scheduling queue, with active, backoff and unschedulable Pods.
 
+use indexmap::IndexMap;
 use kube_client::Signal;
 use sim::{Cause, Duration, Origin, Sim, Time};
 use std::cell::RefCell;
@@ -39,7 +40,7 @@ struct Entry {
 
 #[derive(Default)]
 struct State {
-    entries: BTreeMap<String, Entry>,
+    entries: IndexMap<String, Entry>,
     /// Keys by negated priority, time of arrival and turn.
     active: BTreeMap<(i64, Time, u64), String>,
     backoff: BTreeMap<(Time, u64), String>,
@@ -51,7 +52,7 @@ struct State {
 
 impl State {
     fn take(&mut self, key: &str) -> Option<Entry> {
-        let e = self.entries.remove(key)?;
+        let e = self.entries.swap_remove(key)?;
         match e.place {
             Place::Active => self.active.remove(&(-e.priority, e.queued, e.turn)),
             Place::InFlight(_) => None,

@@ -4,6 +4,7 @@ use super::{ConfigError, EncryptionConfiguration, Key, KmsConfiguration, Provide
 use crate::GroupResource;
 use apimachinery::json::{Json, Map};
 use base64::Engine;
+use collect::CollectTree;
 use gocompat::strconv::quote;
 use std::collections::BTreeSet;
 
@@ -163,7 +164,7 @@ fn keys_text(keys: &[Key]) -> String {
     }
     let text = |k: &Key| {
         let members = [("Name", &k.name), ("Secret", &k.secret)];
-        let map: Map = members.into_iter().map(|(n, v)| (n.to_owned(), Json::Str(v.clone()))).collect();
+        let map: Map = members.into_iter().map(|(n, v)| (n.to_owned(), Json::Str(v.clone()))).collect_tree();
         Json::Obj(map).to_text()
     };
     format!("{{\"Keys\":[{}]}}", keys.iter().map(text).collect::<Vec<_>>().join(","))

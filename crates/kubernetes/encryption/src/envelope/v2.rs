@@ -12,13 +12,13 @@ use crate::cipher::AesGcmKey;
 use crate::{Direction, Random, TransformError};
 use apimachinery::errors::aggregate;
 use hkdf::Hkdf;
+use indexmap::IndexMap;
 use kms::Request;
 use kms::v2::{DecryptRequest, EncryptRequest, StatusRequest};
 use prost::Message;
 use sha2::Sha256;
 use sim::{Duration, Time};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::EnvelopeKeys;
 use wire::rpc::Status;
@@ -39,7 +39,7 @@ pub struct WriteKey {
 }
 
 /// Decrypted DEK sources and their expiry, by their encoded envelope without data.
-type SourceCache = BTreeMap<Vec<u8>, (Vec<u8>, Time)>;
+type SourceCache = IndexMap<Vec<u8>, (Vec<u8>, Time)>;
 
 /// The current seed.
 struct Seed {

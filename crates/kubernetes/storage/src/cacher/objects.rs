@@ -1,6 +1,7 @@
 //! The objects of a watch cache, ordered by key and indexed by the resource's trigger field (`storage/cacher/store`).
 
 use super::CachedObject;
+use indexmap::IndexMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 use std::rc::Rc;
@@ -13,7 +14,7 @@ pub(super) struct Objects {
     by_key: BTreeMap<Rc<str>, Rc<CachedObject>>,
     indexed_field: Option<&'static str>,
     /// The keys of the objects with each value of `indexed_field`.
-    index: BTreeMap<Box<str>, BTreeSet<Rc<str>>>,
+    index: IndexMap<Box<str>, BTreeSet<Rc<str>>>,
     stored_size: u64,
 }
 
@@ -45,7 +46,7 @@ impl<'a> KeyRange<'a> {
 
 impl Objects {
     pub fn new(indexed_field: Option<&'static str>) -> Objects {
-        Objects { by_key: BTreeMap::new(), indexed_field, index: BTreeMap::new(), stored_size: 0 }
+        Objects { by_key: BTreeMap::new(), indexed_field, index: IndexMap::new(), stored_size: 0 }
     }
 
     pub fn len(&self) -> usize {
@@ -86,7 +87,7 @@ impl Objects {
         if let Some(old) = old
             && self.index.get_mut(old).is_some_and(|keys| keys.remove(key) && keys.is_empty())
         {
-            self.index.remove(old);
+            self.index.swap_remove(old);
         }
         if let Some(new) = new {
             self.index.entry(new.into()).or_default().insert(key.clone());

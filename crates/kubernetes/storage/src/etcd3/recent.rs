@@ -5,8 +5,8 @@
 //! that a client or a trace can see.
 
 use crate::object::Object;
+use indexmap::IndexMap;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SLOTS: i64 = 128;
@@ -21,7 +21,7 @@ struct Decoded {
 
 /// A cache of decoded values, in which each revision has one possible slot.
 #[derive(Default)]
-pub struct RecentObjects(RefCell<BTreeMap<i64, Decoded>>);
+pub struct RecentObjects(RefCell<IndexMap<i64, Decoded>>);
 
 impl RecentObjects {
     /// Returns the object that `data` decoded to at `revision`, if it is still known.

@@ -4,11 +4,11 @@ mod certificates;
 mod config;
 
 use crate::getopt::{Opt, Opts};
+use indexmap::IndexMap;
 use kube_client::transport::{ClientError, HttpClient};
 use kube_client::url::{Url, UrlError};
 use shell::{Cmd, CommandResult, Exit, Output};
 use sim::{ConnectError, Duration};
-use std::collections::BTreeMap;
 use wire::http::{Request, Version, escape};
 
 const OPTIONS: &[Opt] = &[
@@ -95,7 +95,7 @@ async fn body(cmd: &Cmd, o: &Opts) -> Result<Option<Vec<u8>>, (i32, String)> {
 }
 
 /// `-w` with `%{…}`.
-fn write_out(format: &str, facts: &BTreeMap<&str, String>) -> String {
+fn write_out(format: &str, facts: &IndexMap<&str, String>) -> String {
     let mut out = String::new();
     let mut rest = format;
     while let Some(c) = rest.chars().next() {
@@ -471,7 +471,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
                 .unwrap_or_default()
         };
         let seconds = cmd.sim().now().since(started).as_secs_f64();
-        let facts = BTreeMap::from([
+        let facts = IndexMap::from([
             ("http_code", format!("{code:03}")),
             ("response_code", format!("{code:03}")),
             ("content_type", header("content-type")),

@@ -3,10 +3,10 @@
 mod side_by_side;
 
 use crate::getopt::{Opt, Opts};
+use indexmap::IndexMap;
 use shell::{Cmd, CommandResult, Exit, Fs};
 use similar::DiffTag;
 use similar::algorithms::{Capture, Compact, Replace, hunt};
-use std::collections::BTreeMap;
 
 const OPTIONS: &[Opt] = &[
     Opt::flag('u', ""),
@@ -60,7 +60,7 @@ fn changes(a: &Side, b: &Side) -> Vec<Change> {
     changes
 }
 
-fn side(data: &[u8], o: &Opts, ids: &mut BTreeMap<Vec<u8>, u32>) -> Side {
+fn side(data: &[u8], o: &Opts, ids: &mut IndexMap<Vec<u8>, u32>) -> Side {
     let lines: Vec<Vec<u8>> = data.split_inclusive(|b| *b == b'\n').map(<[u8]>::to_vec).collect();
     let key = |l: &[u8]| -> Vec<u8> {
         let mut k = l.to_vec();
@@ -309,7 +309,7 @@ impl Run<'_> {
             return Ok(());
         }
         let binary = (left.contains(&0) || right.contains(&0)) && !self.o.has('a');
-        let mut ids = BTreeMap::new();
+        let mut ids = IndexMap::new();
         let (sa, sb) = (side(&left, &self.o, &mut ids), side(&right, &self.o, &mut ids));
         let all = if binary { Vec::new() } else { changes(&sa, &sb) };
         if all.is_empty() && !binary && !side_by_side {

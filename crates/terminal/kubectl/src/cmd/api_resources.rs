@@ -1,6 +1,7 @@
 //! `kubectl api-resources`.
 
 use crate::printers::in_order;
+use crate::printers::sort::sort_by_strings;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, indent_text};
 use gocompat::pflag::{Flag, FlagType};
@@ -121,7 +122,7 @@ pub(crate) async fn resources(call: &Call) -> RunResult {
             && has_all(r, "categories", &categories)
     });
     let by = if sort.is_empty() { "group" } else { sort };
-    all.sort_by(|a, b| (a.str_at(by), a.str_at("name")).cmp(&(b.str_at(by), b.str_at("name"))));
+    sort_by_strings(&mut all, &[by, "name"]);
     let text = match output {
         "name" => {
             let name = |r: &Json| match r.str_at("group") {

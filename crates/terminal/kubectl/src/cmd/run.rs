@@ -7,6 +7,7 @@ use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
+use collect::CollectTree;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::{atoi, quote};
 
@@ -166,7 +167,9 @@ fn annotations(call: &Call) -> Result<Map, KubectlError> {
 fn labels(call: &Call) -> Result<Map, KubectlError> {
     match call.flags.get("labels").filter(|l| !l.is_empty()) {
         Some(l) => parse_labels(l),
-        None => Ok(Map::from_iter([("run".to_owned(), Json::from(call.flags.args[0].as_str()))])),
+        None => {
+            Ok(std::iter::once(("run".to_owned(), Json::from(call.flags.args[0].as_str()))).collect_tree())
+        }
     }
 }
 

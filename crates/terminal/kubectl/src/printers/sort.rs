@@ -1,4 +1,4 @@
-//! `--sort-by`: sorts objects or table rows by a JSONPath value.
+//! Sorts objects or table rows by a JSONPath value (`--sort-by`) or by string fields.
 
 use super::custom_columns::relaxed;
 use crate::errors::KubectlError;
@@ -57,4 +57,9 @@ fn less(a: Option<&Json>, b: Option<&Json>) -> bool {
         (Some(Json::Null), Some(b)) => !b.is_null(),
         _ => false,
     }
+}
+
+/// Sorts objects by the strings at `paths`. A later path breaks ties, and equal objects keep their order.
+pub(crate) fn sort_by_strings(objects: &mut [Json], paths: &[&str]) {
+    objects.sort_by(|a, b| paths.iter().map(|p| a.str_at(p)).cmp(paths.iter().map(|p| b.str_at(p))));
 }

@@ -5,6 +5,7 @@ use crate::ast::Word;
 use crate::exec::{Flow, Shell};
 use crate::io::Io;
 use crate::state::{Elements, Var};
+use collect::CollectTree;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Shell {
@@ -27,7 +28,7 @@ impl Shell {
             }
         }
         let named = |(k, v): (&String, &Var)| matches!(v.array, Some(Elements::Named(_))).then(|| k.clone());
-        let named: BTreeSet<String> = self.state().vars.iter().filter_map(named).collect();
+        let named: BTreeSet<String> = self.state().vars.iter().filter_map(named).collect_tree();
         self.eval_variables(&text, &mut vars, &named, 0);
         let before = vars.clone();
         match arith::eval(&text, &mut vars, &named) {

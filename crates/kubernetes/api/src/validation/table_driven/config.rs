@@ -14,6 +14,7 @@ use apimachinery::object::{Struct, Value};
 use apimachinery::quantity::Quantity;
 use apimachinery::types::OrZero;
 use apimachinery::types::corev1::PersistentVolumeClaim;
+use collect::CollectTree;
 use std::collections::BTreeSet;
 
 const RBAC: &str = "rbac.authorization.k8s.io";
@@ -178,7 +179,8 @@ fn limits(out: &mut Errors, s: &Struct, path: &Path) {
         let m = "either minimum or maximum storage value is required, but neither was provided";
         out.push(FieldError::required(&path.child("limits"), m));
     }
-    let names: BTreeSet<&String> = [&min, &max, &limit, &request].iter().flat_map(|l| l.keys()).collect();
+    let names: BTreeSet<&String> =
+        [&min, &max, &limit, &request].iter().flat_map(|l| l.keys()).collect_tree();
     for k in names {
         // The smaller, the greater, their names; the field and which of both the message shows.
         let mut fits =

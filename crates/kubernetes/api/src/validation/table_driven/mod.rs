@@ -16,7 +16,7 @@ use apimachinery::field::{BadValue, FieldError, Path};
 use apimachinery::meta::{self, NameFn};
 use apimachinery::object::{Struct, Value};
 use apimachinery::schema::{Kind, TypeId, schema};
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../../../data/checks.tsv");
@@ -178,9 +178,9 @@ fn parse_step(ty: TypeId, line: &'static str) -> Option<Step> {
 }
 
 fn steps(ty: TypeId) -> &'static [Step] {
-    static STEPS: OnceLock<BTreeMap<TypeId, Vec<Step>>> = OnceLock::new();
+    static STEPS: OnceLock<IndexMap<TypeId, Vec<Step>>> = OnceLock::new();
     let all = STEPS.get_or_init(|| {
-        let mut out: BTreeMap<TypeId, Vec<Step>> = BTreeMap::new();
+        let mut out: IndexMap<TypeId, Vec<Step>> = IndexMap::new();
         let mut ty = TypeId(0);
         for line in DATA.lines().filter(|l| !l.starts_with('#')) {
             match line.strip_prefix('\t') {

@@ -11,6 +11,7 @@ use apimachinery::field::{BadValue, FieldError, Path};
 use apimachinery::meta::{is_dns1123_label, is_valid_percent, validate_annotations, validate_labels};
 use apimachinery::object::{Struct, Value};
 use apimachinery::selector::labels::Selector;
+use collect::CollectTree;
 use std::collections::{BTreeMap, BTreeSet};
 
 const SELECTOR: &str = "`selector` does not match template `labels`";
@@ -198,7 +199,7 @@ fn with_claims(s: &Struct) -> Struct {
     t.remove_at("spec.subdomain");
     t.remove_at("spec.hostname");
     let names: BTreeSet<String> =
-        s.structs_at("spec.volumeClaimTemplates").map(|c| c.name().to_owned()).collect();
+        s.structs_at("spec.volumeClaimTemplates").map(|c| c.name().to_owned()).collect_tree();
     let mut volumes: Vec<Struct> = names
         .iter()
         .filter_map(|n| {
@@ -287,7 +288,7 @@ pub(super) fn job_labels(out: &mut Errors, s: &Struct, old: Option<&Struct>) {
         }
     }
     let expected: BTreeMap<String, String> =
-        expected.iter().map(|&(k, v)| (k.to_owned(), v.to_owned())).collect();
+        expected.iter().map(|&(k, v)| (k.to_owned(), v.to_owned())).collect_tree();
     if Selector::from_label_selector(s.struct_at("spec.selector").and_then(Struct::downcast))
         .is_ok_and(|x| !x.matches(&expected))
     {

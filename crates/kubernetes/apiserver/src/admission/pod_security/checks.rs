@@ -6,6 +6,7 @@ use apimachinery::types::corev1::{
 };
 use apimachinery::types::metav1::ObjectMeta;
 use apimachinery::types::{Map, OrZero};
+use collect::CollectTree;
 use std::collections::BTreeSet;
 
 /// Checks a Pod against one control, as defined in a Kubernetes minor version.
@@ -300,7 +301,7 @@ fn seccomp_annotations(pod: &PodLike<'_>) -> Option<Violation> {
         .filter_map(|k| Some((pod.annotations.get(&k)?, k)))
         .filter(|(v, _)| !is_allowed(v))
         .map(|(v, k)| format!("{k}={v:?}"))
-        .collect();
+        .collect_tree();
     let list: Vec<String> = found.into_iter().collect();
     let text = || format!("forbidden {} {}", plural("annotation", list.len()), list.join(", "));
     (!list.is_empty()).then(|| ("seccompProfile", text()))
@@ -353,7 +354,7 @@ fn volumes(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     };
     let kind = |v: &Volume| v.as_struct().iter().map(|(f, _)| f.name).find(|n| *n != "name");
     let bad: Vec<&Volume> = pod.spec.volumes().iter().filter(|v| !allowed(v)).collect();
-    let types: BTreeSet<&str> = bad.iter().map(|v| kind(v).unwrap_or("unknown")).collect();
+    let types: BTreeSet<&str> = bad.iter().map(|v| kind(v).unwrap_or("unknown")).collect_tree();
     (!bad.is_empty()).then(|| {
         let names = quoted(bad.iter().map(|v| v.name()));
         let verb = if bad.len() == 1 { "uses" } else { "use" };

@@ -16,8 +16,9 @@ use apimachinery::types::corev1::{
 use apimachinery::types::metav1::ObjectMeta;
 use checks::{PodLike, Violation, violations};
 use gocompat::strconv::quote;
+use indexmap::IndexMap;
 use sim::Ctx;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use storage::Object;
 
 const PREFIX: &str = "pod-security.kubernetes.io/";
@@ -212,7 +213,7 @@ fn check_existing_pods(lister: &dyn Lister, namespace: &str, level_version: &Lev
     let mut seen = BTreeSet::new();
     let (first, rest): (Vec<_>, Vec<_>) =
         pods.iter().partition(|pod| pod.metadata().controller().is_none_or(|owner| seen.insert(owner.uid())));
-    let mut found: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    let mut found: IndexMap<String, Vec<&str>> = IndexMap::new();
     for pod in first.iter().chain(&rest).take(MAX_PODS) {
         let bad = level_version.violations(pod.metadata(), pod.spec());
         if !bad.is_empty() {

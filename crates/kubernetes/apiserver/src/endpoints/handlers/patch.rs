@@ -13,6 +13,7 @@ use apimachinery::json::{Json, append_string};
 use apimachinery::object::Value;
 use apimachinery::patch::{PatchError, PatchType, go_value};
 use bytes::Bytes;
+use collect::CollectTree;
 use gocompat::strconv::quote;
 use storage::{Object, OptionalSpan, is_too_large};
 use trace::{Attribute, Stage};
@@ -131,7 +132,7 @@ fn consumed_patch(patch: &Json) -> Json {
     let merged = |k: &str| map.contains_key(&format!("$setElementOrder/{k}"));
     let left =
         map.iter().filter(|(k, _)| !k.starts_with("$setElementOrder/") && *k != "$retainKeys" && !merged(k));
-    Json::Obj(left.map(|(k, v)| (k.clone(), consumed_patch(v))).collect())
+    Json::Obj(left.map(|(k, v)| (k.clone(), consumed_patch(v))).collect_tree())
 }
 
 /// Converts a patch failure to upstream's status.

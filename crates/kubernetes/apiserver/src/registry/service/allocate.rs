@@ -4,7 +4,7 @@ use super::{AllocationError, Pool, allocates_node_ports, list_text, needs_cluste
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::types::corev1::ServiceSpec;
 use apimachinery::types::metav1::ObjectMeta;
-use std::collections::BTreeSet;
+use indexmap::IndexSet;
 
 pub(super) async fn allocate_ips(
     pool: &mut impl Pool,
@@ -119,7 +119,7 @@ pub(super) async fn update_node_ports(
     let any = allocates_node_ports(spec);
     let mut ports: Vec<(String, i64)> =
         spec.ports().iter().map(|p| (p.protocol().to_owned(), p.node_port())).collect();
-    let mut allocated = BTreeSet::new();
+    let mut allocated = IndexSet::new();
     for i in 0..ports.len() {
         let node_port = ports[i].1;
         if node_port == 0 {

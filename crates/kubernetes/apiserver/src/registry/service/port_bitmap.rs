@@ -7,6 +7,7 @@ use super::AllocationError;
 use crate::registry::StorageFactory;
 use apimachinery::errors::ApiError;
 use apimachinery::types::corev1::RangeAllocation;
+use collect::CollectTree;
 use sim::Ctx;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -115,7 +116,7 @@ impl PortBitmap {
 
 fn ports_of(bits: &[u8], first: u16) -> BTreeSet<u16> {
     let flags = bits.iter().rev().flat_map(|byte| (0..8).map(move |bit| byte >> bit & 1 == 1));
-    (first..=u16::MAX).zip(flags).filter_map(|(port, allocated)| allocated.then_some(port)).collect()
+    (first..=u16::MAX).zip(flags).filter_map(|(port, allocated)| allocated.then_some(port)).collect_tree()
 }
 
 fn bits_of(ports: &BTreeSet<u16>, first: u16) -> Vec<u8> {

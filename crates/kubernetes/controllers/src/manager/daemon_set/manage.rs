@@ -4,6 +4,7 @@ use super::{ByNode, Reconciler, nodes};
 use crate::manager::history::revision_label;
 use crate::manager::pods::{available, from_template, pod_prefix, ready_since};
 use apimachinery::types::corev1::{Node, Pod};
+use collect::CollectTree;
 use futures::future::join_all;
 use kube_client::{RequestError, key_of};
 use sim::{Duration, Time};
@@ -120,7 +121,7 @@ impl Reconciler<'_> {
         create.truncate(BURST);
         delete.truncate(BURST);
         let expectations = &self.me.expectations;
-        let deletions = delete.iter().map(|p| key_of(p)).collect();
+        let deletions = delete.iter().map(|p| key_of(p)).collect_tree();
         expectations.expect(self.control.api.sim(), self.key, create.len(), deletions);
         let template = nodes::template(self.set, hash);
         let pod = from_template(&template, self.set, &pod_prefix(self.set.name()));

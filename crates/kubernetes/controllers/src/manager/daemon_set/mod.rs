@@ -14,6 +14,7 @@ use super::{Context, indexes, spawn};
 use apimachinery::selector::labels::Selector;
 use apimachinery::types::appsv1::{ControllerRevision, DaemonSet};
 use apimachinery::types::corev1::{Node, Pod, PodSpec};
+use indexmap::IndexMap;
 use kube_client::{Change, CoreRecorder, Informer, RequestError, key_of, reference};
 use sim::Duration;
 use std::cell::RefCell;
@@ -28,7 +29,7 @@ struct Controller {
     expectations: Expectations,
     written: ConsistencyStore,
     /// Failed-Pod backoff by DaemonSet and node.
-    backoff: RefCell<BTreeMap<String, manage::Backoff>>,
+    backoff: RefCell<IndexMap<String, manage::Backoff>>,
 }
 
 pub(super) fn start(context: &Rc<Context>) {

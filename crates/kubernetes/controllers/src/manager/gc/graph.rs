@@ -2,8 +2,9 @@
 
 use apimachinery::object::Struct;
 use apimachinery::types::metav1::OwnerReference;
+use indexmap::IndexMap;
 use kube_client::{Client, MetadataClient, Resource};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Finalizer that waits for blocking dependents to be deleted.
 pub(super) const FOREGROUND: &str = "foregroundDeletion";
@@ -41,8 +42,8 @@ pub(super) struct PendingWork {
 
 #[derive(Default)]
 pub(super) struct Graph {
-    nodes: BTreeMap<String, Node>,
-    dependents: BTreeMap<String, BTreeSet<String>>,
+    nodes: IndexMap<String, Node>,
+    dependents: IndexMap<String, BTreeSet<String>>,
 }
 
 /// Returns whether the reference sets `blockOwnerDeletion`.
@@ -122,7 +123,7 @@ impl Graph {
         if let Some(d) = self.dependents.get_mut(owner) {
             d.remove(dependent);
             if d.is_empty() {
-                self.dependents.remove(owner);
+                self.dependents.swap_remove(owner);
             }
         }
     }
@@ -130,7 +131,7 @@ impl Graph {
     /// Records a deletion.
     pub fn remove(&mut self, uid: &str) -> PendingWork {
         let mut todo = PendingWork::default();
-        let Some(node) = self.nodes.remove(uid) else { return todo };
+        let Some(node) = self.nodes.swap_remove(uid) else { return todo };
         todo.delete.extend(self.dependents(uid));
         for r in &node.owners {
             let owner = r.uid();

@@ -12,6 +12,7 @@ use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 use apimachinery::types::corev1::ObjectReference;
 use apimachinery::types::metav1::{DeleteOptions, OwnerReference, Preconditions};
 use graph::{FOREGROUND, Graph, Node, ORPHAN, PendingWork, blocks};
+use indexmap::IndexMap;
 use kube_client::{Body, Change, Client, CoreRecorder, Informer, RequestError, Resource, WorkQueue};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
@@ -25,7 +26,7 @@ struct Collector {
     delete: WorkQueue,
     orphan: WorkQueue,
     /// Every resource of the server by API version and kind.
-    kinds: RefCell<BTreeMap<(String, String), Resource>>,
+    kinds: RefCell<IndexMap<(String, String), Resource>>,
     followed: RefCell<BTreeMap<Resource, Informer>>,
     /// Namespaces and references of owners that do not exist, newest first (`absentOwnerCache`).
     absent: RefCell<VecDeque<(String, OwnerReference)>>,

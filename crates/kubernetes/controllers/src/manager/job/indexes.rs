@@ -19,7 +19,7 @@ impl Indexes {
     }
 
     fn of(mut ranges: Vec<(i64, i64)>) -> Indexes {
-        ranges.sort_unstable();
+        ranges.sort();
         let mut out: Vec<(i64, i64)> = Vec::new();
         for (first, last) in ranges {
             match out.last_mut() {

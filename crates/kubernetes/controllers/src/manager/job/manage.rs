@@ -6,7 +6,9 @@ use super::sync_job::{FAILURES, IGNORED_FAILURES, Reconciler, count, counted};
 use super::{TRACKING, backoff::Backoff, release, tracked};
 use crate::manager::pods::{from_template, pod_prefix, ready_since, sort_for_deletion, terminal};
 use apimachinery::types::corev1::{Container, EnvVar, EnvVarSource, ObjectFieldSelector, Pod};
+use collect::CollectTree;
 use futures::future::join_all;
+use indexmap::IndexSet;
 use kube_client::{RequestError, key_of};
 use sim::Duration;
 use std::collections::BTreeSet;
@@ -61,7 +63,7 @@ impl Reconciler<'_> {
         sort_for_deletion(&mut left, &[], now);
         let mut gone = Vec::new();
         if self.indexed() {
-            let mut seen = BTreeSet::new();
+            let mut seen = IndexSet::new();
             // Keep the last, highest-ranked Pod of each index.
             left = left
                 .into_iter()
@@ -94,7 +96,7 @@ impl Reconciler<'_> {
         let mut gone = self.pods_for_removal(usize::try_from(running - wanted).unwrap_or(0));
         gone.truncate(BURST);
         if self.suspended() || !gone.is_empty() {
-            let keys = gone.iter().map(|p| key_of(p)).collect();
+            let keys = gone.iter().map(|p| key_of(p)).collect_tree();
             self.me.expectations.expect(self.control.api.sim(), self.key, 0, keys);
             let (deleted, failed) = self.delete(&gone, true).await;
             return failed.map(|()| running - deleted);

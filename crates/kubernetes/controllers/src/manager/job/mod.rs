@@ -20,10 +20,11 @@ use apimachinery::selector::labels::Selector;
 use apimachinery::types::batchv1::{Job, JobCondition};
 use apimachinery::types::corev1::Pod;
 use backoff::Backoff;
+use indexmap::IndexMap;
 use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of};
 use sim::Duration;
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The finalizer of Pods that were not counted yet.
@@ -37,8 +38,8 @@ struct Controller {
     expectations: Expectations,
     written: ConsistencyStore,
     /// By Job: Pods whose finalizer was removed, which the informer has not shown.
-    released: RefCell<BTreeMap<String, BTreeSet<String>>>,
-    backoff: RefCell<BTreeMap<String, Backoff>>,
+    released: RefCell<IndexMap<String, BTreeSet<String>>>,
+    backoff: RefCell<IndexMap<String, Backoff>>,
     /// Jobs that were marked finished, which the informer has not shown.
     finished: RefCell<BTreeSet<String>>,
     /// Pods that still have the finalizer but no Job that counts them.
@@ -162,8 +163,8 @@ impl Controller {
     fn forget(&self, key: &str) {
         self.expectations.forget(key);
         self.written.forget(key);
-        self.released.borrow_mut().remove(key);
-        self.backoff.borrow_mut().remove(key);
+        self.released.borrow_mut().swap_remove(key);
+        self.backoff.borrow_mut().swap_remove(key);
     }
 
     async fn sync(&self, control: &PodControl, key: &str) -> Result<(), RequestError> {
@@ -178,7 +179,7 @@ impl Controller {
         }
         let uid = job.uid().to_owned();
         if outcome(&job).is_some() {
-            self.backoff.borrow_mut().remove(key);
+            self.backoff.borrow_mut().swap_remove(key);
             self.written.forget(key);
             self.finished.borrow_mut().remove(&uid);
             return Ok(());

@@ -11,9 +11,10 @@ use apimachinery::selector::labels::Selector;
 use apimachinery::types::List;
 use apimachinery::types::batchv1::{Job, JobCondition, UncountedTerminatedPods};
 use apimachinery::types::corev1::Pod;
+use indexmap::{IndexMap, IndexSet};
 use kube_client::{RequestError, now, reference};
 use sim::Duration;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 pub(super) const FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 pub(super) const IGNORED_FAILURES: &str = "batch.kubernetes.io/job-index-ignored-failure-count";
@@ -40,7 +41,7 @@ pub(super) struct Reconciler<'a> {
     /// Failed indexes, when `backoffLimitPerIndex` is set.
     pub failed_indexes: Option<Indexes>,
     /// Failed Pods retained until a replacement inherits their failure counts.
-    pub kept: BTreeMap<i64, Pod>,
+    pub kept: IndexMap<i64, Pod>,
     /// The condition that ends the Job.
     pub end: Option<JobCondition>,
 }
@@ -82,7 +83,7 @@ impl<'a> Reconciler<'a> {
             backoff: me.backoff.borrow().get(key).copied().unwrap_or_default(),
             done: Default::default(),
             failed_indexes: None,
-            kept: BTreeMap::new(),
+            kept: IndexMap::new(),
             end: None,
             job,
             pods,
@@ -244,11 +245,11 @@ impl<'a> Reconciler<'a> {
 
     /// `getPodsWithDelayedDeletionPerIndex`
     fn keep_for_replacement(&mut self) {
-        let running: BTreeSet<i64> = self.active.iter().filter_map(index).collect();
+        let running: IndexSet<i64> = self.active.iter().filter_map(index).collect();
         let failed = self.failed_indexes.clone().unwrap_or_default();
         let rank =
             |p: &Pod| (counted(p, FAILURES) + counted(p, IGNORED_FAILURES), super::backoff::finished(p));
-        let mut kept: BTreeMap<i64, Pod> = BTreeMap::new();
+        let mut kept: IndexMap<i64, Pod> = IndexMap::new();
         for pod in self.pods.iter().filter(|p| self.open(p) && self.pod_failed(p)) {
             let Some(i) = self.index(pod) else { continue };
             if self.done[1].contains(i) || failed.contains(i) || running.contains(&i) {

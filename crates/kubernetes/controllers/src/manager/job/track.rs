@@ -8,6 +8,7 @@ use super::sync_job::{Reconciler, count};
 use apimachinery::types::OrZero;
 use apimachinery::types::batchv1::JobCondition;
 use apimachinery::types::corev1::Pod;
+use collect::CollectTree;
 use futures::future::join_all;
 use kube_client::RequestError;
 use std::collections::BTreeSet;
@@ -50,7 +51,7 @@ impl Reconciler<'_> {
             self.pods.sort_by_key(|p| index(p).unwrap_or(-1));
         }
         let mut with_finalizer: BTreeSet<String> =
-            self.pods.iter().filter(|p| self.open(p)).map(|p| p.uid().to_owned()).collect();
+            self.pods.iter().filter(|p| self.open(p)).map(|p| p.uid().to_owned()).collect_tree();
         changed |= self.count_released(&with_finalizer);
         let ends_badly = self.end.as_ref().is_some_and(|c| c.r#type() != "SuccessCriteriaMet");
         let mut uncounted = self.job.status().uncounted_terminated_pods().or_zero().clone();

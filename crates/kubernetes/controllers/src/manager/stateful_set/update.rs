@@ -10,8 +10,8 @@ use apimachinery::object::Struct;
 use apimachinery::types::appsv1::{ControllerRevision, StatefulSet, StatefulSetStatus};
 use apimachinery::types::corev1::Pod;
 use apimachinery::types::metav1::DeleteOptions;
+use indexmap::IndexMap;
 use kube_client::{Client, CoreRecorder, Informer, RequestError, key_of, reference};
-use std::collections::BTreeMap;
 
 const STATUS_RETRIES: u32 = 5;
 /// Maximum Pod creations per sync, so that a change of `replicas` is noticed in between.
@@ -114,7 +114,7 @@ impl Update<'_> {
         status: &mut StatefulSetStatus,
     ) -> Result<(), RequestError> {
         let set = self.set;
-        let by_ordinal: BTreeMap<i64, &Pod> = pods.iter().map(|p| (ordinal(p), p)).collect();
+        let by_ordinal: IndexMap<i64, &Pod> = pods.iter().map(|p| (ordinal(p), p)).collect();
         let mut condemned: Vec<Pod> =
             pods.iter().filter(|p| ordinal(p) >= 0 && !in_range(set, p)).cloned().collect();
         condemned.sort_by_key(|p| std::cmp::Reverse(ordinal(p)));

@@ -3,6 +3,7 @@
 use super::{Cell, FS, Frame, Item, Machine, NF, OFMT, OFS, ORS, R, SUBSEP, Stop};
 use crate::awk::bytecode::{Cmp, Function, I, Op, Sink, Target, Var};
 use crate::awk::value::{Value, sprintf};
+use collect::CollectTree;
 
 /// Instructions executed before virtual time advances.
 const SLICE: u32 = 2_000;
@@ -215,7 +216,7 @@ impl<'a> Machine<'a> {
                         .into_iter()
                         .enumerate()
                         .map(|(i, p)| ((i + 1).to_string().into_bytes(), Value::input(p)))
-                        .collect();
+                        .collect_tree();
                     self.push_number(n as f64);
                 }
                 I::Substitute(global) => {

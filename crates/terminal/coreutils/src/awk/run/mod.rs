@@ -9,6 +9,8 @@ mod vars;
 
 use super::bytecode::Program;
 use super::value::{Array, Bytes, Value};
+use collect::CollectTree;
+use indexmap::IndexMap;
 use regex::bytes::Regex;
 use shell::regexp::{self, Flags, Syntax};
 use shell::{Cmd, Exit, Input, Output};
@@ -88,7 +90,7 @@ pub(super) struct Machine<'a> {
     stale: bool,
     active: Vec<bool>,
     count: f64,
-    regexes: BTreeMap<Vec<u8>, Rc<Regex>>,
+    regexes: IndexMap<Vec<u8>, Rc<Regex>>,
     out: Vec<u8>,
     writers: BTreeMap<Vec<u8>, Stream>,
     readers: BTreeMap<Vec<u8>, Input>,
@@ -117,7 +119,7 @@ impl<'a> Machine<'a> {
             stale: false,
             active: vec![false; p.ranges],
             count: 0.0,
-            regexes: BTreeMap::new(),
+            regexes: IndexMap::new(),
             out: Vec::new(),
             writers: BTreeMap::new(),
             readers: BTreeMap::new(),
@@ -146,13 +148,13 @@ impl<'a> Machine<'a> {
         }
         m.globals[RLENGTH] = Cell::Value(Value::Number(-1.0));
         let environ =
-            cmd.env.iter().map(|(k, v)| (k.clone().into_bytes(), Value::input(v.as_bytes()))).collect();
+            cmd.env.iter().map(|(k, v)| (k.clone().into_bytes(), Value::input(v.as_bytes()))).collect_tree();
         m.globals[ENVIRON] = Cell::Array(Rc::new(RefCell::new(environ)));
         let argv: BTreeMap<Vec<u8>, Value> = core::iter::once("awk".to_owned())
             .chain(args)
             .enumerate()
             .map(|(i, a)| (i.to_string().into_bytes(), Value::input(a.into_bytes())))
-            .collect();
+            .collect_tree();
         m.globals[ARGC] = Cell::Value(Value::Number(argv.len() as f64));
         m.globals[ARGV] = Cell::Array(Rc::new(RefCell::new(argv)));
         m

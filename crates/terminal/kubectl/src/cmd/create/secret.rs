@@ -5,6 +5,7 @@ use super::generator::{finish, flags, object, value};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::codec::base64_encode;
 use apimachinery::json::{Json, Map};
+use collect::CollectTree;
 use gocompat::pflag::{Flag, FlagType};
 use kube_client::keyutil::{PrivateKey, PublicKey};
 
@@ -62,7 +63,7 @@ pub(crate) async fn tls(call: &Call) -> RunResult {
     }
     key_pair(&contents[0], &contents[1]).map_err(ExitError::error)?;
     let entries = ["tls.crt", "tls.key"].iter().zip(&contents);
-    let data = entries.map(|(k, v)| ((*k).to_owned(), base64_encode(v).into())).collect();
+    let data = entries.map(|(k, v)| ((*k).to_owned(), base64_encode(v).into())).collect_tree();
     secret(call, name, "kubernetes.io/tls", data).await
 }
 

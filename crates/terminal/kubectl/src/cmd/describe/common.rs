@@ -2,6 +2,7 @@
 
 use super::prefix_writer::{PrefixWriter, put};
 use crate::options::LAST_APPLIED;
+use crate::printers::sort::sort_by_strings;
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use apimachinery::time::{Time, civil};
@@ -81,9 +82,9 @@ impl PrefixWriter {
 
     /// Writes tolerations sorted by key.
     pub(crate) fn tolerations(&mut self, title: &str, tolerations: &[Json]) {
-        let mut all: Vec<&Json> = tolerations.iter().collect();
-        all.sort_by_key(|t| t.str_at("key"));
-        let one = |t: &&Json| {
+        let mut all = tolerations.to_vec();
+        sort_by_strings(&mut all, &["key"]);
+        let one = |t: &Json| {
             let (key, value, effect) = (t.str_at("key"), t.str_at("value"), t.str_at("effect"));
             let mut l = key.to_owned();
             if !value.is_empty() {

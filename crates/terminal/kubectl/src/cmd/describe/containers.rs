@@ -2,6 +2,7 @@
 
 use super::common::{date, int, or_none, plain, truth};
 use super::prefix_writer::{PrefixWriter, put};
+use crate::printers::sort::sort_by_strings;
 use crate::resource::escape;
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
@@ -231,7 +232,7 @@ fn amount(c: &Json, r: &Json) -> String {
 fn mounts(w: &mut PrefixWriter, c: &Json) {
     let sorted = |field: &str, by: &'static str| {
         let mut all: Vec<Json> = c.items_at(field).to_vec();
-        all.sort_by(|a, b| a.str_at(by).cmp(b.str_at(by)));
+        sort_by_strings(&mut all, &[by]);
         all
     };
     let mounts = sorted("volumeMounts", "mountPath");

@@ -4,6 +4,7 @@ use super::Describer;
 use super::common::date;
 use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
+use crate::printers::sort::sort_by_strings;
 use apimachinery::codec::base64_decode;
 use apimachinery::json::Json;
 use apimachinery::quantity::{Format, Quantity};
@@ -82,7 +83,7 @@ pub(crate) async fn namespace(a: &Describer<'_>) -> Result<String, KubectlError>
         w.write(0, "No resource quota.\n");
     } else {
         w.write(0, "Resource Quotas\n");
-        quotas.sort_by(|a, b| a.str_at("metadata.name").cmp(b.str_at("metadata.name")));
+        sort_by_strings(&mut quotas, &["metadata.name"]);
         for q in &quotas {
             w.row(1, "Name", q.str_at("metadata.name"));
             scopes(&mut w, q, 1, "* ");

@@ -10,6 +10,7 @@ use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
+use collect::CollectTree;
 use std::collections::BTreeMap;
 
 pub(crate) async fn node(a: &Describer<'_>) -> Result<String, KubectlError> {
@@ -170,7 +171,7 @@ fn share(list: &ResourceList, all: &ResourceList, name: &str) -> (String, i64) {
 fn taken(a: &Describer<'_>, w: &mut PrefixWriter, o: &Json, pods: &[Json]) {
     let list = |path: &str| -> ResourceList {
         let all = o.at(path).and_then(Json::as_obj).into_iter().flatten();
-        all.filter_map(|(k, v)| Some((k.clone(), Quantity::parse(v.as_str()?).ok()?))).collect()
+        all.filter_map(|(k, v)| Some((k.clone(), Quantity::parse(v.as_str()?).ok()?))).collect_tree()
     };
     let allocatable = list("status.allocatable");
     let all = if allocatable.is_empty() { list("status.capacity") } else { allocatable };

@@ -6,6 +6,7 @@ use super::containers::{containers, resources};
 use super::prefix_writer::{PrefixWriter, put};
 use super::volumes::volumes;
 use crate::errors::KubectlError;
+use crate::printers::sort::sort_by_strings;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
@@ -115,12 +116,12 @@ fn qos(o: &Json) -> String {
 }
 
 fn spread(w: &mut PrefixWriter, spec: &Json, space: &str) {
-    let mut all: Vec<&Json> = spec.items_at("topologySpreadConstraints").iter().collect();
+    let mut all = spec.items_at("topologySpreadConstraints").to_vec();
     if !all.is_empty() {
         put!(w, 0, "{space}Topology Spread Constraints:\t");
     }
-    all.sort_by_key(|t| t.str_at("topologyKey"));
-    for (i, t) in all.into_iter().enumerate() {
+    sort_by_strings(&mut all, &["topologyKey"]);
+    for (i, t) in all.iter().enumerate() {
         if i != 0 {
             put!(w, 0, "{space}\t");
         }

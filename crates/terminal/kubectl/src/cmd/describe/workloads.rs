@@ -6,6 +6,7 @@ use super::pod::template;
 use super::prefix_writer::{PrefixWriter, put};
 use super::storage::class;
 use crate::errors::KubectlError;
+use crate::printers::sort::sort_by_strings;
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 
@@ -39,12 +40,7 @@ async fn replica_sets(a: &Describer<'_>, o: &Json) -> Option<(Vec<Json>, Vec<Jso
     let mut all = a.list("apps/v1/replicasets", o.str_at("metadata.namespace"), &query).await.ok()?;
     let uid = o.str_at("metadata.uid");
     all.retain(|r| controller(r).is_some_and(|c| c.str_at("uid") == uid));
-    all.sort_by(|a, b| {
-        let key = |r: &Json| {
-            (r.str_at("metadata.creationTimestamp").to_owned(), r.str_at("metadata.name").to_owned())
-        };
-        key(a).cmp(&key(b))
-    });
+    sort_by_strings(&mut all, &["metadata.creationTimestamp", "metadata.name"]);
     let plain = |o: &Json| {
         let mut t = o.at("spec.template").cloned().unwrap_or_default();
         if let Some(l) = t.at_mut("metadata.labels").and_then(Json::as_obj_mut) {

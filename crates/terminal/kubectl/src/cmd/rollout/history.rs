@@ -8,6 +8,7 @@ use crate::resource::builder::Info;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::{Json, Map};
+use collect::CollectTree;
 use std::collections::BTreeMap;
 
 const REVISION: &str = "deployment.kubernetes.io/revision";
@@ -239,7 +240,7 @@ async fn roll_back(
         let own = info.object.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
         let then = kept.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
         let mut all: Map =
-            own.into_iter().filter(|(k, _)| PRESERVED_ANNOTATIONS.contains(&k.as_str())).collect();
+            own.into_iter().filter(|(k, _)| PRESERVED_ANNOTATIONS.contains(&k.as_str())).collect_tree();
         all.extend(then.into_iter().filter(|(k, _)| !PRESERVED_ANNOTATIONS.contains(&k.as_str())));
         let replace = |path: &str, value: Json| {
             Json::from_iter([("op", Json::from("replace")), ("path", path.into()), ("value", value)])

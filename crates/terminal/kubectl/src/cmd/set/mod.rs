@@ -188,16 +188,11 @@ fn pod_spec(o: &mut Json) -> Result<&mut Json, String> {
 fn containers<'a>(spec: &'a mut Json, pattern: &str) -> Vec<&'a mut Json> {
     let pattern: Vec<(char, bool)> = pattern.chars().map(|c| (c, c != '*')).collect();
     let Some(m) = spec.as_obj_mut() else { return Vec::new() };
-    let mut out: Vec<(usize, &mut Json)> = Vec::new();
-    for (k, v) in m.iter_mut() {
-        let order = match k.as_str() {
-            "containers" => 0,
-            "initContainers" => 1,
-            _ => continue,
-        };
-        out.extend(v.as_arr_mut().into_iter().flatten().map(|c| (order, c)));
-    }
-    out.retain(|(_, c)| shell::pattern::matches(&pattern, &c.str_at("name").chars().collect::<Vec<char>>()));
-    out.sort_by_key(|c| c.0);
-    out.into_iter().map(|c| c.1).collect()
+    // The members are sorted by name, which puts `containers` first.
+    let lists = m.iter_mut().filter(|(k, _)| matches!(k.as_str(), "containers" | "initContainers"));
+    lists
+        .filter_map(|(_, v)| v.as_arr_mut())
+        .flatten()
+        .filter(|c| shell::pattern::matches(&pattern, &c.str_at("name").chars().collect::<Vec<char>>()))
+        .collect()
 }

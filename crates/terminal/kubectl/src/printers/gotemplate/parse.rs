@@ -4,7 +4,7 @@ use super::funcs::FUNCTIONS;
 use super::lex::{Item, Kind, Lexer};
 use super::literal::number;
 use gocompat::strconv::{quote, unquote};
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 
 /// Maximum nesting depth of parentheses and blocks.
 const DEPTH: usize = 200;
@@ -89,7 +89,7 @@ impl Node {
 }
 
 /// Parse trees by template name. The main template is `output`.
-pub(super) type Trees = BTreeMap<String, Vec<Node>>;
+pub(super) type Trees = IndexMap<String, Vec<Node>>;
 
 /// The terminator of a node list.
 enum End {
