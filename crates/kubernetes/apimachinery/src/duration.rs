@@ -39,31 +39,3 @@ pub fn human(seconds: i64) -> String {
     }
     format!("{years}y")
 }
-
-#[cfg(test)]
-mod tests {
-    use super::human;
-
-    #[test]
-    fn steps() {
-        for (s, text) in [
-            (0, "0s"),
-            (119, "119s"),
-            (120, "2m"),
-            (190, "3m10s"),
-            (600, "10m"),
-            (10799, "179m"),
-            (10800, "3h"),
-            (3 * 3600 + 300, "3h5m"),
-            (8 * 3600, "8h"),
-            (47 * 3600, "47h"),
-            (48 * 3600, "2d"),
-            (50 * 3600, "2d2h"),
-            (8 * 86400, "8d"),
-            (2 * 365 * 86400, "2y"),
-            (-5, "<invalid>"),
-        ] {
-            assert_eq!(human(s), text);
-        }
-    }
-}

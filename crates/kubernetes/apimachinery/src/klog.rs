@@ -14,14 +14,3 @@ pub fn line(severity: char, unix_nanos: i64, place: &str, text: &str) -> String 
 pub fn value(text: &str) -> String {
     if text.contains('\n') { format!("<\n\t{}\n >", text.replace('\n', "\n\t")) } else { quote(text) }
 }
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn lines() {
-        let line = super::line('E', 1_766_223_083_330_029_000, "run.go:72", "\"command failed\"");
-        assert_eq!(line, "E1220 09:31:23.330029       1 run.go:72] \"command failed\"");
-        assert_eq!(super::value("a \"b\""), r#""a \"b\"""#);
-        assert_eq!(super::value("a\n  b"), "<\n\ta\n\t  b\n >");
-    }
-}

@@ -60,8 +60,6 @@ mod error;
 mod layout;
 mod operation;
 mod provider;
-#[cfg(test)]
-mod tests;
 mod transformer;
 mod transformer_map;
 

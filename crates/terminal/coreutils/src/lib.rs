@@ -59,8 +59,6 @@ mod tac;
 mod tail;
 mod tar;
 mod tee;
-#[cfg(test)]
-mod tests;
 mod timeout;
 mod touch;
 mod tr;

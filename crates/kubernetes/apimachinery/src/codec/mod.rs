@@ -7,8 +7,6 @@ pub mod proto;
 mod proto_check;
 mod proto_encode;
 pub mod spans;
-#[cfg(test)]
-mod tests;
 pub mod truncated;
 pub mod unstructured;
 

@@ -8,8 +8,6 @@ mod ast;
 mod parse;
 mod path;
 mod print;
-#[cfg(test)]
-mod tests;
 
 pub use ast::{JsonLike, Node, NodeKind, View};
 pub use parse::{JsonError, parse_node};

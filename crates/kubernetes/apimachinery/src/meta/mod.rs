@@ -1,8 +1,6 @@
 //! Validation of names and `ObjectMeta` (`k8s.io/apimachinery/pkg/api/validation`).
 
 mod names;
-#[cfg(test)]
-mod tests;
 
 pub use names::*;
 

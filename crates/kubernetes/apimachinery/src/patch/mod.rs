@@ -21,8 +21,6 @@ mod lists;
 mod merge;
 mod meta;
 mod strategic;
-#[cfg(test)]
-mod tests;
 
 pub use govalue::go_value;
 pub use json_patch::json_patch;

@@ -3,8 +3,6 @@
 //! This is for paths that come from data. A misspelled one reads as unset, so code should use [`crate::types`].
 
 mod coerce;
-#[cfg(test)]
-mod tests;
 
 use crate::json::Elem;
 use crate::object::{Struct, Value};

@@ -26,8 +26,6 @@ mod access;
 mod collections;
 mod element;
 mod object_meta;
-#[cfg(test)]
-mod tests;
 
 pub use collections::{Iter, List, ListMut, Map, MapIter, MapMut};
 pub use element::{Element, IntOrString, RawJson};

@@ -11,8 +11,6 @@ mod positions;
 mod print;
 mod resolve;
 mod stream;
-#[cfg(test)]
-mod tests;
 mod tree;
 
 pub use kyaml::kyaml;

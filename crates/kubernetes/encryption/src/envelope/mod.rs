@@ -13,8 +13,6 @@
 
 mod health;
 mod object;
-#[cfg(test)]
-mod tests;
 mod v1;
 mod v2;
 

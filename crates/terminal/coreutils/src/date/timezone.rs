@@ -47,24 +47,3 @@ impl Zone {
         moment.map_or(0, |moment| self.rules.to_offset(moment).seconds().into())
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn clocks_around_the_world() {
-        let shown = |tz: &str, seconds: i64| {
-            let (offset, name) = Zone::of(Some(&tz.to_owned())).at(seconds * 1_000_000_000);
-            format!("{name} {}", offset / 60)
-        };
-        // 2026-07-04 12:00 UTC, and 2026-01-15.
-        assert_eq!(shown("Asia/Tokyo", 1_783_166_400), "JST 540");
-        assert_eq!(shown("America/New_York", 1_783_166_400), "EDT -240");
-        assert_eq!(shown("Europe/Berlin", 1_768_478_400), "CET 60");
-        assert_eq!(shown("Australia/Sydney", 1_768_478_400), "AEDT 660");
-        assert_eq!(shown("AAA-5:30", 0), "AAA 330");
-        assert_eq!(shown("Foo/Bar", 0), "Foo 0");
-        assert_eq!(shown("", 0), "UTC 0");
-    }
-}

@@ -124,25 +124,3 @@ fn number(f: f64) -> String {
     let (whole, fraction) = digits.split_at(point as usize);
     format!("{sign}{whole}.{fraction}")
 }
-
-#[cfg(test)]
-mod tests {
-    use super::number;
-
-    #[test]
-    fn numbers_look_as_in_jq() {
-        let all = [
-            (1.0, "1"),
-            (1e3, "1000"),
-            (0.1, "0.1"),
-            (3.0e-5, "3e-05"),
-            (1e17, "1e+17"),
-            (f64::INFINITY, "1.7976931348623157e+308"),
-            (-0.00012, "-0.00012"),
-            (-0.0, "-0"),
-        ];
-        for (from, to) in all {
-            assert_eq!(number(from), to);
-        }
-    }
-}

@@ -1,6 +1,7 @@
-use super::*;
-use crate::catalog::Gvk;
-use crate::json;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::to_text;
+use apimachinery::json;
+use apimachinery::object::{Struct, Value};
 
 fn pod() -> Struct {
     Struct::of_kind(&Gvk::new("", "v1", "Pod")).unwrap()
@@ -33,7 +34,7 @@ fn set_creates_missing_parents() {
     assert!(!p.set_at("spec.priority", "high"));
     assert!(!p.set_at("spec.priority", 5_000_000_000i64));
     assert_eq!(
-        String::from_utf8(crate::codec::json::to_text(&p)).unwrap(),
+        String::from_utf8(to_text(&p)).unwrap(),
         r#"{"kind":"Pod","apiVersion":"v1","metadata":{"creationTimestamp":"2026-01-01T00:00:00Z","labels":{"a.b/c":"d"}},"spec":{"volumes":[{"name":"","configMap":{"name":"cm"}}],"containers":[{"name":"c","resources":{"limits":{"example.com/x":"1500m"}},"livenessProbe":{"httpGet":{"port":80}}}],"tolerations":[{"key":"k","tolerationSeconds":3}]},"status":{}}"#
     );
     assert_eq!(p.structs_at("spec.containers").map(|c| c.str_at("name")).collect::<Vec<_>>(), ["c"]);

@@ -1,5 +1,9 @@
-use super::*;
-use crate::json;
+mod recorded;
+
+use apimachinery::catalog::Gvk;
+use apimachinery::json;
+use apimachinery::json::Json;
+use apimachinery::patch::{create_three_way, json_patch, merge_patch, strategic_merge};
 
 fn j(text: &str) -> Json {
     Json::parse(text.as_bytes()).unwrap()

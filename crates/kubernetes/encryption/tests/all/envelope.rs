@@ -1,7 +1,7 @@
 //! Tests of the providers against the simulated plugin. `tests/golden/kube/kms_*` compares them with upstream.
 
-use super::KmsEnv;
-use crate::{
+use encryption::envelope::KmsEnv;
+use encryption::{
     DecryptOutput, EncryptOutput, EncryptionConfiguration, PartKind, TransformError, Transformer,
     TransformerMap, layout,
 };

@@ -1,7 +1,11 @@
-use super::json::{DecodeError, FieldValidation, decode, decode_text, encode, to_text};
-use super::{base64_decode, proto, spans};
-use crate::catalog::Gvk;
-use crate::json::Json;
+mod cbor;
+mod truncated;
+mod unstructured;
+
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::{DecodeError, FieldValidation, decode, decode_text, encode, to_text};
+use apimachinery::codec::{base64_decode, proto, spans};
+use apimachinery::json::Json;
 
 const CM: &str = "6b3873000a0f0a0276311209436f6e6669674d617012cc010aae010a03636d3112001a0464656d6f22002a2464653939306539622d323962322d346139322d613330302d61326232333461376536386332003800420808e996b7d80610008a01680a0e6b75626563746c2d63726561746512065570646174651a027631220808e996b7d806100032084669656c647356313a340a327b22663a64617461223a7b222e223a7b7d2c22663a61223a7b7d2c22663a62223a7b7d2c22663a656d707479223a7b7d7d7d420012060a016112013112060a016212013212090a05656d70747912001a002200";
 

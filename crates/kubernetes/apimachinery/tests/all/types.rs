@@ -1,9 +1,11 @@
-use super::coordinationv1::Lease;
-use super::corev1::{Container, Node, Pod, PodSpec};
-use super::metav1::ObjectMeta;
-use super::*;
-use crate::codec::proto;
-use crate::json;
+use apimachinery::codec::proto;
+use apimachinery::json;
+use apimachinery::quantity::Quantity;
+use apimachinery::time::Time;
+use apimachinery::types::coordinationv1::Lease;
+use apimachinery::types::corev1::{Container, Node, Pod, PodSpec};
+use apimachinery::types::metav1::ObjectMeta;
+use apimachinery::types::{ApiKind, OrZero};
 
 #[test]
 fn getters_tell_nil_from_zero() {

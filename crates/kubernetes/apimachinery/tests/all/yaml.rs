@@ -1,4 +1,5 @@
-use super::*;
+use apimachinery::json::Json;
+use apimachinery::yaml::{decode_stream, from_json, kyaml, positions, to_json, to_json_strict, transcoded};
 
 fn j(s: &str) -> String {
     to_json(s.as_bytes()).unwrap().to_text()

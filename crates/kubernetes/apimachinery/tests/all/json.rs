@@ -1,6 +1,5 @@
-use super::parse::MAX_NESTING_DEPTH;
-use super::*;
-use crate::json;
+use apimachinery::json;
+use apimachinery::json::{Elem, Json};
 use gocompat::strconv::quote;
 
 fn err(s: &str) -> String {
@@ -35,9 +34,9 @@ fn error_messages_match_go() {
 #[test]
 fn nesting_is_limited() {
     let deep = |n: usize| "[".repeat(n) + &"]".repeat(n);
-    assert!(Json::parse(deep(MAX_TREE_DEPTH).as_bytes()).is_ok());
-    assert_eq!(err(&deep(MAX_TREE_DEPTH + 1)), "not modelled here: JSON nested deeper than 1000 levels");
-    assert_eq!(err(&deep(MAX_NESTING_DEPTH + 1)), "invalid character '[' exceeded max depth");
+    assert!(Json::parse(deep(1000).as_bytes()).is_ok());
+    assert_eq!(err(&deep(1001)), "not modelled here: JSON nested deeper than 1000 levels");
+    assert_eq!(err(&deep(10_001)), "invalid character '[' exceeded max depth");
     assert_eq!(err(&"[".repeat(1_000_000)), "invalid character '[' exceeded max depth");
     assert_eq!(err(&"{\"a\":".repeat(9_999)), "unexpected end of JSON input");
 }

@@ -1,6 +1,6 @@
 //! Tests against vectors and messages produced by upstream's library.
 
-use super::*;
+use encryption::{Dependence, EncryptionConfiguration, PartKind, Transformer, TransformerMap, layout};
 
 const AAD: &[u8] = b"/registry/secrets/demo/s1";
 const PLAIN: &[u8] = b"hello kubernetes";

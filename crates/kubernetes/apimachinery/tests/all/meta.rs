@@ -1,5 +1,11 @@
-use super::*;
-use crate::catalog::Gvk;
+use apimachinery::catalog::Gvk;
+use apimachinery::field::Path;
+use apimachinery::meta::{
+    is_config_map_key, is_dns1035_label, is_dns1123_label, is_dns1123_subdomain, is_path_segment_name,
+    is_qualified_name, is_valid_label_value, is_valid_port_name, name_is_dns_subdomain, validate_object_meta,
+    validate_object_meta_update,
+};
+use apimachinery::object::Struct;
 
 #[test]
 fn names() {

@@ -1,31 +1,8 @@
+use crate::common::{check, run};
 use shell::{Fs, NoHost, Session, SessionEvent};
 use sim::Sim;
 use std::cell::RefCell;
 use std::rc::Rc;
-
-/// Runs a script in a new simulation and returns its output and exit status.
-fn run(script: &str) -> (String, i32) {
-    let sim = Sim::new(1);
-    let out: Rc<RefCell<Vec<u8>>> = Rc::default();
-    let o = out.clone();
-    let emit = move |e: SessionEvent| {
-        if let SessionEvent::Output(d) = e {
-            o.borrow_mut().extend_from_slice(&d);
-        }
-    };
-    let s =
-        Session::new(&sim.process("terminal"), &Fs::new(), Rc::new(crate::commands()), Rc::new(NoHost), emit);
-    let script = script.to_owned();
-    let status = sim.block_on(async move { s.script(&script).await }).expect("the script ends");
-    let text = String::from_utf8_lossy(&out.borrow()).into_owned();
-    (text, status)
-}
-
-#[track_caller]
-fn check(script: &str, expected: &str) {
-    let (text, _) = run(script);
-    assert_eq!(text, expected, "{script}");
-}
 
 // Expected output is from an interactive bash 5.2, whose messages have no line number.
 #[test]
@@ -196,7 +173,7 @@ fn terminal_reports_finished_jobs() {
             o.borrow_mut().extend_from_slice(&d);
         }
     };
-    let commands = Rc::new(crate::commands());
+    let commands = Rc::new(coreutils::commands());
     let s = Rc::new(Session::new(&sim.process("t"), &Fs::new(), commands, Rc::new(NoHost), emit));
     for line in ["sleep 1 &", "jobs", "sleep 2", "history"] {
         s.line(line);
@@ -237,7 +214,30 @@ fn signals_run_traps_or_kill() {
 
 #[test]
 fn missing_programs_name_an_alternative() {
-    for (name, alternative) in crate::not_modelled::ALTERNATIVES {
+    let installed = "etcdctl, etcdutl and kubectl are installed; help lists every program";
+    for (name, alternative) in [
+        ("apt", installed),
+        ("apt-get", installed),
+        ("bc", "use $((...)) or awk"),
+        ("docker", "use crictl ps -a and crictl logs"),
+        ("expr", "use $((...))"),
+        ("journalctl", "use crictl logs, or read the files in /var/log"),
+        (
+            "kube-apiserver",
+            "edit its flags in /etc/kubernetes/manifests/kube-apiserver.yaml, and it restarts",
+        ),
+        ("kubeadm", "the cluster is already set up; its manifests and certificates are in /etc/kubernetes"),
+        (
+            "minikube",
+            "this terminal is on the control plane; the certificates are in /var/lib/minikube/certs",
+        ),
+        ("python", "use jq for JSON"),
+        ("python3", "use jq for JSON"),
+        ("split", "use head and tail"),
+        ("ssh", "all hosts share this terminal and its files; run the commands here"),
+        ("su", "this shell already runs as root"),
+        ("wget", "use curl"),
+    ] {
         assert_eq!(run(name), (format!("not modelled here: {name} ({alternative})\n"), 127));
     }
     check("help | grep -cwE 'bc|expr|python3?|split|wget'", "0\n");

@@ -1,0 +1,4 @@
+//! Tests of the configuration, the providers and the layout of stored values.
+
+mod envelope;
+mod providers;
