@@ -37,7 +37,7 @@ pub enum Part {
 pub fn generate(parts: &[Part]) -> Result {
     for part in if parts.is_empty() { Part::value_variants() } else { parts } {
         let (files, tests) = match part {
-            Part::Types => ("web/js/generated", ["--lib", "the_generated_typescript_is_current"]),
+            Part::Types => ("web/js/generated", ["--tests", "the_generated_typescript_is_current"]),
             Part::Scorecard => ("docs/SCORECARD.md", ["--test=scripts", "scorecard"]),
             Part::Answers => ("static/answers", ["--test=answers", "answers/"]),
         };

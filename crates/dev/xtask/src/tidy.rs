@@ -6,13 +6,13 @@ mod file_size;
 mod i18n;
 mod layout;
 mod line_width;
-mod page_tests;
 mod references;
 mod string_paths;
+mod unrun_tests;
 
 use std::path::PathBuf;
 
-use crate::sh::{self, Result, cmd, root};
+use crate::sh::{self, Result, cargo, cmd, root};
 
 /// One tracked text file.
 pub struct File {
@@ -41,13 +41,15 @@ impl Report {
 /// Runs every check, and fails if any reports an error.
 pub fn tidy() -> Result {
     let files = tracked()?;
+    let json = sh::output(&mut cargo(&["metadata", "--no-deps", "--format-version", "1"]))?;
+    let metadata: serde_json::Value = serde_json::from_str(&json).map_err(|e| e.to_string())?;
     let mut report = Report::default();
-    layout::check(&layout::workspace()?, &mut report);
+    layout::check(&layout::workspace(&metadata)?, &mut report);
     cycles::check(&files, &mut report);
     file_size::check(&files, &mut report);
     string_paths::check(&files, &mut report);
     line_width::check(&files, &mut report);
-    page_tests::check(&files, &mut report);
+    unrun_tests::check(&metadata, &files, &mut report);
     references::outside(&files, &mut report);
     references::links(&files, &mut report);
     i18n::locales(&files, &mut report);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use super::Report;
-use crate::sh::{self, Result, cargo};
+use crate::sh::Result;
 
 /// A crate may depend on its own group and on the groups before it.
 const GROUPS: [&str; 6] = ["base", "etcd", "kubernetes", "terminal", "app", "dev"];
@@ -32,10 +32,8 @@ const BROWSER: [&str; 7] =
 /// (`etcd/raft`, `web`), any other by its package.
 pub type Workspace = BTreeMap<String, Vec<String>>;
 
-/// Reads the workspace with `cargo metadata`.
-pub fn workspace() -> Result<Workspace> {
-    let json = sh::output(&mut cargo(&["metadata", "--no-deps", "--format-version", "1"]))?;
-    let metadata: serde_json::Value = serde_json::from_str(&json).map_err(|e| e.to_string())?;
+/// Reads the workspace from the output of `cargo metadata`.
+pub fn workspace(metadata: &serde_json::Value) -> Result<Workspace> {
     let directory = |path: &serde_json::Value| {
         let path = Path::new(path.as_str()?).strip_prefix(metadata["workspace_root"].as_str()?).ok()?;
         let path = path.to_string_lossy().replace('\\', "/");
