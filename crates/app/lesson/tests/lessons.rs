@@ -11,6 +11,10 @@ use protocol::lesson::Track;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+/// As in the `etcdscope` command. The C library's allocator would take a sixth of the time.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn files() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../static/lessons");
     let mut files: Vec<PathBuf> =

@@ -13,6 +13,10 @@ use std::collections::BTreeMap;
 use std::process::ExitCode;
 use std::sync::mpsc::{self, Sender};
 
+/// As in the `etcdscope` command. The C library's allocator would take a sixth of the time.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Fewer requests than this mean that the checker has missed many.
 const MIN_REQUESTS: usize = 20_000;
 

@@ -14,3 +14,7 @@ mod schema;
 mod tabs;
 mod variants;
 mod versions;
+
+/// As in the `etcdscope` command. The C library's allocator would take a sixth of the time.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -27,3 +27,7 @@ mod tamper;
 mod versions;
 mod watch_cache;
 mod write_conflict;
+
+/// As in the `etcdscope` command. The C library's allocator would take a sixth of the time.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

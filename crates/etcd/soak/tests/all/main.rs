@@ -2,3 +2,7 @@
 
 mod scenarios;
 mod seeds;
+
+/// As in the `etcdscope` command. The C library's allocator would take a sixth of the time.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -4,3 +4,7 @@ mod common;
 mod pods;
 mod scale;
 mod workloads;
+
+/// As in the `etcdscope` command. The C library's allocator would take a sixth of the time.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
