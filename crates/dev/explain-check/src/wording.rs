@@ -13,7 +13,10 @@ pub fn check(case: &Case) -> Verdict {
     for ((en, ko), ja) in en.iter().zip(&ko).zip(&ja) {
         for text in [en, ko, ja] {
             ensure!(!text.is_empty() && is_filled(case, text), "incomplete: {text:?}");
-            ensure!(facts(text) == facts(en), "{text:?} has other numbers or names than {en:?}");
+        }
+        let expected = facts(en);
+        for text in [ko, ja] {
+            ensure!(facts(text) == expected, "{text:?} has other numbers or names than {en:?}");
         }
         let words: Vec<_> = words(en).collect();
         for (i, word) in words.iter().enumerate() {
@@ -51,7 +54,7 @@ fn texts(t: T, case: &Case) -> Vec<String> {
 
 /// Splits a text into its Latin words and numbers, such as `m1`, `1,024` and `1.2`.
 fn words(text: &str) -> impl Iterator<Item = &str> {
-    let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !",.-_".contains(c));
+    let words = text.split(|c: char| !matches!(c, 'a'..='z' | 'A'..='Z' | '0'..='9' | ',' | '.' | '-' | '_'));
     words.map(|word| word.trim_matches([',', '.'])).filter(|word| !word.is_empty())
 }
 
