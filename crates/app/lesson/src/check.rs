@@ -1,5 +1,6 @@
 //! Validates a lesson file by playing its actions, its solution, its alternatives, its wrong answers and some variants.
 
+use crate::action;
 use crate::check_offer;
 use crate::check_slips::{self, Slip};
 use crate::format::{Branch, Lesson, Obstacle};
@@ -107,12 +108,16 @@ fn play_slowly(
 ) {
     let Some(attempt) = quick.engine.attempt().filter(|_| !problems.has_errors()) else { return };
     let time = quick.engine.progress().now - attempt.start;
-    let Some(pace) = lesson.deadline.map_or(Some(Pace::Slow), |deadline| Pace::within(deadline, time)) else {
+    let Some(paces) = lesson.deadline.map_or(Some(vec![Pace::Slow]), |limit| Pace::within(limit, time))
+    else {
         let seconds = time.div_ceil(1_000_000_000);
         return problems
             .report("deadline", format!("is too short: the solution takes {seconds} s without a pause"));
     };
-    if let Ok(mut slow) = Player::new(text) {
+    for pace in paces {
+        let Some(mut slow) = (!problems.has_errors()).then(|| Player::new(text).ok()).flatten() else {
+            return;
+        };
         slow.pace = pace;
         play_steps(lesson, &mut slow, idle_goals, problems);
     }
@@ -188,15 +193,21 @@ fn play_steps(
             player.pause(if index == 0 { FIRST_READING } else { READING });
         }
         idle_goals.extend(goals_met(lesson, player, index));
-        let played =
-            if lesson.solution.get(index).is_some_and(|moves| lesson.is_challenge || !moves.is_empty()) {
-                let ended = player
-                    .solve_step(index)
-                    .and_then(|ended| if ended { Ok(()) } else { Err(stuck(player)) });
+        // The checker knows the values itself, so a challenge that asks for nothing else needs no solution.
+        let asks_for_values =
+            step.ordered == 0 && step.actions.iter().all(|goal| goal.kind == action::Kind::Enter);
+        let moves = match lesson.solution.get(index) {
+            Some(moves) => (lesson.is_challenge || !moves.is_empty()).then_some(&moves[..]),
+            None => (lesson.is_challenge && asks_for_values).then_some(&[][..]),
+        };
+        let played = match moves {
+            Some(moves) => {
+                let ended = player.play_step(index, moves);
+                let ended = ended.and_then(|ended| if ended { Ok(()) } else { Err(stuck(player)) });
                 ended.map_err(|reason| ("solution".to_owned(), reason))
-            } else {
-                check_offer::play_step(step, index, player, problems)
-            };
+            }
+            None => check_offer::play_step(step, index, player, problems),
+        };
         if let Err(problem) = played {
             report(problem);
             return false;

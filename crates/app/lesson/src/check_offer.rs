@@ -5,7 +5,7 @@ use crate::attempt::Attempt;
 use crate::format::Step;
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::pace::READING;
-use crate::player::Player;
+use crate::player::{Player, is_broken};
 use crate::progress::{self, has_failed, is_same_line};
 use crate::reader::Diagnostics;
 use crate::view::ViewSelection;
@@ -93,6 +93,9 @@ fn play_action(
     problems: &Diagnostics,
 ) -> Result<(), String> {
     player.await_answer();
+    if is_broken(&player.engine) {
+        return Err(reason_unmet(player));
+    }
     if action.is_find() {
         check_find(action, view, player, problems.is_strict())?;
     }

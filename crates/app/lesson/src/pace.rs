@@ -18,18 +18,19 @@ pub enum Pace {
     Slow,
     /// Like `Slow`, until the pauses have used up the time that a challenge's deadline leaves for them.
     Within { spare: u64 },
+    /// After one pause that takes all of that time.
+    Late { spare: u64 },
 }
 
 impl Pace {
-    /// Returns the pace of a learner who needs all but a second of a `deadline`, given in seconds, for a solution that
+    /// Returns the paces of learners who have all but a second of a `deadline`, given in seconds, for a solution that
     /// takes `quick` without pauses. Returns `None` if even that is too slow.
-    pub fn within(deadline: u32, quick: u64) -> Option<Pace> {
-        Some(Pace::Within {
-            spare: (u64::from(deadline) * SECOND).checked_sub(quick)?.saturating_sub(SECOND),
-        })
+    pub fn within(deadline: u32, quick: u64) -> Option<Vec<Pace>> {
+        let spare = (u64::from(deadline) * SECOND).checked_sub(quick)?.saturating_sub(SECOND);
+        Some(vec![Pace::Within { spare }, Pace::Late { spare }])
     }
 
-    /// Returns how much of a pause the learner takes, and counts it against the deadline.
+    /// Returns how long the learner takes for a pause of this usual length, and counts it against the deadline.
     pub fn take(&mut self, pause: u64) -> u64 {
         match self {
             Pace::Quick => 0,
@@ -39,6 +40,7 @@ impl Pace {
                 *spare -= taken;
                 taken
             }
+            Pace::Late { spare } => std::mem::take(spare),
         }
     }
 
@@ -51,7 +53,9 @@ impl Pace {
                 (if the challenge is meant to have a time limit, add `deadline`)"
             ),
             Pace::Slow => format!("for a learner who reads for 40 s before each action: {reason}"),
-            Pace::Within { .. } => format!("for a slow learner who meets the `deadline`: {reason}"),
+            Pace::Within { .. } | Pace::Late { .. } => {
+                format!("for a slow learner who meets the `deadline`: {reason}")
+            }
         }
     }
 }

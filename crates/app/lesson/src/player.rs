@@ -105,7 +105,7 @@ impl Player {
         condition(&self.engine)
     }
 
-    /// Reads for as much of `time`, in virtual nanoseconds, as the player's pace allows.
+    /// Pauses to read. That usually takes `time`, in virtual nanoseconds, but the player's pace decides.
     pub(crate) fn pause(&mut self, time: u64) {
         let time = self.pace.take(time);
         if time > 0 {

@@ -199,3 +199,20 @@ fn the_stale_list_stays_stale_while_other_resources_change() {
     player.play(&Move::Sleep(30_000_000_000)).unwrap();
     assert_eq!(player.solve_step(0), Ok(true));
 }
+
+#[test]
+fn waiting_is_also_tried_up_to_a_long_deadline_and_without_a_solution() {
+    let first = |text: &str| problems(text, Rules::Basic).remove(0);
+    assert!(first(&expiring(300, "deadline: 10m")).starts_with("solution: for a slow learner who meets"));
+
+    let text = expiring(60, "");
+    let goals = r#"goals: [{text: Both exist, cel: 'size(keys("/k/")) == 2'}, "#;
+    let unsolved = text.split_once("solution:").unwrap().0;
+    for start in ["goals: [", "actions: [{run: etcdctl put /a 1}, "] {
+        let problem = first(&unsolved.replace(goals, start));
+        assert!(
+            problem.contains("reads for 2 minutes") && problem.contains("a keep condition is broken"),
+            "{problem}"
+        );
+    }
+}
