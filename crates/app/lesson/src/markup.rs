@@ -1,6 +1,7 @@
 //! Lesson markup: `` `code` ``, `*term*`, `{expression}`, and blank lines between paragraphs.
 //!
 //! In a text of several lines, code that is alone on its line is a command, which is shown on a line of its own.
+//! So is a block between two fences of three backticks.
 //!
 //! `{` starts an expression only before a letter and not after `$`, so JSON, JSONPath and `${name}` need no escaping.
 
@@ -90,7 +91,14 @@ impl Markup {
         for paragraph in text.trim().split("\n\n").map(str::trim).filter(|p| !p.is_empty()) {
             let (mut parts, mut rest) = (Vec::new(), paragraph);
             while !rest.is_empty() {
-                if let Some(code) = rest.strip_prefix('`') {
+                if let Some(fenced) = rest.strip_prefix("```") {
+                    let (block, after) =
+                        fenced.split_once("```").ok_or("a ``` is not closed in its paragraph")?;
+                    // The rest of the opening line names a language.
+                    let commands = block.split_once('\n').map_or(block, |(_, commands)| commands);
+                    parts.push(Part::Command(pieces(commands.trim(), &[])?.0));
+                    rest = after;
+                } else if let Some(code) = rest.strip_prefix('`') {
                     let (inside, after) = pieces(code, &['`'])?;
                     let unclosed = || format!("the backtick before {code:?} is not closed");
                     let before = &paragraph[..paragraph.len() - rest.len()];
@@ -236,6 +244,7 @@ mod tests {
         assert_eq!(commands("Run:\n\n`rm -rf a`\n\n`ls {leader}`"), ["rm -rf a", "ls <leader>"]);
         assert_eq!(commands("`rm -rf a` \n `ls`\nThen see `b`\n`c` and `d`."), ["rm -rf a", "ls"]);
         assert_eq!(commands("`cd a\nls`"), ["cd a\nls"]);
+        assert_eq!(commands("Run:\n```sh\ncd a\nls\n```"), ["cd a\nls"]);
         assert_eq!(commands("`NOSPACE`\n"), [""; 0]);
     }
 
