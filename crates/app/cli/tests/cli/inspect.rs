@@ -260,3 +260,21 @@ fn a_wrong_freelist_is_only_a_warning() {
         [String::new(), warning("page 2: reachable freed"), warning("page 2: already freed, and 3 more")]
     );
 }
+
+#[test]
+fn a_damaged_freelist_page_is_only_a_warning() {
+    use base64::prelude::*;
+    let script = text("../etcd/freelist_names_a_used_page.golden");
+    let file = script.lines().find_map(|line| line.strip_prefix("$ echo ")?.split(' ').next()).unwrap();
+    let mut intact = Vec::new();
+    flate2::read::GzDecoder::new(&BASE64_STANDARD.decode(file).unwrap()[..])
+        .read_to_end(&mut intact)
+        .unwrap();
+    // The ID, the flags and the number of overflow pages, in the header of each page with the freelist's flag.
+    for offset in [0, 8, 13] {
+        let mut data = intact.clone();
+        data.chunks_exact_mut(4096).filter(|page| page[8] == 0x10).for_each(|page| page[offset] ^= 0x40);
+        assert!(data != intact);
+        assert_eq!(json(&data, &[])["keys"], json(&intact, &[])["keys"], "byte {offset}");
+    }
+}

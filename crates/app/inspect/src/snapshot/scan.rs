@@ -46,6 +46,8 @@ pub struct Scan {
     contents: ContentsBuilder,
     /// The number of bytes that `reader` has taken.
     read: u64,
+    /// Why the pages could not be read together with the stored freelist, which `reader` then ignores.
+    unreadable_freelist: Option<read::Error>,
     /// `None` until `reader` has read every page that is in use.
     second_pass: Option<SecondPass>,
 }
@@ -109,6 +111,7 @@ impl Scan {
             reader: Reader::new(size),
             contents: ContentsBuilder::default(),
             read: 0,
+            unreadable_freelist: None,
             second_pass: None,
         }
     }
@@ -128,10 +131,15 @@ impl Scan {
             return Ok(());
         }
         self.read += data.len() as u64;
-        self.reader.feed(data, |bucket, key, value| {
+        let result = self.reader.feed(data, |bucket, key, value| {
             self.contents.add(bucket, key, value);
-            Ok::<_, OpenError>(value.len() as u32)
-        })?;
+            Ok::<_, read::Error>(value.len() as u32)
+        });
+        if let Err(error) = result {
+            // Reading needs no freelist, so find out whether only that is damaged.
+            let reader = self.reader.without_freelist().ok_or(error)?;
+            *self = Scan { reader, unreadable_freelist: Some(error), ..Scan::new(self.size) };
+        }
         if self.reader.wanted().is_none() {
             let reader = std::mem::replace(&mut self.reader, Reader::new(self.size));
             self.second_pass = Some(SecondPass::start(reader, self.size)?);
@@ -160,6 +168,8 @@ impl Scan {
             version: model.cluster_version().to_owned(),
         };
         let summary = Database { unused_space, ..model.summary() };
-        Snapshot { info, summary, model, freelist_errors: pass.freelist_errors }
+        let mut freelist_errors = pass.freelist_errors;
+        freelist_errors.extend(self.unreadable_freelist.map(read::FreelistError::Unreadable));
+        Snapshot { info, summary, model, freelist_errors }
     }
 }

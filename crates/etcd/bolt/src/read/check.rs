@@ -2,10 +2,11 @@
 //!
 //! Reading does not need the freelist. A writer that trusts a wrong one overwrites live pages, or never reuses others.
 
+use super::Error;
 use crate::PageId;
 use indexmap::IndexSet;
 
-/// A page about which the stored freelist is wrong. The messages are bbolt's.
+/// A page about which the stored freelist is wrong. The first three messages are bbolt's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FreelistError {
     /// The freelist names the page again.
@@ -17,6 +18,9 @@ pub enum FreelistError {
     /// The page is neither in use nor free.
     #[error("page {0}: unreachable unfreed")]
     UnreachableUnfreed(PageId),
+    /// The freelist's own page is damaged, or is another page. bbolt cannot open such a file for writing.
+    #[error("{0}")]
+    Unreadable(Error),
 }
 
 /// Checks the `stored` freelist. `nodes` has the first page of each node, and `unreachable` every page without a use.

@@ -35,6 +35,7 @@ pub fn layout<V: Value, E: From<Error>>(
 /// Reads a file in slices. Call [`Reader::feed`] with the bytes at [`Reader::wanted`] until there are none.
 pub struct Reader<V> {
     file_size: u64,
+    ignores_freelist: bool,
     /// `None` until the meta pages have been read.
     walk: Option<Walk<V>>,
 }
@@ -42,7 +43,14 @@ pub struct Reader<V> {
 impl<V: Value> Reader<V> {
     /// Starts to read a file of `file_size` bytes.
     pub fn new(file_size: u64) -> Reader<V> {
-        Reader { file_size, walk: None }
+        Reader { file_size, ignores_freelist: false, walk: None }
+    }
+
+    /// Returns a reader that starts this file again as if it stored no freelist, or `None` if this one uses none. If
+    /// only that reader succeeds, the trees are intact.
+    pub fn without_freelist(&self) -> Option<Reader<V>> {
+        self.walk.as_ref()?.head.freelist?;
+        Some(Reader { ignores_freelist: true, ..Reader::new(self.file_size) })
     }
 
     /// Reads all pages of a file that is in memory. See [`Reader::feed`] for `value` and the errors.
@@ -73,8 +81,9 @@ impl<V: Value> Reader<V> {
         mut value: impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
     ) -> Result<(), E> {
         let Some(walk) = &mut self.walk else {
-            self.walk = Some(Walk::start(data, self.file_size)?);
-            return Ok(());
+            let mut head = MetaPage::newest(data)?;
+            head.freelist.take_if(|_| self.ignores_freelist);
+            return Ok(self.walk.insert(Walk::new(head, self.file_size)?).start()?);
         };
         let Some(slice) = walk.schedule.wanted() else { return Ok(()) };
         if (data.len() as u64) < slice.end - slice.start {
@@ -124,18 +133,20 @@ struct Walk<V> {
 }
 
 impl<V: Value> Walk<V> {
-    fn start(data: &[u8], file_size: u64) -> Result<Walk<V>, Error> {
-        let head = MetaPage::newest(data)?;
+    fn new(head: MetaPage, file_size: u64) -> Result<Walk<V>, Error> {
         if file_size < database_size(head.meta) {
             return Err(truncated(head.meta, file_size));
         }
-        let mut schedule = Schedule::new(head.meta);
-        head.freelist
-            .into_iter()
-            .chain([head.meta.root])
-            .try_for_each(|id| schedule.add(head.id, id, None))?;
-        schedule.advance();
-        Ok(Walk { head, schedule, layout: Layout::new(head.meta), freelist: None, nodes: Vec::new() })
+        let (schedule, layout) = (Schedule::new(head.meta), Layout::new(head.meta));
+        Ok(Walk { head, schedule, layout, freelist: None, nodes: Vec::new() })
+    }
+
+    /// Schedules the pages that the meta page refers to.
+    fn start(&mut self) -> Result<(), Error> {
+        let mut pages = self.head.freelist.into_iter().chain([self.head.meta.root]);
+        pages.try_for_each(|id| self.schedule.add(self.head.id, id, None))?;
+        self.schedule.advance();
+        Ok(())
     }
 
     fn visit<E: From<Error>>(
