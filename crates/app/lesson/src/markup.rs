@@ -41,6 +41,8 @@ pub struct Markup {
 /// Shown for a placeholder that has no value.
 pub const UNKNOWN: &str = "?";
 
+const FENCE: &str = "```";
+
 /// Parses up to the first of the `delimiters`. Returns the pieces and the remaining text, which starts with it.
 fn pieces<'a>(text: &'a str, delimiters: &[char]) -> Result<(Vec<Piece>, &'a str), String> {
     let (mut out, mut plain, mut rest) = (Vec::new(), String::new(), text);
@@ -84,19 +86,40 @@ fn expression(text: &str) -> Option<usize> {
     None
 }
 
+/// Splits a text at the blank lines that are outside fenced blocks.
+fn split_paragraphs(text: &str) -> Vec<String> {
+    let (mut paragraphs, mut is_in_block) = (Vec::<String>::new(), false);
+    for lines in text.split("\n\n") {
+        match paragraphs.last_mut().filter(|_| is_in_block) {
+            Some(paragraph) => paragraph.extend(["\n\n", lines]),
+            None => paragraphs.push(lines.to_owned()),
+        }
+        is_in_block ^= lines.matches(FENCE).count() % 2 == 1;
+    }
+    paragraphs
+}
+
+/// Returns the text between two fences, without the name of its language and the indentation that its lines share.
+fn fenced_commands(block: &str) -> String {
+    let is_language = |text: &str| text.trim().chars().all(char::is_alphanumeric);
+    let commands =
+        block.split_once('\n').filter(|(first, _)| is_language(first)).map_or(block, |(_, rest)| rest);
+    let lines: Vec<_> = commands.trim_end().lines().skip_while(|line| line.trim().is_empty()).collect();
+    let indentation = |line: &&str| line.bytes().position(|byte| byte != b' ');
+    let shared = lines.iter().filter_map(indentation).min().unwrap_or(0);
+    lines.iter().map(|line| line.get(shared..).unwrap_or("")).collect::<Vec<_>>().join("\n")
+}
+
 impl Markup {
     /// Parses markup. Fails on an unclosed delimiter or an invalid expression.
     pub fn parse(text: &str) -> Result<Markup, String> {
         let (mut paragraphs, has_lines) = (Vec::new(), text.trim().contains('\n'));
-        for paragraph in text.trim().split("\n\n").map(str::trim).filter(|p| !p.is_empty()) {
+        for paragraph in split_paragraphs(text).iter().map(|p| p.trim()).filter(|p| !p.is_empty()) {
             let (mut parts, mut rest) = (Vec::new(), paragraph);
             while !rest.is_empty() {
-                if let Some(fenced) = rest.strip_prefix("```") {
-                    let (block, after) =
-                        fenced.split_once("```").ok_or("a ``` is not closed in its paragraph")?;
-                    // The rest of the opening line names a language.
-                    let commands = block.split_once('\n').map_or(block, |(_, commands)| commands);
-                    parts.push(Part::Command(pieces(commands.trim(), &[])?.0));
+                if let Some(fenced) = rest.strip_prefix(FENCE) {
+                    let (block, after) = fenced.split_once(FENCE).ok_or("a ``` is not closed")?;
+                    parts.push(Part::Command(pieces(&fenced_commands(block), &[])?.0));
                     rest = after;
                 } else if let Some(code) = rest.strip_prefix('`') {
                     let (inside, after) = pieces(code, &['`'])?;
@@ -245,12 +268,15 @@ mod tests {
         assert_eq!(commands("`rm -rf a` \n `ls`\nThen see `b`\n`c` and `d`."), ["rm -rf a", "ls"]);
         assert_eq!(commands("`cd a\nls`"), ["cd a\nls"]);
         assert_eq!(commands("Run:\n```sh\ncd a\nls\n```"), ["cd a\nls"]);
+        assert_eq!(commands("```\ncd a\n\nls\n```\n\nThen `b`."), ["cd a\n\nls"]);
+        assert_eq!(commands("```cd a\nls```"), ["cd a\nls"]);
+        assert_eq!(commands("Run:\n  ```\n  a:\n    b: c\n  ```"), ["a:\n  b: c"]);
         assert_eq!(commands("`NOSPACE`\n"), [""; 0]);
     }
 
     #[test]
     fn rejects_unclosed_markup() {
-        for text in ["a `b", "a *b", "{revision", "{a b}", "`{key(}`"] {
+        for text in ["a `b", "a *b", "{revision", "{a b}", "`{key(}`", "```\nls\n\nb"] {
             assert!(Markup::parse(text).is_err(), "{text}");
         }
     }
