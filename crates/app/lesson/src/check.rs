@@ -108,8 +108,8 @@ fn play_slowly(
 ) {
     let Some(attempt) = quick.engine.attempt().filter(|_| !problems.has_errors()) else { return };
     let time = quick.engine.progress().now - attempt.start;
-    let Some(paces) = lesson.deadline.map_or(Some(vec![Pace::Slow]), |limit| Pace::within(limit, time))
-    else {
+    let within = |limit| Pace::within(limit, time, lesson.steps.len());
+    let Some(paces) = lesson.deadline.map_or(Some(vec![Pace::Slow]), within) else {
         let seconds = time.div_ceil(1_000_000_000);
         return problems
             .report("deadline", format!("is too short: the solution takes {seconds} s without a pause"));

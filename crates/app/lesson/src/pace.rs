@@ -18,20 +18,24 @@ pub enum Pace {
     Slow,
     /// Like `Slow`, until the pauses have used up the time that a challenge's deadline leaves for them.
     Within { spare: u64 },
-    /// After one pause that takes all of that time.
-    Late { spare: u64 },
+    /// After one pause that takes all of that time, at the start of the step with this index.
+    Late { spare: u64, step: usize },
 }
 
 impl Pace {
     /// Returns the paces of learners who have all but a second of a `deadline`, given in seconds, for a solution that
     /// takes `quick` without pauses. Returns `None` if even that is too slow.
-    pub fn within(deadline: u32, quick: u64) -> Option<Vec<Pace>> {
+    ///
+    /// One learner is late in each of the `steps`, because a step may be frozen, or start a lease that the next needs.
+    pub fn within(deadline: u32, quick: u64, steps: usize) -> Option<Vec<Pace>> {
         let spare = (u64::from(deadline) * SECOND).checked_sub(quick)?.saturating_sub(SECOND);
-        Some(vec![Pace::Within { spare }, Pace::Late { spare }])
+        let late = (0..steps).map(|step| Pace::Late { spare, step });
+        Some([Pace::Within { spare }].into_iter().chain(late).collect())
     }
 
-    /// Returns how long the learner takes for a pause of this usual length, and counts it against the deadline.
-    pub fn take(&mut self, pause: u64) -> u64 {
+    /// Returns how long the learner takes for a pause of this usual length in the step with index `current`, and counts
+    /// it against the deadline.
+    pub fn take(&mut self, pause: u64, current: usize) -> u64 {
         match self {
             Pace::Quick => 0,
             Pace::Slow => pause,
@@ -40,7 +44,8 @@ impl Pace {
                 *spare -= taken;
                 taken
             }
-            Pace::Late { spare } => std::mem::take(spare),
+            Pace::Late { spare, step } if *step == current => std::mem::take(spare),
+            Pace::Late { .. } => 0,
         }
     }
 

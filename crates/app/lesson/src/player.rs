@@ -107,9 +107,14 @@ impl Player {
 
     /// Pauses to read. That usually takes `time`, in virtual nanoseconds, but the player's pace decides.
     pub(crate) fn pause(&mut self, time: u64) {
-        let time = self.pace.take(time);
+        let time = self.pace.take(time, usize::from(self.step()).saturating_sub(1));
+        // The step before may hold its result still, but in a challenge the learner's first look around ends that.
+        let can_freeze =
+            |a: &Attempt| !a.lesson.is_challenge || a.current().is_some_and(|(step, _)| step.freeze);
         if time > 0 {
-            self.wait(time, |engine| engine.attempt().is_some_and(|a| a.is_frozen(engine.session())));
+            self.wait(time, |engine| {
+                engine.attempt().is_some_and(|a| can_freeze(a) && a.is_frozen(engine.session()))
+            });
         }
     }
 

@@ -192,6 +192,18 @@ fn a_deadline_is_shown_and_must_be_true() {
 }
 
 #[test]
+fn a_deadline_must_be_true_in_every_step() {
+    let after_frozen_step = |ttl| {
+        let first = "steps:\n- {text: Write., freeze: true, goals: [{text: It exists, cel: 'key(\"/a\") != null'}]}\n";
+        let text = expiring(ttl, "deadline: 10m").replace("steps:\n", first);
+        problems(&text.replace("solution: [", "solution: [[etcdctl put /a 1], "), Rules::Basic)
+    };
+    assert_eq!(after_frozen_step(610), [""; 0]);
+    let problem = after_frozen_step(400).remove(0);
+    assert!(problem.contains("meets the `deadline`: stuck in step 2"), "{problem}");
+}
+
+#[test]
 fn the_stale_list_stays_stale_while_other_resources_change() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../static/lessons/19-cache_challenge.yaml");
     let mut player = Player::new(&std::fs::read_to_string(path).unwrap()).unwrap();
