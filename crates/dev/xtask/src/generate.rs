@@ -20,7 +20,7 @@ These were taken from upstream by hand. Their first line, or the README beside t
 
 These record accepted behaviour. Update them only for an intended change, and read the diff:
   expected-differences.txt, DIFFERENCES.md  cargo xtask golden --bless
-  snapshots of explanations                 INSTA_UPDATE=always cargo test explanations::
+  snapshots of explanations                 INSTA_UPDATE=always cargo test
   digests of the reference runs             see crates/app/lesson/tests/all/versions.rs";
 
 #[derive(ValueEnum, Clone, Copy, Debug)]
