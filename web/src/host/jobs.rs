@@ -5,7 +5,7 @@ use protocol::teach::{Job, JobResult};
 use protocol::worker::JobOutcome;
 use wasm_bindgen::prelude::*;
 
-use crate::state::teach::{JobError, TIMEOUT};
+use crate::state::teach::{JobError, time_limit};
 
 #[wasm_bindgen]
 extern "C" {
@@ -21,12 +21,13 @@ pub fn run(request: &Job, done: impl FnOnce(Result<JobResult, JobError>) + 'stat
 
 /// Like [`run`], as a future. The job is queued at once.
 pub fn outcome(request: &Job) -> impl Future<Output = Result<JobResult, JobError>> + use<> {
-    let job = wasm_bindgen_futures::JsFuture::from(job(&protocol::encode(request), TIMEOUT * 1000));
+    let seconds = time_limit(request);
+    let job = wasm_bindgen_futures::JsFuture::from(job(&protocol::encode(request), seconds * 1000));
     async move {
         let value = job.await.map_err(|error| JobError::Crashed(format!("{error:?}")))?;
         match serde_wasm_bindgen::from_value(value).expect("the TypeScript type is generated") {
             JobOutcome::Done { bytes } => protocol::decode(&bytes).map_err(JobError::Crashed),
-            JobOutcome::Timeout => Err(JobError::Timeout),
+            JobOutcome::Timeout => Err(JobError::Timeout { seconds }),
             JobOutcome::Crashed { detail } => Err(JobError::Crashed(detail)),
         }
     }

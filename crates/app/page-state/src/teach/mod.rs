@@ -11,16 +11,26 @@ pub mod results;
 
 use std::rc::Rc;
 
-use protocol::teach::Replay;
+use protocol::teach::{Job, Replay};
 
-/// The time limit of a job, in seconds. It is the default of `etcdscope grade`.
-pub const TIMEOUT: u32 = 60;
+/// Returns the time limit of a job, in seconds.
+pub fn time_limit(job: &Job) -> u32 {
+    match job {
+        // It plays the solution several times, once with minutes of pauses.
+        Job::Check { .. } => 300,
+        // The default of `etcdscope grade`.
+        Job::Grade { .. } | Job::Parse { .. } | Job::Solve { .. } | Job::Worksheet { .. } => 60,
+    }
+}
 
 /// Why a job has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum JobError {
-    /// It was stopped after [`TIMEOUT`].
-    Timeout,
+    /// It was stopped after its [`time_limit`].
+    Timeout {
+        /// That limit.
+        seconds: u32,
+    },
     /// The engine panicked or ran out of memory, or the worker did not load.
     Crashed(String),
 }

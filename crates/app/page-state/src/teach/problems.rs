@@ -2,7 +2,7 @@
 
 use protocol::teach::{JobResult, Problem};
 
-use super::{JobError, TIMEOUT};
+use super::JobError;
 
 /// The problems of a text. They are `None` while its job runs.
 pub type Report = Option<(String, Option<Vec<Problem>>)>;
@@ -40,7 +40,7 @@ pub fn found(outcome: Result<JobResult, JobError>) -> Vec<Problem> {
         Ok(JobResult::Solve(Err(reason)) | JobResult::Worksheet(Err(reason)))
         | Err(JobError::Crashed(reason)) => reason,
         Ok(_) => return Vec::new(),
-        Err(JobError::Timeout) => format!("did not finish within {TIMEOUT} seconds"),
+        Err(JobError::Timeout { seconds }) => format!("did not finish within {seconds} seconds"),
     };
     vec![Problem { line: 0, path: String::new(), message, warning: None }]
 }

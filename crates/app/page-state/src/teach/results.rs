@@ -8,7 +8,7 @@ use protocol::teach::{FileError, Grade, JobResult, MarkingSchemes, Replay, Work}
 use serde::Deserialize;
 use serde_bytes::ByteBuf;
 
-use super::{JobError, TIMEOUT};
+use super::JobError;
 
 /// One of the files that a teacher chose or dropped, or a file in such a folder or archive.
 #[derive(Debug, Deserialize)]
@@ -206,7 +206,9 @@ impl Results {
                 match outcome {
                     Ok(JobResult::Grade(work)) => file.set(work, &exercises),
                     Ok(_) => unreachable!("a job's result is of the same kind"),
-                    Err(JobError::Timeout) => file.refuse(FileError::Timeout(TIMEOUT.into()).to_string()),
+                    Err(JobError::Timeout { seconds }) => {
+                        file.refuse(FileError::Timeout(seconds.into()).to_string())
+                    }
                     Err(JobError::Crashed(detail)) => file.refuse(format!("the replay crashed ({detail})")),
                 }
             }
@@ -269,7 +271,7 @@ mod tests {
 
     #[test]
     fn a_never_ending_result_gets_a_row() {
-        let entries = graded(add(Rc::default(), "a.json"), Err(JobError::Timeout)).entries();
+        let entries = graded(add(Rc::default(), "a.json"), Err(JobError::Timeout { seconds: 60 })).entries();
         assert_eq!(
             (entries[0].name(), entries[0].grade.refused.as_deref()),
             ("a.json", Some("the replay took longer than 60 s"))
