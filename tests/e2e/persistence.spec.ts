@@ -30,7 +30,9 @@ test("a reload reports the commands that it ended", async ({ app }) => {
   expect(await app.run("etcdctl get / --prefix --keys-only | grep -v registry")).toBe("/mine");
 });
 
-test("a saved cluster that cannot be read can be downloaded", async ({ app }) => {
+test("a saved cluster that cannot be read can be downloaded", async ({ open }) => {
+  // The JSON document below names no icon, so Chromium may ask for the default one before the test has left it.
+  const app = await open({ expectedErrors: /\/favicon\.ico$/ });
   const unreadable = "from another version";
   await app.run("etcdctl put /kept yes");
   // Any other document of the origin can change the database while the page is closed.
