@@ -101,7 +101,7 @@ fn split_paragraphs(text: &str) -> Vec<String> {
 
 /// Returns the text between two fences, without the name of its language and the indentation that its lines share.
 fn fenced_commands(block: &str) -> String {
-    let is_language = |text: &str| text.trim().chars().all(char::is_alphanumeric);
+    let is_language = |text: &str| text.trim().chars().all(|c| c.is_alphanumeric() || "-+_".contains(c));
     let commands =
         block.split_once('\n').filter(|(first, _)| is_language(first)).map_or(block, |(_, rest)| rest);
     let lines: Vec<_> = commands.trim_end().lines().skip_while(|line| line.trim().is_empty()).collect();
@@ -269,6 +269,7 @@ mod tests {
         assert_eq!(commands("`cd a\nls`"), ["cd a\nls"]);
         assert_eq!(commands("Run:\n```sh\ncd a\nls\n```"), ["cd a\nls"]);
         assert_eq!(commands("```\ncd a\n\nls\n```\n\nThen `b`."), ["cd a\n\nls"]);
+        assert_eq!(commands("```shell-session\nls\n```"), ["ls"]);
         assert_eq!(commands("```cd a\nls```"), ["cd a\nls"]);
         assert_eq!(commands("Run:\n  ```\n  a:\n    b: c\n  ```"), ["a:\n  b: c"]);
         assert_eq!(commands("`NOSPACE`\n"), [""; 0]);
