@@ -95,7 +95,7 @@ pub fn of(t: &TraceRecord, now: Time) -> Steps {
 fn has_result(t: &TraceRecord, line: &[&SpanRecord]) -> bool {
     match line {
         [.., mvcc, last] if last.stage == Some(Stage::TxnResponse) => wrote(mvcc),
-        [.., last] if !has_failed(last) && !t.request.is_write() => {
+        [.., last] if !has_failed(last) && !t.modifies.is_write() => {
             find!(last.attributes, Attribute::Deserialize { .. } | Attribute::CacheRead { returned: 1.., .. } => ())
                 .is_some()
         }
@@ -106,14 +106,14 @@ fn has_result(t: &TraceRecord, line: &[&SpanRecord]) -> bool {
 /// Returns the pipeline of a request. Of etcdctl's calls, it is that of the last.
 pub fn pipeline(t: &TraceRecord) -> Pipeline {
     if !t.request.is_direct() {
-        return if t.request.is_write() { Pipeline::Write } else { Pipeline::Read };
+        return if t.modifies.is_write() { Pipeline::Write } else { Pipeline::Read };
     }
     let call = t.spans_of(Stage::Etcdctl).next_back();
     match call.and_then(first_etcd_stage) {
         _ if t.spans_of(Stage::Propose).any(|span| is_main(t, span)) => Pipeline::EtcdWrite,
         Some(Stage::Propose) => Pipeline::EtcdWrite,
         Some(Stage::EtcdWatch) => Pipeline::EtcdWatch,
-        None if t.request.is_write() => Pipeline::EtcdWrite,
+        None if t.modifies.is_write() => Pipeline::EtcdWrite,
         _ => Pipeline::EtcdRead,
     }
 }

@@ -107,7 +107,7 @@ impl InputHistory {
         let (log, now, hosts) = (session.command_log(), session.progress().now, Hosts::of(session));
         let requests = session.probe().requests(self.newest_trace, &BTreeSet::new(), Client::is_user);
         self.newest_trace = session.probe().newest_trace();
-        let has_written = requests.iter().any(|request| !request.is_read);
+        let has_written = requests.iter().any(|request| request.modifies != trace::Modifies::Nothing);
         // A request does not name its terminal. Of several commands, the older ones are normally watches.
         if let Some(newest) = self.running.last()
             && (has_written || now - newest.since <= IMMEDIATE && hosts != newest.hosts)

@@ -38,7 +38,7 @@ pub struct Command {
     pub id: u64,
     /// The start of its first line.
     pub line: String,
-    /// Whether it has sent a request that can modify stored data.
+    /// Whether it has sent a request that can change keys or their history.
     pub tried_to_write: Cell<bool>,
 }
 

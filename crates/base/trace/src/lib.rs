@@ -16,6 +16,7 @@ mod cluster_event;
 mod database;
 mod envelope;
 mod key;
+mod modifies;
 mod origin;
 mod phase;
 mod read;
@@ -32,6 +33,7 @@ pub use cluster_event::{ClusterEvent, ClusterEventKind};
 pub use database::{BackendCommit, PageSet, RowLocation};
 pub use envelope::EnvelopeKeys;
 pub use key::KeyParts;
+pub use modifies::Modifies;
 pub use origin::Origin;
 pub use phase::Phase;
 pub use read::{

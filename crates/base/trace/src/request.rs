@@ -50,15 +50,6 @@ impl Request {
     pub fn is_direct(&self) -> bool {
         !matches!(self, Request::Http { .. })
     }
-
-    /// Reports whether the request can modify stored data.
-    pub fn is_write(&self) -> bool {
-        match self {
-            Request::Http { method, .. } => matches!(&**method, "POST" | "PUT" | "PATCH" | "DELETE"),
-            Request::Etcdctl { command, .. } => matches!(&**command, "put" | "del" | "txn" | "compaction"),
-            Request::Grpc { method, .. } => matches!(&**method, "Put" | "DeleteRange" | "Txn" | "Compact"),
-        }
-    }
 }
 
 /// The sender of a request.

@@ -27,6 +27,9 @@ impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
         ctx: Option<Ctx>,
         path: &'static str,
     ) -> Result<Stream<Req, Resp>, Status> {
+        if let Some((ctx, method)) = ctx.zip(wire::grpc::method(path)) {
+            client.sim().trace().record_call(ctx.trace, || method.modifies);
+        }
         loop {
             let channel = client.endpoints.pick().await;
             let headers = request_headers(path, channel.authority(), None, client.metadata());

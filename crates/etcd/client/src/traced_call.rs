@@ -18,13 +18,16 @@ impl Client {
         Client { client_stages: true, ..self.clone() }
     }
 
-    /// Records the etcdctl stage of a call to `method`. Returns `None` if client stages are off or there is no trace.
+    /// Records what a call to `method` can change, and its etcdctl stage. Returns `None` if client stages are off or
+    /// there is no trace.
     pub async fn trace_call(
         &self,
         ctx: Option<Ctx>,
         method: &'static str,
         request: &[u8],
     ) -> Option<TracedCall> {
+        let modifies = || wire::grpc::method(method).map(|m| m.modifies_with(request)).unwrap_or_default();
+        self.sim().trace().record_call(ctx?.trace, modifies);
         let ctx = ctx.filter(|_| self.client_stages)?;
         let span = self.sim().stage(&ctx, Stage::Etcdctl, "etcdctl").await;
         span.record(|| Attribute::Etcdctl { method: method.into() });

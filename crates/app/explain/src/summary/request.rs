@@ -82,7 +82,7 @@ fn body(bytes: &[u8]) -> Body {
 /// Returns whether kubectl found the object, if the same command's previous request was a GET of it.
 fn found_first(walk: &Walk) -> Option<bool> {
     let t = walk.t;
-    let (command, own) = (t.command.as_ref().filter(|_| t.request.is_write())?, info(t)?);
+    let (command, own) = (t.command.as_ref().filter(|_| t.modifies.is_write())?, info(t)?);
     // The requests of one run of a program share their command line.
     let same_run =
         |other: &&TraceRecord| other.command.as_ref().is_some_and(|c| std::rc::Rc::ptr_eq(c, command));
@@ -100,7 +100,7 @@ fn found_first(walk: &Walk) -> Option<bool> {
     let recent = TraceId(t.id.0.saturating_sub(64));
     walk.context.sim.trace().scan(recent, |all| {
         let earlier: Vec<_> = all.take_while(|other| other.id < t.id).filter(same_run).collect();
-        earlier.into_iter().rev().take_while(|other| !other.request.is_write()).find_map(found)
+        earlier.into_iter().rev().take_while(|other| !other.modifies.is_write()).find_map(found)
     })
 }
 

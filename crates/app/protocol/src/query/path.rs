@@ -143,7 +143,7 @@ pub struct Request {
     pub held: bool,
     /// `None` until there is a response.
     pub outcome: Option<ResponseStatus>,
-    /// See [`trace::Request::is_write`].
+    /// See [`trace::Modifies::is_write`].
     pub write: bool,
 }
 

@@ -50,6 +50,7 @@ impl CallTrace<'_> {
         }
         let key = explain::request_key(method.name, message.clone()).unwrap_or_default();
         let root = self.caller.begin_trace(trace::Request::Grpc { method: method.name.to_owned(), key });
+        self.caller.process.sim().trace().record_call(root.trace, || method.modifies_with(&message));
         let span = self.stage(root, Stage::Etcdctl).await;
         span.record(|| Attribute::Etcdctl { method: method.path.into() });
         span.record_output(|| message);

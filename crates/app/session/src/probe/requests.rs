@@ -7,7 +7,7 @@ use prost::Message;
 use protocol::query::Pipeline;
 use sim::TraceRecord;
 use std::collections::BTreeSet;
-use trace::{Attribute, Client, ReadSource, Request, Stage, find};
+use trace::{Attribute, Client, Modifies, ReadSource, Stage, find};
 use wire::etcdserverpb::{RangeRequest, RangeResponse};
 
 /// A request and its progress.
@@ -39,8 +39,8 @@ pub struct RequestSummary {
     pub message: String,
     /// The sequence of phases that it takes.
     pub pipeline: Pipeline,
-    /// Whether it only reads.
-    pub is_read: bool,
+    /// What it can change.
+    pub modifies: Modifies,
     /// The command line of the program that sent it; empty for a component.
     pub command: String,
     /// For etcdctl: its last Range call.
@@ -68,16 +68,6 @@ fn range(t: &TraceRecord) -> Option<RangeSummary> {
     })
 }
 
-/// Reports whether a request leaves the cluster as it is.
-fn is_read(request: &Request) -> bool {
-    match request {
-        Request::Etcdctl { command, operands } => {
-            ["get", "watch", "endpoint"].contains(&command.as_str()) || operands == "list"
-        }
-        other => !other.is_write(),
-    }
-}
-
 fn summarize(t: &TraceRecord) -> RequestSummary {
     let (info, outcome) = (info(t), outcome(t).unwrap_or_default());
     let mut routes = t.spans_of(Stage::Route).rev();
@@ -95,7 +85,7 @@ fn summarize(t: &TraceRecord) -> RequestSummary {
         source: routes.find_map(|span| find!(span.attributes, Attribute::Served { source, .. } => *source)),
         message: outcome.message,
         pipeline: explain::steps::pipeline(t),
-        is_read: is_read(&t.request),
+        modifies: t.modifies,
         command: t.command.as_deref().unwrap_or_default().to_owned(),
         range: range(t),
         ended: !t.is_open(),

@@ -28,7 +28,7 @@ pub(super) fn count_writes(world: &World) -> (u32, u32) {
     let count = |store: &Store| {
         let (mut acknowledged, mut retained) = (0, 0);
         world.sim().trace().for_each(|t| {
-            if t.request.is_write()
+            if t.modifies.is_write()
                 && let Some((key, main)) = written(t)
                 && main > store.compact_revision()
                 && outcome(t).is_some_and(|outcome| outcome.code < 300)

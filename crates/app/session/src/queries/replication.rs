@@ -10,9 +10,9 @@ use explain::request_trace::outcome;
 use protocol::query::Standing;
 use protocol::query::replication::{Replica, Replication, UserWrite, WriteState};
 use sim::{TraceId, TraceRecord};
-use trace::{Attribute, Stage, find};
+use trace::Stage;
 use wire::Message;
-use wire::etcdserverpb::{InternalRaftRequest, alarm_request::AlarmAction};
+use wire::etcdserverpb::InternalRaftRequest;
 use wire::raftpb::{ENTRY_CONF_CHANGE, ENTRY_NORMAL};
 
 /// The number of the user's writes that are checked for having been overwritten.
@@ -106,35 +106,19 @@ fn locate(world: &World, roster: &[RosterEntry], replicas: &[Replica], write: &m
     }
 }
 
-/// Reports whether a request is to change keys, members, leases, users or roles, even if it was rejected at once.
-fn asks_for_change(t: &TraceRecord) -> bool {
-    const VERBS: [&str; 10] =
-        ["Add", "Remove", "Promote", "Update", "Grant", "Revoke", "Delete", "Change", "Enable", "Disable"];
-    let mut methods =
-        t.spans.iter().filter_map(|span| find!(span.attributes, Attribute::Etcdctl { method } => method));
-    t.request.is_write() || methods.any(|method| VERBS.iter().any(|verb| method.contains(verb)))
-}
-
 /// Describes a request from a terminal, if it is a write to this cluster.
 fn user_write(world: &World, t: &TraceRecord) -> Option<UserWrite> {
-    if !t.client.is_user() || !asks_for_change(t) && t.spans_of(Stage::Propose).next().is_none() {
+    if !t.client.is_user() || !t.modifies.is_write() {
         return None;
     }
     let Write { proposal, appended, fate, applied } = Write::of(world, t);
     let request =
         UserWrite { trace: t.id.0, client: t.client.clone(), outcome: outcome(t), ..UserWrite::default() };
-    let Some(proposal) = proposal else { return asks_for_change(t).then_some(request) };
+    let Some(proposal) = proposal else { return Some(request) };
     let proposer = world.slots().iter().map(Slot::name).find(|name| **name == *proposal.process)?;
     let (term, index) = appended.map_or((0, 0), |(_, term, index)| (term, index));
     let data = proposal.output().cloned().unwrap_or_default();
-    let r#type = match InternalRaftRequest::decode(data.clone()) {
-        // Listing the alarms goes through the log, but changes nothing.
-        Ok(InternalRaftRequest { alarm: Some(alarm), .. }) if alarm.action() == AlarmAction::Get => {
-            return None;
-        }
-        Ok(_) => ENTRY_NORMAL,
-        Err(_) => ENTRY_CONF_CHANGE,
-    };
+    let r#type = InternalRaftRequest::decode(data.clone()).map_or(ENTRY_CONF_CHANGE, |_| ENTRY_NORMAL);
     let (state, holders) = match fate {
         Fate::NotAppended => (WriteState::NotAppended, Vec::new()),
         Fate::Uncommitted(holders) => (WriteState::Uncommitted, holders),

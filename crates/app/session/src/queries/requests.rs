@@ -63,7 +63,7 @@ impl LastCommand {
         };
         if program.is_some() {
             return recorder
-                .scan(*after, |all| all.filter(sent).min_by_key(|t| !t.request.is_write()).map(|t| t.id));
+                .scan(*after, |all| all.filter(sent).min_by_key(|t| !t.modifies.is_write()).map(|t| t.id));
         }
         let last = |wanted: fn(&TraceRecord) -> bool| {
             recorder.scan(*after, |all| all.rev().filter(sent).find(|t| wanted(t)).map(|t| t.id))
@@ -95,7 +95,7 @@ impl RequestQueries<'_> {
                 ClientFilter::Components => !t.client.is_user(),
             };
             client_matches
-                && (!writes_only || t.request.is_write())
+                && (!writes_only || t.modifies.is_write())
                 && !renews_lease(t)
                 && !is_discovery(t)
                 && !t.spans.is_empty()
@@ -295,6 +295,6 @@ fn request_row(t: &TraceRecord, waiting: &[(TraceId, Stage)]) -> Request {
         open_span: t.spans.iter().rfind(|span| span.end.is_none()).map(|span| span.name.to_owned()),
         held: waiting.iter().any(|(id, _)| *id == t.id),
         outcome: outcome(t),
-        write: t.request.is_write(),
+        write: t.modifies.is_write(),
     }
 }

@@ -18,6 +18,7 @@ mod outage;
 mod protobuf_clients;
 mod queries;
 mod script;
+mod senders;
 mod share_link;
 mod snapshot;
 mod static_pods;

@@ -19,7 +19,7 @@ use indexmap::IndexMap;
 use std::cell::Ref;
 use std::collections::VecDeque;
 use std::rc::Rc;
-use trace::{Origin, Request};
+use trace::{Modifies, Origin};
 
 /// Beyond this many changes, the oldest quarter is evicted.
 const MAX_CHANGES: usize = 60_000;
@@ -239,9 +239,9 @@ impl<'a> Journal<'a> {
     }
 
     /// Lists the command that sends a request, if the work in progress has one.
-    pub(crate) fn list_command(self, request: &Request) {
+    pub(crate) fn list_command(self, modifies: Modifies) {
         if let Some(command) = self.0.cause().command() {
-            command.tried_to_write.update(|tried| tried || request.is_write());
+            command.tried_to_write.update(|tried| tried || modifies == Modifies::Keys);
             self.update(|records| records.list(command));
         }
     }

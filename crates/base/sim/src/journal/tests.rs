@@ -1,4 +1,5 @@
 use super::*;
+use trace::Request;
 
 /// Proposes and applies a put of `key` for a cause.
 fn put(sim: &Sim, revision: i64, key: &'static str, cause: Cause) {

@@ -21,7 +21,7 @@ use crate::Sim;
 use indexmap::IndexMap;
 use std::collections::VecDeque;
 use std::rc::Rc;
-use trace::{Attribute, Attributes, Client, ClusterEvent, ClusterEventKind, Request, Stage};
+use trace::{Attribute, Attributes, Client, ClusterEvent, ClusterEventKind, Modifies, Request, Stage};
 
 /// The memory budget for records and payloads, in bytes.
 const BUDGET: usize = 48 << 20;
@@ -122,7 +122,9 @@ impl Trace {
     /// Starts a trace and returns its root context.
     pub fn begin(&self, request: Request, client: Client) -> Ctx {
         let (start, writer) = (self.0.now(), self.0.attribution().writer);
-        self.0.journal().list_command(&request);
+        let modifies =
+            if request.is_direct() { Modifies::Nothing } else { Modifies::of_http(request.verb()) };
+        self.0.journal().list_command(modifies);
         self.with(|t| {
             t.last_trace_id += 1;
             let id = TraceId(t.last_trace_id);
@@ -131,6 +133,7 @@ impl Trace {
                 let record = TraceRecord {
                     id,
                     request,
+                    modifies,
                     client,
                     command: None,
                     writer,
@@ -147,6 +150,17 @@ impl Trace {
             }
             Ctx { trace: id, span: SpanId(0) }
         })
+    }
+
+    /// Records what a call to etcd can change. An API server's calls add nothing to its request's HTTP method, so
+    /// `modifies` is called only for a [direct](Request::is_direct) one.
+    pub fn record_call(&self, id: TraceId, modifies: impl FnOnce() -> Modifies) {
+        let recorded = self.with(|t| {
+            let record = t.get_mut(id).filter(|record| record.request.is_direct())?;
+            record.modifies = record.modifies.max(modifies());
+            Some(record.modifies)
+        });
+        recorded.into_iter().for_each(|modifies| self.0.journal().list_command(modifies));
     }
 
     /// Records the command line of the program that sent a request.

@@ -4,7 +4,7 @@ use super::Payload;
 use crate::Time;
 use bytes::Bytes;
 use std::rc::Rc;
-use trace::{Attributes, Client, Request, Stage};
+use trace::{Attributes, Client, Modifies, Request, Stage};
 
 /// Identifies a trace. IDs increase from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -85,6 +85,8 @@ pub struct TraceRecord {
     pub id: TraceId,
     /// The request.
     pub request: Request,
+    /// What it can change. For a client of etcd, that follows from the calls that it has made so far.
+    pub modifies: Modifies,
     /// The request's sender.
     pub client: Client,
     /// The command line of the program that sent it, if one in a terminal did.

@@ -28,6 +28,8 @@ pub struct Method {
     pub service: &'static str,
     /// The method name, such as `Range`.
     pub name: &'static str,
+    /// The most that a call can change. See [`Method::modifies_with`].
+    pub modifies: trace::Modifies,
     /// The `:path` of a call.
     pub path: &'static str,
     /// Full name of the request message.

@@ -5,18 +5,14 @@ use crate::Verdict;
 use i18n::view_answer;
 use protocol::explanation::Outcome;
 use protocol::query::replication::{UserWrite, WriteState};
-use protocol::query::{Cluster, RaftRole, Request, Standing};
+use protocol::query::{Cluster, RaftRole, Standing};
 use std::collections::BTreeSet;
 
 pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
     let (cluster, write) = (&screens.cluster, screens.replication.write.as_ref());
     membership(evidence, cluster)?;
-    let changes = |r: &Request| {
-        let command = format!("{} {}", r.verb, r.target);
-        r.write || ["member add", "lease grant"].iter().any(|start| command.starts_with(start))
-    };
     let latest =
-        screens.requests.iter().find(|(path, _)| changes(&path.request)).map(|(path, _)| path.request.trace);
+        screens.requests.iter().find(|(path, _)| path.request.write).map(|(path, _)| path.request.trace);
     let is_split = !cluster.separate_clusters().is_empty();
     ensure!(
         is_split || write.map(|write| write.trace) >= latest,

@@ -239,7 +239,7 @@ fn event_with_two_watches_and_no_watch_cache() {
     scene.page.pass(1);
     scene.page.type_line(1, &format!("echo '{event}' | kubectl create -f -"));
     scene.page.pass(1);
-    assert_explains!(scene.describe(scene.newest(|t| t.client.is_user() && t.request.is_write())));
+    assert_explains!(scene.describe(scene.newest(|t| t.client.is_user() && t.modifies.is_write())));
 }
 
 #[test]
