@@ -43,7 +43,7 @@ pub fn lines(world: &World) -> String {
             error: report.failure.as_ref().and_then(|failure| failure.message()).map(str::to_owned),
         });
         let line = Line {
-            command: trace.command.as_deref().unwrap_or(&e.client).to_owned(),
+            command: trace.run.as_ref().map_or(e.client.clone(), |run| shell::command_line(&run.args)),
             request: format!("{} {}", trace.request.verb(), explain::request_trace::full_target(&trace)),
             outcome: i18n::outcome::sentence(t, &e),
             revision: e.outcome.stored_at(),

@@ -59,6 +59,7 @@ pub struct World {
 impl Drop for World {
     fn drop(&mut self) {
         self.sim.shut_down();
+        self.fs.observe(|| {}); // The observer refers to the simulation.
     }
 }
 
@@ -127,7 +128,8 @@ impl World {
             .map_err(|e| e.to_string())?;
         let epoch = config.start_date.map_or(sim::EPOCH_UNIX_NANOS, |date| i64::from(date) * 1_000_000_000);
         let sim = Sim::starting_at(config.seed, epoch);
-        let fs = Fs::new();
+        let (fs, observer) = (Fs::new(), sim.clone());
+        fs.observe(move || observer.record_file_change());
         let restored = saved.is_some();
         let saved_apiservers = saved.as_ref().filter(|s| s.config.kube).map_or(0, |s| s.config.apiservers);
         if let Some(saved) = saved {
@@ -364,15 +366,16 @@ impl World {
         self.commands.keys().copied()
     }
 
-    /// Opens a terminal called `name`.
+    /// Opens a terminal. Only the page's have a number.
     pub fn terminal(
         &self,
-        name: &str,
+        number: Option<u32>,
         host: Rc<dyn Host>,
         emit: impl Fn(SessionEvent) + 'static,
     ) -> Rc<Session> {
-        let process: Process = self.sim.process(name);
-        let session = Session::new(&process, &self.fs, self.commands.clone(), host, emit);
+        let process: Process =
+            self.sim.process(&number.map_or("terminal".into(), |n| format!("terminal {n}")));
+        let session = Session::new(&process, &self.fs, self.commands.clone(), host, emit).with_number(number);
         self.export_environment(session.shell());
         Rc::new(session)
     }
@@ -404,7 +407,7 @@ impl World {
                 print(&d);
             }
         };
-        let session = self.terminal("terminal", Rc::new(NoHost), emit);
+        let session = self.terminal(None, Rc::new(NoHost), emit);
         let done: Rc<Cell<Option<i32>>> = Rc::default();
         let (d, text) = (done.clone(), text.to_owned());
         self.sim.process("terminal").spawn(async move {

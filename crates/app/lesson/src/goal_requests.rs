@@ -56,10 +56,7 @@ impl Requests {
         }
         for request in updates {
             self.newest = self.newest.max(request.trace);
-            // The trace of an etcdctl command has no open span before its first call, or between two.
-            let may_call = request.client == Client::Etcdctl
-                && session.command_log().any_running(|command| command.line.contains("etcdctl"));
-            if request.ended && !may_call {
+            if request.ended {
                 self.open.remove(&request.trace);
             } else {
                 self.open.insert(request.trace);

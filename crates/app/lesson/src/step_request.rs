@@ -29,8 +29,8 @@ impl StepRequests {
             return;
         }
         let sent = session.probe().requests(after, &BTreeSet::new(), Client::is_user);
-        let (write, last) =
-            (sent.iter().rfind(|request| request.modifies.is_write()), session.last_request());
+        let writes = sent.iter().filter(|request| request.modifies.is_write());
+        let (write, last) = (writes.max_by_key(|request| request.command_id), session.last_request());
         let last = sent.iter().find(|request| Some(request.trace) == last);
         self.all.extend(write.into_iter().chain(last).map(|request| (request.trace, request.pipeline)));
     }

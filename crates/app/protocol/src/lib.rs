@@ -309,6 +309,10 @@ pub enum Run {
     UntilStep { index: usize, stride: query::Stride },
     /// Pauses when a member sends a Raft message, or after a virtual minute without one.
     StepMessage,
+    /// Follows the main request of the command that the last line in a terminal has begun, and pauses at its first
+    /// step. A cluster that runs in real time does so until then, and goes on if the command sends no request. A paused
+    /// one runs at most to the end of the command. Does nothing if the line has begun no command.
+    StepCommand { term: TermId, stride: query::Stride },
 }
 
 /// A message from the engine to the page. A response repeats the `request_id` of its [`View`] command.

@@ -32,7 +32,7 @@ impl CommandLog {
             return;
         }
         let mut records = self.records.borrow_mut();
-        if let SessionEvent::Busy(line) = event {
+        if let SessionEvent::Busy(line, _) = event {
             records.push(CommandRecord { terminal, line: line.clone(), ..CommandRecord::default() });
             return;
         }
@@ -69,11 +69,6 @@ impl CommandLog {
     /// Whether a recorded command that is still running satisfies `test`.
     pub fn any_running(&self, test: impl Fn(&CommandRecord) -> bool) -> bool {
         self.records.borrow().iter().any(|record| record.status.is_none() && test(record))
-    }
-
-    /// Whether a recorded command of this terminal is running, or has ended and has not been taken.
-    pub fn has_command(&self, terminal: TermId) -> bool {
-        self.records.borrow().iter().any(|record| record.terminal == terminal)
     }
 
     /// Whether a recorded command runs in this terminal.

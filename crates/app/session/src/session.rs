@@ -6,7 +6,7 @@ use crate::gateway::Gateway;
 use crate::guarantees::WorkloadRunner;
 use crate::outbox::Outbox;
 use crate::probe::Probe;
-use crate::queries::requests::{LastCommand, RequestCache, RequestQueries};
+use crate::queries::requests::{RequestCache, RequestQueries, main_request};
 use crate::queries::{
     QueryContext, census, diagnostics, manifest_completion, metrics, shell_completion, storage,
 };
@@ -44,7 +44,6 @@ pub struct Session {
     request_cache: RequestCache,
     analyses: storage::AnalysisCache,
     censuses: census::CensusCache,
-    last_command: Option<LastCommand>,
     /// User-supplied input for the value decoder.
     decoder_input: Vec<u8>,
     /// The index of the API server that queries describe.
@@ -76,7 +75,6 @@ impl Session {
             request_cache: RequestCache::default(),
             analyses: storage::AnalysisCache::default(),
             censuses: census::CensusCache::default(),
-            last_command: None,
             decoder_input: Vec::new(),
             selected_apiserver: 0,
         })
@@ -109,12 +107,12 @@ impl Session {
 
     /// Returns the ID of the request that stands for the last command, which the page follows.
     pub fn last_request(&self) -> Option<u64> {
-        self.last_command.as_ref()?.request(&self.world).map(|trace| trace.0)
+        main_request(&self.world, self.terminals.newest.borrow().as_ref()?).map(|trace| trace.0)
     }
 
     /// Forgets the finished requests of the terminals, so that the page does not present them as the user's.
     pub fn forget_commands(&mut self) {
-        self.last_command = None;
+        self.terminals.newest.take();
         self.terminals.lines_since_command = None;
         self.world.sim().journal().forget_commands();
         self.world.sim().trace().evict(&|t| t.client.is_user() && !t.is_open());
@@ -133,7 +131,7 @@ impl Session {
             Command::Run(run) => {
                 // A pause brings the results that lag behind a running cluster up to date.
                 self.subscriptions.invalidate();
-                self.stepper.start(run, self.world.sim());
+                self.stepper.start(run, self.world.sim(), &self.terminals);
             }
         }
     }
@@ -143,12 +141,7 @@ impl Session {
         match input {
             Input::TermOpen { term, .. } => self.terminals.open(term, &self.world, self.outbox.clone()),
             Input::TermResize { .. } => {} // No command depends on the terminal size.
-            Input::TermLine { term, line } => {
-                if !self.terminals.is_busy(term) {
-                    self.begin_command(None);
-                }
-                self.terminals.enter(term, &line);
-            }
+            Input::TermLine { term, line } => self.terminals.enter(term, &line),
             Input::TermInterrupt { term } => self.terminals.with_shell(term, |s| s.interrupt()),
             Input::TermEof { term } => self.terminals.with_shell(term, |s| s.end_of_input()),
             Input::TermClose { term } => self.terminals.close(term),
@@ -198,8 +191,8 @@ impl Session {
             }
             Input::External(id, message) => {
                 self.gateway.handle(id, message, &self.world);
-                if let Some(program) = self.gateway.take_started() {
-                    self.begin_command(Some(program));
+                if let Some(command) = self.gateway.take_started() {
+                    self.terminals.newest.replace(Some(command));
                 }
             }
             Input::DelayWatches { program, delay } => {
@@ -209,10 +202,6 @@ impl Session {
             }
             Input::Lesson(_) => self.outbox.reject("lesson", "no lesson is running"),
         }
-    }
-
-    fn begin_command(&mut self, program: Option<String>) {
-        self.last_command = Some(LastCommand { after: self.world.sim().trace().newest(), program });
     }
 
     fn inject(&mut self, faults: Vec<Fault>) {
@@ -301,7 +290,7 @@ impl Session {
             self.subscriptions.invalidate();
             self.metrics.sample_if_due(&self.world);
             self.evictor.evict_if_due(&sim, self.stepper.followed());
-            self.stepper.find_command_request(&sim);
+            self.stepper.find_command_request(&sim, &self.terminals);
             observe(self);
             if !pass_stops {
                 self.stepper.pause_if_done(&sim, &self.terminals);
@@ -356,7 +345,8 @@ impl Session {
                 world: &self.world,
                 followed: self.stepper.followed(),
                 mode: self.stepper.mode(),
-                last_command: self.last_command.as_ref(),
+                stepped: self.stepper.stepped(),
+                last_command: self.terminals.newest.borrow().clone(),
                 cache: &self.request_cache,
             },
             terminals: &self.terminals,

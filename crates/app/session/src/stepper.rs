@@ -5,8 +5,9 @@ use explain::{request_trace, steps};
 use protocol::query::{Steps, Stride};
 use protocol::view::Follow;
 use protocol::{Mode, Run, TermId};
-use sim::{Duration, Sim, Time, TraceId, TraceRecord};
-use trace::{Client, Stage};
+use sim::{Command, Duration, Sim, Time, TraceId, TraceRecord};
+use std::rc::Rc;
+use trace::Stage;
 
 /// A step ends after this much virtual time without progress. It outlasts the API server's request timeout.
 const STEP_TIMEOUT: Duration = Duration::from_secs(65);
@@ -18,6 +19,12 @@ enum StepTarget {
     Request {
         goal: Goal,
         deadline: Time,
+    },
+    /// The main request of a command. The `deadline` is for a cluster that was paused, and runs only for the command.
+    Command {
+        command: Rc<Command>,
+        stride: Stride,
+        deadline: Option<Time>,
     },
     Idle {
         deadline: Time,
@@ -43,6 +50,8 @@ pub struct Stepper {
     follow: Follow,
     /// The request that `follow` resolves to, once it has started.
     followed: Option<TraceId>,
+    /// The request that [`Run::StepCommand`] last stopped for.
+    stepped: Option<TraceId>,
     /// The newest trace at the time `follow` was set.
     follow_after: TraceId,
     /// Whether the command of [`Follow::NextCommand`] has started.
@@ -60,6 +69,7 @@ impl Stepper {
             target: None,
             follow: Follow::Nothing,
             followed: None,
+            stepped: None,
             follow_after: TraceId(0),
             command_started: false,
             completions: 0,
@@ -73,6 +83,10 @@ impl Stepper {
 
     pub fn followed(&self) -> Option<TraceId> {
         self.followed
+    }
+
+    pub fn stepped(&self) -> Option<TraceId> {
+        self.stepped
     }
 
     pub fn breakpoint_event(&self) -> Option<u64> {
@@ -89,7 +103,7 @@ impl Stepper {
         };
     }
 
-    pub fn start(&mut self, run: Run, sim: &Sim) {
+    pub fn start(&mut self, run: Run, sim: &Sim, terminals: &Terminals) {
         sim.clear_stop();
         self.completions = sim.trace().completions();
         let steps = self.steps(sim);
@@ -110,6 +124,15 @@ impl Stepper {
             }
             Run::UntilStep { index, stride } => request(Goal::Step(index, stride)),
             Run::UntilStage { stage } => request(Goal::Stage(stage)),
+            Run::StepCommand { term, stride } => {
+                let is_new = |command: &Rc<Command>| command.event == sim.event() && terminals.is_busy(term);
+                let Some(command) = terminals.last_command(term).filter(is_new) else { return };
+                let (mode, deadline) = match self.mode {
+                    Mode::RealTime { .. } => (self.mode, None),
+                    Mode::Paused | Mode::Fast => (Mode::Fast, Some(sim.now() + STEP_TIMEOUT)),
+                };
+                (mode, Some(StepTarget::Command { command, stride, deadline }))
+            }
             Run::StepMessage => {
                 let (after, deadline) = (newest_message(sim), sim.now() + STEP_TIMEOUT);
                 (Mode::Fast, Some(StepTarget::Message { after, deadline }))
@@ -146,6 +169,12 @@ impl Stepper {
             Some(StepTarget::Message { after, deadline }) => {
                 return sim.now() >= deadline || newest_message(sim) != after;
             }
+            Some(StepTarget::Command { ref command, deadline, .. }) => {
+                let has_ended = command.end.get().is_some();
+                let waits = command.terminal.is_some_and(|term| terminals.awaits_input(term));
+                self.target.take_if(|_| has_ended);
+                return deadline.is_some_and(|deadline| has_ended || waits || sim.now() >= deadline);
+            }
             Some(StepTarget::Request { goal, deadline }) => (goal, deadline),
         };
         let completions = core::mem::replace(&mut self.completions, sim.trace().completions());
@@ -178,24 +207,31 @@ impl Stepper {
     fn command_ended(&mut self, term: TermId, sim: &Sim, terminals: &Terminals) -> bool {
         let busy = terminals.is_busy(term);
         self.command_started |= busy;
-        let ended = self.command_started && !busy;
-        if ended {
-            let last = |t: &&TraceRecord| is_from(term, t) && !request_trace::is_discovery(t);
-            self.followed = sim.trace().scan(self.follow_after, |all| all.rev().find(last).map(|t| t.id));
-            self.follow = self.followed.map_or(Follow::Nothing, |trace| Follow::Trace(trace.0));
-        }
-        ended
+        let Some(command) = terminals.last_command(term).filter(|_| self.command_started && !busy) else {
+            return false;
+        };
+        let last = |t: &&TraceRecord| t.is_from(&command) && !request_trace::is_discovery(t);
+        self.followed = sim.trace().scan(self.follow_after, |all| all.rev().find(last).map(|t| t.id));
+        self.follow = self.followed.map_or(Follow::Nothing, |trace| Follow::Trace(trace.0));
+        true
     }
 
-    /// Resolves [`Follow::NextCommand`] once the command's main request has passed its first stage.
-    pub fn find_command_request(&mut self, sim: &Sim) {
-        let (Follow::NextCommand(term), None) = (self.follow, self.followed) else { return };
-        let Some(passed) = sim.trace().last_completion().filter(|passed| passed.trace > self.follow_after)
-        else {
-            return;
-        };
-        let is_main = |t: &TraceRecord| is_from(term, t) && !request_trace::is_auxiliary(t);
-        self.followed = Some(passed.trace).filter(|trace| sim.trace().inspect(*trace, is_main) == Some(true));
+    /// Resolves [`Follow::NextCommand`] and [`Run::StepCommand`] once the command's main request has passed its first
+    /// stage.
+    pub fn find_command_request(&mut self, sim: &Sim, terminals: &Terminals) {
+        if let Some(StepTarget::Command { command, stride, .. }) = &self.target
+            && let Some(trace) = main_request_now(command, sim)
+        {
+            let stride = *stride;
+            self.follow(Follow::Trace(trace.0), sim);
+            self.stepped = Some(trace);
+            let target =
+                StepTarget::Request { goal: Goal::Step(0, stride), deadline: sim.now() + STEP_TIMEOUT };
+            (self.mode, self.target) = (Mode::Fast, Some(target));
+        } else if let (Follow::NextCommand(term), None) = (self.follow, self.followed) {
+            let request = terminals.last_command(term).and_then(|command| main_request_now(&command, sim));
+            self.followed = request.filter(|trace| *trace > self.follow_after);
+        }
     }
 }
 
@@ -203,11 +239,8 @@ fn newest_message(sim: &Sim) -> Option<u64> {
     sim.net().message_log(1, |_| true).first().map(|message| message.id)
 }
 
-/// Reports whether a request may come from the terminal. kubectl and etcdctl do not record theirs.
-fn is_from(term: TermId, t: &TraceRecord) -> bool {
-    match &t.client {
-        Client::Kubectl | Client::Etcdctl => true,
-        Client::Terminal(name) => *name == format!("terminal {term}"),
-        Client::Component(_) | Client::External(_) => false,
-    }
+/// Returns the request that passed a stage last, if it is a main request of the command.
+fn main_request_now(command: &Command, sim: &Sim) -> Option<TraceId> {
+    let trace = sim.trace().last_completion()?.trace;
+    sim.trace().inspect(trace, |t| t.is_from(command) && !request_trace::is_auxiliary(t))?.then_some(trace)
 }

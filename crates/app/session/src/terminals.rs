@@ -8,6 +8,7 @@ use futures::future::LocalBoxFuture;
 use indexmap::IndexMap;
 use protocol::{Event, TermId};
 use shell::{Host, SessionEvent};
+use sim::Command;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -25,6 +26,8 @@ pub struct Terminals {
     /// See [`crate::Session::lines_since_command`].
     pub lines_since_command: Option<u32>,
     pub log: Rc<CommandLog>,
+    /// The command that the user ran last, in any terminal or outside the simulation.
+    pub newest: Rc<RefCell<Option<Rc<Command>>>>,
 }
 
 /// The commands that are waiting for the editor to close.
@@ -37,7 +40,7 @@ struct PendingEdits {
 impl Terminals {
     pub fn open(&mut self, term: TermId, world: &World, outbox: Rc<Outbox>) {
         let host = PageHost { term, outbox: outbox.clone(), edits: self.edits.clone() };
-        let (log, incomplete) = (self.log.clone(), self.incomplete.clone());
+        let (log, incomplete, newest) = (self.log.clone(), self.incomplete.clone(), self.newest.clone());
         let emit = move |event: SessionEvent| {
             log.record(term, &event);
             if let SessionEvent::Prompt { more, .. } = event {
@@ -47,11 +50,14 @@ impl Terminals {
                 SessionEvent::Ended(_) => return,
                 SessionEvent::Output(data) => Event::Term { term, data: data.to_vec() },
                 SessionEvent::Prompt { prompt, more } => Event::Prompt { term, prompt, more },
-                SessionEvent::Busy(command) => Event::Busy { term, command },
+                SessionEvent::Busy(text, command) => {
+                    newest.replace(Some(command));
+                    Event::Busy { term, command: text }
+                }
                 SessionEvent::Exit(_) => Event::Prompt { term, prompt: "~ $ ".to_owned(), more: false },
             });
         };
-        let shell = world.terminal(&format!("terminal {term}"), Rc::new(host), emit);
+        let shell = world.terminal(Some(term), Rc::new(host), emit);
         shell.prompt();
         self.shells.insert(term, shell);
     }
@@ -83,13 +89,18 @@ impl Terminals {
         self.shells.get(&term).map_or_else(|| cluster::home_path("~"), |s| s.shell().cwd())
     }
 
-    /// Returns the ID of the command that was last entered in a terminal.
-    pub fn last_command(&self, term: TermId) -> Option<u64> {
+    /// Returns the command that was last entered in a terminal.
+    pub fn last_command(&self, term: TermId) -> Option<Rc<Command>> {
         self.shells.get(&term)?.last_command()
     }
 
     pub fn is_busy(&self, term: TermId) -> bool {
         self.shells.get(&term).is_some_and(|s| s.busy())
+    }
+
+    /// Reports whether a terminal's command waits for the user to type something.
+    pub fn awaits_input(&self, term: TermId) -> bool {
+        self.shells.get(&term).is_some_and(|s| s.awaits_input())
     }
 
     /// Reports whether the terminal that received the last input is running a command.

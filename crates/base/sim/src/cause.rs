@@ -10,17 +10,14 @@
 //! work sets one: a terminal, an informer, a periodic loop. No simulated program reads a cause, so none can change a
 //! run.
 
-use crate::{Duration, Process, Sim};
+use crate::{Command, Duration, Process, ProgramRun, Sim};
 use core::pin::Pin;
-use std::cell::Cell;
 use std::rc::Rc;
 use trace::Origin;
 
 /// How many triggers a cause keeps from before its previous timer, so that a timer that sets itself again does not
 /// collect them forever.
 const MAX_OLD_TRIGGERS: usize = 4;
-/// The number of characters of a command line that are kept.
-const MAX_LINE: usize = 200;
 
 /// A revision that led to a piece of work, and how.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,26 +28,15 @@ pub struct Trigger {
     pub origin: Origin,
 }
 
-/// A line entered in a terminal, or one program of a script.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Command {
-    /// Increases from 1.
-    pub id: u64,
-    /// The start of its first line.
-    pub line: String,
-    /// Whether it has sent a request that can change keys or their history.
-    pub tried_to_write: Cell<bool>,
-}
-
 /// Why work runs. The default is the startup of its process. Clones are cheap.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cause {
-    origin: Origin,
+    pub(crate) origin: Origin,
     /// The history that the triggers belong to. After a restore, etcd uses their revisions again.
     pub(crate) history: u32,
     /// Sorted by revision, each of which occurs once.
-    triggers: Option<Rc<Vec<Trigger>>>,
-    command: Option<Rc<Command>>,
+    pub(crate) triggers: Option<Rc<Vec<Trigger>>>,
+    pub(crate) command: Option<Rc<Command>>,
 }
 
 impl Cause {
@@ -154,6 +140,8 @@ pub struct Attribution {
     pub writer: Option<Rc<Writer>>,
     /// Why the work runs.
     pub cause: Cause,
+    /// The run of the program that is the writer, if a shell started it.
+    pub run: Option<Rc<ProgramRun>>,
 }
 
 impl Sim {
@@ -200,26 +188,12 @@ impl Sim {
 
     /// Runs `work` as `writer`, for the present cause.
     pub async fn write_as<F: Future>(&self, writer: Rc<Writer>, work: Pin<&mut F>) -> F::Output {
-        self.attribute(Attribution { writer: Some(writer), cause: self.cause() }, work).await
+        self.attribute(Attribution { writer: Some(writer), cause: self.cause(), run: None }, work).await
     }
 
     /// Returns the cause of work in response to a revision, which reached it in the way that `origin` names.
     pub fn caused_by(&self, revision: i64, origin: Origin) -> Cause {
         Cause::from_trigger(self.0.journal.borrow().history, Trigger { revision, origin })
-    }
-
-    /// Returns the cause of the work of a new command.
-    pub fn new_command(&self, text: &str) -> Cause {
-        let id = self.0.last_command.get() + 1;
-        self.0.last_command.set(id);
-        let mut line: String = text.lines().next().unwrap_or_default().chars().take(MAX_LINE).collect();
-        if line.len() < text.len() {
-            line.push('…');
-        }
-        Cause {
-            command: Some(Rc::new(Command { id, line, tried_to_write: false.into() })),
-            ..Cause::from_origin(Origin::Command)
-        }
     }
 
     /// Waits for the next round of a periodic task, which is the cause of what follows.
@@ -291,7 +265,7 @@ mod tests {
                     triggers(&s.cause())[0].0
                 };
                 let cause = s.caused_by(revision, Origin::Watch);
-                s.attribute(Attribution { writer: None, cause }, pin!(sleep)).await
+                s.attribute(Attribution { cause, ..Attribution::default() }, pin!(sleep)).await
             };
             (futures::future::join(work(3), work(4)).await, s.cause().origin())
         });

@@ -17,6 +17,7 @@
 #![warn(missing_docs)]
 
 mod cause;
+mod command;
 mod disk;
 mod executor;
 mod faults;
@@ -28,7 +29,8 @@ mod recorder;
 mod rng;
 mod time;
 
-pub use cause::{Attribution, Cause, Command, Trigger, Writer};
+pub use cause::{Attribution, Cause, Trigger, Writer};
+pub use command::{Command, ProgramRun, RunStatus};
 pub use core::time::Duration;
 pub use disk::{Disk, DiskEvent, DiskObserver, FileImage};
 pub use executor::{Elapsed, Sim, Sleep, Yield};

@@ -80,6 +80,7 @@ impl Process {
     /// Kills the process: drops its tasks and closes its connections, listeners and inboxes. Unsynced disk
     /// writes may be lost or torn.
     pub fn crash(&self) {
+        self.sim.record_change();
         let on_exit = {
             let mut procs = self.sim.0.procs.borrow_mut();
             let p = &mut procs[self.id.0 as usize];
@@ -104,6 +105,7 @@ impl Process {
 
     /// Marks a crashed process as running. The caller spawns its tasks again.
     pub fn restart(&self) {
+        self.sim.record_change();
         let mut procs = self.sim.0.procs.borrow_mut();
         let p = &mut procs[self.id.0 as usize];
         if !p.alive {
@@ -114,11 +116,13 @@ impl Process {
 
     /// Suspends the process like `SIGSTOP`: its tasks are not polled, and incoming messages queue up.
     pub fn pause(&self) {
+        self.sim.record_change();
         self.sim.0.procs.borrow_mut()[self.id.0 as usize].paused = true;
     }
 
     /// Undoes [`Process::pause`].
     pub fn resume(&self) {
+        self.sim.record_change();
         self.sim.0.procs.borrow_mut()[self.id.0 as usize].paused = false;
         let wakers = self.sim.0.parked.borrow_mut().remove(&self.id).unwrap_or_default();
         for w in wakers {

@@ -100,7 +100,7 @@ impl Checker {
         self.history.copy(context);
         let case = Case::new(context, &self.history, t, e);
         let describe = |violation| {
-            let sender = t.command.as_deref().unwrap_or(t.client.name());
+            let sender = t.run.as_ref().map_or(t.client.name().into(), |run| run.args.join(" "));
             let request = format!("{} {}", t.request.verb(), t.request.target());
             let outcome = i18n::outcome::sentence(i18n::T::default(), e);
             format!("{violation:.400} | {sender:.100} | {request:.100} | {outcome:.150}").replace('\n', " ")

@@ -215,9 +215,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     let line = format!("{name} {}", flags.parsed.args.join(" "));
     let (command, operands) = line.split_once(' ').unwrap_or_default();
     let request = trace::Request::etcdctl(command, operands.trim_end());
-    let ctx = cmd.sim().trace().begin(request, trace::Client::Etcdctl);
-    cmd.sim().trace().set_command(ctx.trace, cmd.line());
-    let ctx = Some(ctx);
+    let ctx = Some(cmd.sim().trace().begin(request, trace::Client::Etcdctl));
     let call = Call { cmd, flags, client: client.with_client_stages(), connector, ctx, log };
     match name {
         "put" => cmd::put::put(&call).await,

@@ -42,8 +42,6 @@ pub(crate) struct Http {
     until: Cell<Option<sim::Time>>,
     warned: Rc<RefCell<BTreeSet<String>>>,
     purpose: Purpose,
-    /// The command line, for the trace.
-    command: Rc<str>,
 }
 
 /// The kind of request that a command exists to send. The trace marks its other requests as auxiliary.
@@ -91,7 +89,7 @@ fn with_timeout(target: &str, timeout: sim::Duration) -> String {
 impl Http {
     /// Builds a client from kubeconfig and flags, and returns it with the context's namespace. Configuration
     /// errors are deferred to the first request.
-    pub(crate) fn open(cmd: &Cmd, flags: &Flags, purpose: Purpose, command: Rc<str>) -> (Http, String) {
+    pub(crate) fn open(cmd: &Cmd, flags: &Flags, purpose: Purpose) -> (Http, String) {
         let (config, mut broken) = match KubeConfig::read(cmd, flags) {
             Ok(c) => (c.all, None),
             Err(ExitError(status, text)) => (Json::obj(), Some((status, text))),
@@ -192,7 +190,6 @@ impl Http {
             until: Cell::default(),
             warned: Rc::default(),
             purpose,
-            command,
         };
         (http, namespace)
     }
@@ -206,7 +203,6 @@ impl Http {
         }
         let ctx =
             self.sim.trace().begin(trace::Request::http(&req.method, req.path()), trace::Client::Kubectl);
-        self.sim.trace().set_command(ctx.trace, self.command.clone());
         let span = self.sim.stage(&ctx, Stage::Kubectl, "kubectl").await;
         span.record_input(|| Vec::from(manifest));
         span.record_output(|| req.encode());

@@ -151,14 +151,13 @@ async fn run(mut cmd: Cmd) -> RunResult {
             words => usage(command, &format!("unknown command {}", quote(&words.join(" ")))),
         });
     };
-    let line = cmd.line();
     cmd.args = args;
     let purpose = match command.word() {
         "get" | "events" if flags.on("watch") || flags.on("watch-only") => http::Purpose::Watch,
         "get" | "events" | "describe" => http::Purpose::Read,
         _ => http::Purpose::Write,
     };
-    let (http, context) = Http::open(&cmd, &flags, purpose, line);
+    let (http, context) = Http::open(&cmd, &flags, purpose);
     let namespace = flags.get("namespace").filter(|n| !n.is_empty()).map_or(context, str::to_owned);
     let call = Call { cmd, command, flags, http, namespace };
     let ended = run(&call).await;

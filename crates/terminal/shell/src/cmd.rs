@@ -40,6 +40,11 @@ impl Host for NoHost {
     fn clear(&self) {}
 }
 
+/// Joins a program's name and its arguments, quoted as by `set -x`.
+pub fn command_line<'a>(words: impl IntoIterator<Item = &'a String>) -> String {
+    words.into_iter().map(|word| crate::exec::quoted(word)).collect::<Vec<_>>().join(" ")
+}
+
 /// One run of a command.
 pub struct Cmd {
     /// The name it was called by.
@@ -58,9 +63,8 @@ pub struct Cmd {
 
 impl Cmd {
     /// Returns the name and the arguments, quoted as by `set -x`.
-    pub fn line(&self) -> std::rc::Rc<str> {
-        let words = std::iter::once(&self.name).chain(&self.args).map(|word| crate::exec::quoted(word));
-        words.collect::<Vec<_>>().join(" ").into()
+    pub fn line(&self) -> String {
+        command_line(std::iter::once(&self.name).chain(&self.args))
     }
 
     /// Returns the simulator.

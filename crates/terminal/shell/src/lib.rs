@@ -37,7 +37,7 @@ pub use builtins::NAMES as BUILTINS;
 /// interrupt commands that never block.
 pub const TURN: sim::Duration = sim::Duration::from_micros(10);
 
-pub use cmd::{Cmd, CommandFn, CommandResult, Commands, Host, NoHost};
+pub use cmd::{Cmd, CommandFn, CommandResult, Commands, Host, NoHost, command_line};
 pub use exec::{Daemons, ProcessInfo, Shell, program_path, set_daemons};
 pub use fs::{Fs, FsError, Stat};
 pub use io::{Exit, Input, Io, Output, PIPE_BYTES, pipe};

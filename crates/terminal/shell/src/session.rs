@@ -5,7 +5,7 @@ use crate::parse::{ParseError, parse_typed};
 use crate::signal::Group;
 use crate::{Commands, Fs, Host, Shell};
 use bytes::Bytes;
-use sim::{Process, Task};
+use sim::{Command, Process, Task};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -21,8 +21,8 @@ pub enum SessionEvent {
         /// Whether this is a continuation prompt.
         more: bool,
     },
-    /// A command began.
-    Busy(String),
+    /// A command with this text began.
+    Busy(String, Rc<Command>),
     /// The command exited with this status.
     Ended(i32),
     /// The shell exited.
@@ -42,7 +42,8 @@ pub struct Session {
     /// Input typed between the end of a command and the next prompt.
     ahead: RefCell<String>,
     busy: Rc<Cell<bool>>,
-    last_command: Cell<Option<u64>>,
+    number: Option<u32>,
+    last_command: RefCell<Option<Rc<Command>>>,
 }
 
 impl Session {
@@ -64,8 +65,15 @@ impl Session {
             running: RefCell::default(),
             ahead: RefCell::default(),
             busy: Rc::default(),
-            last_command: Cell::default(),
+            number: None,
+            last_command: RefCell::default(),
         }
+    }
+
+    /// Sets the [`Command::terminal`] of its commands.
+    #[must_use]
+    pub fn with_number(self, number: Option<u32>) -> Session {
+        Session { number, ..self }
     }
 
     /// Returns the session's shell.
@@ -99,9 +107,16 @@ impl Session {
         move |d| emit(SessionEvent::Output(Bytes::copy_from_slice(d)))
     }
 
-    /// Returns the ID of the [`sim::Command`] that was entered last.
-    pub fn last_command(&self) -> Option<u64> {
-        self.last_command.get()
+    /// Returns the command that was entered last.
+    pub fn last_command(&self) -> Option<Rc<Command>> {
+        self.last_command.borrow().clone()
+    }
+
+    fn end_command(&self, status: i32) {
+        self.shell.state().status = status;
+        self.busy.set(false);
+        self.last_command().into_iter().for_each(|command| command.end.set(Some(self.process.sim().now())));
+        (self.emit)(SessionEvent::Ended(status));
     }
 
     /// Emits a prompt.
@@ -163,27 +178,26 @@ impl Session {
             return self.prompt();
         }
         self.shell.shared.history.borrow_mut().push(text.trim_end().to_owned());
-        (self.emit)(SessionEvent::Busy(text.trim().to_owned()));
+        let command = self.process.sim().new_command_in(self.number, text.trim());
+        self.last_command.replace(Some(command.clone()));
+        (self.emit)(SessionEvent::Busy(text.trim().to_owned(), command.clone()));
         self.busy.set(true);
         self.shell.state().interactive = true;
         let (stdin_writer, stdin) = pipe();
         let (stdout, stderr) = (Output::terminal(self.emits()), Output::terminal(self.emits()));
         let io = Io { stdin, stdout, stderr };
         let (me, group) = (self.clone(), Group::default());
-        let (signals, cause) = (group.clone(), self.process.sim().new_command(text.trim()));
-        self.last_command.set(cause.command().map(|command| command.id));
+        let signals = group.clone();
         let task = self.process.spawn(async move {
-            me.process.sim().set_cause(cause);
+            me.process.sim().set_cause(command.into());
             let shell = me.shell.in_group(&signals);
             let ended = signals.run(shell.run(&text, &io)).await;
             let (status, exited) = ended.unwrap_or((130, false));
-            me.shell.state().status = status;
             me.running.borrow_mut().take();
             // Input that the command did not read becomes the next commands.
             let unread = io.stdin.read_all().await;
             let ahead = String::from_utf8_lossy(&unread).into_owned() + &me.ahead.take();
-            me.busy.set(false);
-            (me.emit)(SessionEvent::Ended(status));
+            me.end_command(status);
             if exited {
                 (me.emit)(SessionEvent::Exit(status));
                 return;
@@ -213,9 +227,7 @@ impl Session {
         (self.emit)(SessionEvent::Output(Bytes::from_static(b"^C\n")));
         if let Some((task, ..)) = running {
             task.abort();
-            self.busy.set(false);
-            self.shell.state().status = 130;
-            (self.emit)(SessionEvent::Ended(130));
+            self.end_command(130);
         }
         self.prompt();
     }

@@ -70,7 +70,7 @@ impl<'a> Prompt<'a> {
         let editor = LineEditor::start().map_err(|e| format!("the terminal: {e}"))?;
         let (sender, shell_events) = mpsc::channel();
         let screen = Rc::new(Screen(sender.clone()));
-        let shell = world.terminal("terminal", screen, move |event| drop(sender.send(event)));
+        let shell = world.terminal(None, screen, move |event| drop(sender.send(event)));
         let example = if world.config().kube { "kubectl get nodes" } else { "etcdctl put greeting hello" };
         report(&format!(
             "this shell is in a simulated cluster. Try: {example}\n\
@@ -102,7 +102,7 @@ impl<'a> Prompt<'a> {
         while let Ok(event) = self.shell_events.try_recv() {
             match event {
                 SessionEvent::Output(data) => self.write(&data),
-                SessionEvent::Busy(command) => self.command = command,
+                SessionEvent::Busy(command, _) => self.command = command,
                 SessionEvent::Ended(status) => {
                     self.status = status;
                     self.end_line();

@@ -21,6 +21,9 @@ const MAX_DELAY: Duration = Duration::from_secs(3600);
 /// `kms-plugin`
 pub(super) async fn kms_plugin(cmd: Cmd) -> CommandResult {
     let args: Vec<&str> = cmd.args.iter().map(String::as_str).collect();
+    if !matches!(args[..], [] | ["status" | "help" | "--help" | "-h"]) {
+        cmd.sim().record_change();
+    }
     let (text, status) = match run(&Plugin::new(cmd.sim()), &args) {
         Some(Ok(text)) => return cmd.out(text).await.map(|()| 0),
         Some(Err(error)) => (format!("kms-plugin: {error}\n"), 1),

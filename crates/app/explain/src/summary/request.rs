@@ -82,10 +82,8 @@ fn body(bytes: &[u8]) -> Body {
 /// Returns whether kubectl found the object, if the same command's previous request was a GET of it.
 fn found_first(walk: &Walk) -> Option<bool> {
     let t = walk.t;
-    let (command, own) = (t.command.as_ref().filter(|_| t.modifies.is_write())?, info(t)?);
-    // The requests of one run of a program share their command line.
-    let same_run =
-        |other: &&TraceRecord| other.command.as_ref().is_some_and(|c| std::rc::Rc::ptr_eq(c, command));
+    let (run, own) = (t.run.as_ref().filter(|_| t.modifies.is_write())?, info(t)?);
+    let same_run = |other: &&TraceRecord| other.run.as_ref().is_some_and(|own| std::rc::Rc::ptr_eq(own, run));
     let found = |get: &TraceRecord| {
         let read = info(get).filter(|read| read.verb == "get" && is_auxiliary(get))?;
         let same = (&read.resource, &read.namespace) == (&own.resource, &own.namespace)

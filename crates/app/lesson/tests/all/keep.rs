@@ -53,10 +53,39 @@ fn a_loss_names_its_command_and_a_repair_counts() {
 fn a_delayed_loss_is_not_blamed_on_a_read() {
     let mut player = at_second_step("etcdctl put /first 1");
     let expiring = "etcdctl put /a 1 --lease=$(etcdctl lease grant 5 | cut -d' ' -f2)";
-    for command in [expiring, "etcdctl get /a", "ls", "etcdctl member list", "sleep 10"] {
+    for command in
+        [expiring, "etcdctl get /a", "ls", "etcdctl member list", "etcdctl snapshot save b", "sleep 10"]
+    {
         run(&mut player, command);
     }
     assert_eq!(loss(&player).inputs, line(expiring));
+}
+
+#[test]
+fn a_loop_in_another_terminal_is_not_blamed() {
+    for (work, loop_starts_first) in
+        [("get /x", true), ("get /x", false), ("put /x 1", true), ("put /x 1", false)]
+    {
+        let mut player = at_second_step("etcdctl put /first 1");
+        let deletion = "sleep 2; etcdctl del /a";
+        let mut lines =
+            [(1, deletion.to_owned()), (2, format!("while true; do etcdctl {work}; sleep 0.1; done"))];
+        lines.rotate_left(loop_starts_first.into());
+        for (terminal, line) in lines {
+            player.play(&Move::Line { terminal, line, wait: false }).unwrap();
+        }
+        player.play(&Move::Sleep(4 * SECOND)).unwrap();
+        assert_eq!(loss(&player).inputs, line(deletion), "{work}, first: {loop_starts_first}");
+    }
+}
+
+#[test]
+fn a_command_that_changes_a_file_late_is_blamed() {
+    let mut player =
+        start("keep: [{text: K, cel: 'file(\"a\") == null'}], actions: [{goal: 'false', text: C}]");
+    run(&mut player, "etcdctl put a 1");
+    run(&mut player, "sleep 3; echo 1 > a");
+    assert_eq!(loss(&player).inputs, line("sleep 3; echo 1 > a"));
 }
 
 #[test]

@@ -25,6 +25,10 @@ pub struct Now {
     pub ended: Option<ResponseStatus>,
     /// The main request of the command that was entered last, once it has been sent.
     pub typed: Option<TraceId>,
+    /// The last write of the newest command that has sent one.
+    pub written: Option<TraceId>,
+    /// The request at which [`crate::Run::StepCommand`] last paused the cluster.
+    pub stepped: Option<TraceId>,
     /// The number of requests in flight.
     pub open: u32,
     /// The active holds.

@@ -21,8 +21,9 @@ use futures::channel::mpsc;
 use program::{Program, Run, UNNAMED, program_name};
 use protocol::external::{CallId, Headers, Message, Reply, Server};
 use protocol::query;
-use sim::{Attribution, Cause, Duration, LinkState, Origin};
+use sim::{Attribution, Cause, Command, Duration, LinkState, Origin};
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use trace::{Client, Request};
 
 /// Processes are never removed, so the programs beyond this many share one name.
@@ -35,7 +36,7 @@ pub struct Gateway {
     calls: BTreeMap<CallId, Call>,
     programs: BTreeMap<String, Program>,
     replies: Replies,
-    started: Option<String>,
+    started: Option<Rc<Command>>,
 }
 
 struct Call {
@@ -105,8 +106,8 @@ impl Gateway {
         self.replies.take()
     }
 
-    /// Returns the program that the user has run since the last call, if any.
-    pub fn take_started(&mut self) -> Option<String> {
+    /// Returns the command that the user has run since the last call, if any.
+    pub fn take_started(&mut self) -> Option<Rc<Command>> {
         self.started.take()
     }
 
@@ -165,13 +166,13 @@ impl Gateway {
             id,
             program: name.to_owned(),
             process: if purpose == Purpose::Watch { &program.watches } else { &program.requests }.clone(),
-            attribution: Attribution { writer: Some(program.watches.writer(name)), cause },
+            attribution: Attribution { writer: Some(program.watches.writer(name)), cause, run: None },
             endpoint: Endpoint::of(server, world),
             replies: self.replies.clone(),
         };
         // A program that already watches is a controller at work. A tool can run beside its own watch.
         if is_new && (is_tool || !self.is_watching(name)) {
-            self.started = Some(name.to_owned());
+            self.started = caller.attribution.cause.command().cloned();
         }
         caller
     }

@@ -5,7 +5,7 @@ use apimachinery::errors::qualified;
 use explain::request_trace::{full_target, info, outcome, server};
 use prost::Message;
 use protocol::query::Pipeline;
-use sim::TraceRecord;
+use sim::{RunStatus, TraceRecord};
 use std::collections::BTreeSet;
 use trace::{Attribute, Client, Modifies, ReadSource, Stage, find};
 use wire::etcdserverpb::{RangeRequest, RangeResponse};
@@ -43,9 +43,11 @@ pub struct RequestSummary {
     pub modifies: Modifies,
     /// The command line of the program that sent it; empty for a component.
     pub command: String,
+    /// The ID of the command that sent it; later commands have higher ones.
+    pub command_id: Option<u64>,
     /// For etcdctl: its last Range call.
     pub range: Option<RangeSummary>,
-    /// Whether all spans have ended.
+    /// Whether it can have no more stages.
     pub ended: bool,
 }
 
@@ -71,6 +73,9 @@ fn range(t: &TraceRecord) -> Option<RangeSummary> {
 fn summarize(t: &TraceRecord) -> RequestSummary {
     let (info, outcome) = (info(t), outcome(t).unwrap_or_default());
     let mut routes = t.spans_of(Stage::Route).rev();
+    // All calls of etcdctl share one trace, which has no open span before the first, or between two.
+    let may_call =
+        t.request.is_direct() && t.run.as_ref().is_some_and(|run| run.status.get() == RunStatus::Running);
     RequestSummary {
         trace: t.id.0,
         client: t.client.clone(),
@@ -86,9 +91,10 @@ fn summarize(t: &TraceRecord) -> RequestSummary {
         message: outcome.message,
         pipeline: explain::steps::pipeline(t),
         modifies: t.modifies,
-        command: t.command.as_deref().unwrap_or_default().to_owned(),
+        command: t.run.as_ref().map(|run| shell::command_line(&run.args)).unwrap_or_default(),
+        command_id: t.command.as_ref().map(|command| command.id),
         range: range(t),
-        ended: !t.is_open(),
+        ended: !t.is_open() && !may_call,
     }
 }
 

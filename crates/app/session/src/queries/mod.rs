@@ -163,7 +163,7 @@ impl QueryContext<'_> {
                 Some(Fingerprint::Journal {
                     version: world.sim().journal().records().version(),
                     command: if let AnyQuery::CommandWrites(CommandWritesQuery { term }) = query {
-                        self.terminals.last_command(*term)
+                        self.terminals.last_command(*term).map(|command| command.id)
                     } else {
                         None
                     },
@@ -208,7 +208,7 @@ impl QueryContext<'_> {
             AnyQuery::CommandWrites(q) => {
                 let totals =
                     |id| explain::changes::totals(&world.sim().journal().records(), Scope::Command(id));
-                let totals = self.terminals.last_command(q.term).map(totals);
+                let totals = self.terminals.last_command(q.term).map(|command| command.id).map(totals);
                 q.found_if_some(totals.filter(|totals| totals.own > 0))
             }
             AnyQuery::Value(q) => self.value(q),

@@ -16,9 +16,10 @@ use protocol::explanation::Explanation;
 use protocol::query::{
     ClientFilter, Held, Now, Path, Request, RequestStep, StageDetail, StageSpan, Steps, Strip, WatchEvent,
 };
-use sim::{Duration, SpanId, SpanRecord, TraceId, TraceRecord};
+use sim::{Command, Duration, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::{LazyCell, RefCell};
-use trace::{Attribute, Client, Stage, StorageOp, find};
+use std::rc::Rc;
+use trace::{Attribute, Stage, StorageOp, find};
 
 const MAX_CACHED_SPANS: usize = 2000;
 /// The followed request is not the only one that a view can explain.
@@ -36,41 +37,25 @@ pub struct RequestCache {
     explanations: RefCell<IndexMap<TraceId, (explain::Progress, Explanation)>>,
 }
 
-/// The command that the user ran last.
-pub struct LastCommand {
-    /// The newest trace when it began.
-    pub after: TraceId,
-    /// Its program, if it runs outside the simulation.
-    pub program: Option<String>,
-}
-
-impl LastCommand {
-    /// Returns the last main request since the command was entered, or else the last auxiliary one.
-    /// A paginated list is represented by its first page.
-    ///
-    /// An external program does not mark its auxiliary requests and may never end, so it is represented by its first
-    /// write, or else its first read.
-    pub fn request(&self, world: &World) -> Option<TraceId> {
-        let (recorder, LastCommand { after, program }) = (world.sim().trace(), self);
-        let sent = |t: &&TraceRecord| {
-            let is_own = match &t.client {
-                Client::External(name) => {
-                    Some(name) == program.as_ref() && !is_discovery(t) && !renews_lease(t)
-                }
-                client => client.is_user() && program.is_none(),
-            };
-            is_own && t.spans.first().is_some_and(|span| span.passed)
+/// Returns the request that stands for a command. A paginated list is represented by its first page.
+///
+/// While the command runs, that is its first main request, so that a loop does not keep replacing it. Afterwards it is
+/// the last main request, or else the last auxiliary one. An external program does not mark its auxiliary requests and
+/// may never end, so it is represented by its first write, or else its first read.
+pub fn main_request(world: &World, command: &Command) -> Option<TraceId> {
+    world.sim().trace().scan(TraceId(0), |all| {
+        let has_begun = |t: &&TraceRecord| t.spans.first().is_some_and(|span| span.passed);
+        let sent: Vec<_> = all.filter(|t| t.is_from(command) && !is_discovery(t)).filter(has_begun).collect();
+        let is_main = |t: &&&TraceRecord| !is_auxiliary(t) && !is_continuation(t);
+        let finished = || sent.iter().filter(|t| command.end.get().is_some_and(|end| t.start <= end));
+        let chosen = match command.terminal {
+            None => sent.iter().min_by_key(|t| !t.modifies.is_write()),
+            Some(_) => (finished().rfind(is_main))
+                .or_else(|| sent.iter().find(is_main))
+                .or_else(|| finished().rfind(|t| outcome(t).is_some())),
         };
-        if program.is_some() {
-            return recorder
-                .scan(*after, |all| all.filter(sent).min_by_key(|t| !t.modifies.is_write()).map(|t| t.id));
-        }
-        let last = |wanted: fn(&TraceRecord) -> bool| {
-            recorder.scan(*after, |all| all.rev().filter(sent).find(|t| wanted(t)).map(|t| t.id))
-        };
-        last(|t| !is_auxiliary(t) && !is_continuation(t))
-            .or_else(|| last(|t| outcome(t).is_some() && !is_discovery(t)))
-    }
+        chosen.map(|t| t.id)
+    })
 }
 
 /// The state that queries about requests read.
@@ -78,7 +63,8 @@ pub struct RequestQueries<'a> {
     pub world: &'a World,
     pub followed: Option<TraceId>,
     pub mode: protocol::Mode,
-    pub last_command: Option<&'a LastCommand>,
+    pub stepped: Option<TraceId>,
+    pub last_command: Option<Rc<Command>>,
     pub cache: &'a RequestCache,
 }
 
@@ -139,8 +125,16 @@ impl RequestQueries<'_> {
 
     pub fn now(&self) -> Now {
         let mut now = Now { holds: self.holds(), ..Now::default() };
-        self.world.sim().trace().for_each(|t| now.open += u32::from(t.is_open()));
-        now.typed = self.last_command.and_then(|command| command.request(self.world)).map(|trace| trace.0);
+        let mut written = None;
+        self.world.sim().trace().for_each(|t| {
+            now.open += u32::from(t.is_open());
+            let command = t.command.as_ref().filter(|_| t.modifies.is_write() && !t.spans.is_empty());
+            written = written.max(command.map(|command| (command.id, t.id.0)));
+        });
+        now.written = written.map(|(_, trace)| trace);
+        now.typed =
+            self.last_command.as_ref().and_then(|command| main_request(self.world, command)).map(|t| t.0);
+        now.stepped = self.stepped.map(|trace| trace.0);
         let Some(t) = self.still_followed() else { return now };
         let steps = steps::of(&t, self.world.sim().now());
         let mut latest = steps.passed.iter().rev();

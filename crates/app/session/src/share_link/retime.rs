@@ -35,13 +35,17 @@ pub struct RequestName {
     later: usize,
 }
 
+fn command_line(t: &sim::TraceRecord) -> Option<String> {
+    t.run.as_ref().map(|run| shell::command_line(&run.args))
+}
+
 impl RequestName {
     /// Names a request, unless its trace has been evicted.
     pub fn of(session: &Session, trace: TraceId) -> Option<RequestName> {
         let name = session.world().sim().trace().inspect(sim::TraceId(trace), |t| RequestName {
             verb: t.request.verb().to_owned(),
             target: t.request.target().to_owned(),
-            command: t.command.as_deref().map(str::to_owned),
+            command: command_line(t),
             later: 0,
         })?;
         Some(RequestName { later: name.candidates(session).iter().position(|id| *id == trace)?, ..name })
@@ -50,7 +54,7 @@ impl RequestName {
     /// Returns the requests with these values, newest first.
     fn candidates(&self, session: &Session) -> Vec<TraceId> {
         let matches = |t: &&sim::TraceRecord| {
-            (t.request.verb(), t.request.target(), t.command.as_deref())
+            (t.request.verb(), t.request.target(), command_line(t).as_deref())
                 == (&self.verb, &self.target, self.command.as_deref())
         };
         let recorder = session.world().sim().trace();

@@ -240,6 +240,9 @@ impl<'a> Journal<'a> {
 
     /// Lists the command that sends a request, if the work in progress has one.
     pub(crate) fn list_command(self, modifies: Modifies) {
+        if modifies != Modifies::Nothing {
+            self.0.record_change();
+        }
         if let Some(command) = self.0.cause().command() {
             command.tried_to_write.update(|tried| tried || modifies == Modifies::Keys);
             self.update(|records| records.list(command));
@@ -287,7 +290,7 @@ impl<'a> Journal<'a> {
     }
 
     fn record(self, records: &mut Records, attribution: Attribution, ctx: Option<Ctx>, rows: Vec<Row>) {
-        let Attribution { writer: Some(writer), cause } = attribution else { return };
+        let Attribution { writer: Some(writer), cause, .. } = attribution else { return };
         let (recorder, history, revision) = (self.0.trace(), records.history, records.revision);
         let request = ctx.and_then(|ctx| {
             recorder.inspect(ctx.trace, |t| {
@@ -299,6 +302,8 @@ impl<'a> Journal<'a> {
             if !records.writing.contains(&command.id) {
                 records.writing.push_back(command.id);
             }
+            // A write through etcd's HTTP gateway has no trace.
+            self.0.with_cause(cause.clone(), || self.0.record_change());
             records.writing.drain(..records.writing.len().saturating_sub(TRACED_COMMANDS));
             records.list(command);
         }

@@ -20,7 +20,6 @@ pub use span::Span;
 use crate::Sim;
 use indexmap::IndexMap;
 use std::collections::VecDeque;
-use std::rc::Rc;
 use trace::{Attribute, Attributes, Client, ClusterEvent, ClusterEventKind, Modifies, Request, Stage};
 
 /// The memory budget for records and payloads, in bytes.
@@ -121,7 +120,10 @@ impl Trace {
 
     /// Starts a trace and returns its root context.
     pub fn begin(&self, request: Request, client: Client) -> Ctx {
-        let (start, writer) = (self.0.now(), self.0.attribution().writer);
+        let (start, crate::Attribution { writer, cause, run }) = (self.0.now(), self.0.attribution());
+        // A server can send requests of its own while it serves a command.
+        let (command, run) = if client.is_user() { (cause.command().cloned(), run) } else { (None, None) };
+        run.iter().for_each(|run| run.has_sent_request.set(true));
         let modifies =
             if request.is_direct() { Modifies::Nothing } else { Modifies::of_http(request.verb()) };
         self.0.journal().list_command(modifies);
@@ -135,7 +137,8 @@ impl Trace {
                     request,
                     modifies,
                     client,
-                    command: None,
+                    command,
+                    run,
                     writer,
                     effect_of: None,
                     start,
@@ -161,11 +164,6 @@ impl Trace {
             Some(record.modifies)
         });
         recorded.into_iter().for_each(|modifies| self.0.journal().list_command(modifies));
-    }
-
-    /// Records the command line of the program that sent a request.
-    pub fn set_command(&self, id: TraceId, command: Rc<str>) {
-        self.with(|t| t.get_mut(id).into_iter().for_each(|record| record.command = Some(command.clone())));
     }
 
     /// Opens a span for an operation that is not a stage.

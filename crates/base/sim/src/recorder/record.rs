@@ -89,8 +89,10 @@ pub struct TraceRecord {
     pub modifies: Modifies,
     /// The request's sender.
     pub client: Client,
-    /// The command line of the program that sent it, if one in a terminal did.
-    pub command: Option<Rc<str>>,
+    /// The command that sent it, which names its terminal. `None` for a component.
+    pub command: Option<Rc<crate::Command>>,
+    /// The run of the program that sent it, if a shell started that.
+    pub run: Option<Rc<crate::ProgramRun>>,
     /// The controller or program that sent it.
     pub writer: Option<Rc<crate::Writer>>,
     /// If it wrote, the ID of the newest command that its causes lead back to.
@@ -106,6 +108,11 @@ pub struct TraceRecord {
 }
 
 impl TraceRecord {
+    /// Reports whether `command` sent it.
+    pub fn is_from(&self, command: &crate::Command) -> bool {
+        self.command.as_ref().is_some_and(|own| own.id == command.id)
+    }
+
     /// Reports whether any span is open.
     pub fn is_open(&self) -> bool {
         self.open_spans > 0

@@ -344,10 +344,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     }
     let meter = Meter::begin(cmd, o).await?;
     let sent = request.body.len() as u64;
-    let (method, target) = (request.method.clone(), request.target.clone());
-    let claim = TraceClaim { cmd, earlier: cmd.sim().trace().newest(), request: (&method, &target) };
     let response = client.stream(None, request).await;
-    drop(claim);
     if response.is_err() {
         meter.end(cmd, 0, None, 0).await?;
     }
@@ -486,28 +483,4 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         cmd.out(write_out(format, &facts)).await?;
     }
     Ok(status)
-}
-
-/// Records the command line in the trace that an API server began for a request. It does so when it is dropped, so
-/// also if curl gives up or is killed.
-struct TraceClaim<'a> {
-    cmd: &'a Cmd,
-    /// The newest trace before the request.
-    earlier: sim::TraceId,
-    /// The method and the target.
-    request: (&'a str, &'a str),
-}
-
-impl Drop for TraceClaim<'_> {
-    fn drop(&mut self) {
-        let recorder = self.cmd.sim().trace();
-        let is_own = |t: &&sim::TraceRecord| {
-            t.command.is_none()
-                && t.client.name() == self.cmd.process().name()
-                && (t.request.verb(), t.request.target()) == self.request
-        };
-        if let Some(id) = recorder.scan(self.earlier, |newer| newer.filter(is_own).map(|t| t.id).next()) {
-            recorder.set_command(id, self.cmd.line());
-        }
-    }
 }

@@ -3,8 +3,8 @@
 use super::Shell;
 use crate::signal::Group;
 use crate::signal::{CONT, STOP, STOP_GAP};
-use crate::{Cmd, CommandFn, CommandResult, Io};
-use sim::Sim;
+use crate::{Cmd, CommandFn, CommandResult, Exit, Io};
+use sim::{ProgramRun, RunStatus, Sim};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
@@ -42,11 +42,12 @@ pub fn set_daemons(sim: &Sim, daemons: Weak<dyn Daemons>) {
     sim.extension::<Machine>().0.replace(Some(daemons));
 }
 
-struct ProcessEntry<'a>(&'a Shell, u32);
+struct ProcessEntry<'a>(&'a Shell, u32, Rc<ProgramRun>);
 
 impl Drop for ProcessEntry<'_> {
     fn drop(&mut self) {
         self.0.shared.programs.borrow_mut().retain(|p| p.pid != self.1);
+        self.2.status.update(|status| if status == RunStatus::Running { RunStatus::Killed } else { status });
     }
 }
 
@@ -55,21 +56,27 @@ impl Shell {
     pub(super) async fn run_process(&self, mut cmd: Cmd, run: CommandFn) -> CommandResult {
         let group = Group::default();
         cmd.shell.alone = group.clone();
+        let record = ProgramRun::new([core::slice::from_ref(&cmd.name), &cmd.args].concat());
         let pid = {
             let mut all = self.shared.programs.borrow_mut();
             let pid = all.last().map_or(FIRST, |p| p.pid + 1);
-            let line = [core::slice::from_ref(&cmd.name), &cmd.args].concat().join(" ");
+            let line = record.args.join(" ");
             let started = self.shared.sim.unix_nanos();
             all.push(ProcessInfo { pid, name: cmd.name.clone(), line, started, group: Some(group.clone()) });
             pid
         };
-        let _listed = ProcessEntry(self, pid);
+        let _listed = ProcessEntry(self, pid, record.clone());
         // In a terminal the whole line is one command. In a script, each program is.
         let sim = &self.shared.sim;
         let cause = Some(sim.cause()).filter(|cause| cause.command().is_some());
         let cause = cause.unwrap_or_else(|| sim.new_command(&cmd.line()));
-        let attribution = sim::Attribution { writer: Some(self.shared.process.writer(&cmd.name)), cause };
-        sim.attribute(attribution, core::pin::pin!(group.run(run(cmd)))).await.unwrap_or(Ok(143))
+        let writer = Some(self.shared.process.writer(&cmd.name));
+        let attribution = sim::Attribution { writer, cause, run: Some(record.clone()) };
+        let result = sim.attribute(attribution, core::pin::pin!(group.run(run(cmd)))).await;
+        if let Some(Ok(status) | Err(Exit(status))) = result {
+            record.status.set(RunStatus::Exited(status));
+        }
+        result.unwrap_or(Ok(143))
     }
 
     fn daemons(&self) -> Option<Rc<dyn Daemons>> {

@@ -65,6 +65,7 @@ struct Tree {
     changes: u64,
     clock: i64,
     wakers: Vec<Waker>,
+    observer: Option<Rc<dyn Fn()>>,
     /// See [`Fs::take_missing`].
     missing: Option<RefCell<BTreeSet<String>>>,
 }
@@ -464,6 +465,13 @@ impl Fs {
         self.0.borrow_mut().changes += 1;
         let wakers = core::mem::take(&mut self.0.borrow_mut().wakers);
         wakers.into_iter().for_each(Waker::wake);
+        let observer = self.0.borrow().observer.clone();
+        observer.into_iter().for_each(|observer| observer());
+    }
+
+    /// Calls `observer` after every later change, in the task that makes it.
+    pub fn observe(&self, observer: impl Fn() + 'static) {
+        self.0.borrow_mut().observer = Some(Rc::new(observer));
     }
 
     /// Returns the number of changes so far.

@@ -131,7 +131,8 @@ impl Scene {
     /// Prints a request's command, outcome, phases and messages.
     fn describe(&mut self, id: TraceId) -> String {
         let (e, t) = (self.explanation(id), T(Lang::En));
-        let command = self.page.session.world().sim().trace().get(id).and_then(|trace| trace.command);
+        let command = self.page.session.world().sim().trace().get(id).and_then(|trace| trace.run);
+        let command = command.map(|run| shell::command_line(&run.args));
         let command = command.map_or(format!("({})", e.client), |command| format!("$ {command:.150}"));
         let mut out = format!("{command}\n{}\n\n", i18n::outcome::sentence(t, &e));
         for report in &e.phases {
