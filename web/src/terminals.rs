@@ -4,6 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
 use js_sys::{Array, JSON};
+use protocol::query::Stride;
 use protocol::{Event, Input, Run, TermId, View};
 use wasm_bindgen::prelude::*;
 use yew::Callback;
@@ -11,10 +12,8 @@ use yew::Callback;
 use crate::host::{self, Term};
 use crate::state::frame::MAX_TERMINALS;
 
-type BeforeCommand = yew::Callback<(TermId, String), Option<Run>>;
-
 thread_local! {
-    static BEFORE_COMMAND: RefCell<Option<BeforeCommand>> = RefCell::default();
+    static STEP_COMMANDS: Cell<Option<Stride>> = const { Cell::new(None) };
     static STARTED: Cell<bool> = const { Cell::new(false) };
     static ON_COMMAND: RefCell<Callback<TermId>> = RefCell::default();
     static ON_ALL_BUSY: RefCell<Callback<bool>> = RefCell::default();
@@ -145,18 +144,18 @@ pub fn on_all_busy(listener: impl Fn(bool) + 'static) {
     ON_ALL_BUSY.set(listener.into());
 }
 
-/// Sets the function to call before a line is entered in a terminal. It may return a run to start afterwards.
-pub fn before_command(listener: impl Fn((TermId, String)) -> Option<Run> + 'static) {
-    BEFORE_COMMAND.set(Some(listener.into()));
+/// Makes the cluster pause at the first phase or stage of each command's request, or stops that.
+pub fn step_commands(stride: Option<Stride>) {
+    STEP_COMMANDS.set(stride);
 }
 
 /// Sends a line that was typed into a terminal.
 pub fn enter(term: TermId, line: String) {
     TERMS.with(|terms| terms.borrow_mut().entry(term).or_default().ready = false);
-    let listener = BEFORE_COMMAND.with(|listener| listener.borrow().clone());
-    let run = listener.and_then(|listener| listener.emit((term, line.clone())));
     host::input(protocol::Input::TermLine { term, line });
-    run.into_iter().for_each(host::run);
+    if let Some(stride) = STEP_COMMANDS.get() {
+        host::run(Run::StepCommand { term, stride });
+    }
 }
 
 /// Requests completions at a byte offset. The response carries the terminal's ID.

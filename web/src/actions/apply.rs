@@ -61,7 +61,7 @@ pub fn skip_minute(ui: &Ui, running: bool) {
 
 /// Pauses before a command is entered, and returns the run that follows it. If the cluster was `running`, it resumes
 /// should the command send no request.
-pub fn pause_for_command(ui: &Ui, term: u32, stride: Stride, running: bool) -> Run {
+fn pause_for_command(ui: &Ui, term: u32, stride: Stride, running: bool) -> Run {
     host::run(Run::Pause);
     ui.session.dispatch(SessionAction::Await(running.then_some((term, false))));
     step::follow_next_command(ui, term, stride)

@@ -5,9 +5,8 @@ use protocol::Run;
 use protocol::query::Stride;
 use yew::prelude::*;
 
-use crate::actions::{apply, changes, step};
+use crate::actions::{changes, step};
 use crate::host;
-use crate::query::{self, use_query};
 use crate::state::components::api_server;
 use crate::state::following::{self, Awaited, Candidate, Decision};
 use crate::state::frame::transport;
@@ -18,8 +17,6 @@ use crate::store::Handle;
 use crate::terminals;
 use crate::ui::Ui;
 
-/// A command's request is followed once no other has replaced it for this long, in ms.
-const SETTLE: u32 = 100;
 /// How long Play shows a phase, and a stage or a message, in ms.
 const PLAY_PHASE: u32 = 3000;
 const PLAY_STAGE: u32 = 1500;
@@ -37,24 +34,16 @@ pub fn use_following(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
 /// Performs the [`Decision`] about the request of each typed command.
 #[hook]
 fn use_typed_commands(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
-    let requests = use_query(following::is_about_write(session, view).then(query::user_requests));
-    let candidate = Candidate::of(session, view, &requests.found().unwrap_or_default());
     let handled = use_mut_ref(|| None);
     let (ui, shown) = (ui.clone(), session.following.trace);
-    use_effect_with(candidate, move |&candidate| {
+    use_effect_with(Candidate::of(session, view), move |&candidate| {
         let decision = candidate.decide(shown, *handled.borrow());
-        let timer = match decision {
-            Decision::Follow(trace) => Some(host::timeout(SETTLE, move || {
-                handled.replace(Some(candidate));
-                step::follow(&ui, trace);
-            })),
-            Decision::Dismiss => {
-                handled.replace(Some(candidate));
-                None
-            }
-            Decision::Wait => None,
-        };
-        move || drop(timer)
+        if decision != Decision::Wait {
+            handled.replace(Some(candidate));
+        }
+        if let Decision::Follow(trace) = decision {
+            step::follow(&ui, trace);
+        }
     });
 }
 
@@ -87,13 +76,16 @@ fn use_request_server(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
 /// Pauses at the start of each typed command while "Step commands" is on.
 #[hook]
 fn use_step_commands(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
-    let options = view.stepper.step_commands.then_some((view.stepper.stride, !session.paused()));
-    use_effect_with((ui.clone(), options), |(ui, options)| {
-        let (ui, options) = (ui.clone(), *options);
-        terminals::before_command(move |(term, line): (u32, String)| {
-            let (stride, running) = options.filter(|_| following::is_stepped(&line))?;
-            Some(apply::pause_for_command(&ui, term, stride, running))
-        });
+    use_effect_with(view.stepper.step_commands.then_some(view.stepper.stride), |stride| {
+        terminals::step_commands(*stride);
+    });
+    // After a rewind, it is that of an earlier command.
+    let (dispatcher, is_new) =
+        (ui.view.clone(), session.now.stepped == session.now.trace && !session.is_rewound());
+    use_effect_with(session.now.stepped, move |stepped| {
+        if stepped.is_some() && is_new {
+            dispatcher.dispatch(ViewAction::FollowNew);
+        }
     });
     let (ui, speed) = (ui.clone(), view.speed);
     use_effect_with(following::awaited(session), move |awaited| {

@@ -4,7 +4,8 @@
 //! |---|---|---|
 //! | A typed command | Its request, unless the user is occupied with another | [`Candidate`] |
 //! | The same, in a step about a request's phases | That request | [`lesson_request`] |
-//! | A command under "Step commands" | Its request, paused at the start | [`is_stepped`], [`awaited`] |
+//! | A command under "Step commands" | Its request, paused at the start | [`protocol::Run::StepCommand`] |
+//! | A button that steps through a command | The same | [`awaited`] |
 //! | A breakpoint | The request that reached it | [`breakpoint`] |
 //! | Selecting an API server | The user's latest request to it | [`for_server`] |
 
@@ -17,9 +18,6 @@ use crate::components::lesson::step;
 use crate::session::Session;
 use crate::stepper::Position;
 use crate::view::View;
-
-/// The programs whose commands "Step commands" pauses.
-const CLIENTS: [&str; 3] = ["kubectl", "etcdctl", "curl"];
 
 /// Whether a new request may replace the one on screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,12 +70,12 @@ pub enum Decision {
 }
 
 impl Candidate {
-    /// Returns the current candidate. `user_requests`, newest first, are needed only if [`is_about_write`].
-    pub fn of(session: &Session, view: &View, user_requests: &[Request]) -> Candidate {
+    /// Returns the current candidate.
+    pub fn of(session: &Session, view: &View) -> Candidate {
         let trace = if let Some(trace) = lesson_request(session, view) {
             Some(trace)
         } else if is_about_write(session, view) {
-            user_requests.iter().find(|r| r.write && r.client.is_user()).map(|r| r.trace)
+            session.now.written
         } else {
             session.now.typed
         };
@@ -105,7 +103,7 @@ pub fn lesson_request(session: &Session, view: &View) -> Option<TraceId> {
 
 /// Reports whether a lesson's step names a phase or stage of a write. It is then about the last write, whatever has
 /// been read since.
-pub fn is_about_write(session: &Session, view: &View) -> bool {
+fn is_about_write(session: &Session, view: &View) -> bool {
     session.lesson.is_some()
         && match view.stepper.preselected() {
             Some(Position::Stage(stage)) => !is_read_stage(stage),
@@ -159,12 +157,6 @@ fn is_read_stage(stage: Stage) -> bool {
 /// Returns the request that has paused the cluster at a breakpoint. It replaces whichever is shown.
 pub fn breakpoint(session: &Session) -> Option<TraceId> {
     session.now.trace.filter(|_| session.at_breakpoint())
-}
-
-/// Reports whether "Step commands" pauses the cluster for a command line. This is a guess from its text, which
-/// [`awaited`] corrects if no request follows.
-pub fn is_stepped(line: &str) -> bool {
-    CLIENTS.iter().any(|client| line.contains(client))
 }
 
 /// What has become of a command for which a running cluster was paused.

@@ -1,7 +1,7 @@
 use protocol::query::{Held, Now};
 use protocol::view::Focus;
 use protocol::{Mode, ViewKind};
-use trace::{Client, Phase};
+use trace::Phase;
 
 use super::Decision::{Dismiss, Follow, Wait};
 use super::*;
@@ -14,7 +14,7 @@ const RUNNING: Mode = Mode::RealTime { speed: 1000 };
 
 /// Returns a session that shows the finished request 7, and in which a typed command has sent request 8.
 fn finished(mode: Mode) -> Session {
-    let now = Ptr::new(Now { trace: Some(7), typed: Some(8), ..Now::default() });
+    let now = Ptr::new(Now { trace: Some(7), typed: Some(8), written: Some(5), ..Now::default() });
     let mut session = Session { now, path: Ptr::new(path(&GET, None)), ..Session::default() };
     (session.progress.mode, session.following.trace) = (mode, Some(7));
     session
@@ -30,7 +30,7 @@ fn view() -> View {
 }
 
 fn candidate(session: &Session) -> Candidate {
-    Candidate::of(session, &view(), &[])
+    Candidate::of(session, &view())
 }
 
 fn decide(session: &Session) -> Decision {
@@ -112,7 +112,7 @@ fn the_request_that_a_link_names_stays() {
 fn a_command_that_prepares_an_example_is_not_followed() {
     let mut view = view();
     view.overview.example = Some(Progress::new(Example::Deployment, 1));
-    assert_eq!(Candidate::of(&finished(RUNNING), &view, &[]).decide(Some(7), None), Dismiss);
+    assert_eq!(Candidate::of(&finished(RUNNING), &view).decide(Some(7), None), Dismiss);
 }
 
 #[test]
@@ -137,17 +137,10 @@ fn a_read_does_not_replace_the_request_that_a_step_is_about() {
 
 #[test]
 fn a_lesson_step_about_a_write_shows_the_users_last_write() {
-    let request = |trace, write, client| Request { trace, write, client, ..Request::default() };
-    let requests = [
-        request(8, false, Client::Kubectl),
-        request(6, true, Client::Component("kubelet".into())),
-        request(5, true, Client::Kubectl),
-        request(4, true, Client::Kubectl),
-    ];
     let decide = |session: &Session, trace, position| {
         let mut view = view();
         view.stepper.apply(StepperAction::Go(trace, position));
-        Candidate::of(session, &view, &requests).decide(Some(7), None)
+        Candidate::of(session, &view).decide(Some(7), None)
     };
     let lesson = Session { lesson: Some(Ptr::default()), ..finished(RUNNING) };
     let encode = Position::Phase(Phase::Encode);
@@ -158,12 +151,6 @@ fn a_lesson_step_about_a_write_shows_the_users_last_write() {
     // The learner has selected the phase, or a link has.
     assert_eq!(decide(&lesson, Some(7), encode), Follow(8));
     assert_eq!(decide(&finished(RUNNING), None, encode), Follow(8));
-}
-
-#[test]
-fn only_lines_that_name_a_client_are_stepped() {
-    let lines = ["cat a.yaml | kubectl apply -f -", "etcdctl get a", "curl $URL", "ls"];
-    assert_eq!(lines.map(is_stepped), [true, true, true, false]);
 }
 
 #[test]
