@@ -212,7 +212,7 @@ export enum Op {
   TakeReplies = 20,
   Scenario = 21,
 }
-export const REPLAY_VERSION = 10;
+export const REPLAY_VERSION = 11;
 export const HEAD = 40;
 export const PASS_STOPS = 1;
 export const KEEP_EVENTS = 2;

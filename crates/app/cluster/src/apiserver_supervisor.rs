@@ -4,18 +4,16 @@ use crate::apiserver_instance::ApiServerInstance;
 use crate::apiserver_manifest::{
     SERVICE_ACCOUNT_KEY, SERVICE_ACCOUNT_PUBLIC_KEY, TOKEN_FILE, encryption_volumes, kms_socket, manifest,
 };
-use crate::restore_monitor::revision_went_back;
 use crate::static_pod::{Container, Failure, PodSpec, Program, StaticPod, add_volume};
 use apimachinery::klog;
 use apiserver::{ApiServer, Files, Flags, StartError};
-use etcd_server::Cluster;
 use kube_client::jwt;
 use protocol::Config;
 use protocol::external::ADMIN_TOKEN;
 use protocol::query::OutageCause;
 use shell::Fs;
 use sim::{Duration, Process, Sim};
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The start of the manifest's line that enables encryption at rest.
@@ -54,10 +52,6 @@ struct ApiServerProgram {
     instance: ApiServerInstance,
     process: Process,
     server: Rc<RefCell<Option<Rc<ApiServer>>>>,
-    etcd: Cluster,
-    missed_restore: Rc<Cell<bool>>,
-    /// When a run that had missed a restore was last replaced.
-    stale_until: Rc<Cell<Option<sim::Time>>>,
 }
 
 impl ApiServerProgram {
@@ -117,14 +111,6 @@ impl Program for ApiServerProgram {
         // A server that nothing would restart keeps waiting.
         if pod.restarts_on_failure() {
             self.process.spawn(self.clone().require_etcd(pod.clone()));
-            let Self { sim, etcd, missed_restore, .. } = self.clone();
-            if missed_restore.take() {
-                self.stale_until.set(Some(sim.now()));
-            }
-            self.process.spawn(async move {
-                revision_went_back(&sim, &etcd).await;
-                missed_restore.set(true);
-            });
         }
         Ok(())
     }
@@ -185,7 +171,6 @@ impl ApiServerSupervisor {
         fs: &Fs,
         instance: ApiServerInstance,
         config: &Config,
-        etcd: &Cluster,
         etcd_urls: &[String],
         restored: bool,
     ) -> Result<ApiServerSupervisor, String> {
@@ -208,16 +193,7 @@ impl ApiServerSupervisor {
             install(&instance.manifest(), &manifest(instance, config, etcd_urls))?;
         }
         let (sim, fs, process) = (sim.clone(), fs.clone(), sim.process(&instance.name()));
-        let program = ApiServerProgram {
-            sim,
-            fs,
-            instance,
-            process,
-            server: Rc::default(),
-            etcd: etcd.clone(),
-            missed_restore: Rc::default(),
-            stale_until: Rc::default(),
-        };
+        let program = ApiServerProgram { sim, fs, instance, process, server: Rc::default() };
         let spec = PodSpec {
             process: instance.name(),
             host: instance.host(),
@@ -249,16 +225,6 @@ impl ApiServerSupervisor {
     /// Returns the server's name, address and files.
     pub fn instance(&self) -> ApiServerInstance {
         self.program.instance
-    }
-
-    /// Reports whether etcd has gone back while the server has been running.
-    pub fn missed_restore(&self) -> bool {
-        self.program.missed_restore.get() && self.program.is_running()
-    }
-
-    /// Returns when it was last restarted after it had [missed a restore](Self::missed_restore).
-    pub fn stale_until(&self) -> Option<sim::Time> {
-        self.program.stale_until.get()
     }
 
     /// Reports whether the server is running with a provider that needs the KMS plugin.

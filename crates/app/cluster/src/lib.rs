@@ -13,7 +13,6 @@
 mod apiserver_instance;
 mod apiserver_manifest;
 mod apiserver_supervisor;
-mod bumps;
 mod commands;
 mod control_plane;
 pub mod etcd_launch;
@@ -21,7 +20,6 @@ mod guests;
 mod hosts;
 mod kubeadm;
 mod pki;
-mod restore_monitor;
 mod roster;
 mod save;
 mod slot;

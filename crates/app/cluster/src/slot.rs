@@ -24,6 +24,16 @@ impl Slot {
         (self.etcd.cluster_id(self.index), self.etcd.member_id(self.index))
     }
 
+    /// Returns the position of its store in its history, now or when the member stopped.
+    pub fn position(&self) -> sim::history::Position {
+        self.etcd.position(self.index)
+    }
+
+    /// Reports whether a member is running in it.
+    pub fn is_running(&self) -> bool {
+        self.etcd.applied(self.index).is_some()
+    }
+
     /// Returns the URL for `etcdctl --endpoints`. It is empty before the first start.
     pub fn client_url(&self) -> String {
         self.etcd.client_urls().swap_remove(self.index)
@@ -52,13 +62,17 @@ impl World {
             (0..self.etcd().len()).map(|index| Slot { etcd: self.etcd().clone(), index }).collect();
         for guest in guests::all(self.sim()).into_iter().map(|etcd| Slot { etcd, index: 0 }) {
             // The same flags give a separate cluster with the same IDs, unless they take a stopped member's place.
-            let is_copy =
-                slots.iter().any(|slot| slot.ids() == guest.ids() && slot.etcd.applied(slot.index).is_some());
+            let is_copy = slots.iter().any(|slot| slot.ids() == guest.ids() && slot.is_running());
             if !is_copy && guest.ids().0 != 0 && slots.iter().any(|slot| slot.ids().0 == guest.ids().0) {
                 slots.push(guest);
             }
         }
         slots
+    }
+
+    /// Returns the trace context of the request that created `revision` in the store of [`World::newest_member`].
+    pub fn request_of_revision(&self, revision: i64) -> Option<sim::Ctx> {
+        self.etcd().request_of_revision(self.newest_member()?.position(), revision)
     }
 
     /// Returns the running member with the highest applied index. Among equals, that is the leader or else the first.

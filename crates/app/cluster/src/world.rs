@@ -168,7 +168,6 @@ impl World {
                     &fs,
                     instance,
                     &config,
-                    &etcd,
                     &etcd_urls,
                     instance.0 < usize::from(saved_apiservers),
                 )?);

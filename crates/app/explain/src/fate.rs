@@ -1,15 +1,15 @@
 //! Decides what has become of a write since its trace recorded it. The outcome, Raft and Bytes all use this.
 //!
-//! An entry that no member has applied is looked up in the Raft logs. One that was applied is looked up in the store,
-//! because a restore replaces the logs whether or not it keeps the write.
+//! An entry that no member has applied is looked up in the Raft logs. For one that was applied, the trace has the
+//! store's position in its [history](sim::history), which is compared with those of the members now.
 
 use crate::steps::wrote;
 use crate::walk::Walk;
 use crate::{Context, source};
 use cluster::{Slot, World};
 use mvcc::Revision;
-use sim::journal::Restore;
-use sim::{Sim, SpanRecord, Time, TraceRecord};
+use sim::history::{Position, Relation};
+use sim::{Sim, SpanRecord, TraceRecord};
 use trace::{Attribute, Phase, Stage, find};
 use wire::Message;
 use wire::mvccpb::KeyValue;
@@ -36,6 +36,8 @@ pub enum Fate {
     Committed,
     /// It created a revision that the cluster's present data lacks, as after a restore.
     Discarded,
+    /// It created a revision, and the cluster now runs on data whose past is unknown.
+    Untraceable,
 }
 
 /// The write that a request's outcome is about. Other proposals of the request, such as allocations, are left out.
@@ -46,6 +48,8 @@ pub struct Write<'a> {
     pub appended: Option<(&'a str, u64, u64)>,
     /// The MVCC stage that created a revision, and that revision.
     pub applied: Option<(&'a SpanRecord, i64)>,
+    /// The position of the first store that applied its entry, with or without a revision.
+    pub position: Option<Position>,
     /// What has become of it.
     pub fate: Fate,
 }
@@ -61,10 +65,12 @@ impl<'a> Write<'a> {
         let appended = walk.caused(Stage::Append).find_map(|span| {
             find!(span.attributes, Attribute::Append { term, index, .. } => (&*span.process, *term, *index))
         });
-        let applied = walk.last(Phase::Store, Stage::Mvcc).filter(|span| span.passed && wrote(span));
-        let applied = applied
+        let executed = walk.last(Phase::Store, Stage::Mvcc).filter(|span| span.passed);
+        let position = executed.and_then(|span| span.position);
+        let applied = executed
+            .filter(|span| wrote(span))
             .and_then(|span| find!(span.attributes, Attribute::Mvcc { revision, .. } => (span, *revision)));
-        let mut write = Write { proposal, appended, applied, fate: Fate::NotAppended };
+        let mut write = Write { proposal, appended, applied, position, fate: Fate::NotAppended };
         let slots = walk.context.slots();
         // A terminal can run an etcd of its own, or a leader of this cluster that has exited since.
         let took_part = |slot: &Slot| {
@@ -74,8 +80,8 @@ impl<'a> Write<'a> {
         let Some((_, term, index)) = appended.filter(|_| slots.iter().any(took_part)) else { return write };
         let has_quorum =
             |span: &SpanRecord| find!(span.attributes, Attribute::QuorumReached { .. } => ()).is_some();
-        write.fate = if walk.context.world().is_some_and(|world| write.is_discarded(world, walk.t)) {
-            Fate::Discarded
+        write.fate = if let Some(((_, revision), position)) = applied.zip(position) {
+            write.in_stores(walk.context, position, revision)
         } else if walk.caused(Stage::Apply).next().is_some() {
             Fate::Committed
         } else {
@@ -144,47 +150,28 @@ impl<'a> Write<'a> {
         }
     }
 
-    fn is_discarded(&self, world: &World, t: &TraceRecord) -> bool {
-        let Some((applied, revision)) = self.applied else { return false };
-        if world.with_store(|store| self.is_in(store)) == Some(true)
-            || !source::separate_clusters(world).is_empty()
-        {
-            return false;
-        }
-        let current = world.newest_member().filter(|_| source::of(world).is_current());
-        // Otherwise the row may have been compacted, or be missing only from this copy.
-        let would_be_there =
-            current.is_some() && world.with_store(|store| revision > store.compact_revision()) == Some(true);
-        // The journal starts again when etcd continues from other data.
-        if change_id(world.sim(), t, revision).is_none() {
-            return would_be_there || is_abandoned(world, revision, applied.end.unwrap_or(applied.start));
-        }
-        // It is in the history that was written last, but only the members of another may be left.
-        let slots = world.slots();
-        let applier = slots.iter().find(|slot| slot.name() == *applied.process);
-        let leads =
-            |name: &String| slots.iter().any(|slot| slot.name() == *name && slot.etcd.is_leader(slot.index));
-        applier.zip(current).is_some_and(|(a, b)| a.ids().0 != b.ids().0)
-            || would_be_there && !self.holders(world.into()).iter().any(leads)
-    }
-}
-
-/// Reports whether the restores since `written` have left the history that has `revision`.
-///
-/// Histories are told apart by their revisions alone, so this is only for a row that the store cannot confirm.
-fn is_abandoned(world: &World, revision: i64, written: Time) -> bool {
-    let journal = world.sim().journal().records();
-    // A history continues at the revision at which it was left, as when the old data directories are used again.
-    let (mut left_at, mut other_left_at) = (None, None);
-    for &Restore { time, from, to } in journal.restores() {
-        let snapshot = Some(world.revision_before_bump(to));
-        if time <= written || left_at == snapshot {
-            (left_at, other_left_at) = (None, Some(from));
-        } else if other_left_at == snapshot || !world.has_been_at(to, revision) {
-            left_at = left_at.or(Some(from));
+    /// Decides whether the cluster still has a write that created `revision` and took a store to `position`.
+    fn in_stores(&self, context: Context, position: Position, revision: i64) -> Fate {
+        let running = context.slots().into_iter().filter(Slot::is_running).map(|slot| slot.position());
+        let relation = |store| context.sim.histories().relation(store, position);
+        // Of separate clusters, one is enough. Without a running member, the one that was written last counts.
+        let closest = running.map(relation).min();
+        match closest.unwrap_or_else(|| relation(context.sim.journal().records().position())) {
+            Relation::Continues | Relation::Behind | Relation::Inherits => Fate::Committed,
+            Relation::Diverged => Fate::Discarded,
+            // The members run on a database from outside, so only its rows can tell.
+            Relation::Unrelated => {
+                let by_rows = |world: &World| {
+                    world.with_store(|store| match self.is_in(store) {
+                        true => Some(Fate::Committed),
+                        false => (revision > store.compact_revision() && source::of(world).is_current())
+                            .then_some(Fate::Discarded),
+                    })?
+                };
+                context.world().and_then(by_rows).unwrap_or(Fate::Untraceable)
+            }
         }
     }
-    left_at.is_some()
 }
 
 /// Returns the ID of the change that a request made at `revision`, if the journal has it.

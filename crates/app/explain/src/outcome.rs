@@ -31,6 +31,11 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Outcome {
         (failure, Some(revision)) if write.fate == Fate::Discarded && (failure.is_some() || has_response) => {
             Outcome::Discarded { revision, failure }
         }
+        (failure, Some(revision))
+            if write.fate == Fate::Untraceable && (failure.is_some() || has_response) =>
+        {
+            Outcome::Untraceable { revision, failure }
+        }
         (Some(failure), Some(revision)) => Outcome::StoredDespiteFailure { revision, failure },
         (Some(failure), None) if applied.is_none() && may_be_applied(walk, &failure) => {
             undecided(walk, write)
@@ -74,7 +79,9 @@ fn undecided(walk: &Walk, write: Write) -> Outcome {
         Fate::Superseded { index, is_replaced: true, .. } => Outcome::Overwritten(index),
         Fate::Superseded { index, .. } => Outcome::Superseded(index),
         Fate::Uncommitted(holders) => Outcome::Unknown { holders },
-        Fate::Committed | Fate::Discarded => Outcome::Unknown { holders: write.holders(walk.context) },
+        Fate::Committed | Fate::Discarded | Fate::Untraceable => {
+            Outcome::Unknown { holders: write.holders(walk.context) }
+        }
         Fate::NotAppended => Outcome::Unknown { holders: summary::holders(walk) },
     }
 }

@@ -1,8 +1,8 @@
 //! Decides whose data the views show, and whether it is the latest.
 
-use cluster::{Slot, World};
-use etcd_server::Membership;
+use cluster::{ApiServerSupervisor, Slot, World};
 use protocol::query::{DataSource, Staleness, StoreCopy};
+use sim::history::{Relation, Seen};
 use std::collections::BTreeMap;
 
 /// Describes the store that [`World::with_store`] reads.
@@ -44,13 +44,14 @@ fn has_leader(world: &World, member: &Slot, term: u64) -> bool {
 /// Returns the ID and the running members of each cluster, smallest first, or nothing if they form only one.
 pub fn separate_clusters(world: &World) -> Vec<(u64, Vec<String>)> {
     let running = running(world);
-    let forks = forks(&running);
     let mut members: BTreeMap<_, Vec<String>> = BTreeMap::new();
     for (position, slot) in running.iter().enumerate() {
-        // Restores with the default flags give separate clusters that have the same cluster and member IDs.
+        // `etcdutl snapshot restore` without --initial-cluster, run for each member, gives all the same IDs.
         let copy = running[..position].iter().filter(|other| other.ids() == slot.ids()).count();
-        let fork = forks.iter().position(|fork| fork.members.contains_key(&slot.ids().1));
-        members.entry((slot.ids().0, copy, fork)).or_default().push(slot.name());
+        members
+            .entry((slot.ids().0, copy, left_behind(world, slot, &running)))
+            .or_default()
+            .push(slot.name());
     }
     let mut clusters: Vec<_> = members.into_iter().map(|((id, ..), names)| (id, names)).collect();
     clusters.sort_by_key(|(_, names)| (names.len(), names.clone()));
@@ -59,31 +60,51 @@ pub fn separate_clusters(world: &World) -> Vec<(u64, Vec<String>)> {
 
 /// Reports whether `--force-new-cluster` has split a cluster whose other members still run.
 pub fn is_forced_apart(world: &World) -> bool {
-    !forks(&running(world)).is_empty()
+    let running = running(world);
+    running.iter().any(|slot| !left_behind(world, slot, &running).is_empty())
 }
 
 fn running(world: &World) -> Vec<Slot> {
-    world.slots().into_iter().filter(|slot| slot.etcd.applied(slot.index).is_some()).collect()
+    world.slots().into_iter().filter(Slot::is_running).collect()
 }
 
-/// Returns the configurations that have dropped running members without a quorum's consent. They keep the cluster ID.
+/// Returns the names of the running members that `--force-new-cluster` has dropped from the log of `slot`. Both sides
+/// keep the cluster ID.
 ///
-/// A member that Raft has removed may not know it yet. But then it is behind, and such members cannot form a quorum.
-fn forks(running: &[Slot]) -> Vec<Membership> {
-    let known = running.iter().filter_map(|slot| Some((slot, slot.etcd.applied_membership(slot.index)?)));
-    let known: Vec<_> = known.collect();
-    let applied = |slot: &Slot| slot.status().map(|status| status.applied.max(status.consistent_index));
-    let is_fork = |(slot, own): &&(&Slot, Membership)| {
-        let unaware = || {
-            known.iter().filter(|(peer, theirs)| {
-                let (cluster, id) = peer.ids();
-                cluster == slot.ids().0 && own.removed.contains(&id) && theirs.members.contains_key(&id)
-            })
-        };
-        unaware().any(|(peer, theirs)| {
-            let votes = theirs.voters().filter(|voter| unaware().any(|(other, _)| other.ids().1 == voter.id));
-            votes.count() > theirs.voters().count() / 2 || applied(peer) >= applied(slot)
-        })
+/// They count as a cluster only if they have a quorum, or entries of their own. One that is merely started again after
+/// the recovery is about to learn of its removal and exit.
+fn left_behind(world: &World, slot: &Slot, running: &[Slot]) -> Vec<String> {
+    let histories = world.sim().histories();
+    let dropped = histories.dropped_members(slot.position());
+    let others: Vec<_> = running
+        .iter()
+        .filter(|other| other.ids().0 == slot.ids().0 && dropped.contains(&other.ids().1))
+        .collect();
+    let goes_on = |other: &&Slot| {
+        let voters = other.etcd.conf_state(other.index).unwrap_or_default().voters;
+        others.iter().filter(|peer| voters.contains(&peer.ids().1)).count() > voters.len() / 2
+            || histories.relation(slot.position(), other.position()) != Relation::Continues
     };
-    known.iter().filter(is_fork).map(|(_, membership)| membership.clone()).collect()
+    if others.iter().any(goes_on) { others.iter().map(|other| other.name()).collect() } else { Vec::new() }
+}
+
+/// Reports whether a cache has data of a history that the store of [`World::with_store`] has left.
+pub fn has_left(world: &World, seen: Seen) -> bool {
+    world.newest_member().is_some_and(|slot| match seen.relation(slot.position(), world.sim().histories()) {
+        Relation::Continues | Relation::Behind | Relation::Inherits => false,
+        // After a reload, a member that has not heard from the others yet is unrelated to them.
+        Relation::Unrelated => of(world).is_current(),
+        Relation::Diverged => true,
+    })
+}
+
+/// Reports whether a running API server has a watch cache that has watched across a restore, and so stays wrong.
+pub fn has_missed_restore(world: &World, server: &ApiServerSupervisor) -> bool {
+    let compacted = world.with_store(mvcc::Store::compact_revision).unwrap_or(0);
+    let registries = server.with_server(|server| server.registries()).unwrap_or_default();
+    let caches = registries.iter().filter_map(|registry| registry.storage.cacher.as_ref());
+    let mut seen: Vec<_> = caches.filter(|cache| cache.ready()).map(|cache| cache.seen()).collect();
+    seen.dedup();
+    // After `--bump-revision --mark-compacted`, etcd cancels the watch, and the cache lists again.
+    seen.into_iter().any(|seen| (seen.is_mixed || seen.revision + 1 >= compacted) && has_left(world, seen))
 }

@@ -137,6 +137,7 @@ fn of_last_call(t: T, e: &Explanation) -> String {
             _ => say!(t, msg::OUTCOME_UNKNOWN_MANY, names = t.list(holders)),
         },
         Outcome::Discarded { revision, .. } => say!(t, msg::OUTCOME_DISCARDED, revision),
+        Outcome::Untraceable { revision, .. } => say!(t, msg::OUTCOME_UNTRACEABLE, revision),
         Outcome::Superseded(index) => say!(t, msg::OUTCOME_SUPERSEDED, index),
         Outcome::Overwritten(index) => say!(t, msg::OUTCOME_OVERWRITTEN, index),
         Outcome::Conflict { given, current } => {

@@ -204,7 +204,9 @@ fn encoding(value: &Value) -> Option<&'static str> {
 /// Answers for bytes that are not a row of the store.
 fn of_request(t: T, e: &Explanation) -> AnswerLine {
     let tone = match e.outcome {
-        Outcome::Unknown { .. } | Outcome::StoredDespiteFailure { .. } => Tone::Warning,
+        Outcome::Unknown { .. } | Outcome::Untraceable { .. } | Outcome::StoredDespiteFailure { .. } => {
+            Tone::Warning
+        }
         Outcome::Discarded { .. } => Tone::Failure,
         _ if e.outcome.is_failure() => Tone::Failure,
         _ => Tone::Plain,
@@ -240,7 +242,7 @@ pub fn is_protobuf_secret(value: &Value) -> bool {
 pub fn raft(t: T, network: Network) -> AnswerLine {
     let (cluster, n) = (network.cluster, network.running_voters());
     let (tone, rest) = match network.outlook() {
-        _ if !cluster.separate_clusters().is_empty() => (Tone::Failure, t.s(msg::LINE_RAFT_SEPARATE).into()),
+        Outlook::Split => (Tone::Failure, t.s(msg::LINE_RAFT_SEPARATE).into()),
         Outlook::NoQuorum if n < cluster.quorum() => (Tone::Failure, say!(t, msg::LINE_RAFT_TOO_FEW, n)),
         Outlook::NoQuorum => (Tone::Failure, t.s(msg::LINE_RAFT_DISCONNECTED).into()),
         Outlook::Starting => (Tone::Warning, t.s(msg::LINE_RAFT_STARTING).into()),

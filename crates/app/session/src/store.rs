@@ -58,7 +58,7 @@ pub fn get(store: &Store, key: &[u8], revision: Option<i64>) -> Result<Option<Rc
 
 /// Returns the trace of the request that wrote `revision`, unless it has been evicted.
 pub fn trace_of_revision(world: &World, revision: i64) -> Option<TraceRecord> {
-    world.sim().trace().get(world.etcd().request_of_revision(revision)?.trace)
+    world.sim().trace().get(world.request_of_revision(revision)?.trace)
 }
 
 /// Decrypts a stored value as an API server would. While the server is down, only plaintext is readable.

@@ -32,8 +32,8 @@ pub struct Trigger {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cause {
     pub(crate) origin: Origin,
-    /// The history that the triggers belong to. After a restore, etcd uses their revisions again.
-    pub(crate) history: u32,
+    /// The [epoch](crate::journal::Records::epoch) that the triggers belong to.
+    pub(crate) epoch: u32,
     /// Sorted by revision, each of which occurs once.
     pub(crate) triggers: Option<Rc<Vec<Trigger>>>,
     pub(crate) command: Option<Rc<Command>>,
@@ -69,9 +69,9 @@ impl Cause {
     /// Adds the cause of other work that this work replaces, as when a queue merges two events.
     pub fn merge(&mut self, other: &Cause) {
         self.origin = self.origin.min(other.origin);
-        if self.triggers.is_none() || self.history < other.history {
-            (self.history, self.triggers) = (other.history, other.triggers.clone());
-        } else if let Some(triggers) = self.triggers.as_mut().filter(|_| self.history == other.history) {
+        if self.triggers.is_none() || self.epoch < other.epoch {
+            (self.epoch, self.triggers) = (other.epoch, other.triggers.clone());
+        } else if let Some(triggers) = self.triggers.as_mut().filter(|_| self.epoch == other.epoch) {
             let triggers = Rc::make_mut(triggers);
             for new in other.triggers() {
                 match triggers.binary_search_by_key(&new.revision, |trigger| trigger.revision) {
@@ -103,17 +103,17 @@ impl Cause {
         Cause { origin, triggers: Some(Rc::new(triggers)), ..self.clone() }
     }
 
-    /// Returns the cause without the triggers that are not revisions before `revision` in `history`.
-    pub(crate) fn before(mut self, history: u32, revision: i64) -> Cause {
-        let valid = self.triggers().partition_point(|t| self.history == history && t.revision < revision);
+    /// Returns the cause without the triggers that are not revisions before `revision` in `epoch`.
+    pub(crate) fn before(mut self, epoch: u32, revision: i64) -> Cause {
+        let valid = self.triggers().partition_point(|t| self.epoch == epoch && t.revision < revision);
         if valid < self.triggers().len() {
             self.triggers = Some(Rc::new(self.triggers()[..valid].to_vec()));
         }
         self
     }
 
-    pub(crate) fn from_trigger(history: u32, trigger: Trigger) -> Cause {
-        Cause { origin: trigger.origin, history, triggers: Some(Rc::new(vec![trigger])), command: None }
+    pub(crate) fn from_trigger(epoch: u32, trigger: Trigger) -> Cause {
+        Cause { origin: trigger.origin, epoch, triggers: Some(Rc::new(vec![trigger])), command: None }
     }
 }
 
@@ -193,7 +193,7 @@ impl Sim {
 
     /// Returns the cause of work in response to a revision, which reached it in the way that `origin` names.
     pub fn caused_by(&self, revision: i64, origin: Origin) -> Cause {
-        Cause::from_trigger(self.0.journal.borrow().history, Trigger { revision, origin })
+        Cause::from_trigger(self.0.journal.borrow().epoch, Trigger { revision, origin })
     }
 
     /// Waits for the next round of a periodic task, which is the cause of what follows.

@@ -46,6 +46,9 @@ pub trait FileImage: Any {
 
     /// Returns the contents as consecutive slices.
     fn parts(&self) -> Vec<Bytes>;
+
+    /// Is called when [`Disk::read`] returns the contents, which can then turn up in another file.
+    fn on_read(&self) {}
 }
 
 #[derive(Clone, Default)]
@@ -162,6 +165,11 @@ impl Disk {
         &self.name
     }
 
+    /// Returns the simulation that the disk belongs to.
+    pub fn sim(&self) -> &Sim {
+        &self.sim
+    }
+
     /// Returns the number of modifications to this disk, for detecting changes.
     pub fn changes(&self) -> u64 {
         self.state.borrow().changes
@@ -233,6 +241,7 @@ impl Disk {
 
     /// Reads `file`. A missing file is empty.
     pub fn read(&self, file: &str) -> Bytes {
+        self.image(file).into_iter().for_each(|image| image.on_read());
         self.with(|d| {
             let Some(f) = d.files.get(file) else { return Bytes::new() };
             match f.contents().as_slice() {

@@ -82,6 +82,7 @@ pub(crate) struct Inner {
     pub(crate) disks: RefCell<IndexMap<String, Rc<RefCell<DiskState>>>>,
     pub(crate) trace: RefCell<TraceState>,
     pub(crate) journal: RefCell<crate::journal::Records>,
+    histories: crate::history::Histories,
     /// The process and the attribution of the task that is being polled.
     pub(crate) polling: Cell<Option<ProcId>>,
     pub(crate) attribution: RefCell<Attribution>,
@@ -122,6 +123,7 @@ impl Sim {
             disks: RefCell::default(),
             trace: RefCell::default(),
             journal: RefCell::default(),
+            histories: Default::default(),
             polling: Cell::default(),
             attribution: RefCell::default(),
             last_command: Cell::default(),
@@ -192,6 +194,11 @@ impl Sim {
     /// Returns the network.
     pub fn net(&self) -> Net {
         Net(self.clone())
+    }
+
+    /// Returns the histories of the stores.
+    pub fn histories(&self) -> &crate::history::Histories {
+        &self.0.histories
     }
 
     /// Returns the trace recorder, which also manages breakpoints and holds.

@@ -21,6 +21,7 @@ mod command;
 mod disk;
 mod executor;
 mod faults;
+pub mod history;
 pub mod journal;
 pub mod latency;
 mod net;

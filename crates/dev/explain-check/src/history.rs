@@ -5,14 +5,16 @@ use bytes::Bytes;
 use explain::Context;
 use mvcc::{Revision, Row};
 use sim::Ctx;
-use std::collections::{BTreeMap, BTreeSet};
+use sim::history::HistoryId;
+use std::collections::BTreeMap;
 
 /// One revision in one member's store.
 pub struct Write {
     pub member: String,
     /// How often the member had started. Each start copies all rows again, which can be those of another history.
     pub starts: u32,
-    pub cluster_id: u64,
+    /// The history that the member was in when it was copied.
+    pub history: HistoryId,
     pub revision: i64,
     pub rows: Vec<Row>,
     /// The span that the members attributed it to.
@@ -37,16 +39,12 @@ pub struct History {
     pub unattributed: Vec<String>,
     /// The newest of those revisions.
     newest: i64,
-    /// Whether `--force-new-cluster` has made two histories with one cluster ID. Either lacks the other's writes.
-    pub is_forked: bool,
-    /// Whether a member has started with that flag.
-    was_forced: bool,
     /// See [`crate::Checker::allow_gaps`].
     pub allows_gaps: bool,
     /// Each member's number of starts, revision and applied index.
     copied: Vec<(u32, i64, u64)>,
-    /// The number of stages that all requests had passed at the last observation, and that of the journal's restores.
-    observed: (u64, usize),
+    /// The number of stages that all requests had passed at the last observation, and the journal's epoch.
+    observed: (u64, u32),
 }
 
 impl History {
@@ -57,10 +55,8 @@ impl History {
     }
 
     pub fn observe(&mut self, context: Context) {
-        let mut configs = (0..context.etcd.len()).filter_map(|slot| context.etcd.config(slot));
-        self.was_forced |= self.allows_gaps && configs.any(|config| config.flags.on("force-new-cluster"));
         // Most events are timers and heartbeats. But members can apply another history and exit between two requests.
-        let now = (context.sim.trace().completions(), context.sim.journal().records().restores().len());
+        let now = (context.sim.trace().completions(), context.sim.journal().records().epoch());
         if std::mem::replace(&mut self.observed, now) != now {
             self.copy(context);
         }
@@ -79,11 +75,7 @@ impl History {
             }
             for entry in (*index + 1..=applied).filter_map(|index| etcd.log_entry(slot, index)) {
                 let copies = self.entries.entry(entry.index).or_default();
-                let (cluster, data) = (etcd.cluster_id(slot), entry.data.unwrap_or_default());
-                // The two sides need not run together: the others can exit as soon as the forced member starts.
-                self.is_forked |=
-                    self.was_forced && copies.iter().any(|(id, other)| *id == cluster && *other != data);
-                copies.push((cluster, data));
+                copies.push((etcd.cluster_id(slot), entry.data.unwrap_or_default()));
             }
             *index = applied;
             if *revision == 0 && !is_first {
@@ -95,25 +87,22 @@ impl History {
                     self.writes.extend(rows.chunk_by(|a, b| a.0.main == b.0.main).map(|rows| Write {
                         member: etcd.process(slot).name().to_owned(),
                         starts: *starts,
-                        cluster_id: etcd.cluster_id(slot),
+                        history: etcd.position(slot).history,
                         revision: rows[0].0.main,
                         rows: rows.iter().map(|(_, row)| (*row).clone()).collect(),
-                        cause: etcd.request_of_revision(rows[0].0.main),
+                        cause: etcd.request_of_revision(etcd.position(slot), rows[0].0.main),
                     }));
                 }
                 *revision = store.revision();
             });
         }
-        self.is_forked |=
-            self.writes.len() > known && context.world().is_some_and(explain::source::is_forced_apart);
         // A member that has just started may have restored data, which nobody in this cluster wrote.
         let journal = context.sim.journal().records();
         let first = journal.gap().map_or(0, |(_, first)| first);
-        // Of several clusters, the journal has only the one that was written last, and Changes says so.
-        let clusters: BTreeSet<_> =
-            (0..etcd.len()).map(|slot| etcd.cluster_id(slot)).filter(|id| *id != 0).collect();
-        let is_excused = self.allows_gaps && (clusters.len() > 1 || self.is_forked);
-        for write in self.writes[known..].iter().filter(|_| context.world().is_some() && !is_excused) {
+        // The journal follows the history that was written last.
+        let is_followed =
+            |w: &&Write| context.sim.histories().includes(journal.position(), w.history, w.revision);
+        for write in self.writes[known..].iter().filter(|_| context.world().is_some()).filter(is_followed) {
             if write.revision >= first && !restarted.contains(&write.member) {
                 self.revisions += usize::from(write.revision > self.newest);
                 self.newest = self.newest.max(write.revision);

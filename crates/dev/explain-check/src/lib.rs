@@ -68,8 +68,7 @@ pub struct Checker {
     scope: Scope,
     after: TraceId,
     history: History,
-    /// The newest request whose write may have been discarded on purpose.
-    expendable: Option<TraceId>,
+    was_restored: bool,
 }
 
 impl Checker {
@@ -80,7 +79,7 @@ impl Checker {
             scope,
             after: context.sim.trace().newest(),
             history: History::start(context),
-            expendable: None,
+            was_restored: false,
         }
     }
 
@@ -109,21 +108,21 @@ impl Checker {
         checks.iter().filter_map(|check| check(&case).err()).map(describe).collect()
     }
 
-    /// Accepts two gaps that arbitrary faults leave in the evidence: the journal follows only one of several clusters,
-    /// and the trace of a write ends in etcd if a watch catches up past it.
+    /// Accepts a gap that arbitrary faults leave in the evidence: the trace of a write ends in etcd if a watch
+    /// catches up past it.
     pub fn allow_gaps(&mut self) {
         self.history.allows_gaps = true;
     }
 
-    /// Records that a restore or a forced new cluster may have discarded any write so far.
-    pub fn allow_loss(&mut self, world: &World) {
-        self.expendable = Some(world.sim().trace().newest());
+    /// Records that a restore or a forced new cluster has started another history.
+    pub fn allow_loss(&mut self) {
+        self.was_restored = true;
     }
 
     /// Checks what the views show now, and returns the first violation of each.
     pub fn check_views(&mut self, world: &World, screens: &Screens) -> Vec<(ViewKind, String)> {
         self.history.copy(world.into());
-        views::check(&views::Evidence::new(world, &self.history, self.expendable, screens), screens)
+        views::check(&views::Evidence::new(world, &self.history, self.was_restored, screens), screens)
     }
 
     /// Checks the cause of every write, and what Changes shows for each command. Returns the violations.

@@ -38,7 +38,7 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
             let faults = action.faults(network, m);
             page.inject(faults.clone());
             match action {
-                _ if !cluster.separate_clusters().is_empty() => None,
+                _ if network.outlook() == Outlook::Split => None,
                 Action::Restart if m.startup != Startup::Possible => None,
                 Action::Lead => {
                     page.wait(1000);
@@ -124,11 +124,10 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     let after = page.get(ClusterQuery {});
     // A prediction holds if nothing else changes, but a change of the members may have been under way.
     let has_same_voters = after.voters().map(|m| m.id).eq(screens.cluster.voters().map(|m| m.id));
-    if !has_same_voters
-        || network.depends_on_degraded_links(faults)
-        || !after.separate_clusters().is_empty()
-        || !screens.cluster.separate_clusters().is_empty()
-    {
+    // Or the kubelet was about to restart a member that `--force-new-cluster` had made a cluster of its own.
+    let was_starting = screens.cluster.members.iter().any(|m| m.startup == Startup::Underway);
+    let has_split = was_starting && !after.separate_clusters().is_empty();
+    if !has_same_voters || has_split || network.depends_on_degraded_links(faults) {
         return None;
     }
     let is_paused =
@@ -140,6 +139,8 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
         Outlook::Held { leader } => !committed && name == Some(leader),
         Outlook::Election | Outlook::Starting => committed || name.is_some() && !screens.holds.is_empty(),
         Outlook::NoQuorum => !committed,
+        // The page says that it cannot predict this.
+        Outlook::Split => return None,
     };
     expect(
         holds,

@@ -52,8 +52,7 @@ pub fn running_pods(page: &mut Page) -> Verdict {
     let (worker, hosts) = before.nodes.split_first()?;
     let count = |page: &mut Page, list: &str| page.output_of(list).matches(" Running ").count();
     let mut agrees = count(page, "crictl ps") == hosts.iter().map(|host| host.count).sum::<usize>();
-    // After a restore, a kubelet can run Pods that the API does not have.
-    if agrees && !before.is_degraded() && !page.was_restored {
+    if agrees && !before.is_degraded() {
         page.wait(70_000);
         agrees = count(page, "kubectl get pods") == worker.count;
     }
@@ -65,7 +64,7 @@ pub fn running_pods(page: &mut Page) -> Verdict {
 pub fn recovery(page: &mut Page) -> Verdict {
     for _ in 0..40 {
         let now = model(page);
-        let has_node = now.nodes.first()?.state != NodeState::KubeletDown && !page.was_restored;
+        let has_node = now.nodes.first()?.state != NodeState::KubeletDown;
         now.of(Capability::Writes).filter(|writes| writes.works == Works::Yes || writes.wait.is_some())?;
         let is_pending = now.rows.iter().any(|(_, verdict)| match verdict.reason {
             Reason::LeaseLost(_)

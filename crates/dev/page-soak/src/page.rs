@@ -28,21 +28,13 @@ pub struct Page {
     subscriptions: BTreeMap<SubscriptionId, Subscription>,
     /// What the terminal has printed since the last [`Page::succeeds`] began.
     pub output: String,
-    /// Whether etcd has been started from other data.
-    pub was_restored: bool,
 }
 
 impl Page {
     pub fn open(config: Config) -> Result<Page, String> {
         let session = Session::boot(Boot { config, ..Boot::default() })?;
         let checker = Checker::start(session.world(), Scope::Commands);
-        let mut page = Page {
-            session,
-            checker,
-            subscriptions: BTreeMap::new(),
-            output: String::new(),
-            was_restored: false,
-        };
+        let mut page = Page { session, checker, subscriptions: BTreeMap::new(), output: String::new() };
         page.checker.allow_gaps();
         page.session.disable_metrics();
         page.input(Input::TermOpen { term: TERMINAL, cols: 80, rows: 24 });

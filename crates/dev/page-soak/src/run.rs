@@ -86,9 +86,8 @@ fn take(page: &mut Page, screens: &Screens, step: &Step) -> Option<Result<(), St
         Step::Command(line, seconds) => page.command(line, *seconds),
         Step::StepThrough(line, stages) => page.step_through(line, *stages),
         Step::Restore(line) => {
-            page.was_restored = true;
             page.command(line, 30);
-            page.checker.allow_loss(page.session.world());
+            page.checker.allow_loss();
         }
         Step::Fault(fault) => page.input(Input::Fault(fault.clone())),
         Step::PauseReflectors(true) => {

@@ -13,6 +13,7 @@ use core::net::IpAddr;
 use core::task::{Poll, Waker};
 use core::time::Duration;
 use futures::channel::mpsc;
+use sim::history::Seen;
 use sim::{Conn, ConnectError, Ctx, Process, Rng, Sim, Time};
 use std::collections::BTreeMap;
 use std::rc::{Rc, Weak};
@@ -53,6 +54,8 @@ pub(crate) struct Endpoints {
     list: RefCell<Vec<Endpoint>>,
     next: Cell<usize>,
     waiting: RefCell<Vec<Waker>>,
+    /// See [`crate::Client::source`].
+    pub(crate) source: Rc<Cell<Seen>>,
 }
 
 /// Extracts `host:port` from an endpoint, which may be a URL or only `:port`.
@@ -116,6 +119,7 @@ impl Endpoints {
             list: RefCell::new(list),
             next: Cell::new(start),
             waiting: RefCell::default(),
+            source: Rc::default(),
         });
         for index in 0..this.list.borrow().len() {
             process.spawn(keep_connected(Rc::downgrade(&this), sim.clone(), process.clone(), index));
@@ -202,8 +206,9 @@ async fn keep_connected(endpoints: Weak<Endpoints>, sim: Sim, process: Process, 
                 failures = 0;
                 let ch = Rc::new(Channel::new(conn, addr));
                 this.set(index, State::Ready(ch.clone()));
+                let source = this.source.clone();
                 drop(this);
-                ch.read().await;
+                ch.read(&source).await;
                 let Some(this) = endpoints.upgrade() else { return };
                 this.set(index, State::Connecting);
             }
@@ -288,8 +293,9 @@ impl Channel {
     }
 
     /// Dispatches incoming frames to their calls until the connection closes.
-    async fn read(&self) {
+    async fn read(&self, source: &Cell<Seen>) {
         while let Some(frame) = self.conn.recv().await {
+            source.set(self.conn.peer_source());
             let ctx = frame.ctx;
             let Ok(frames) = http2::split(frame.body) else { break };
             for f in frames {

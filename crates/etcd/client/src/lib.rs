@@ -97,6 +97,11 @@ impl Client {
         }
     }
 
+    /// Returns the history of the member that has responded last. Only explanations use it.
+    pub fn source(&self) -> sim::history::Seen {
+        self.endpoints.source.get()
+    }
+
     /// Returns a client whose unary calls fail with `DeadlineExceeded` after `timeout`, like Go's
     /// `context.WithTimeout`. Streams are not affected.
     pub fn with_timeout(&self, timeout: Duration) -> Client {

@@ -4,10 +4,12 @@
 //! keeps or loses a whole commit, as bbolt's two meta pages guarantee. A commit contains both the applied rows and
 //! the matching `consistent_index`.
 
+use crate::member::meta_number;
 use bytes::Bytes;
-use mvcc::backend::OpenError;
+use mvcc::backend::{OpenError, meta};
 use mvcc::bolt::{self, Commit};
 use mvcc::{Backend, Bucket, BucketKey, Write};
+use sim::history::{Histories, Position};
 use sim::{Disk, FileImage};
 use std::any::Any;
 use std::ops::Range;
@@ -18,7 +20,11 @@ use trace::RowLocation;
 pub const FILE: &str = "member/snap/db";
 
 /// The file's contents after one commit.
-struct Image(Backend);
+struct Image {
+    rows: Backend,
+    position: Position,
+    histories: Histories,
+}
 
 impl Image {
     fn on(disk: &Disk) -> Option<Rc<Image>> {
@@ -28,11 +34,34 @@ impl Image {
 
 impl FileImage for Image {
     fn size(&self) -> u64 {
-        self.0.size()
+        self.rows.size()
     }
 
     fn parts(&self) -> Vec<Bytes> {
-        self.0.database().file()
+        self.rows.database().file()
+    }
+
+    fn on_read(&self) {
+        record_copy(&self.histories, &self.rows, self.position);
+    }
+}
+
+/// Hashes the rows and the consistent index, which a defragmentation leaves as they are.
+fn content_hash(rows: &Backend) -> u64 {
+    meta_number(rows, meta::CONSISTENT_INDEX) << 32 | u64::from(rows.hash())
+}
+
+/// Records the position of a database whose bytes are about to be copied, for [`position_of`].
+pub(crate) fn record_copy(histories: &Histories, rows: &Backend, position: Position) {
+    histories.record_file(content_hash(rows), position);
+}
+
+/// Returns the position of a database that has been read from bytes.
+pub(crate) fn position_of(histories: &Histories, rows: &Backend) -> Position {
+    let revision = rows.rows().last().map_or(1, |(key, _)| key.rev.main);
+    match meta_number(rows, meta::CONSISTENT_INDEX) {
+        0 if revision == 1 => Position::default(),
+        index => histories.of_file(content_hash(rows), index, revision),
     }
 }
 
@@ -40,6 +69,8 @@ impl FileImage for Image {
 pub struct DiskBackend {
     disk: Disk,
     rows: Backend,
+    /// The position of the committed rows.
+    position: Position,
 }
 
 impl DiskBackend {
@@ -48,19 +79,20 @@ impl DiskBackend {
     /// # Errors
     /// The file is not a valid etcd database.
     pub fn open(disk: &Disk) -> Result<DiskBackend, OpenError> {
-        let rows = match Image::on(disk) {
+        let (rows, position) = match Image::on(disk) {
             // Equivalent to parsing the file, but keeps the values shared between the members.
-            Some(image) => image.0.reopened(),
-            None if disk.len(FILE) == 0 => Backend::new(),
-            None => Backend::open(&disk.read(FILE))?,
+            Some(image) => (image.rows.reopened(), Some(image.position)),
+            None if disk.len(FILE) == 0 => (Backend::new(), None),
+            None => (Backend::open(&disk.read(FILE))?, None),
         };
-        Ok(DiskBackend { disk: disk.clone(), rows })
+        let position = position.unwrap_or_else(|| position_of(disk.sim().histories(), &rows));
+        Ok(DiskBackend { disk: disk.clone(), rows, position })
     }
 
     /// Calls `f` with the rows on a disk, without opening them for writing. Returns `None` if there is no valid file.
     pub fn inspect<T>(disk: &Disk, f: impl FnOnce(&Backend) -> T) -> Option<T> {
         match Image::on(disk) {
-            Some(image) => Some(f(&image.0)),
+            Some(image) => Some(f(&image.rows)),
             None if disk.len(FILE) == 0 => None,
             None => Some(f(&Backend::open(&disk.read(FILE)).ok()?)),
         }
@@ -78,18 +110,31 @@ impl DiskBackend {
         &self.rows
     }
 
+    /// Returns the position of the committed rows in their history.
+    pub fn position(&self) -> Position {
+        self.position
+    }
+
+    /// Returns the committed rows, for a snapshot. A member that starts from it continues at the same position.
+    pub fn snapshot(&self) -> &Backend {
+        record_copy(self.disk.sim().histories(), &self.rows, self.position);
+        &self.rows
+    }
+
     /// Durably replaces the file with a snapshot of another member's.
     ///
     /// # Errors
     /// The snapshot is not a valid etcd database. The file is then unchanged.
     pub fn install(&mut self, snapshot: &Bytes) -> Result<(), OpenError> {
         self.rows = Backend::open(snapshot)?;
+        self.position = position_of(self.disk.sim().histories(), &self.rows);
         self.disk.replace_image(FILE, self.image());
         Ok(())
     }
 
-    /// Commits a batch. It is durable only after an fsync of [`FILE`].
-    pub fn commit(&mut self, writes: Vec<Write>) -> Commit {
+    /// Commits a batch, which takes the rows to `position`. It is durable only after an fsync of [`FILE`].
+    pub fn commit(&mut self, writes: Vec<Write>, position: Position) -> Commit {
+        self.position = position;
         let commit = self.rows.commit(writes);
         self.disk.write_image(FILE, self.image());
         commit
@@ -102,7 +147,11 @@ impl DiskBackend {
     }
 
     fn image(&self) -> Rc<Image> {
-        Rc::new(Image(self.rows.clone()))
+        Rc::new(Image {
+            rows: self.rows.clone(),
+            position: self.position,
+            histories: self.disk.sim().histories().clone(),
+        })
     }
 }
 
@@ -141,7 +190,7 @@ mod tests {
         for size in [0, 1, 255, 256, 5000, 70_000] {
             let (key, value) = (format!("k{size}").into(), vec![3; size].into());
             store.put(&PutRequest { key, value, lease: 7, ..Default::default() }).unwrap();
-            backend.commit(store.take_writes());
+            backend.commit(store.take_writes(), Position::default());
         }
         backend
     }

@@ -11,6 +11,7 @@ use crate::wal::Wal;
 use crate::{ClusterConfig, ExitReason, MemberConfig, Membership, api, id};
 use bytes::Bytes;
 use etcd_client::{Client, Options};
+use sim::history::Position;
 use sim::{Process, Sim};
 use std::rc::Rc;
 use wire::raftpb::{ConfState, HardState};
@@ -234,9 +235,14 @@ impl Cluster {
         Client::with_options(&self.shared.sim, process, urls, Options { tls, ..Options::default() })
     }
 
-    /// Returns the trace context of the request that created `revision`, if it is still known.
-    pub fn request_of_revision(&self, revision: i64) -> Option<sim::Ctx> {
-        self.shared.revision_ctx(revision)
+    /// Returns the trace context of the request that created `revision` of a store, if it is still known.
+    pub fn request_of_revision(&self, store: Position, revision: i64) -> Option<sim::Ctx> {
+        self.shared.revision_ctx(store, revision)
+    }
+
+    /// Returns the position of a member's store in its history, now or when the member stopped.
+    pub fn position(&self, index: usize) -> Position {
+        self.shared.slot(index).position.get()
     }
 
     /// Reads the hard state and the last `window` entries from a member's WAL. Works while the member is

@@ -12,6 +12,7 @@ use mvcc::backend::{OpenError, meta};
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
 use prost::Message;
 use sha2::{Digest, Sha256};
+use sim::history::{Fork, Step};
 use sim::{Disk, Net};
 use std::rc::Rc;
 use wire::etcdserverpb::Metadata;
@@ -104,6 +105,8 @@ impl RestoreTarget {
     /// The database is invalid, or the revision would overflow. The disk is then unchanged.
     pub async fn restore(&self, database: &Bytes, bump: u64, disk: &Disk) -> Result<i64, RestoreError> {
         let mut db = Backend::open(database)?;
+        let histories = disk.sim().histories();
+        let saved_at = backend::position_of(histories, &db);
         let old_members = [Bucket::Members, Bucket::MembersRemoved].map(|bucket| {
             db.bucket(bucket).map(move |(key, _)| Write::Delete(bucket, Bytes::copy_from_slice(key)))
         });
@@ -130,6 +133,12 @@ impl RestoreTarget {
             Write::Put(Bucket::Meta, key.into(), n.to_be_bytes().to_vec().into())
         };
         db.commit([number(meta::CONSISTENT_INDEX, index), number(meta::TERM, term)]);
+        let step = Step {
+            index,
+            revision: latest.saturating_add_unsigned(bump).max(1),
+            digest: self.ids.cluster_id,
+        };
+        backend::record_copy(histories, &db, histories.advance(saved_at, step, Some(Fork::Restore)));
         disk.replace(backend::FILE, db.to_bytes());
 
         let entry = |(member, index): (&MemberInfo, u64)| {

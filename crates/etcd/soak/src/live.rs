@@ -154,7 +154,9 @@ async fn probe(process: &Process, cluster: &Cluster) -> Result<Client, LiveError
 /// Returns the keys that requests from a terminal have changed during the run.
 fn user_keys(monitor: &Monitor) -> BTreeSet<Bytes> {
     let is_by_user = |revision| {
-        let ctx = monitor.cluster.request_of_revision(revision)?;
+        let etcd = &monitor.cluster;
+        let ctx =
+            (0..etcd.len()).find_map(|index| etcd.request_of_revision(etcd.position(index), revision))?;
         monitor.sim.trace().inspect(ctx.trace, |trace| trace.client.is_user())
     };
     let reference = monitor.reference_store();

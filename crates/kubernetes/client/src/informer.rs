@@ -124,9 +124,9 @@ impl<T: ApiType> Informer<T> {
         self.0.retry_at.get()
     }
 
-    /// Returns when it last listed all objects, if it has.
-    pub fn listed_at(&self) -> Option<sim::Time> {
-        self.0.listed_at.get()
+    /// Returns how far its objects have followed which history of etcd, once a watch has sent it anything.
+    pub fn seen(&self) -> Option<sim::history::Seen> {
+        self.0.seen.get()
     }
 
     /// Reports whether it was created by [`Informer::metadata_only`].

@@ -14,6 +14,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::object::Struct;
 use apimachinery::types::ApiKind;
 use apimachinery::types::metav1::PartialObjectMetadata;
+use sim::history::Seen;
 use sim::{Cause, Duration, Origin, Time};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -41,8 +42,8 @@ pub(crate) struct Reflector {
     pub synced: Cell<bool>,
     /// Set while it has no watch: the time of its next attempt, or of the one in progress.
     pub retry_at: Cell<Option<Time>>,
-    /// When it last replaced its store with a list.
-    pub listed_at: Cell<Option<Time>>,
+    /// `None` until a watch has sent an event or a bookmark since the last list.
+    pub seen: Cell<Option<Seen>>,
     pub resource_version: Cell<u64>,
     sync_waiters: RefCell<Vec<Rc<Signal>>>,
 }
@@ -64,7 +65,7 @@ impl Reflector {
             handlers,
             synced: Cell::new(false),
             retry_at: Cell::new(Some(Time::ZERO)),
-            listed_at: Cell::new(None),
+            seen: Cell::new(None),
             resource_version: Cell::new(0),
             sync_waiters: RefCell::default(),
         })
@@ -196,6 +197,9 @@ impl Reflector {
                     self.put(&key, object, Origin::Watch);
                 }
             }
+            if initial.is_none() {
+                self.observe_source(watch.stream.source());
+            }
         }
         // Start over if the stream ends during the initial events.
         if initial.is_some() { Err(RequestError::client_side("EOF")) } else { Ok(version) }
@@ -203,6 +207,13 @@ impl Reflector {
 
     fn observe_version(&self, version: &str) {
         self.resource_version.set(version.parse().unwrap_or(0));
+    }
+
+    fn observe_source(&self, source: Seen) {
+        let revision = self.resource_version.get() as i64;
+        let mut seen = self.seen.get().unwrap_or(source.up_to(revision));
+        seen.advance(source, revision, self.api.sim().histories());
+        self.seen.set(Some(seen));
     }
 
     fn put(&self, key: &str, object: Struct, origin: Origin) {
@@ -221,7 +232,7 @@ impl Reflector {
 
     /// Replaces the cache contents, reporting missing objects as deleted.
     fn replace(&self, objects: Objects) {
-        self.listed_at.set(Some(self.api.sim().now()));
+        self.seen.take();
         let deleted: Vec<String> =
             self.store.borrow().objects().keys().filter(|k| !objects.contains_key(*k)).cloned().collect();
         for key in deleted {

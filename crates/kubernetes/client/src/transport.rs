@@ -193,6 +193,11 @@ impl ResponseStream {
         self.last
     }
 
+    /// Returns the history that the latest frame of a watch comes from.
+    pub(crate) fn source(&self) -> sim::history::Seen {
+        self.conn.peer_source()
+    }
+
     /// Returns the next chunk of the body, or `None` at its end.
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         loop {

@@ -17,7 +17,7 @@ pub(crate) enum Event {
 }
 
 pub(crate) struct Watch {
-    stream: ResponseStream,
+    pub stream: ResponseStream,
     buffer: BytesMut,
 }
 

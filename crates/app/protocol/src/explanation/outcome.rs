@@ -104,6 +104,13 @@ pub enum Outcome {
         /// What the client saw, unless it was a success.
         failure: Option<Failure>,
     },
+    /// The write was applied, but etcd now runs on data whose past is unknown, and which may or may not include it.
+    Untraceable {
+        /// The revision that held it.
+        revision: i64,
+        /// What the client saw, unless it was a success.
+        failure: Option<Failure>,
+    },
     /// The write succeeded without creating a revision.
     NotWritten(NoWrite),
     /// The write was sent to etcd and has not been applied, so it may or may not take effect.
@@ -152,6 +159,7 @@ impl Outcome {
             InProgress
                 | Stored { .. }
                 | Discarded { failure: None, .. }
+                | Untraceable { failure: None, .. }
                 | NotWritten(_)
                 | Read { .. }
                 | WatchOpened
@@ -164,7 +172,8 @@ impl Outcome {
         match self {
             Outcome::Stored { revision, .. }
             | Outcome::StoredDespiteFailure { revision, .. }
-            | Outcome::Discarded { revision, .. } => Some(*revision),
+            | Outcome::Discarded { revision, .. }
+            | Outcome::Untraceable { revision, .. } => Some(*revision),
             _ => None,
         }
     }

@@ -132,7 +132,7 @@ pub enum OutageCause {
     NotMounted { path: String },
     /// No volume provides the data directory `path`, so the member has started with an empty one.
     DataNotMounted { path: String },
-    /// etcd went back to an earlier revision while this API server was running, so its caches may be stale.
+    /// A watch cache of this API server has data from before a restore, which its watch will not correct.
     MissedRestore,
     /// The running members form several clusters. Each one's ID is listed with the names of its members.
     /// `is_forced` if that is due to `--force-new-cluster` rather than a restore.

@@ -18,6 +18,8 @@ pub enum Outlook {
     Starting,
     /// No member can reach a quorum.
     NoQuorum,
+    /// The members form separate clusters, so there is no one outlook.
+    Split,
 }
 
 /// What becomes of a leadership transfer.
@@ -132,6 +134,7 @@ impl<'a> Network<'a> {
     pub fn outlook(self) -> Outlook {
         let members = &self.cluster.members;
         match members.iter().find(|m| self.keeps_leadership(m)) {
+            _ if self.is_split() => Outlook::Split,
             Some(m) => match self.support(m, |peer| self.round_trip(m, peer, "MsgApp")) {
                 reached if reached >= self.quorum() => Outlook::Commits { leader: m.name.clone(), reached },
                 _ => Outlook::Held { leader: m.name.clone() },
@@ -140,6 +143,10 @@ impl<'a> Network<'a> {
             None if self.awaits_startup() => Outlook::Starting,
             None => Outlook::NoQuorum,
         }
+    }
+
+    fn is_split(self) -> bool {
+        !self.cluster.separate_clusters().is_empty()
     }
 
     /// Reports whether the members that are starting would complete a quorum.
@@ -179,6 +186,9 @@ impl<'a> Network<'a> {
 
     /// Returns the outlook after crashes, pauses, cuts and their reversals. Other faults are ignored.
     pub fn outlook_after(self, faults: &[Fault]) -> Outlook {
+        if self.is_split() {
+            return Outlook::Split;
+        }
         // Every frame previews several faults, so copy only the last entry of each log.
         let copy = |m: &Member| Member {
             name: m.name.clone(),

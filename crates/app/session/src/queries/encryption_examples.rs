@@ -40,6 +40,6 @@ fn encryption_prefix(kv: &KeyValue) -> Option<(String, Option<String>)> {
 
 /// Reports whether a terminal command wrote the value. False once the request's trace is gone.
 fn written_by_user(world: &World, kv: &KeyValue) -> bool {
-    let request = world.etcd().request_of_revision(kv.mod_revision);
+    let request = world.request_of_revision(kv.mod_revision);
     request.and_then(|ctx| world.sim().trace().inspect(ctx.trace, |t| t.client.is_user())).unwrap_or(false)
 }

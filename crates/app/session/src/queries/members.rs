@@ -136,7 +136,7 @@ pub(crate) fn cluster(
         let causes = pod.outages().into_iter().filter(|_| is_expected && !world.has_lost_lease(pod.name()));
         out.outages.extend(causes.map(|cause| Outage { process: pod.name().to_owned(), cause }));
     }
-    let stale = world.apiservers().iter().filter(|server| server.missed_restore());
+    let stale = world.apiservers().iter().filter(|server| explain::source::has_missed_restore(world, server));
     let stale =
         stale.map(|server| Outage { process: server.instance().name(), cause: OutageCause::MissedRestore });
     // A restart helps only once etcd has the right data.

@@ -9,6 +9,7 @@ use explain::fate::{Fate, Write};
 use explain::request_trace::outcome;
 use protocol::query::Standing;
 use protocol::query::replication::{Replica, Replication, UserWrite, WriteState};
+use sim::history::{Position, Relation};
 use sim::{TraceId, TraceRecord};
 use trace::Stage;
 use wire::Message;
@@ -20,7 +21,8 @@ const RECENT_WRITES: usize = 4;
 
 pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication {
     let latest = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(|t| user_write(world, t)));
-    let mut write = latest.filter(|_| explain::source::separate_clusters(world).is_empty());
+    let (mut write, position) =
+        latest.filter(|_| explain::source::separate_clusters(world).is_empty()).unzip();
     let replica = |etcd: &Cluster, i: usize| {
         let name = etcd.process(i).name().to_owned();
         let Some(status) = etcd.status(i, 0) else {
@@ -56,12 +58,12 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
     let roster = world.roster().entries;
     let members: Vec<Replica> = roster.iter().map(describe).collect();
     if let Some(write) = &mut write {
-        locate(world, &roster, &members, write);
+        locate(world, &roster, &members, write, position.flatten());
     }
     let mut overwritten: Vec<_> = world.sim().trace().scan(TraceId(0), |all| {
         let recent = all.rev().filter(|t| t.client.is_user() && t.spans_of(Stage::Propose).next().is_some());
         let unapplied = recent.take(RECENT_WRITES).filter(|t| t.spans_of(Stage::Apply).next().is_none());
-        unapplied.filter_map(|t| user_write(world, t)).collect()
+        unapplied.filter_map(|t| Some(user_write(world, t)?.0)).collect()
     });
     overwritten.retain(|write| matches!(write.state, WriteState::Overwritten(_)));
     overwritten.reverse();
@@ -79,23 +81,34 @@ fn steps_down_in(etcd: &Cluster, member: usize, status: &MemberStatus) -> Option
     (status.role == raft::StateRole::Leader).then_some(left.as_nanos() as u64)
 }
 
-/// Finds the members that have a write's entry, and notices if the logs have been replaced since it was committed.
-fn locate(world: &World, roster: &[RosterEntry], replicas: &[Replica], write: &mut UserWrite) {
+/// Finds the members that have a write's entry, and notices if the logs have been replaced since it was applied at
+/// `position`.
+fn locate(
+    world: &World,
+    roster: &[RosterEntry],
+    replicas: &[Replica],
+    write: &mut UserWrite,
+    position: Option<Position>,
+) {
     let UserWrite { entry, state, holders, .. } = write;
     if *state == WriteState::Committed {
-        let holds = |replica: &&Replica| match replica.term_at(entry.index) {
+        let has_log = |slot: &Slot| {
+            position.is_none_or(|seen| {
+                world.sim().histories().relation(slot.position(), seen) <= Relation::Behind
+            })
+        };
+        let holds = |replica: &Replica| match replica.term_at(entry.index) {
             Some(term) => {
                 term == entry.term
                     && replica.entry_at_write.as_ref().is_none_or(|copy| copy == entry || entry.size == 0)
             }
             None => replica.terms.first().is_some_and(|range| range.first > entry.index),
         };
-        *holders = replicas.iter().filter(holds).map(|replica| replica.name.clone()).collect();
-        // The member that has applied the most can be a follower that is still to receive the entry.
-        let leads = |name: &String| {
-            world.slots().iter().any(|slot| slot.name() == *name && slot.etcd.is_leader(slot.index))
-        };
-        if holders.is_empty() || explain::source::of(world).is_current() && !holders.iter().any(leads) {
+        let listed =
+            roster.iter().zip(replicas).filter(|(listed, _)| listed.slot.as_ref().is_some_and(has_log));
+        *holders =
+            listed.filter(|(_, replica)| holds(replica)).map(|(listed, _)| listed.name.clone()).collect();
+        if holders.is_empty() || world.newest_member().is_some_and(|slot| !has_log(&slot)) {
             *state = WriteState::LogReplaced;
         }
     }
@@ -106,15 +119,15 @@ fn locate(world: &World, roster: &[RosterEntry], replicas: &[Replica], write: &m
     }
 }
 
-/// Describes a request from a terminal, if it is a write to this cluster.
-fn user_write(world: &World, t: &TraceRecord) -> Option<UserWrite> {
+/// Describes a request from a terminal, if it is a write to this cluster. Also returns [`Write::position`].
+fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Option<Position>)> {
     if !t.client.is_user() || !t.modifies.is_write() {
         return None;
     }
-    let Write { proposal, appended, fate, applied } = Write::of(world, t);
+    let Write { proposal, appended, fate, applied, position } = Write::of(world, t);
     let request =
         UserWrite { trace: t.id.0, client: t.client.clone(), outcome: outcome(t), ..UserWrite::default() };
-    let Some(proposal) = proposal else { return Some(request) };
+    let Some(proposal) = proposal else { return Some((request, None)) };
     let proposer = world.slots().iter().map(Slot::name).find(|name| **name == *proposal.process)?;
     let (term, index) = appended.map_or((0, 0), |(_, term, index)| (term, index));
     let data = proposal.output().cloned().unwrap_or_default();
@@ -129,6 +142,7 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<UserWrite> {
         }
         Fate::Superseded { term, holders, .. } => (WriteState::Superseded(term), holders),
         Fate::Committed => (WriteState::Committed, Vec::new()),
+        Fate::Untraceable => (WriteState::LogReplaced, Vec::new()),
         Fate::Discarded => (WriteState::Discarded, Vec::new()),
     };
     let entry =
@@ -137,5 +151,5 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<UserWrite> {
     let has_run = t.spans_of(Stage::Mvcc).any(|span| span.passed && span.id > proposal.id);
     let rejected =
         has_run && applied.is_none() && request.outcome.as_ref().is_some_and(|status| status.failed);
-    Some(UserWrite { proposer, leader, rejected, entry, state, holders, ..request })
+    Some((UserWrite { proposer, leader, rejected, entry, state, holders, ..request }, position))
 }

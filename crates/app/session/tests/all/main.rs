@@ -9,6 +9,7 @@ mod explanations;
 mod gateway;
 mod guarantees;
 mod guests;
+mod histories;
 mod hosts;
 mod kms;
 mod leader_crash;

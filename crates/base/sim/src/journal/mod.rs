@@ -13,7 +13,8 @@ mod tests;
 
 pub use change::{Change, Effect, ObjectName, Subject, TracedRequest};
 
-use crate::{Attribution, Cause, Command, Ctx, Detail, Sim, Time, Trigger};
+use crate::history::{Histories, Position};
+use crate::{Attribution, Cause, Command, Ctx, Detail, Sim, Trigger};
 use bytes::Bytes;
 use indexmap::IndexMap;
 use std::cell::Ref;
@@ -31,19 +32,6 @@ const MAX_PROPOSALS: usize = 16_384;
 const MAX_COMMANDS: usize = 50;
 /// The recorder prefers to keep the traces of the effects of this many commands.
 const TRACED_COMMANDS: usize = 20;
-/// The number of restores that are remembered. Writes that alternate between separate clusters count as one each.
-const MAX_RESTORES: usize = 256;
-
-/// A moment at which the store continued from other data.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Restore {
-    /// When the first entry was applied to that data.
-    pub time: Time,
-    /// The revision that the store had reached.
-    pub from: i64,
-    /// The revision of the other data.
-    pub to: i64,
-}
 
 /// Why the journal lacks the revisions before its first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,8 +57,7 @@ pub struct Row {
 /// The contents of the journal.
 #[derive(Default)]
 pub struct Records {
-    /// Counts the restores.
-    pub(crate) history: u32,
+    pub(crate) epoch: u32,
     /// Those of the present history, sorted by ID and by revision.
     changes: VecDeque<Change>,
     /// Those of earlier histories, if memory is unbounded.
@@ -82,8 +69,7 @@ pub struct Records {
     /// The IDs of the latest commands that wrote.
     writing: VecDeque<u64>,
     gap: Option<(Gap, i64)>,
-    restores: VecDeque<Restore>,
-    revision: i64,
+    position: Position,
     last_id: u64,
     last_proposal: u64,
     periodic: usize,
@@ -128,9 +114,15 @@ impl Records {
         self.gap
     }
 
-    /// Returns the latest restores, oldest first.
-    pub fn restores(&self) -> &VecDeque<Restore> {
-        &self.restores
+    /// Returns the position of the store that has last applied a new entry.
+    pub fn position(&self) -> Position {
+        self.position
+    }
+
+    /// Returns how often the journal has started again, because an entry did not continue its history. Writes that
+    /// alternate between separate clusters count as one each.
+    pub fn epoch(&self) -> u32 {
+        self.epoch
     }
 
     /// Returns a value that differs whenever the contents do.
@@ -175,21 +167,18 @@ impl Records {
         all
     }
 
-    /// Follows an entry that took the store from revision `before` to `after`. If the last one did not end at
-    /// `before`, this is another history. Every member proposes an entry when it starts, so that is noticed at once.
-    fn advance(&mut self, before: i64, after: i64, time: Time) {
-        if self.revision == 0 {
+    /// Follows an entry that took a store from revision `before` to the position `after`.
+    fn advance(&mut self, before: i64, after: Position, histories: &Histories) {
+        let last = core::mem::replace(&mut self.position, after);
+        if last.revision == 0 {
             // An empty store is at revision 1.
             self.gap = (before > 1).then_some((Gap::Reload, before + 1));
-        } else if before != self.revision {
-            self.restores.push_back(Restore { time, from: self.revision, to: before });
-            self.restores.drain(..self.restores.len().saturating_sub(MAX_RESTORES));
+        } else if before != last.revision || !histories.includes(after, last.history, last.revision) {
             let replaced = core::mem::take(&mut self.changes);
             self.replaced.extend(replaced.into_iter().filter(|_| self.unbounded));
             self.commands.clear();
-            (self.history, self.periodic, self.gap) = (self.history + 1, 0, Some((Gap::Restore, before + 1)));
+            (self.epoch, self.periodic, self.gap) = (self.epoch + 1, 0, Some((Gap::Restore, before + 1)));
         }
-        self.revision = after;
     }
 
     fn enforce_limits(&mut self) {
@@ -271,12 +260,13 @@ impl<'a> Journal<'a> {
         });
     }
 
-    /// Records the `rows` that an entry wrote at `revision`, unless another member has already applied it.
-    pub fn apply(self, request_id: u64, revision: i64, rows: impl FnOnce() -> Vec<Row>) {
+    /// Records the `rows` that an entry wrote, unless another member has already applied it. The store is now at
+    /// `position`.
+    pub fn apply(self, request_id: u64, position: Position, rows: impl FnOnce() -> Vec<Row>) {
         self.update(|records| {
             let Some((_, attribution)) = records.proposals.swap_remove(&request_id) else { return };
             let rows = rows();
-            records.advance(revision - i64::from(!rows.is_empty()), revision, self.0.now());
+            records.advance(position.revision - i64::from(!rows.is_empty()), position, self.0.histories());
             if !rows.is_empty() {
                 self.record(records, attribution, self.0.trace().linked(request_id), rows);
             }
@@ -291,7 +281,7 @@ impl<'a> Journal<'a> {
 
     fn record(self, records: &mut Records, attribution: Attribution, ctx: Option<Ctx>, rows: Vec<Row>) {
         let Attribution { writer: Some(writer), cause, .. } = attribution else { return };
-        let (recorder, history, revision) = (self.0.trace(), records.history, records.revision);
+        let (recorder, epoch, revision) = (self.0.trace(), records.epoch, records.position.revision);
         let request = ctx.and_then(|ctx| {
             recorder.inspect(ctx.trace, |t| {
                 let is_writers = t.writer.as_ref() == Some(&writer);
@@ -310,10 +300,10 @@ impl<'a> Journal<'a> {
         for Row { key, effect, previous } in rows {
             let cause = match (cause.origin(), effect) {
                 (Origin::Lease, _) => {
-                    Cause::from_trigger(history, Trigger { revision: previous, origin: Origin::Lease })
+                    Cause::from_trigger(epoch, Trigger { revision: previous, origin: Origin::Lease })
                 }
-                (_, Effect::Conflict { .. }) => cause.clone().before(history, revision + 1),
-                _ => cause.clone().before(history, revision),
+                (_, Effect::Conflict { .. }) => cause.clone().before(epoch, revision + 1),
+                _ => cause.clone().before(epoch, revision),
             };
             let commands = records.commands_of(&cause);
             if let (Some(ctx), Some(command), Some(oldest)) =

@@ -13,7 +13,9 @@ fn put_traced(sim: &Sim, revision: i64, key: &'static str, cause: Cause, ctx: Op
     let effect = Effect::Put { version: 1, size: 1 };
     // The second call is that of another member.
     for _ in 0..2 {
-        sim.journal().apply(id, revision, || vec![Row { key: key.into(), effect, previous: 0 }]);
+        sim.journal().apply(id, Position { revision, ..Position::default() }, || {
+            vec![Row { key: key.into(), effect, previous: 0 }]
+        });
     }
 }
 

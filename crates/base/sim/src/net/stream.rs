@@ -4,9 +4,11 @@
 //! partition, frames are buffered at the sender.
 
 use super::Net;
+use crate::history::Seen;
 use crate::{Ctx, Process, Sim, Time, process::ProcId};
 use bytes::Bytes;
 use core::any::Any;
+use core::cell::Cell;
 use core::task::{Poll, Waker};
 use core::time::Duration;
 use futures::channel::oneshot;
@@ -29,6 +31,7 @@ pub struct Frame {
     pub ctx: Option<Ctx>,
     /// The client's, in a frame from the client.
     attribution: Option<crate::Attribution>,
+    source: Seen,
 }
 
 /// The stream was closed by either side, or its peer crashed.
@@ -118,6 +121,9 @@ struct ConnHandle {
     peer: Rc<str>,
     /// Those of the client, then those of the server.
     credentials: [Option<Credentials>; 2],
+    /// See [`Conn::set_source`] and [`Conn::peer_source`].
+    source: Cell<Seen>,
+    peer_source: Cell<Seen>,
 }
 
 impl Net {
@@ -197,8 +203,16 @@ impl Net {
             let id = sim.next_sequence();
             let credentials = [credentials, listener.credentials.clone()];
             let handle = |side, peer: &str| {
-                let credentials = credentials.clone();
-                Conn(Rc::new(ConnHandle { sim: sim.clone(), id, side, peer: peer.into(), credentials }))
+                let (credentials, (source, peer_source)) = (credentials.clone(), Default::default());
+                Conn(Rc::new(ConnHandle {
+                    sim: sim.clone(),
+                    id,
+                    side,
+                    peer: peer.into(),
+                    credentials,
+                    source,
+                    peer_source,
+                }))
             };
             listener.backlog.push_back(handle(1, &from));
             let waker = listener.waker.take();
@@ -415,7 +429,7 @@ impl Conn {
             }
         }
         let attribution = (h.side == 0).then(|| h.sim.attribution());
-        h.sim.net().transmit(h.id, h.side, Some(Frame { body, ctx, attribution }));
+        h.sim.net().transmit(h.id, h.side, Some(Frame { body, ctx, attribution, source: h.source.get() }));
         Ok(())
     }
 
@@ -432,6 +446,7 @@ impl Conn {
                 if let Some(attribution) = f.attribution.take() {
                     h.sim.0.attribution.replace(attribution);
                 }
+                h.peer_source.set(f.source);
                 return Poll::Ready(Some(f));
             }
             if end.eof || end.closed {
@@ -441,6 +456,17 @@ impl Conn {
             Poll::Pending
         })
         .await
+    }
+
+    /// Records which history the data in the following frames comes from. Like a trace context, that is carried out
+    /// of band.
+    pub fn set_source(&self, source: Seen) {
+        self.0.source.set(source);
+    }
+
+    /// Returns what the peer had passed to [`Conn::set_source`] when it sent the last frame that has been received.
+    pub fn peer_source(&self) -> Seen {
+        self.0.peer_source.get()
     }
 
     /// Closes the connection. The peer still receives the frames in flight.

@@ -197,6 +197,7 @@ impl Trace {
                     end_event: 0,
                     passed: false,
                     attributes: Attributes::default(),
+                    position: None,
                     input: None,
                     output: None,
                 });

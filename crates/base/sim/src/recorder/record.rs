@@ -48,6 +48,8 @@ pub struct SpanRecord {
     pub passed: bool,
     /// The stage's decisions and results.
     pub attributes: Attributes,
+    /// For a stage that has applied a log entry, the position of the store afterwards.
+    pub position: Option<crate::history::Position>,
     pub(super) input: Option<Payload>,
     pub(super) output: Option<Payload>,
 }

@@ -25,6 +25,12 @@ impl Span {
         }
     }
 
+    /// Records [`super::SpanRecord::position`].
+    pub fn record_position(&self, position: crate::history::Position) {
+        self.trace
+            .with(|t| t.charge(self.ctx, 0).into_iter().for_each(|span| span.position = Some(position)));
+    }
+
     /// Records the stage's input. The closure is called only if payloads are kept.
     pub fn record_input<P: Into<Payload>>(&self, payload: impl FnOnce() -> P) {
         if self.trace.detail() == Detail::Full {

@@ -115,7 +115,7 @@ fn is_row(evidence: &Evidence, value: &Value, row: &Row) -> Verdict {
 fn request(evidence: &Evidence, screens: &Screens, path: &Path, value: Option<&Value>) -> Verdict {
     let (outcome, source) = (&path.explanation.outcome, &screens.cluster.source);
     let is_discarded = matches!(outcome, Outcome::Discarded { .. });
-    ensure!(!is_discarded || evidence.expendable.is_some(), "lost, although nothing was restored");
+    ensure!(!is_discarded || evidence.was_restored, "lost, although nothing was restored");
     let Some(value) = value else { return Ok(()) };
     rows_cover_bytes(value)?;
     if let [.., inner, row] = &value.layers[..]

@@ -6,6 +6,7 @@ use cluster::Slot;
 use explain::request_trace::outcome;
 use i18n::view_answer;
 use protocol::query::Missing;
+use sim::history::{Position, Relation};
 
 pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
     let source = &screens.cluster.source;
@@ -38,29 +39,34 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
             "the row of {key:?} differs"
         );
     }
-    if source.is_current() && !evidence.history.is_forked {
-        latest(evidence, slot, keys.compacted as i64)?;
-    }
+    writes(evidence, slot, keys.compacted as i64, source.is_current())?;
     answer(Some(source), |t| Some(view_answer::keys(t, Some(source), keys, false)))
 }
 
-fn latest(evidence: &Evidence, slot: &Slot, compacted: i64) -> Verdict {
-    let writes =
-        evidence.history.writes.iter().filter(|w| w.cluster_id == slot.ids().0 && w.revision > compacted);
-    for write in writes {
-        let Some(cause) = write.cause.filter(|cause| Some(cause.trace) > evidence.expendable) else {
-            continue;
-        };
+/// Compares the rows with what the store's history is said to include. The latest must have every acknowledged write,
+/// unless a restore has taken it to another history.
+fn writes(evidence: &Evidence, slot: &Slot, compacted: i64, is_latest: bool) -> Verdict {
+    let (histories, store) = (evidence.world.sim().histories(), slot.position());
+    for write in evidence.history.writes.iter().filter(|write| write.revision > compacted) {
         let (kv, revision) = (&write.rows[0].kv, write.revision);
-        if evidence.row(&kv.key, revision).is_none_or(|row| row.kv != *kv) {
-            let status = evidence.world.sim().trace().inspect(cause.trace, outcome).flatten();
-            ensure!(
-                status.is_none_or(|status| status.failed),
-                "{} is called the latest, but lacks the acknowledged write of {:?} at {revision}",
-                slot.name(),
-                kv.key
-            );
+        if evidence.row(&kv.key, revision).is_some_and(|row| row.kv == *kv) {
+            continue;
         }
+        let name = slot.name();
+        ensure!(
+            !histories.includes(store, write.history, revision),
+            "{name} lacks {:?} at {revision}",
+            kv.key
+        );
+        let status =
+            write.cause.and_then(|cause| evidence.world.sim().trace().inspect(cause.trace, outcome)?);
+        let seen = Position { history: write.history, index: u64::MAX, revision };
+        let is_elsewhere = evidence.was_restored && histories.relation(store, seen) == Relation::Diverged;
+        ensure!(
+            !is_latest || is_elsewhere || status.is_none_or(|status| status.failed),
+            "{name} is called the latest, but lacks the acknowledged write of {:?} at {revision}",
+            kv.key
+        );
     }
     Ok(())
 }

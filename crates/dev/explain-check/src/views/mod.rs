@@ -28,7 +28,6 @@ use protocol::query::replication::Replication;
 use protocol::query::storage::Database;
 use protocol::query::versions::{Folder, Versions};
 use protocol::query::{Cluster, DataSource, Keys, Missing, Path, Value};
-use sim::TraceId;
 use std::collections::BTreeMap;
 
 /// The query results that the views draw, with the first API server selected.
@@ -65,8 +64,8 @@ impl Screens {
 pub struct Evidence<'a> {
     world: &'a World,
     history: &'a History,
-    /// The newest request whose write may have been discarded on purpose.
-    expendable: Option<TraceId>,
+    /// Whether writes may have been discarded on purpose.
+    was_restored: bool,
     /// The member that the views name as their source.
     source: Option<Slot>,
     /// Its last row of each key that has not been deleted.
@@ -74,15 +73,10 @@ pub struct Evidence<'a> {
 }
 
 impl<'a> Evidence<'a> {
-    pub fn new(
-        world: &'a World,
-        history: &'a History,
-        expendable: Option<TraceId>,
-        screens: &Screens,
-    ) -> Self {
+    pub fn new(world: &'a World, history: &'a History, was_restored: bool, screens: &Screens) -> Self {
         let source = screens.cluster.source.copy().and_then(|copy| slot(world, &copy.member));
         let live = source.as_ref().map(|slot| scan(slot, i64::MAX)).unwrap_or_default();
-        Evidence { world, history, expendable, source, live }
+        Evidence { world, history, was_restored, source, live }
     }
 
     /// Returns the source's row of a key at exactly this revision.

@@ -358,6 +358,7 @@ impl Call {
     fn write(&self, frames: &[Frame], ctx: Option<Ctx>) {
         let bytes = http2::join(frames);
         self.m.metrics.client_sent.add(bytes.len() as u64);
+        self.conn.set_source(self.m.slot.position.get().into());
         let _ = self.conn.send_now(bytes, ctx); // the read loop handles a lost connection
     }
 

@@ -144,7 +144,7 @@ async fn stage(call: &Call, r: &WatchResponse, watch_trace: Option<u64>) -> Opti
             continue;
         }
         revision = kv.mod_revision;
-        let Some(ctx) = m.shared.revision_ctx(revision) else { continue };
+        let Some(ctx) = m.shared.revision_ctx(m.slot.position.get(), revision) else { continue };
         let span = m.sim.stage(&ctx, Stage::EtcdWatch, m.name()).await;
         span.record(|| Attribute::EtcdWatchSent { watch_id: r.watch_id, revision, watch_trace });
         span.record_output(|| prost::Message::encode_to_vec(e));

@@ -15,6 +15,7 @@ use futures::StreamExt;
 use futures::channel::mpsc;
 use mvcc::Bucket;
 use prost::Message as _;
+use sim::history::{Fork, Step};
 use std::rc::Rc;
 use trace::{Attribute, MvccResult, Stage};
 use wire::etcdserverpb::alarm_request::AlarmAction;
@@ -55,6 +56,7 @@ fn install(m: &Member, snapshot: &Snapshot) {
     }
     let mut store = m.store.borrow_mut();
     store.restore_snapshot(backend.rows());
+    m.slot.position.set(backend.position());
     *m.auth.borrow_mut() = AuthStore::restore(backend.rows(), store.batch_tx());
     *m.membership.borrow_mut() = Membership::restore(backend.rows());
     *m.alarms.borrow_mut() = stored_alarms(backend.rows());
@@ -87,8 +89,15 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) -> Result<(), ExitReason> {
             }
             let (traced, has_waiter) = (m.shared.traced(&e), m.wait.borrow().contains_key(&change.id));
             let traced = traced.filter(|_| should_apply).map(|(_, ctx)| ctx);
-            let outcome =
-                in_stages(m, &e, traced, has_waiter, || conf_change::apply(m, &change, should_apply)).await;
+            // A proposed change has a request ID. Only `--force-new-cluster` writes a removal without one.
+            let is_forced = change.r#type == CONF_CHANGE_REMOVE_NODE && change.id == 0;
+            let apply = || {
+                if should_apply {
+                    advance_history(m, &e, is_forced.then_some(Fork::Forced(change.node_id)));
+                }
+                conf_change::apply(m, &change, should_apply)
+            };
+            let outcome = in_stages(m, &e, traced, has_waiter, apply).await;
             if let Ok(ApplyResponse::Members(members)) = &outcome {
                 m.emit(MemberEvent::MembershipChanged { index: e.index, members });
             }
@@ -129,7 +138,8 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) -> Result<(), ExitReason> {
     let apply = || {
         let before = m.store.borrow().revision();
         let outcome = execute(m, req, e.index, has_waiter);
-        m.shared.record_changes(id, &m.store.borrow(), before);
+        advance_history(m, &e, None);
+        m.shared.record_changes(id, &m.store.borrow(), before, m.slot.position.get());
         outcome
     };
     let outcome = in_stages(m, &e, traced, has_waiter, apply).await;
@@ -142,6 +152,13 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) -> Result<(), ExitReason> {
     }
     m.wake_watchers();
     Ok(())
+}
+
+/// Records that the store has applied an entry.
+fn advance_history(m: &Member, e: &Entry, fork: Option<Fork>) {
+    let digest = e.term << 32 | u64::from(crc32c::crc32c(e.payload()));
+    let step = Step { index: e.index, revision: m.store.borrow().revision(), digest };
+    m.slot.position.update(|position| m.sim.histories().advance(position, step, fork));
 }
 
 /// Sets a member's name and client URLs (etcd `RaftCluster.UpdateAttributes`). This also happens for an entry below the
@@ -178,8 +195,9 @@ async fn in_stages(
     let before = m.store.borrow().revision();
     let outcome = apply();
     record_outcome(m, &span, before, &outcome);
+    span.record_position(m.slot.position.get());
     let ctx = span.ctx();
-    m.shared.link_revision(m.store.borrow().revision(), before, ctx);
+    m.shared.link_revision(m.slot.position.get(), before, ctx);
     span.end();
     let created = Some(m.store.borrow().revision()).filter(|after| *after > before);
     let span = m.sim.trace().stage_span(&ctx, Stage::DbPage, m.name());

@@ -96,7 +96,7 @@ impl Member {
         let mut writes = self.store.borrow_mut().take_writes();
         let consistent_index = self.add_consistent_index(&mut writes);
         self.consistent_index.set(consistent_index);
-        let commit = self.backend.borrow_mut().commit(writes);
+        let commit = self.backend.borrow_mut().commit(writes, self.slot.position.get());
         let spans = self.backend_state.spans.take();
         self.record_pages(&spans, &commit);
         let pages = commit.written.iter().map(|extent| extent.count).sum::<u64>();

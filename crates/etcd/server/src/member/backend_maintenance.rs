@@ -2,7 +2,7 @@
 //! `server/storage/mvcc/kvstore_compaction.go`, `server/storage/backend/backend.go`).
 
 use super::{Member, MemberEvent};
-use crate::backend::FILE;
+use crate::backend::{FILE, record_copy};
 use crate::metrics;
 use bytes::Bytes;
 use core::time::Duration;
@@ -85,7 +85,7 @@ impl Member {
     pub(crate) async fn read_snapshot(&self) -> Bytes {
         self.backend_available().await;
         self.commit();
-        let (start, backend) = (self.sim.now(), self.backend.borrow().rows().clone());
+        let (start, backend) = (self.sim.now(), self.backend.borrow().snapshot().clone());
         self.sim.disk(self.name()).transfer(backend.size()).await;
         self.registry.observe_duration(metrics::BACKEND_SNAPSHOT, vec![], self.sim.now() - start);
         snapshot_parts(&backend).concat().into()
@@ -97,6 +97,7 @@ impl Member {
         self.add_consistent_index(&mut writes);
         let mut backend = self.backend.borrow().rows().clone();
         backend.commit(writes);
+        record_copy(self.sim.histories(), &backend, self.slot.position.get());
         snapshot_parts(&backend).concat().into()
     }
 

@@ -55,6 +55,7 @@ use indexmap::IndexMap;
 use mvcc::{Bucket, Store, StreamId};
 use prost::Message as _;
 use raft::{MemoryStorage, RawNode, StateRole};
+use sim::history::Position;
 use sim::{Process, Sim, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -166,6 +167,7 @@ impl Member {
             node.bootstrap(&initial_members.iter().map(|info| (info.id, info.to_json())).collect::<Vec<_>>());
         }
         let mut store = Store::restore(config.store(), backend.rows());
+        slot.position.set(Position { revision: store.revision(), ..backend.position() });
         let auth = AuthStore::restore(backend.rows(), store.batch_tx());
         let consistent = meta_number(backend.rows(), mvcc::backend::meta::CONSISTENT_INDEX);
         let alarms = stored_alarms(backend.rows());

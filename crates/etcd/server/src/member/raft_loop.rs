@@ -335,7 +335,7 @@ fn attach_snapshot(m: &Member, mut msg: Message) -> Message {
     m.commit();
     let (index, term) = (m.raft.applied.get(), m.raft.applied_term.get());
     let metadata = SnapshotMetadata { conf_state: m.conf_state.borrow().clone(), index, term };
-    let rows = m.backend.borrow().rows().to_bytes();
+    let rows = m.backend.borrow().snapshot().to_bytes();
     msg.snapshot = Some(Snapshot { data: Some(rows), metadata });
     if let Some(me) = m.slot.running.borrow().clone() {
         let to = msg.to;

@@ -8,6 +8,7 @@ use super::trace_attributes::ReadRound;
 use bytes::Bytes;
 use core::cell::{Cell, RefCell};
 use indexmap::IndexMap;
+use sim::history::{HistoryId, Position};
 use sim::journal::{Effect, Row};
 use sim::{Ctx, Sim, Span};
 use std::collections::BTreeMap;
@@ -23,7 +24,7 @@ pub(crate) struct Shared {
     pub sim: Sim,
     pub slots: RefCell<Vec<Rc<Slot>>>,
     payloads: RefCell<BTreeMap<(u64, u64), Bytes>>,
-    revisions: RefCell<BTreeMap<i64, Ctx>>,
+    revisions: RefCell<BTreeMap<(i64, HistoryId), Ctx>>,
     /// Append spans of pending proposals, by request ID, each with the ID of the leader that is expected to append.
     pub append_spans: RefCell<BTreeMap<u64, (u64, Span)>>,
     /// How the leader has confirmed each member's current read and its retries, by the member's ID.
@@ -96,7 +97,7 @@ impl Shared {
     }
 
     /// Records in the journal what the entry with this request ID has written since the revision `before`.
-    pub(crate) fn record_changes(&self, request_id: u64, store: &mvcc::Store, before: i64) {
+    pub(crate) fn record_changes(&self, request_id: u64, store: &mvcc::Store, before: i64, after: Position) {
         let row = |(_, row): (_, &mvcc::Row)| {
             let kv = &row.kv;
             let size = u32::try_from(kv.value.len()).unwrap_or(u32::MAX);
@@ -107,26 +108,28 @@ impl Shared {
         };
         if self.keeps_journal.get() {
             let rows = || store.rows_from(mvcc::Revision::new(before + 1, 0)).map(row).collect();
-            self.sim.journal().apply(request_id, store.revision(), rows);
+            self.sim.journal().apply(request_id, after, rows);
         }
     }
 
-    /// Associates `revision` with a traced request, if the request advanced the store past `before`.
-    pub(crate) fn link_revision(&self, revision: i64, before: i64, ctx: Ctx) {
-        if revision > before {
+    /// Associates a store's revision with a traced request, if the request advanced the store past `before`.
+    pub(crate) fn link_revision(&self, store: Position, before: i64, ctx: Ctx) {
+        if store.revision > before && self.revision_ctx(store, store.revision).is_none() {
             let mut known = self.revisions.borrow_mut();
-            // After a restore, another request creates the revision again.
-            if known.get(&revision).is_none_or(|linked| linked.trace != ctx.trace) {
-                known.insert(revision, ctx);
-            }
+            known.insert((store.revision, store.history), ctx);
             while known.len() > MAX_TRACED_REVISIONS {
                 known.pop_first();
             }
         }
     }
 
-    /// Returns the trace context of the request that created `revision`, if it is still known.
-    pub(crate) fn revision_ctx(&self, revision: i64) -> Option<Ctx> {
-        self.revisions.borrow().get(&revision).copied()
+    /// Returns the trace context of the request that created `revision` of a store, if it is still known.
+    pub(crate) fn revision_ctx(&self, store: Position, revision: i64) -> Option<Ctx> {
+        let known = self.revisions.borrow();
+        let mut links =
+            known.range((revision, HistoryId::default())..).take_while(|((at, _), _)| *at == revision);
+        links
+            .find(|((_, history), _)| self.sim.histories().includes(store, *history, revision))
+            .map(|(_, ctx)| *ctx)
     }
 }

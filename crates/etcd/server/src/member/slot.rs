@@ -5,6 +5,7 @@ use crate::certificates::Outgoing;
 use crate::notify::Notify;
 use crate::{ExitReason, MemberConfig};
 use core::cell::{Cell, RefCell};
+use sim::history::Position;
 use sim::{Process, Time};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -37,6 +38,8 @@ pub(crate) struct Slot {
     pub outgoing: RefCell<Outgoing>,
     /// The member and cluster IDs of the last start, or zeros.
     pub ids: Cell<Metadata>,
+    /// The position of the store in its history, now or when the member stopped.
+    pub position: Cell<Position>,
     pub running: RefCell<Option<Rc<Member>>>,
     /// Why the member exited by itself since its last start.
     pub exit_reason: RefCell<Option<ExitReason>>,
@@ -47,8 +50,8 @@ pub(crate) struct Slot {
 
 impl Slot {
     pub fn new(process: Process) -> Slot {
-        let (config, outgoing, ids, running, exit_reason, exited, lines, sink) = Default::default();
-        Slot { process, config, outgoing, ids, running, exit_reason, exited, lines, sink }
+        let (config, outgoing, ids, position, running, exit_reason, exited, lines, sink) = Default::default();
+        Slot { process, config, outgoing, ids, position, running, exit_reason, exited, lines, sink }
     }
 
     pub fn log(&self, level: &'static str, text: impl Into<String>, fields: Vec<(&'static str, String)>) {

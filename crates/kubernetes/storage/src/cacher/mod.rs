@@ -37,6 +37,7 @@ use metrics::Labels;
 use objects::{KeyRange, Objects};
 use ring_buffer::{Resize, RingBuffer, RingEvent};
 use sim::Time;
+use sim::history::Seen;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -73,6 +74,7 @@ struct State {
     objects: Objects,
     resource_version: u64,
     list_resource_version: u64,
+    seen: Seen,
     /// Snapshots before this revision have been dropped.
     compact_revision: u64,
     ring: RingBuffer,
@@ -151,6 +153,7 @@ impl Cacher {
                 objects: Objects::new(trigger_field),
                 resource_version: 0,
                 list_resource_version: 0,
+                seen: Seen::default(),
                 compact_revision: 0,
                 ring: RingBuffer::new(window),
             }),
@@ -336,6 +339,7 @@ impl Cacher {
             });
             let resized = state.ring.push(event.clone(), now);
             state.resource_version = event.revision;
+            state.seen.advance(self.store.client.source(), e.revision, self.env.sim.histories());
             let m = &self.env.metrics;
             match resized {
                 Some(Resize::Increased) => m.inc("watch_cache_capacity_increase_total", self.labels()),
@@ -358,12 +362,18 @@ impl Cacher {
         {
             let mut state = self.state.borrow_mut();
             state.resource_version = state.resource_version.max(revision);
+            state.seen.advance(self.store.client.source(), revision as i64, self.env.sim.histories());
         }
         let rv = self.resource_version();
         let modulo = rv % 1_000_000_000_000_000;
         self.env.metrics.set("apiserver_watch_cache_resource_version", self.labels(), modulo as f64);
         self.waiters.borrow_mut().retain_mut(|(wanted, tx)| *wanted > rv && !tx.is_canceled());
         // Dropping a sender wakes its reader.
+    }
+
+    /// Returns how far the objects have followed which history of etcd.
+    pub fn seen(&self) -> Seen {
+        self.state.borrow().seen
     }
 
     /// Returns whether a read is waiting for a revision. One that timed out or was cancelled is not.

@@ -123,6 +123,7 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
         state.compact_revision = 0;
         state.list_resource_version = revision.unsigned_abs();
         state.resource_version = revision.unsigned_abs();
+        state.seen = store.client.source().up_to(revision);
         state.ready = true;
         state.since = cacher.env.sim.now();
         state.last_error.clear();

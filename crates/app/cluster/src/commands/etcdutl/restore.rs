@@ -63,7 +63,6 @@ pub(super) async fn restore(cmd: &Cmd, call: &Invocation) -> Result<(), Failure>
     }
     let disk = cmd.sim().disk(&format!("etcdutl@{}", cmd.sim().event()));
     let latest = target.restore(&snapshot.database, bump, &disk).await.map_err(error)?;
-    crate::bumps::record(cmd.sim(), latest, bump);
     let files = disk.export();
     disk.import(Vec::new());
     for (file, parts) in files {

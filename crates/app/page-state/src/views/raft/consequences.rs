@@ -11,7 +11,7 @@ use i18n::{T, msg, say};
 fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
     let degraded = network.depends_on_degraded_links(faults);
     match network.outlook_after(faults) {
-        _ if !network.cluster.separate_clusters().is_empty() => t.s(msg::RAFT_THEN_SEPARATE).into(),
+        Outlook::Split => t.s(msg::RAFT_THEN_SEPARATE).into(),
         Outlook::Commits { leader, reached } => {
             if degraded {
                 say!(t, msg::RAFT_THEN_COMMITS_DEGRADED, leader)
@@ -42,7 +42,7 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
         Action::Lead => say!(t, msg::RAFT_IF_LEAD, name),
     };
     let consequence = match (action, network.transfer_to(m)) {
-        _ if !network.cluster.separate_clusters().is_empty() => t.s(msg::RAFT_THEN_SEPARATE).into(),
+        _ if network.outlook() == Outlook::Split => t.s(msg::RAFT_THEN_SEPARATE).into(),
         (Action::Lead, Some((leader, transfer))) => {
             let key = match transfer {
                 Transfer::Succeeds => msg::RAFT_THEN_TRANSFER,

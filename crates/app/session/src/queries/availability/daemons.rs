@@ -2,6 +2,7 @@
 
 use super::{Check, Situation, doubt, no, uncertain};
 use controllers::Daemon;
+use explain::source::has_missed_restore;
 use kube_client::Informer;
 use kube_client::leader_election::Leadership;
 use protocol::query::availability::{Reason, Verdict, Wait, Works};
@@ -77,7 +78,9 @@ impl Situation<'_> {
     /// Fails if the open watches of a process may not receive the next events.
     fn require_events(&self, informers: &[Informer], process: String) -> Result<(), Verdict> {
         doubt(self.is_held(|_| false), Reason::Held)?;
-        if let Some(server) = self.world.apiservers().iter().find(|server| server.missed_restore()) {
+        if let Some(server) =
+            self.world.apiservers().iter().find(|server| has_missed_restore(self.world, server))
+        {
             return Err(uncertain(Reason::MissedRestore(server.instance().name())));
         }
         doubt(

@@ -110,12 +110,9 @@ impl Situation<'_> {
         Err(Verdict { wait: self.restart_of(name), ..no(reason) })
     }
 
-    /// Reports whether an informer's last list has data from before the latest restore. Its watch never corrects that:
-    /// it skips every event up to the revision that it had reached.
+    /// Reports whether an informer has data from before a restore, which its watch will not correct.
     fn has_missed_restore(&self, informer: &Informer) -> bool {
-        let restored = self.world.sim().journal().records().restores().back().map(|restore| restore.time);
-        let servers = self.world.apiservers().iter().filter_map(ApiServerSupervisor::stale_until);
-        informer.listed_at().zip(servers.chain(restored).max()).is_some_and(|(listed, end)| listed < end)
+        informer.seen().is_some_and(|seen| explain::source::has_left(self.world, seen))
     }
 
     /// Reports whether the user holds every request at a stage, other than those that `is_harmless`.

@@ -31,7 +31,10 @@ impl Situation<'_> {
         self.doubts(server, &members)?;
         if let Some(server) = server {
             // A consistent list comes from the cache too.
-            doubt(server.missed_restore(), Reason::MissedRestore(server.instance().name()))?;
+            doubt(
+                explain::source::has_missed_restore(self.world, server),
+                Reason::MissedRestore(server.instance().name()),
+            )?;
             caches(server).map_err(|verdict| uncertain(verdict.reason))?;
         }
         Ok(reason)
@@ -97,9 +100,9 @@ impl Situation<'_> {
 
     fn quorum(&self) -> Check {
         let (cluster, voters) = (self.network.cluster, self.network.voters());
-        doubt(!cluster.separate_clusters().is_empty(), Reason::SeparateClusters)?;
         match self.network.outlook() {
             Outlook::Commits { reached, .. } => Ok(Reason::Quorum { reached, voters }),
+            Outlook::Split => Err(uncertain(Reason::SeparateClusters)),
             Outlook::Held { .. } => Ok(Reason::Held),
             Outlook::Election | Outlook::Starting => Err(no(Reason::Election)),
             Outlook::NoQuorum => {

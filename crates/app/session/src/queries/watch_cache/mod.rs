@@ -155,7 +155,7 @@ pub(super) fn cache(
         is_confirmed: c.ready
             && server.with_server(is_connected) == Some(true)
             && matches!(source, DataSource::Current(_) | DataSource::Stale(_, Staleness::SeparateClusters)),
-        missed_restore: server.missed_restore(),
+        missed_restore: explain::source::has_missed_restore(world, server),
         capacity: c.capacity as u32,
         start: c.start_index,
         count: c.count as u32,

@@ -148,6 +148,10 @@ async fn stream_events(
         let m = &call.deps.env.metrics;
         m.observe("apiserver_watch_events_sizes", &labels, body.len() as f64);
         m.inc("apiserver_watch_events_total", &labels);
+        let storage = &scope.registry.storage;
+        conn.set_source(
+            storage.cacher.as_ref().map_or_else(|| storage.store.client.source(), |cacher| cacher.seen()),
+        );
         if conn.send(chunk(&body), ctx).await.is_err() {
             return Err(());
         }
