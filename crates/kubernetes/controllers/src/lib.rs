@@ -27,96 +27,6 @@ use sim::{Duration, Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// Which controllers of the controller manager run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct EnabledControllers {
-    /// The ServiceAccount `default` of every namespace, and tokens in Secrets.
-    pub service_account: bool,
-    /// Rules of ClusterRoles that aggregate others.
-    pub role_aggregation: bool,
-    /// The ConfigMap `kube-root-ca.crt` of every namespace.
-    pub root_ca: bool,
-    /// Node lifecycle and taint eviction.
-    pub node_lifecycle: bool,
-    /// Pods of ReplicaSets.
-    pub replica_set: bool,
-    /// ReplicaSets of Deployments.
-    pub deployment: bool,
-    /// Pods of StatefulSets.
-    pub stateful_set: bool,
-    /// Pods of DaemonSets.
-    pub daemon_set: bool,
-    /// Pods of Jobs.
-    pub job: bool,
-    /// Jobs of CronJobs.
-    pub cron_job: bool,
-    /// Deletion of finished Jobs after their TTL.
-    pub ttl_after_finished: bool,
-    /// Pod garbage collection.
-    pub pod_gc: bool,
-    /// Keeps replicas within the bounds of HorizontalPodAutoscalers.
-    pub autoscaler: bool,
-    /// ResourceQuota usage.
-    pub resource_quota: bool,
-    /// PodDisruptionBudget status.
-    pub disruption: bool,
-    /// PersistentVolume binding and protection.
-    pub volumes: bool,
-    /// Endpoints and EndpointSlices of Services.
-    pub endpoints: bool,
-    /// Deletes the contents of terminating namespaces.
-    pub namespace: bool,
-    /// Cascading deletion.
-    pub garbage_collector: bool,
-}
-
-impl EnabledControllers {
-    /// Every controller enabled.
-    pub const ALL: EnabledControllers = EnabledControllers {
-        service_account: true,
-        role_aggregation: true,
-        root_ca: true,
-        node_lifecycle: true,
-        replica_set: true,
-        deployment: true,
-        stateful_set: true,
-        daemon_set: true,
-        job: true,
-        cron_job: true,
-        ttl_after_finished: true,
-        pod_gc: true,
-        autoscaler: true,
-        resource_quota: true,
-        disruption: true,
-        volumes: true,
-        endpoints: true,
-        namespace: true,
-        garbage_collector: true,
-    };
-    /// Every controller disabled.
-    pub const NONE: EnabledControllers = EnabledControllers {
-        service_account: false,
-        role_aggregation: false,
-        root_ca: false,
-        node_lifecycle: false,
-        replica_set: false,
-        deployment: false,
-        stateful_set: false,
-        daemon_set: false,
-        job: false,
-        cron_job: false,
-        ttl_after_finished: false,
-        pod_gc: false,
-        autoscaler: false,
-        resource_quota: false,
-        disruption: false,
-        volumes: false,
-        endpoints: false,
-        namespace: false,
-        garbage_collector: false,
-    };
-}
-
 /// Selects and configures the components.
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -128,8 +38,6 @@ pub struct Config {
     pub scheduler: bool,
     /// Whether the controller manager and the scheduler wait for [`Controllers::launch`].
     pub supervised: bool,
-    /// Which controllers run, if controllers do.
-    pub manager: EnabledControllers,
     /// How kubelets behave.
     pub kubelet: Profile,
     /// How long the first pull of an image takes on a node with [`Profile::Full`].
@@ -149,7 +57,6 @@ impl Default for Config {
             controllers: true,
             scheduler: true,
             supervised: false,
-            manager: EnabledControllers::ALL,
             kubelet: Profile::default(),
             image_pull: Duration::from_millis(1500),
             root_ca: include_str!("../data/ca.crt").to_owned(),
@@ -196,9 +103,7 @@ impl Controllers {
         let mut push =
             |name: &str, component| components.push(Running { process: sim.process(name), component });
         if config.controllers {
-            if config.manager != EnabledControllers::NONE {
-                push(Daemon::Manager.name(), Component::Daemon(Daemon::Manager, None));
-            }
+            push(Daemon::Manager.name(), Component::Daemon(Daemon::Manager, None));
             if config.scheduler {
                 push(Daemon::Scheduler.name(), Component::Daemon(Daemon::Scheduler, None));
             }

@@ -34,7 +34,6 @@ mod tokens;
 mod ttl_after_finished;
 mod volumes;
 
-use crate::EnabledControllers;
 use apimachinery::types::corev1::{ConfigMap, Namespace, ServiceAccount};
 use apimachinery::types::{ApiKind, ApiType};
 use kube_client::{Client, Identity, Informer, RateLimit, Resource};
@@ -54,7 +53,6 @@ pub(crate) struct Context {
 /// A running controller manager.
 pub struct Manager {
     context: Rc<Context>,
-    switches: EnabledControllers,
 }
 
 /// Returns the rate limit of a controller's client: `--kube-api-qps` and `--kube-api-burst`, which upstream
@@ -108,9 +106,8 @@ impl Context {
 }
 
 impl Manager {
-    /// Runs all controllers that are switched on in `process`, against the API server at `addr`.
+    /// Runs all controllers in `process`, against the API server at `addr`.
     pub fn start(process: &Process, addr: &str, config: &crate::Config) -> Manager {
-        let (switches, root_ca) = (config.manager, config.root_ca.as_str());
         let certificate = Identity::Certificate("CN=system:kube-controller-manager".to_owned());
         let root = Client::new(process, addr, &agent("kube-controller-manager"), certificate.clone());
         let shared = Client::new(process, addr, &agent("shared-informers"), certificate);
@@ -121,76 +118,37 @@ impl Manager {
             shared,
             informers: RefCell::default(),
         });
-        if switches.service_account {
-            service_account::start(&context);
-            tokens::start(&context, root_ca, &config.service_account_key);
-        }
-        if switches.role_aggregation {
-            role_aggregation::start(&context);
-        }
-        if switches.root_ca {
-            root_ca::start(&context, root_ca);
-        }
-        if switches.node_lifecycle {
-            node_lifecycle::start(&context);
-            node_health::start(&context);
-            taint_eviction::start(&context);
-        }
-        if switches.replica_set {
-            replica_set::start(&context);
-        }
-        if switches.deployment {
-            deployment::start(&context);
-        }
-        if switches.stateful_set {
-            stateful_set::start(&context);
-        }
-        if switches.daemon_set {
-            daemon_set::start(&context);
-        }
-        if switches.job {
-            job::start(&context);
-        }
-        if switches.cron_job {
-            cron_job::start(&context);
-        }
-        if switches.ttl_after_finished {
-            ttl_after_finished::start(&context);
-        }
-        if switches.pod_gc {
-            pod_gc::start(&context);
-        }
-        if switches.volumes {
-            volumes::start(&context);
-        }
-        if switches.disruption {
-            disruption::start(&context);
-        }
-        if switches.autoscaler {
-            autoscaler::start(&context);
-        }
-        if switches.resource_quota {
-            resource_quota::start(&context);
-        }
-        if switches.endpoints {
-            endpoints::start(&context);
-        }
-        if switches.namespace {
-            namespace::start(&context);
-        }
-        if switches.garbage_collector {
-            gc::start(&context);
-        }
-        if switches == EnabledControllers::ALL {
-            let c = context.clone();
-            process.spawn(async move {
-                for account in OTHER_ACCOUNTS {
-                    c.client(account).await;
-                }
-                volumes::class_protection::run(&c).await;
-            });
-        }
-        Manager { context, switches }
+        // The order decides that of their first requests, and so is part of the replay version.
+        service_account::start(&context);
+        tokens::start(&context, &config.root_ca, &config.service_account_key);
+        role_aggregation::start(&context);
+        root_ca::start(&context, &config.root_ca);
+        node_lifecycle::start(&context);
+        node_health::start(&context);
+        taint_eviction::start(&context);
+        replica_set::start(&context);
+        deployment::start(&context);
+        stateful_set::start(&context);
+        daemon_set::start(&context);
+        job::start(&context);
+        cron_job::start(&context);
+        ttl_after_finished::start(&context);
+        pod_gc::start(&context);
+        volumes::start(&context);
+        disruption::start(&context);
+        autoscaler::start(&context);
+        resource_quota::start(&context);
+        endpoints::start(&context);
+        namespace::start(&context);
+        gc::start(&context);
+        let c = context.clone();
+        process.spawn(async move {
+            for account in OTHER_ACCOUNTS {
+                c.client(account).await;
+            }
+            volumes::class_protection::run(&c).await;
+        });
+        Manager { context }
     }
 
     /// Returns the sum of [`Informer::objects_listed`] for the shared informers.
@@ -217,13 +175,11 @@ impl Manager {
             there.has_synced()
                 && namespaces.list().iter().all(|ns| there.get(&format!("{}/{name}", ns.name())).is_some())
         };
-        let accounts =
-            !self.switches.service_account || everywhere(c.informer::<ServiceAccount>().untyped(), "default");
-        let roots = !self.switches.root_ca || everywhere(c.informer::<ConfigMap>().untyped(), root_ca::NAME);
-        let anything = self.switches.service_account || self.switches.root_ca;
         // The API server creates four system namespaces.
-        let roles = !self.switches.role_aggregation || role_aggregation::settled(c);
-        accounts && roots && roles && (!anything || namespaces.list().len() >= 4)
+        everywhere(c.informer::<ServiceAccount>().untyped(), "default")
+            && everywhere(c.informer::<ConfigMap>().untyped(), root_ca::NAME)
+            && role_aggregation::settled(c)
+            && namespaces.list().len() >= 4
     }
 }
 
