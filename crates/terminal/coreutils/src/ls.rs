@@ -2,8 +2,7 @@
 
 use crate::getopt::{Opt, opts};
 use crate::report_error;
-use shell::strftime::{self, MONTHS};
-use shell::{Cmd, CommandResult, Exit, Fs, Stat};
+use shell::{Cmd, CommandResult, Exit, Fs, Stat, strftime};
 
 const OPTIONS: &[Opt] = &[
     Opt::flag('l', "long"),
@@ -98,20 +97,14 @@ impl ListOptions {
 
     fn time(&self, mtime: i64) -> String {
         if self.full_time {
-            return strftime::format("%Y-%m-%d %H:%M:%S.%N %z", mtime, 0);
+            return strftime::format("%Y-%m-%d %H:%M:%S.%N %z", mtime);
         }
         if self.iso {
-            return strftime::format("%Y-%m-%d %H:%M", mtime, 0);
+            return strftime::format("%Y-%m-%d %H:%M", mtime);
         }
-        let c = strftime::civil(mtime, 0);
-        let month = &MONTHS[(c.month - 1) as usize][..3];
         // half a Gregorian year
         let recent = self.now - mtime < 15_778_476 * 1_000_000_000 && mtime <= self.now;
-        if recent {
-            format!("{month} {:>2} {:02}:{:02}", c.day, c.hour, c.minute)
-        } else {
-            format!("{month} {:>2}  {}", c.day, c.year)
-        }
+        strftime::format(if recent { "%b %e %H:%M" } else { "%b %e  %Y" }, mtime)
     }
 
     fn render(&self, fs: &Fs, entries: &[(String, Stat)], dir: Option<&str>) -> String {

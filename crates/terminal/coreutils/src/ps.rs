@@ -27,7 +27,7 @@ pub(crate) async fn ps(cmd: Cmd) -> CommandResult {
     for ProcessInfo { pid, name, line, started, group } in processes {
         let (tty, state) = if group.is_some() { ("pts/0", "S") } else { ("?", "Ssl") };
         let parent = if group.is_some() && pid != shell { shell } else { 1 };
-        let start = strftime::format("%H:%M", started, 0);
+        let start = strftime::format("%H:%M", started);
         out += &match format {
             Some('u') => {
                 format!("root {pid:>11}    -    -      -     - {tty:8} {state:4} {start}      - {line}\n")

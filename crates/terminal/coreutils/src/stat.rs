@@ -47,7 +47,7 @@ pub(crate) async fn stat(cmd: Cmd) -> CommandResult {
             (_, 0) => "regular empty file",
             _ => "regular file",
         };
-        let time = shell::strftime::format("%Y-%m-%d %H:%M:%S.%N +0000", s.mtime, 0);
+        let time = shell::strftime::format("%Y-%m-%d %H:%M:%S.%N +0000", s.mtime);
         let format = match (o.get('c'), o.long("printf")) {
             (Some(f), _) => format!("{f}\n"),
             (None, Some(f)) => shell::printf::escapes(f),

@@ -25,7 +25,7 @@ pub(crate) async fn nproc(cmd: Cmd) -> CommandResult {
 
 pub(crate) async fn uptime(cmd: Cmd) -> CommandResult {
     let up = cmd.sim().now().0 / 1_000_000_000;
-    let clock = shell::strftime::format("%H:%M:%S", cmd.sim().unix_nanos(), 0);
+    let clock = shell::strftime::format("%H:%M:%S", cmd.sim().unix_nanos());
     let (hours, minutes) = (up / 3600, up / 60 % 60);
     let span = if hours > 0 { format!("{hours}:{minutes:02}") } else { format!("{minutes} min") };
     cmd.io.stdout.line(&format!(" {clock} up {span},  1 user,  load average: 0.00, 0.00, 0.00")).await?;

@@ -229,7 +229,7 @@ fn long(header: &tar::Header, name: &str) -> String {
     let owner = format!("{}/{}", text(header.username()), text(header.groupname()));
     let size = header.size().unwrap_or(0).to_string();
     let seconds = i64::try_from(header.mtime().unwrap_or(0)).unwrap_or(0);
-    let time = strftime::format("%Y-%m-%d %H:%M", seconds.saturating_mul(1_000_000_000), 0);
+    let time = strftime::format("%Y-%m-%d %H:%M", seconds.saturating_mul(1_000_000_000));
     let width = 18usize.saturating_sub(owner.len());
     format!("{line} {owner} {size:>width$} {time} {name}\n")
 }

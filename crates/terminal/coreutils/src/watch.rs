@@ -52,7 +52,7 @@ pub(crate) async fn watch(cmd: Cmd) -> CommandResult {
             let seconds = interval.as_secs_f64();
             let left = format!("Every {seconds:.1}s: {line}");
             let right =
-                format!("etcdscope: {}", strftime::format("%a %b %e %H:%M:%S %Y", cmd.sim().unix_nanos(), 0));
+                format!("etcdscope: {}", strftime::format("%a %b %e %H:%M:%S %Y", cmd.sim().unix_nanos()));
             let gap = 80usize.saturating_sub(left.chars().count() + right.len()).max(1);
             cmd.out(format!("{left}{}{right}\n\n", " ".repeat(gap))).await?;
         }

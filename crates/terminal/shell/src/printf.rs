@@ -137,7 +137,6 @@ pub(crate) fn timed(args: &[String], now: i64) -> Vec<String> {
             let shown = crate::strftime::format(
                 &rest[1..=end],
                 seconds.map_or(now, |s| s.saturating_mul(1_000_000_000)),
-                0,
             );
             if at < out.len() {
                 out[at] = shown

@@ -38,7 +38,7 @@ async fn status(cmd: &Cmd, control_plane: &ControlPlane) -> CommandResult {
     let Some(kubelet) = control_plane.kubelet() else {
         return cmd.out(format!("○ {unit}\n     Active: inactive (dead)\n")).await.map(|()| INACTIVE);
     };
-    let (pid, since) = (kubelet.pid, strftime::format("%a %F %T UTC", kubelet.started, 0));
+    let (pid, since) = (kubelet.pid, strftime::format("%a %F %T UTC", kubelet.started));
     let mut out =
         format!("● {unit}\n     Active: active (running) since {since}\n   Main PID: {pid} (kubelet)\n");
     for pod in &control_plane.pods {

@@ -11,7 +11,7 @@ use timezone::Zone;
 /// Formats Unix nanoseconds in a time zone.
 pub(crate) fn format_in(pattern: &str, nanos: i64, zone: &Zone) -> String {
     let (offset, name) = zone.at(nanos);
-    format_at(pattern, nanos, (offset, &name), 0)
+    format_at(pattern, nanos, (offset, &name))
 }
 
 const OPTIONS: &[Opt] = &[

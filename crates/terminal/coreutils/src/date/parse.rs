@@ -1,8 +1,9 @@
 //! Parses the free-form dates of `date -d`.
 
 use super::timezone::Zone;
-use shell::strftime::{MONTHS, civil, days_from_civil};
+use gocompat::time::{civil, days_from_civil};
 
+const MONTHS: &str = "January February March April May June July August September October November December";
 const NANOS: i64 = 1_000_000_000;
 const DAY: i64 = 86_400;
 const WEEKDAYS: [&str; 7] = ["sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"];
@@ -165,11 +166,10 @@ impl DateParts {
             days += ahead + 7 * (n - i64::from(n > 0 && ahead > 0));
         }
         if self.months != 0 {
-            let c = civil(days.checked_mul(DAY * NANOS)?, 0);
-            let months =
-                c.year.checked_mul(12)?.checked_add(i64::from(c.month - 1))?.checked_add(self.months)?;
+            let (year, month, day, ..) = civil(days.checked_mul(DAY * NANOS)? / NANOS);
+            let months = year.checked_mul(12)?.checked_add(i64::from(month - 1))?.checked_add(self.months)?;
             let first = days_from_civil(months.div_euclid(12), months.rem_euclid(12) as u32 + 1, 1);
-            days = first + i64::from(c.day) - 1;
+            days = first + i64::from(day) - 1;
         }
         let seconds = days.checked_mul(DAY)?.checked_add(second)?.checked_add(self.seconds)?;
         let moment = seconds.checked_mul(NANOS)?.checked_add(nanos)?;
@@ -182,8 +182,8 @@ fn nanos(fraction: &str) -> Option<i64> {
 }
 
 fn month(word: &str) -> Option<u32> {
-    let is = |m: &&str| m.eq_ignore_ascii_case(word) || word.len() == 3 && m[..3].eq_ignore_ascii_case(word);
-    MONTHS.iter().position(is).map(|m| m as u32 + 1)
+    let is = |m: &str| m.eq_ignore_ascii_case(word) || word.len() == 3 && m[..3].eq_ignore_ascii_case(word);
+    MONTHS.split(' ').position(is).map(|m| m as u32 + 1)
 }
 
 /// `YYYY-MM-DD`, `YYYY/MM/DD`, `MM/DD/YYYY`, `YYYYMMDD`.
@@ -207,8 +207,8 @@ fn valid(year: i64, month: u32, day: u32) -> Option<i64> {
         return None;
     }
     let days = days_from_civil(year, month, day);
-    let back = civil(days.checked_mul(DAY * NANOS)?, 0);
-    (back.month == month && back.day == day).then_some(days)
+    let (_, actual_month, actual_day, ..) = civil(days.checked_mul(DAY * NANOS)? / NANOS);
+    ((actual_month, actual_day) == (month, day)).then_some(days)
 }
 
 /// Parses `Z`, `UTC`, `+09:00`, `-0330` or `+1` into a UTC offset in seconds.

@@ -351,6 +351,6 @@ impl Run<'_> {
             Ok(_) => self.cmd.sim().unix_nanos(),
             Err(_) => 0,
         };
-        shell::strftime::format("%Y-%m-%d %H:%M:%S.%N +0000", nanos, 0)
+        shell::strftime::format("%Y-%m-%d %H:%M:%S.%N +0000", nanos)
     }
 }
