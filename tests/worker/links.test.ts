@@ -32,11 +32,11 @@ async function assertStopped(tab: Tab, reason: string) {
 
 test("a link replays every visit as a guest, which survives a reload and leaves the own cluster alone", async () => {
   const guest = await new Tab().load({ link: await shared() });
-  assert.deepEqual([guest.notices, [...guest.last("link-opened").focus]], [[], [0, 0, 0, 1]]);
+  assert.deepEqual([guest.notices, [...guest.starts[0].focus!]], [[], [0, 0, 0, 1]]);
   await guest.send(line("etcdctl put /guest 1"));
   assert.equal(await (await new Tab().load({ link: "AAAA" })).keys(), "/a /c /own");
   const reloaded = await new Tab().load();
-  assert.deepEqual([reloaded.all("guest").length, await reloaded.keys()], [1, "/a /c /guest"]);
+  assert.deepEqual([reloaded.starts[0].kind, await reloaded.keys()], ["link", "/a /c /guest"]);
   await reloaded.send({ type: "leave-guest" });
   assert.equal(await (await new Tab().load()).keys(), "/a /c /own");
 });
@@ -114,7 +114,7 @@ test("a guest whose replay panics is not saved as the user's own cluster", async
   });
   await tab.send({ type: "restore-guest" });
   assert.deepEqual([tab.notices, await savedKeys()], [["guest-replaced", "crashed"], "/a /c /own"]);
-  assert.equal(tab.all("guest").length, 2);
+  assert.equal(tab.starts.at(-1)!.kind, "link");
 });
 
 test("a link from another replay version is replayed by virtual time, also when it is shared again", async () => {

@@ -81,7 +81,7 @@ export class Tab {
   // Sends a batch and waits for its responses. Returns the engine's output since then, with its framing.
   async send(...requests: ClusterRequest[]): Promise<string> {
     const from = this.messages.length;
-    const cluster = this.all("response").filter(({ cause }) => cause === "started" || cause === "replaying").length;
+    const cluster = this.starts.length;
     const calls = requests.map((request) => ({ id: this.nextId++, cluster, request }));
     const answered = calls.map(({ id }) => new Promise<void>((resolve) => this.unanswered.set(id, resolve)));
     this.dispatcher.receive(calls);
@@ -115,6 +115,11 @@ export class Tab {
 
   get head() {
     return parseHead(this.last("response").bytes);
+  }
+
+  // The clusters that have started.
+  get starts() {
+    return this.all("response").flatMap(({ start }) => start ?? []);
   }
 
   get notices() {

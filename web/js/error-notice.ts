@@ -7,7 +7,7 @@ import markup from "catalogs/error-notice.json";
 import { embedded } from "./assets";
 import { download } from "./files";
 import type { Lang } from "./learn/catalog";
-import type { Message, Request } from "./messages";
+import { KINDS, type Message, type Request } from "./messages";
 import { param, pref } from "./settings";
 
 // Reports whether a stack trace names a script or module of this build. Code that an extension or the browser has
@@ -49,8 +49,8 @@ export class ErrorNotice {
       download(message.name, message.bytes);
       return true;
     }
-    if (message.type === "response" && ["started", "replaying"].includes(message.cause)) this.canSave.cluster = true;
-    if (message.type === "connected") this.canSave.cluster = false;
+    if (message.type === "response" && message.start)
+      this.canSave.cluster = KINDS[message.start.kind].sharing !== "never";
     if (message.type === "progress") this.canSave.progress = !!message.running || message.lessons.some(Boolean);
     if (this.element) this.offerSaving();
     return false;

@@ -152,7 +152,7 @@ export class WorkerClient {
     let count = 0;
     for (const message of this.messages.splice(0)) {
       if (message.type === "response") count++;
-      if (message.type === "response" && (message.cause === "started" || message.cause === "replaying")) this.cluster++;
+      if (message.type === "response" && message.start) this.cluster++;
       if (message.type === "download-failed") this.stalled = "engine";
       if (message.type === "done") this.unanswered.delete(message.id);
       else this.notify(message);

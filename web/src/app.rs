@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 
+use protocol::worker::ClusterKind;
 use yew::prelude::*;
 
 use crate::actions::{edit, lesson, upload};
@@ -33,7 +34,7 @@ use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::step;
 use crate::state::frame::layout::{Layout, Mode};
 use crate::state::highlight::{Highlight, Slots};
-use crate::state::session::{Owner, Session};
+use crate::state::session::Session;
 use crate::state::teach::TeachTab;
 use crate::state::view::View;
 use crate::store::{Dispatcher, Store};
@@ -99,12 +100,8 @@ fn frame(props: &Props) -> Html {
         highlight: props.latest.clone(),
     };
 
-    // Only the user's own cluster is saved: not that of an embedded view, a lesson or a second tab.
-    let preview = session.owner == Owner::Preview;
-    let is_unsaved = preview || session.owner == Owner::Connected;
-    let own = !embedded && session.lesson.is_none() && !is_unsaved && !session.is_copy();
-    let live = session.is_usable() && session.owner != Owner::Guest && !session.is_rewound();
-    effects::browser::use_worker(&ui, own && live);
+    let own = !embedded && session.saves_documents();
+    effects::browser::use_worker(&ui, !embedded && session.saves_terminals());
     effects::browser::use_theme(&prefs);
     effects::browser::use_shortcuts(&keys);
     effects::browser::use_address(&ui, &session, &view, embedded);
@@ -128,18 +125,18 @@ fn frame(props: &Props) -> Html {
         Some(_) => Mode::Lesson,
         None => Mode::Normal,
     };
-    let replay = view.replay(session.cluster_number);
-    let bars = i32::from(ui.server.several) + i32::from(replay.is_some() || preview);
-    let controls_clock = replay.is_some() || step::controls_clock(&session, &view);
+    let is_replay = session.kind == ClusterKind::Replay;
+    let bars = i32::from(ui.server.several) + i32::from(session.kind.is_for_teacher());
+    let controls_clock = is_replay || step::controls_clock(&session, &view);
     let layout = Layout::new(window, mode, &view.frame, bars, controls_clock);
     let needs_detail = views::use_needs_detail(&view);
     let inline_detail = layout.inline_detail() && needs_detail;
     // The step of a replay is wherever the learner was.
-    let reading = |lesson: &protocol::lesson::Lesson| match replay {
-        Some(_) => lesson.steps.len().saturating_sub(1),
-        None => step::reading(lesson, &view),
+    let reading = |lesson: &protocol::lesson::Lesson| match is_replay {
+        true => lesson.steps.len().saturating_sub(1),
+        false => step::reading(lesson, &view),
     };
-    let course = (replay.is_none() && view.teach.is_none() && !preview).then(|| session.course.clone());
+    let course = (!session.kind.is_for_teacher() && view.teach.is_none()).then(|| session.course.clone());
     // These follow the clock, so they need updates from an idle cluster too (web/js/worker-client.ts).
     let live = match view.raft.active_scenario().is_some() || view.overview.example.is_some() {
         true => Some("always"),
@@ -220,12 +217,7 @@ fn frame(props: &Props) -> Html {
                             view={view.clone()}
                         />
                     }
-                    <Teach
-                        ui={ui.clone()}
-                        tab={view.teach}
-                        cluster={session.cluster_number}
-                        narrow={layout.narrow}
-                    />
+                    <Teach ui={ui.clone()} tab={view.teach} narrow={layout.narrow} />
                     <ExerciseEditor
                         ui={ui.clone()}
                         visible={mode == Mode::Editor}

@@ -7,11 +7,11 @@ use protocol::Event;
 use crate::actions::{cluster, edit, lesson};
 use crate::components::editor;
 use crate::host;
-use crate::host::messages::{Cause, Message, NoticeKind, Response};
+use crate::host::messages::{Cause, Message, NoticeKind, Response, Sharing};
 use crate::query::{self, Origin};
 use crate::state::components::lesson::course::CourseAction;
 use crate::state::components::notice::Topic;
-use crate::state::session::{self, AnswerScenario, Fork, Owner, Session, SessionAction, Share};
+use crate::state::session::{self, Fork, Session, SessionAction, Share};
 use crate::state::view::{DocumentAction, ViewAction};
 use crate::store::Dispatcher;
 use crate::terminals;
@@ -20,7 +20,7 @@ use crate::ui::Ui;
 /// Handles messages for the lifetime of the page. `shows_own_cluster` reports whether the user's own cluster
 /// is on screen at its newest event, in which case its terminals are saved before anything replaces them.
 pub fn listen(Ui { session, view, .. }: Ui, shows_own_cluster: impl Fn() -> bool + 'static) {
-    let is_connected = Cell::new(false);
+    let is_private = Cell::new(false);
     host::listen(move |message| {
         let replaces_terminals = matches!(
             &message,
@@ -29,18 +29,12 @@ pub fn listen(Ui { session, view, .. }: Ui, shows_own_cluster: impl Fn() -> bool
         if replaces_terminals && shows_own_cluster() {
             terminals::save_screens();
         }
-        match message {
-            Message::Connected { .. } => is_connected.set(true),
-            // The editor's text and the terminals' history would be saved with the next cluster.
-            Message::Response(Response { cause: Cause::Started | Cause::Replaying, .. })
-                if is_connected.take() =>
-            {
-                view.dispatch(ViewAction::Editor(DocumentAction::Replace(
-                    edit::initial_view().editor.into(),
-                )));
-                terminals::forget();
-            }
-            _ => {}
+        // The editor's text and the terminals' history would be saved with the next cluster.
+        if let Message::Response(Response { start: Some(start), .. }) = &message
+            && is_private.replace(start.kind.properties().sharing == Sharing::Never)
+        {
+            view.dispatch(ViewAction::Editor(DocumentAction::Replace(edit::initial_view().editor.into())));
+            terminals::forget();
         }
         receive(&session, message);
     });
@@ -49,7 +43,7 @@ pub fn listen(Ui { session, view, .. }: Ui, shows_own_cluster: impl Fn() -> bool
 fn receive(session: &Dispatcher<Session>, message: Message) {
     match message {
         Message::Response(response) => {
-            if let Err(error) = receive_response(session, &response) {
+            if let Err(error) = receive_response(session, response) {
                 notify(session, NoticeKind::Fatal, error);
             }
         }
@@ -60,17 +54,7 @@ fn receive(session: &Dispatcher<Session>, message: Message) {
             terminals::hold(true);
             session.dispatch(SessionAction::Switching);
         }
-        Message::Guest => session.dispatch(SessionAction::Owner(Owner::Guest)),
-        Message::Scenario { answer, evidence } => {
-            let evidence = evidence.and_then(|bytes| protocol::decode(&bytes).ok());
-            session.dispatch(SessionAction::Scenario(AnswerScenario { answer, evidence }))
-        }
-        Message::Preview => session.dispatch(SessionAction::Owner(Owner::Preview)),
-        Message::Connected { info } => {
-            session.dispatch(SessionAction::Owner(Owner::Connected));
-            session.dispatch(SessionAction::Relay(Some(info)));
-        }
-        Message::Disconnected => session.dispatch(SessionAction::Relay(None)),
+        Message::Disconnected => session.dispatch(SessionAction::Disconnected),
         Message::Saved { revision } => session.dispatch(SessionAction::Saved(revision)),
         Message::Loaded { revision } => {
             terminals::restore_screens();
@@ -83,9 +67,6 @@ fn receive(session: &Dispatcher<Session>, message: Message) {
             session.dispatch(SessionAction::Forked(Some(Fork { end, first_line: line, undone: true })))
         }
         Message::Ownership { state } => session.dispatch(SessionAction::Ownership(state)),
-        Message::LinkOpened { focus } => {
-            session.dispatch(SessionAction::LinkOpened(protocol::decode(&focus).unwrap_or_default()))
-        }
         Message::Resolved { kind } => session.dispatch(SessionAction::Dismiss(Topic::Worker(kind))),
         Message::File { name, bytes } => host::download(&name, &bytes),
         Message::ShareLink { payload } => cluster::copy_link(session.clone(), host::link_to(&payload)),
@@ -103,9 +84,9 @@ fn receive(session: &Dispatcher<Session>, message: Message) {
 }
 
 /// Passes the engine's events to the terminals, the editor, the session and the queries.
-fn receive_response(session: &Dispatcher<Session>, response: &Response) -> Result<(), String> {
-    let &Response { cause, newest, sequence, replayed_at, .. } = response;
-    let (progress, body) = protocol::host::split(&response.bytes)?;
+fn receive_response(session: &Dispatcher<Session>, response: Response) -> Result<(), String> {
+    let Response { bytes, cause, newest, sequence, replayed_at, start } = response;
+    let (progress, body) = protocol::host::split(&bytes)?;
     let events: Vec<Event> = protocol::decode(body)?;
     match cause {
         Cause::Started | Cause::Replaying => terminals::begin(cause == Cause::Replaying),
@@ -119,7 +100,7 @@ fn receive_response(session: &Dispatcher<Session>, response: &Response) -> Resul
     }
     let (results, events): (Vec<_>, _) =
         events.into_iter().partition(|event| matches!(event, Event::QueryResult { .. }));
-    let response = session::Response { cause, progress, newest, replayed_at, events };
+    let response = session::Response { cause, progress, newest, replayed_at, start, events };
     session.dispatch(SessionAction::Response(response));
     // The results follow, because a cluster's first response resets the session.
     for event in results {

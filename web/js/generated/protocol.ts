@@ -35,17 +35,12 @@ export type Message = { "type": "response" } & Response
   | { "type": "download-failed", error: string, }
   | { "type": "restoring" }
   | { "type": "switching" }
-  | { "type": "guest" }
-  | { "type": "scenario", answer: string, evidence?: Bytes, }
-  | { "type": "preview" }
-  | { "type": "connected", info: RelayInfo, }
   | { "type": "disconnected" }
   | { "type": "saved", revision: number, }
   | { "type": "loaded", revision: number, }
   | { "type": "forked", end: number, firstLine: string, }
   | { "type": "undone", end: number, line: string, }
   | { "type": "ownership", state: Ownership, }
-  | { "type": "link-opened", focus: Bytes, }
   | { "type": "resolved", kind: NoticeKind, }
   | { "type": "file", name: string, bytes: Bytes, }
   | { "type": "share-link", payload: string, }
@@ -70,7 +65,11 @@ sequence: number,
 /**
  * The original event of a response that a rewind replayed.
  */
-replayedAt?: number, };
+replayedAt?: number,
+/**
+ * Set in a cluster's first response, whose cause is [`Cause::Started`] or [`Cause::Replaying`].
+ */
+start?: Start, };
 export type Cause = "update"
   | "started"
   | "replaying"
@@ -108,6 +107,49 @@ export type NoticeKind = "rejected"
   | "relay-reset"
   | "relay-private";
 export enum CommandKind { "Run" = 0, "View" = 1, "Follow" = 2, "TerminalSetup" = 3, "TerminalLine" = 4, "TerminalControl" = 5, "Edited" = 6, "LessonAction" = 7, "OtherInput" = 8, "External" = 9 }
+export type Start = { kind: ClusterKind,
+/**
+ * The ID of the answer whose scenario it has played.
+ */
+answer?: string,
+/**
+ * That answer's encoded [`crate::lesson::Evidence`], unless the cluster was resumed.
+ */
+evidence?: Bytes,
+/**
+ * The encoded [`crate::view::Focus`] of the link that has opened it.
+ */
+focus?: Bytes,
+/**
+ * The relay through which real programs can reach it.
+ */
+relay?: RelayInfo, };
+export type ClusterKind = "own"
+  | "link"
+  | "lesson"
+  | "replay"
+  | "preview"
+  | "connected";
+export type KindProperties = { saving: Saving, sharing: Sharing,
+/**
+ * Whether it runs an exercise.
+ */
+hasLesson: boolean, };
+export type Saving = "disks"
+  | "inputs"
+  | "progress"
+  | "never";
+export type Sharing = "inputs"
+  | "exercise"
+  | "never";
+export const KINDS: Record<ClusterKind, KindProperties> = {
+  "own": {"saving":"disks","sharing":"inputs","hasLesson":false},
+  "link": {"saving":"inputs","sharing":"inputs","hasLesson":false},
+  "lesson": {"saving":"progress","sharing":"exercise","hasLesson":true},
+  "replay": {"saving":"never","sharing":"inputs","hasLesson":true},
+  "preview": {"saving":"never","sharing":"inputs","hasLesson":true},
+  "connected": {"saving":"never","sharing":"never","hasLesson":false},
+};
 export type RunningLesson = {
 /**
  * Its index in [`Request::LoadProgress`].

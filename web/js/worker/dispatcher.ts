@@ -68,7 +68,7 @@ export class Dispatcher {
         // The page opens its terminals and subscribes again when a cluster starts, so only other inputs wait for it.
         if (early && (!isInput || isTerminalInput)) return;
         // In a replay, opening a terminal would discard the rest of the learner's work.
-        const isUnwanted = cluster !== this.outbox.clusters || supervisor.guest === "replay";
+        const isUnwanted = cluster !== this.outbox.clusters || supervisor.kind === "replay";
         if (kind === CommandKind.TerminalSetup && isUnwanted) return;
         // A request of the previous cluster does not exist in this one.
         if (kind === CommandKind.Follow && cluster !== this.outbox.clusters) return;

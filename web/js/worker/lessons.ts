@@ -133,8 +133,8 @@ export class Lessons {
   }
 
   private running() {
-    const { timeline, guest } = this.cluster;
-    if (guest !== "lesson") return undefined;
+    const { timeline, kind } = this.cluster;
+    if (kind !== "lesson") return undefined;
     if (this.attempt?.timeline !== timeline)
       this.attempt = { timeline, id: Math.random(), hash: hash(timeline.origin.boot) };
     return this.attempt;

@@ -1,6 +1,8 @@
 // Sends messages to the page in order, and tracks how far the page is behind.
 
-import type { Bytes, Cause, FromWorker, NoticeKind, Pace } from "../messages";
+import type { Bytes, Cause, FromWorker, NoticeKind, Pace, Response } from "../messages";
+
+type ResponseOptions = Partial<Pick<Response, "sequence" | "replayedAt" | "start">>;
 
 export class Outbox {
   // The number of the last response. The page uses these numbers to restore its terminals at a checkpoint.
@@ -35,11 +37,11 @@ export class Outbox {
 
   // Sends an engine response. `newest` is the furthest event reached, and `replayedAt` the original event of a replayed
   // response.
-  response(bytes: Bytes, cause: Cause, newest: bigint, options: { sequence?: number; replayedAt?: number } = {}) {
-    const { sequence = ++this.sequence, replayedAt } = options;
-    if (cause === "started" || cause === "replaying") this.clusters++;
+  response(bytes: Bytes, cause: Cause, newest: bigint, options: ResponseOptions = {}) {
+    const { sequence = ++this.sequence, replayedAt, start } = options;
+    if (start) this.clusters++;
     this.unacknowledged++;
-    this.post({ type: "response", bytes, cause, newest: Number(newest), sequence, replayedAt });
+    this.post({ type: "response", bytes, cause, newest: Number(newest), sequence, replayedAt, start });
   }
 
   acknowledge(count: number, pace: Pace) {

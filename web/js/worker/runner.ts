@@ -93,7 +93,7 @@ export class Runner {
     }
     if (isInput && kind !== CommandKind.TerminalSetup) this.saver.markEdited();
     // Lesson answers change no disk, so the engine's dirty flag misses them.
-    if (this.cluster.guest && isInput) this.saver.markUnsaved();
+    if (this.cluster.kind !== "own" && isInput) this.saver.markUnsaved();
     if (kind !== CommandKind.View && kind !== CommandKind.Follow) this.cluster.guarded(() => this.saver.saveSoon());
     this.schedule();
   }

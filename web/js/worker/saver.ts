@@ -4,7 +4,7 @@
 // Terminal output waits for the save, within the limits below, so that a reload does not lose a write that the user has
 // seen acknowledged.
 
-import { type NoticeKind, REPLAY_VERSION, errorMessage } from "../messages";
+import { type ClusterKind, KINDS, type NoticeKind, REPLAY_VERSION, errorMessage } from "../messages";
 import type { Clock } from "./clock";
 import type { ClusterStore } from "./cluster-store";
 import type { Connection } from "./connection";
@@ -15,8 +15,7 @@ import type { Timeline } from "./timeline";
 
 export interface RunningCluster {
   readonly timeline: Timeline;
-  // Undefined while the user's own cluster runs.
-  readonly guest: storage.GuestKind | undefined;
+  readonly kind: ClusterKind;
   // Set for a connected guest.
   readonly connection: Connection | undefined;
   readonly lessons: Lessons;
@@ -77,7 +76,7 @@ export class Saver {
   // Records that the user has changed the running cluster.
   markEdited() {
     this.activeAt = this.clock.now();
-    if (!this.cluster.guest) this.edits.made++;
+    if (this.saving === "disks") this.edits.made++;
     this.reportRisk();
   }
 
@@ -89,13 +88,13 @@ export class Saver {
   // Stops counting the owner's edits as unstored if they have changed no disk.
   dropEmptyEdits() {
     const { dirty, commandRunning } = this.cluster.timeline.head;
-    const isPending = this.inProgress || (!this.cluster.guest && (dirty || commandRunning || this.unsaved));
+    const isPending = this.inProgress || (this.saving === "disks" && (dirty || commandRunning || this.unsaved));
     if (this.store.isOwner && !isPending && this.errors.saved === undefined) this.edits.stored = this.edits.made;
   }
 
   // In a tab that does not save, keeps the user's cluster in memory, so that it can be returned to.
   keepCopy() {
-    if (!this.store.isOwner && !this.cluster.guest && !this.cluster.timeline.inPast) this.save();
+    if (!this.store.isOwner && this.saving === "disks" && !this.cluster.timeline.inPast) this.save();
   }
 
   // Saves any changes, now or after a delay that keeps saving to 5% of the time (up to 20% if saves would otherwise
@@ -115,7 +114,7 @@ export class Saver {
   saveAfterSlice() {
     const [{ mode, commandRunning }, now] = [this.cluster.timeline.head, this.clock.now()];
     if (commandRunning) this.activeAt = now;
-    const isIdle = !this.cluster.guest && mode === "real-time" && now - this.activeAt > IDLE_MS;
+    const isIdle = this.saving === "disks" && mode === "real-time" && now - this.activeAt > IDLE_MS;
     if (!isIdle || now - this.last.at > IDLE_INTERVAL_MS) this.saveSoon();
   }
 
@@ -132,7 +131,7 @@ export class Saver {
 
   // Starts to store the progress of the running lesson, if any.
   saveLesson() {
-    if (this.cluster.guest !== "lesson") return;
+    if (this.saving !== "progress") return;
     const { lessons } = this.cluster;
     const failure = lessons.save().then(() => (lessons.store.unsaved ? "" : undefined), errorMessage);
     this.lessonSaved = failure.then((detail) => {
@@ -148,11 +147,11 @@ export class Saver {
   // Holds terminal output until the state is saved, so that an acknowledged write or a met goal survives an immediate
   // reload.
   saveBeforeOutput() {
-    const { timeline, guest } = this.cluster;
-    if (guest && timeline.head.pendingOutput) this.markUnsaved();
+    const { timeline } = this.cluster;
+    if (this.saving !== "disks" && timeline.head.pendingOutput) this.markUnsaved();
     if (
       !timeline.head.pendingOutput ||
-      (guest && guest !== "lesson") ||
+      (this.saving !== "disks" && this.saving !== "progress") ||
       this.last.bytes > LARGE_BYTES ||
       !timeline.hasUserInput
     )
@@ -164,27 +163,31 @@ export class Saver {
   // Holds back the response to an answer or a request for help until it is recorded, so that an immediate reload cannot
   // undo it.
   saveFirstTry() {
-    if (this.cluster.guest !== "lesson") return;
+    if (this.saving !== "progress") return;
     this.saveLesson();
     this.outbox.holdUntil(Promise.race([this.lessonSaved, this.sleep(OUTPUT_TIMEOUT_MS)]));
   }
 
+  private get saving() {
+    return KINDS[this.cluster.kind].saving;
+  }
+
   private needsSave(): boolean {
-    const { timeline, guest } = this.cluster;
-    if (guest === "replay" || guest === "preview" || guest === "connected") return false;
+    const { timeline } = this.cluster;
+    if (this.saving === "never") return false;
     const { event, mode, dirty } = timeline.head;
     const isDue = mode === "paused" || this.clock.manual || this.clock.now() - this.last.at > SLOW_INTERVAL_MS;
     const guestMoved = event !== this.saved.event && isDue;
-    this.unsaved ||= timeline.truncations !== this.saved.truncations || (guest ? guestMoved : dirty);
-    return this.unsaved && (this.store.isOwner || guest === "lesson") && !timeline.inPast;
+    this.unsaved ||= timeline.truncations !== this.saved.truncations || (this.saving === "disks" ? dirty : guestMoved);
+    return this.unsaved && (this.store.isOwner || this.saving === "progress") && !timeline.inPast;
   }
 
   private save() {
-    const { timeline, guest } = this.cluster;
+    const { timeline, kind } = this.cluster;
     const { earlierRuns, truncations } = timeline;
     const start = this.clock.now();
     const [run, revision] = [timeline.run(), Number(timeline.head.revision)];
-    const blob = guest ? undefined : timeline.engine.saved();
+    const blob = this.saving === "disks" ? timeline.engine.saved() : undefined;
     this.last = { at: this.clock.now(), costMs: this.clock.now() - start, bytes: blob?.length ?? 0 };
     this.saved = { event: run.end, truncations };
     this.unsaved = false;
@@ -193,7 +196,7 @@ export class Saver {
     const { origin, edited } = timeline;
     if (blob)
       this.write({ saved: { replayVersion, blob, revision, runs: earlierRuns && [...earlierRuns, run] } }, revision);
-    else this.write({ guest: { replayVersion, kind: guest!, origin, past: earlierRuns, run, edited } }, revision);
+    else this.write({ guest: { replayVersion, kind, origin, past: earlierRuns, run, edited } }, revision);
     const isLarge = this.last.bytes > WARNING_BYTES && this.store.isOwner;
     this.report("cluster-large", isLarge ? "" : undefined);
   }
@@ -227,8 +230,8 @@ export class Saver {
 
   // The failure of the last save. A lesson reports its own, because its work is in the progress and not in the cluster.
   private get error() {
-    if (this.cluster.guest === "lesson" && !this.hasUnstoredEdits) return undefined;
-    return this.errors.saved ?? (this.cluster.guest === "link" ? this.errors.guest : undefined);
+    if (this.saving === "progress" && !this.hasUnstoredEdits) return undefined;
+    return this.errors.saved ?? (this.saving === "inputs" ? this.errors.guest : undefined);
   }
 
   private sleep(ms: number): Promise<void> {
@@ -247,9 +250,9 @@ export class Saver {
 
   // Notifies the page when leaving it would lose work, and when it no longer would.
   reportRisk() {
-    const { guest, timeline, hasReplacedGuests } = this.cluster;
+    const { timeline, hasReplacedGuests } = this.cluster;
     // A command can go on writing after the save that followed its input.
-    const isBehind = guest ? guest === "link" : this.error !== undefined;
+    const isBehind = this.saving === "inputs" || (this.saving === "disks" && this.error !== undefined);
     const hasWork = this.hasUnstoredEdits || (isBehind && timeline.edited);
     const isUnsaved = hasWork && (!this.store.isOwner || this.error !== undefined);
     const atRisk = this.store.persistent && (isUnsaved || hasReplacedGuests || this.reported.has("progress-unsaved"));

@@ -1,7 +1,7 @@
 // Share links, which contain a cluster's configuration and every input.
 
 import { type Run, decodeLog, encodeLog, pack, unpack } from "../input-log";
-import { type Bytes, Op } from "../messages";
+import { type Bytes, KINDS, Op } from "../messages";
 import { Engine, MEMORY_LIMIT } from "./engine";
 import type { Outbox } from "./outbox";
 import type { RunningCluster } from "./saver";
@@ -26,9 +26,10 @@ function linkRequest(focus: Bytes, runs: Run[]): Uint8Array {
 }
 
 // Sends the page what it needs for a link to the running cluster or lesson.
-export function share(outbox: Outbox, { timeline, guest }: RunningCluster, focus: Bytes) {
-  if (guest === "lesson") return outbox.post({ type: "share-lesson", boot: timeline.origin.boot });
-  if (guest === "connected") return outbox.notice("relay-private");
+export function share(outbox: Outbox, { timeline, kind }: RunningCluster, focus: Bytes) {
+  const { sharing } = KINDS[kind];
+  if (sharing === "exercise") return outbox.post({ type: "share-lesson", boot: timeline.origin.boot });
+  if (sharing === "never") return outbox.notice("relay-private");
   if (!timeline.earlierRuns) return outbox.post({ type: "share-unavailable" });
   const text = timeline.engine.query(Op.Link, linkRequest(focus, [...timeline.earlierRuns, timeline.run()]));
   return pack(text).then((payload) => outbox.post({ type: "share-link", payload }));

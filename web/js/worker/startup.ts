@@ -87,10 +87,8 @@ export class Startup {
     outbox.post({ type: "watchdog", enabled: true });
     try {
       const { focus, exact, ...guest } = await openLink(module, outbox, payload);
-      // The page must have the focus when it decides whether the cluster runs.
       outbox.batch(() => {
-        supervisor.startGuest({ kind: "link", ...guest });
-        outbox.post({ type: "link-opened", focus });
+        supervisor.startGuest({ kind: "link", ...guest }, { focus });
         if (!exact) outbox.notice("link-approximate");
       });
       return true;

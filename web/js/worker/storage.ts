@@ -1,7 +1,7 @@
 // Persists the engine's saved state (disks, shell files, configuration) and the input log in IndexedDB.
 
 import type { Run } from "../input-log";
-import type { Bytes } from "../messages";
+import type { Bytes, ClusterKind } from "../messages";
 import type { Origin } from "./timeline";
 
 // The records: the user's own cluster, its backup, a guest cluster and the lesson progress.
@@ -91,14 +91,10 @@ export const load = <K extends keyof Clusters>(key: K): Promise<Clusters[K] | un
 export const withOwner = (work: (store: IDBObjectStore, owner: number | undefined) => void): Promise<unknown> =>
   run("readwrite", (s) => s.get("owner"), work);
 
-// A "replay" shows a learner's work to the teacher. It is never saved, and neither is a "preview" or a cluster that is
-// "connected" to real programs.
-export type GuestKind = "lesson" | "link" | "replay" | "preview" | "connected";
-
 // A running cluster of a lesson or share link: its origin and inputs.
 export interface Guest {
   replayVersion: number;
-  kind: GuestKind;
+  kind: ClusterKind;
   origin: Origin;
   past?: Run[];
   run: Run;

@@ -1,9 +1,18 @@
 // Owns the running cluster: replaces it on request and recovers it after a panic.
-//
-// A guest cluster belongs to a lesson, an answer, a share link or a relay. The user's own stays saved meanwhile.
 
 import { type Run, decodeLog } from "../input-log";
-import { type Bytes, type Cause, CommandKind, Op, REPLAY_VERSION, type Welcome, errorMessage } from "../messages";
+import {
+  type Bytes,
+  type Cause,
+  type ClusterKind,
+  CommandKind,
+  KINDS,
+  Op,
+  REPLAY_VERSION,
+  type Start,
+  type Welcome,
+  errorMessage,
+} from "../messages";
 import type { Clock } from "./clock";
 import type { ClusterStore } from "./cluster-store";
 import type { Connection } from "./connection";
@@ -22,7 +31,7 @@ type GuestInputs = Omit<storage.Guest, "replayVersion">;
 export class Supervisor implements RunningCluster {
   // Set by the first successful start.
   timeline!: Timeline;
-  guest: storage.GuestKind | undefined;
+  kind: ClusterKind = "own";
   connection: Connection | undefined;
   readonly runner: Runner;
   readonly lessons: Lessons;
@@ -74,16 +83,14 @@ export class Supervisor implements RunningCluster {
       if (saved) {
         if (!(saved.blob instanceof Uint8Array)) throw new Error("not a saved cluster");
         const runs = saved.replayVersion === REPLAY_VERSION ? saved.runs : undefined;
-        this.start({ boot: this.newClusterBoot, saved: saved.blob }, runs);
-        this.guest = undefined;
+        this.start({ kind: "own" }, { boot: this.newClusterBoot, saved: saved.blob }, runs);
         return this.outbox.post({ type: "loaded", revision: Number(saved.revision) || 0 });
       }
     } catch (error) {
       await this.unreadable.setAside(key, saved, error);
       await this.store.forget(key);
     }
-    this.start({ boot: this.newClusterBoot }, []);
-    this.guest = undefined;
+    this.start({ kind: "own" }, { boot: this.newClusterBoot }, []);
   }
 
   // Moves to another point of the timeline.
@@ -99,7 +106,7 @@ export class Supervisor implements RunningCluster {
   undoCommand() {
     const { mode, speed } = this.timeline.head;
     this.move(() => {
-      if (this.guest === "replay" || !this.timeline.undoCommand()) return this.outbox.notice("nothing-to-undo");
+      if (this.kind === "replay" || !this.timeline.undoCommand()) return this.outbox.notice("nothing-to-undo");
       this.saver.markEdited();
       if (mode === "real-time") this.runner.resume(speed);
     });
@@ -131,7 +138,7 @@ export class Supervisor implements RunningCluster {
     const unstored = store.takeUnstored();
     const copy = saver.hasUnstoredEdits ? unstored : undefined;
     const keepsCopy = copy && (store.isVacant || !latest);
-    if (!keepsCopy && !this.guest) {
+    if (!keepsCopy && this.kind === "own") {
       this.outbox.announceSwitch();
       await this.startOwn(latest);
     }
@@ -145,17 +152,10 @@ export class Supervisor implements RunningCluster {
   }
 
   // Starts a guest cluster and replays its last run.
-  startGuest({ kind, origin, past, run, edited = false }: GuestInputs, evidence?: Bytes) {
-    this.start(origin, past, "replaying");
-    this.guest = kind;
-    try {
-      this.timeline.replayRun(run);
-      this.timeline.edited = edited;
-    } finally {
-      // After a panic, what has been replayed continues as a guest.
-      if (kind === "link") this.outbox.post({ type: "guest" });
-      if (origin.answer) this.outbox.post({ type: "scenario", answer: origin.answer, evidence });
-    }
+  startGuest({ kind, origin, past, run, edited = false }: GuestInputs, shown: Pick<Start, "evidence" | "focus"> = {}) {
+    this.start({ kind, answer: origin.answer, ...shown }, origin, past, "replaying");
+    this.timeline.replayRun(run);
+    this.timeline.edited = edited;
   }
 
   // Plays the scenario of an answer to get its inputs. They then start a guest, as those of a share link do.
@@ -165,26 +165,25 @@ export class Supervisor implements RunningCluster {
     const response = new Engine(this.module).query(Op.Scenario, new TextEncoder().encode(text));
     const evidence = response.slice(4, 4 + new DataView(response.buffer).getUint32(0, true));
     const { boot, runs } = decodeLog(response.subarray(4 + evidence.length));
-    this.startGuest({ kind: "link", origin: { boot, answer }, past: [], run: runs[0] }, evidence);
+    this.startGuest({ kind: "link", origin: { boot, answer }, past: [], run: runs[0] }, { evidence });
   }
 
   // Starts or resumes a lesson. With `keepRunning`, does nothing if its furthest attempt is already running.
   async startLesson(boot: Bytes, keepRunning: boolean) {
-    const isRunning = this.guest === "lesson" && String(boot) === String(this.timeline.origin.boot);
+    const isRunning = this.kind === "lesson" && String(boot) === String(this.timeline.origin.boot);
     if (keepRunning && isRunning && !(await this.lessons.isOvertaken())) return;
     this.prepareSwitch();
     const stored = await this.lessons.store.load();
     // The set-up of a linked exercise has the budgets of any link.
     this.outbox.post({ type: "watchdog", enabled: true });
     try {
-      this.start({ boot, memoryLimit: MEMORY_LIMIT }, []);
+      this.start({ kind: "lesson" }, { boot, memoryLimit: MEMORY_LIMIT }, []);
     } catch (error) {
       if (error instanceof OutOfMemory) return this.outbox.notice("link-out-of-memory");
       throw error;
     } finally {
       this.outbox.post({ type: "watchdog", enabled: false });
     }
-    this.guest = "lesson";
     this.lessons.resume(stored);
     this.saver.saveLesson();
   }
@@ -192,52 +191,44 @@ export class Supervisor implements RunningCluster {
   // Starts a lesson with a learner's inputs as its future, and moves to `position`. The user's progress is not touched.
   replay(boot: Bytes, log: Bytes, position: Position) {
     this.prepareSwitch();
-    this.start({ boot }, [], "replaying");
-    this.guest = "replay";
+    this.start({ kind: "replay" }, { boot }, [], "replaying");
     this.timeline.replayRun(decodeLog(log).runs[0], position);
   }
 
   // Starts a draft from the exercise editor, and replays the inputs in `log`. Nothing of it is saved.
   preview(boot: Bytes, log?: Bytes) {
     this.prepareSwitch();
-    this.start({ boot }, [], log ? "replaying" : "started");
-    this.guest = "preview";
+    this.start({ kind: "preview" }, { boot }, [], log ? "replaying" : "started");
     if (log) this.timeline.replayRun(decodeLog(log).runs[0]);
-    this.outbox.post({ type: "preview" });
   }
 
   // Starts a cluster for real programs. It can receive their secrets, so it is never saved, shared or exported.
   startConnected(connection: Connection, { boot, info }: Welcome) {
-    this.start({ boot: Uint8Array.from(boot) }, undefined);
-    this.guest = "connected";
+    this.start({ kind: "connected", relay: info }, { boot: Uint8Array.from(boot) }, undefined);
     this.connection = this.timeline.peer = connection;
     connection.onMessage = () => this.runner.hurry();
     this.runner.resume(1000);
-    this.outbox.post({ type: "connected", info });
   }
 
   // Returns to the user's own cluster.
   async leaveGuest() {
     this.outbox.announceSwitch();
-    if (this.guest === "lesson") await this.lessons.save().catch(ignore);
+    if (this.kind === "lesson") await this.lessons.save().catch(ignore);
     await this.startOwn(await this.store.load("saved"));
     await this.store.forget("guest");
   }
 
   // Leaves the running lesson, and deletes all lesson progress.
   async clearProgress() {
-    if (this.guest === "lesson") await this.leaveGuest();
+    if (this.kind === "lesson") await this.leaveGuest();
     await this.lessons.clear();
   }
 
   // Starts a new cluster. The user's own is kept as a backup; resetting a guest leaves it untouched.
   async reset(boot: Bytes) {
     this.prepareSwitch();
-    this.start({ boot }, []);
-    if (this.guest) {
-      this.guest = "link";
-      return this.outbox.post({ type: "guest" });
-    }
+    this.start({ kind: this.kind === "own" ? "own" : "link" }, { boot }, []);
+    if (this.kind !== "own") return;
     this.newClusterBoot = boot;
     await this.replaceOwn();
   }
@@ -282,13 +273,12 @@ export class Supervisor implements RunningCluster {
 
   async importCluster(saved: Bytes) {
     this.prepareSwitch();
-    this.start({ boot: this.newClusterBoot, saved }, undefined);
-    this.guest = undefined;
+    this.start({ kind: "own" }, { boot: this.newClusterBoot, saved }, undefined);
     await this.replaceOwn();
   }
 
   exportCluster() {
-    if (this.guest === "connected") return this.outbox.notice("relay-private");
+    if (KINDS[this.kind].sharing === "never") return this.outbox.notice("relay-private");
     // Serializing clears the engine's dirty flag.
     if (this.timeline.head.dirty) this.saver.markUnsaved();
     this.outbox.post({ type: "file", name: "world.etcdscope", bytes: this.timeline.engine.saved() });
@@ -304,9 +294,10 @@ export class Supervisor implements RunningCluster {
   }
 
   // Replaces the running cluster. If the engine rejects the boot message, throws and changes nothing.
-  private start(origin: Origin, earlierRuns: Run[] | undefined, cause: Cause = "started") {
+  private start(start: Start, origin: Origin, earlierRuns: Run[] | undefined, cause: Cause = "started") {
     const work = this.guestWork();
-    this.timeline = new Timeline(this.module, this.outbox, origin, earlierRuns, cause);
+    this.timeline = new Timeline(this.module, this.outbox, origin, earlierRuns, { cause, start });
+    this.kind = start.kind;
     if (work) this.offerGuest(work);
     if (this.connection) this.outbox.post({ type: "forget-token" });
     this.connection?.close("relay-left");
@@ -317,16 +308,16 @@ export class Supervisor implements RunningCluster {
 
   // Returns the running cluster if it is an answer's or a link's, has inputs of the user's, and has not crashed.
   private guestWork(): GuestInputs | undefined {
-    if (this.guest !== "link" || !this.timeline.edited || this.restarting) return;
+    if (KINDS[this.kind].saving !== "inputs" || !this.timeline.edited || this.restarting) return;
     const { origin, earlierRuns } = this.timeline;
-    return { kind: "link", origin, past: earlierRuns, run: this.timeline.wholeRun(), edited: true };
+    return { kind: this.kind, origin, past: earlierRuns, run: this.timeline.wholeRun(), edited: true };
   }
 
   // Announces another cluster, and saves the user's own or the lesson so that it can be returned to.
   private prepareSwitch() {
     this.outbox.post({ type: "watchdog", enabled: false });
     this.outbox.announceSwitch();
-    if (!this.guest) this.guarded(() => this.saver.saveNow());
+    if (this.kind === "own") this.guarded(() => this.saver.saveNow());
     this.guarded(() => this.saver.keepCopy());
     this.saver.saveLesson();
   }

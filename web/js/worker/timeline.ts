@@ -5,7 +5,7 @@
 // timeline; the abandoned branch is kept until the next fork.
 
 import type { LoggedInput, Moment, Run } from "../input-log";
-import { type Bytes, type Cause, CommandKind, HEAD, Op } from "../messages";
+import { type Bytes, type Cause, CommandKind, HEAD, Op, type Start } from "../messages";
 import { Checkpoints } from "./checkpoints";
 import { type Description, Engine, FOREVER, OutOfMemory, eventOf } from "./engine";
 import type { Outbox } from "./outbox";
@@ -62,14 +62,14 @@ export class Timeline {
   // The last command that selected a request to follow. It is not an input, so a rewind has to repeat it.
   private lastFollow: (Position & { time: bigint; command: Bytes }) | undefined;
 
-  // Boots a cluster, and sends its first response if there is a `cause`. Throws if the engine rejects the boot message.
+  // Boots a cluster, and sends its first response if `first` is given. Throws if the engine rejects the boot message.
   constructor(
     private readonly module: WebAssembly.Module,
     private readonly outbox: Outbox,
     readonly origin: Origin,
     // The runs before the last page load; undefined if the cluster cannot be reproduced from its inputs.
     readonly earlierRuns: Run[] | undefined,
-    cause?: Cause,
+    first?: { cause: Cause; start: Start },
   ) {
     this.engine = new Engine(module, origin.memoryLimit);
     const response = this.boot();
@@ -77,7 +77,7 @@ export class Timeline {
     this.began = this.head.now;
     this.newest = this.head.event;
     this.recordRevision();
-    if (cause) outbox.response(response, cause, this.newest);
+    if (first) outbox.response(response, first.cause, this.newest, { start: first.start });
   }
 
   get head() {

@@ -1,19 +1,20 @@
 //! The notices above the view.
 
 use protocol::query::{Outage, OutageCause};
+use protocol::worker::ClusterKind;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::actions::{cluster, files, lesson, page};
 use crate::state::components::notice::{Remedy, Topic};
-use crate::state::session::{Fork, Owner, Session, SessionAction, Share};
+use crate::state::session::{Fork, Session, SessionAction, Share};
 use crate::state::view::{View, ViewAction};
 use crate::ui::{Ui, icon};
 use i18n::{Msg, msg, num, say, terms};
 
 /// Renders all notices, followed by `extra`.
 pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
-    let guest = session.owner == Owner::Guest && session.scenario.is_none() && !crate::host::embedded();
+    let guest = session.kind == ClusterKind::Link && session.scenario.is_none() && !crate::host::embedded();
     html! {
         <div class="notices">
             { download_error(ui, session) }
@@ -22,7 +23,7 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
             { not_modelled(ui, session) }
             { for session.visible_notices().map(|(topic, detail)| notice(ui, session, *topic, detail)) }
             if guest { { self::guest(ui) } }
-            if session.owner == Owner::Connected { { super::connection::bar(ui, session) } }
+            if session.kind == ClusterKind::Connected { { super::connection::bar(ui, session) } }
             { fork(ui, session) }
             { share(ui, session) }
             { extra }

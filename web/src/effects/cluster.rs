@@ -1,6 +1,7 @@
 //! Reacts to a cluster starting, being written to or rewinding.
 
 use protocol::Run;
+use protocol::worker::ClusterKind;
 use yew::prelude::*;
 
 use crate::actions::{cluster, step};
@@ -18,7 +19,7 @@ use crate::ui::Ui;
 pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     // A cluster runs from the start, unless it is a replay or was shared while paused. Only the first one keeps the
     // selection, which came from the URL.
-    let (target, replay) = (ui.clone(), view.replay(session.cluster_number).is_some());
+    let (target, replay) = (ui.clone(), session.kind == ClusterKind::Replay);
     let focus = session.following.linked.unwrap_or_default();
     let relay = session.relay.clone();
     use_effect_with(session.cluster_number, move |number| {

@@ -1,9 +1,10 @@
 //! Starts a linked lesson, and reacts to a lesson starting or ending.
 
+use protocol::worker::ClusterKind;
 use yew::prelude::*;
 
 use crate::actions::lesson;
-use crate::state::session::{Owner, Session};
+use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
@@ -17,7 +18,7 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
         }
     });
     // A lesson that is started from Learn or the teacher's tools replaces them.
-    let (dispatcher, covered) = (ui.view.clone(), !view.shows_view() && session.owner != Owner::Preview);
+    let (dispatcher, covered) = (ui.view.clone(), !view.shows_view() && session.kind != ClusterKind::Preview);
     use_effect_with(session.lesson.is_some().then_some(session.cluster_number), move |started| {
         if covered && started.is_some_and(|cluster| cluster > 1) {
             dispatcher.dispatch(ViewAction::Teach(None));

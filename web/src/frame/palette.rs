@@ -2,6 +2,7 @@
 //! search finds.
 
 use protocol::query::RaftRole;
+use protocol::worker::ClusterKind;
 use protocol::{Fault, ViewKind};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -18,7 +19,7 @@ use crate::state::frame::palette::fits;
 use crate::state::frame::transport::primary::Primary;
 use crate::state::learn::catalog::{Hit, HitKind};
 use crate::state::learn::{Launch, LearnPage};
-use crate::state::session::{Owner, Session};
+use crate::state::session::Session;
 use crate::state::view::{Panel, Subject, View, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::store::Handle;
@@ -159,7 +160,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     }
     if props.session.lesson.is_some() {
         add(t.s(msg::LESSON_LEAVE).to_string(), "", Box::new(cluster::leave_guest));
-    } else if matches!(props.session.owner, Owner::Guest | Owner::Connected) {
+    } else if props.session.kind != ClusterKind::Own {
         add(t.s(msg::CLUSTER_OWN).to_string(), "", Box::new(cluster::leave_guest));
     }
     for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {

@@ -11,11 +11,12 @@ pub mod replay;
 mod results;
 
 use i18n::{Msg, msg};
+use protocol::worker::ClusterKind;
 use yew::prelude::*;
 
 use self::results::ClassResults;
 use crate::host::files;
-use crate::state::session::{Owner, Session};
+use crate::state::session::Session;
 use crate::state::teach::TeachTab;
 use crate::state::teach::results::{Action, Results};
 use crate::state::view::{View, ViewAction};
@@ -27,8 +28,6 @@ pub struct Props {
     pub ui: Ui,
     /// `None` hides the tools. The component stays mounted, so that the results outlast a replay.
     pub tab: Option<TeachTab>,
-    /// The number of the running cluster.
-    pub cluster: u32,
     pub narrow: bool,
 }
 
@@ -46,7 +45,7 @@ pub fn teach(props: &Props) -> Html {
     }
     html! {
         <main class="teach" id="region-main" tabindex="-1" aria-label={props.ui.t.s(msg::TEACH_TITLE)}>
-            <ClassResults ui={props.ui.clone()} {results} cluster={props.cluster} narrow={props.narrow}>
+            <ClassResults ui={props.ui.clone()} {results} narrow={props.narrow}>
                 { tabs(&props.ui, TeachTab::Results) }
             </ClassResults>
         </main>
@@ -74,10 +73,10 @@ fn tabs(ui: &Ui, current: TeachTab) -> Html {
 
 /// Renders the bar above the view of a replay or a preview.
 pub fn bar(ui: &Ui, session: &Session, view: &View) -> Html {
-    match view.replay(session.cluster_number) {
-        Some(replaying) => replay::bar(ui, session, replaying),
-        None if session.owner == Owner::Preview && view.teach.is_none() => editor::preview::bar(ui),
-        None => Html::default(),
+    match (session.kind, &view.replaying) {
+        (ClusterKind::Replay, Some(replaying)) => replay::bar(ui, session, replaying),
+        (ClusterKind::Preview, _) if view.teach.is_none() => editor::preview::bar(ui),
+        _ => Html::default(),
     }
 }
 

@@ -15,15 +15,8 @@ use crate::state::teach::{Replaying, TeachTab, after_next_action};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
-/// Replaces the cluster numbered `cluster` with the replay, paused at the start of a step.
-pub fn start(
-    ui: &Ui,
-    cluster: u32,
-    exercise: &str,
-    learner: Option<String>,
-    replay: Rc<Replay>,
-    step: usize,
-) {
+/// Replaces the cluster with the replay, paused at the start of a step.
+pub fn start(ui: &Ui, exercise: &str, learner: Option<String>, replay: Rc<Replay>, step: usize) {
     let Some(&start) = replay.starts.get(step) else { return };
     let boot = protocol::encode(&Boot {
         lesson: Some(exercise.to_owned()),
@@ -31,11 +24,11 @@ pub fn start(
         ..Boot::default()
     });
     host::post(Request::Replay { boot: Bytes::new(&boot), log: Bytes::new(&replay.log), start });
-    ui.view.dispatch(ViewAction::Replay(Replaying { cluster: cluster + 1, learner, replay }));
+    ui.view.dispatch(ViewAction::Replay(Replaying { learner, replay }));
 }
 
 /// Renders the bar that steps through a replay and leaves it.
-pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Replaying) -> Html {
+pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay }: &Replaying) -> Html {
     let t = ui.t;
     let go = |event: Option<u64>| {
         let ui = ui.clone();

@@ -15,6 +15,7 @@ use i18n::{Msg, msg};
 use protocol::ViewKind;
 use protocol::lesson::{EncryptionTab, StorageTab};
 use protocol::query::{EncryptionQuery, Value};
+use protocol::worker::ClusterKind;
 use yew::prelude::*;
 
 use self::bytes::BytesView;
@@ -33,7 +34,7 @@ use crate::components::size::Size;
 use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::inspected::Inspected;
-use crate::state::session::{Owner, Session};
+use crate::state::session::Session;
 use crate::state::view::{ValueFormat, View};
 use crate::store::Handle;
 use crate::ui::Ui;
@@ -78,7 +79,7 @@ pub fn main(
                 {ui}
                 selection={view.changes.selection.clone()}
                 awaits_result={view.changes.awaits_result()}
-                connected={session.owner == Owner::Connected}
+                connected={session.kind == ClusterKind::Connected}
                 cluster={session.cluster.clone()}
                 has_api_server={session.has_api_server()}
                 {table}

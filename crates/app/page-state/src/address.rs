@@ -5,7 +5,7 @@ use protocol::ViewKind;
 use protocol::samples::SAMPLES;
 
 use crate::learn::Launch;
-use crate::session::{Owner, Session};
+use crate::session::Session;
 use crate::stepper::Position;
 use crate::view::{Panel, Subject, View};
 
@@ -55,7 +55,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     out.extend(v.teach.map(|tab| ("teach", tab.id().to_owned())));
     out.extend(v.learn.as_ref().map(|page| ("learn", page.param().to_owned())));
     // Whoever opens the URL of Learn, a replay or a preview must not start the lesson or scenario behind it.
-    if !v.shows_view() || s.owner == Owner::Preview || v.replay(s.cluster_number).is_some() {
+    if !v.shows_view() || s.kind.is_for_teacher() {
         return out;
     }
     let running = s.scenario.as_ref().map(|scenario| &scenario.answer);

@@ -14,7 +14,7 @@ use protocol::query::replication::Replication;
 use protocol::query::{Cluster, Held, Now, Path};
 use protocol::socket::RelayInfo;
 use protocol::view::Focus;
-use protocol::worker::{Cause, NoticeKind, Ownership};
+use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Saving, Start};
 use protocol::{Diagnostic, Event, Mode, RunProgress, TermId, TraceId};
 
 use crate::Ptr;
@@ -41,20 +41,6 @@ pub enum Lifecycle {
     },
     /// Nothing is pending.
     Ready,
-}
-
-/// Whose cluster is running. Only [`Session::lesson`] tells whether it is a lesson's.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Owner {
-    /// The user's own cluster, or that of a lesson that the user is taking.
-    #[default]
-    User,
-    /// A cluster from a share link or an answer. The user's own stays saved.
-    Guest,
-    /// The preview of a draft in the exercise editor.
-    Preview,
-    /// A cluster that real programs can reach, or could. It can hold their secrets, so nothing of it is saved.
-    Connected,
 }
 
 /// How far a lesson decides what the views offer and explain.
@@ -144,7 +130,7 @@ pub struct Session {
     /// Counts the clusters that have started, so it is 0 before the first.
     pub cluster_number: u32,
     /// Whose cluster it is.
-    pub owner: Owner,
+    pub kind: ClusterKind,
     /// Set if it is the cluster of an answer.
     pub scenario: Option<AnswerScenario>,
     /// Set while real programs can reach it.
@@ -198,6 +184,8 @@ pub struct Response {
     pub newest: u64,
     /// The original event of a response that a rewind replayed.
     pub replayed_at: Option<u64>,
+    /// Set if it is a cluster's first response.
+    pub start: Option<Box<Start>>,
     /// What happened.
     pub events: Vec<Event>,
 }
@@ -216,12 +204,8 @@ pub enum SessionAction {
     Switching,
     /// Enters [`Lifecycle::Rewinding`].
     Rewinding(Option<u64>),
-    /// Sets the owner of the cluster that has just started.
-    Owner(Owner),
-    /// Sets [`Session::scenario`].
-    Scenario(AnswerScenario),
-    /// Sets [`Session::relay`].
-    Relay(Option<RelayInfo>),
+    /// Real programs can no longer reach the cluster.
+    Disconnected,
     /// The cluster was saved, or has just been loaded, at this revision.
     Saved(u64),
     /// Records an abandoned branch, or closes its notice.
@@ -230,8 +214,6 @@ pub enum SessionAction {
     Shared(Share),
     /// Closes its outcome.
     DismissShare,
-    /// Sets [`Following::linked`].
-    LinkOpened(Focus),
     /// Sets [`Persistence::ownership`].
     Ownership(Ownership),
     /// Shows a notice with an untranslated detail.
@@ -367,18 +349,29 @@ impl Session {
         self.persistence.saved_revision.filter(|_| !self.is_copy())
     }
 
+    /// Whether this tab stores the editor's text for the next visit.
+    pub fn saves_documents(&self) -> bool {
+        self.kind.needs_ownership() && !self.is_copy()
+    }
+
+    /// Whether the terminals show the saved cluster at its newest event, so that their text is worth saving.
+    pub fn saves_terminals(&self) -> bool {
+        let is_saved = self.kind.properties().saving == Saving::Disks && !self.is_copy();
+        is_saved && self.is_usable() && !self.is_rewound()
+    }
+
     /// Returns the notices to show. Which tab saves the user's cluster does not matter to a lesson or a connected one.
     pub fn visible_notices(&self) -> impl Iterator<Item = &(Topic, String)> {
-        let matters = self.lesson.is_none() && self.owner != Owner::Connected;
+        let matters = self.kind.needs_ownership();
         self.notices.list.iter().filter(move |(topic, _)| matters || !topic.is_about_copy())
     }
 
     /// Says what starting a new cluster would do. Only the user's own cluster is kept as a backup.
     pub fn reset_note(&self) -> Msg {
-        match self.owner {
-            Owner::User if self.lesson.is_none() => msg::CLUSTER_RESET_TEXT,
-            Owner::User | Owner::Guest | Owner::Preview => msg::CLUSTER_RESET_GUEST,
-            Owner::Connected => msg::CLUSTER_RESET_CONNECTED,
+        match self.kind {
+            ClusterKind::Own => msg::CLUSTER_RESET_TEXT,
+            ClusterKind::Connected => msg::CLUSTER_RESET_CONNECTED,
+            _ => msg::CLUSTER_RESET_GUEST,
         }
     }
 
@@ -388,11 +381,17 @@ impl Session {
     }
 
     /// Returns the state for a cluster that starts at event `first`, with only what outlasts a cluster.
-    fn next_cluster(&mut self, first: u64) -> Session {
+    fn next_cluster(&mut self, start: Start, first: u64) -> Session {
+        let evidence = start.evidence.and_then(|bytes| protocol::decode(&bytes).ok());
+        let linked = start.focus.and_then(|bytes| protocol::decode(&bytes).ok());
         self.course.forget_cluster();
         self.notices.list.retain(|(topic, _)| !topic.ends_with_cluster());
         Session {
             cluster_number: self.cluster_number + 1,
+            kind: start.kind,
+            scenario: start.answer.map(|answer| AnswerScenario { answer, evidence }),
+            relay: start.relay,
+            following: Following { linked, ..Following::default() },
             timeline: Timeline { first, restores: self.timeline.restores, ..Timeline::default() },
             notices: Notices { list: mem::take(&mut self.notices.list), ..Notices::default() },
             persistence: Persistence { ownership: self.persistence.ownership, ..Persistence::default() },
@@ -401,9 +400,9 @@ impl Session {
         }
     }
 
-    fn respond(&mut self, Response { cause, progress, newest, replayed_at, events }: Response) {
-        if matches!(cause, Cause::Started | Cause::Replaying) {
-            *self = self.next_cluster(progress.event);
+    fn respond(&mut self, Response { cause, progress, newest, replayed_at, start, events }: Response) {
+        if let Some(start) = start {
+            *self = self.next_cluster(*start, progress.event);
         }
         if cause != Cause::Update {
             self.timeline.restores += 1;
@@ -421,21 +420,24 @@ impl Session {
             (_, state @ Lifecycle::Rewinding { to: Some(event) }) if is_earlier(event) => state,
             (Cause::Started | Cause::Rewound, _) => Lifecycle::Ready,
         };
-        events.into_iter().for_each(|event| self.handle(event, replayed_at.unwrap_or(progress.event)));
+        events.into_iter().for_each(|event| self.handle(event, replayed_at));
     }
 
-    /// Applies something that happened at the event with index `at`.
-    fn handle(&mut self, event: Event, at: u64) {
+    /// Applies something that has just happened, or that was replayed and has happened at an earlier event.
+    fn handle(&mut self, event: Event, replayed_at: Option<u64>) {
         match event {
             Event::Prompt { term, .. } => self.terminals.prompt(term),
             Event::Busy { term, command } => {
-                (self.following.linked, self.persistence.share) = (None, None);
-                self.scenario.iter_mut().for_each(|scenario| scenario.evidence = None);
+                if replayed_at.is_none() {
+                    self.following.linked = None;
+                    self.scenario.iter_mut().for_each(|scenario| scenario.evidence = None);
+                }
+                self.persistence.share = None;
                 self.notices.dismiss(Topic::Worker(NoticeKind::NothingToUndo));
                 if let Some((awaited, entered)) = &mut self.following.awaited {
                     *entered |= *awaited == term;
                 }
-                self.terminals.running.insert(term, (command, at));
+                self.terminals.running.insert(term, (command, replayed_at.unwrap_or(self.progress.event)));
             }
             Event::Edit { effect, term, name, text } => {
                 self.terminals.edit = Some(EditRequest { effect, term, name, text })
@@ -475,14 +477,11 @@ impl Session {
             }
             SessionAction::Rewinding(to) if s.is_usable() => s.lifecycle = Lifecycle::Rewinding { to },
             SessionAction::Rewinding(_) => {}
-            SessionAction::Owner(owner) => s.owner = owner,
-            SessionAction::Scenario(scenario) => s.scenario = Some(scenario),
-            SessionAction::Relay(relay) => s.relay = relay,
+            SessionAction::Disconnected => s.relay = None,
             SessionAction::Saved(revision) => s.persistence.saved_revision = Some(revision),
             SessionAction::Forked(fork) => s.timeline.fork = fork,
             SessionAction::Shared(share) => s.persistence.share = Some(share),
             SessionAction::DismissShare => s.persistence.share = None,
-            SessionAction::LinkOpened(focus) => s.following.linked = Some(focus),
             SessionAction::Ownership(state) if state == s.persistence.ownership => {}
             SessionAction::Ownership(state) => {
                 s.persistence.ownership = state;

@@ -95,7 +95,7 @@ pub struct View {
     pub search: Rc<str>,
     /// What starts as soon as the engine runs.
     pub launch: Option<Launch>,
-    /// The last replay that was started; see [`View::replay`].
+    /// The replay that was requested last. It runs if the cluster is of that kind.
     pub replaying: Option<Replaying>,
 }
 
@@ -266,11 +266,6 @@ impl View {
             replaying: self.replaying,
             ..View::new("", "")
         }
-    }
-
-    /// Returns the replay that runs in the cluster with this number, if it is one.
-    pub fn replay(&self, cluster: u32) -> Option<&Replaying> {
-        self.replaying.as_ref().filter(|replaying| replaying.cluster == cluster)
     }
 
     pub(super) fn show(&mut self, kind: ViewKind) {

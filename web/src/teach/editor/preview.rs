@@ -8,7 +8,7 @@ use protocol::View;
 use protocol::host::Boot;
 use protocol::lesson::{Action, Lesson};
 use protocol::teach::{Job, JobResult};
-use protocol::worker::NoticeKind;
+use protocol::worker::{ClusterKind, NoticeKind};
 use serde_bytes::Bytes;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ use crate::host::exercise::Exercise;
 use crate::host::{self, jobs, messages::Request, recorder};
 use crate::state::Ptr;
 use crate::state::components::notice::Topic;
-use crate::state::session::{Owner, Session, SessionAction};
+use crate::state::session::{Session, SessionAction};
 use crate::state::teach::TeachTab;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
@@ -38,7 +38,12 @@ impl Cluster {
     /// Copies from the session what the editor needs.
     pub fn of(session: &Session) -> Cluster {
         let (number, restores) = (session.cluster_number, session.timeline.restores);
-        Cluster { number, restores, preview: session.owner == Owner::Preview, lesson: session.lesson.clone() }
+        Cluster {
+            number,
+            restores,
+            preview: session.kind == ClusterKind::Preview,
+            lesson: session.lesson.clone(),
+        }
     }
 }
 

@@ -21,11 +21,11 @@ fn line(props: &Props, line: &Line) -> Html {
 
 /// Returns a click handler that opens an entry's replay at a step, under the learner's name or without one.
 fn open(props: &Props, entry: &Entry, step: usize, named: bool) -> Callback<MouseEvent> {
-    let (ui, cluster, work) = (props.ui.clone(), props.cluster, entry.replay.clone());
+    let (ui, work) = (props.ui.clone(), entry.replay.clone());
     let learner = named.then(|| entry.name().to_owned());
     Callback::from(move |_| {
         if let Some((replay, exercise)) = &work {
-            replay::start(&ui, cluster, exercise, learner.clone(), replay.clone(), step);
+            replay::start(&ui, exercise, learner.clone(), replay.clone(), step);
         }
     })
 }

@@ -22,8 +22,6 @@ use crate::ui::{Ui, icon};
 pub struct Props {
     pub ui: Ui,
     pub results: Handle<Results>,
-    /// The number of the running cluster.
-    pub cluster: u32,
     pub narrow: bool,
     /// The tabs of the teacher's tools.
     pub children: Html,

@@ -5,7 +5,8 @@ use super::*;
 /// Returns a response at `event`, in a timeline that has reached event 9.
 fn response(cause: Cause, event: u64, events: Vec<Event>) -> SessionAction {
     let progress = RunProgress { event, ..RunProgress::default() };
-    SessionAction::Response(Response { cause, progress, newest: 9, replayed_at: None, events })
+    let start = matches!(cause, Cause::Started | Cause::Replaying).then(Box::default);
+    SessionAction::Response(Response { cause, progress, newest: 9, replayed_at: None, start, events })
 }
 
 fn running() -> Rc<Session> {
@@ -60,7 +61,20 @@ fn the_offer_of_unsaved_work_outlasts_other_notices_and_clusters() {
 #[test]
 fn a_guest_is_not_promised_a_backup() {
     assert_eq!(running().reset_note(), msg::CLUSTER_RESET_TEXT);
-    assert_eq!(running().reduce(SessionAction::Owner(Owner::Guest)).reset_note(), msg::CLUSTER_RESET_GUEST);
+    assert_eq!(
+        Session { kind: ClusterKind::Link, ..Session::default() }.reset_note(),
+        msg::CLUSTER_RESET_GUEST
+    );
+}
+
+#[test]
+fn a_replayed_command_does_not_end_what_a_link_shows() {
+    let mut session = Session::default();
+    session.following.linked = Some(Focus::default());
+    for (replayed_at, is_linked) in [(Some(3), true), (None, false)] {
+        session.handle(Event::Busy { term: 1, command: "ls".into() }, replayed_at);
+        assert_eq!(session.following.linked.is_some(), is_linked);
+    }
 }
 
 #[test]

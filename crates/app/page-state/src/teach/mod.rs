@@ -60,8 +60,6 @@ impl TeachTab {
 /// A learner's work that runs in place of the teacher's cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Replaying {
-    /// The value of [`crate::session::Session::cluster_number`] while that cluster runs.
-    pub cluster: u32,
     /// `None` when a step is shown to the class.
     pub learner: Option<String>,
     /// The inputs, and where each step starts.

@@ -1,10 +1,10 @@
 //! The messages between the page and its workers. `web/js/generated/protocol.ts` is generated from them.
-//!
-//! A *guest* cluster belongs to a lesson, an answer, a share link or a relay. The user's own stays saved meanwhile.
 
+mod kind;
 #[cfg(test)]
 mod typescript;
 
+pub use self::kind::{ClusterKind, KindProperties, Saving, Sharing};
 use crate::socket::RelayInfo;
 use crate::teach::FirstTry;
 use serde::{Deserialize, Serialize};
@@ -100,19 +100,7 @@ pub enum Message {
     Restoring,
     /// Another cluster was requested. Its first response follows, or a [`NoticeKind::Rejected`].
     Switching,
-    /// The cluster that has just started is a guest, but not a lesson.
-    Guest,
-    /// That guest is the scenario of this answer. Unless it was resumed, it has an encoded [`crate::lesson::Evidence`].
-    Scenario {
-        answer: String,
-        #[cfg_attr(test, ts(optional))]
-        evidence: Option<ByteBuf>,
-    },
-    /// The cluster that has just started is the preview of a draft.
-    Preview,
-    /// The cluster that has just started is a guest that real programs can reach through a relay.
-    Connected { info: RelayInfo },
-    /// They can no longer reach it. A notice says why.
+    /// Real programs can no longer reach the connected cluster. A notice says why.
     Disconnected,
     /// The cluster was saved at this revision.
     Saved { revision: u64 },
@@ -126,8 +114,6 @@ pub enum Message {
     Undone { end: u64, line: String },
     /// Which tab saves the cluster.
     Ownership { state: Ownership },
-    /// The cluster that has just started is from a link with this encoded [`crate::view::Focus`].
-    LinkOpened { focus: ByteBuf },
     /// What a notice reported no longer applies.
     Resolved { kind: NoticeKind },
     /// A file to download.
@@ -162,6 +148,24 @@ pub struct Response {
     /// The original event of a response that a rewind replayed.
     #[cfg_attr(test, ts(optional))]
     pub replayed_at: Option<u64>,
+    /// Set in a cluster's first response, whose cause is [`Cause::Started`] or [`Cause::Replaying`].
+    #[cfg_attr(test, ts(optional))]
+    pub start: Option<Box<Start>>,
+}
+
+/// Describes a cluster that has just started.
+#[derive(Debug, Default, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
+pub struct Start {
+    pub kind: ClusterKind,
+    /// The ID of the answer whose scenario it has played.
+    pub answer: Option<String>,
+    /// That answer's encoded [`crate::lesson::Evidence`], unless the cluster was resumed.
+    pub evidence: Option<ByteBuf>,
+    /// The encoded [`crate::view::Focus`] of the link that has opened it.
+    pub focus: Option<ByteBuf>,
+    /// The relay through which real programs can reach it.
+    pub relay: Option<RelayInfo>,
 }
 
 /// Why the engine responded. After any cause but `Update`, the page must replace its subscriptions.

@@ -14,6 +14,10 @@ const REGENERATE: &str = "cargo xtask generate types";
 #[ts(type = "Uint8Array<ArrayBuffer>")]
 pub struct Bytes;
 
+fn json(value: impl Serialize) -> String {
+    serde_json::to_string(&value).unwrap()
+}
+
 fn generate() -> String {
     // `serde-wasm-bindgen` converts 64-bit integers to numbers.
     let config = Config::new().with_large_int("number");
@@ -21,6 +25,10 @@ fn generate() -> String {
         ($($name:ty),*) => { [$(format!("export {}\n", <$name>::decl(&config))),*].concat() };
     }
     let cluster = declare!(Bytes, Request, Message, Response, Cause, Ownership, NoticeKind, CommandKind);
+    let kinds = declare!(Start, ClusterKind, KindProperties, Saving, Sharing);
+    let row = |kind: ClusterKind| format!("  {}: {},\n", json(kind), json(kind.properties()));
+    let rows = ClusterKind::ALL.map(row).concat();
+    let table = format!("export const KINDS: Record<ClusterKind, KindProperties> = {{\n{rows}}};\n");
     let progress = declare!(RunningLesson, LessonProgress, FirstTry, Claim);
     let others = declare!(JobOutcome, SizingMessage, SnapshotMessage, Welcome, RelayInfo);
     let ops = Op::ALL.map(|op| format!("  {op:?} = {},\n", op as u8)).concat();
@@ -38,7 +46,8 @@ fn generate() -> String {
     .map(|(name, value)| format!("export const {name} = {value};\n"))
     .concat();
     let header = format!("// Generated from crates/app/protocol by `{REGENERATE}`.\n");
-    let text = format!("{header}\n{cluster}{progress}{others}export enum Op {{\n{ops}}}\n{constants}");
+    let text =
+        format!("{header}\n{cluster}{kinds}{table}{progress}{others}export enum Op {{\n{ops}}}\n{constants}");
     // Put each variant on a line of its own.
     text.replace(" | {", "\n  | {").replace(" | \"", "\n  | \"").replace(" \n", "\n")
 }

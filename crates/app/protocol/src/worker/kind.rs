@@ -1,0 +1,93 @@
+//! The kinds of cluster, and the table of their properties that the worker and the page both use.
+
+use serde::{Deserialize, Serialize};
+
+/// Whose cluster is running. All but the first are *guests*: the user's own cluster stays saved meanwhile.
+///
+/// The names of the kinds that are saved are in browsers' storage, and must not change.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum ClusterKind {
+    /// The user's own.
+    #[default]
+    Own,
+    /// That of a share link or an answer, or a new one that has replaced another guest.
+    Link,
+    /// That of a lesson that the user is taking.
+    Lesson,
+    /// A learner's work, which the teacher watches.
+    Replay,
+    /// A draft from the exercise editor.
+    Preview,
+    /// One that real programs can reach through a relay, or could.
+    Connected,
+}
+
+/// What is stored of a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum Saving {
+    /// Its disks, and the text of its terminals.
+    Disks,
+    /// Its inputs, until another cluster replaces it.
+    Inputs,
+    /// The same, and a result in the learner's progress.
+    Progress,
+    /// Nothing.
+    Never,
+}
+
+/// What sharing a cluster gives to others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum Sharing {
+    /// A link with its inputs.
+    Inputs,
+    /// Its exercise, without the learner's work.
+    Exercise,
+    /// Nothing, because it can hold real secrets. It is not exported either, and the text in the editor and the
+    /// terminals is discarded with it.
+    Never,
+}
+
+/// How a kind of cluster is treated.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct KindProperties {
+    pub saving: Saving,
+    pub sharing: Sharing,
+    /// Whether it runs an exercise.
+    pub has_lesson: bool,
+}
+
+impl ClusterKind {
+    /// Every kind.
+    pub const ALL: [Self; 6] =
+        [Self::Own, Self::Link, Self::Lesson, Self::Replay, Self::Preview, Self::Connected];
+
+    /// Returns its row of the table.
+    pub fn properties(self) -> KindProperties {
+        let (saving, sharing, has_lesson) = match self {
+            Self::Own => (Saving::Disks, Sharing::Inputs, false),
+            Self::Link => (Saving::Inputs, Sharing::Inputs, false),
+            Self::Lesson => (Saving::Progress, Sharing::Exercise, true),
+            Self::Replay | Self::Preview => (Saving::Never, Sharing::Inputs, true),
+            Self::Connected => (Saving::Never, Sharing::Never, false),
+        };
+        KindProperties { saving, sharing, has_lesson }
+    }
+
+    /// Whether the user's work in it is stored only by the tab that has the [`super::Ownership`].
+    pub fn needs_ownership(self) -> bool {
+        matches!(self.properties().saving, Saving::Disks | Saving::Inputs)
+    }
+
+    /// Whether it belongs to the teacher's tools: it runs an exercise that the user is not taking.
+    pub fn is_for_teacher(self) -> bool {
+        self.properties().has_lesson && self.properties().saving != Saving::Progress
+    }
+}
