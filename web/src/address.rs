@@ -9,7 +9,7 @@ use trace::Stage;
 
 use crate::actions::open;
 use crate::host;
-use crate::state::learn::{Launch, LearnPage};
+use crate::state::learn::{Launch, LearnPage, LessonSource, LinkedLesson};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::teach::TeachTab;
 use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction};
@@ -24,6 +24,13 @@ pub fn named() -> Option<ViewKind> {
 pub fn learn_page() -> Option<LearnPage> {
     let panel = (host::param("panel").as_deref() == Some("lesson")).then_some(LearnPage::Index);
     host::param("learn").map(|value| LearnPage::from_param(&value)).or(panel)
+}
+
+/// Returns the lesson that the URL names. A URL that the page wrote also names a view.
+pub fn linked_lesson() -> Option<LinkedLesson> {
+    let source =
+        host::param("pack").map(LessonSource::Packed).or(host::param("lesson").map(LessonSource::Id))?;
+    Some(LinkedLesson { source, is_shared: host::param("view").is_none() })
 }
 
 /// Returns the answer that the URL names, or else what was clicked on the first screen (`web/js/first-screen.ts`).

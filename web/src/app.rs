@@ -34,10 +34,10 @@ use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::step;
 use crate::state::frame::layout::{Layout, Mode};
 use crate::state::highlight::{Highlight, Slots};
-use crate::state::session::Session;
+use crate::state::page::Page;
 use crate::state::teach::TeachTab;
 use crate::state::view::View;
-use crate::store::{Dispatcher, Store};
+use crate::store::{HighlightDispatcher, Store, use_page};
 use crate::teach::editor::{Cluster, ExerciseEditor};
 use crate::teach::{self, Teach};
 use crate::terminals;
@@ -61,7 +61,7 @@ pub fn app() -> Html {
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    highlight: Dispatcher<Highlight>,
+    highlight: HighlightDispatcher,
     /// The highlighted field, for keyboard shortcuts.
     latest: Ptr<RefCell<Highlight>>,
 }
@@ -69,9 +69,9 @@ struct Props {
 #[component(Frame)]
 fn frame(props: &Props) -> Html {
     let prefs = use_reducer(Prefs::load);
-    let session = use_reducer(Store::<Session>::default);
-    let view = use_reducer_eq(|| {
-        Store::new(address::read(View { frame: prefs::saved_frame(), ..edit::initial_view() }))
+    let (session, view, channels) = use_page(|| {
+        let view = address::read(View { frame: prefs::saved_frame(), ..edit::initial_view() });
+        Page::new(view, address::linked_lesson())
     });
     let window = use_window_size();
     prefs::use_saved_sizes(&view.frame);
@@ -84,9 +84,9 @@ fn frame(props: &Props) -> Html {
         t,
         server,
         guidance: session.guidance(),
-        view: view.dispatcher(),
+        view: channels.view.clone(),
         highlight: props.highlight.clone(),
-        session: session.dispatcher(),
+        session: channels.session.clone(),
     };
 
     query::set_context(query::QueryContext::new(&session, &view));
@@ -107,7 +107,7 @@ fn frame(props: &Props) -> Html {
     effects::browser::use_address(&ui, &session, &view, embedded);
     effects::engine::use_settings(&session, &view);
     effects::snapshot::use_file(&ui, &view);
-    effects::cluster::use_lifecycle(&ui, &session, &view);
+    effects::page::use_effects(&ui, &channels);
     effects::highlight::use_pin(&ui, &session, &view, &inspected);
     effects::following::use_following(&ui, &session, &view);
     effects::scenario::use_scenario(&ui, &session, &view);
@@ -115,7 +115,6 @@ fn frame(props: &Props) -> Html {
     effects::sizing::use_run(&ui, &view);
     effects::editor::use_documents(&ui, &session, &view, own);
     effects::course::use_course(&ui, &session, &view);
-    effects::lesson::use_lifecycle(&ui, &session, &view);
     effects::launch::use_launch(&ui, &session, &view);
 
     let slots = effects::highlight::use_slots(&view, &inspected);
@@ -155,7 +154,7 @@ fn frame(props: &Props) -> Html {
         <>
             { notice::launch(&ui, &session, &view) }
             if let Some(scenario) = session.scenario.clone() {
-                <ScenarioBar ui={ui.clone()} {scenario} view={view.clone()} />
+                <ScenarioBar ui={ui.clone()} {scenario} cluster={session.cluster_number} view={view.clone()} />
             }
             { teach::bar(&ui, &session, &view) }
         </>
@@ -223,6 +222,9 @@ fn frame(props: &Props) -> Html {
                         visible={mode == Mode::Editor}
                         cluster={Cluster::of(&session)}
                     />
+                    // The two above can render nothing. Yew then inserts a new panel before the node that last followed
+                    // them, and panics if the same render has removed it. This empty text always stays.
+                    { "" }
                     if let Some(page) = view.learn.clone() {
                         <Learn
                             ui={ui.clone()}

@@ -1,26 +1,21 @@
 //! Applies the worker's messages to the page's state.
 
-use std::cell::Cell;
-
 use protocol::Event;
 
-use crate::actions::{cluster, edit, lesson};
+use crate::actions::{cluster, lesson};
 use crate::components::editor;
 use crate::host;
-use crate::host::messages::{Cause, Message, NoticeKind, Response, Sharing};
+use crate::host::messages::{Cause, Message, NoticeKind, Response};
 use crate::query::{self, Origin};
 use crate::state::components::lesson::course::CourseAction;
 use crate::state::components::notice::Topic;
-use crate::state::session::{self, Fork, Session, SessionAction, Share};
-use crate::state::view::{DocumentAction, ViewAction};
+use crate::state::session::{self, Fork, SessionAction, Share};
 use crate::store::Dispatcher;
 use crate::terminals;
-use crate::ui::Ui;
 
 /// Handles messages for the lifetime of the page. `shows_own_cluster` reports whether the user's own cluster
 /// is on screen at its newest event, in which case its terminals are saved before anything replaces them.
-pub fn listen(Ui { session, view, .. }: Ui, shows_own_cluster: impl Fn() -> bool + 'static) {
-    let is_private = Cell::new(false);
+pub fn listen(session: Dispatcher<SessionAction>, shows_own_cluster: impl Fn() -> bool + 'static) {
     host::listen(move |message| {
         let replaces_terminals = matches!(
             &message,
@@ -29,18 +24,11 @@ pub fn listen(Ui { session, view, .. }: Ui, shows_own_cluster: impl Fn() -> bool
         if replaces_terminals && shows_own_cluster() {
             terminals::save_screens();
         }
-        // The editor's text and the terminals' history would be saved with the next cluster.
-        if let Message::Response(Response { start: Some(start), .. }) = &message
-            && is_private.replace(start.kind.properties().sharing == Sharing::Never)
-        {
-            view.dispatch(ViewAction::Editor(DocumentAction::Replace(edit::initial_view().editor.into())));
-            terminals::forget();
-        }
         receive(&session, message);
     });
 }
 
-fn receive(session: &Dispatcher<Session>, message: Message) {
+fn receive(session: &Dispatcher<SessionAction>, message: Message) {
     match message {
         Message::Response(response) => {
             if let Err(error) = receive_response(session, response) {
@@ -84,7 +72,7 @@ fn receive(session: &Dispatcher<Session>, message: Message) {
 }
 
 /// Passes the engine's events to the terminals, the editor, the session and the queries.
-fn receive_response(session: &Dispatcher<Session>, response: Response) -> Result<(), String> {
+fn receive_response(session: &Dispatcher<SessionAction>, response: Response) -> Result<(), String> {
     let Response { bytes, cause, newest, sequence, replayed_at, start } = response;
     let (progress, body) = protocol::host::split(&bytes)?;
     let events: Vec<Event> = protocol::decode(body)?;
@@ -111,7 +99,7 @@ fn receive_response(session: &Dispatcher<Session>, response: Response) -> Result
     Ok(())
 }
 
-fn notify(session: &Dispatcher<Session>, kind: NoticeKind, detail: String) {
+fn notify(session: &Dispatcher<SessionAction>, kind: NoticeKind, detail: String) {
     terminals::hold(false);
     session.dispatch(SessionAction::Notify(Topic::Worker(kind), detail));
 }

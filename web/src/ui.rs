@@ -4,11 +4,10 @@ use yew::prelude::*;
 
 use crate::state::components::api_server::SelectedServer;
 use crate::state::frame::FrameAction;
-use crate::state::highlight::Highlight;
-use crate::state::session::{Guidance, Session};
+use crate::state::session::{Guidance, SessionAction};
 use crate::state::stepper::StepperAction;
-use crate::state::view::{View, ViewAction};
-use crate::store::Dispatcher;
+use crate::state::view::ViewAction;
+use crate::store::{Dispatcher, HighlightDispatcher};
 use i18n::{T, msg};
 
 /// The translations and the dispatchers. It changes only with the language, the selected API server and the lesson.
@@ -17,9 +16,9 @@ pub struct Ui {
     pub t: T,
     pub server: SelectedServer,
     pub guidance: Guidance,
-    pub view: Dispatcher<View>,
-    pub highlight: Dispatcher<Highlight>,
-    pub session: Dispatcher<Session>,
+    pub view: Dispatcher<ViewAction>,
+    pub highlight: HighlightDispatcher,
+    pub session: Dispatcher<SessionAction>,
 }
 
 impl Ui {

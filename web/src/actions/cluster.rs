@@ -10,7 +10,7 @@ use crate::dom;
 use crate::host::{self, messages::Request};
 use crate::state::components::connection;
 use crate::state::frame::{FrameAction, Tab};
-use crate::state::session::{Guidance, Session, SessionAction, Share};
+use crate::state::session::{Guidance, SessionAction, Share};
 use crate::state::view::ViewAction;
 use crate::store::Dispatcher;
 use crate::ui::Ui;
@@ -88,7 +88,7 @@ pub fn share(ui: &Ui, focus: protocol::view::Focus) {
 }
 
 /// Shows a link, and copies it. If the browser refuses, the link is selected instead.
-pub fn copy_link(session: Dispatcher<Session>, link: String) {
+pub fn copy_link(session: Dispatcher<SessionAction>, link: String) {
     session.dispatch(SessionAction::Shared(Share::Uncopied(link.clone())));
     host::then(host::copy_reserved(&link), move |copied| {
         if copied.is_truthy() {

@@ -21,6 +21,7 @@ use crate::state::components::lesson::step::{self, Offer};
 use crate::state::components::notice::Topic;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::HighlightAction;
+use crate::state::learn::{LessonSource, LinkedLesson};
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, View, ViewAction};
@@ -104,42 +105,27 @@ fn encode(boots: impl Iterator<Item = Boot>) -> Vec<ByteBuf> {
 }
 
 /// Has the exercises of a link or file validated, and then assigned.
-pub fn open(session: &Dispatcher<Session>, text: &str) {
+pub fn open(session: &Dispatcher<SessionAction>, text: &str) {
     let text = text.trim_start_matches('\u{feff}').to_owned();
     session.dispatch(SessionAction::Course(CourseAction::Opened(Some(text))));
 }
 
-/// The lesson that a link refers to.
-#[derive(Debug, PartialEq, Eq)]
-pub enum Linked {
-    /// A built-in lesson.
-    Id(String),
-    /// A compressed assignment.
-    Packed(String),
-}
-
-/// Returns the lesson in the page's URL, and whether the URL is a shared link. A URL that the page wrote also names a
-/// view; its lesson is already running and may have come from a local file.
-pub fn linked() -> Option<(Linked, bool)> {
-    let shared = host::param("view").is_none();
-    let linked = host::param("pack").map(Linked::Packed).or_else(|| host::param("lesson").map(Linked::Id));
-    linked.map(|linked| (linked, shared))
-}
-
 /// Starts the lesson that a link refers to.
-pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
-    let (session, shared) = (ui.session.clone(), *shared);
-    let missing = move |session: &Dispatcher<Session>, topic| {
+pub fn follow(ui: &Ui, linked: &LinkedLesson) {
+    let (session, shared) = (ui.session.clone(), linked.is_shared);
+    let missing = move |session: &Dispatcher<SessionAction>, topic| {
         if shared {
             session.dispatch(SessionAction::Notify(topic, String::new()));
         }
     };
-    match linked {
-        Linked::Packed(packed) => host::then(host::unpack(packed), move |text| match text.as_string() {
-            Some(text) => open(&session, &text),
-            None => missing(&session, Topic::Worker(NoticeKind::LinkDamaged)),
-        }),
-        Linked::Id(id) => {
+    match &linked.source {
+        LessonSource::Packed(packed) => {
+            host::then(host::unpack(packed), move |text| match text.as_string() {
+                Some(text) => open(&session, &text),
+                None => missing(&session, Topic::Worker(NoticeKind::LinkDamaged)),
+            })
+        }
+        LessonSource::Id(id) => {
             // After a reload the ID is that of the exercise started last, even if a built-in lesson has it too.
             if !shared && assignment::last().is_some() && assignment::resume(ui, id) {
                 return;
@@ -157,7 +143,7 @@ pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
 }
 
 /// Copies a link to the running lesson, given its encoded `Boot` message.
-pub fn share(session: Dispatcher<Session>, boot: &[u8]) {
+pub fn share(session: Dispatcher<SessionAction>, boot: &[u8]) {
     let Some(text) = protocol::decode::<Boot>(boot).ok().and_then(|boot| boot.lesson) else { return };
     if !host::has_links() {
         host::download(&format!("{}.yaml", exercise_id(&text).unwrap_or("exercise")), text.as_bytes());

@@ -194,9 +194,7 @@ fn rewind(ui: &Ui, event: u64) {
 
 /// Follows a request from its first step, without pausing the cluster.
 pub fn follow(ui: &Ui, trace: TraceId) {
-    ui.stepper(StepperAction::Begin(Some(trace)));
     ui.session.dispatch(SessionAction::Follow(Some(trace)));
-    host::view(ViewCommand::Follow(Follow::Trace(trace)));
 }
 
 /// Stops following a request.

@@ -24,10 +24,10 @@ use crate::{host, receive};
 pub fn use_worker(ui: &Ui, save_terminals: bool) {
     let save = use_mut_ref(|| false);
     save.replace(save_terminals);
-    let ui = ui.clone();
+    let session = ui.session.clone();
     use_effect_with((), move |()| {
         let save = move || *save.borrow();
-        receive::listen(ui, save.clone());
+        receive::listen(session, save.clone());
         let listener = EventListener::new(&window(), "pagehide", move |_| {
             if save() {
                 terminals::save_screens();
@@ -61,7 +61,7 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
         move || drop(listener)
     });
     // A linked lesson stays in the URL until it has started.
-    let starting = session.cluster_number <= 1 && session.lesson.is_none();
+    let starting = session.replaced.is_none() && session.lesson.is_none();
     let linked =
         ["lesson", "pack"].into_iter().filter(|_| starting).find_map(|name| Some((name, host::param(name)?)));
     let params: Vec<_> = state::address::write(view, session).into_iter().chain(linked).collect();

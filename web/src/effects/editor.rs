@@ -1,4 +1,4 @@
-//! Synchronizes the editor with the cluster: its files, the commands that wait for an edit, and lessons.
+//! Synchronizes the editor with the cluster: its files, and the commands that wait for an edit.
 
 use protocol::query::FileQuery;
 use yew::prelude::*;
@@ -36,7 +36,7 @@ pub fn use_documents(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, ow
     {
         let waiting = view.editor.effects();
         let idle: Vec<u32> = waiting.map(|(_, term)| term).filter(|term| !session.busy(*term)).collect();
-        let view = view.dispatcher();
+        let view = ui.view.clone();
         use_effect_with(Some(idle).filter(|_| !session.is_rewound() && session.has_cluster()), move |idle| {
             if let Some(idle) = idle.clone().filter(|idle| !idle.is_empty()) {
                 view.dispatch(ViewAction::Editor(DocumentAction::Idle(idle)));
@@ -69,27 +69,15 @@ pub fn use_documents(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, ow
             _ => {}
         }
     });
-    // Put the user's documents aside during a lesson.
-    {
-        let dispatch = view.dispatcher();
-        let was = use_mut_ref(|| false);
-        use_effect_with((session.cluster_number, session.lesson.is_some()), move |(_, is)| {
-            match (was.replace(*is), *is) {
-                (false, true) => dispatch.dispatch(ViewAction::Editor(DocumentAction::Park)),
-                (true, false) => dispatch.dispatch(ViewAction::Editor(DocumentAction::Unpark)),
-                _ => {}
-            }
-        });
-    }
     // While this tab stores no text, another may.
-    let dispatch = view.dispatcher();
+    let dispatch = ui.view.clone();
     use_effect_with(own, move |own| {
         let stored = || edit::stored().map(|view| view.editor.unsaved()).unwrap_or_default();
         let merge = move |base| dispatch.dispatch(ViewAction::Editor(DocumentAction::Merge(base, stored())));
         let base = (!own).then(stored);
         move || base.into_iter().for_each(merge)
     });
-    // This effect must follow those above, so that a lesson's text is never stored as the user's.
+    // This effect must follow the one above, so that the other tab's text is read before it is replaced.
     {
         use_effect_with((own, view.editor.doc.clone(), view.editor.drafts.clone()), |(own, doc, drafts)| {
             if *own {

@@ -2,7 +2,6 @@
 //! each once.
 
 pub mod browser;
-pub mod cluster;
 pub mod course;
 pub mod editor;
 pub mod engine;
@@ -10,7 +9,7 @@ pub mod example;
 pub mod following;
 pub mod highlight;
 pub mod launch;
-pub mod lesson;
+pub mod page;
 pub mod scenario;
 pub mod sizing;
 pub mod snapshot;

@@ -21,14 +21,16 @@ use crate::ui::Ui;
 pub struct Props {
     pub ui: Ui,
     pub scenario: AnswerScenario,
+    /// The number of its cluster.
+    pub cluster: u32,
     pub view: Handle<View>,
 }
 
 #[component(ScenarioBar)]
-pub fn scenario_bar(Props { ui, scenario, view }: &Props) -> Html {
+pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
     let (t, opener) = (ui.t, ui.clone());
     let catalog = use_catalog(t.0, true);
-    use_effect_with((scenario.evidence.clone(), view.resets), move |(evidence, _)| {
+    use_effect_with((scenario.evidence.clone(), *cluster), move |(evidence, _)| {
         let Some(evidence) = evidence else { return };
         let mut view = evidence.view.clone();
         view.view.get_or_insert(ViewKind::Overview);
@@ -40,7 +42,7 @@ pub fn scenario_bar(Props { ui, scenario, view }: &Props) -> Html {
     let is_on_screen = |evidence: &protocol::lesson::Evidence| {
         matches!(evidence.mark, Some(Mark::Output { .. })) || evidence.view.view == Some(view.view_kind)
     };
-    use_outline(scenario.evidence.clone().filter(is_on_screen), view, view.resets);
+    use_outline(scenario.evidence.clone().filter(is_on_screen), view, *cluster);
     let answer = catalog.as_ref().and_then(|catalog| catalog.answer(&scenario.answer));
     // The link that had the focus is gone with Learn.
     use_effect_with(view.learn.is_none() && !host::embedded(), |is_shown| {

@@ -1,7 +1,8 @@
-//! The page's state, and the reducers that change it. Nothing here uses Yew, the browser or the engine.
+//! The page's state, and the function that changes it. Nothing here uses Yew, the browser or the engine.
 //!
 //! [`session`] is what the worker has reported, [`view`] what is open and selected, and [`highlight`] the highlighted
-//! field. [`query`] gets each view its data.
+//! field. [`page`] owns the first two, and turns each message into a new state and effects. [`query`] gets each
+//! view its data.
 //!
 //! Only the few query results that actions need in every view are part of the session. Any other belongs to the
 //! component that subscribed to it.
@@ -27,6 +28,7 @@ pub mod frame;
 pub mod highlight;
 pub mod inspected;
 pub mod learn;
+pub mod page;
 pub mod query;
 pub mod session;
 pub mod share;

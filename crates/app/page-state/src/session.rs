@@ -127,10 +127,12 @@ pub struct Session {
     pub lifecycle: Lifecycle,
     /// The download of the engine.
     pub download: EngineDownload,
-    /// Counts the clusters that have started, so it is 0 before the first.
+    /// Identifies the cluster, for state that is valid only in one. It is 0 before the first.
     pub cluster_number: u32,
     /// Whose cluster it is.
     pub kind: ClusterKind,
+    /// The kind of the previous cluster, unless this is the first since the page was loaded.
+    pub replaced: Option<ClusterKind>,
     /// Set if it is the cluster of an answer.
     pub scenario: Option<AnswerScenario>,
     /// Set while real programs can reach it.
@@ -228,7 +230,7 @@ pub enum SessionAction {
     Course(CourseAction),
     /// The editor has handled [`Terminals::edit`].
     EditOpened,
-    /// Follows another request, or none.
+    /// Follows a request from its first step, or follows none.
     Follow(Option<TraceId>),
     /// Sets [`Following::awaited`].
     Await(Option<(TermId, bool)>),
@@ -389,6 +391,7 @@ impl Session {
         Session {
             cluster_number: self.cluster_number + 1,
             kind: start.kind,
+            replaced: (self.cluster_number > 0).then_some(self.kind),
             scenario: start.answer.map(|answer| AnswerScenario { answer, evidence }),
             relay: start.relay,
             following: Following { linked, ..Following::default() },
@@ -462,7 +465,7 @@ impl Session {
     }
 
     /// Returns the state after an action.
-    pub fn reduce(self: Rc<Self>, action: SessionAction) -> Rc<Self> {
+    pub(crate) fn reduce(self: Rc<Self>, action: SessionAction) -> Rc<Self> {
         let mut s = (*self).clone();
         match action {
             SessionAction::Response(response) => s.respond(response),

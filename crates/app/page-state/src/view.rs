@@ -39,8 +39,6 @@ use crate::views::watch_cache::{CacheAction, CacheSelection};
 pub struct View {
     /// The current view.
     pub view_kind: ViewKind,
-    /// Counts how often a new cluster has cleared the selections. A lesson then makes its own again.
-    pub resets: u32,
     /// The panel over the main area.
     pub panel: Option<Panel>,
     /// The term that the glossary opens at.
@@ -169,8 +167,6 @@ pub enum ViewAction {
     Launch(Option<Launch>),
     /// Leaves the teacher's tools for a replay.
     Replay(Replaying),
-    /// Another cluster has started, so selections in the previous one are cleared.
-    NewCluster,
     /// Shows a newly followed request in Overview.
     FollowNew,
 }
@@ -205,7 +201,6 @@ impl View {
             editor: Documents::new(path, text),
             files: Files::default(),
             snapshot: Snapshot::default(),
-            resets: 0,
             api_server: 0,
             presentations: Default::default(),
             overview: OverviewState::default(),
@@ -242,14 +237,13 @@ impl View {
     }
 
     /// Returns the state for a new cluster. Only what is listed here outlasts a cluster.
-    fn for_new_cluster(mut self) -> View {
+    pub(crate) fn for_new_cluster(mut self) -> View {
         self.editor.forget_cluster();
         self.stepper.forget_cluster();
         let keeps_subject = self.bytes.subject == Subject::Pasted || self.view_kind == ViewKind::Bytes;
         let subject = if keeps_subject { self.bytes.subject } else { Subject::default() };
         View {
             view_kind: self.view_kind,
-            resets: self.resets + 1,
             panel: self.panel,
             glossary_term: self.glossary_term,
             frame: self.frame,
@@ -424,7 +418,6 @@ impl View {
                 v.picked = None;
             }
             ViewAction::Byte(_) => {}
-            ViewAction::NewCluster => v = v.for_new_cluster(),
             ViewAction::FollowNew => {
                 v.bytes.request = RequestSelection::default();
                 v.stepper.apply(StepperAction::Go(None, Position::Move(0, v.stepper.stride)));

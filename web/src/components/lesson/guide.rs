@@ -49,7 +49,7 @@ pub fn use_guide(props: &Props) -> Guide {
     });
 
     let shown = use_state(|| 0u32);
-    let key = (props.view.resets, props.lesson.about.id.clone(), props.index, *shown);
+    let key = (props.session.cluster_number, props.lesson.about.id.clone(), props.index, *shown);
     let on_step = |show: fn(&crate::ui::Ui, &Step)| {
         let (ui, lesson) = (ui.clone(), props.lesson.clone());
         move || lesson.steps.get(index).into_iter().for_each(|step| show(&ui, step))

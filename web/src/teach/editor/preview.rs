@@ -158,10 +158,6 @@ pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: 
     });
 
     let started = cluster.preview && requested.as_ref().is_some_and(|(_, before)| cluster.number > *before);
-    // A cluster is paused after its earlier steps were replayed.
-    use_effect_with(cluster.preview.then_some(cluster.number), |preview| {
-        preview.iter().for_each(|_| cluster::run(1000))
-    });
     let running = started && cluster.lesson.is_some() && target.as_ref().is_none_or(is_requested);
     // The last version that was sent. It is sent again after a rewind, which restores an older one.
     let sent = use_mut_ref(|| None);

@@ -82,7 +82,7 @@ pub enum DocumentAction {
     /// Another tab has changed the stored [`Documents::unsaved`] from the first to the second. Its changes apply to
     /// the files that this tab has not changed.
     Merge(Drafts, Drafts),
-    /// Discards every document, and continues with these.
+    /// Discards every document, and continues with these as the user's.
     Replace(Box<Documents>),
 }
 
@@ -107,7 +107,9 @@ impl Documents {
             }
             DocumentAction::Replace(mut documents) => {
                 documents.doc.version = self.doc.version + 1;
-                *self = *documents;
+                if mem::replace(self, *documents).parked.is_some() {
+                    self.apply(DocumentAction::Park);
+                }
             }
             DocumentAction::Written => self.doc.edited = false,
             DocumentAction::Changed(path, text) => {

@@ -36,6 +36,25 @@ impl LearnPage {
     }
 }
 
+/// The lesson that the page's URL refers to.
+#[derive(Debug, PartialEq, Eq)]
+pub struct LinkedLesson {
+    /// Where its text is.
+    pub source: LessonSource,
+    /// Whether the URL is a shared link. In one that the page wrote, the lesson is already running, and may have come
+    /// from a local file.
+    pub is_shared: bool,
+}
+
+/// Where the text of a [`LinkedLesson`] is.
+#[derive(Debug, PartialEq, Eq)]
+pub enum LessonSource {
+    /// In the built-in lesson with this ID.
+    Id(String),
+    /// In this compressed assignment.
+    Packed(String),
+}
+
 /// Something that the user has chosen to start. It waits until the engine runs, and a later choice replaces it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Launch {

@@ -68,16 +68,6 @@ fn a_guest_is_not_promised_a_backup() {
 }
 
 #[test]
-fn a_replayed_command_does_not_end_what_a_link_shows() {
-    let mut session = Session::default();
-    session.following.linked = Some(Focus::default());
-    for (replayed_at, is_linked) in [(Some(3), true), (None, false)] {
-        session.handle(Event::Busy { term: 1, command: "ls".into() }, replayed_at);
-        assert_eq!(session.following.linked.is_some(), is_linked);
-    }
-}
-
-#[test]
 fn a_cluster_is_rewound_before_its_newest_event() {
     assert!(!running().is_rewound());
     assert!(running().reduce(response(Cause::Rewound, 5, vec![])).is_rewound());

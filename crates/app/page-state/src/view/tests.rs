@@ -95,10 +95,9 @@ fn a_new_cluster_clears_the_selections_but_not_the_users_work() {
         ViewAction::Files(FilesAction::Browse("/etc".into())),
         ViewAction::Stepper(StepperAction::ShowStages(true)),
         ViewAction::Speed(10),
-        ViewAction::NewCluster,
     ];
-    let expected = View { resets: 1, ..(*before).clone() };
-    assert_eq!(*selections.into_iter().fold(before, View::reduce), expected);
+    let selected = selections.into_iter().fold(before.clone(), View::reduce);
+    assert_eq!((*selected).clone().for_new_cluster(), *before);
 }
 
 #[test]

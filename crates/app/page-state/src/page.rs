@@ -1,0 +1,151 @@
+//! The owner of the page's state. [`update`] is the only way to change it.
+//!
+//! ```text
+//!   worker, queries, user ── Message ──▶ update ── Effect ──▶ worker, browser
+//!                                          │
+//!                                    Session, View ──▶ components
+//! ```
+//!
+//! [`Session`] and [`View`] each have a reducer for their own actions. The submodules decide what a change of one means
+//! for the other, and for the world outside. For example, the first response of a lesson's cluster resets the session,
+//! clears the selections, puts the user's documents away, and returns the effect that starts the clock.
+//!
+//! The worker's response and its query results arrive as separate messages, and so do the actions of one click. A
+//! decision that depends on several of them therefore waits for [`Message::Rendered`].
+
+mod lifecycle;
+
+use std::mem;
+use std::rc::Rc;
+
+use protocol::socket::RelayInfo;
+use protocol::view::Follow;
+use protocol::{Command, TraceId};
+
+use crate::learn::LinkedLesson;
+use crate::session::{Session, SessionAction};
+use crate::stepper::StepperAction;
+use crate::view::{KeysAction, View, ViewAction};
+use crate::views::keys::list::KeyListAction;
+
+/// The page's state. Each part is replaced when it changes, so that comparing pointers tells what to render.
+pub struct Page {
+    session: Rc<Session>,
+    view: Rc<View>,
+    /// The lesson in the URL, until the first cluster runs.
+    linked_lesson: Option<LinkedLesson>,
+    /// The user's request that was shown last, and the key that it has written.
+    written: Latest<(TraceId, Option<String>)>,
+    /// The effects of the message that is being handled.
+    effects: Vec<Effect>,
+}
+
+/// Something that has happened.
+pub enum Message {
+    /// The worker has reported something, or the user has acted on the cluster.
+    Session(SessionAction),
+    /// The user has opened or selected something.
+    View(ViewAction),
+    /// The state has been drawn, so it is not one that the page only passes through.
+    Rendered,
+}
+
+/// Something that the page must do outside its state.
+#[derive(Debug, PartialEq)]
+pub enum Effect {
+    /// Sends a command that is not an input to the engine.
+    Send(Command),
+    /// Brings a connected cluster to the present date, and runs it.
+    CatchUp(RelayInfo),
+    /// Clears the [`crate::highlight::Highlight`].
+    ClearHighlight,
+    /// Clears the terminals and their history, and replaces the editor's documents with the stored ones.
+    DiscardText,
+    /// Starts the lesson in the URL.
+    OpenLesson(LinkedLesson),
+}
+
+/// Applies a message, and returns the effects to perform, in order.
+pub fn update(page: &mut Page, message: Message) -> Vec<Effect> {
+    match message {
+        Message::Session(action) => page.change_session(action),
+        Message::View(action) => page.change_view(action),
+        Message::Rendered => {
+            page.open_linked_lesson();
+            page.report_written_key();
+        }
+    }
+    mem::take(&mut page.effects)
+}
+
+impl Page {
+    /// Returns the state of a page that has just loaded, with what its URL asks for.
+    pub fn new(view: View, linked_lesson: Option<LinkedLesson>) -> Page {
+        Page {
+            session: Rc::default(),
+            view: Rc::new(view),
+            linked_lesson,
+            written: Latest::default(),
+            effects: Vec::new(),
+        }
+    }
+
+    /// Returns what the worker has reported.
+    pub fn session(&self) -> &Rc<Session> {
+        &self.session
+    }
+
+    /// Returns what is open and selected.
+    pub fn view(&self) -> &Rc<View> {
+        &self.view
+    }
+
+    fn change_view(&mut self, action: ViewAction) {
+        self.view = self.view.clone().reduce(action);
+    }
+
+    /// Applies an action to the session, and then its consequences.
+    fn change_session(&mut self, action: SessionAction) {
+        let before = self.session.clone();
+        let cause = if let SessionAction::Response(response) = &action { Some(response.cause) } else { None };
+        if let SessionAction::Follow(Some(trace)) = action {
+            self.change_view(ViewAction::Stepper(StepperAction::Begin(Some(trace))));
+            self.send(protocol::View::Follow(Follow::Trace(trace)));
+        }
+        self.session = before.clone().reduce(action);
+        match cause {
+            Some(cause) => self.responded(cause),
+            None if before.lesson.is_none() && self.session.lesson.is_some() => self.lesson_arrived(),
+            None => {}
+        }
+    }
+
+    fn send(&mut self, command: protocol::View) {
+        self.effects.push(Effect::Send(Command::View(command)));
+    }
+
+    /// Lets Keys open on the user's latest write.
+    fn report_written_key(&mut self) {
+        let path = &self.session.path;
+        let key = path.written.clone().filter(|_| path.request.client.is_user());
+        if self.written.set((path.request.trace, key.clone()))
+            && let Some(key) = key
+        {
+            self.change_view(ViewAction::Keys(KeysAction::List(KeyListAction::Written(key.into_bytes()))));
+        }
+    }
+}
+
+/// The last value that was acted on, so that each is acted on only once.
+#[derive(Default)]
+struct Latest<T>(T);
+
+impl<T: PartialEq> Latest<T> {
+    /// Stores a value, and returns whether it differs from the last.
+    fn set(&mut self, value: T) -> bool {
+        mem::replace(&mut self.0, value) != self.0
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,80 @@
+//! What happens when a cluster starts, replaces another or is rewound.
+
+use std::rc::Rc;
+
+use protocol::worker::{Cause, ClusterKind, Sharing};
+use protocol::{Command, Run};
+
+use super::{Effect, Page};
+use crate::session::SessionAction;
+use crate::share;
+use crate::stepper::StepperAction;
+use crate::view::{DocumentAction, KeysAction, ViewAction};
+
+impl Page {
+    /// Handles a response that the session has just applied.
+    pub(super) fn responded(&mut self, cause: Cause) {
+        match cause {
+            Cause::Update => return,
+            Cause::Started | Cause::Replaying => self.started(),
+            Cause::Rewound => {}
+        }
+        // Once the whole cluster is at the revision being read, that revision is the latest.
+        if self.session.has_cluster() && self.view.keys.at == Some(self.session.progress.revision as i64) {
+            self.change_view(ViewAction::Keys(KeysAction::At(None)));
+        }
+    }
+
+    /// Prepares the view for a new cluster, and runs it unless it is a replay or was shared while paused.
+    fn started(&mut self) {
+        let session = self.session.clone();
+        // The first cluster keeps the selections, which came from the URL.
+        if let Some(replaced) = session.replaced {
+            self.leave(replaced);
+        }
+        if session.kind.properties().has_lesson {
+            self.change_view(ViewAction::Editor(DocumentAction::Park));
+        }
+        let focus = session.following.linked.unwrap_or_default();
+        if let Some(trace) = focus.request {
+            self.change_session(SessionAction::Follow(Some(trace)));
+            self.change_view(ViewAction::Stepper(StepperAction::Go(Some(trace), share::position(focus))));
+        }
+        if let Some(relay) = &session.relay {
+            self.effects.push(Effect::CatchUp(relay.clone()));
+        } else if session.kind != ClusterKind::Replay && !focus.paused {
+            self.effects.push(Effect::Send(Command::Run(Run::Go { speed: 1000 })));
+        }
+    }
+
+    /// Discards what belonged to the previous cluster.
+    fn leave(&mut self, kind: ClusterKind) {
+        self.view = Rc::new((*self.view).clone().for_new_cluster());
+        self.linked_lesson = None;
+        self.effects.push(Effect::ClearHighlight);
+        if kind.properties().has_lesson {
+            self.change_view(ViewAction::Editor(DocumentAction::Unpark));
+            self.change_view(ViewAction::LessonStep(None));
+        }
+        // The text would be saved with the next cluster.
+        if kind.properties().sharing == Sharing::Never {
+            self.effects.push(Effect::DiscardText);
+        }
+    }
+
+    /// Closes the panel. A lesson that was started from Learn or the teacher's tools also replaces them, but one that
+    /// a reload has resumed stays behind them, as does a preview.
+    pub(super) fn lesson_arrived(&mut self) {
+        self.change_view(ViewAction::Panel(None));
+        if self.session.replaced.is_some() && self.session.kind != ClusterKind::Preview {
+            self.change_view(ViewAction::Teach(None));
+            self.change_view(ViewAction::Learn(None));
+        }
+    }
+
+    /// Starts the lesson in the URL once the first cluster runs.
+    pub(super) fn open_linked_lesson(&mut self) {
+        self.effects
+            .extend(self.linked_lesson.take_if(|_| self.session.has_cluster()).map(Effect::OpenLesson));
+    }
+}

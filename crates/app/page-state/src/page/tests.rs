@@ -1,0 +1,262 @@
+use protocol::lesson::{Evidence, Lesson};
+use protocol::query::Path;
+use protocol::view::Focus;
+use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Start};
+use protocol::{Event, Run, RunProgress};
+use trace::{Client, Phase};
+
+use super::Effect::{CatchUp, ClearHighlight, DiscardText, OpenLesson};
+use super::*;
+use crate::components::documents::Documents;
+use crate::components::notice::Topic;
+use crate::learn::{LearnPage, LessonSource};
+use crate::session::{Lifecycle, Response};
+use crate::stepper::Position;
+use crate::teach::TeachTab;
+use crate::view::{DocumentAction, Panel};
+use crate::{Ptr, fixtures};
+
+const GO: Effect = Effect::Send(Command::Run(Run::Go { speed: 1000 }));
+
+fn loading() -> Page {
+    Page::new(View::new("~/a.yaml", "saved"), None)
+}
+
+fn running(kind: ClusterKind) -> Page {
+    let mut page = loading();
+    page.start(kind);
+    page.render();
+    page
+}
+
+/// Returns a response at an event and a revision with the same number, in a timeline that has reached 9.
+fn response(cause: Cause, event: u64) -> Response {
+    let progress = RunProgress { event, revision: event, ..RunProgress::default() };
+    Response { cause, progress, newest: 9, replayed_at: None, start: None, events: Vec::new() }
+}
+
+fn busy(term: u32) -> Event {
+    Event::Busy { term, command: "kubectl edit cm a".into() }
+}
+
+impl Page {
+    fn report(&mut self, action: SessionAction) -> Vec<Effect> {
+        update(self, Message::Session(action))
+    }
+
+    fn act(&mut self, action: ViewAction) {
+        assert_eq!(update(self, Message::View(action)), []);
+    }
+
+    fn render(&mut self) -> Vec<Effect> {
+        update(self, Message::Rendered)
+    }
+
+    fn respond(&mut self, response: Response) -> Vec<Effect> {
+        self.report(SessionAction::Response(response))
+    }
+
+    fn start(&mut self, kind: ClusterKind) -> Vec<Effect> {
+        let start = Some(Box::new(Start { kind, ..Start::default() }));
+        self.respond(Response { start, ..response(Cause::Started, 9) })
+    }
+
+    /// Starts a cluster and replays a command in it, as the worker does.
+    fn replay(&mut self, start: Start) -> Vec<Effect> {
+        let replayed = Response { replayed_at: Some(3), events: vec![busy(1)], ..response(Cause::Update, 9) };
+        let first = Response { start: Some(Box::new(start)), ..response(Cause::Replaying, 0) };
+        [first, response(Cause::Rewound, 9), replayed].into_iter().flat_map(|r| self.respond(r)).collect()
+    }
+
+    fn show_lesson(&mut self) {
+        self.report(SessionAction::Lesson(Some(Ptr::new(Lesson::default()))));
+    }
+
+    fn type_text(&mut self, text: &str) {
+        self.act(ViewAction::Editor(DocumentAction::Text(text.into())));
+    }
+
+    fn text(&self) -> &str {
+        &self.view.editor.doc.text
+    }
+}
+
+#[test]
+fn only_the_first_cluster_keeps_the_selections() {
+    let mut page = loading();
+    page.act(ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into()))));
+    assert_eq!((page.start(ClusterKind::Own), page.view.keys.key.is_some()), (vec![GO], true));
+    assert_eq!(
+        (page.start(ClusterKind::Own), page.view.keys.key.is_some()),
+        (vec![ClearHighlight, GO], false)
+    );
+}
+
+#[test]
+fn every_kind_of_cluster_runs_from_the_start_except_a_replay() {
+    for kind in ClusterKind::ALL {
+        let effects = loading().replay(Start { kind, ..Start::default() });
+        assert_eq!(effects == [GO], kind != ClusterKind::Replay, "{kind:?}");
+    }
+}
+
+#[test]
+fn a_link_opens_where_its_sender_was() {
+    for paused in [false, true] {
+        let focus = Focus { request: Some(7), phase: Some(Phase::Route), stage: None, paused };
+        let focus = Some(protocol::encode(&focus).into());
+        let mut page = loading();
+        let effects = page.replay(Start { kind: ClusterKind::Link, focus, ..Start::default() });
+        let follow = Effect::Send(Command::View(protocol::View::Follow(Follow::Trace(7))));
+        assert_eq!(effects, if paused { vec![follow] } else { vec![follow, GO] });
+        assert_eq!(page.session.following.trace, Some(7));
+        let position = page.view.stepper.position(&fixtures::path(&fixtures::GET, None));
+        assert_eq!(position, Position::Phase(Phase::Route));
+    }
+}
+
+#[test]
+fn an_answer_shows_its_evidence_until_the_user_enters_a_command() {
+    let mut page = running(ClusterKind::Own);
+    let evidence = Some(protocol::encode(&Evidence::default()).into());
+    page.replay(Start { kind: ClusterKind::Link, answer: Some("a".into()), evidence, ..Start::default() });
+    let has_evidence = |page: &Page| page.session.scenario.as_ref().map(|s| s.evidence.is_some());
+    assert_eq!(has_evidence(&page), Some(true));
+    page.respond(Response { events: vec![busy(2)], ..response(Cause::Update, 9) });
+    assert_eq!(has_evidence(&page), Some(false));
+    page.start(ClusterKind::Own);
+    assert_eq!(has_evidence(&page), None);
+}
+
+#[test]
+fn the_users_text_returns_after_any_number_of_lessons() {
+    let mut page = running(ClusterKind::Own);
+    page.type_text("mine");
+    for kind in [ClusterKind::Lesson, ClusterKind::Lesson, ClusterKind::Preview, ClusterKind::Replay] {
+        page.start(kind);
+        // The lesson itself has not arrived yet.
+        assert!(!page.session.saves_documents() && page.view.lesson_step.is_none());
+        page.type_text("the lesson's");
+        page.act(ViewAction::LessonStep(Some(("a".into(), 1))));
+    }
+    page.start(ClusterKind::Own);
+    assert_eq!((page.text(), page.view.editor.doc.edited, &page.view.lesson_step), ("mine", true, &None));
+}
+
+#[test]
+fn a_lesson_replaces_learn_unless_a_reload_has_resumed_it() {
+    for (mut page, stays) in [(running(ClusterKind::Own), false), (loading(), true)] {
+        page.act(ViewAction::Learn(Some(LearnPage::Index)));
+        page.act(ViewAction::Panel(Some(Panel::Help)));
+        page.start(ClusterKind::Lesson);
+        assert!(page.view.learn.is_some(), "there is no lesson to show yet");
+        page.show_lesson();
+        assert_eq!((page.view.learn.is_some(), page.view.panel), (stays, None));
+    }
+}
+
+#[test]
+fn a_preview_stays_behind_the_exercise_editor() {
+    let mut page = running(ClusterKind::Own);
+    page.act(ViewAction::Teach(Some(TeachTab::Editor)));
+    page.start(ClusterKind::Preview);
+    page.show_lesson();
+    assert_eq!(page.view.teach, Some(TeachTab::Editor));
+}
+
+#[test]
+fn a_linked_lesson_starts_once_and_keeps_its_step() {
+    let link = || LinkedLesson { source: LessonSource::Id("a".into()), is_shared: true };
+    let mut page = Page::new(View::new("", ""), Some(link()));
+    page.act(ViewAction::LessonStep(Some(("a".into(), 2))));
+    let mut opens = |start| {
+        if start {
+            page.start(ClusterKind::Own);
+        }
+        page.render().contains(&OpenLesson(link()))
+    };
+    assert_eq!([false, true, false].map(&mut opens), [false, true, false]);
+    page.start(ClusterKind::Lesson);
+    assert_eq!(page.view.lesson_step, Some(("a".into(), 2)));
+}
+
+#[test]
+fn the_text_of_a_connected_cluster_is_discarded_even_after_its_relay_has_stopped() {
+    let relay = RelayInfo { setup: String::new(), start_date: 1 };
+    for next in [ClusterKind::Own, ClusterKind::Lesson] {
+        let mut page = loading();
+        let start = Start { kind: ClusterKind::Connected, relay: Some(relay.clone()), ..Start::default() };
+        assert_eq!(page.replay(start), [CatchUp(relay.clone())]);
+        page.type_text("secret");
+        page.report(SessionAction::Disconnected);
+        assert!(!page.session.saves_documents() && !page.session.saves_terminals());
+        assert_eq!(page.start(next), [ClearHighlight, DiscardText, GO]);
+        page.act(ViewAction::Editor(DocumentAction::Replace(Documents::new("~/a.yaml", "stored").into())));
+        if next == ClusterKind::Lesson {
+            page.type_text("the lesson's");
+        }
+        page.start(ClusterKind::Own);
+        assert_eq!(page.text(), "stored");
+    }
+}
+
+#[test]
+fn a_rejected_switch_changes_nothing() {
+    let mut page = running(ClusterKind::Lesson);
+    page.act(ViewAction::Speed(10));
+    let view = page.view.clone();
+    assert_eq!(page.report(SessionAction::Switching), []);
+    assert_eq!(page.report(SessionAction::Notify(Topic::Worker(NoticeKind::Rejected), String::new())), []);
+    assert_eq!((page.session.lifecycle, page.session.kind), (Lifecycle::Ready, ClusterKind::Lesson));
+    assert!(Rc::ptr_eq(&view, &page.view));
+}
+
+#[test]
+fn a_guest_that_fails_during_its_replay_gives_way_to_the_users_cluster() {
+    let link = LinkedLesson { source: LessonSource::Id("a".into()), is_shared: false };
+    let mut page = Page::new(View::new("~/a.yaml", "saved"), Some(link));
+    page.type_text("mine");
+    let start = Some(Box::new(Start { kind: ClusterKind::Lesson, ..Start::default() }));
+    page.respond(Response { start, ..response(Cause::Replaying, 0) });
+    assert_eq!(page.start(ClusterKind::Own), [ClearHighlight, GO]);
+    assert!(page.session.saves_terminals() && page.view.editor.doc.edited);
+    assert!(!page.render().iter().any(|effect| matches!(effect, OpenLesson(_))));
+}
+
+#[test]
+fn only_the_tab_that_owns_the_cluster_saves_text() {
+    let saves = |page: &Page| (page.session.saves_documents(), page.session.saves_terminals());
+    assert_eq!(saves(&running(ClusterKind::Link)), (true, false));
+    let mut page = running(ClusterKind::Own);
+    assert_eq!(saves(&page), (true, true));
+    page.report(SessionAction::Ownership(Ownership::OtherTab));
+    assert_eq!(saves(&page), (false, false));
+    page.start(ClusterKind::Own);
+    assert_eq!(saves(&page), (false, false));
+}
+
+#[test]
+fn keys_shows_the_latest_revision_once_the_cluster_is_rewound_to_the_one_being_read() {
+    let mut page = running(ClusterKind::Own);
+    page.act(ViewAction::Keys(KeysAction::At(Some(5))));
+    for (cause, event, at) in
+        [(Cause::Rewound, 4, Some(5)), (Cause::Update, 5, Some(5)), (Cause::Rewound, 5, None)]
+    {
+        page.respond(response(cause, event));
+        assert_eq!(page.view.keys.at, at);
+    }
+}
+
+#[test]
+fn keys_learns_of_each_write_of_the_user_once() {
+    let mut page = running(ClusterKind::Own);
+    let mut path = Path { written: Some("/a".into()), ..fixtures::path(&fixtures::GET, None) };
+    path.request.client = Client::Kubectl;
+    page.report(SessionAction::Path(Some(Ptr::new(path))));
+    page.render();
+    page.act(ViewAction::Show(protocol::ViewKind::Keys));
+    assert_eq!(page.view.keys.key.as_deref(), Some(&b"/a"[..]));
+    let (session, view) = (page.session.clone(), page.view.clone());
+    assert_eq!(page.render(), []);
+    assert!(Rc::ptr_eq(&session, &page.session) && Rc::ptr_eq(&view, &page.view), "it would render forever");
+}
