@@ -105,17 +105,15 @@ fn frame(props: &Props) -> Html {
     effects::browser::use_theme(&prefs);
     effects::browser::use_shortcuts(&keys);
     effects::browser::use_address(&ui, &session, &view, embedded);
-    effects::engine::use_settings(&session, &view);
     effects::snapshot::use_file(&ui, &view);
-    effects::page::use_effects(&ui, &channels);
+    effects::page::use_effects(&ui, &session, &view, &channels);
     effects::highlight::use_pin(&ui, &session, &view, &inspected);
     effects::following::use_following(&ui, &session, &view);
     effects::scenario::use_scenario(&ui, &session, &view);
     effects::example::use_example(&ui, &session, &view);
     effects::sizing::use_run(&ui, &view);
-    effects::editor::use_documents(&ui, &session, &view, own);
+    effects::editor::use_documents(&ui, &view, own);
     effects::course::use_course(&ui, &session, &view);
-    effects::launch::use_launch(&ui, &session, &view);
 
     let slots = effects::highlight::use_slots(&view, &inspected);
     let mode = match &session.lesson {

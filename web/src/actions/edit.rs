@@ -13,11 +13,6 @@ use crate::host;
 use crate::state::view::{Doc, DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
-/// Requests diagnostics.
-pub fn check(request_id: u32, text: &str) {
-    host::view(protocol::View::Check { request_id, text: text.to_string() });
-}
-
 /// Requests completions at a byte offset.
 pub fn suggest(text: String, at: u32) {
     host::view(protocol::View::Suggest { request_id: 0, text, at });

@@ -1,10 +1,9 @@
-//! Loads the course and the learner's progress, and validates an assignment that is being opened.
+//! Loads the course and the learner's progress, and has the engine parse an assignment that is being opened.
 
 use yew::prelude::*;
 
 use crate::actions::{assignment, lesson};
 use crate::state::components::lesson::course::{CourseAction, documents, request};
-use crate::state::components::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::View;
 use crate::ui::Ui;
@@ -44,26 +43,10 @@ pub fn use_course(ui: &Ui, session: &Session, view: &View) {
             }
         },
     );
-    use_opened(ui, session);
-}
-
-/// Has the engine parse the opened file, and then assigns it or lists its errors.
-#[hook]
-fn use_opened(ui: &Ui, session: &Session) {
-    let (opened, lang) = (session.course.opened.clone().filter(|_| session.has_cluster()), ui.t.0);
+    let opened = session.course.opened.clone().filter(|_| session.has_cluster());
     use_effect_with((opened, session.cluster_number), move |(opened, _)| {
         opened
             .iter()
             .for_each(|text| lesson::request_summaries(request::OPENED, documents(text).iter(), lang));
-    });
-    let ui = ui.clone();
-    use_effect_with(session.course.validated(), move |validated| {
-        let Some(validated) = validated.clone() else { return };
-        ui.session.dispatch(SessionAction::Course(CourseAction::Opened(None)));
-        ui.session.dispatch(SessionAction::Dismiss(Topic::InvalidExercise));
-        match validated {
-            Ok(exercises) => assignment::assign(&ui, exercises),
-            Err((topic, detail)) => ui.session.dispatch(SessionAction::Notify(topic, detail)),
-        }
     });
 }

@@ -1,4 +1,4 @@
-//! Synchronizes the editor with the cluster: its files, and the commands that wait for an edit.
+//! Synchronizes the editor with the cluster's files and the browser's storage.
 
 use protocol::query::FileQuery;
 use yew::prelude::*;
@@ -8,41 +8,13 @@ use crate::query::{QueryState, use_query};
 use crate::state::components::documents::Documents;
 use crate::state::components::files::{Prompt, rules};
 use crate::state::components::notice::Topic;
-use crate::state::session::{Session, SessionAction};
+use crate::state::session::SessionAction;
 use crate::state::view::{DocumentAction, View, ViewAction};
-use crate::store::Handle;
 use crate::ui::Ui;
 
 /// With `own`, the user's own cluster is running and unsaved text is stored for the next visit.
 #[hook]
-pub fn use_documents(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, own: bool) {
-    // Open the document of a command such as `kubectl edit`.
-    {
-        let (ui, session) = (ui.clone(), session.clone());
-        let request = session.terminals.edit.clone().filter(|_| !session.is_rewound());
-        use_effect_with(request, move |request| {
-            let Some(request) = request else { return };
-            if session.busy(request.term) {
-                ui.view.dispatch(ViewAction::Editor(DocumentAction::Open(
-                    request.name.clone(),
-                    request.text.as_str().into(),
-                    Some((request.effect, request.term)),
-                )));
-            }
-            ui.session.dispatch(SessionAction::EditOpened);
-        });
-    }
-    // Close the documents of commands that have ended, unless the cluster is showing the past.
-    {
-        let waiting = view.editor.effects();
-        let idle: Vec<u32> = waiting.map(|(_, term)| term).filter(|term| !session.busy(*term)).collect();
-        let view = ui.view.clone();
-        use_effect_with(Some(idle).filter(|_| !session.is_rewound() && session.has_cluster()), move |idle| {
-            if let Some(idle) = idle.clone().filter(|idle| !idle.is_empty()) {
-                view.dispatch(ViewAction::Editor(DocumentAction::Idle(idle)));
-            }
-        });
-    }
+pub fn use_documents(ui: &Ui, view: &View, own: bool) {
     // Open the requested file, and show what commands write to the open one.
     let Documents { doc, opening, .. } = &view.editor;
     let file = use_query(

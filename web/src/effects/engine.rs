@@ -1,6 +1,5 @@
-//! Sends the engine the page's settings, and runs the queries that the whole frame needs.
+//! Runs the queries that the whole frame needs.
 
-use protocol::View as Command;
 use protocol::ViewKind;
 use protocol::lesson::Lang;
 use protocol::query::{
@@ -9,8 +8,6 @@ use protocol::query::{
 };
 use yew::prelude::*;
 
-use crate::actions::edit;
-use crate::host;
 use crate::query::{self, EXCERPT, QueryState, WHOLE, use_query, use_query_with};
 use crate::state::Ptr;
 use crate::state::inspected::{self, Inspected};
@@ -20,26 +17,6 @@ use crate::ui::Ui;
 
 /// The number of messages in the sequence diagram.
 const MESSAGES: u16 = 30;
-
-/// Sends the breakpoints, the selected API server and the editor's text, and sends them again after each rewind.
-#[hook]
-pub fn use_settings(session: &Session, view: &View) {
-    let restores = session.timeline.restores;
-    use_effect_with((restores, view.breakpoints.clone()), |(_, breakpoints)| {
-        host::view(Command::Breakpoints(breakpoints.clone()));
-    });
-    use_effect_with((restores, view.api_server), |(_, index)| {
-        host::view(Command::SelectApiServer(*index));
-    });
-    use_effect_with(
-        (restores, session.has_cluster(), view.editor.doc.text.clone()),
-        |(restores, ready, text)| {
-            if *ready {
-                edit::check(*restores, text);
-            }
-        },
-    );
-}
 
 /// Keeps the query results in the session up to date.
 #[hook]

@@ -8,7 +8,6 @@ pub mod engine;
 pub mod example;
 pub mod following;
 pub mod highlight;
-pub mod launch;
 pub mod page;
 pub mod scenario;
 pub mod sizing;

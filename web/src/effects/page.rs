@@ -2,23 +2,31 @@
 
 use yew::prelude::*;
 
-use crate::actions::{cluster, edit, lesson};
+use crate::actions::{assignment, cluster, edit, example, lesson};
+use crate::host::{self, learn::use_catalog, messages::Request};
 use crate::state::highlight::HighlightAction;
+use crate::state::learn::Launch;
 use crate::state::page::{Effect, Message};
-use crate::state::view::{DocumentAction, ViewAction};
-use crate::store::Channels;
+use crate::state::session::Session;
+use crate::state::view::{DocumentAction, View, ViewAction};
+use crate::store::{Channels, Handle};
+use crate::terminals;
 use crate::ui::Ui;
-use crate::{host, terminals};
 
-/// Performs effects with the latest `ui`, and reports each render.
+/// Performs effects with the latest `ui`, loads the answers for a launch, and reports each render.
 #[hook]
-pub fn use_effects(ui: &Ui, channels: &Channels) {
-    let (ui, send) = (ui.clone(), channels.send.clone());
-    channels.perform.replace(Callback::from(move |effect| perform(&ui, effect)));
+pub fn use_effects(ui: &Ui, session: &Handle<Session>, view: &View, channels: &Channels) {
+    let catalog = use_catalog(ui.t.0, matches!(view.launch, Some(Launch::Scenario { .. })));
+    let send = channels.send.clone();
+    use_effect_with(catalog, move |catalog| {
+        catalog.iter().for_each(|c| send.emit(Message::Catalog(c.clone())))
+    });
+    let (ui, session, send) = (ui.clone(), session.clone(), channels.send.clone());
+    channels.perform.replace(Callback::from(move |effect| perform(&ui, &session, effect)));
     use_effect(move || send.emit(Message::Rendered));
 }
 
-fn perform(ui: &Ui, effect: Effect) {
+fn perform(ui: &Ui, session: &Session, effect: Effect) {
     match effect {
         Effect::Send(command) => host::send(command),
         Effect::CatchUp(relay) => cluster::catch_up(ui, &relay),
@@ -28,5 +36,12 @@ fn perform(ui: &Ui, effect: Effect) {
             terminals::forget();
         }
         Effect::OpenLesson(linked) => lesson::follow(ui, &linked),
+        Effect::StartNumberedLesson(number) => lesson::begin_numbered(number),
+        Effect::StartNamedLesson(id) => lesson::begin_named(id),
+        Effect::StartExample(chosen) => example::start(ui, session, chosen),
+        Effect::StartScenario { answer, text } => {
+            host::post(Request::StartScenario { answer: &answer, text: &text, keep_edited: true })
+        }
+        Effect::Assign(exercises) => assignment::assign(ui, exercises),
     }
 }

@@ -13,6 +13,8 @@
 //! The worker's response and its query results arrive as separate messages, and so do the actions of one click. A
 //! decision that depends on several of them therefore waits for [`Message::Rendered`].
 
+mod engine;
+mod launch;
 mod lifecycle;
 
 use std::mem;
@@ -22,11 +24,15 @@ use protocol::socket::RelayInfo;
 use protocol::view::Follow;
 use protocol::{Command, TraceId};
 
+use crate::Ptr;
+use crate::components::lesson::assignment::Exercise;
 use crate::learn::LinkedLesson;
+use crate::learn::catalog::Catalog;
 use crate::session::{Session, SessionAction};
 use crate::stepper::StepperAction;
 use crate::view::{KeysAction, View, ViewAction};
 use crate::views::keys::list::KeyListAction;
+use crate::views::overview::example::Example;
 
 /// The page's state. Each part is replaced when it changes, so that comparing pointers tells what to render.
 pub struct Page {
@@ -34,6 +40,9 @@ pub struct Page {
     view: Rc<View>,
     /// The lesson in the URL, until the first cluster runs.
     linked_lesson: Option<LinkedLesson>,
+    /// The answers, once a launch has needed them.
+    catalog: Option<Ptr<Catalog>>,
+    settings: engine::Settings,
     /// The user's request that was shown last, and the key that it has written.
     written: Latest<(TraceId, Option<String>)>,
     /// The effects of the message that is being handled.
@@ -46,6 +55,8 @@ pub enum Message {
     Session(SessionAction),
     /// The user has opened or selected something.
     View(ViewAction),
+    /// The answers have loaded.
+    Catalog(Ptr<Catalog>),
     /// The state has been drawn, so it is not one that the page only passes through.
     Rendered,
 }
@@ -63,6 +74,21 @@ pub enum Effect {
     DiscardText,
     /// Starts the lesson in the URL.
     OpenLesson(LinkedLesson),
+    /// Starts the built-in lesson with this number.
+    StartNumberedLesson(usize),
+    /// Starts the built-in lesson or challenge with this ID.
+    StartNamedLesson(String),
+    /// Starts an example of the start screen.
+    StartExample(Example),
+    /// Starts the cluster of an answer, unless it is running with inputs of the user.
+    StartScenario {
+        /// The answer's ID.
+        answer: String,
+        /// Its scenario.
+        text: String,
+    },
+    /// Stores these exercises as an assignment, and starts it.
+    Assign(Vec<Exercise>),
 }
 
 /// Applies a message, and returns the effects to perform, in order.
@@ -70,10 +96,8 @@ pub fn update(page: &mut Page, message: Message) -> Vec<Effect> {
     match message {
         Message::Session(action) => page.change_session(action),
         Message::View(action) => page.change_view(action),
-        Message::Rendered => {
-            page.open_linked_lesson();
-            page.report_written_key();
-        }
+        Message::Catalog(catalog) => page.catalog = Some(catalog),
+        Message::Rendered => page.rendered(),
     }
     mem::take(&mut page.effects)
 }
@@ -85,6 +109,8 @@ impl Page {
             session: Rc::default(),
             view: Rc::new(view),
             linked_lesson,
+            catalog: None,
+            settings: engine::Settings::default(),
             written: Latest::default(),
             effects: Vec::new(),
         }
@@ -120,6 +146,21 @@ impl Page {
         }
     }
 
+    /// Makes the decisions that depend on several messages. If there is none to make, the state stays as it is.
+    fn rendered(&mut self) {
+        if self.session.has_cluster() {
+            self.send_settings();
+            self.effects.extend(self.linked_lesson.take().map(Effect::OpenLesson));
+            // In the past, the documents stay as they were in the present.
+            if !self.session.is_rewound() {
+                self.follow_edits();
+            }
+        }
+        self.report_written_key();
+        self.assign_opened();
+        self.launch();
+    }
+
     fn send(&mut self, command: protocol::View) {
         self.effects.push(Effect::Send(Command::View(command)));
     }
@@ -128,7 +169,7 @@ impl Page {
     fn report_written_key(&mut self) {
         let path = &self.session.path;
         let key = path.written.clone().filter(|_| path.request.client.is_user());
-        if self.written.set((path.request.trace, key.clone()))
+        if self.written.set(&(path.request.trace, key.clone()))
             && let Some(key) = key
         {
             self.change_view(ViewAction::Keys(KeysAction::List(KeyListAction::Written(key.into_bytes()))));
@@ -137,13 +178,22 @@ impl Page {
 }
 
 /// The last value that was acted on, so that each is acted on only once.
-#[derive(Default)]
-struct Latest<T>(T);
+struct Latest<T>(Option<T>);
 
-impl<T: PartialEq> Latest<T> {
+impl<T> Default for Latest<T> {
+    fn default() -> Self {
+        Latest(None)
+    }
+}
+
+impl<T: Clone + PartialEq> Latest<T> {
     /// Stores a value, and returns whether it differs from the last.
-    fn set(&mut self, value: T) -> bool {
-        mem::replace(&mut self.0, value) != self.0
+    fn set(&mut self, value: &T) -> bool {
+        let is_new = self.0.as_ref() != Some(value);
+        if is_new {
+            self.0 = Some(value.clone());
+        }
+        is_new
     }
 }
 

@@ -92,7 +92,7 @@ pub struct Timeline {
     pub first: u64,
     /// The furthest event reached.
     pub newest: u64,
-    /// Counts the rewinds and cluster starts. Each replaces the engine's memory, including what the page has set there.
+    /// Identifies the engine's memory, which each rewind and start replaces, for subscriptions and caches.
     pub restores: u32,
     /// The abandoned branch, until its notice is closed.
     pub fork: Option<Fork>,
@@ -228,8 +228,6 @@ pub enum SessionAction {
     DismissOutages,
     /// Changes the course.
     Course(CourseAction),
-    /// The editor has handled [`Terminals::edit`].
-    EditOpened,
     /// Follows a request from its first step, or follows none.
     Follow(Option<TraceId>),
     /// Sets [`Following::awaited`].
@@ -501,7 +499,6 @@ impl Session {
             SessionAction::DismissNotModelled => s.notices.not_modelled_dismissed = true,
             SessionAction::DismissOutages => s.notices.outages_dismissed = true,
             SessionAction::Course(action) => s.course.apply(action),
-            SessionAction::EditOpened => s.terminals.edit = None,
             SessionAction::Follow(None) => (s.following.trace, s.path) = (None, Ptr::default()),
             SessionAction::Follow(trace) => s.following.trace = trace,
             SessionAction::Await(awaited) => s.following.awaited = awaited,

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use protocol::worker::{Cause, ClusterKind, Sharing};
 use protocol::{Command, Run};
 
+use super::engine::Settings;
 use super::{Effect, Page};
 use crate::session::SessionAction;
 use crate::share;
@@ -19,6 +20,7 @@ impl Page {
             Cause::Started | Cause::Replaying => self.started(),
             Cause::Rewound => {}
         }
+        self.settings = Settings::default();
         // Once the whole cluster is at the revision being read, that revision is the latest.
         if self.session.has_cluster() && self.view.keys.at == Some(self.session.progress.revision as i64) {
             self.change_view(ViewAction::Keys(KeysAction::At(None)));
@@ -70,11 +72,5 @@ impl Page {
             self.change_view(ViewAction::Teach(None));
             self.change_view(ViewAction::Learn(None));
         }
-    }
-
-    /// Starts the lesson in the URL once the first cluster runs.
-    pub(super) fn open_linked_lesson(&mut self) {
-        self.effects
-            .extend(self.linked_lesson.take_if(|_| self.session.has_cluster()).map(Effect::OpenLesson));
     }
 }

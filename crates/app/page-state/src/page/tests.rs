@@ -1,5 +1,5 @@
 use protocol::lesson::{Evidence, Lesson};
-use protocol::query::Path;
+use protocol::query::{Path, RaftRole};
 use protocol::view::Focus;
 use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Start};
 use protocol::{Event, Run, RunProgress};
@@ -8,8 +8,10 @@ use trace::{Client, Phase};
 use super::Effect::{CatchUp, ClearHighlight, DiscardText, OpenLesson};
 use super::*;
 use crate::components::documents::Documents;
+use crate::components::lesson::course::{CourseAction, request};
 use crate::components::notice::Topic;
-use crate::learn::{LearnPage, LessonSource};
+use crate::learn::catalog::Answer;
+use crate::learn::{Launch, LearnPage, LessonSource};
 use crate::session::{Lifecycle, Response};
 use crate::stepper::Position;
 use crate::teach::TeachTab;
@@ -66,6 +68,10 @@ impl Page {
         let replayed = Response { replayed_at: Some(3), events: vec![busy(1)], ..response(Cause::Update, 9) };
         let first = Response { start: Some(Box::new(start)), ..response(Cause::Replaying, 0) };
         [first, response(Cause::Rewound, 9), replayed].into_iter().flat_map(|r| self.respond(r)).collect()
+    }
+
+    fn show_processes(&mut self) {
+        self.report(SessionAction::Cluster(Some(Ptr::new(fixtures::cluster(&[(RaftRole::Leader, 1)], &[])))));
     }
 
     fn show_lesson(&mut self) {
@@ -259,4 +265,87 @@ fn keys_learns_of_each_write_of_the_user_once() {
     let (session, view) = (page.session.clone(), page.view.clone());
     assert_eq!(page.render(), []);
     assert!(Rc::ptr_eq(&session, &page.session) && Rc::ptr_eq(&view, &page.view), "it would render forever");
+}
+
+#[test]
+fn settings_are_sent_when_they_change_and_whenever_the_engine_has_lost_them() {
+    let select = |index| Effect::Send(Command::View(protocol::View::SelectApiServer(index)));
+    assert_eq!(loading().render(), []);
+    let mut page = running(ClusterKind::Own);
+    page.act(ViewAction::ApiServer(1));
+    assert_eq!(page.render(), [select(1)]);
+    page.respond(response(Cause::Update, 9));
+    assert_eq!(page.render(), []);
+    page.respond(response(Cause::Rewound, 5));
+    assert!(matches!(&page.render()[..], [_, server, _] if *server == select(1)));
+    page.start(ClusterKind::Own);
+    assert!(matches!(&page.render()[..], [_, server, _] if *server == select(0)));
+}
+
+#[test]
+fn the_document_of_a_command_stays_open_until_it_ends_in_the_present() {
+    let edit = || Event::Edit { effect: 1, term: 1, name: "/tmp/a".into(), text: "edited".into() };
+    let prompt = || Event::Prompt { term: 1, prompt: String::new(), more: false };
+    let mut page = running(ClusterKind::Own);
+    for (cause, event, events, text) in [
+        (Cause::Update, 9, vec![busy(1), edit()], "edited"),
+        (Cause::Rewound, 5, vec![prompt()], "edited"),
+        (Cause::Rewound, 9, vec![busy(1), edit()], "edited"),
+        (Cause::Update, 9, vec![prompt()], "saved"),
+        (Cause::Rewound, 9, vec![busy(1), edit(), prompt()], "saved"),
+    ] {
+        page.respond(Response { events, ..response(cause, event) });
+        page.render();
+        assert_eq!(page.text(), text);
+    }
+}
+
+#[test]
+fn a_choice_waits_for_the_cluster_and_is_started_once() {
+    let mut page = loading();
+    page.act(ViewAction::Launch(Some(Launch::Course(2))));
+    let starts = |page: &mut Page| page.render().contains(&Effect::StartNumberedLesson(2));
+    assert!(!starts(&mut page));
+    page.start(ClusterKind::Own);
+    assert!(!starts(&mut page));
+    page.show_processes();
+    assert_eq!([starts(&mut page), starts(&mut page)], [true, false]);
+}
+
+#[test]
+fn a_link_to_an_answer_starts_its_scenario_or_else_opens_its_article() {
+    let open = |mut page: Page, scenario: Option<&str>| {
+        let (id, scenario, text) = ("a".into(), scenario.map(String::from), String::new);
+        let answer = Answer { id, scenario, track: text(), title: text(), lessons: Vec::new(), html: text() };
+        page.act(ViewAction::Launch(Some(Launch::Scenario { answer: "a".into(), keep_running: true })));
+        assert_eq!(page.render(), []);
+        update(&mut page, Message::Catalog(Ptr::new(Catalog { answers: vec![answer], lessons: Vec::new() })));
+        (page.render(), page.view.learn.clone())
+    };
+    let ready = |answer| {
+        let mut page = loading();
+        page.replay(Start { kind: ClusterKind::Link, answer, ..Start::default() });
+        page.show_processes();
+        page.render();
+        page
+    };
+    assert_eq!(open(loading(), None), (vec![], Some(LearnPage::Answer("a".into()))));
+    assert_eq!(
+        open(ready(None), Some("b")).0,
+        [Effect::StartScenario { answer: "a".into(), text: "b".into() }]
+    );
+    assert_eq!(open(ready(Some("a".into())), Some("b")), (vec![], None));
+}
+
+#[test]
+fn an_opened_exercise_is_assigned_only_if_it_is_valid() {
+    for (about, is_valid) in [(Ok(Lesson::default().about), true), (Err("no steps".into()), false)] {
+        let mut page = running(ClusterKind::Own);
+        page.report(SessionAction::Course(CourseAction::Opened(Some("id: a".into()))));
+        assert_eq!(page.render(), []);
+        let events = vec![Event::Lesson { request_id: request::OPENED, about }];
+        page.respond(Response { events, ..response(Cause::Update, 9) });
+        assert_eq!(matches!(page.render()[..], [Effect::Assign(_)]), is_valid);
+        assert_eq!((page.session.notices.list.is_empty(), page.render()), (is_valid, vec![]));
+    }
 }
