@@ -108,7 +108,8 @@ fn frame(props: &Props) -> Html {
     effects::snapshot::use_file(&ui, &view);
     effects::page::use_effects(&ui, &session, &view, &channels);
     effects::highlight::use_pin(&ui, &session, &view, &inspected);
-    effects::following::use_following(&ui, &session, &view);
+    effects::stepping::use_step_commands(&view);
+    effects::stepping::use_play(&ui, &session, &view);
     effects::scenario::use_scenario(&ui, &session, &view);
     effects::example::use_example(&ui, &session, &view);
     effects::sizing::use_run(&ui, &view);

@@ -52,8 +52,6 @@ impl Attention {
 /// this value changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Candidate {
-    /// The number of its cluster, because trace IDs repeat in each.
-    cluster: u32,
     trace: Option<TraceId>,
     attention: Attention,
 }
@@ -79,13 +77,13 @@ impl Candidate {
         } else {
             session.now.typed
         };
-        Candidate { cluster: session.cluster_number, trace, attention: Attention::of(session, view) }
+        Candidate { trace, attention: Attention::of(session, view) }
     }
 
     /// Decides whether to replace the request that is `shown`. `handled` is the last candidate that was followed or
     /// dismissed: its request is not offered again, so the user can pick another.
     pub fn decide(self, shown: Option<TraceId>, handled: Option<Candidate>) -> Decision {
-        let is_new = handled.is_none_or(|last| (last.cluster, last.trace) != (self.cluster, self.trace));
+        let is_new = handled.is_none_or(|last| last.trace != self.trace);
         match (self.attention, self.trace) {
             _ if self.trace == shown => Decision::Dismiss,
             (Attention::Occupied, _) => Decision::Dismiss,

@@ -14,15 +14,16 @@
 //! decision that depends on several of them therefore waits for [`Message::Rendered`].
 
 mod engine;
+mod following;
 mod launch;
 mod lifecycle;
 
 use std::mem;
 use std::rc::Rc;
 
+use protocol::Command;
 use protocol::socket::RelayInfo;
 use protocol::view::Follow;
-use protocol::{Command, TraceId};
 
 use crate::Ptr;
 use crate::components::lesson::assignment::Exercise;
@@ -30,8 +31,7 @@ use crate::learn::LinkedLesson;
 use crate::learn::catalog::Catalog;
 use crate::session::{Session, SessionAction};
 use crate::stepper::StepperAction;
-use crate::view::{KeysAction, View, ViewAction};
-use crate::views::keys::list::KeyListAction;
+use crate::view::{View, ViewAction};
 use crate::views::overview::example::Example;
 
 /// The page's state. Each part is replaced when it changes, so that comparing pointers tells what to render.
@@ -43,8 +43,7 @@ pub struct Page {
     /// The answers, once a launch has needed them.
     catalog: Option<Ptr<Catalog>>,
     settings: engine::Settings,
-    /// The user's request that was shown last, and the key that it has written.
-    written: Latest<(TraceId, Option<String>)>,
+    seen: following::Seen,
     /// The effects of the message that is being handled.
     effects: Vec<Effect>,
 }
@@ -111,7 +110,7 @@ impl Page {
             linked_lesson,
             catalog: None,
             settings: engine::Settings::default(),
-            written: Latest::default(),
+            seen: following::Seen::default(),
             effects: Vec::new(),
         }
     }
@@ -148,6 +147,7 @@ impl Page {
 
     /// Makes the decisions that depend on several messages. If there is none to make, the state stays as it is.
     fn rendered(&mut self) {
+        self.follow_requests();
         if self.session.has_cluster() {
             self.send_settings();
             self.effects.extend(self.linked_lesson.take().map(Effect::OpenLesson));
@@ -156,24 +156,12 @@ impl Page {
                 self.follow_edits();
             }
         }
-        self.report_written_key();
         self.assign_opened();
         self.launch();
     }
 
     fn send(&mut self, command: protocol::View) {
         self.effects.push(Effect::Send(Command::View(command)));
-    }
-
-    /// Lets Keys open on the user's latest write.
-    fn report_written_key(&mut self) {
-        let path = &self.session.path;
-        let key = path.written.clone().filter(|_| path.request.client.is_user());
-        if self.written.set(&(path.request.trace, key.clone()))
-            && let Some(key) = key
-        {
-            self.change_view(ViewAction::Keys(KeysAction::List(KeyListAction::Written(key.into_bytes()))));
-        }
     }
 }
 

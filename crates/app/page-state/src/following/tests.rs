@@ -58,11 +58,10 @@ fn the_request_on_screen_does_not_start_over() {
 }
 
 #[test]
-fn a_request_is_offered_once_in_each_cluster() {
+fn a_request_is_offered_once() {
     let handled = Some(candidate(&unfinished(Mode::Paused)));
     let decide = |session| candidate(&session).decide(Some(7), handled);
     assert_eq!(decide(finished(RUNNING)), Wait);
-    assert_eq!(decide(Session { cluster_number: 1, ..finished(RUNNING) }), Follow(8));
     let now = Ptr::new(Now { typed: Some(9), ..Now::default() });
     assert_eq!(decide(Session { now, ..finished(RUNNING) }), Follow(9));
 }

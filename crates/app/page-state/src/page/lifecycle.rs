@@ -6,6 +6,7 @@ use protocol::worker::{Cause, ClusterKind, Sharing};
 use protocol::{Command, Run};
 
 use super::engine::Settings;
+use super::following::Seen;
 use super::{Effect, Page};
 use crate::session::SessionAction;
 use crate::share;
@@ -52,7 +53,7 @@ impl Page {
     /// Discards what belonged to the previous cluster.
     fn leave(&mut self, kind: ClusterKind) {
         self.view = Rc::new((*self.view).clone().for_new_cluster());
-        self.linked_lesson = None;
+        (self.linked_lesson, self.seen) = (None, Seen::default());
         self.effects.push(Effect::ClearHighlight);
         if kind.properties().has_lesson {
             self.change_view(ViewAction::Editor(DocumentAction::Unpark));

@@ -1,8 +1,8 @@
 use protocol::lesson::{Evidence, Lesson};
-use protocol::query::{Path, RaftRole};
+use protocol::query::{Now, Path, RaftRole};
 use protocol::view::Focus;
 use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Start};
-use protocol::{Event, Run, RunProgress};
+use protocol::{Event, Run, RunProgress, ViewKind};
 use trace::{Client, Phase};
 
 use super::Effect::{CatchUp, ClearHighlight, DiscardText, OpenLesson};
@@ -15,10 +15,14 @@ use crate::learn::{Launch, LearnPage, LessonSource};
 use crate::session::{Lifecycle, Response};
 use crate::stepper::Position;
 use crate::teach::TeachTab;
-use crate::view::{DocumentAction, Panel};
+use crate::view::{DocumentAction, KeysAction, Panel};
 use crate::{Ptr, fixtures};
 
 const GO: Effect = Effect::Send(Command::Run(Run::Go { speed: 1000 }));
+
+fn follow(trace: u64) -> Effect {
+    Effect::Send(Command::View(protocol::View::Follow(Follow::Trace(trace))))
+}
 
 fn loading() -> Page {
     Page::new(View::new("~/a.yaml", "saved"), None)
@@ -74,6 +78,10 @@ impl Page {
         self.report(SessionAction::Cluster(Some(Ptr::new(fixtures::cluster(&[(RaftRole::Leader, 1)], &[])))));
     }
 
+    fn report_now(&mut self, now: Now) {
+        self.report(SessionAction::Now(Some(Ptr::new(now))));
+    }
+
     fn show_lesson(&mut self) {
         self.report(SessionAction::Lesson(Some(Ptr::new(Lesson::default()))));
     }
@@ -113,8 +121,7 @@ fn a_link_opens_where_its_sender_was() {
         let focus = Some(protocol::encode(&focus).into());
         let mut page = loading();
         let effects = page.replay(Start { kind: ClusterKind::Link, focus, ..Start::default() });
-        let follow = Effect::Send(Command::View(protocol::View::Follow(Follow::Trace(7))));
-        assert_eq!(effects, if paused { vec![follow] } else { vec![follow, GO] });
+        assert_eq!(effects, if paused { vec![follow(7)] } else { vec![follow(7), GO] });
         assert_eq!(page.session.following.trace, Some(7));
         let position = page.view.stepper.position(&fixtures::path(&fixtures::GET, None));
         assert_eq!(position, Position::Phase(Phase::Route));
@@ -260,7 +267,7 @@ fn keys_learns_of_each_write_of_the_user_once() {
     path.request.client = Client::Kubectl;
     page.report(SessionAction::Path(Some(Ptr::new(path))));
     page.render();
-    page.act(ViewAction::Show(protocol::ViewKind::Keys));
+    page.act(ViewAction::Show(ViewKind::Keys));
     assert_eq!(page.view.keys.key.as_deref(), Some(&b"/a"[..]));
     let (session, view) = (page.session.clone(), page.view.clone());
     assert_eq!(page.render(), []);
@@ -347,5 +354,53 @@ fn an_opened_exercise_is_assigned_only_if_it_is_valid() {
         page.respond(Response { events, ..response(Cause::Update, 9) });
         assert_eq!(matches!(page.render()[..], [Effect::Assign(_)]), is_valid);
         assert_eq!((page.session.notices.list.is_empty(), page.render()), (is_valid, vec![]));
+    }
+}
+
+#[test]
+fn the_request_of_a_typed_command_is_followed_once_in_each_cluster() {
+    let mut page = loading();
+    for _ in 0..2 {
+        page.start(ClusterKind::Own);
+        page.report_now(Now { typed: Some(8), ..Now::default() });
+        assert!(page.render().contains(&follow(8)));
+        assert_eq!(page.report(SessionAction::Follow(Some(3))), [follow(3)]);
+        assert_eq!((page.render(), page.session.following.trace), (vec![], Some(3)));
+    }
+}
+
+#[test]
+fn a_breakpoint_shows_its_request_once() {
+    let mut page = running(ClusterKind::Own);
+    page.act(ViewAction::Stepper(StepperAction::Play(true)));
+    let mut stop = response(Cause::Update, 9);
+    stop.progress.at_breakpoint = true;
+    page.respond(stop);
+    page.report_now(Now { trace: Some(7), ..Now::default() });
+    assert_eq!((page.render(), page.view.stepper.playing), (vec![follow(7)], false));
+    assert_eq!(page.render(), []);
+}
+
+#[test]
+fn a_stepped_command_opens_overview_except_in_the_past() {
+    for (event, expected) in [(9, ViewKind::Overview), (5, ViewKind::Keys)] {
+        let mut page = running(ClusterKind::Own);
+        page.act(ViewAction::Show(ViewKind::Keys));
+        page.respond(response(Cause::Update, event));
+        page.report_now(Now { trace: Some(7), stepped: Some(7), ..Now::default() });
+        page.render();
+        assert_eq!(page.view.view_kind, expected);
+    }
+}
+
+#[test]
+fn an_awaited_command_is_judged_only_with_the_query_results_of_its_response() {
+    for (trace, effects) in [(Some(7), vec![]), (None, vec![GO])] {
+        let mut page = running(ClusterKind::Own);
+        page.report(SessionAction::Await(Some((1, false))));
+        let events = vec![busy(1), Event::Prompt { term: 1, prompt: String::new(), more: false }];
+        assert_eq!(page.respond(Response { events, ..response(Cause::Update, 9) }), []);
+        page.report_now(Now { trace, ..Now::default() });
+        assert_eq!((page.render(), page.session.following.awaited), (effects, None));
     }
 }
