@@ -70,13 +70,14 @@ pub fn read(view: View) -> View {
         }
     }
     if let Some(key) = host::param("key").filter(|k| !k.is_empty()) {
-        v.keys.list.reveal(key.as_bytes());
-        v.keys.key = Some(key.as_bytes().into());
+        v.cluster.keys.list.reveal(key.as_bytes());
+        v.cluster.keys.key = Some(key.as_bytes().into());
     }
-    v.keys.at = host::param("at").and_then(|n| n.parse().ok()).filter(|n| *n > 0);
-    v.keys.revision = host::param("rev").and_then(|n| n.parse().ok()).filter(|n| *n > 0).or(v.keys.at);
+    v.cluster.keys.at = host::param("at").and_then(|n| n.parse().ok()).filter(|n| *n > 0);
+    v.cluster.keys.revision =
+        host::param("rev").and_then(|n| n.parse().ok()).filter(|n| *n > 0).or(v.cluster.keys.at);
     if let Some(cache) = host::param("cache").filter(|c| !c.is_empty()) {
-        v.cache.resource = cache;
+        v.cluster.cache.resource = cache;
     }
     if v.view_kind == ViewKind::Sizing {
         v.sizing.form = Form::from_params(host::param);

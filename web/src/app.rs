@@ -79,7 +79,7 @@ fn frame(props: &Props) -> Html {
     let glossary = use_glossary(prefs.lang.tag());
     let embedded = use_memo((), |()| host::embedded());
     let embedded = *embedded;
-    let server = SelectedServer::new(&session.cluster, view.api_server);
+    let server = SelectedServer::new(&session.cluster, view.cluster.api_server);
     let ui = Ui {
         t,
         server,
@@ -136,7 +136,8 @@ fn frame(props: &Props) -> Html {
     };
     let course = (!session.kind.is_for_teacher() && view.teach.is_none()).then(|| session.course.clone());
     // These follow the clock, so they need updates from an idle cluster too (web/js/worker-client.ts).
-    let live = match view.raft.active_scenario().is_some() || view.overview.example.is_some() {
+    let live = match view.cluster.raft.active_scenario().is_some() || view.cluster.overview.example.is_some()
+    {
         true => Some("always"),
         false => (view.view_kind == protocol::ViewKind::Raft || view.frame.timeline).then_some("visible"),
     };

@@ -76,7 +76,7 @@ pub fn use_outline(evidence: Option<Evidence>, view: &View, shown: u32) {
     let evidence = evidence.filter(|evidence| {
         let is_evidence =
             |pick: &Pick| matches!(pick, Pick::Item(item) if evidence.selections.contains(item));
-        highlight.state.picked.is_none() && view.picked.as_deref().is_none_or(is_evidence)
+        highlight.state.picked.is_none() && view.cluster.picked.as_deref().is_none_or(is_evidence)
     });
     use_effect_with((evidence, shown), |(evidence, _)| {
         match evidence.as_ref().map(|evidence| (evidence, &evidence.mark)) {

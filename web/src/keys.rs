@@ -128,7 +128,8 @@ impl Keys {
             step::show(&self.ui, &self.session, Position::Latest);
         } else if self.session.is_rewound() {
             step::return_to_now(&self.ui, &self.session);
-        } else if stored && (self.view.keys.at.is_some() || self.view.keys.revision.is_some()) {
+        } else if stored && (self.view.cluster.keys.at.is_some() || self.view.cluster.keys.revision.is_some())
+        {
             self.ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
         }
     }

@@ -15,7 +15,7 @@ pub fn press(ui: &Ui, s: &Session, v: &View) {
             step::next(ui, s, v)
         }
         Primary::ScenarioStep(_) | Primary::ScenarioResume => {
-            v.raft.scenario.iter().for_each(|progress| scenario::next(ui, s, progress));
+            v.cluster.raft.scenario.iter().for_each(|progress| scenario::next(ui, s, progress));
         }
         Primary::Release => {
             s.held().into_iter().for_each(hold::pause_and_release);

@@ -129,7 +129,7 @@ pub fn resume(ui: &Ui, session: &Session, view: &View) {
     if !session.path.steps.finished || transport::steps_by_message(session, view) {
         ui.stepper(StepperAction::Play(false));
     }
-    host::run(Run::Go { speed: view.speed });
+    host::run(Run::Go { speed: view.cluster.speed });
 }
 
 /// Sets the speed of virtual time.

@@ -29,7 +29,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
     let t = ui.t;
     let editing = use_state_eq(|| false);
     // A configuration that is dropped on the view opens the form.
-    use_effect_with(view.snapshot.config.clone(), {
+    use_effect_with(view.cluster.snapshot.config.clone(), {
         let editing = editing.setter();
         move |config| {
             if !config.is_empty() {
@@ -46,7 +46,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
         html! { <button class="btn sm" data-do="snapshot-close" {onclick}>{ label }</button> }
     };
     let name = |name: &str| html! { <code class="name">{ name }</code> };
-    let (state, content) = match &view.snapshot.status {
+    let (state, content) = match &view.cluster.snapshot.status {
         Status::Closed => return Html::default(),
         Status::Reading { name: file, percent } => (
             "reading",
@@ -136,12 +136,14 @@ fn selected(props: &Props) -> Option<&Value> {
     props
         .value
         .as_deref()
-        .filter(|_| props.view.view_kind != ViewKind::Storage && props.view.keys.key.is_some())
+        .filter(|_| props.view.view_kind != ViewKind::Storage && props.view.cluster.keys.key.is_some())
 }
 
 fn export_button(props: &Props) -> Html {
     let revision = selected(props).filter(|value| value.error.is_none()).and_then(|value| value.revision);
-    let Some((key, revision)) = props.view.keys.key.clone().zip(revision) else { return Html::default() };
+    let Some((key, revision)) = props.view.cluster.keys.key.clone().zip(revision) else {
+        return Html::default();
+    };
     html! {
         <button class="btn sm" data-do="snapshot-export" onclick={move |_| snapshot::export(&key, revision)}>
             { props.ui.t.s(msg::SNAPSHOT_EXPORT) }
@@ -164,7 +166,7 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
                     spellcheck="false"
                     autocomplete="off"
                     placeholder="kind: EncryptionConfiguration"
-                    value={view.snapshot.config.to_string()}
+                    value={view.cluster.snapshot.config.to_string()}
                     oninput={move |e| dispatch(&input_ui, SnapshotAction::Config(typed(&e).into()))}
                 />
             </label>
@@ -177,7 +179,7 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
 
 /// Reports a wrong checksum or an invalid configuration, and explains why the selected value is not decrypted.
 fn warnings(props: &Props, file: &OpenFile) -> Html {
-    let (t, state) = (props.ui.t, &props.view.snapshot);
+    let (t, state) = (props.ui.t, &props.view.cluster.snapshot);
     let steps = selected(props).into_iter().flat_map(|value| &value.steps);
     let encrypted =
         steps.filter(|step| step.stage == DecodeStage::Transformer).find(|step| step.error.is_some());

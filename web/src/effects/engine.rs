@@ -28,9 +28,10 @@ pub fn use_session_queries(ui: &Ui, session: &Session, view: &View, lang: Lang) 
     let named = view.view_kind == ViewKind::Bytes || session.now.trace.is_none();
     let path = inspected::request(session, view).map(|trace| PathQuery { trace: named.then_some(trace) });
     use_in_session(ui, path, SessionAction::Path);
-    let raft = view.view_kind == ViewKind::Raft || view.raft.active_scenario().is_some();
+    let raft = view.view_kind == ViewKind::Raft || view.cluster.raft.active_scenario().is_some();
     use_in_session(ui, raft.then_some(ReplicationQuery {}), SessionAction::Replication);
-    let messages = raft.then_some(MessagesQuery { count: MESSAGES, heartbeats: view.raft.heartbeats });
+    let messages =
+        raft.then_some(MessagesQuery { count: MESSAGES, heartbeats: view.cluster.raft.heartbeats });
     use_in_session(ui, messages, SessionAction::Messages);
 }
 

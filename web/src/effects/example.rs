@@ -17,7 +17,7 @@ use crate::ui::Ui;
 /// Performs each step of the example as soon as the cluster is ready for it.
 #[hook]
 pub fn use_example(ui: &Ui, session: &Handle<Session>, view: &View) {
-    let running = view.overview.example.as_ref();
+    let running = view.cluster.overview.example.as_ref();
     let encryption = use_query(running.map(|_| EncryptionQuery { draft: None })).found();
     let messages = use_query(running.map(|_| MessagesQuery { count: 0, heartbeats: false })).found();
     let keys = use_query(running.map(|progress| query::keys_containing(progress.example.object().0)));

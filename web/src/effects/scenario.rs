@@ -14,7 +14,8 @@ use crate::views::raft;
 #[hook]
 pub fn use_scenario(ui: &Ui, session: &Session, view: &View) {
     // The cluster pauses between steps, and keeps running after the last.
-    let ended = view.raft.active_scenario().filter(|progress| step_is_done(session, progress)).cloned();
+    let ended =
+        view.cluster.raft.active_scenario().filter(|progress| step_is_done(session, progress)).cloned();
     let (dispatcher, event) = (ui.view.clone(), session.progress.event);
     use_effect_with(ended, move |ended| {
         if let Some(progress) = ended.clone().map(|progress| progress.advance(event)) {
@@ -25,9 +26,10 @@ pub fn use_scenario(ui: &Ui, session: &Session, view: &View) {
         }
     });
     // An input in the past discards the later events, which can include the end of a step.
-    let remaining = view.raft.scenario.as_ref().and_then(|progress| progress.at(session.timeline.newest));
+    let remaining =
+        view.cluster.raft.scenario.as_ref().and_then(|progress| progress.at(session.timeline.newest));
     let dispatcher = ui.view.clone();
-    use_effect_with((remaining != view.raft.scenario).then_some(remaining), move |remaining| {
+    use_effect_with((remaining != view.cluster.raft.scenario).then_some(remaining), move |remaining| {
         remaining.iter().for_each(|progress| {
             dispatcher.dispatch(ViewAction::Raft(RaftAction::Scenario(progress.clone())))
         });

@@ -41,7 +41,7 @@ fn receive(ui: &Ui, message: Message) {
 pub fn use_file(ui: &Ui, view: &View) {
     let receiver = ui.clone();
     use_effect_with((), move |()| snapshot::listen(move |message| receive(&receiver, message)));
-    use_effect_with(view.snapshot.status == Status::Closed, |closed| {
+    use_effect_with(view.cluster.snapshot.status == Status::Closed, |closed| {
         if *closed {
             snapshot::close();
         }

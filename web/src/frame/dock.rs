@@ -111,7 +111,7 @@ pub fn dock(props: &Props) -> Html {
             badge: None,
         });
     }
-    let message_list = || messages::panel(ui, session, &recent.list, view.raft.message);
+    let message_list = || messages::panel(ui, session, &recent.list, view.cluster.raft.message);
     let crowded = layout.narrow || column && (frame.terminals.len() > 2 || layout.side_width < 400);
     let mut tabs: Vec<TabItem> = (frame.terminals.iter())
         .map(|&id| TabItem {
@@ -205,7 +205,7 @@ pub fn dock(props: &Props) -> Html {
                             beside_snapshot={view.shown_file().is_some()}
                             waits_for_editor={waiting(id) && !shown_in_editor(id)}
                             other_endpoint={other_endpoint.clone()}
-                            speed={view.speed}
+                            speed={view.cluster.speed}
                         />
                     }
                 </div>

@@ -261,7 +261,7 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
             if l.cut || back { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
         add(msg::FIND_NETWORK, name, Box::new(move || cluster::inject(fault.clone())));
     }
-    for (speed, shown) in step::SPEEDS.into_iter().filter(|(speed, _)| *speed != props.view.speed) {
+    for (speed, shown) in step::SPEEDS.into_iter().filter(|(speed, _)| *speed != props.view.cluster.speed) {
         let (ui, session) = (props.ui.clone(), props.session.clone());
         let name = format!("{}: {shown}", t.s(msg::CLOCK_SPEED));
         add(msg::FIND_SPEED, name, Box::new(move || step::speed(&ui, &session, speed)));

@@ -64,7 +64,7 @@ pub fn main(
                 live,
                 paused: session.paused(),
                 lost: session.following.trace.filter(|_| session.trace().is_none() && !session.is_rewound()),
-                speed: view.speed,
+                speed: view.cluster.speed,
             };
             let context = StartContext { session: session.clone(), view: view.clone() };
             html! {
@@ -77,8 +77,8 @@ pub fn main(
             <ChangesView
                 key={cluster}
                 {ui}
-                selection={view.changes.selection.clone()}
-                awaits_result={view.changes.awaits_result()}
+                selection={view.cluster.changes.selection.clone()}
+                awaits_result={view.cluster.changes.awaits_result()}
                 connected={session.kind == ClusterKind::Connected}
                 cluster={session.cluster.clone()}
                 has_api_server={session.has_api_server()}
@@ -96,10 +96,10 @@ pub fn main(
                 hex={view.bytes.is_hex()}
                 level={view.bytes.level}
                 own={view.bytes.input.clone()}
-                key_name={view.keys.key.clone()}
-                typing={view.keys.typing.clone()}
-                at={view.keys.at}
-                revision={view.keys.revision}
+                key_name={view.cluster.keys.key.clone()}
+                typing={view.cluster.keys.typing.clone()}
+                at={view.cluster.keys.at}
+                revision={view.cluster.keys.revision}
                 value={inspected.value.found()}
                 {not_found}
                 path={session.path.clone()}
@@ -115,7 +115,7 @@ pub fn main(
                 key={cluster}
                 {ui}
                 cluster={session.cluster.clone()}
-                selection={view.keys.clone()}
+                selection={view.cluster.keys.clone()}
                 value={inspected.value.found()}
                 read_only={file}
                 {table}
@@ -133,7 +133,7 @@ pub fn main(
                 ui={ui.clone()}
                 cluster={session.cluster.clone()}
                 now={session.progress.now}
-                selection={view.cache.clone()}
+                selection={view.cluster.cache.clone()}
                 {size}
                 {table}
                 {paused}
@@ -144,7 +144,7 @@ pub fn main(
                 <EncryptionView
                     {ui}
                     cluster={session.cluster.clone()}
-                    selection={view.encryption.clone()}
+                    selection={view.cluster.encryption.clone()}
                     {paused}
                     {size}
                 />
@@ -156,20 +156,20 @@ pub fn main(
                 {ui}
                 read_only={file}
                 cluster={session.cluster.clone()}
-                selection={view.storage.clone()}
+                selection={view.cluster.storage.clone()}
                 restores={session.timeline.restores}
                 {paused}
                 {size}
             />
         },
-        ViewKind::Metrics => html! { <MetricsView {ui} selection={view.metrics} {table} /> },
+        ViewKind::Metrics => html! { <MetricsView {ui} selection={view.cluster.metrics} {table} /> },
     }
 }
 
 /// Whether the view is incomplete without its detail panel, which must then stay visible beside the terminal.
 #[hook]
 pub fn use_needs_detail(view: &View) -> bool {
-    let draft = view.encryption.draft.as_deref();
+    let draft = view.cluster.encryption.draft.as_deref();
     let encryption = use_query(
         (view.view_kind == ViewKind::Encryption).then(|| EncryptionQuery { draft: draft.map(String::from) }),
     );
@@ -177,10 +177,12 @@ pub fn use_needs_detail(view: &View) -> bool {
         ViewKind::Bytes => view.bytes.is_hex(),
         // Once there is a configuration, the stored values take the full width.
         ViewKind::Encryption => {
-            view.encryption.tab != EncryptionTab::Values
+            view.cluster.encryption.tab != EncryptionTab::Values
                 || encryption.found().is_none_or(|e| e.text.is_empty())
         }
-        ViewKind::Storage => view.storage.page.is_some() && view.storage.tab == StorageTab::Pages,
+        ViewKind::Storage => {
+            view.cluster.storage.page.is_some() && view.cluster.storage.tab == StorageTab::Pages
+        }
         ViewKind::Overview
         | ViewKind::Changes
         | ViewKind::Keys
@@ -231,11 +233,11 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
             message(t.s(msg::LINE_UNAVAILABLE))
         }
         ViewKind::Bytes => inspector(inspected.value.found(), &[Tree, Text]).unwrap_or_else(empty),
-        ViewKind::Keys if view.keys.key.is_none() => message(t.s(msg::DETAIL_VALUE_NONE)),
+        ViewKind::Keys if view.cluster.keys.key.is_none() => message(t.s(msg::DETAIL_VALUE_NONE)),
         ViewKind::Keys => inspector(inspected.value.found(), &[Text, Tree, Bytes]).unwrap_or_else(|| {
             match &inspected.value {
                 QueryState::NotFound(error) if error.is_empty() => {
-                    message(&absent(t, source, view.keys.revision))
+                    message(&absent(t, source, view.cluster.keys.revision))
                 }
                 QueryState::NotFound(error) => html! { <p class="err"><code lang="en">{ error }</code></p> },
                 _ => Html::default(),
@@ -247,21 +249,25 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
                     {ui}
                     cluster={session.cluster.clone()}
                     messages={session.messages.clone()}
-                    selected={view.raft.member.clone()}
+                    selected={view.cluster.raft.member.clone()}
                 />
             }
         }
         ViewKind::Encryption => {
             html! {
-                <Configuration {ui} draft={view.encryption.draft.clone()} paused={!session.in_real_time()} />
+                <Configuration
+                    {ui}
+                    draft={view.cluster.encryption.draft.clone()}
+                    paused={!session.in_real_time()}
+                />
             }
         }
         ViewKind::Sizing => sizing::detail(t),
         ViewKind::Storage => {
-            html! { <PageDetail {ui} selection={view.storage.clone()} /> }
+            html! { <PageDetail {ui} selection={view.cluster.storage.clone()} /> }
         }
         ViewKind::Metrics => {
-            html! { <Definition {ui} profile={session.cluster.profile} selection={view.metrics} /> }
+            html! { <Definition {ui} profile={session.cluster.profile} selection={view.cluster.metrics} /> }
         }
     }
 }

@@ -13,20 +13,22 @@ use crate::view::{Panel, Subject, View};
 pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     let mut out = vec![("view", v.view_kind.id().to_string())];
     // Nothing of an open file appears in the URL.
-    let stored = matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes) && v.snapshot.file().is_none();
+    let stored =
+        matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes) && v.cluster.snapshot.file().is_none();
     // A key that is not text cannot appear in a URL.
-    if let Some(key) = v.keys.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
+    if let Some(key) = v.cluster.keys.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key)
+    {
         out.push(("key", key_text(key)));
     }
     let past = s.is_rewound().then_some(s.progress.revision as i64);
-    if let Some(at) = v.keys.at.or(past).filter(|_| stored) {
+    if let Some(at) = v.cluster.keys.at.or(past).filter(|_| stored) {
         out.push(("at", at.to_string()));
     }
-    if let Some(revision) = v.keys.revision.filter(|r| stored && v.keys.at != Some(*r)) {
+    if let Some(revision) = v.cluster.keys.revision.filter(|r| stored && v.cluster.keys.at != Some(*r)) {
         out.push(("rev", revision.to_string()));
     }
     if v.view_kind == ViewKind::Cache {
-        out.push(("cache", v.cache.resource.clone()));
+        out.push(("cache", v.cluster.cache.resource.clone()));
     }
     if v.view_kind == ViewKind::Sizing {
         out.extend(v.sizing.form.params());
@@ -77,13 +79,18 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::view::ClusterView;
     use crate::views::bytes::BytesSource;
     use crate::views::keys::KeySelection;
 
     #[test]
     fn the_url_names_what_is_open() {
         let at_7 = KeySelection { at: Some(7), ..KeySelection::default() };
-        let with = |keys| View { view_kind: ViewKind::Keys, keys, ..View::new("~/a.yaml", "") };
+        let with = |keys| View {
+            view_kind: ViewKind::Keys,
+            cluster: ClusterView { keys, ..ClusterView::default() },
+            ..View::new("~/a.yaml", "")
+        };
         let view = with(at_7.clone());
         let keyed = with(KeySelection { key: Some(b"/registry/pods/a".as_slice().into()), ..at_7.clone() });
         assert_eq!(

@@ -46,8 +46,12 @@ pub fn request(session: &Session, view: &View) -> Option<TraceId> {
 /// Returns where the current view's value comes from.
 pub fn source(session: &Session, view: &View) -> Option<Source> {
     let request = |span| request(session, view).map(|trace| Source::Request { trace: Some(trace), span });
-    let stored =
-        view.keys.key.as_ref().map(|key| Source::Stored { key: key.to_vec(), revision: view.keys.revision });
+    let stored = view
+        .cluster
+        .keys
+        .key
+        .as_ref()
+        .map(|key| Source::Stored { key: key.to_vec(), revision: view.cluster.keys.revision });
     let input = &view.bytes.input;
     match (view.view_kind, view.bytes.subject) {
         (ViewKind::Bytes, Subject::Stored) => stored,

@@ -34,11 +34,13 @@ use crate::views::sizing::{Sizing, SizingAction};
 use crate::views::storage::{StorageAction, StorageSelection};
 use crate::views::watch_cache::{CacheAction, CacheSelection};
 
-/// Everything that the user has opened or selected.
+/// Everything that the user has opened or selected. Except for [`View::cluster`], it outlasts a cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
     /// The current view.
     pub view_kind: ViewKind,
+    /// What ends with the running cluster.
+    pub cluster: ClusterView,
     /// The panel over the main area.
     pub panel: Option<Panel>,
     /// The term that the glossary opens at.
@@ -49,6 +51,29 @@ pub struct View {
     pub editor: Documents,
     /// The file list and its dialog.
     pub files: Files,
+    /// The source of Bytes.
+    pub bytes: BytesSource,
+    /// The sizing lab.
+    pub sizing: Sizing,
+    /// The position in the followed request.
+    pub stepper: Stepper,
+    /// The lesson and the index of the step being read. The engine may already be at a later step.
+    pub lesson_step: Option<(String, usize)>,
+    /// The teacher's tool that is shown in place of the view.
+    pub teach: Option<TeachTab>,
+    /// The page of Learn that is shown in place of the view.
+    pub learn: Option<LearnPage>,
+    /// The text of Learn's search. It can be a pasted log, so it is neither stored nor put in the URL.
+    pub search: Rc<str>,
+    /// What starts as soon as the engine runs.
+    pub launch: Option<Launch>,
+    /// The replay that was requested last. It runs if the cluster is of that kind.
+    pub replaying: Option<Replaying>,
+}
+
+/// The selections and settings that refer to the running cluster, and end with it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClusterView {
     /// The database file that the user opened.
     pub snapshot: Snapshot,
     /// The index of the API server that the views show.
@@ -61,8 +86,6 @@ pub struct View {
     pub changes: ChangesSelection,
     /// The selection of Keys and Bytes.
     pub keys: KeySelection,
-    /// The source of Bytes.
-    pub bytes: BytesSource,
     /// The state of Raft.
     pub raft: RaftState,
     /// The selection of Watch cache.
@@ -73,28 +96,33 @@ pub struct View {
     pub metrics: MetricsSelection,
     /// The selection of Storage.
     pub storage: StorageSelection,
-    /// The sizing lab.
-    pub sizing: Sizing,
-    /// The position in the followed request.
-    pub stepper: Stepper,
     /// The speed of virtual time, in thousandths of real time.
     pub speed: u32,
     /// The stages at which the cluster pauses.
     pub breakpoints: Vec<Breakpoint>,
-    /// The lesson and the index of the step being read. The engine may already be at a later step.
-    pub lesson_step: Option<(String, usize)>,
     /// The user's latest selection, since a lesson last selected something.
     pub picked: Option<Ptr<Pick>>,
-    /// The teacher's tool that is shown in place of the view.
-    pub teach: Option<TeachTab>,
-    /// The page of Learn that is shown in place of the view.
-    pub learn: Option<LearnPage>,
-    /// The text of Learn's search. It can be a pasted log, so it is neither stored nor put in the URL.
-    pub search: Rc<str>,
-    /// What starts as soon as the engine runs.
-    pub launch: Option<Launch>,
-    /// The replay that was requested last. It runs if the cluster is of that kind.
-    pub replaying: Option<Replaying>,
+}
+
+impl Default for ClusterView {
+    fn default() -> Self {
+        ClusterView {
+            snapshot: Default::default(),
+            api_server: 0,
+            presentations: Default::default(),
+            overview: Default::default(),
+            changes: Default::default(),
+            keys: Default::default(),
+            raft: Default::default(),
+            cache: Default::default(),
+            encryption: Default::default(),
+            metrics: Default::default(),
+            storage: Default::default(),
+            speed: 1000,
+            breakpoints: Vec::new(),
+            picked: None,
+        }
+    }
 }
 
 /// A change to the [`View`].
@@ -145,7 +173,7 @@ pub enum ViewAction {
     Sizing(SizingAction),
     /// Moves in the followed request, or changes how.
     Stepper(StepperAction),
-    /// Sets [`View::speed`].
+    /// Sets [`ClusterView::speed`].
     Speed(u32),
     /// Replaces the breakpoints.
     Breakpoints(Vec<Breakpoint>),
@@ -195,29 +223,16 @@ impl View {
     pub fn new(path: &str, text: &str) -> View {
         View {
             view_kind: ViewKind::default(),
+            cluster: ClusterView::default(),
             panel: None,
             glossary_term: None,
             frame: Frame::default(),
             editor: Documents::new(path, text),
             files: Files::default(),
-            snapshot: Snapshot::default(),
-            api_server: 0,
-            presentations: Default::default(),
-            overview: OverviewState::default(),
-            changes: ChangesSelection::default(),
-            keys: KeySelection::default(),
             bytes: BytesSource::default(),
-            raft: RaftState::default(),
-            cache: CacheSelection::default(),
-            encryption: EncryptionSelection::default(),
-            metrics: MetricsSelection::default(),
-            storage: StorageSelection::default(),
             sizing: Sizing::default(),
             stepper: Stepper::default(),
-            speed: 1000,
-            breakpoints: Vec::new(),
             lesson_step: None,
-            picked: None,
             teach: None,
             learn: None,
             search: Rc::default(),
@@ -228,38 +243,21 @@ impl View {
 
     /// Returns how the current view presents its data.
     pub fn presentation(&self) -> Presentation {
-        self.presentations[self.view_kind as usize]
+        self.cluster.presentations[self.view_kind as usize]
     }
 
     /// Like [`View::presentation`], for changing it.
     pub fn presentation_mut(&mut self) -> &mut Presentation {
-        &mut self.presentations[self.view_kind as usize]
+        &mut self.cluster.presentations[self.view_kind as usize]
     }
 
-    /// Returns the state for a new cluster. Only what is listed here outlasts a cluster.
-    pub(crate) fn for_new_cluster(mut self) -> View {
+    /// Drops everything that refers to the previous cluster.
+    pub(crate) fn forget_cluster(&mut self) {
+        self.cluster = ClusterView::default();
         self.editor.forget_cluster();
+        self.files.forget_cluster();
+        self.bytes.forget_cluster(self.view_kind == ViewKind::Bytes);
         self.stepper.forget_cluster();
-        let keeps_subject = self.bytes.subject == Subject::Pasted || self.view_kind == ViewKind::Bytes;
-        let subject = if keeps_subject { self.bytes.subject } else { Subject::default() };
-        View {
-            view_kind: self.view_kind,
-            panel: self.panel,
-            glossary_term: self.glossary_term,
-            frame: self.frame,
-            editor: self.editor,
-            files: Files { prompt: self.files.prompt, focus: self.files.focus, ..Files::default() },
-            bytes: BytesSource { subject, input: self.bytes.input, ..BytesSource::default() },
-            sizing: self.sizing,
-            stepper: self.stepper,
-            lesson_step: self.lesson_step,
-            teach: self.teach,
-            learn: self.learn,
-            search: self.search,
-            launch: self.launch,
-            replaying: self.replaying,
-            ..View::new("", "")
-        }
     }
 
     pub(super) fn show(&mut self, kind: ViewKind) {
@@ -276,15 +274,15 @@ impl View {
     /// Selects the key of the user's latest write if it has not been shown yet:
     /// in Keys, and in Bytes unless one was chosen.
     fn select_latest_write(&mut self) {
-        let follows =
-            self.view_kind == ViewKind::Keys || self.view_kind == ViewKind::Bytes && self.keys.follows_writes;
-        let shows_cluster = follows && self.snapshot.file().is_none();
+        let follows = self.view_kind == ViewKind::Keys
+            || self.view_kind == ViewKind::Bytes && self.cluster.keys.follows_writes;
+        let shows_cluster = follows && self.cluster.snapshot.file().is_none();
         // Finding the key can be the task of a lesson.
-        self.keys.list.latest.take_if(|_| self.frame.lesson.needs.finds_key);
-        if let Some(key) = self.keys.list.latest.take_if(|_| shows_cluster) {
-            self.keys.apply(KeysAction::Select(Some(key.into())));
+        self.cluster.keys.list.latest.take_if(|_| self.frame.lesson.needs.finds_key);
+        if let Some(key) = self.cluster.keys.list.latest.take_if(|_| shows_cluster) {
+            self.cluster.keys.apply(KeysAction::Select(Some(key.into())));
             // The user did not choose this key, so the next write replaces it.
-            self.keys.follows_writes = true;
+            self.cluster.keys.follows_writes = true;
         }
     }
 
@@ -310,12 +308,12 @@ impl View {
     /// Returns the state after an action.
     pub fn reduce(self: Rc<Self>, action: ViewAction) -> Rc<Self> {
         let mut v = (*self).clone();
-        v.picked = v.pick(&action).map(Ptr::new).or(v.picked);
+        v.cluster.picked = v.pick(&action).map(Ptr::new).or(v.cluster.picked);
         v.learn.take_if(|_| action.leaves_learn());
         match action {
             ViewAction::Show(kind) => {
                 v.show(kind);
-                let nothing_selected = v.keys.key.is_none() && v.snapshot.file().is_none();
+                let nothing_selected = v.cluster.keys.key.is_none() && v.cluster.snapshot.file().is_none();
                 if kind == ViewKind::Bytes && v.bytes.subject == Subject::Stored && nothing_selected {
                     v.bytes.subject = Subject::Request;
                 }
@@ -356,17 +354,17 @@ impl View {
             }
             ViewAction::Files(action) => v.apply_files(action),
             ViewAction::Snapshot(action) => v.apply_snapshot(action),
-            ViewAction::ApiServer(index) => v.api_server = index,
-            ViewAction::Overview(action) => v.overview.apply(action),
-            ViewAction::Changes(action) => v.changes.apply(action),
+            ViewAction::ApiServer(index) => v.cluster.api_server = index,
+            ViewAction::Overview(action) => v.cluster.overview.apply(action),
+            ViewAction::Changes(action) => v.cluster.changes.apply(action),
             ViewAction::Keys(action) => {
                 // The editor has nothing to do with an opened file.
-                if matches!(action, KeysAction::Select(_)) && v.snapshot.file().is_some() {
+                if matches!(action, KeysAction::Select(_)) && v.cluster.snapshot.file().is_some() {
                     v.frame.side_tab = Tab::Detail;
                 }
                 let changes_list = matches!(action, KeysAction::List(_));
-                v.keys.apply(action);
-                if changes_list && (v.keys.key.is_none() || v.keys.follows_writes) {
+                v.cluster.keys.apply(action);
+                if changes_list && (v.cluster.keys.key.is_none() || v.cluster.keys.follows_writes) {
                     v.select_latest_write();
                 }
             }
@@ -374,8 +372,8 @@ impl View {
                 if let BytesAction::Tab(tab) = action {
                     v.frame.side_tab = if tab == BytesTab::Hex { Tab::Detail } else { Tab::Editor };
                 }
-                if matches!(action, BytesAction::Subject(Subject::Stored)) && v.keys.key.is_none() {
-                    v.keys.follows_writes = true;
+                if matches!(action, BytesAction::Subject(Subject::Stored)) && v.cluster.keys.key.is_none() {
+                    v.cluster.keys.follows_writes = true;
                     v.select_latest_write();
                 }
                 v.bytes.apply(action);
@@ -384,38 +382,40 @@ impl View {
                 if matches!(action, RaftAction::Member(_)) {
                     v.frame.side_tab = Tab::Detail;
                 }
-                v.raft.apply(action);
+                v.cluster.raft.apply(action);
             }
-            ViewAction::Cache(action) => v.cache.apply(action),
-            ViewAction::Encryption(action) => v.encryption.apply(action),
+            ViewAction::Cache(action) => v.cluster.cache.apply(action),
+            ViewAction::Encryption(action) => v.cluster.encryption.apply(action),
             ViewAction::Metrics(action) => {
                 // In a lesson, the definition would take the place of the terminal and the height of the charts.
                 if matches!(action, MetricsAction::Metric(_)) && v.lesson_step.is_none() {
                     v.frame.apply(FrameAction::Show(Tab::Detail));
                 }
-                v.metrics.apply(action);
+                v.cluster.metrics.apply(action);
             }
             ViewAction::Storage(action) => {
                 if matches!(action, StorageAction::Page(Some(_))) {
                     v.frame.side_tab = Tab::Detail;
                 }
-                v.storage.apply(action);
+                v.cluster.storage.apply(action);
             }
             ViewAction::Sizing(action) => v.sizing.apply(action),
             ViewAction::Stepper(action) => {
                 if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_)) {
                     v.bytes.request.span = None;
                 }
-                v.picked.take_if(|pick| **pick == Pick::Move && matches!(action, StepperAction::Begin(_)));
+                v.cluster
+                    .picked
+                    .take_if(|pick| **pick == Pick::Move && matches!(action, StepperAction::Begin(_)));
                 v.stepper.apply(action);
             }
-            ViewAction::Speed(speed) => v.speed = speed,
-            ViewAction::Breakpoints(list) => v.breakpoints = list,
+            ViewAction::Speed(speed) => v.cluster.speed = speed,
+            ViewAction::Breakpoints(list) => v.cluster.breakpoints = list,
             ViewAction::LessonStep(step) => v.lesson_step = step,
             ViewAction::Lesson(view, selections) => {
                 v.open_for_lesson(&view);
                 selections.iter().for_each(|selection| v.select_for_lesson(selection));
-                v.picked = None;
+                v.cluster.picked = None;
             }
             ViewAction::Byte(_) => {}
             ViewAction::FollowNew => {

@@ -108,7 +108,7 @@ pub fn use_guide(props: &Props) -> Guide {
     });
 
     // The speed is restored once the action that it was raised for is met. A replay first goes back to that action.
-    let (raised_for, speed) = (use_mut_ref(|| None::<usize>), props.view.speed);
+    let (raised_for, speed) = (use_mut_ref(|| None::<usize>), props.view.cluster.speed);
     let run_at = |speed: u32, action: Option<usize>| {
         let raised_for = raised_for.clone();
         move || {
@@ -181,7 +181,7 @@ fn use_selections(props: &Props, step: Option<&Step>) {
             lesson::act(LessonAction::Select { step, selection });
         }
     };
-    let picked = props.view.picked.clone();
+    let picked = props.view.cluster.picked.clone();
     let selection = picked.as_deref().and_then(|pick| {
         match (pick, props.view.stepper.cursor(&props.session.path).screen) {
             (Pick::Item(selection), _) => Some(selection.clone()),

@@ -240,7 +240,7 @@ fn elsewhere(props: &Props, step: &Step, show: &Callback<MouseEvent>) -> Option<
         None if step.request.is_some_and(|trace| props.session.following.trace != Some(trace)) => {
             t.s(msg::LESSON_ELSEWHERE_REQUEST).into()
         }
-        None if step.command.is_some_and(|id| props.view.changes.shows_another_command(id)) => {
+        None if step.command.is_some_and(|id| props.view.cluster.changes.shows_another_command(id)) => {
             t.s(msg::LESSON_ELSEWHERE_COMMAND).into()
         }
         None => return None,

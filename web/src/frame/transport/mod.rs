@@ -216,7 +216,7 @@ fn options(props: &Props) -> Html {
                         <span class="sp" />
                         <select class="speed" onchange={set_speed}>
                             for (speed, name) in step::SPEEDS.iter() {
-                                <option value={speed.to_string()} selected={*speed == v.speed}>
+                                <option value={speed.to_string()} selected={*speed == v.cluster.speed}>
                                     { *name }
                                 </option>
                             }
@@ -247,7 +247,7 @@ fn options(props: &Props) -> Html {
                             { icon("right") }
                         </button>
                     </div>
-                    <Breakpoints ui={props.ui.clone()} list={v.breakpoints.clone()} />
+                    <Breakpoints ui={props.ui.clone()} list={v.cluster.breakpoints.clone()} />
                 </div>
             }
         </div>

@@ -201,7 +201,7 @@ fn open_menu(Props { ui }: &Props) -> Html {
 
 /// Renders the examples that the cluster can run, and what the running one is waiting for.
 fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
-    let (t, running) = (ui.t, view.overview.example.as_ref());
+    let (t, running) = (ui.t, view.cluster.overview.example.as_ref());
     let available: Vec<Example> = Example::ALL.into_iter().filter(|e| e.is_available(session)).collect();
     let button = |example: Example| {
         let (ui, name) = (ui.clone(), example.name());

@@ -133,17 +133,22 @@ pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
         cluster: session.cluster.clone(),
         messages: session.messages.clone(),
         replication: session.replication.clone(),
-        selected: view.raft.member.clone(),
-        message: pending.into_iter().find(|m| Some(m.id) == view.raft.message).cloned(),
+        selected: view.cluster.raft.member.clone(),
+        message: pending.into_iter().find(|m| Some(m.id) == view.cluster.raft.message).cloned(),
         election: session.election(),
-        heartbeats: view.raft.heartbeats,
-        tab: view.raft.tab,
+        heartbeats: view.cluster.raft.heartbeats,
+        tab: view.cluster.raft.tab,
         table: view.presentation().table,
         workload: use_query(Some(GuaranteesQuery {})).found(),
-        speed: view.speed,
+        speed: view.cluster.speed,
         paused: !session.in_real_time(),
         busy_terminals: session.terminals.running.keys().copied().collect(),
-        scenario: view.raft.scenario.as_ref().and_then(|progress| progress.at(session.progress.event)),
+        scenario: view
+            .cluster
+            .raft
+            .scenario
+            .as_ref()
+            .and_then(|progress| progress.at(session.progress.event)),
         event: session.progress.event,
         is_rewound: session.is_rewound(),
         size: *size,

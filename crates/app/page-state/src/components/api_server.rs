@@ -70,7 +70,7 @@ pub fn correction(session: &Session, view: &View) -> Option<usize> {
     let is_shown = shows_request(view) && session.trace() == session.following.trace;
     let name = session.path.request.server.as_ref().filter(|_| is_shown)?;
     let index = session.cluster.apiservers.iter().position(|server| server.process.name == *name)?;
-    (index != view.api_server).then_some(index)
+    (index != view.cluster.api_server).then_some(index)
 }
 
 #[cfg(test)]
@@ -93,7 +93,7 @@ mod tests {
         (session.following.trace, session.path) = (Some(path.request.trace), Ptr::new(path));
         let corrected = |session: &Session, kind, subject, selected| {
             let mut view = View::new("a.yaml", "");
-            (view.view_kind, view.bytes.subject, view.api_server) = (kind, subject, selected);
+            (view.view_kind, view.bytes.subject, view.cluster.api_server) = (kind, subject, selected);
             correction(session, &view)
         };
         assert_eq!(corrected(&session, ViewKind::Overview, Subject::Stored, 1), Some(0));

@@ -104,7 +104,7 @@ impl Snapshot {
 impl View {
     /// Returns the open file if the current view shows it.
     pub fn shown_file(&self) -> Option<&OpenFile> {
-        self.snapshot.file().filter(|_| match self.view_kind {
+        self.cluster.snapshot.file().filter(|_| match self.view_kind {
             ViewKind::Storage | ViewKind::Keys => true,
             ViewKind::Bytes => self.bytes.subject == Subject::Stored,
             _ => false,
@@ -113,12 +113,12 @@ impl View {
 
     /// Changes the file's state. A selection does not carry over between the cluster and a file.
     pub(crate) fn apply_snapshot(&mut self, action: SnapshotAction) {
-        let was_open = self.snapshot.file().is_some();
-        self.snapshot.apply(action);
-        let is_open = self.snapshot.file().is_some();
+        let was_open = self.cluster.snapshot.file().is_some();
+        self.cluster.snapshot.apply(action);
+        let is_open = self.cluster.snapshot.file().is_some();
         if is_open != was_open {
-            self.keys = KeySelection::default();
-            self.storage = StorageSelection::default();
+            self.cluster.keys = KeySelection::default();
+            self.cluster.storage = StorageSelection::default();
         }
         if is_open && !was_open {
             self.bytes.subject = Subject::Stored;

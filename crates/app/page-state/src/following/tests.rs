@@ -110,7 +110,7 @@ fn the_request_that_a_link_names_stays() {
 #[test]
 fn a_command_that_prepares_an_example_is_not_followed() {
     let mut view = view();
-    view.overview.example = Some(Progress::new(Example::Deployment, 1));
+    view.cluster.overview.example = Some(Progress::new(Example::Deployment, 1));
     assert_eq!(Candidate::of(&finished(RUNNING), &view).decide(Some(7), None), Dismiss);
 }
 

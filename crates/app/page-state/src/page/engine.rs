@@ -20,11 +20,11 @@ impl Page {
     /// Sends the breakpoints, the selected API server and the editor's text, unless the engine has them.
     pub(super) fn send_settings(&mut self) {
         let view = self.view.clone();
-        if self.settings.breakpoints.set(&view.breakpoints) {
-            self.send(Command::Breakpoints(view.breakpoints.clone()));
+        if self.settings.breakpoints.set(&view.cluster.breakpoints) {
+            self.send(Command::Breakpoints(view.cluster.breakpoints.clone()));
         }
-        if self.settings.api_server.set(&view.api_server) {
-            self.send(Command::SelectApiServer(view.api_server));
+        if self.settings.api_server.set(&view.cluster.api_server) {
+            self.send(Command::SelectApiServer(view.cluster.api_server));
         }
         if self.settings.checked_text.set(&view.editor.doc.text) {
             self.send(Command::Check { request_id: 0, text: view.editor.doc.text.to_string() });

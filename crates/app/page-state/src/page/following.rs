@@ -41,7 +41,7 @@ impl Page {
         if let Some(awaited) = following::awaited(&session) {
             self.change_session(SessionAction::Await(None));
             if awaited == Awaited::NoRequest {
-                self.effects.push(Effect::Send(Command::Run(Run::Go { speed: view.speed })));
+                self.effects.push(Effect::Send(Command::Run(Run::Go { speed: view.cluster.speed })));
             }
         }
     }

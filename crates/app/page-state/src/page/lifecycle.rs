@@ -23,7 +23,9 @@ impl Page {
         }
         self.settings = Settings::default();
         // Once the whole cluster is at the revision being read, that revision is the latest.
-        if self.session.has_cluster() && self.view.keys.at == Some(self.session.progress.revision as i64) {
+        if self.session.has_cluster()
+            && self.view.cluster.keys.at == Some(self.session.progress.revision as i64)
+        {
             self.change_view(ViewAction::Keys(KeysAction::At(None)));
         }
     }
@@ -52,7 +54,7 @@ impl Page {
 
     /// Discards what belonged to the previous cluster.
     fn leave(&mut self, kind: ClusterKind) {
-        self.view = Rc::new((*self.view).clone().for_new_cluster());
+        Rc::make_mut(&mut self.view).forget_cluster();
         (self.linked_lesson, self.seen) = (None, Seen::default());
         self.effects.push(Effect::ClearHighlight);
         if kind.properties().has_lesson {

@@ -99,9 +99,9 @@ impl Page {
 fn only_the_first_cluster_keeps_the_selections() {
     let mut page = loading();
     page.act(ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into()))));
-    assert_eq!((page.start(ClusterKind::Own), page.view.keys.key.is_some()), (vec![GO], true));
+    assert_eq!((page.start(ClusterKind::Own), page.view.cluster.keys.key.is_some()), (vec![GO], true));
     assert_eq!(
-        (page.start(ClusterKind::Own), page.view.keys.key.is_some()),
+        (page.start(ClusterKind::Own), page.view.cluster.keys.key.is_some()),
         (vec![ClearHighlight, GO], false)
     );
 }
@@ -256,7 +256,7 @@ fn keys_shows_the_latest_revision_once_the_cluster_is_rewound_to_the_one_being_r
         [(Cause::Rewound, 4, Some(5)), (Cause::Update, 5, Some(5)), (Cause::Rewound, 5, None)]
     {
         page.respond(response(cause, event));
-        assert_eq!(page.view.keys.at, at);
+        assert_eq!(page.view.cluster.keys.at, at);
     }
 }
 
@@ -268,7 +268,7 @@ fn keys_learns_of_each_write_of_the_user_once() {
     page.report(SessionAction::Path(Some(Ptr::new(path))));
     page.render();
     page.act(ViewAction::Show(ViewKind::Keys));
-    assert_eq!(page.view.keys.key.as_deref(), Some(&b"/a"[..]));
+    assert_eq!(page.view.cluster.keys.key.as_deref(), Some(&b"/a"[..]));
     let (session, view) = (page.session.clone(), page.view.clone());
     assert_eq!(page.render(), []);
     assert!(Rc::ptr_eq(&session, &page.session) && Rc::ptr_eq(&view, &page.view), "it would render forever");

@@ -57,7 +57,7 @@ impl QueryContext {
             restores: session.timeline.restores,
             followed: session.following.trace,
             decoder_input: view.bytes.input.clone(),
-            file_config: view.snapshot.file().map(|_| view.snapshot.config.clone()),
+            file_config: view.cluster.snapshot.file().map(|_| view.cluster.snapshot.config.clone()),
             shows_file: view.shown_file().is_some(),
         }
     }

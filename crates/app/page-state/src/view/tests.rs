@@ -96,8 +96,9 @@ fn a_new_cluster_clears_the_selections_but_not_the_users_work() {
         ViewAction::Stepper(StepperAction::ShowStages(true)),
         ViewAction::Speed(10),
     ];
-    let selected = selections.into_iter().fold(before.clone(), View::reduce);
-    assert_eq!((*selected).clone().for_new_cluster(), *before);
+    let mut selected = selections.into_iter().fold(before.clone(), View::reduce);
+    Rc::make_mut(&mut selected).forget_cluster();
+    assert_eq!(selected, before);
 }
 
 #[test]
@@ -106,9 +107,9 @@ fn keys_can_follow_writes_until_a_key_is_selected() {
     let start = Rc::new(View { view_kind: ViewKind::Keys, ..View::new("~/a.yaml", "") });
     let view =
         start.reduce(ViewAction::Keys(KeysAction::FollowWrites)).reduce(write(b"/a")).reduce(write(b"/b"));
-    assert_eq!(view.keys.key.as_deref(), Some(&b"/b"[..]));
+    assert_eq!(view.cluster.keys.key.as_deref(), Some(&b"/b"[..]));
     let view = view.reduce(ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into())))).reduce(write(b"/c"));
-    assert_eq!(view.keys.key.as_deref(), Some(&b"/a"[..]));
+    assert_eq!(view.cluster.keys.key.as_deref(), Some(&b"/a"[..]));
 }
 
 #[test]
@@ -118,7 +119,10 @@ fn bytes_leaves_a_key_for_a_later_write_unless_the_user_chose_it() {
     let chosen = seen.clone().reduce(ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into()))));
     for (view, expected) in [(seen, b"/b"), (chosen, b"/a")] {
         let view = view.reduce(ViewAction::Show(ViewKind::Raft)).reduce(write(b"/b"));
-        assert_eq!(view.reduce(ViewAction::Show(ViewKind::Bytes)).keys.key.as_deref(), Some(&expected[..]));
+        assert_eq!(
+            view.reduce(ViewAction::Show(ViewKind::Bytes)).cluster.keys.key.as_deref(),
+            Some(&expected[..])
+        );
     }
 }
 
@@ -128,5 +132,5 @@ fn the_stored_key_is_at_first_that_of_the_last_write() {
         .reduce(ViewAction::Keys(KeysAction::List(KeyListAction::Written(b"/a".into()))))
         .reduce(ViewAction::Show(ViewKind::Bytes))
         .reduce(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
-    assert_eq!(view.keys.key.as_deref(), Some(&b"/a"[..]));
+    assert_eq!(view.cluster.keys.key.as_deref(), Some(&b"/a"[..]));
 }

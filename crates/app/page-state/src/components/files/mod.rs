@@ -79,6 +79,13 @@ impl Default for Files {
     }
 }
 
+impl Files {
+    /// Keeps only the dialog.
+    pub(crate) fn forget_cluster(&mut self) {
+        (self.folder, self.download) = (HOME.into(), None);
+    }
+}
+
 /// A change to the [`Files`].
 pub enum FilesAction {
     /// Lists a folder.

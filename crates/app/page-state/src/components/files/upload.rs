@@ -38,7 +38,7 @@ impl Target {
     /// Returns the target of the main area, if the view has one. It covers the whole view, so that a file which
     /// narrowly misses the decoder or the Decrypt box is not saved.
     pub fn of_view(view: &View) -> Option<Target> {
-        if view.shown_file().is_some() || matches!(view.snapshot.status, Status::Reading { .. }) {
+        if view.shown_file().is_some() || matches!(view.cluster.snapshot.status, Status::Reading { .. }) {
             return Some(Target::SnapshotConfig);
         }
         match view.view_kind {
@@ -136,7 +136,7 @@ mod tests {
         assert_eq!(Target::of_view(&view), Some(Target::DecoderValue));
         view.view_kind = ViewKind::Storage;
         assert_eq!(Target::of_view(&view), Some(Target::Snapshot));
-        view.snapshot.status = Status::Reading { name: "backup.db".into(), percent: 0 };
+        view.cluster.snapshot.status = Status::Reading { name: "backup.db".into(), percent: 0 };
         assert_eq!(Target::of_view(&view), Some(Target::SnapshotConfig));
     }
 }

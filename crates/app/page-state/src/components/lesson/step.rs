@@ -118,7 +118,7 @@ pub fn controls_clock(session: &Session, view: &View) -> bool {
     session.is_usable() && session.paused() && !is_frozen
         || session.stepping()
         || session.is_rewound()
-        || view.raft.scenario.is_some()
+        || view.cluster.raft.scenario.is_some()
         || view.frame.timeline
 }
 
@@ -176,7 +176,9 @@ impl Replay {
         let step = lesson.steps.get(index).filter(|step| step.is_sequence && has_progress(step))?;
         match view.view_kind {
             ViewKind::Overview => session.trace().map(|_| Replay::Playback),
-            ViewKind::Changes if step.command.is_some_and(|id| view.changes.shows_another_command(id)) => {
+            ViewKind::Changes
+                if step.command.is_some_and(|id| view.cluster.changes.shows_another_command(id)) =>
+            {
                 None
             }
             ViewKind::Changes => transport::write_cursor(view).map(|_| Replay::Playback),

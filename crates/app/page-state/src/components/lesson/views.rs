@@ -33,7 +33,7 @@ impl View {
     /// Returns the item of this kind that the user has selected, and could confirm as an answer. `field` is the field
     /// that was selected last.
     pub fn selected(&self, kind: SelectionKind, path: &Path, field: Option<&str>) -> Option<Selection> {
-        let selection = match (kind, self.picked.as_deref(), self.stepper.cursor(path).screen) {
+        let selection = match (kind, self.cluster.picked.as_deref(), self.stepper.cursor(path).screen) {
             (SelectionKind::Field, ..) => Selection::Field(field?.to_owned()),
             // Looking through a key's history leaves the key selected.
             (SelectionKind::Key, Some(Pick::Item(Selection::Revision { key, .. })), _) => {
@@ -59,7 +59,7 @@ impl View {
             }
             ViewAction::Keys(KeysAction::Select(Some(key))) => Selection::Key(text(key)),
             ViewAction::Keys(KeysAction::Revision(Some(revision))) => {
-                Selection::Revision { key: text(self.keys.key.as_ref()?), revision: *revision }
+                Selection::Revision { key: text(self.cluster.keys.key.as_ref()?), revision: *revision }
             }
             ViewAction::Raft(RaftAction::Member(name)) => Selection::Member(name.clone()),
             ViewAction::Metrics(MetricsAction::Metric(index)) => {
@@ -79,26 +79,28 @@ impl View {
             self.select_key(&selection.key, selection.revision);
         }
         if !selection.cache.is_empty() {
-            self.cache.apply(CacheAction::Resource(selection.cache.clone()));
+            self.cluster.cache.apply(CacheAction::Resource(selection.cache.clone()));
         }
-        self.api_server = selection.server.unwrap_or(self.api_server);
+        self.cluster.api_server = selection.server.unwrap_or(self.cluster.api_server);
         if selection.view == Some(ViewKind::Storage) {
             let row = PageRef::Row { key: selection.key.clone().into(), revision: selection.revision };
-            self.storage.apply(StorageAction::Page((!selection.key.is_empty()).then_some(row)));
+            self.cluster.storage.apply(StorageAction::Page((!selection.key.is_empty()).then_some(row)));
         }
         match selection.tab {
-            Some(ViewTab::Encryption(tab)) => self.encryption.apply(EncryptionAction::Tab(tab)),
-            Some(ViewTab::Storage(tab)) => self.storage.apply(StorageAction::Tab(tab)),
-            Some(ViewTab::Metrics(tab)) => self.metrics.apply(MetricsAction::Tab(tab)),
-            Some(ViewTab::Raft(tab)) => self.raft.apply(RaftAction::Tab(tab)),
+            Some(ViewTab::Encryption(tab)) => self.cluster.encryption.apply(EncryptionAction::Tab(tab)),
+            Some(ViewTab::Storage(tab)) => self.cluster.storage.apply(StorageAction::Tab(tab)),
+            Some(ViewTab::Metrics(tab)) => self.cluster.metrics.apply(MetricsAction::Tab(tab)),
+            Some(ViewTab::Raft(tab)) => self.cluster.raft.apply(RaftAction::Tab(tab)),
             Some(ViewTab::Sizing(tab)) => self.sizing.apply(SizingAction::Tab(tab)),
             Some(ViewTab::Bytes(tab)) => self.bytes.tab = Some(tab),
             Some(ViewTab::Keys(tab)) => {
-                self.presentations[ViewKind::Keys as usize].table = tab == KeysTab::Table
+                self.cluster.presentations[ViewKind::Keys as usize].table = tab == KeysTab::Table
             }
-            Some(ViewTab::Cache(tab)) => self.cache.panel = CachePanel::Tab(tab),
+            Some(ViewTab::Cache(tab)) => self.cluster.cache.panel = CachePanel::Tab(tab),
             // *Try a request* would give away what the learner is to predict.
-            None if selection.view == Some(ViewKind::Cache) => self.cache.apply(CacheAction::Read(None)),
+            None if selection.view == Some(ViewKind::Cache) => {
+                self.cluster.cache.apply(CacheAction::Read(None))
+            }
             None => {}
         }
         if let Some(values) = selection.sizing {
@@ -124,26 +126,26 @@ impl View {
                 self.stepper.apply(StepperAction::Go(None, Position::Phase(*phase)));
                 self.stepper.apply(StepperAction::ShowStages(false));
             }
-            Selection::Write(id) => self.changes.apply(ChangesAction::Reveal(*id)),
+            Selection::Write(id) => self.cluster.changes.apply(ChangesAction::Reveal(*id)),
             Selection::Key(key) => self.select_key(key, None),
             Selection::Revision { key, revision } => self.select_key(key, Some(*revision)),
-            Selection::Member(name) => self.raft.apply(RaftAction::Member(name.clone())),
+            Selection::Member(name) => self.cluster.raft.apply(RaftAction::Member(name.clone())),
             Selection::Page(page) => {
-                self.storage.apply(StorageAction::Member(0));
-                self.storage.apply(StorageAction::Page(Some(page.clone())));
+                self.cluster.storage.apply(StorageAction::Member(0));
+                self.cluster.storage.apply(StorageAction::Page(Some(page.clone())));
             }
             Selection::Metric(name) => {
                 let index = METRICS.iter().position(|metric| metric.name == name);
-                index.into_iter().for_each(|index| self.metrics.apply(MetricsAction::Metric(index)));
+                index.into_iter().for_each(|index| self.cluster.metrics.apply(MetricsAction::Metric(index)));
             }
             Selection::Field(_) | Selection::Bytes { .. } => {}
         }
     }
 
     fn select_key(&mut self, key: &str, revision: Option<i64>) {
-        self.keys.apply(KeysAction::At(None));
-        self.keys.apply(KeysAction::Select(Some(key.as_bytes().into())));
-        self.keys.apply(KeysAction::Revision(revision));
+        self.cluster.keys.apply(KeysAction::At(None));
+        self.cluster.keys.apply(KeysAction::Select(Some(key.as_bytes().into())));
+        self.cluster.keys.apply(KeysAction::Revision(revision));
         self.bytes.apply(BytesAction::Subject(Subject::Stored));
     }
 }
@@ -156,7 +158,7 @@ mod tests {
 
     fn picked(actions: Vec<ViewAction>) -> Option<Pick> {
         let view = actions.into_iter().fold(Rc::new(View::new("", "")), View::reduce);
-        view.picked.as_deref().cloned()
+        view.cluster.picked.as_deref().cloned()
     }
 
     #[test]
@@ -185,7 +187,7 @@ mod tests {
     fn selecting_the_same_item_again_is_a_new_pick() {
         let click = || ViewAction::Raft(RaftAction::Member("m1".into()));
         let first = Rc::new(View::new("", "")).reduce(click());
-        assert!(first.clone().reduce(click()).picked != first.picked);
+        assert!(first.clone().reduce(click()).cluster.picked != first.cluster.picked);
     }
 
     fn sources(path: &std::path::Path) -> String {

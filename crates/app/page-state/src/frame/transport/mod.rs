@@ -29,12 +29,12 @@ pub fn has_steps(session: &Session, view: &View) -> bool {
         || session.held().is_some()
         || session.is_rewound()
         || view.stepper.playing
-        || view.raft.active_scenario().is_some()
+        || view.cluster.raft.active_scenario().is_some()
 }
 
 /// Returns the position that the transport moves, if Changes is shown and has a write.
 pub fn write_cursor(view: &View) -> Option<Cursor> {
-    Some(view.changes.cursor).filter(|cursor| view.view_kind == ViewKind::Changes && cursor.count > 0)
+    Some(view.cluster.changes.cursor).filter(|cursor| view.view_kind == ViewKind::Changes && cursor.count > 0)
 }
 
 /// Whether the Raft view is shown for a cluster that can send messages.
@@ -54,7 +54,7 @@ pub fn at_message(session: &Session) -> bool {
 /// Returns the event of the message that was stepped through before the current one.
 pub fn previous_message(session: &Session, view: &View) -> Option<u64> {
     let event = session.target_event();
-    view.raft.message_stops.range(..event).next_back().copied().filter(|_| at_message(session))
+    view.cluster.raft.message_stops.range(..event).next_back().copied().filter(|_| at_message(session))
 }
 
 /// Reports whether Back has an earlier step or Raft message to move to.

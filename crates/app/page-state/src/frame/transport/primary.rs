@@ -71,7 +71,9 @@ impl Primary {
                 None => Primary::LastWrite,
             },
             _ if at_newest && s.held().is_some() => Primary::Release,
-            _ if by_message && (!s.is_rewound() || v.raft.message_stops.contains(&s.progress.event)) => {
+            _ if by_message
+                && (!s.is_rewound() || v.cluster.raft.message_stops.contains(&s.progress.event)) =>
+            {
                 Primary::NextMessage
             }
             _ if by_message => Primary::ReturnToNow,
@@ -87,7 +89,7 @@ impl Primary {
     }
 
     fn in_scenario(s: &Session, v: &View) -> Option<Primary> {
-        let progress = v.raft.active_scenario()?;
+        let progress = v.cluster.raft.active_scenario()?;
         Some(match progress.is_running() {
             _ if s.is_rewound() => Primary::ReturnToNow,
             true if s.paused() => Primary::ScenarioResume,
@@ -209,7 +211,7 @@ mod tests {
             let timeline = Timeline { newest, ..Timeline::default() };
             let progress = RunProgress { mode, ..RunProgress::default() };
             let mut view = View::new("~/a.yaml", "");
-            view.raft.scenario = Some(fixtures::progress(boundaries));
+            view.cluster.raft.scenario = Some(fixtures::progress(boundaries));
             Primary::of(&Session { progress, timeline, ..session(path(&GET[..4], READ_INDEX)) }, &view)
         };
         assert_eq!(primary(&[0], Mode::RealTime { speed: 100 }, 0), Primary::ScenarioRunning);

@@ -80,7 +80,7 @@ pub fn status(t: T, s: &Session, v: &View, in_incident: bool) -> Status {
         };
     }
     // The Raft view has a bar for this.
-    if let Some(progress) = v.raft.active_scenario().filter(|_| !in_raft) {
+    if let Some(progress) = v.cluster.raft.active_scenario().filter(|_| !in_raft) {
         let (label, text) = scenario::describe(t, progress);
         return Status { label, ..plain(text) };
     }

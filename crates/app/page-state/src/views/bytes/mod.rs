@@ -48,6 +48,13 @@ impl BytesSource {
         self.tab == Some(BytesTab::Hex)
     }
 
+    /// Keeps only the user's bytes, and the subject if it is those or `is_shown`.
+    pub(crate) fn forget_cluster(&mut self, is_shown: bool) {
+        let subject =
+            if is_shown || self.subject == Subject::Pasted { self.subject } else { Subject::default() };
+        *self = BytesSource { subject, input: self.input.clone(), ..BytesSource::default() };
+    }
+
     /// Applies an action.
     pub fn apply(&mut self, action: BytesAction) {
         match action {
