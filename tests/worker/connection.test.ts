@@ -2,11 +2,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CLOSE_ALL, OTHER_TAB, REPLAY_VERSION, RESET, type Welcome } from "../../web/js/messages";
+import { OTHER_TAB, REPLAY_VERSION, RESET, type Welcome } from "../../web/js/messages";
 import { LOG_LIMIT } from "../../web/js/worker/connection";
 import type { Socket, SocketListener } from "../../web/js/worker/socket";
 import * as storage from "../../web/js/worker/storage";
-import { FakeClock, Tab, boot, go, line, pause, savedKeys, share, string } from "./tab";
+import { encode } from "../wasm/encode";
+import { FakeClock, Tab, boot, go, line, pause, savedKeys, share } from "./tab";
 
 const WELCOME: Welcome = { replayVersion: REPLAY_VERSION, boot: [...boot()], info: { setup: "", startDate: 0 } };
 const welcome = (worker: SocketListener, changes = {}) => worker.message(JSON.stringify({ ...WELCOME, ...changes }));
@@ -33,8 +34,9 @@ class Relay implements Socket {
 
   // Writes a key through the first member's JSON gateway.
   put(key: string) {
-    const http = [1, 1, 0, 0, ...string("POST"), ...string("/v3/kv/put"), 0, ...string(`{"key":"${btoa(key)}"}`)];
-    this.worker.message(Uint8Array.of(...CLOSE_ALL.slice(0, 2), ++this.calls, ...http));
+    const body = [...Buffer.from(JSON.stringify({ key: btoa(key) }))];
+    const Http = { server: { Member: 0 }, connection: 0, method: "POST", target: "/v3/kv/put", headers: [], body };
+    this.worker.message(encode({ Input: { External: [++this.calls, { Http }] } }));
   }
 
   // The revisions in the responses so far.

@@ -6,7 +6,7 @@ import { pack, unpack } from "../../web/js/input-log";
 import { Op } from "../../web/js/messages";
 import { BUDGET_SECONDS, Watchdog } from "../../web/js/watchdog";
 import { Engine, EnginePanic } from "../../web/js/worker/engine";
-import { Tab, boot, go, line, openTerminal, savedKeys, share } from "./tab";
+import { FOCUS, Tab, boot, go, line, openTerminal, savedKeys, share } from "./tab";
 
 const DOUBLING = "a=x; while true; do a=$a$a; done";
 
@@ -32,7 +32,7 @@ async function assertStopped(tab: Tab, reason: string) {
 
 test("a link replays every visit as a guest, which survives a reload and leaves the own cluster alone", async () => {
   const guest = await new Tab().load({ link: await shared() });
-  assert.deepEqual([guest.notices, [...guest.starts[0].focus!]], [[], [0, 0, 0, 1]]);
+  assert.deepEqual([guest.notices, guest.starts[0].focus], [[], FOCUS]);
   await guest.send(line("etcdctl put /guest 1"));
   assert.equal(await (await new Tab().load({ link: "AAAA" })).keys(), "/a /c /own");
   const reloaded = await new Tab().load();

@@ -10,7 +10,6 @@ import {
   boot,
   breakAtEtcdctl,
   clearStorage,
-  command,
   engine,
   follow,
   go,
@@ -36,13 +35,19 @@ test("requests wait for a retried download, and only inputs outside the terminal
   assert.match(await tab.send(line("cat a | tr a-z A-Z")), /KEPT(?!DROPPED)/);
 });
 
+const GARBAGE = Uint8Array.of(255);
+
 test("rejected requests are answered, also if no cluster starts", async () => {
   const tab = await new Tab().load();
-  await tab.send(command(9), { type: "reset", boot: Uint8Array.of(255) }, { type: "import-cluster", bytes: boot() });
+  await tab.send(
+    { type: "command", bytes: GARBAGE },
+    { type: "reset", boot: GARBAGE },
+    { type: "import-cluster", bytes: boot() },
+  );
   assert.deepEqual(tab.notices, ["rejected", "rejected", "rejected"]);
   clearStorage();
   const broken = new Tab();
-  await broken.send({ type: "start", boot: Uint8Array.of(255), persistent: true, offline: false }, go());
+  await broken.send({ type: "start", boot: GARBAGE, persistent: true, offline: false }, go());
   await broken.send(share());
   assert.deepEqual(broken.notices, ["fatal"]);
 });

@@ -2,16 +2,22 @@
 
 import "fake-indexeddb/auto";
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { beforeEach } from "node:test";
-import { type ClusterRequest, type FromWorker, HEAD, type StartOptions } from "../../web/js/messages";
+import {
+  type ClusterRequest,
+  type FromWorker,
+  HEAD,
+  type PlainMessage,
+  type StartOptions,
+} from "../../web/js/messages";
 import { type Clock, manualClock } from "../../web/js/worker/clock";
 import { Dispatcher } from "../../web/js/worker/dispatcher";
 import { parseHead } from "../../web/js/worker/engine";
 import { Outbox } from "../../web/js/worker/outbox";
 import { openSocket } from "../../web/js/worker/socket";
+import { encode, encodeBoot, module } from "../wasm/encode";
 
-export const engine = new WebAssembly.Module(readFileSync(process.env.ENGINE_WASM!));
+export const engine = module;
 
 // Discards everything stored, like a new browser profile.
 export function clearStorage() {
@@ -19,23 +25,22 @@ export function clearStorage() {
 }
 beforeEach(clearStorage);
 
-// What the page's Rust code would encode: `Boot` (three members without Kubernetes) and `Command`.
-const varint = (n: number): number[] => (n < 128 ? [n] : [(n & 127) | 128, ...varint(n >> 7)]);
-export const string = (text: string) => [...varint(Buffer.byteLength(text)), ...Buffer.from(text)];
-const optional = (text?: string) => (text ? [1, ...string(text)] : [0]);
 export const boot = (lesson?: string, learner?: string) =>
-  Uint8Array.of(1, 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, ...optional(lesson), 0, ...optional(learner));
-export const command = (...bytes: number[]): ClusterRequest => ({ type: "command", bytes: Uint8Array.from(bytes) });
-export const line = (text: string, term = 1) => command(0, 2, term, ...string(text));
-export const openTerminal = (term = 1) => command(0, 0, term, 80, 24);
-export const writeFile = (path: string, text: string) => command(0, 6, ...string(path), ...string(text));
-export const answer = (option: number) => command(0, 12, 0, 1, option);
-export const share = (): ClusterRequest => ({ type: "share", focus: Uint8Array.of(0, 0, 0, 1) });
-export const pause = () => command(2, 0);
-export const go = (speed = 1000) => command(2, 1, ...varint(speed));
-export const untilIdle = () => command(2, 6, ...varint(2e9));
-export const follow = (trace: number) => command(1, 4, 1, ...varint(trace));
-export const breakAtEtcdctl = () => command(1, 6, 1, ...string("etcdctl"), 0, 0, 0);
+  encodeBoot({}, { lesson: lesson ?? null, variant: learner ? { Learner: learner } : "Default" });
+const command = (message: PlainMessage): ClusterRequest => ({ type: "command", bytes: encode(message) });
+export const line = (line: string, term = 1) => command({ Input: { TermLine: { term, line } } });
+export const openTerminal = (term = 1) => command({ Input: { TermOpen: { term, cols: 80, rows: 24 } } });
+export const writeFile = (path: string, text: string) =>
+  command({ Input: { WriteFile: { path, data: [...Buffer.from(text)] } } });
+export const answer = (option: number) => command({ Input: { Lesson: { Answer: { step: 1, option } } } });
+export const FOCUS = encode({ Focus: { request: null, phase: null, stage: null, paused: true } });
+export const share = (): ClusterRequest => ({ type: "share", focus: FOCUS });
+export const pause = () => command({ Run: "Pause" });
+export const go = (speed = 1000) => command({ Run: { Go: { speed } } });
+export const untilIdle = () => command({ Run: { UntilIdle: { limit: 2e9 } } });
+export const follow = (trace: number) => command({ Follow: { Trace: trace } });
+export const breakAtEtcdctl = () =>
+  command({ Breakpoints: [{ stage: "etcdctl", trace: null, verb: "", resource: "" }] });
 
 // A wall clock that the test moves.
 export class FakeClock implements Clock {

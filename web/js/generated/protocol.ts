@@ -230,6 +230,279 @@ setup: string,
  * The date at virtual time 0, in seconds since the Unix epoch.
  */
 startDate: number, };
+export type Status = {
+/**
+ * The cluster's seed, in decimal. It can exceed JavaScript's integers.
+ */
+seed: string,
+/**
+ * The number of terminal lines since the last command began, including its own.
+ */
+linesSinceCommand: number, };
+export type LinkRequest = {
+/**
+ * An encoded [`Focus`].
+ */
+focus: Array<number>,
+/**
+ * One for each input and for the end of each run, in order.
+ */
+moments: Array<Moment>, };
+export type Moment = {
+/**
+ * The virtual time since the run began, in ns.
+ */
+time: number,
+/**
+ * See [`crate::RunProgress::command_running`].
+ */
+busy: boolean, };
+export type OpenedLink = {
+/**
+ * Whether the link has this replay version.
+ */
+exact: boolean,
+/**
+ * An encoded [`Focus`].
+ */
+focus: Array<number>, };
+export type PlayedScenario = {
+/**
+ * An encoded [`crate::lesson::Evidence`].
+ */
+evidence: Array<number>, };
+export type ScriptRequest = { config: Config, script: string, };
+export type ScriptResult = {
+/**
+ * Standard output and standard error, in the order written.
+ */
+output: string,
+/**
+ * What `etcdscope run --trace` writes.
+ */
+traces: string, };
+export type PlainMessage = { "Boot": Boot }
+  | { "Focus": Focus }
+  | { "Input": Input }
+  | { "Run": Run }
+  | { "Follow": Follow }
+  | { "Breakpoints": Array<Breakpoint> };
+export type Transcript = {
+/**
+ * The output of all terminals.
+ */
+output: string,
+/**
+ * The number of their prompts.
+ */
+prompts: number, };
+export type Boot = {
+/**
+ * Ignored if `lesson` or `saved` is set.
+ */
+config: Config,
+/**
+ * The text of a lesson file, which configures the cluster.
+ */
+lesson: string | null,
+/**
+ * The output of [`Op::Save`].
+ */
+saved: Array<number> | null,
+/**
+ * The values of the lesson's variables.
+ */
+variant: Variant, };
+export type Config = {
+/**
+ * Seed for all randomness. The same seed and inputs produce the same bytes.
+ */
+seed: number,
+/**
+ * etcd members: 1 to [`MAX_MEMBERS`].
+ */
+members: number,
+/**
+ * Number of nodes, each with a kubelet: 0 to [`MAX_NODES`].
+ */
+nodes: number,
+/**
+ * Whether kubelets are hollow, like kubemark's: Pods start immediately and no events are emitted.
+ */
+hollow: boolean,
+/**
+ * Whether the scheduler and the controllers run; without them Pods stay Pending.
+ */
+controllers: boolean,
+/**
+ * Whether Kubernetes runs. If false, there is only an empty etcd cluster at revision 1.
+ */
+kube: boolean,
+/**
+ * The text of an EncryptionConfiguration to start with.
+ */
+encryption: string | null,
+/**
+ * Additional command-line flags for kube-apiserver.
+ */
+apiserver_flags: string,
+/**
+ * Additional command-line flags for every etcd member.
+ */
+etcd_flags: string,
+/**
+ * Whether to write the [`samples`] to the home directory.
+ */
+samples: boolean,
+/**
+ * API servers: 1 to [`MAX_APISERVERS`].
+ */
+apiservers: number,
+/**
+ * How etcd is installed.
+ */
+profile: Profile,
+/**
+ * Which processes share a host. See [`Config::effective_topology`] for the default.
+ */
+topology: Topology | null,
+/**
+ * The date at which the cluster starts, in seconds since the Unix epoch. The default is 2026-01-01.
+ */
+start_date: number | null,
+/**
+ * Whether the scheduler and the controller manager are static Pods that hold Leases. See
+ * [`Config::elects_leaders`]. The clusters and links of version 0.1.0 lack this field.
+ */
+leader_elect: boolean, };
+export type Profile = "basic"
+  | "kubeadm";
+export type Topology = "stacked"
+  | "external";
+export type Variant = "Default"
+  | { "Learner": string }
+  | { "Practice": number };
+export type Focus = {
+/**
+ * The followed request.
+ */
+request: number | null,
+/**
+ * The phase of it that was shown.
+ */
+phase: string | null,
+/**
+ * The stage, if one was shown instead of the whole phase.
+ */
+stage: string | null,
+/**
+ * Whether the cluster was paused.
+ */
+paused: boolean, };
+export type Follow = "Nothing"
+  | { "Trace": number }
+  | { "NextCommand": number };
+export type Input = { "TermOpen": { term: number, cols: number, rows: number, } }
+  | { "TermResize": { term: number, cols: number, rows: number, } }
+  | { "TermLine": { term: number, line: string, } }
+  | { "TermInterrupt": { term: number, } }
+  | { "TermEof": { term: number, } }
+  | { "TermClose": { term: number, } }
+  | { "WriteFile": { path: string, data: Array<number>, } }
+  | { "Edited": { effect: number, text: string | null, } }
+  | { "Encryption": { config: string | null, server: number | null, } }
+  | { "Fault": Fault }
+  | { "Hold": { trace: number | null, stage: string,
+/**
+ * Limits the hold to one process.
+ */
+process: string | null, } }
+  | { "Release": { trace: number | null, stage: string, process: string | null, } }
+  | { "Lesson": LessonAction }
+  | { "RemoveFile": { path: string, } }
+  | { "RenameFile": { from: string, to: string, } }
+  | { "Tamper": Tamper }
+  | { "Safeguard": { safeguard: string, enabled: boolean, } }
+  | { "Workload": WorkloadAction }
+  | { "External": [number, ExternalMessage] }
+  | { "DelayWatches": { program: string, delay: number, } };
+export type Fault = { "Crash": { process: string, } }
+  | { "Restart": { process: string, } }
+  | { "Pause": { process: string, } }
+  | { "Resume": { process: string, } }
+  | { "Cut": { from: string, to: string, both: boolean, } }
+  | { "Heal": { from: string, to: string, both: boolean, } }
+  | { "Link": { from: string, to: string, delay: number, loss: number, } }
+  | { "Lead": { process: string, } }
+  | { "HoldMessages": { from: string, to: string, kind: string, } }
+  | { "ReleaseMessages": { from: string, to: string, kind: string, } }
+  | { "Deliver": { message: number, } }
+  | { "Drop": { message: number, } }
+  | { "Duplicate": { message: number, } }
+  | { "StopHost": { host: string, } }
+  | { "StartHost": { host: string, } }
+  | { "SlowDisk": { process: string, fsync: number, } };
+export type Tamper = { "Flip": { key: Array<number>, offset: number, } }
+  | { "Swap": { key: Array<number>, other: Array<number>, } }
+  | "Restore";
+export type WorkloadAction = "Start"
+  | "StartWithFaults"
+  | "Stop";
+export type LessonAction = { "Answer": { step: number, option: number, } }
+  | { "Continue": { step: number, } }
+  | "Hint"
+  | "Solution"
+  | { "Select": { step: number, selection: Selection, } }
+  | { "Enter": { step: number, action: number, value: string, } }
+  | { "Play": { step: number, } };
+export type Selection = { "Phase": string }
+  | { "Write": number }
+  | { "Key": string }
+  | { "Revision": { key: string, revision: number, } }
+  | { "Field": string }
+  | { "Bytes": { from: number, to: number, } }
+  | { "Member": string }
+  | { "Page": PageRef }
+  | { "Metric": string };
+export type PageRef = { "Id": number }
+  | { "Row": { key: Array<number>, revision: number | null, } };
+export type Run = "Pause"
+  | { "Go": { speed: number, } }
+  | "Fast"
+  | "StepEvent"
+  | "StepStage"
+  | { "UntilStage": { stage: string, } }
+  | { "UntilIdle": { limit: number, } }
+  | { "UntilStep": { index: number, stride: Stride, } }
+  | "StepMessage"
+  | { "StepCommand": { term: number, stride: Stride, } };
+export type Stride = "Phase"
+  | "Stage";
+export type Breakpoint = { stage: string,
+/**
+ * Only this request.
+ */
+trace: number | null,
+/**
+ * A verb such as `PUT`. Empty matches any.
+ */
+verb: string,
+/**
+ * A resource such as `configmaps`. Empty matches any.
+ */
+resource: string, };
+export type ExternalMessage = { "Connect": Server }
+  | { "Http": { server: Server,
+/**
+ * The [`Message::Connect`] of the real connection that carried it.
+ */
+connection: number, method: string, target: string, headers: Array<[string, string]>, body: number[], } }
+  | { "GrpcOpen": { member: number, path: string, headers: Array<[string, string]>, } }
+  | { "GrpcData": { data: number[], end: boolean, } }
+  | "Close"
+  | "CloseAll";
+export type Server = { "ApiServer": number }
+  | { "Member": number };
 export enum Op {
   Boot = 0,
   Command = 1,
@@ -248,13 +521,15 @@ export enum Op {
   Restore = 14,
   SetSpeed = 15,
   Describe = 16,
-  Seed = 17,
+  Status = 17,
   OpenLink = 18,
-  LinesSinceCommand = 19,
+  Encode = 19,
   TakeReplies = 20,
   Scenario = 21,
+  Transcript = 22,
 }
 export const REPLAY_VERSION = 11;
+export const DEFAULT_CONFIG: Config = {"seed":1,"members":3,"nodes":1,"hollow":false,"controllers":true,"kube":true,"encryption":null,"apiserver_flags":"","etcd_flags":"","samples":false,"apiservers":1,"profile":"basic","topology":null,"start_date":null,"leader_elect":false};
 export const HEAD = 40;
 export const PASS_STOPS = 1;
 export const KEEP_EVENTS = 2;

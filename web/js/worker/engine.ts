@@ -1,8 +1,8 @@
 // Wraps an instance of the engine module. crates/app/protocol/src/host.rs defines the request and response formats.
 
-import { type Bytes, CommandKind, HEAD, KEEP_EVENTS, Op, PASS_STOPS } from "../messages";
+import { type Bytes, CommandKind, HEAD, KEEP_EVENTS, Op, PASS_STOPS, type Status } from "../messages";
 
-interface Exports {
+export interface Exports {
   memory: WebAssembly.Memory;
   alloc(len: number): number;
   free(ptr: number, len: number): void;
@@ -70,6 +70,17 @@ export function parseHead(response: Bytes): Head {
   };
 }
 
+const LINE_FEED = 10;
+
+// Builds the body of a rare operation: a line of JSON, and an input log if it has one.
+export function jsonBody<T>(request: T, log: Uint8Array = new Uint8Array()): Bytes {
+  const line = new TextEncoder().encode(`${JSON.stringify(request)}\n`);
+  const body = new Uint8Array(line.length + log.length);
+  body.set(line);
+  body.set(log, line.length);
+  return body;
+}
+
 export class Engine {
   readonly memory: WebAssembly.Memory;
   private x: Exports;
@@ -119,6 +130,17 @@ export class Engine {
   // Sends a request and returns the response without its header.
   query(op: Op, body?: Uint8Array): Bytes {
     return this.call(op, body).slice(HEAD);
+  }
+
+  // Sends a request whose response is a line of JSON, and returns that and the input log that may follow.
+  queryJson<T>(op: Op, body?: Uint8Array): [T, Bytes] {
+    const response = this.query(op, body);
+    const end = response.indexOf(LINE_FEED);
+    return [JSON.parse(new TextDecoder().decode(response.subarray(0, end))), response.subarray(end + 1)];
+  }
+
+  status(): Status {
+    return this.queryJson<Status>(Op.Status)[0];
   }
 
   run(max: bigint, until: bigint, { passStops = false, keepEvents = false }): Bytes {

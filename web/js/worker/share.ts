@@ -1,8 +1,8 @@
 // Share links, which contain a cluster's configuration and every input.
 
 import { type Run, decodeLog, encodeLog, pack, unpack } from "../input-log";
-import { type Bytes, KINDS, Op } from "../messages";
-import { Engine, MEMORY_LIMIT } from "./engine";
+import { type Bytes, KINDS, type LinkRequest, Op, type OpenedLink } from "../messages";
+import { Engine, MEMORY_LIMIT, jsonBody } from "./engine";
 import type { Outbox } from "./outbox";
 import type { RunningCluster } from "./saver";
 import { type Origin, Timeline } from "./timeline";
@@ -10,19 +10,8 @@ import { type Origin, Timeline } from "./timeline";
 // Builds the body of `Op.Link`.
 function linkRequest(focus: Bytes, runs: Run[]): Uint8Array {
   const entries = runs.flatMap((run) => [...run.inputs, run]);
-  const log = encodeLog(runs, []);
-  const start = 8 + focus.length;
-  const body = new Uint8Array(start + 9 * entries.length + log.length);
-  const view = new DataView(body.buffer);
-  view.setUint32(0, focus.length, true);
-  body.set(focus, 4);
-  view.setUint32(start - 4, 9 * entries.length, true);
-  entries.forEach(({ moment }, i) => {
-    view.setBigUint64(start + 9 * i, moment?.time ?? 0n, true);
-    view.setUint8(start + 9 * i + 8, moment?.busy ? 1 : 0);
-  });
-  body.set(log, body.length - log.length);
-  return body;
+  const moments = entries.map(({ moment }) => ({ time: Number(moment?.time ?? 0), busy: moment?.busy ?? false }));
+  return jsonBody<LinkRequest>({ focus: [...focus], moments }, encodeLog(runs, []));
 }
 
 // Sends the page what it needs for a link to the running cluster or lesson.
@@ -38,9 +27,9 @@ export function share(outbox: Outbox, { timeline, kind }: RunningCluster, focus:
 // Decodes a link and replays all its runs but the last, each from the disks of the previous one. Returns the last run
 // and its origin. Throws an `EngineError` if the engine cannot read the link, or `OutOfMemory`.
 export async function openLink(module: WebAssembly.Module, outbox: Outbox, payload: string) {
-  const response = new Engine(module, MEMORY_LIMIT).query(Op.OpenLink, await unpack(payload));
-  const focus = response.slice(5, 5 + new DataView(response.buffer).getUint32(1, true));
-  const link = decodeLog(response.subarray(5 + focus.length));
+  const engine = new Engine(module, MEMORY_LIMIT);
+  const [{ focus, exact }, log] = engine.queryJson<OpenedLink>(Op.OpenLink, await unpack(payload));
+  const link = decodeLog(log);
   const past: Run[] = [];
   let origin: Origin = { boot: link.boot, memoryLimit: MEMORY_LIMIT };
   for (const run of link.runs.slice(0, -1)) {
@@ -48,5 +37,5 @@ export async function openLink(module: WebAssembly.Module, outbox: Outbox, paylo
     origin = { ...origin, saved: timeline.savedStateAfter(run) };
     past.push(timeline.run());
   }
-  return { origin, past, run: link.runs.at(-1)!, focus, exact: response[0] === 1 };
+  return { origin, past, run: link.runs.at(-1)!, focus: Uint8Array.from(focus), exact };
 }

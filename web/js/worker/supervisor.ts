@@ -8,6 +8,7 @@ import {
   CommandKind,
   KINDS,
   Op,
+  type PlayedScenario,
   REPLAY_VERSION,
   type Start,
   type Welcome,
@@ -162,9 +163,11 @@ export class Supervisor implements RunningCluster {
   startScenario(answer: string, text: string, keepEdited: boolean) {
     if (keepEdited && this.timeline.origin.answer === answer && this.timeline.edited) return;
     this.prepareSwitch();
-    const response = new Engine(this.module).query(Op.Scenario, new TextEncoder().encode(text));
-    const evidence = response.slice(4, 4 + new DataView(response.buffer).getUint32(0, true));
-    const { boot, runs } = decodeLog(response.subarray(4 + evidence.length));
+    const [played, log] = new Engine(this.module).queryJson<PlayedScenario>(
+      Op.Scenario,
+      new TextEncoder().encode(text),
+    );
+    const [{ boot, runs }, evidence] = [decodeLog(log), Uint8Array.from(played.evidence)];
     this.startGuest({ kind: "link", origin: { boot, answer }, past: [], run: runs[0] }, { evidence });
   }
 

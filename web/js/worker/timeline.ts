@@ -41,7 +41,7 @@ const min = (a: bigint, b: bigint) => (a < b ? a : b);
 
 export class Timeline {
   engine: Engine;
-  readonly seed: bigint;
+  readonly seed: string;
   readonly checkpoints = new Checkpoints();
   // The number of logged inputs that have been applied.
   applied = 0;
@@ -73,7 +73,7 @@ export class Timeline {
   ) {
     this.engine = new Engine(module, origin.memoryLimit);
     const response = this.boot();
-    this.seed = new DataView(this.engine.query(Op.Seed).buffer).getBigUint64(0, true);
+    this.seed = this.engine.status().seed;
     this.began = this.head.now;
     this.newest = this.head.event;
     this.recordRevision();
@@ -200,7 +200,7 @@ export class Timeline {
 
   // Moves to before the last command in a terminal, and abandons what followed. Returns false if there is none.
   undoCommand(): boolean {
-    const count = new DataView(this.engine.query(Op.LinesSinceCommand).buffer).getUint32(0, true);
+    const count = this.engine.status().linesSinceCommand;
     const { inputs } = this.run();
     const first = count > 0 && inputs.filter(({ bytes }) => this.is(CommandKind.TerminalLine, bytes)).at(-count);
     if (!first) return false;

@@ -175,7 +175,7 @@ unsafe impl GlobalAlloc for Allocator {
     }
 }
 
-// These run natively. tests/wasm/engine.test.mjs checks the growth and the limit of the module's memory.
+// These run natively. tests/wasm/engine.test.ts checks the growth and the limit of the module's memory.
 #[cfg(test)]
 mod tests {
     use super::*;

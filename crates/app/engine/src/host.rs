@@ -4,11 +4,11 @@ use crate::running_cluster::RunningCluster;
 use lesson::result::ResultFile;
 use lesson::scenario::{Playback, Scenario};
 use protocol::host::{self, Boot, Op};
+use protocol::json::{PlainMessage, PlayedScenario, ScriptRequest, ScriptResult, Status, Transcript};
 use protocol::sizing::Update;
-use protocol::{Command, Config, Event, Input, Run, RunProgress, View};
+use protocol::{Command, Event, Input, Run, RunProgress, View};
+use serde::{Serialize, de::DeserializeOwned};
 use session::SnapshotSession;
-use std::cell::RefCell;
-use std::rc::Rc;
 
 /// First byte of an error response; the message follows.
 const ERROR: u8 = 255;
@@ -47,9 +47,13 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             [&[kind as u8], text.as_bytes()].concat()
         }
         (Op::Open, _) => ResultFile::replay_message(body)?,
-        (Op::OpenLink, _) => session::share_link::open(body)?,
+        (Op::OpenLink, _) => {
+            session::share_link::open(body).map(|(opened, log)| write_json(&opened, &log))?
+        }
+        (Op::Encode, _) => read_json::<PlainMessage>(body)?.0.encode(),
+        (Op::Transcript, _) => write_json(&transcript(protocol::decode(body)?), &[]),
         (Op::Scenario, _) => play_scenario(&String::from_utf8_lossy(body))?,
-        (Op::Script, _) => return Ok((RunProgress::default(), run_script(body)?)),
+        (Op::Script, _) => write_json(&run_script(read_json(body)?.0)?, &[]),
         (Op::Job, _) => protocol::encode(&lesson::job::run(protocol::decode(body)?)),
         (Op::SnapshotOpen, _) => snapshot
             .open(u64::from_le_bytes(body.try_into().map_err(|_| "snapshot: expected 8 bytes")?))?
@@ -76,9 +80,9 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             cluster.handle(Command::Run(if speed == 0 { Run::Pause } else { Run::Go { speed } }));
             protocol::encode(&cluster.take_events())
         }
-        (Op::Seed, Some(cluster)) => cluster.session().world().config().seed.to_le_bytes().to_vec(),
-        (Op::LinesSinceCommand, Some(cluster)) => {
-            cluster.session().lines_since_command().to_le_bytes().to_vec()
+        (Op::Status, Some(cluster)) => {
+            let seed = cluster.session().world().config().seed.to_string();
+            write_json(&Status { seed, lines_since_command: cluster.session().lines_since_command() }, &[])
         }
         (Op::Run, Some(cluster)) => {
             let body: &[u8; 17] = body.try_into().map_err(|_| "run: expected 17 bytes")?;
@@ -90,7 +94,7 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             protocol::encode(&cluster.take_events())
         }
         (Op::Save, Some(cluster)) => cluster.save(),
-        (Op::Link, Some(cluster)) => cluster.link(body)?,
+        (Op::Link, Some(cluster)) => read_json(body).and_then(|(request, log)| cluster.link(request, log))?,
         (Op::Result, Some(cluster)) => cluster.result(body)?,
     };
     Ok((cluster.as_ref().map(|cluster| cluster.session().progress()).unwrap_or_default(), response))
@@ -113,26 +117,44 @@ fn play_scenario(text: &str) -> Result<Vec<u8>, String> {
     let scenario = Scenario::parse(text)?;
     let Playback { run, evidence, .. } = scenario.play()?;
     let boot = protocol::encode(&Boot { config: scenario.config, ..Boot::default() });
-    let (evidence, log) =
-        (protocol::encode(&evidence), session::share_link::replay_message(&boot, vec![run])?);
-    Ok([&(evidence.len() as u32).to_le_bytes()[..], &evidence, &log].concat())
+    let log = session::share_link::replay_message(&boot, vec![run])?;
+    Ok(write_json(&PlayedScenario { evidence: protocol::encode(&evidence) }, &log))
 }
 
-/// Runs a script in a separate cluster. Returns its length-prefixed output, followed by its traces.
-fn run_script(body: &[u8]) -> Result<Vec<u8>, String> {
-    let (config, script) = protocol::decode::<(Config, String)>(body)?;
-    let output = Rc::new(RefCell::new(Vec::new()));
-    let sink = output.clone();
+/// Runs a script in a separate cluster.
+fn run_script(ScriptRequest { config, script }: ScriptRequest) -> Result<ScriptResult, String> {
     let world = session::start_for_script(config, true, |_, _| ())?;
-    world.run_script(&script, move |d| sink.borrow_mut().extend_from_slice(d));
-    let (output, traces) = (output.take(), session::traces_data(world.sim()));
-    Ok([&(output.len() as u32).to_le_bytes()[..], &output, traces.as_bytes()].concat())
+    Ok(ScriptResult { output: world.script_output(&script).0, traces: session::traces_data(world.sim()) })
+}
+
+fn transcript(events: Vec<Event>) -> Transcript {
+    let (mut output, mut prompts) = (Vec::new(), 0);
+    for event in events {
+        match event {
+            Event::Term { data, .. } => output.extend(data),
+            Event::Prompt { .. } => prompts += 1,
+            _ => {}
+        }
+    }
+    Transcript { output: String::from_utf8_lossy(&output).into_owned(), prompts }
+}
+
+/// Splits a body into its line of JSON and the input log that may follow.
+fn read_json<T: DeserializeOwned>(body: &[u8]) -> Result<(T, &[u8]), String> {
+    let mut parts = body.splitn(2, |byte| *byte == b'\n');
+    // Links and results read inputs from a `Value` too, so this adds no second parser to the module.
+    let value = serde_json::from_slice(parts.next().unwrap_or_default()).and_then(serde_json::from_value);
+    Ok((value.map_err(|e| format!("invalid request: {e}"))?, parts.next().unwrap_or_default()))
+}
+
+fn write_json(value: &impl Serialize, log: &[u8]) -> Vec<u8> {
+    [&serde_json::to_vec(value).expect("plain data is always JSON")[..], b"\n", log].concat()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::Mode;
+    use protocol::{Config, Mode};
 
     fn call(state: &mut State, op: Op, body: &[u8]) -> Result<(RunProgress, Vec<u8>), String> {
         let response = respond(state, &[&[op as u8], body].concat());
@@ -158,8 +180,9 @@ mod tests {
         let (_, file) = send(Op::Result, &[]);
         assert_eq!(ResultFile::parse(&file).unwrap().attempt.end, start + 10);
         assert_eq!(send(Op::Open, &file).0.event, start + 10, "opening a file leaves the session unchanged");
-        let script = protocol::encode(&(Config { kube: false, ..Config::default() }, "echo a"));
-        assert!(send(Op::Script, &script).1.starts_with(b"\x02\0\0\0a\n"));
+        let script =
+            serde_json::json!({"config": Config { kube: false, ..Config::default() }, "script": "echo a"});
+        assert!(send(Op::Script, script.to_string().as_bytes()).1.starts_with(br#"{"output":"a\n""#));
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use lesson::LessonSession;
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
+use protocol::json::LinkRequest;
 use protocol::{Command, Event, RunProgress};
 use session::{Session, share_link};
 
@@ -75,9 +76,9 @@ impl RunningCluster {
     }
 
     /// Creates the text of a share link from the worker's input log. Fails during a lesson.
-    pub fn link(&self, log: &[u8]) -> Result<Vec<u8>, String> {
+    pub fn link(&self, request: LinkRequest, log: &[u8]) -> Result<Vec<u8>, String> {
         match self {
-            Self::Plain(session) => share_link::encode(session, log),
+            Self::Plain(session) => share_link::encode(session, request, log),
             Self::Lesson(_) => Err("a lesson is shared as a file".into()),
         }
     }

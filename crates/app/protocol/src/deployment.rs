@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 /// How etcd is installed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Profile {
     /// As in etcd's Procfile: plaintext ports on 127.0.0.1, without manifests or visible data directories.
     #[default]
@@ -16,6 +17,7 @@ pub enum Profile {
 /// Where etcd runs, as in kubeadm's "Options for Highly Available Topology".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Topology {
     /// Host `cpN` runs member `mN` and the Nth API server.
     Stacked,

@@ -2,6 +2,7 @@
 //!
 //! A request is an [`Op`] byte and a body. A response is the fixed-size header below, which the worker reads
 //! without postcard, then a postcard `Vec<Event>` or the operation's result. Integers are little-endian.
+//! The frequent operations have binary bodies, and the rare ones [`json`].
 //!
 //! | offset | size | field |
 //! |---|---|---|
@@ -13,6 +14,9 @@
 //! | 24 | 8 | time of the next event, ns; all ones: none |
 //! | 32 | 8 | revision |
 //! | 40 | … | body |
+
+#[cfg(doc)]
+use crate::json;
 
 use crate::{Command, Config, Input, Mode, RunProgress, View};
 use serde::{Deserialize, Serialize};
@@ -44,15 +48,14 @@ pub enum Op {
     /// Returns the JSON result file of the running lesson, without earlier attempts. Body: the input log.
     /// Each log entry is a u64 event index, a u32 length and an encoded [`crate::Command`].
     Result = 4,
-    /// Returns the text of a share link. Body: a postcard [`crate::view::Focus`] and the moments, each after its u32
-    /// length, then the input log of every run, ended by an empty entry. Each entry has one moment: the virtual time
-    /// since its run began, u64, and a byte that is 1 if a command was running.
+    /// Returns the text of a share link. Body: a [`json::LinkRequest`], then the input log of every run, each ended by
+    /// an empty entry.
     Link = 5,
     /// Decodes a result file, without a running cluster. Returns a u32 length, an empty boot message
     /// and the input logs.
     Open = 6,
-    /// Runs a script in a separate cluster, like `etcdscope run --trace`. Body: postcard ([`Config`],
-    /// script). Returns a u32 length, the output and the traces.
+    /// Runs a script in a separate cluster, like `etcdscope run --trace`. Body: a [`json::ScriptRequest`]. Returns a
+    /// [`json::ScriptResult`].
     Script = 7,
     /// Runs a job without a cluster of its own. Body: postcard [`crate::teach::Job`]. Returns a
     /// [`crate::teach::JobResult`].
@@ -75,29 +78,31 @@ pub enum Op {
     SetSpeed = 15,
     /// Body: postcard [`Command`]. Returns the result of [`describe`]: a [`CommandKind`] byte and UTF-8 text.
     Describe = 16,
-    /// Returns the cluster's seed, u64. No body.
-    Seed = 17,
-    /// Decodes a share link, without a running cluster. Returns a byte that is 1 if it replays exactly, a u32 length
-    /// and its focus, then its boot message and input logs as for [`Op::Open`].
+    /// Returns a [`json::Status`]. No body.
+    Status = 17,
+    /// Decodes a share link, without a running cluster. Returns a [`json::OpenedLink`], then its boot message and
+    /// input logs as for [`Op::Open`].
     OpenLink = 18,
-    /// Returns the number of terminal lines since the last command began, including its own, u32. No body.
-    LinesSinceCommand = 19,
+    /// Returns the postcard form of a message, for tests. Body: a [`json::PlainMessage`].
+    Encode = 19,
     /// Returns the pending [`crate::external::Reply`]s, each after its call's ID, as a postcard list. Without any,
     /// it returns nothing. No body.
     TakeReplies = 20,
-    /// Plays an answer's scenario in a separate cluster. Body: its text. Returns a u32 length and a postcard
-    /// [`crate::lesson::Evidence`], then the cluster's boot message and input log as for [`Op::Open`].
+    /// Plays an answer's scenario in a separate cluster. Body: its text. Returns a [`json::PlayedScenario`], then the
+    /// cluster's boot message and input log as for [`Op::Open`].
     Scenario = 21,
+    /// Returns a [`json::Transcript`] of the events in the body of a response, for tests.
+    Transcript = 22,
 }
 
 impl Op {
     /// Every operation.
     #[rustfmt::skip]
-    pub const ALL: [Op; 22] = [
+    pub const ALL: [Op; 23] = [
         Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job,
         Op::SnapshotOpen, Op::SnapshotData, Op::SnapshotRequest, Op::SizingStart, Op::SizingAdvance,
-        Op::Restore, Op::SetSpeed, Op::Describe, Op::Seed, Op::OpenLink, Op::LinesSinceCommand, Op::TakeReplies,
-        Op::Scenario,
+        Op::Restore, Op::SetSpeed, Op::Describe, Op::Status, Op::OpenLink, Op::Encode, Op::TakeReplies,
+        Op::Scenario, Op::Transcript,
     ];
 
     /// Decodes the first byte of a request.
@@ -157,6 +162,7 @@ pub fn describe(command: &Command) -> (CommandKind, &str) {
 
 /// Parameters for starting a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Boot {
     /// Ignored if `lesson` or `saved` is set.
     pub config: Config,

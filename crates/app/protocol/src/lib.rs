@@ -15,6 +15,7 @@ mod deployment;
 pub mod explanation;
 pub mod external;
 pub mod host;
+pub mod json;
 pub mod lesson;
 pub mod query;
 pub mod samples;
@@ -57,6 +58,7 @@ pub enum Command {
 
 /// The initial configuration of a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Config {
     /// Seed for all randomness. The same seed and inputs produce the same bytes.
     pub seed: u64,
@@ -161,6 +163,7 @@ pub type SpanId = u64;
 
 /// A user action that changes the cluster.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Input {
     /// Starts a shell in a new terminal, which then sends [`Event::Prompt`].
     TermOpen { term: TermId, cols: u16, rows: u16 },
@@ -187,12 +190,18 @@ pub enum Input {
     /// Blocks a request (every request, if `trace` is `None`) before a stage while the cluster keeps running.
     Hold {
         trace: Option<TraceId>,
+        #[cfg_attr(test, ts(type = "string"))]
         stage: Stage,
         /// Limits the hold to one process.
         process: Option<String>,
     },
     /// Removes the [`Input::Hold`] with the same fields.
-    Release { trace: Option<TraceId>, stage: Stage, process: Option<String> },
+    Release {
+        trace: Option<TraceId>,
+        #[cfg_attr(test, ts(type = "string"))]
+        stage: Stage,
+        process: Option<String>,
+    },
     /// An action in the running lesson.
     Lesson(lesson::LessonAction),
     /// Removes a file. A directory is rejected.
@@ -202,7 +211,11 @@ pub enum Input {
     /// Changes stored values behind the API server's back.
     Tamper(Tamper),
     /// Switches a safeguard on or off in every process. A saved cluster opens with all of them on.
-    Safeguard { safeguard: Safeguard, enabled: bool },
+    Safeguard {
+        #[cfg_attr(test, ts(type = "string"))]
+        safeguard: Safeguard,
+        enabled: bool,
+    },
     /// Starts or stops the workload whose history the guarantees are checked on.
     Workload(WorkloadAction),
     /// A message from a program outside the simulation.
@@ -213,6 +226,7 @@ pub enum Input {
 
 /// Controls the run that [`query::GuaranteesQuery`] describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum WorkloadAction {
     /// Starts the clients, and leaves the faults to the user.
     Start,
@@ -240,6 +254,7 @@ impl WorkloadAction {
 /// A change that someone with write access to etcd, but without the encryption keys, can make. It is one etcd
 /// transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Tamper {
     /// Inverts the lowest bit of the byte at `offset` in the stored value.
     Flip { key: Vec<u8>, offset: u32 },
@@ -252,6 +267,7 @@ pub enum Tamper {
 /// A fault to inject or clear. Processes are identified by name (`m1`, `kube-apiserver`), and held messages
 /// by [`query::net::Message::id`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Fault {
     /// Kills a process. Unsynced writes are lost.
     Crash { process: String },
@@ -289,6 +305,7 @@ pub enum Fault {
 
 /// Controls virtual time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Run {
     /// Stops processing events.
     Pause,
@@ -302,7 +319,10 @@ pub enum Run {
     /// its end, or after a virtual minute without progress.
     StepStage,
     /// Pauses when the followed request reaches a stage.
-    UntilStage { stage: Stage },
+    UntilStage {
+        #[cfg_attr(test, ts(type = "string"))]
+        stage: Stage,
+    },
     /// Pauses when no terminal is running a command, or after `limit` nanoseconds.
     UntilIdle { limit: u64 },
     /// Runs like [`Run::StepStage`] until [`query::Steps::landing`] has a result for these arguments.

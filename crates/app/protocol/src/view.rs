@@ -39,6 +39,7 @@ pub enum View {
 
 /// Which request is followed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Follow {
     /// Steps stop at the next stage of any request.
     Nothing,
@@ -50,12 +51,15 @@ pub enum Follow {
 
 /// What the sender of a share link was looking at.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Focus {
     /// The followed request.
     pub request: Option<TraceId>,
     /// The phase of it that was shown.
+    #[cfg_attr(test, ts(type = "string | null"))]
     pub phase: Option<Phase>,
     /// The stage, if one was shown instead of the whole phase.
+    #[cfg_attr(test, ts(type = "string | null"))]
     pub stage: Option<Stage>,
     /// Whether the cluster was paused.
     pub paused: bool,
@@ -63,7 +67,9 @@ pub struct Focus {
 
 /// Pauses the simulation when a matching request completes a stage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Breakpoint {
+    #[cfg_attr(test, ts(type = "string"))]
     pub stage: Stage,
     /// Only this request.
     pub trace: Option<TraceId>,

@@ -12,9 +12,10 @@ mod retime;
 use crate::input_log::{self, LoggedInput};
 use crate::session::Session;
 use protocol::host::Boot;
+use protocol::json::{LinkRequest, Moment, OpenedLink};
 use protocol::view::Focus;
 use protocol::{Config, REPLAY_VERSION};
-use retime::{Moment, RequestName};
+use retime::RequestName;
 use serde::{Deserialize, Serialize};
 
 const FORMAT: &str = "etcdscope link";
@@ -60,23 +61,12 @@ pub struct Run {
     pub inputs: Vec<LoggedInput>,
 }
 
-/// Consumes a u32 length and that many bytes.
-fn read_section<'a>(bytes: &mut &'a [u8]) -> Result<&'a [u8], String> {
-    let split = bytes
-        .split_first_chunk()
-        .and_then(|(length, rest)| rest.split_at_checked(u32::from_le_bytes(*length) as usize));
-    let (section, rest) = split.ok_or("the request for a link is truncated")?;
-    *bytes = rest;
-    Ok(section)
-}
-
-/// Creates the text of a link from the body of [`protocol::host::Op::Link`].
+/// Creates the text of a link from a request and the input log of every run; see [`protocol::host::Op::Link`].
 ///
 /// # Errors
-/// Fails if the body is malformed, or the link would be too long to open.
-pub fn encode(session: &Session, mut body: &[u8]) -> Result<Vec<u8>, String> {
-    let focus: Focus = protocol::decode(read_section(&mut body)?)?;
-    let moments = read_section(&mut body)?.as_chunks().0.iter().map(Moment::from_bytes).collect();
+/// Fails if the log is malformed, or the link would be too long to open.
+pub fn encode(session: &Session, request: LinkRequest, mut body: &[u8]) -> Result<Vec<u8>, String> {
+    let (focus, moments): (Focus, _) = (protocol::decode(&request.focus)?, request.moments);
     let (mut runs, mut inputs) = (Vec::new(), Vec::new());
     while !body.is_empty() {
         match input_log::read_entry(&mut body)? {
@@ -145,12 +135,12 @@ impl ShareLink {
 ///
 /// # Errors
 /// Fails like [`ShareLink::parse`], [`ShareLink::adapt`] and [`replay_message`].
-pub fn open(text: &[u8]) -> Result<Vec<u8>, String> {
+pub fn open(text: &[u8]) -> Result<(OpenedLink, Vec<u8>), String> {
     let mut link = ShareLink::parse(text)?;
-    let focus = protocol::encode(&link.adapt()?);
-    let exact = [u8::from(link.replay_version == REPLAY_VERSION)];
+    let opened =
+        OpenedLink { focus: protocol::encode(&link.adapt()?), exact: link.replay_version == REPLAY_VERSION };
     let boot = protocol::encode(&Boot { config: link.config, ..Boot::default() });
-    Ok([&exact[..], &(focus.len() as u32).to_le_bytes(), &focus, &replay_message(&boot, link.runs)?].concat())
+    Ok((opened, replay_message(&boot, link.runs)?))
 }
 
 /// Fails unless inputs were `recorded` under this [`REPLAY_VERSION`].
@@ -167,41 +157,43 @@ pub fn check_replay_version(recorded: u32) -> Result<(), String> {
 /// # Errors
 /// Fails if the replay would take too long.
 pub fn replay_message(boot: &[u8], runs: Vec<Run>) -> Result<Vec<u8>, String> {
-    let mut out = (boot.len() as u32).to_le_bytes().to_vec();
-    out.extend(boot);
-    let mut total = 0u64;
+    let total = runs.iter().fold(0u64, |total, run| total.saturating_add(run.end));
+    if total > MAX_EVENTS {
+        return Err(format!("it runs for {total} events, a page runs {MAX_EVENTS} again at most"));
+    }
+    Ok([&(boot.len() as u32).to_le_bytes(), boot, &log(runs)].concat())
+}
+
+/// Encodes runs as the worker's input log.
+pub fn log(runs: Vec<Run>) -> Vec<u8> {
+    let mut out = Vec::new();
     for Run { end, inputs } in runs {
-        total = total.saturating_add(end);
-        if total > MAX_EVENTS {
-            return Err(format!("it runs for {total} events, a page runs {MAX_EVENTS} again at most"));
-        }
         input_log::write(inputs, &mut out);
         out.extend(end.to_le_bytes());
         out.extend(0u32.to_le_bytes());
     }
-    Ok(out)
+    out
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::{Command, Input};
+    use protocol::Input;
 
     #[test]
     fn link_round_trips() {
         let config = Config { seed: 7, members: 1, kube: false, ..Config::default() };
         let session = Session::boot(Boot { config: config.clone(), ..Boot::default() }).unwrap();
-        let command = protocol::encode(&Command::Input(Input::TermEof { term: 1 }));
-        // Two runs: an input at event 3 of 9, then one at event 0.
-        let input_at =
-            |event: u64| [&event.to_le_bytes()[..], &(command.len() as u32).to_le_bytes(), &command].concat();
-        let end = |event: u64| [&event.to_le_bytes()[..], &[0; 4]].concat();
-        let log = [input_at(3), end(9), input_at(0), end(5)].concat();
+        let run = |event, end| Run {
+            end,
+            inputs: vec![LoggedInput { event, time: None, input: Input::TermEof { term: 1 } }],
+        };
+        let runs = || vec![run(3, 9), run(0, 5)];
+        let focus = protocol::encode(&Focus { request: Some(4), paused: true, ..Focus::default() });
+        let request = LinkRequest { focus: focus.clone(), moments: Vec::new() };
+        let (opened, replay) = open(&encode(&session, request, &log(runs())).unwrap()).unwrap();
         let boot = protocol::encode(&Boot { config, ..Boot::default() });
-        let section = |bytes: &[u8]| [&(bytes.len() as u32).to_le_bytes(), bytes].concat();
-        let focus = section(&protocol::encode(&Focus { request: Some(4), paused: true, ..Focus::default() }));
-        let text = encode(&session, &[&focus[..], &section(&[]), &log].concat()).unwrap();
-        assert_eq!(open(&text).unwrap(), [vec![1], focus, section(&boot), log].concat());
+        assert_eq!((opened.exact, opened.focus, Ok(replay)), (true, focus, replay_message(&boot, runs())));
     }
 
     #[test]

@@ -52,14 +52,12 @@ pub fn run_link(data: &[u8]) {
     let inputs =
         |runs: &[share_link::Run]| runs.iter().flat_map(|run| run.inputs.clone()).collect::<Vec<_>>();
     let opened = inputs(&link.runs);
-    // The message's empty boot section stands for the moments.
-    if let Ok(log) = share_link::replay_message(&[], link.runs) {
-        let focus = protocol::encode(&protocol::view::Focus::default());
-        let body = [&(focus.len() as u32).to_le_bytes()[..], &focus, &log].concat();
-        let shared = share_link::encode(&session, &body).expect("the log is valid");
-        let reopened = inputs(&share_link::ShareLink::parse(&shared).expect("the link is valid").runs);
-        assert!(reopened.iter().map(|i| (i.event, &i.input)).eq(opened.iter().map(|i| (i.event, &i.input))));
-    }
+    let focus = protocol::encode(&protocol::view::Focus::default());
+    let request = protocol::json::LinkRequest { focus, moments: Vec::new() };
+    let shared =
+        share_link::encode(&session, request, &share_link::log(link.runs)).expect("the log is valid");
+    let reopened = inputs(&share_link::ShareLink::parse(&shared).expect("the link is valid").runs);
+    assert!(reopened.iter().map(|i| (i.event, &i.input)).eq(opened.iter().map(|i| (i.event, &i.input))));
     for LoggedInput { event, input, .. } in opened {
         session.run(gap(&session, event), u64::MAX, true);
         if !matches!(input, Input::TermLine { .. }) {

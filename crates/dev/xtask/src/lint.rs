@@ -57,11 +57,13 @@ fn require_tools(part: Part) -> Result {
 pub fn run_part(part: Part) -> Result {
     match part {
         Part::Tidy => tidy::tidy(),
-        Part::Types => ["web/js", "web/site", "tests/site", "tests/worker", "tests/terminal", "tests/e2e"]
-            .iter()
-            .try_for_each(|project| {
-                run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", project]))
-            }),
+        Part::Types => {
+            ["web/js", "web/site", "tests/site", "tests/wasm", "tests/worker", "tests/terminal", "tests/e2e"]
+                .iter()
+                .try_for_each(|project| {
+                    run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", project]))
+                })
+        }
         Part::Biome => run(tools::biome().args(["lint", "--error-on-warnings"])),
         Part::Fmt => format::format(format::Mode::Check),
         Part::Clippy => for_both_targets("clippy", &["--all-targets"], |command| {

@@ -8,7 +8,7 @@ use std::time::Instant;
 
 use clap::ValueEnum;
 
-use crate::sh::{self, Result, cargo, root, run, step, target};
+use crate::sh::{self, Result, cargo, run, step, target};
 use crate::summary::{self, Counts, Row};
 use crate::{browser, dist, lint, single_file, tools, webdriver};
 
@@ -138,7 +138,7 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
             workspace.and(counts.run(&mut cargo(&["test", "--quiet", "--profile", "dev", "-p", "xtask"])))
         }
         Part::Wasm => counts.run(
-            node_test(sh::files(&root().join("tests/wasm")), options)
+            node_test(bundle_tests("wasm")?, options)
                 .env("CHROMIUM", browser::chromium()?)
                 .env("ETCDSCOPE", native_program()?),
         ),
@@ -173,9 +173,15 @@ fn bundle_tests(folder: &str) -> Result<Vec<PathBuf>> {
     sh::recreate_dir(&out)?;
     let sources = format!("tests/{folder}/*.test.ts");
     // The banner lets bundled CommonJS packages load the modules of Node.js.
-    run(dist::esbuild(&[&sources, "--platform=node", "--format=esm", "--sourcemap=inline"])
-        .arg("--banner:js=import{createRequire}from'node:module';const require=createRequire(import.meta.url);")
-        .args(["--out-extension:.js=.mjs", &format!("--outdir={}", out.display())]))?;
+    run(dist::esbuild(&[
+        &sources,
+        "--platform=node",
+        "--format=esm",
+        "--external:@playwright/test",
+        "--sourcemap=inline",
+    ])
+    .arg("--banner:js=import{createRequire}from'node:module';const require=createRequire(import.meta.url);")
+    .args(["--out-extension:.js=.mjs", &format!("--outdir={}", out.display())]))?;
     Ok(sh::files(&out))
 }
 

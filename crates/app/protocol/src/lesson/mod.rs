@@ -25,6 +25,7 @@ pub enum Lang {
 
 /// A learner's action, logged for grading by replay. Steps and options are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum LessonAction {
     /// Answers a prediction. Only the first answer to the current step counts.
     Answer { step: u16, option: u16 },
@@ -44,6 +45,7 @@ pub enum LessonAction {
 
 /// Selects the values of an exercise's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Variant {
     /// The values in the file.
     #[default]

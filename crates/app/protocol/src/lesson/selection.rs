@@ -10,9 +10,10 @@ use trace::Phase;
 
 /// One item in a view.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Selection {
     /// Overview: a phase of the followed request.
-    Phase(Phase),
+    Phase(#[cfg_attr(test, ts(type = "string"))] Phase),
     /// Changes: a write, by its ID in the journal.
     Write(u64),
     /// Keys: an etcd key.

@@ -86,6 +86,7 @@ pub struct RequestStep {
 
 /// How far one press of Next or Back moves.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Stride {
     /// To the last step of a phase.
     #[default]

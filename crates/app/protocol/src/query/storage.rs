@@ -195,6 +195,7 @@ pub enum AlarmKind {
 
 /// Selects a page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum PageRef {
     Id(u64),
     /// Whichever page holds a revision of a key, by default the latest. Commits move a row from page to page.

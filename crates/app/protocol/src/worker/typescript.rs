@@ -1,10 +1,15 @@
 //! Generates the TypeScript declarations of the messages, and checks that the committed file is current.
 
 use super::*;
-use crate::host::{self, CommandKind, Op};
+use crate::host::{self, Boot, CommandKind, Op};
+use crate::json::*;
+use crate::lesson::{LessonAction, Selection, Variant};
+use crate::query::Stride;
+use crate::query::storage::PageRef;
 use crate::socket::{self, Welcome};
 use crate::teach::Claim;
-use crate::{Command, Input, external};
+use crate::view::{Breakpoint, Focus, Follow};
+use crate::{Command, Fault, Input, Profile, Run, Tamper, Topology, WorkloadAction, external};
 use ts_rs::{Config, TS};
 
 const REGENERATE: &str = "cargo xtask generate types";
@@ -31,10 +36,18 @@ fn generate() -> String {
     let table = format!("export const KINDS: Record<ClusterKind, KindProperties> = {{\n{rows}}};\n");
     let progress = declare!(RunningLesson, LessonProgress, FirstTry, Claim);
     let others = declare!(JobOutcome, SizingMessage, SnapshotMessage, Welcome, RelayInfo);
+    let rare = declare!(Status, LinkRequest, Moment, OpenedLink, PlayedScenario, ScriptRequest, ScriptResult);
+    let plain =
+        declare!(PlainMessage, Transcript, Boot, crate::Config, Profile, Topology, Variant, Focus, Follow);
+    let commands =
+        declare!(Input, Fault, Tamper, WorkloadAction, LessonAction, Selection, PageRef, Run, Stride);
+    let parts = declare!(Breakpoint, external::Message, external::Server);
+    let others = [others, rare, plain, commands, parts].concat();
     let ops = Op::ALL.map(|op| format!("  {op:?} = {},\n", op as u8)).concat();
     let close_all = crate::encode(&Command::Input(Input::External(0, external::Message::CloseAll)));
     let constants = [
         ("REPLAY_VERSION", crate::REPLAY_VERSION.to_string()),
+        ("DEFAULT_CONFIG: Config", json(crate::Config::default())),
         ("HEAD", host::HEAD.to_string()),
         ("PASS_STOPS", host::PASS_STOPS.to_string()),
         ("KEEP_EVENTS", host::KEEP_EVENTS.to_string()),

@@ -3,26 +3,12 @@
 use super::Run;
 use crate::session::Session;
 use protocol::host::Boot;
+use protocol::json::Moment;
 use protocol::{Command, Config, TraceId};
 use serde::{Deserialize, Serialize};
 
 /// How long an input waits for a command that takes longer than it used to, in ns.
 const MAX_WAIT: u64 = 60_000_000_000;
-
-/// When an input entered or a run ended.
-#[derive(Clone, Copy, Default, Serialize, Deserialize)]
-pub struct Moment {
-    /// The virtual time since the run began, in ns.
-    time: u64,
-    /// See [`protocol::RunProgress::command_running`].
-    busy: bool,
-}
-
-impl Moment {
-    pub fn from_bytes(&[time @ .., busy]: &[u8; 9]) -> Moment {
-        Moment { time: u64::from_le_bytes(time), busy: busy == 1 }
-    }
-}
 
 /// Identifies a request without its trace ID, which differs between replay versions.
 #[derive(Serialize, Deserialize)]

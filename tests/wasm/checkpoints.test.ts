@@ -2,24 +2,19 @@
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { transform } from "esbuild";
+import { Checkpoints } from "../../web/js/worker/checkpoints";
+import type { Head } from "../../web/js/worker/engine";
 
-const { code } = await transform(
-  await readFile(new URL("../../web/js/worker/checkpoints.ts", import.meta.url), "utf8"),
-  { loader: "ts" },
-);
-const { Checkpoints } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
-const digest = (memory) => createHash("sha256").update(new Uint8Array(memory.buffer)).digest("hex");
+const digest = (memory: WebAssembly.Memory) => createHash("sha256").update(new Uint8Array(memory.buffer)).digest("hex");
 
 test("memory that changes and grows is restored exactly", () => {
-  const [memory, points, was] = [new WebAssembly.Memory({ initial: 16 }), new Checkpoints(), []];
+  const [memory, points, was] = [new WebAssembly.Memory({ initial: 16 }), new Checkpoints(), [] as string[]];
   for (let event = 0; event < 60; event++) {
     if (event % 7 === 0) memory.grow(1);
     const bytes = new Uint8Array(memory.buffer);
     for (let at = event; at < bytes.length; at += 61 + event) bytes[at] += event;
-    points.take(memory, { event: BigInt(event), now: 0n }, 0, 0);
+    points.take(memory, { event: BigInt(event), now: 0n } as Head, 0, 0);
     was.push(digest(memory));
   }
   const kept = points.list.map((point) => point.event);
@@ -28,6 +23,6 @@ test("memory that changes and grows is restored exactly", () => {
     const fresh = new WebAssembly.Memory({ initial: 1 });
     points.cut(event, 0);
     points.restore(fresh);
-    assert.equal(digest(fresh), was[event], `event ${event}`);
+    assert.equal(digest(fresh), was[Number(event)], `event ${event}`);
   }
 });

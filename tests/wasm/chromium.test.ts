@@ -8,6 +8,8 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { chromium } from "@playwright/test";
+import { DEFAULT_CONFIG, HEAD, Op, type ScriptRequest, type ScriptResult } from "../../web/js/messages";
+import { type Exports, jsonBody } from "../../web/js/worker/engine";
 
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
 after(() => browser.close());
@@ -17,7 +19,7 @@ const SEEDS = Number(process.env.SEEDS ?? 200);
 // members.
 const whole = {
   members: 3,
-  controllers: 1,
+  controllers: true,
   script: `cat > p.yaml <<E
 apiVersion: v1
 kind: Pod
@@ -35,7 +37,7 @@ etcdctl get --prefix "" | sha256sum
   shows: /pod\/dnsutils condition met/,
 };
 const bare = {
-  controllers: 0,
+  controllers: false,
   script: `kubectl create configmap dns --from-literal=ttl=30 && kubectl label configmap dns tier=net
 kubectl get configmap dns -o yaml; kubectl run dnsutils --image=d
 etcdctl endpoint status -w table; kubectl delete configmap dns
@@ -44,26 +46,26 @@ etcdctl get --prefix "" | sha256sum
   shows: /configmap\/dns labeled/,
 };
 // Every seventh also has the kubeadm profile, and leader election if it has controllers.
-const world = (seed) => ({
+const world = (seed: number) => ({
   ...(seed % 4 === 1 ? whole : { ...bare, members: [1, 3, 5][seed % 3] }),
-  kubeadm: Number(seed % 7 === 0),
+  kubeadm: seed % 7 === 0,
 });
 
-const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
+const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");
 
 // Returns the native program's output and the hash of its traces.
-async function natively(seed, folder) {
+async function natively(seed: number, folder: string) {
   const file = join(folder, `${seed}.jsonl`);
   const printed = await new Promise((resolve, reject) => {
     const { members, controllers, kubeadm, script } = world(seed);
-    const args = ["run", "--seed", seed, "--members", members, "--nodes", controllers, "--trace", file, "-"];
+    const args = ["run", "--seed", seed, "--members", members, "--nodes", Number(controllers), "--trace", file, "-"];
     if (!controllers) args.push("--controllers", "off");
     if (kubeadm) args.push("--profile", "kubeadm");
     if (kubeadm && controllers) args.push("--leader-elect");
-    const child = execFile(process.env.ETCDSCOPE, args.map(String), (error, out) =>
+    const child = execFile(process.env.ETCDSCOPE!, args.map(String), (error, out) =>
       error ? reject(error) : resolve(out),
     );
-    child.stdin.end(script);
+    child.stdin!.end(script);
   });
   const traces = await readFile(file);
   await rm(file);
@@ -78,55 +80,39 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
       : route.fulfill({ body: "", contentType: "text/html" }),
   );
   await page.goto("http://localhost/");
-  await page.evaluate(async () => {
-    window.module = await WebAssembly.compileStreaming(fetch("/engine.wasm"));
-  });
+  const module = await page.evaluateHandle(() => WebAssembly.compileStreaming(fetch("/engine.wasm")));
 
-  const inChromium = (seed) =>
-    page.evaluate(
-      async ([seed, { members, controllers, kubeadm, script }]) => {
-        const varint = (n) => (n < 128 ? [n] : [(n & 127) | 128, ...varint(Math.floor(n / 128))]);
-        const text = new TextEncoder().encode(script);
-        // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings,
-        // samples, apiservers, profile, topology, start_date, leader_elect }, then the script.
-        const body = [
-          7,
-          ...varint(seed),
-          members,
-          controllers,
-          0,
-          controllers,
-          1,
-          0,
-          0,
-          0,
-          0,
-          1,
-          kubeadm,
-          0,
-          0,
-          kubeadm & controllers,
-          ...varint(text.length),
-          ...text,
-        ];
-        const x = (await WebAssembly.instantiate(window.module, {})).exports;
-        const ptr = x.alloc(body.length);
-        new Uint8Array(x.memory.buffer, ptr, body.length).set(body);
-        const packed = BigInt.asUintN(64, x.call(ptr, body.length));
-        const answer = new Uint8Array(x.memory.buffer, Number(packed >> 32n), Number(packed & 0xffff_ffffn)).slice();
-        const end = 44 + new DataView(answer.buffer).getUint32(40, true);
-        const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", answer.subarray(end)));
-        const traces = Array.from(hash, (b) => b.toString(16).padStart(2, "0")).join("");
-        return { printed: new TextDecoder().decode(answer.subarray(44, end)), traces };
+  async function inChromium(seed: number) {
+    const { members, controllers, kubeadm, script } = world(seed);
+    const profile = kubeadm ? "kubeadm" : "basic";
+    const config = { seed, members, nodes: Number(controllers), controllers, leader_elect: kubeadm && controllers };
+    const request = [
+      Op.Script,
+      ...jsonBody<ScriptRequest>({ config: { ...DEFAULT_CONFIG, ...config, profile }, script }),
+    ];
+    const response = await page.evaluate(
+      async ({ module, request, head }) => {
+        const x = (await WebAssembly.instantiate(module, {})).exports as unknown as Exports;
+        const ptr = x.alloc(request.length);
+        new Uint8Array(x.memory.buffer, ptr, request.length).set(request);
+        const packed = BigInt.asUintN(64, x.call(ptr, request.length));
+        const bytes = new Uint8Array(x.memory.buffer, Number(packed >> 32n), Number(packed & 0xffff_ffffn));
+        const { output, traces }: ScriptResult = JSON.parse(new TextDecoder().decode(bytes.subarray(head)));
+        return {
+          output,
+          hash: [...new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(traces)))],
+        };
       },
-      [seed, { ...world(seed), shows: undefined }],
+      { module, request, head: HEAD },
     );
+    return { printed: response.output, traces: Buffer.from(response.hash).toString("hex") };
+  }
 
   const folder = await mkdtemp(join(tmpdir(), "etcdscope-"));
   try {
     const pending = [];
     for (let seed = 1; seed <= SEEDS; seed++) {
-      for (let next = seed + pending.length; next <= SEEDS && pending.length < availableParallelism(); next++) {
+      for (let next: number = seed + pending.length; next <= SEEDS && pending.length < availableParallelism(); next++) {
         pending.push(natively(next, folder));
       }
       const shown = await inChromium(seed);
