@@ -77,10 +77,10 @@ function middle(locator: Locator) {
 // For each view, a selector that matches once its data has arrived.
 const VIEWS = {
   bytes: ".byte-row code",
-  keys: ".kr[role=row]",
-  raft: ".raft .le",
+  keys: ".key-row[role=row]",
+  raft: ".raft .log-entry",
   cache: ".event-card",
-  encryption: ".enc table",
+  encryption: ".encryption table",
   metrics: ".metric canvas",
   overview: ".summary-body .value-parts",
 };
@@ -89,7 +89,7 @@ const VIEWS = {
 test("interaction", async ({ app, page }) => {
   await page.click("[data-view=encryption]");
   await page.click('[data-do="encryption-on"]');
-  await page.waitForSelector('.conf:has-text("aescbc")');
+  await page.waitForSelector('.configuration-text:has-text("aescbc")');
   await run(app, "until kubectl get ns default; do sleep 1; done");
   await page.click("[data-view=overview]");
   await follow(app, "kubectl apply -f dnsutils.yaml");
@@ -122,16 +122,16 @@ test("interaction", async ({ app, page }) => {
     row(`  ${view}: the slowest of ${times.length}, ms`, Math.max(...times));
   }
   await app.showTab("editor");
-  await point("Summary", ".cm-content .u", [".cm-content .highlighted"]);
+  await point("Summary", ".cm-content .underlined", [".cm-content .highlighted"]);
   await showStages(app);
-  await point("Stages", ".cm-content .u", [".cm-content .highlighted", ".b.highlighted"]);
+  await point("Stages", ".cm-content .underlined", [".cm-content .highlighted", ".byte.highlighted"]);
   await app.click(panelTab("summary"));
   await page.click("[data-view=bytes]");
-  await page.click('.by .seg button:text("Hex")');
-  await page.click('.inspector .seg button:text("Text")');
+  await page.click('.by .segmented button:text("Hex")');
+  await page.click('.inspector .segmented button:text("Text")');
   await page.waitForSelector('.inspector [data-f$="containerPort"]');
-  await point("Bytes", ".inspector .yl .u", [".yl.highlighted", ".b.highlighted"]);
-  await page.click('.by .seg button:text("Explained")');
+  await point("Bytes", ".inspector .yaml-line .underlined", [".yaml-line.highlighted", ".byte.highlighted"]);
+  await page.click('.by .segmented button:text("Explained")');
 
   await page.click("[data-view=overview]");
   const times = [];
@@ -255,11 +255,11 @@ test("load", async ({ app, page }) => {
 // Types into the Sizing view's form while a medium cluster is measured and its charts fill.
 test("sizing", async ({ page }) => {
   await page.click("[data-view=sizing]");
-  await page.click('.sizing .seg button:text("Medium")');
-  await page.fill('.sz-form [name="duration-minutes"]', "30");
+  await page.click('.sizing .segmented button:text("Medium")');
+  await page.fill('.sizing-form [name="duration-minutes"]', "30");
   await page.click('[data-do="sizing-run"]');
   await page.waitForSelector('[data-cell="db-size"]', { timeout: 300_000 });
-  await page.focus('.sz-form [name="watchers"]');
+  await page.focus('.sizing-form [name="watchers"]');
   const times = [];
   for (let i = 0; i < 20; i++) {
     await page.waitForTimeout(130);
@@ -281,7 +281,7 @@ test("scrolling", async ({ app, page }) => {
   await setSpeed(app, 1000);
   await page.click("[data-view=keys]");
   await page.fill("input.prefix", "/k/");
-  const grid = await page.waitForSelector('.ks [role=grid][aria-rowcount="50048"]');
+  const grid = await page.waitForSelector('.key-tree [role=grid][aria-rowcount="50048"]');
   const scroll = async (grid: Element) => {
     for (let top = 0, high = grid.clientHeight; top < 200 * high; top += high) {
       await new Promise(requestAnimationFrame);

@@ -48,7 +48,7 @@ async function openViews(tab: Tab, size: "wide" | "narrow") {
 
 async function playTour(tab: Tab) {
   const run = '.lesson [data-offer="run"]';
-  const row = (key: string) => `.kr:has([title="/registry/${key}"])`;
+  const row = (key: string) => `.key-row:has([title="/registry/${key}"])`;
   const color = '.main [data-f="data.color"]';
   const steps = [
     [run, row("configmaps/"), row("configmaps/default/"), row("configmaps/default/hello"), CONFIRM],
@@ -130,7 +130,7 @@ for (const engine of BROWSERS) {
       await test.step("provoke an error", () => expectErrorNotice(tab));
       await test.step("open the single file from the disk", async () => {
         await tab.goto(`${SINGLE_FILE}#view=keys`);
-        expect(await tab.texts(".kr")).toContainEqual(expect.stringContaining("configmaps"));
+        expect(await tab.texts(".key-row")).toContainEqual(expect.stringContaining("configmaps"));
         await expectErrorNotice(tab);
       });
       await test.step("open a snapshot and a link in the single file", async () => {

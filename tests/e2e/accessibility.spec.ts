@@ -9,7 +9,7 @@ for (const dark of [false, true]) {
     // The two themes share their markup.
     const scan = (name: string, selector?: string) =>
       test.step(name, () => app.expectAccessible(selector, { contrastOnly: dark }));
-    await app.expectVisible(".kr, .start-cards");
+    await app.expectVisible(".key-row, .start-cards");
     await scan("first visit");
     await stepTo(app, "storage");
     await scan("key", ".main");
@@ -20,14 +20,14 @@ for (const dark of [false, true]) {
     await scan("stage");
     await app.showTab("detail");
     await scan("fields", ".dock");
-    await app.click(app.locator(".inspector .seg button").last());
+    await app.click(app.locator(".inspector .segmented button").last());
     await app.do("timeline");
     await scan("bytes in the inspector");
     await app.showView("keys");
-    await app.expectText(".kr.on", "dnsutils");
+    await app.expectText(".key-row.on", "dnsutils");
     await scan("key tree", ".main");
     await app.fill(".prefix", "/registry/pods/default/");
-    await app.click(".kr[role=row]");
+    await app.click(".key-row[role=row]");
     await app.expectVisible(".versions");
     await scan("keys");
     await app.showView("raft");
@@ -80,7 +80,7 @@ test("a window at a zoom of 200 %", async ({ open }) => {
   expect(cutOff).toEqual([]);
   await app.expectVisible("#primary");
   await app.showTab("editor");
-  await app.expectVisible(".cm");
+  await app.expectVisible(".code-editor");
   await app.expectAccessible();
   await app.showTab("terminal-1");
   await app.expectVisible('[data-term="1"]');

@@ -5,7 +5,7 @@ import { expect, test } from "./support/fixtures";
 
 const SECOND = "kubectl --server https://127.0.0.2:6443";
 
-const selectServer = (app: App, n: number) => app.click(`.api-servers .seg button:nth-child(${n})`);
+const selectServer = (app: App, n: number) => app.click(`.api-servers .segmented button:nth-child(${n})`);
 
 test.beforeEach(async ({ app }) => {
   await app.showPanel("cluster");
@@ -38,7 +38,7 @@ test("a stopped server is not shown as writing plaintext", async ({ app }) => {
   await selectServer(app, 2);
   await app.expectText(".api-servers code", "127.0.0.2");
   await app.click('.api-servers [data-fault="crash"]');
-  await app.expectText(".enc .summary", /^kube-apiserver-2 is not running$/);
+  await app.expectText(".encryption .summary", /^kube-apiserver-2 is not running$/);
   await app.showView("cache");
   await app.expectText(".view", "kube-apiserver-2 is stopped");
 });
@@ -50,7 +50,7 @@ test("a lagging watch cache is flagged", async ({ app }) => {
   await app.do("hold-reflector");
   await app.run("kubectl create secret generic a");
   await app.advanceTo('[data-cell="cache-lags"]');
-  await app.select(".wc .pick", "secrets");
+  await app.select(".watch-cache .pick", "secrets");
   await app.click(".cache-parts button");
   await app.expectText(".cache-replicas", /kube-apiserver\s+1\s+\d+\s+kube-apiserver-2\s+0\s+behind/);
   await app.expectAccessible();
@@ -62,7 +62,7 @@ test("a lagging watch cache is flagged", async ({ app }) => {
 test("a key that is promoted too early is flagged, and the assistant repairs it", async ({ app }) => {
   await app.showView("encryption");
   await app.enableEncryption();
-  await app.click('.enc .seg button:text("Key rotation")');
+  await app.click('.encryption .segmented button:text("Key rotation")');
   const rotate = async (step: string, server: number) => {
     const button = `[data-do="rotate.${step}"][data-server="${server - 1}"]:enabled`;
     await app.advanceTo(button);

@@ -22,7 +22,7 @@ recap: {points: [A put creates a key.]}
 const download = async (app: App, action: string) => JSON.parse((await app.download(`[data-do="${action}"]`)).text);
 
 async function answer(app: App, option: number) {
-  await app.click(`.opt[data-option="${option}"]:enabled`);
+  await app.click(`.option[data-option="${option}"]:enabled`);
   await app.expectVisible(".lesson .chosen");
 }
 

@@ -14,7 +14,7 @@ const VALUE = Buffer.concat([
   field(1, field(1, "v1"), field(2, "ConfigMap")),
   field(2, field(1, field(1, "a")), field(2, field(1, "color"), field(2, "teal"))),
 ]);
-const HEX = '.by .seg button:text("Hex")';
+const HEX = '.by .segmented button:text("Hex")';
 const PASTE = '[data-do="paste"]';
 
 async function showDecoder(app: App) {
@@ -39,7 +39,7 @@ test("a pasted value is decoded stage by stage, up to the stage that fails", JOU
   await app.fill(PASTE, VALUE.subarray(0, -2).toString("hex"));
   await app.expectText('[data-step="decode"].bad', /v1 ConfigMap\s+unexpected EOF/);
   await app.expectText(".by p", "truncated by 2 bytes");
-  await app.click('.inspector .seg :text("Text")');
+  await app.click('.inspector .segmented :text("Text")');
   await app.expectText(".inspector", /color: te\b/);
   // Encrypted with an unknown key.
   await app.fill(PASTE, Buffer.from("k8s:enc:aescbc:v1:other:0123456789abcdef0123456789abcdef").toString("hex"));
@@ -53,7 +53,7 @@ test("the last write is explained row by row, linked to the editor, and at each 
   await app.expectText("#node-title", "data.password The bytes as they are, not base64");
   await app.expectText(".segments", /12\s+Tag\s+field 2 × 8 \+ type 2.*28\s+Length\s+0x28 = 40 bytes/s);
   await app.press("Enter", ".byte-rows");
-  await app.expectText(".cm-content .u.highlighted", "correct horse battery staple");
+  await app.expectText(".cm-content .underlined.highlighted", "correct horse battery staple");
   await app.expectAccessible(".main");
   await app.advanceTo(".layer-bar", /Page\s+\d+/);
   await app.click(app.locator(".layer-bar button", "Row"));
@@ -92,22 +92,22 @@ test("the fields of a stored key and its bytes lead to each other", async ({ app
 
   // The side panel opens on the field tree.
   await app.expectVisible(".inspector [role=tree]");
-  await app.click('.inspector .seg :text("Text")');
+  await app.click('.inspector .segmented :text("Text")');
   // Once the Pod runs, the image field is scrolled out of view.
   await app.advanceTo('.inspector [data-f="status.podIP"]');
   await app.hover('.inspector [data-f="spec.containers[0].image"]');
   expect((await highlighted(app, ".blocks")).text).toBe("agnhost");
   // From the last of its bytes back to the field.
-  const { x, y, width } = await app.box(app.locator(".blocks .b.highlighted").last());
+  const { x, y, width } = await app.box(app.locator(".blocks .byte.highlighted").last());
   await app.act(app.page.mouse.click(x + width - 5, y + 10));
   await app.expectText(".inspector .foot", "spec.containers[0].image");
   // Arrow keys continue from there.
   await app.press("ArrowLeft");
-  await app.expectVisible('.b.cur:text-is("73")');
+  await app.expectVisible('.byte.at-cursor:text-is("73")');
   // A letter stands for its byte.
-  const letters = await app.box(app.locator(".blocks .asc .highlighted").last());
+  const letters = await app.box(app.locator(".blocks .ascii .highlighted").last());
   await app.act(app.page.mouse.click(letters.x + letters.width - 3, letters.y + 5));
-  await app.expectVisible('.b.cur:text-is("74")');
+  await app.expectVisible('.byte.at-cursor:text-is("74")');
 });
 
 test("Bytes leaves a component's write for the user's first", async ({ app }) => {

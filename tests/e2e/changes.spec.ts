@@ -102,5 +102,5 @@ test("on a phone, a stage keeps its button in view, and a token takes one line",
     const [outcome, bar] = [await app.box(OUTCOME), await app.box(".stage-bar")];
     expect(bar.y).toBeGreaterThanOrEqual(outcome.y + outcome.height);
   }
-  expect((await app.box(app.locator(".yl", "authorization: Bearer"))).height).toBe(20);
+  expect((await app.box(app.locator(".yaml-line", "authorization: Bearer"))).height).toBe(20);
 });

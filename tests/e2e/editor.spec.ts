@@ -56,11 +56,11 @@ for (const size of [{ width: 1440 }, PHONE]) {
     // On a phone the panel covers the dock.
     if (size === PHONE) await app.do("close-panel");
     await app.enter("echo a: 1 > a.yaml; vi a.yaml; echo $? done");
-    await app.click(app.locator(".cm").getByText("a: 1"));
+    await app.click(app.locator(".code-editor").getByText("a: 1"));
     await app.do("save");
     expect(await app.finish()).toContain("0 done");
     // The previous tab is restored.
     await app.expectVisible('[data-term="1"]');
-    await app.expectHidden(".cm");
+    await app.expectHidden(".code-editor");
   });
 }

@@ -9,7 +9,7 @@ test("stored values are shown side by side, with the bytes that etcd has", JOURN
   await app.run("kubectl create secret generic s1 --from-literal=password=hoge");
   await app.expectText(first, /secrets.default.s1.*Plaintext.*data.password/s);
   await app.enableEncryption();
-  await app.expectText(".enc .summary", "use aescbc with key1");
+  await app.expectText(".encryption .summary", "use aescbc with key1");
   await app.run("kubectl create secret generic s2 --from-literal=password=piyo");
   await app.expectText(second, /secrets.default.s2.*Encrypted.*provider.*key name.*ciphertext/s);
   const marked = async (selector: string) => (await app.locator(selector).allTextContents()).join("");
@@ -48,11 +48,11 @@ test("stored values are shown side by side, with the bytes that etcd has", JOURN
 test("encryption is enabled, all objects are rewritten, and the key is rotated", async ({ open }) => {
   const app = await open({ view: "encryption" });
   // The effect is previewed first.
-  await app.click('.enc .seg :text("Providers")');
+  await app.click('.encryption .segmented :text("Providers")');
   await app.expectText('[data-do="encryption-draft"] tr', /secrets\s+k8s:enc:aescbc:v1:key1:/);
   await app.enableEncryption();
-  await app.expectText(".conf", "writes and reads k8s:enc:aescbc:v1:key1:");
-  await app.click('.enc .seg :text("Key rotation")');
+  await app.expectText(".configuration-text", "writes and reads k8s:enc:aescbc:v1:key1:");
+  await app.click('.encryption .segmented :text("Key rotation")');
   // Existing values remain plaintext until they are rewritten.
   await app.expectText(".stored tr", /configmaps\s+k8s\\0\s+\d+\s+○ readable/);
 
@@ -63,29 +63,29 @@ test("encryption is enabled, all objects are rewritten, and the key is rotated",
   await rotate("rewrite");
   await app.expectText(".stored tr", /configmaps\s+k8s:enc:aescbc:v1:key1:\s+\d+\s+✓/);
   await rotate("add");
-  await app.expectText(".conf", "reads only k8s:enc:aescbc:v1:key2:");
+  await app.expectText(".configuration-text", "reads only k8s:enc:aescbc:v1:key2:");
   await rotate("promote");
-  await app.expectText(".conf", "writes and reads k8s:enc:aescbc:v1:key2:");
+  await app.expectText(".configuration-text", "writes and reads k8s:enc:aescbc:v1:key2:");
   // The page shows how many values would be lost by removing the old key now.
-  await app.expectText(".rot", /✕ \d+ values? would become unreadable/);
+  await app.expectText(".rotation", /✕ \d+ values? would become unreadable/);
   // While etcd is down that is unknown, so no step is offered.
   await app.showView("raft");
   for (const member of ["m1", "m2", "m3"]) {
-    await app.click(`.mem[data-member="${member}"] .disc`);
+    await app.click(`.member-card[data-member="${member}"] .disc`);
     await app.click('[data-action="crash"]');
   }
   await app.showView("encryption");
   await app.expectText(".answer-line", "Unknown: no etcd member is running.");
-  await app.expectText(".rot", "Cannot check which values still need it.");
-  await app.expectAbsent(".rot button:enabled");
+  await app.expectText(".rotation", "Cannot check which values still need it.");
+  await app.expectAbsent(".rotation button:enabled");
   await app.do("restart-members");
-  await app.advanceTo(".rot", /✕ \d+ values? would become unreadable/);
+  await app.advanceTo(".rotation", /✕ \d+ values? would become unreadable/);
   await app.advance(RESTART_MS);
   await rotate("rewrite");
   await app.expectText(".stored tr", /configmaps\s+k8s:enc:aescbc:v1:key2:\s+\d+\s+✓/);
   expect(await app.text(".stored")).not.toContain("key1");
   await rotate("remove");
-  await app.expectText(".rot li.next", "Add key3");
+  await app.expectText(".rotation li.next", "Add key3");
   await app.expectAbsent('.stored tbody tr:has-text("✕")');
 
   // etcd agrees.

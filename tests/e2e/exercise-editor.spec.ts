@@ -109,7 +109,7 @@ test("commands, controls and selections are recorded as actions", async ({ open 
   await app.run("etcdctl put /a 1");
   await app.showView("raft");
   await app.do("isolate-m1");
-  for (const member of ["m3", "m2"]) await app.click(`.mem[data-member="${member}"] .disc`);
+  for (const member of ["m3", "m2"]) await app.click(`.member-card[data-member="${member}"] .disc`);
   await app.do("back-to-editor");
   await app.do("stop-recording");
   const cut = (to: string) => ({ fault: "cut", from: "m1", to, both: true });

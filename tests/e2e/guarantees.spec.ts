@@ -20,7 +20,7 @@ test("a stale read is drawn and links to its request, and every view names the c
 
   await app.advanceTo('[data-guarantee="linearizability"][data-verdict="violated"]');
   await expect(app.locator('[data-verdict="passed"]')).toHaveCount(5);
-  await app.expectText(".gt-operation.marked code", /^get → /);
+  await app.expectText(".guarantees-operation.marked code", /^get → /);
   await app.expectAccessible();
   await app.do("open-request");
   await app.expectText(PRIMARY, "Next: ReadIndex");

@@ -6,7 +6,7 @@ import { JOURNEY, test as base, expect } from "./support/fixtures";
 const test = base.extend({ app: async ({ open }, use) => use(await open({ view: "keys" })) });
 
 const RESULT = "[data-part=history] .result";
-const ROW = ".kr[role=row]";
+const ROW = ".key-row[role=row]";
 
 async function readAt(app: App, revision: number) {
   await app.fill("#revision", String(revision));
@@ -52,7 +52,7 @@ test("every view shows the past, and an abandoned timeline can be reopened", JOU
   expect(await app.state("revision")).toBe(before);
   await app.expectText(`${STATUS} b`, "Looking back");
   await app.showView("raft");
-  await app.click('.mem[data-role="leader"] .disc');
+  await app.click('.member-card[data-role="leader"] .disc');
   await app.expectText('[data-cell="member-revision"]', new RegExp(`\\b${before}\\b`));
   await app.click(PRIMARY);
   expect(await app.state("revision")).toBe(now);
@@ -72,9 +72,9 @@ test("every view shows the past, and an abandoned timeline can be reopened", JOU
 
 test("changing the search resets the scroll position", async ({ app }) => {
   await app.fill("input.prefix", "/");
-  await app.expectAbsent(".kr.group");
-  await app.press("End", ".ks [role=grid]");
-  await app.expectText(".kr", "/services/specs/");
+  await app.expectAbsent(".key-row.group");
+  await app.press("End", ".key-tree [role=grid]");
+  await app.expectText(".key-row", "/services/specs/");
   await app.fill("input.prefix", "clusterroles");
-  await app.expectText(".kr", "/clusterroles/admin");
+  await app.expectText(".key-row", "/clusterroles/admin");
 });

@@ -8,7 +8,7 @@ const SEED = '[data-cell="kms-seed"]';
 
 test.beforeEach(async ({ app }) => {
   await app.showView("encryption");
-  await app.click('.enc .seg button:text("KMS")');
+  await app.click('.encryption .segmented button:text("KMS")');
   await app.do("kms-on");
   await app.advanceTo(SEED, /key-1/);
   await app.run("until kubectl create secret generic db --from-literal=password=piyo; do sleep 1; done");
@@ -29,7 +29,7 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
   await app.expectText(SEED, "key-2");
   await app.do("kms-rewrite");
   await app.finish();
-  await app.expectVisible('[data-kek="key-2"] td.r:text-is("1")');
+  await app.expectVisible('[data-kek="key-2"] td.numeric:text-is("1")');
   await app.expectAccessible();
 
   await app.do("kms-toggle");

@@ -72,7 +72,7 @@ test("a step says what is missing, survives a reload, and restarts", async ({ op
   await app.expectText(`${CURRENT} .miss`, "Your last command was: kubectl aply -f hello.yaml");
   await app.click('[data-offer="run"]');
   await app.fill(".keys-view .prefix", "/registry/namespaces/default");
-  await app.press("Home", '.ks [role="grid"]');
+  await app.press("Home", '.key-tree [role="grid"]');
   await app.expectText('[data-cell="pending"]', "Selected: the key /registry/namespaces/default");
   await app.expectAbsent(`${CURRENT} .miss`);
   await app.click(CONFIRM);
@@ -110,7 +110,7 @@ test("a terminal that shrinks beside a second one stays at its prompt", async ({
 test("the bytes stay where the learner has scrolled after a wrong selection", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=tour" });
   await new Learner(app, "tour").solve(1);
-  await app.click('.by .seg button:text("Hex")');
+  await app.click('.by .segmented button:text("Hex")');
   await select(app, { Bytes: { from: 8 } });
   const grid = app.element('.blocks [role="grid"]');
   await app.act(grid.evaluate((element) => element.scrollTo(0, 200)));
@@ -128,7 +128,7 @@ test("a step keeps its request on screen, and says what restarting it undoes", a
   await app.do("again");
   const learner = new Learner(app, "apply");
   for (const step of [1, 2]) await learner.solve(step);
-  await app.click('.lesson .opt[data-option="3"]');
+  await app.click('.lesson .option[data-option="3"]');
   await app.expectVisible('.step-actions > [data-status="answered"]');
   await app.do("before");
   await app.expectVisible('[data-cell="undoes-later"]');
@@ -194,7 +194,7 @@ test("a lesson that replaces another closes the list and makes its own selection
   for (const [id, key] of Object.entries({ "registry-keys": "prices", deletion: "report", conflict: "shirt" })) {
     await new Learner(app, id).begin();
     await app.expectAbsent(".learn");
-    await app.expectText(".kr.on", key);
+    await app.expectText(".key-row.on", key);
   }
 });
 
@@ -202,7 +202,7 @@ test("Changes follows the next command after a solution was selected", async ({ 
   const app = await open({ ...LAPTOP, path: "#lesson=deletion" });
   const learner = new Learner(app, "deletion");
   for (const step of [1, 2]) await learner.solve(step);
-  for (const button of [".opt", '[data-offer="run"]']) await app.click(`.lesson ${button}`);
+  for (const button of [".option", '[data-offer="run"]']) await app.click(`.lesson ${button}`);
   await app.advanceTo('[data-do="solution"]');
   for (const action of ["solution", "select-solution", "on"]) await app.do(action);
   await app.run("kubectl delete deployment web");
@@ -214,10 +214,10 @@ test("restarting a completed step shows its own view, and not its evidence", asy
   const learner = new Learner(app, "sizing");
   for (const step of [1, 2]) await learner.solve(step);
   await app.do("before");
-  await app.expectVisible(".sz-headline");
+  await app.expectVisible(".sizing-headline");
   await app.do("again");
-  await app.expectVisible(".lesson .opt:enabled");
-  await app.expectAbsent(".sz-headline, .sizing progress, .evidence");
+  await app.expectVisible(".lesson .option:enabled");
+  await app.expectAbsent(".sizing-headline, .sizing progress, .evidence");
 });
 
 test("the evidence returns into view when a search is cleared", async ({ open }) => {
@@ -226,7 +226,7 @@ test("the evidence returns into view when a search is cleared", async ({ open })
     if (!isComplete) return;
     // The matches push the history down, and the pane scrolls to it.
     await app.fill("input.prefix", "node-1");
-    await app.act(app.element(".ks").evaluate((pane) => pane.scrollTo(0, 20)));
+    await app.act(app.element(".key-tree").evaluate((pane) => pane.scrollTo(0, 20)));
     await app.fill("input.prefix", "");
     expect(await obstacles(app, ".evidence", ".main")).toEqual([]);
   }

@@ -11,7 +11,7 @@ test("the view matches /metrics", JOURNEY, async ({ open }) => {
   await app.click('[data-metric="apiserver_resource_objects"] button');
   await app.expectText(".detail", "apiserver_storage_objects, etcd_object_counts");
   // The definition's command prints the value in the legend.
-  await app.click('.metrics .seg button:text-is("Watch cache")');
+  await app.click('.metrics .segmented button:text-is("Watch cache")');
   const watchers = '[data-metric="etcd_debugging_mvcc_watcher_total"]';
   await app.click(`${watchers} button`);
   await app.expectText(".detail", "grep ^etcd_debugging_mvcc_watcher_total");

@@ -66,7 +66,7 @@ test("any input ends the motion, no step is lost, and Back does not move", async
 
 test("an event reaches the ring buffer, and then its watcher", async ({ app }) => {
   await app.showView("cache");
-  await app.select(".wc .pick", "secrets");
+  await app.select(".watch-cache .pick", "secrets");
   await app.enter("kubectl get secrets -w", 2);
   await app.enter("kubectl create secret generic a; sleep 0.1");
   await app.expectText(MOVING, /ADDED \d+/);
@@ -84,7 +84,7 @@ test("a Raft log changes only when the message arrives", async ({ app }) => {
   await app.advance(500);
   await app.pause();
   await app.enter("etcdctl put /a hello");
-  const copies = () => app.locator(".raft-logs .le", "hello").count();
+  const copies = () => app.locator(".raft-logs .log-entry", "hello").count();
   for (let steps = 0; steps < 20 && !(await app.has(`${MOVING}:text-matches("^MsgApp ")`)); steps++)
     await app.click(PRIMARY);
   expect(await copies()).toBe(1);

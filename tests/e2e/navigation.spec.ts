@@ -32,7 +32,7 @@ test("the palette finds and runs an action", JOURNEY, async ({ app }) => {
   await app.type("watch cache");
   await app.expectAccessible();
   await app.press("Enter");
-  await app.expectVisible(".wc");
+  await app.expectVisible(".watch-cache");
   await app.expectAbsent(".palette");
   await expect(app.page).toHaveURL(/#view=cache&cache=pods$/);
 });
@@ -40,7 +40,7 @@ test("the palette finds and runs an action", JOURNEY, async ({ app }) => {
 test("a term opens its glossary entry in the current language", async ({ open }) => {
   const app = await open({ view: "cache", locale: "ko-KR" });
   await app.click(".cache-parts button + button");
-  await app.click(".wc .term");
+  await app.click(".watch-cache .term");
   await app.expectText(".words .on", /\p{Script=Hangul}/u);
   await app.expectAccessible();
 });
@@ -49,9 +49,9 @@ test("a URL opens a view at a key", async ({ open }) => {
   const app = await open({ path: "#view=keys&key=%2Fregistry%2Fnamespaces%2Fdefault&lang=ja" });
   await app.expectVisible('.views [data-view="keys"][aria-current]');
   await expect(app.locator("html")).toHaveAttribute("lang", "ja");
-  expect(await app.attribute(".ks .kr.on .name", "title")).toBe("/registry/namespaces/default");
+  expect(await app.attribute(".key-tree .key-row.on .name", "title")).toBe("/registry/namespaces/default");
   // The list scrolls to the key.
-  const [row, grid] = [await app.box(".ks .kr.on"), await app.box(".ks [role=treegrid]")];
+  const [row, grid] = [await app.box(".key-tree .key-row.on"), await app.box(".key-tree [role=treegrid]")];
   expect(row.y).toBeGreaterThanOrEqual(grid.y);
   expect(row.y + row.height).toBeLessThanOrEqual(grid.y + grid.height);
 });
@@ -100,12 +100,12 @@ test("an embedded figure shows one view and saves nothing", async ({ open }) => 
 });
 
 test("a choice does not carry over to another view, object or cluster", async ({ app }) => {
-  const chosen = (name: string) => `.main .seg [aria-pressed="true"]:text-is("${name}")`;
-  const pinned = ".foot .lab.keyhint";
+  const chosen = (name: string) => `.main .segmented [aria-pressed="true"]:text-is("${name}")`;
+  const pinned = ".foot .label.key-hint";
   await app.run("kubectl create secret generic s --from-literal=password=piyo");
   await stepTo(app, "codec");
   // A pin ends only at an object without its field.
-  await app.click('.inspector .seg button:text-is("Tree")');
+  await app.click('.inspector .segmented button:text-is("Tree")');
   await app.click('.tree [data-f="data.password"]');
   await app.expectVisible(pinned);
   await app.run("kubectl apply -f dnsutils.yaml");
@@ -120,7 +120,7 @@ test("a choice does not carry over to another view, object or cluster", async ({
   await app.expectAbsent(chosen("Table"));
 
   await app.showView("encryption");
-  await app.click('.enc .seg button:text("KMS")');
+  await app.click('.encryption .segmented button:text("KMS")');
   await app.expectVisible(chosen("KMS"));
   await new Learner(app, "one-server-fails").begin();
   await app.showView("encryption");

@@ -42,7 +42,7 @@ test("a first visit reaches the stored bytes and reads them back", JOURNEY, asyn
   expect(await app.state("event")).toBe(atKey);
 
   expect(await walk(app)).toEqual(["Encode", "Encrypt", "Replicate", "Store", "Respond", "Notify", "Disk"]);
-  await app.expectVisible('.phase-panel[data-screen="disk"] .hexbox');
+  await app.expectVisible('.phase-panel[data-screen="disk"] .hex-box');
   await app.expectText(ANSWER, /page \d+/);
   const [revision] = /revision \d+/.exec(await app.text(OUTCOME))!;
   await expect(app.locator(".member .database")).toHaveText([revision, revision, revision], { ignoreCase: true });

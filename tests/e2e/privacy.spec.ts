@@ -140,8 +140,8 @@ const WAYS: Record<string, Way> = {
   "a drop that misses its control": {
     ...dropping,
     snapshot: (app) => drop(app, ".dock-terminals", PRIVATE.fileName, SNAPSHOT),
-    snapshotConfig: (app) => drop(app, ".ks", "keys.yaml", CONFIGURATION),
-    value: (app) => drop(app, ".by .ph", "value.hex", VALUE),
+    snapshotConfig: (app) => drop(app, ".key-tree", "keys.yaml", CONFIGURATION),
+    value: (app) => drop(app, ".by .panel-head", "value.hex", VALUE),
   },
 };
 
@@ -151,7 +151,7 @@ async function decrypt(app: App, way: Way) {
   await way.snapshot(app);
   await app.showView("keys");
   await app.fill(".keys-view .prefix", PRIVATE.secretKey);
-  await app.click(app.locator(".kr", PRIVATE.secretKey));
+  await app.click(app.locator(".key-row", PRIVATE.secretKey));
   await app.do("snapshot-decrypt");
   await way.snapshotConfig(app);
   expect((await app.download('[data-do="snapshot-export"]')).text).toContain(PRIVATE.secretUid);

@@ -40,7 +40,7 @@ test("an answer given while controllers run survives leaving and resuming", asyn
   const learner = new Learner(app, "tour");
   await learner.begin();
   for (const step of [1, 2]) await learner.solve(step);
-  await app.click('.lesson .opt[data-option="1"]');
+  await app.click('.lesson .option[data-option="1"]');
   await learner.leave();
   await app.click(TOUR);
   await app.expectText(".lesson .chosen", "No, it is overwritten");

@@ -6,8 +6,8 @@ import { nextMessage, repeatUntil } from "./support/stepping";
 
 const test = base.extend({ app: async ({ open }, use) => use(await open({ view: "raft" })) });
 
-const leaderOf = (app: App) => app.attribute('.mem[data-role="leader"]', "data-member");
-const showSequence = (app: App) => app.click('.raft .seg button:text("Sequence")');
+const leaderOf = (app: App) => app.attribute('.member-card[data-role="leader"]', "data-member");
+const showSequence = (app: App) => app.click('.raft .segmented button:text("Sequence")');
 
 async function startScenario(app: App, name: string) {
   await app.do("scenarios");
@@ -123,12 +123,12 @@ test("a write waits for a held message", async ({ app }) => {
   const followers = ["m1", "m2", "m3"].filter((member) => member !== leader);
   for (const follower of followers) await app.select(`[data-hold="${leader}-${follower}"]`, "MsgApp");
   await app.enter("etcdctl put /held yes");
-  await app.expectText(".heldmsg", /MsgApp · term \d+ · entr/);
+  await app.expectText(".held-message", /MsgApp · term \d+ · entr/);
   const acknowledged = async () => (await app.terminal()).includes("OK");
   expect(await acknowledged()).toBe(false);
   // One of two followers is enough: with the leader that is a majority.
   await repeatUntil(acknowledged, async () => {
-    await app.click(app.locator(".heldmsg", `${leader} → ${followers[0]}`).locator("button").first());
+    await app.click(app.locator(".held-message", `${leader} → ${followers[0]}`).locator("button").first());
     await app.advance(50);
   });
 });
@@ -137,7 +137,7 @@ test("writes succeed over a lossy link", async ({ app }) => {
   await showSequence(app);
   await app.select("select[aria-label^='Messages lost from m1 to m2']", "700");
   expect(await app.run("for i in 1 2 3 4 5; do etcdctl put /k $i; done")).toBe("OK\nOK\nOK\nOK\nOK");
-  await app.advanceUntil(() => app.has(".msg.lost"), 100);
+  await app.advanceUntil(() => app.has(".raft-message.lost"), 100);
 });
 
 test("network links and the terminals can be reached by keyboard", async ({ app }) => {
@@ -166,9 +166,9 @@ test("no label covers another, a member or a caption", async ({ open }) => {
     for (let i = 0; i < 4; i++) {
       await nextMessage(app);
       await app.expectVisible(".packet.current b");
-      expect(await app.locator(".topology :is(.packet b, .mem > svg, .role, .wall b)").evaluateAll(overlaps)).toEqual(
-        [],
-      );
+      expect(
+        await app.locator(".topology :is(.packet b, .member-card > svg, .role, .wall b)").evaluateAll(overlaps),
+      ).toEqual([]);
     }
   }
 });

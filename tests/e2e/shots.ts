@@ -51,7 +51,7 @@ const EXAMPLES = Object.entries<(app: App) => Promise<void>>({
   },
   cache: async (app) => {
     await app.showView("cache");
-    await app.select(".wc select.pick", "secrets");
+    await app.select(".watch-cache select.pick", "secrets");
     await app.enter("kubectl get secrets -w", 2);
     await app.run("kubectl create secret generic early");
     await app.advance(1000);
@@ -77,7 +77,7 @@ const EXAMPLES = Object.entries<(app: App) => Promise<void>>({
   },
   sizing: async (app) => {
     await app.showView("sizing");
-    await app.fill('.sz-form [name="compaction-minutes"]', "0");
+    await app.fill('.sizing-form [name="compaction-minutes"]', "0");
     await app.do("sizing-run");
     await app.act(app.locator('[data-done="true"]').waitFor({ timeout: 0 }));
   },
@@ -201,8 +201,8 @@ const STATES = Object.entries<(app: App) => Promise<void>>({
   metrics: (app) => app.showView("metrics"),
   sizing: async (app) => {
     await app.showView("sizing");
-    await app.fill('.sz-form [name="pods"]', "100");
-    await app.fill('.sz-form [name="nodes"]', "10");
+    await app.fill('.sizing-form [name="pods"]', "100");
+    await app.fill('.sizing-form [name="nodes"]', "10");
     await app.do("sizing-run");
     await app.act(app.locator('[data-done="true"]').waitFor());
   },
@@ -210,7 +210,7 @@ const STATES = Object.entries<(app: App) => Promise<void>>({
     await app.showView("encryption");
     await app.showTab("detail");
     await app.do("encryption-on");
-    await app.expectText(".conf", "aescbc");
+    await app.expectText(".configuration-text", "aescbc");
   },
   decrypt: async (app) => {
     await app.showView("overview");

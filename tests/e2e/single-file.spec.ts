@@ -26,7 +26,7 @@ test("the single file steps through a write, and keeps the cluster and the view"
   await app.reload();
   expect(await app.run("kubectl get configmap kept -o name")).toBe("configmap/kept");
   await app.click(".cache-parts button + button");
-  await app.click(".wc .term");
+  await app.click(".watch-cache .term");
   await app.expectVisible(".words .on");
 });
 
@@ -47,7 +47,7 @@ test("the single file measures a cluster and opens a snapshot", async ({ open })
   const app = await open({ singleFile: true, path: "#view=sizing&nodes=2&pods=2&members=1&duration-minutes=1" });
   await app.do("sizing-run");
   await app.act(app.locator('[data-run="1"][data-done="true"]').waitFor({ timeout: 300_000 }));
-  await app.expectVisible(".sz-charts canvas");
+  await app.expectVisible(".sizing-charts canvas");
   await app.showView("storage");
   const snapshot = gunzipSync(readFileSync(new URL("../golden/snapshots/kubernetes.db.gz", import.meta.url)));
   await app.upload('[data-do="open-snapshot"]', "backup.db", snapshot);
@@ -117,6 +117,6 @@ test("a site offers the single file, and neither caches it nor substitutes the p
   expect([name, bytes.equals(files.get("etcdscope.html")!)]).toEqual(["etcdscope.html", true]);
   host.close();
   await app.goto(`${host.url}index.html?view=keys`);
-  await app.expectVisible(".ks");
+  await app.expectVisible(".key-tree");
   await expect(app.page.goto(`${host.url}etcdscope.html`)).rejects.toThrow("net::ERR_FAILED");
 });

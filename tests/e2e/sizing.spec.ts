@@ -3,7 +3,7 @@
 import type { App } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
 
-const field = (name: string) => `.sz-form [name="${name}"]`;
+const field = (name: string) => `.sizing-form [name="${name}"]`;
 
 /** Waits for the outcome of a run, which `settled` does not. */
 const outcome = (app: App, selector: string) => app.act(app.locator(selector).waitFor({ timeout: 300_000 }));
@@ -12,18 +12,18 @@ const finished = (app: App, run: number) => outcome(app, `[data-run="${run}"][da
 test("a run is measured, projected, compared and exported", JOURNEY, async ({ open }) => {
   const app = await open({ path: "#view=sizing&nodes=10&pods=20&duration-minutes=1&compaction-minutes=0" });
   await app.fill(field("members"), "6");
-  await app.expectText(".sz-refusal", "Enter a whole number from 1 to 5.");
+  await app.expectText(".sizing-refusal", "Enter a whole number from 1 to 5.");
   await app.do("sizing-run");
   await expect(app.locator(field("members"))).toBeFocused();
   await app.fill(field("members"), "1");
-  await app.expectAbsent(".sz-refusal");
+  await app.expectAbsent(".sizing-refusal");
   await app.press("Enter");
   await finished(app, 1);
   const verdict = /Without compaction, reaches the 2.1\sGB quota in about [\d.]+ days.*leases cause \d+%/s;
   await app.expectText('[data-cell="verdict"]', verdict);
   const keys = (await app.cells('[data-cell="resources"] tbody tr')).map(([name, count]) => `${name} ${count}`);
   expect(keys).toEqual(["nodes 10", "leases 10", "pods 20", "configmaps 1"]);
-  await expect(app.locator(".sz-charts canvas")).toHaveCount(5);
+  await expect(app.locator(".sizing-charts canvas")).toHaveCount(5);
 
   const { text } = await app.download('[data-do="sizing-csv"]');
   const rows = text
@@ -45,8 +45,8 @@ test("a run is measured, projected, compared and exported", JOURNEY, async ({ op
   // Ten nodes renew one Lease per second.
   const tabs = { Projected: /× \(1\s×\s\d+\sB \+/, Quoted: /Medium50–200≤ 5,0003416 GB100 GB/ };
   for (const [tab, text] of Object.entries(tabs)) {
-    await app.click(`.sz-tools .seg button:text("${tab}")`);
-    await expect(app.locator(".sz-results")).toHaveText(text);
+    await app.click(`.sizing-tools .segmented button:text("${tab}")`);
+    await expect(app.locator(".sizing-results")).toHaveText(text);
     await app.expectAccessible(".main");
   }
 });
@@ -74,7 +74,7 @@ test("a run that is too large, cancelled or out of memory leaves the user's clus
       return sizing(plan, 1e6, listener);
     };
   });
-  await app.click('.sizing .seg button:text("Small")');
+  await app.click('.sizing .segmented button:text("Small")');
   await expect(page).toHaveURL(/tier=small$/);
   await app.fill(field("pods"), "20");
   await app.fill(field("duration-minutes"), "1");
@@ -95,6 +95,6 @@ test("a question about latency is answered first", async ({ open }) => {
   await app.fill(field("duration-minutes"), "1");
   await app.do("sizing-run");
   await finished(app, 2);
-  await expect(app.locator(".sz-headline")).toHaveText([/^A typical write takes \d{2,3}\.\d\sms$/]);
-  expect(await app.text(".sz-charts figcaption")).toBe("Commit latency");
+  await expect(app.locator(".sizing-headline")).toHaveText([/^A typical write takes \d{2,3}\.\d\sms$/]);
+  expect(await app.text(".sizing-charts figcaption")).toBe("Commit latency");
 });

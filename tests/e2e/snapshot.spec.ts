@@ -18,7 +18,7 @@ test("a snapshot is shown read-only, and its values can be decrypted and exporte
 
   await app.showView("keys");
   await app.fill(".keys-view .prefix", SECRET);
-  await app.click(app.locator(".kr", SECRET));
+  await app.click(app.locator(".key-row", SECRET));
   await app.expectText('[data-cell="snapshot-encrypted"]', "This value is encrypted");
   await app.do("snapshot-decrypt");
   await app.fill('[data-do="snapshot-config"]', recording("encryption.yaml").toString());

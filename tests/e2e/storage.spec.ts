@@ -37,7 +37,7 @@ test("the keyboard selects pages, and the buttons compact, defragment and save",
 
   await app.select('[data-do="listing"]', { label: "Largest keys" });
   await app.click('.listing button:text-is("/app/big")');
-  await app.expectText(".kr.on", "big");
+  await app.expectText(".key-row.on", "big");
 });
 
 test("the buttons recover from NOSPACE", async ({ open }) => {
@@ -54,7 +54,7 @@ test("the buttons recover from NOSPACE", async ({ open }) => {
 
   expect(await maintain(app, '[data-do="compact"]')).toMatch(/compacted revision \d+/);
   for (const n of [1, 2, 3]) {
-    await app.click(`.storage .seg button:text-is("m${n}")`);
+    await app.click(`.storage .segmented button:text-is("m${n}")`);
     const output = await maintain(app, `[data-do="defragment"][title$="etcd${n}:2379"]`);
     expect(output).toContain(`Finished defragmenting etcd member[https://etcd${n}`);
     if (n === 1) await app.expectText('[data-cell="larger"]', /m2 .*m3 /);

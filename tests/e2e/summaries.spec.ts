@@ -102,12 +102,12 @@ const SCENARIOS: Record<string, Scenario> = {
 function misfits(app: App) {
   return app.element(".overview").evaluate((overview) => {
     // These abbreviate a value of any length on purpose: the bytes of a key's part, and the grid of a whole row.
-    const abbreviated = ".key-parts .bytes, .hexbox, .hexbox *";
+    const abbreviated = ".key-parts .bytes, .hex-box, .hex-box *";
     const boxes =
       ".phase, .member, .member .wal, .member .database, .process, .cache-box, .card, .node, .phase-panel > header";
     const frame = overview.getBoundingClientRect();
     return Array.from(overview.querySelectorAll<HTMLElement>("*")).flatMap((e) => {
-      if (!e.offsetParent || e.matches(`${abbreviated}, select, select *`) || e.closest(".vh")) return [];
+      if (!e.offsetParent || e.matches(`${abbreviated}, select, select *`) || e.closest(".visually-hidden")) return [];
       const { right, bottom } = e.getBoundingClientRect();
       const bounded = e.matches(boxes) || getComputedStyle(e).overflow !== "visible";
       const excess = bounded ? [e.scrollWidth - e.clientWidth, e.scrollHeight - e.clientHeight] : [0, 0];

@@ -39,7 +39,7 @@ test("by mouse", JOURNEY, async ({ open }) => {
 
   // Hovering over a field highlights exactly its bytes.
   await app.click(".phase[data-phase=encode]");
-  await app.expectVisible(".payload-body[data-stage=codec] .hexbox");
+  await app.expectVisible(".payload-body[data-stage=codec] .hex-box");
   const image = app.locator(".cm-content [data-h]", "agnhost").first();
   await app.hover(image);
   expect(await app.text(".foot .mono")).toBe(IMAGE_FIELD);
@@ -54,7 +54,7 @@ test("by mouse", JOURNEY, async ({ open }) => {
   // With encryption on, the next write is ciphertext, and the field is found in it as whole blocks of 16 bytes.
   await app.showView("encryption");
   await app.enableEncryption();
-  await app.expectText(".conf", "aescbc");
+  await app.expectText(".configuration-text", "aescbc");
   await app.showView("overview");
   await follow(app, "kubectl label pod dnsutils tier=debug", 2);
   await expectStage(app, "kubectl");
@@ -108,7 +108,7 @@ test("by keyboard", async ({ app }) => {
   await app.press("Escape");
 
   // A grid is one tab stop, and arrows move a cursor in it.
-  await focus(".payload-body .hexbox", "Shift+Tab");
+  await focus(".payload-body .hex-box", "Shift+Tab");
   for (let i = 0; i < 13; i++) await app.press("ArrowRight");
   await expect(app.locator(":focus")).toHaveAttribute("aria-activedescendant", /./);
   await app.press("Escape");
@@ -126,7 +126,7 @@ test("by keyboard", async ({ app }) => {
   await focus('[data-do="encryption-on"]');
   await app.press("Enter");
   await app.advance(RESTART_MS);
-  await app.expectText(".conf", "aescbc");
+  await app.expectText(".configuration-text", "aescbc");
   await app.press("1");
 
   // Follow a command typed while paused to the ciphertext.

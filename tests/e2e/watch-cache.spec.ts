@@ -9,7 +9,7 @@ test("a stale list and a 410 are predicted, and then happen", JOURNEY, async ({ 
     await app.do("send");
     return app.finish();
   };
-  await app.select(".wc select.pick", "secrets");
+  await app.select(".watch-cache select.pick", "secrets");
   await app.enter("kubectl get secrets -w", 2);
   await app.run("kubectl create secret generic early; sleep 1");
   await app.do("hold-reflector");
@@ -28,16 +28,16 @@ test("a stale list and a 410 are predicted, and then happen", JOURNEY, async ({ 
 
   await app.do("restart-server");
   await app.advance(RESTART_MS);
-  await app.click('.cache-panel .seg :text("Try a request")');
-  await app.click('.try-request .seg :text("Watch")');
-  await app.press("ArrowRight", '.try-request .seg :text-is("0")');
+  await app.click('.cache-panel .segmented :text("Try a request")');
+  await app.click('.try-request .segmented :text("Watch")');
+  await app.press("ArrowRight", '.try-request .segmented :text-is("0")');
   const [, oldest] = (await app.text(".prediction")).match(/error 410\. The cache started at revision (\d+)/)!;
   expect(await send()).toBe(`["ERROR","too old resource version: ${Number(oldest) - 1} (${oldest})"]`);
 });
 
 test("Send opens another terminal while both are watching", async ({ open }) => {
   const app = await open({ view: "cache" });
-  await app.select(".wc select.pick", "secrets");
+  await app.select(".watch-cache select.pick", "secrets");
   for (const terminal of [1, 2]) await app.enter("kubectl get secrets -w", terminal);
   await app.do("send");
   await app.advanceTo('[data-do="last-read"]', /200/);
@@ -45,9 +45,9 @@ test("Send opens another terminal while both are watching", async ({ open }) => 
 
 test("the arrow keys move through the resources", async ({ open }) => {
   const app = await open({ view: "cache" });
-  await app.press("ArrowDown", ".wc select.pick");
+  await app.press("ArrowDown", ".watch-cache select.pick");
   await app.expectText(".try-request code", "/podtemplates?");
   await app.press("ArrowUp");
   await app.expectText(".try-request code", "/pods?");
-  await expect(app.locator(".wc select.pick")).toHaveValue("pods");
+  await expect(app.locator(".watch-cache select.pick")).toHaveValue("pods");
 });

@@ -98,11 +98,11 @@ const marks = StateField.define<DecorationSet>({
           attributes["data-h"] = String(hue);
           attributes["data-p"] = String(pattern);
         }
-        const classes = (hue > 0 ? "u" : "u0") + (highlight ? " highlighted" : "");
+        const classes = (hue > 0 ? "underlined" : "uncoloured") + (highlight ? " highlighted" : "");
         out.push(Decoration.mark({ class: classes, attributes }).range(from, to));
         if (highlight === 2) {
           const line = tr.state.doc.lineAt(from);
-          const decoration = Decoration.line({ class: "yl highlighted", attributes: { "data-h": String(hue) } });
+          const decoration = Decoration.line({ class: "yaml-line highlighted", attributes: { "data-h": String(hue) } });
           out.push(decoration.range(line.from));
         }
       }

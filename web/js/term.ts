@@ -66,7 +66,7 @@ function theme(): ITheme {
 /** The editor's screen in xterm.js. It batches output, and reports to `pending.ts` what is not drawn yet. */
 class XtermScreen implements Screen {
   /** The live region for screen readers. */
-  readonly status = Object.assign(document.createElement("div"), { className: "vh", role: "status" });
+  readonly status = Object.assign(document.createElement("div"), { className: "visually-hidden", role: "status" });
   private wantsEnd = false;
   private batch: { text: string } | undefined;
   /** Writes that xterm.js has yet to parse. It does so asynchronously, and draws in the frame after that. */

@@ -280,7 +280,7 @@ fn frame(props: &Props) -> Html {
                     }
                     if embedded {
                         <footer class="embed-footer">
-                            <h1 class="vh">{ t.s(terms::view(view.view_kind)) }</h1>
+                            <h1 class="visually-hidden">{ t.s(terms::view(view.view_kind)) }</h1>
                             <a
                                 href={host::place() + &answer.unwrap_or_default()}
                                 target="_blank"

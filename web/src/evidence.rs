@@ -45,8 +45,8 @@ impl Item<'_> {
 const HIGHLIGHTED: [&str; 5] = [
     ".main .byte-row.linked",
     ".main .yaml-diff .linked",
-    ".main .blocks .hx:has(.highlighted)",
-    ".main .yl.highlighted",
+    ".main .blocks .hex-row:has(.highlighted)",
+    ".main .yaml-line.highlighted",
     ".main .highlighted",
 ];
 

@@ -236,6 +236,6 @@ fn copy(inspected: &Inspected, path: &str, with_path: bool) {
 
 /// Delivers, drops or duplicates the focused held message, or else the first.
 fn message(choice: &str) -> bool {
-    press(&format!(".heldmsg:focus-within [data-do={choice}]"))
-        || press(&format!(".heldmsg [data-do={choice}]"))
+    press(&format!(".held-message:focus-within [data-do={choice}]"))
+        || press(&format!(".held-message [data-do={choice}]"))
 }

@@ -84,7 +84,7 @@ pub fn icon(name: &str) -> Html {
         "lock" => "M4 7h8v6H4zM5.5 7V5a2.5 2.5 0 0 1 5 0v2",
         _ => "",
     };
-    html! { <svg class="i" viewBox="0 0 16 16" aria-hidden="true"><path d={d} /></svg> }
+    html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d={d} /></svg> }
 }
 
 /// Renders the logo.
@@ -128,7 +128,7 @@ pub fn seg(props: &SegProps) -> Html {
         })
     };
     html! {
-        <span class="seg" role="group" aria-label={props.label.clone()} onkeydown={keys}>
+        <span class="segmented" role="group" aria-label={props.label.clone()} onkeydown={keys}>
             { for props.options.iter().enumerate().map(|(i, option)| {
                 let choose = props.choose.clone();
                 html! {

@@ -142,7 +142,7 @@ export class Learner {
     await expectStep(app, step);
     if (predict) {
       await options.observe?.(`${step}-0`, false);
-      await this.activate(`.lesson .opt[data-option="${predict.right}"]`);
+      await this.activate(`.lesson .option[data-option="${predict.right}"]`);
     }
     for (const [index, action] of actions.entries()) {
       const met = `.step-actions > li:nth-child(${index + (predict ? 2 : 1)})[data-status="met"]`;
@@ -201,7 +201,7 @@ export class Learner {
   }
 
   private async serverFault({ fault, member }: { fault: string; member: string }) {
-    const server = `.api-servers .seg button:nth-child(${/\d$/.exec(member)?.[0] ?? 1})`;
+    const server = `.api-servers .segmented button:nth-child(${/\d$/.exec(member)?.[0] ?? 1})`;
     await this.app.showView("overview");
     await this.activate(server);
     await this.app.expectVisible(`${server}[aria-pressed="true"]`);
@@ -211,15 +211,16 @@ export class Learner {
 
   private async memberFault({ fault, member }: { fault: string; member: string }) {
     await this.app.showView("raft");
-    const name = member === "leader" ? await this.app.attribute('.mem[data-role="leader"]', "data-member") : member;
-    await this.activate(`.mem[data-member="${name}"] .disc`);
+    const name =
+      member === "leader" ? await this.app.attribute('.member-card[data-role="leader"]', "data-member") : member;
+    await this.activate(`.member-card[data-member="${name}"] .disc`);
     await this.activate(`[data-do="${fault}-${name}"]`);
   }
 
   private async configureEncryption(configuration: string) {
     const edit = '[data-do="encryption-edit"][aria-pressed="false"]';
     await this.app.showView("encryption");
-    await this.activate(".enc .seg button:nth-child(2)");
+    await this.activate(".encryption .segmented button:nth-child(2)");
     if (!(await this.app.has(".configuration"))) await this.app.showTab("detail");
     if (await this.app.has(edit)) await this.activate(edit);
     await this.app.fill('.configuration [data-do="config"]', configuration);

@@ -25,7 +25,7 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
   } else if ("Revision" in selection) {
     const { revision } = selection.Revision;
     await activate(
-      `.hist td:first-child button:text-is("${revision}"), [data-part=history] [data-revision="${revision}"]`,
+      `.history td:first-child button:text-is("${revision}"), [data-part=history] [data-revision="${revision}"]`,
     );
   } else if ("Field" in selection) {
     await selectField(app, selection.Field, byKeyboard);
@@ -39,7 +39,7 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
     const keys = [...Array(Math.floor(from / columns)).fill("ArrowDown"), ...Array(from % columns).fill("ArrowRight")];
     for (const key of ["Home", ...keys, "Enter"]) await app.press(key, '.blocks [role="grid"]');
   } else if ("Member" in selection) {
-    await activate(`.mem[data-member="${selection.Member}"] .disc`);
+    await activate(`.member-card[data-member="${selection.Member}"] .disc`);
   } else if ("Page" in selection) {
     await selectPage(app, selection.Page.Id);
   } else {
@@ -49,10 +49,10 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
 
 /** Clicks the key if the list shows it, and otherwise searches for it. */
 async function selectKey(app: App, key: string, byKeyboard: boolean) {
-  const row = `.kr:not(.group):has([title="${key}"])`;
+  const row = `.key-row:not(.group):has([title="${key}"])`;
   if (!byKeyboard && (await app.has(row))) return app.click(row);
   await app.fill(".keys-view .prefix", key);
-  await app.press("Home", '.ks [role="grid"]');
+  await app.press("Home", '.key-tree [role="grid"]');
   await app.fill(".keys-view .prefix", "");
 }
 
@@ -81,9 +81,11 @@ async function selectField(app: App, path: string, byKeyboard: boolean) {
   if (!byKeyboard && (await app.has(`.main ${leaf}`))) return app.click(`.main ${leaf}`);
   if (!(await app.has(tree))) await app.showTab("detail");
   await app.press("Home", tree);
-  for (let rows = 0; !(await app.has(`.cur${leaf}`)); rows++) {
+  for (let rows = 0; !(await app.has(`.at-cursor${leaf}`)); rows++) {
     if (rows > 400) throw new Error(`the tree has no field ${path}`);
-    const branch = await app.element(`${tree} .cur`).evaluate((row) => row.ariaExpanded === "false" && row.dataset.f);
+    const branch = await app
+      .element(`${tree} .at-cursor`)
+      .evaluate((row) => row.ariaExpanded === "false" && row.dataset.f);
     await app.press(branch && (path.startsWith(branch) || branch.startsWith(path)) ? "ArrowRight" : "ArrowDown");
   }
   await app.press("Enter");

@@ -11,7 +11,7 @@ export const ANSWER = '[data-cell="answer"]';
 
 /** A tab of Overview's panel. */
 export const panelTab = (name: "summary" | "stages") =>
-  `.phase-panel > header .seg button:nth-child(${name === "summary" ? 1 : 2})`;
+  `.phase-panel > header .segmented button:nth-child(${name === "summary" ? 1 : 2})`;
 
 export const showStages = (app: App) => app.click(panelTab("stages"));
 
@@ -35,7 +35,8 @@ export async function withOptions(app: App, work: Action) {
 export const setSpeed = (app: App, speed: number) => withOptions(app, () => app.select("select.speed", `${speed}`));
 
 /** Makes Next and Back move by one stage instead of one phase. */
-export const stepByStage = (app: App) => withOptions(app, () => app.click(app.locator(".popover .seg button").last()));
+export const stepByStage = (app: App) =>
+  withOptions(app, () => app.click(app.locator(".popover .segmented button").last()));
 
 /** Presses the primary button or performs `action`, and asserts that the request is then at another step. */
 export async function step(app: App, action: Action = () => app.click(PRIMARY)) {
@@ -92,10 +93,10 @@ export async function follow(app: App, line: string, n = 1) {
 export async function highlighted(app: App, selector: string) {
   const bytes = async (runs: string) =>
     Buffer.from((await app.locator(`${selector} ${runs}`).allTextContents()).join("").replaceAll(" ", ""), "hex");
-  const text = (await bytes(".b.highlighted:not(.t)")).toString("latin1");
-  return { text, count: (await bytes(".b.highlighted")).length };
+  const text = (await bytes(".byte.highlighted:not(.tag-byte)")).toString("latin1");
+  return { text, count: (await bytes(".byte.highlighted")).length };
 }
 
 /** The hex grids of a stage's input and output. */
-export const BEFORE = '.payload-body .hexbox[aria-label^="Before"]';
-export const AFTER = '.payload-body .hexbox[aria-label^="After"]';
+export const BEFORE = '.payload-body .hex-box[aria-label^="Before"]';
+export const AFTER = '.payload-body .hex-box[aria-label^="After"]';

@@ -28,7 +28,7 @@ pub fn answer_line(ui: &Ui, cluster: &Cluster, line: impl Into<Option<AnswerLine
         <div class="answer-line">
             <p role={is_doubt.then_some("status")}><b {class}>{ lead }</b>{ " " }{ rest }</p>
             if !is_doubt {
-                <span class="lab">{ source }</span>
+                <span class="label">{ source }</span>
             } else if !ui.in_lesson() {
                 { way_back(ui, cluster, tone) }
             }

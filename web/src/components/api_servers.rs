@@ -54,7 +54,7 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
                 chosen={ui.server.index}
                 choose={choose(ui, session, view, requests)}
             />
-            <code class="lab" lang="en">{ &selected.url }</code>
+            <code class="label" lang="en">{ &selected.url }</code>
             if !selected.process.alive {
                 { fault("restart", msg::FAULT_RESTART, Fault::Restart { process: process() }) }
             } else {
@@ -101,7 +101,7 @@ fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
         };
         let numbers: Vec<_> = lagging.iter().map(|(index, _)| (index + 1).to_string()).collect();
         html! {
-            <button class="l" data-cell="cache-lags" {onclick}>
+            <button class="link" data-cell="cache-lags" {onclick}>
                 { say!(t, msg::SERVERS_LAGS, servers = numbers.join(", ")) }
             </button>
         }
@@ -110,7 +110,7 @@ fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
         <>
             if ui.server.encryption_differs {
                 <button
-                    class="l"
+                    class="link"
                     data-cell="encryption-differs"
                     onclick={move |_| view.dispatch(ViewAction::Show(ViewKind::Encryption))}
                 >

@@ -39,7 +39,7 @@ pub fn styled_bytes(
         let slot = field.map_or((0, 0), |f| highlight.style(&f.path));
         let origin = field.filter(|f| f.leaf && slot.0 == 0).map(|f| origin_class(f.origin));
         for (cell, &byte) in run.iter().zip(&mut bytes) {
-            let kind = cell.tag.then_some("t").or((byte == 0 && field.is_none()).then_some("zero"));
+            let kind = cell.tag.then_some("tag-byte").or((byte == 0 && field.is_none()).then_some("zero"));
             let link = cell
                 .highlight
                 .then_some("highlighted")
@@ -82,12 +82,12 @@ pub fn row_cells(props: &Props) -> Html {
     let one = |run: &[(usize, &StyledByte)]| {
         let (n, cell) = run[0];
         let class = classes!(
-            "b",
+            "byte",
             (props.column + n == 8).then_some("mid"),
             cell.kind,
             cell.link,
             cell.origin,
-            cursor(n).map(|_| "cur")
+            cursor(n).map(|_| "at-cursor")
         );
         let digits =
             |byte: u8| [byte >> 4, byte & 15].map(|d| char::from(b"0123456789abcdef"[usize::from(d)]));
@@ -119,7 +119,7 @@ pub fn letters(styled: &[StyledByte], from: usize) -> Html {
     let letter =
         |cell: &StyledByte| if (0x20..0x7f).contains(&cell.byte) { char::from(cell.byte) } else { '·' };
     html! {
-        <span class="asc" role="gridcell" data-at={from.to_string()}>
+        <span class="ascii" role="gridcell" data-at={from.to_string()}>
             for run in styled.chunk_by(|a, b| active_hue(a) == active_hue(b)) {
                 <i
                     class={active_hue(&run[0]).map(|_| "highlighted")}
@@ -135,7 +135,7 @@ pub fn letters(styled: &[StyledByte], from: usize) -> Html {
 /// Returns the offset of the byte under the pointer, and whether its row is [`Props::encrypted`].
 pub fn byte_under_pointer(e: &MouseEvent) -> Option<(usize, bool)> {
     let run = e.target_dyn_into::<web_sys::Element>()?.closest("[data-at]").ok()??;
-    let columns = if run.class_name() == "asc" { 1 } else { 3 };
+    let columns = if run.class_name() == "ascii" { 1 } else { 3 };
     let first: usize = run.get_attribute("data-at")?.parse().ok()?;
     let (place, count) =
         (run.get_bounding_client_rect(), run.text_content()?.chars().count().div_ceil(columns));

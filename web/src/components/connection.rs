@@ -37,7 +37,7 @@ pub fn bar(ui: &Ui, session: &Session) -> Html {
                     </div>
                 }
             } else if status == Status::Disconnected {
-                <span class="sp" />
+                <span class="spacer" />
                 <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
                     { t.s(msg::CLUSTER_OWN) }
                 </button>

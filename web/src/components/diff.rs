@@ -59,7 +59,7 @@ pub fn diff_view(props: &Props) -> Html {
                 onmouseenter={move |_| link.dispatch(HighlightAction::Hover(Some(path.clone())))}
             >
                 <span class="sign" aria-hidden="true">{ mark }</span>
-                { name.map(|name| html! { <span class="vh">{ t.s(name) }</span> }) }
+                { name.map(|name| html! { <span class="visually-hidden">{ t.s(name) }</span> }) }
                 if is_field {
                     <button
                         data-f={line.path.clone()}
@@ -96,11 +96,11 @@ pub fn diff_view(props: &Props) -> Html {
         >
             <ol ref={list} tabindex="-1" {onkeydown}>{ for lines[..shown].iter().enumerate().map(line) }</ol>
             if shown < lines.len() {
-                <button class="l" data-do="expand-diff" onclick={expand}>
+                <button class="link" data-do="expand-diff" onclick={expand}>
                     { more(lines.len() - shown + props.diff.omitted) }
                 </button>
             } else if props.diff.omitted > 0 {
-                <p class="lab">{ more(props.diff.omitted) }</p>
+                <p class="label">{ more(props.diff.omitted) }</p>
             }
         </div>
     }

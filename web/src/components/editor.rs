@@ -168,7 +168,7 @@ pub fn manifest_editor(props: &Props) -> Html {
             }
         }
     });
-    html! { <div class="cm" ref={node} /> }
+    html! { <div class="code-editor" ref={node} /> }
 }
 
 fn diagnostics(list: &[Diagnostic]) -> Array {

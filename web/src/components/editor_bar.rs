@@ -17,8 +17,8 @@ pub fn editor_bar(ui: &Ui, doc: &Doc) -> Html {
     };
     html! {
         <div class="bar asked">
-            <span class="lab">{ say!(t, msg::EDITOR_WAITS, n = terminal) }</span>
-            <span class="sp" />
+            <span class="label">{ say!(t, msg::EDITOR_WAITS, n = terminal) }</span>
+            <span class="spacer" />
             <button class="btn sm" onclick={on(edit::cancel)}>{ t.s(msg::EDITOR_CLOSE) }</button>
             <button class="btn sm" data-do="save" onclick={on(edit::save)}>{ t.s(msg::EDITOR_SAVE) }</button>
             <button class="btn sm" data-do="save-follow" onclick={on(edit::save_and_follow)}>

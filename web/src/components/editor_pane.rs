@@ -77,7 +77,7 @@ fn problems(Props { ui, diagnostics, .. }: &Props) -> Html {
                 </li>
             }
             if diagnostics.len() > LISTED {
-                <li class="lab">{ say!(t, msg::EDITOR_MORE, n = diagnostics.len() - LISTED) }</li>
+                <li class="label">{ say!(t, msg::EDITOR_MORE, n = diagnostics.len() - LISTED) }</li>
             }
         </ul>
     }

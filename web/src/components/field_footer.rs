@@ -39,7 +39,7 @@ pub fn field_footer(props: &Props) -> Html {
             <div class="row">
                 if let Some(path) = &path {
                     <span
-                        class={classes!("mono", "cut", "strong", "u", "highlighted")}
+                        class={classes!("mono", "cut", "strong", "underlined", "highlighted")}
                         data-h={(hue > 0).then(|| hue.to_string())}
                         data-p={(hue > 0).then(|| pattern.to_string())}
                         lang="en"
@@ -47,13 +47,13 @@ pub fn field_footer(props: &Props) -> Html {
                         { path.to_string() }
                     </span>
                 } else {
-                    <span class="ink2 keyhint">{ t.s(msg::FOOTER_NONE) }</span>
-                    <span class="ink2 touchhint">{ t.s(msg::FOOTER_TOUCH) }</span>
+                    <span class="ink2 key-hint">{ t.s(msg::FOOTER_NONE) }</span>
+                    <span class="ink2 touch-hint">{ t.s(msg::FOOTER_TOUCH) }</span>
                 }
-                <span class="sp" />
+                <span class="spacer" />
                 if highlight.state.pinned.is_some() {
-                    <span class="lab keyhint">{ t.s(msg::FOOTER_PINNED) }</span>
-                    <span class="lab touchhint">{ t.s(msg::FOOTER_PINNED_TOUCH) }</span>
+                    <span class="label key-hint">{ t.s(msg::FOOTER_PINNED) }</span>
+                    <span class="label touch-hint">{ t.s(msg::FOOTER_PINNED_TOUCH) }</span>
                 }
                 <button
                     class="tool sm"
@@ -72,7 +72,7 @@ pub fn field_footer(props: &Props) -> Html {
                     { icon("forward") }
                 </button>
             </div>
-            <div class="lab cut" data-cell="field">{ description.unwrap_or_else(|| "\u{a0}".into()) }</div>
+            <div class="label cut" data-cell="field">{ description.unwrap_or_else(|| "\u{a0}".into()) }</div>
         </div>
     }
 }

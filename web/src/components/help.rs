@@ -48,15 +48,17 @@ pub fn help(ui: &Ui) -> Html {
     html! {
         <>
             <p><Prose ui={ui.clone()} text={t.s(msg::HELP_TEXT)} /></p>
-            <p><button class="l" onclick={words}>{ t.s(msg::GLOSSARY_TITLE) }</button></p>
+            <p><button class="link" onclick={words}>{ t.s(msg::GLOSSARY_TITLE) }</button></p>
             <dl class="keys">
                 { for KEYS.iter().map(|(key, description_key)| html! {
                     <div><dt><kbd>{ *key }</kbd></dt><dd>{ t.s(*description_key) }</dd></div>
                 }) }
             </dl>
-            <p class="lab">{ t.s(msg::HELP_SCOPE) }</p>
+            <p class="label">{ t.s(msg::HELP_SCOPE) }</p>
             if let Some(href) = crate::host::asset_url("licenses") {
-                <p class="lab"><a class="l" {href} download="licenses.txt">{ t.s(msg::HELP_LICENSES) }</a></p>
+                <p class="label">
+                    <a class="link" {href} download="licenses.txt">{ t.s(msg::HELP_LICENSES) }</a>
+                </p>
             }
         </>
     }

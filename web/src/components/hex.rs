@@ -193,7 +193,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let active = cursor.map(|byte| AttrValue::from(format!("b{}-{byte}", props.at.index)));
     html! {
         <div
-            class="hexbox"
+            class="hex-box"
             ref={node}
             style={format!("height:{}px;--hex-row:{high}px", shown as i32 * high)}
             {onscroll}
@@ -215,11 +215,11 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
                     let (from, to) = bytes(row);
                     let slice = &styled[from - start..to - start];
                     let blank = |column: usize| html! {
-                        <span class={classes!("b", (column == 8).then_some("mid"))} role="gridcell" />
+                        <span class={classes!("byte", (column == 8).then_some("mid"))} role="gridcell" />
                     };
                     let cursor = cursor.filter(|at| (from..to).contains(at)).zip(active.clone());
                     html! {
-                        <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
+                        <div class="hex-row" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
                             <span class="off" role="rowheader">{ format!("{:04x}", base + from) }</span>
                             { for (0..if row == 0 { free } else { 0 }).map(blank) }
                             <Cells styled={slice.to_vec()} {from} column={(from + free) % wide} {cursor} />

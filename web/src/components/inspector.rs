@@ -83,16 +83,16 @@ pub fn inspector(props: &Props) -> Html {
         <div class="inspector">
             <div class="toolbar">
                 if format.is_some() { <Seg label={t.s(msg::INSPECTOR_FORMAT)} {options} {chosen} {choose} /> }
-                <span class="sp" />
+                <span class="spacer" />
                 if format == Some(ValueFormat::Bytes) {
                     { layer_select(t, value, index, selected_layer.setter()) }
                 } else if let Some(revision) = value.revision {
-                    <span class="lab cut">
+                    <span class="label cut">
                         { say!(t, msg::INSPECTOR_REVISION, n = num(revision.unsigned_abs())) }
                     </span>
                 }
             </div>
-            if let Some(note) = note { <p class="lab padx" data-cell="decoded">{ note }</p> }
+            if let Some(note) = note { <p class="label pad-sides" data-cell="decoded">{ note }</p> }
             <div class="inspector-body" ref={body}>
                 if let Some(error) = &value.error { <p class="err"><code lang="en">{ error }</code></p> }
                 { match (format, text) {
@@ -148,8 +148,8 @@ fn bytes(ui: &Ui, at: LayerRef<Value>, size: Size) -> Html {
     let (wide, row_height) = if size.columns() >= 76 { (16, 20) } else { (8, 24) };
     let rows = ((size.height - 28) / row_height).max(4) as usize;
     html! {
-        <div class="padx scroll">
-            <div class="lab">
+        <div class="pad-sides scroll">
+            <div class="label">
                 <span class="mono" lang="en">{ &layer.name }</span>
                 { " " }
                 { say!(t, msg::BYTES, n = num(layer.total)) }
@@ -160,7 +160,7 @@ fn bytes(ui: &Ui, at: LayerRef<Value>, size: Size) -> Html {
                     <li>
                         <span lang="en">{ &p.name }</span>
                         { " " }
-                        <span class="mono dimtext">
+                        <span class="mono dim-text">
                             { format!("{:x}–{:x}", p.start, p.end.saturating_sub(1)) }
                         </span>
                     </li>

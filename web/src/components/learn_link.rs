@@ -21,10 +21,10 @@ pub fn to_page(ui: &Ui, page: LearnPage, content: Html) -> Html {
     let (ui, href) = (ui.clone(), format!("#learn={}", page.param()));
     if crate::host::embedded() {
         let href = format!("{}{href}&lang={}", crate::host::place(), ui.t.0.tag());
-        return html! { <a class="l" {href} target="_blank">{ content }</a> };
+        return html! { <a class="link" {href} target="_blank">{ content }</a> };
     }
     let onclick = move |click| follow(&ui, &click, ViewAction::Learn(Some(page.clone())));
-    html! { <a class="l" {href} {onclick}>{ content }</a> }
+    html! { <a class="link" {href} {onclick}>{ content }</a> }
 }
 
 /// Renders a link to an answer.

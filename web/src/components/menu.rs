@@ -94,7 +94,7 @@ pub fn menu(props: &Props) -> Html {
                     </li>
                     if props.narrow { <li>{ language_select(t, &props.prefs) }</li> }
                     if let Some(revision) = props.saved {
-                        <li class="lab">{ say!(t, msg::SAVED, revision = num(revision)) }</li>
+                        <li class="label">{ say!(t, msg::SAVED, revision = num(revision)) }</li>
                     }
                 </ul>
             }

@@ -43,7 +43,7 @@ pub fn launch(ui: &Ui, session: &Session, view: &View) -> Option<Html> {
                 value={session.download.percent.to_string()}
                 aria-label={t.s(msg::NOW_LOADING)}
             />
-            <span class="sp" />
+            <span class="spacer" />
             <button class="btn sm" onclick={move |_| view.dispatch(ViewAction::Launch(None))}>
                 { t.s(msg::COURSE_RESET_CANCEL) }
             </button>
@@ -139,7 +139,7 @@ fn outages(ui: &Ui, session: &Session) -> Html {
                     { " " }
                     <code lang="en">{ error }</code>
                     { " " }
-                    <button class="l" lang="en" onclick={move |_| files::open(&ui, &path)}>{ log }</button>
+                    <button class="link" lang="en" onclick={move |_| files::open(&ui, &path)}>{ log }</button>
                 </p>
             }
         }
@@ -164,7 +164,7 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
             for s in settings.iter() {
                 <code lang="en">{ format!("{} --{}={}", s.program, s.flag, s.value) }</code>
             }
-            <span class="sp" />
+            <span class="spacer" />
             { close(ui, || SessionAction::DismissNotModelled) }
         </div>
     }
@@ -175,7 +175,7 @@ fn guest(ui: &Ui) -> Html {
     html! {
         <div class="notice left" data-cell="guest">
             <span>{ ui.t.s(msg::CLUSTER_GUEST) }</span>
-            <span class="sp" />
+            <span class="spacer" />
             <button
                 class="btn sm"
                 data-do="own"
@@ -228,7 +228,7 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
             <code lang="en" class={classes!((topic == Topic::InvalidExercise).then_some("lines"))}>
                 { detail }
             </code>
-            <span class="sp" />
+            <span class="spacer" />
             { for topic.remedies().iter().map(button) }
             if topic.has_close_button() { { close(ui, move || SessionAction::Dismiss(topic)) } }
         </div>
@@ -250,7 +250,7 @@ fn share(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice left" data-link={link.map(str::to_owned)}>
             <span role="alert">{ t.s(key) }</span>
-            <span class="sp" />
+            <span class="spacer" />
             if let Share::Uncopied(link) = share {
                 <input
                     readonly=true
@@ -278,11 +278,11 @@ fn fork(ui: &Ui, session: &Session) -> Html {
         <div class="notice left" role="status">
             <span>{ text }</span>
             if !first_line.is_empty() {
-                if !undone { <span class="lab">{ ui.t.s(msg::FORK_FIRST_INPUT) }</span> }
+                if !undone { <span class="label">{ ui.t.s(msg::FORK_FIRST_INPUT) }</span> }
                 <code lang="en">{ first_line }</code>
             }
             <span
-                class="sp"
+                class="spacer"
             />
             <button class="btn sm" data-do="reopen" onclick={|_| cluster::switch_timeline()}>
                 { ui.t.s(msg::FORK_RESTORE) }

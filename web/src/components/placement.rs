@@ -40,20 +40,20 @@ pub fn placement(ui: &Ui, cluster: &Cluster, member: Option<&str>, row: &RowLoca
                     { say!(t, msg::STORAGE_PAGE_NUMBER, id = row.page) }
                 </b>
                 <span>{ say!(t, msg::STORAGE_ROW_POSITION, offset = num(row.value.start), size) }</span>
-                <span class="lab">{ t.s(msg::STORAGE_PAGE_OFFSET) }{ " " }{ num(row.file_offset()) }</span>
+                <span class="label">{ t.s(msg::STORAGE_PAGE_OFFSET) }{ " " }{ num(row.file_offset()) }</span>
                 if row.overflow > 0 {
-                    <span class="lab">
+                    <span class="label">
                         { t.s(msg::STORAGE_PAGE_OVERFLOW) }
                         { ": " }
                         { say!(t, msg::STORAGE_PAGE_PAGES, n = row.overflow) }
                     </span>
                 }
                 <span
-                    class="lab"
+                    class="label"
                 >
                     { say!(t, msg::PLACEMENT_PATH, pages = path.join(" → ")) }
                 </span>
-                <span class="sp" />
+                <span class="spacer" />
                 <button
                     class="btn sm"
                     data-do="open-page"

@@ -37,13 +37,13 @@ pub fn presenter(props: &Props) -> Html {
     });
     html! {
         <header class="caption">
-            <h1 class="vh" lang="en">{ "etcdscope" }</h1>
+            <h1 class="visually-hidden" lang="en">{ "etcdscope" }</h1>
             if let Some(command) = &props.command {
                 <code class="cut" lang="en">{ "$ " }{ command }</code>
             } else {
-                <span class="lab cut">{ t.s(msg::PRESENT_HINT) }</span>
+                <span class="label cut">{ t.s(msg::PRESENT_HINT) }</span>
             }
-            <span class="sp" />
+            <span class="spacer" />
             <button
                 class="tool sm"
                 data-do="stop-presenting"

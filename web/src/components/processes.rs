@@ -14,13 +14,13 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
     html! {
         <>
             <h3>{ t.s(msg::PROCESSES_TITLE) }</h3>
-            <table class="tbl processes">
+            <table class="table processes">
                 <thead>
                     <tr>
                         <th>{ t.s(msg::START_PROCESS) }</th>
                         <th>{ t.s(msg::START_STATE) }</th>
-                        <th class="r">{ t.s(msg::START_REVISION) }</th>
-                        <th class="r">{ t.s(msg::CLUSTER_DATA) }</th>
+                        <th class="numeric">{ t.s(msg::START_REVISION) }</th>
+                        <th class="numeric">{ t.s(msg::CLUSTER_DATA) }</th>
                     </tr>
                 </thead>
                 <tbody>
@@ -40,7 +40,7 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
 
 fn back_off(t: T, process: &Process) -> Html {
     html! {
-        if let Some(n) = process.restart_in { <div class="lab">{ say!(t, msg::PROCESSES_RESTART, n) }</div> }
+        if let Some(n) = process.restart_in { <div class="label">{ say!(t, msg::PROCESSES_RESTART, n) }</div> }
     }
 }
 
@@ -52,11 +52,11 @@ fn member(t: T, cluster: &Cluster, m: &Member) -> Html {
         <tr>
             <td lang="en">
                 { format!("etcd {}", m.name) }
-                <div class="mono lab">{ format!("{:x}", m.id) }</div>
+                <div class="mono label">{ format!("{:x}", m.id) }</div>
             </td>
             <td>{ t.s(i18n::raft::caption(cluster, m)) }{ term }{ for process.map(|p| back_off(t, p)) }</td>
-            <td class="r">{ running.then(|| num(m.revision)) }</td>
-            <td class="r">{ running.then(|| i18n::size(m.db_size)) }</td>
+            <td class="numeric">{ running.then(|| num(m.revision)) }</td>
+            <td class="numeric">{ running.then(|| i18n::size(m.db_size)) }</td>
         </tr>
     }
 }

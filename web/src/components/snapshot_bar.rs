@@ -157,7 +157,7 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
     html! {
         <div class="snapshot-config">
             <label>
-                <span class="lab">{ t.s(msg::SNAPSHOT_CONFIG) }</span>
+                <span class="label">{ t.s(msg::SNAPSHOT_CONFIG) }</span>
                 <textarea
                     class="mono area"
                     data-do="snapshot-config"

@@ -74,7 +74,7 @@ pub fn tab_list(props: &Props) -> Html {
                     >
                         if let Some(abbreviation) = &item.abbreviation {
                             <span aria-hidden="true">{ abbreviation }</span>
-                            <span class="vh">{ &item.title }</span>
+                            <span class="visually-hidden">{ &item.title }</span>
                         } else {
                             <span class="cut">{ &item.title }</span>
                         }

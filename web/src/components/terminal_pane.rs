@@ -53,7 +53,7 @@ pub fn terminal_pane(props: &Props) -> Html {
                     { i18n::changes::after_command(t, &totals) }
                     { " " }
                     <button
-                        class="l"
+                        class="link"
                         data-do="show-changes"
                         onclick={changes::open(&props.ui, ChangesAction::Scope(totals.scope))}
                     >
@@ -72,7 +72,7 @@ fn note(props: &Props) -> Option<Html> {
     let content = match props.busy {
         true if props.waits_for_editor => html! {
             <button
-                class="l"
+                class="link"
                 data-do="asked"
                 onclick={move |_| view.dispatch(ViewAction::Editor(DocumentAction::ShowQueued(id)))}
             >
@@ -83,7 +83,7 @@ fn note(props: &Props) -> Option<Html> {
             <>
                 { t.s(msg::TERMINAL_PAUSED) }
                 { " " }
-                <button class="l" data-do="run-terminal" onclick={move |_| cluster::run(speed)}>
+                <button class="link" data-do="run-terminal" onclick={move |_| cluster::run(speed)}>
                     { t.s(msg::TERMINAL_RESUME) }
                 </button>
             </>
@@ -160,5 +160,5 @@ fn screen(props: &ScreenProps) -> Html {
             }
         });
     }
-    html! { <div class="xt" ref={node} data-term={props.id.to_string()} /> }
+    html! { <div class="terminal-screen" ref={node} data-term={props.id.to_string()} /> }
 }

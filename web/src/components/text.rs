@@ -33,7 +33,7 @@ impl<W> PartialEq for Props<W> {
 
 /// Scrolls a pane to its first highlighted line, without scrolling its ancestors.
 fn reveal(pane: &web_sys::Element) {
-    let Some(element) = pane.query_selector(".yl.highlighted").ok().flatten() else { return };
+    let Some(element) = pane.query_selector(".yaml-line.highlighted").ok().flatten() else { return };
     let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
     let by = (inner.top() - outer.top()).min((inner.bottom() - outer.bottom()).max(0.0));
     pane.set_scroll_top(pane.scroll_top() + by as i32);
@@ -80,7 +80,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
                 }
             }) }
             if more > 0 {
-                <div class="lab">{ say!(props.ui.t, msg::TEXT_MORE, n = i18n::num(more as u64)) }</div>
+                <div class="label">{ say!(props.ui.t, msg::TEXT_MORE, n = i18n::num(more as u64)) }</div>
             }
         </div>
     }
@@ -109,11 +109,13 @@ fn line(props: &LineProps) -> Html {
         .is_some_and(|piece| piece.text.to_ascii_lowercase().starts_with("authorization: bearer "));
     html! {
         <div
-            class={classes!("yl", highlighted.is_some().then_some("highlighted"), cut.then_some("cut"))}
+            class={classes!("yaml-line", highlighted.is_some().then_some("highlighted"), cut.then_some("cut"))}
             data-h={(hue > 0).then(|| hue.to_string())}
             style={format!("--in:{indent}ch")}
         >
-            if let Some(number) = props.number { <span class="g" aria-hidden="true">{ number }</span> }
+            if let Some(number) = props.number {
+                <span class="line-number" aria-hidden="true">{ number }</span>
+            }
             { for pieces.iter().map(|piece| self::piece(props, highlight, piece)) }
         </div>
     }
@@ -121,7 +123,7 @@ fn line(props: &LineProps) -> Html {
 
 fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
     let Some((field, origin)) = piece.field.as_ref().filter(|_| !piece.tag) else {
-        return html! { <span class="k">{ piece.text.clone() }</span> };
+        return html! { <span class="yaml-key">{ piece.text.clone() }</span> };
     };
     let (hue, pattern) = highlight.style(field);
     let path = field.clone();
@@ -136,7 +138,7 @@ fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
     let long = piece.text.len() > 64 && !piece.text.contains(' ');
     let origin = (hue == 0).then(|| super::tree::origin_class(*origin));
     let class = classes!(
-        if hue > 0 { "u" } else { "u0" },
+        if hue > 0 { "underlined" } else { "uncoloured" },
         origin,
         long.then_some("long"),
         highlight.is(field).then_some("highlighted")

@@ -101,7 +101,7 @@ pub fn top_bar(props: &Props) -> Html {
                     >
                         { t.s(msg::TEACH_TITLE) }
                     </button>
-                    <span class="vsep" />
+                    <span class="separator" />
                     <button
                         class="tool"
                         data-panel="cluster"

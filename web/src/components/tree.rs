@@ -17,15 +17,15 @@ use crate::ui::Ui;
 /// Returns the CSS class of an origin's tint and texture.
 pub fn origin_class(origin: Origin) -> &'static str {
     match origin {
-        Origin::User => "o-you",
-        Origin::Defaults => "o-defaults",
-        Origin::Annotation => "o-annotation",
-        Origin::ManagedFields => "o-managed",
-        Origin::Admission => "o-admission",
-        Origin::System => "o-system",
-        Origin::Status => "o-status",
-        Origin::Envelope => "o-envelope",
-        Origin::Unknown => "o-unknown",
+        Origin::User => "origin-you",
+        Origin::Defaults => "origin-defaults",
+        Origin::Annotation => "origin-annotation",
+        Origin::ManagedFields => "origin-managed",
+        Origin::Admission => "origin-admission",
+        Origin::System => "origin-system",
+        Origin::Status => "origin-status",
+        Origin::Envelope => "origin-envelope",
+        Origin::Unknown => "origin-unknown",
     }
 }
 
@@ -151,11 +151,11 @@ pub fn tree(props: &Props) -> Html {
     };
     html! {
         <>
-            <div class="tr hdr" aria-hidden="true">
+            <div class="tree-row column-names" aria-hidden="true">
                 <span>{ t.s(msg::TREE_FIELD) }</span>
                 <span>{ t.s(msg::TREE_NUMBER) }</span>
                 <span>{ t.s(msg::TREE_BYTES) }</span>
-                <span class="ln">{ t.s(msg::BYTES_SIZE) }</span>
+                <span class="field-length">{ t.s(msg::BYTES_SIZE) }</span>
             </div>
             <div
                 class="tree scroll"
@@ -234,7 +234,7 @@ fn row(props: &RowProps) -> Html {
     let has_wire = field.number > 0;
     html! {
         <div
-            class={classes!("tr", highlighted.then_some("highlighted"), at_cursor.then_some("cur"))}
+            class={classes!("tree-row", highlighted.then_some("highlighted"), at_cursor.then_some("at-cursor"))}
             role="treeitem"
             id={format!("f{i}")}
             aria-level={(field.depth + 1).to_string()}
@@ -246,12 +246,12 @@ fn row(props: &RowProps) -> Html {
             onmouseleave={leave}
             onclick={click}
         >
-            <span class="nm" style={format!("padding-left:{}px", u32::from(field.depth) * 12)}>
-                <span class="tw" aria-hidden="true">
+            <span class="field-name" style={format!("padding-left:{}px", u32::from(field.depth) * 12)}>
+                <span class="expander" aria-hidden="true">
                     { if field.leaf { "" } else if collapsed { "▸" } else { "▾" } }
                 </span>
                 <span
-                    class={if hue > 0 { "u" } else { "" }}
+                    class={if hue > 0 { "underlined" } else { "" }}
                     data-h={(hue > 0).then(|| hue.to_string())}
                     data-p={(hue > 0).then(|| pattern.to_string())}
                     lang="en"
@@ -259,15 +259,15 @@ fn row(props: &RowProps) -> Html {
                     { label(&field.path, &field.name) }
                 </span>
                 { " " }
-                <span class="dimtext">{ note.unwrap_or("") }</span>
+                <span class="dim-text">{ note.unwrap_or("") }</span>
             </span>
-            <span class="ty" lang="en">
+            <span class="field-type" lang="en">
                 { if has_wire { format!("{} · {}", field.number, wire(field.wire)) } else { String::new() } }
             </span>
             <span class="of">
                 { range.map(|(a, b)| format!("{a:03x}–{:03x}", b.saturating_sub(1))).unwrap_or_default() }
             </span>
-            <span class="ln">{ range.map(|(a, b)| (b - a).to_string()).unwrap_or_default() }</span>
+            <span class="field-length">{ range.map(|(a, b)| (b - a).to_string()).unwrap_or_default() }</span>
         </div>
     }
 }

@@ -44,7 +44,7 @@ pub fn section(ui: &Ui, network: Network) -> Html {
         if is_shown(ui, model) {
             <div class="row works-title">
                 <h3 id="works-title">{ t.s(msg::WORKS_TITLE) }</h3>
-                <span class="sp" />
+                <span class="spacer" />
                 if !repairs.is_empty() {
                     <button class="btn sm" data-do="recover-etcd" onclick={move |_| recover(&repairs)}>
                         { t.s(msg::WORKS_RECOVER) }
@@ -86,7 +86,7 @@ fn row(title: &str, works: Works, word: &str, why: Html) -> Html {
         <li data-works={class}>
             <b>{ title }</b>
             <strong>{ icon(symbol) }{ word }</strong>
-            <div class="lab">{ why }</div>
+            <div class="label">{ why }</div>
         </li>
     }
 }

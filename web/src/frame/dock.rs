@@ -248,7 +248,7 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
                     { icon("cross") }
                 </button>
             }
-            <span class="sp" />
+            <span class="spacer" />
             if let Some(widened) = layout.widened.filter(|_| terminal_visible) {
                 <button
                     class="tool"

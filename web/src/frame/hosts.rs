@@ -45,7 +45,7 @@ pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
                 >
                     { label }
                 </button>
-                <span class="lab" {id}>{ preview }</span>
+                <span class="label" {id}>{ preview }</span>
             </li>
         }
     };

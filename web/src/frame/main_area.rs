@@ -52,7 +52,7 @@ pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html
                     tabindex="-1"
                     aria-label={t.s(terms::view(kind))}
                 >
-                    <h2 class="vh">{ t.s(terms::view(kind)) }</h2>
+                    <h2 class="visually-hidden">{ t.s(terms::view(kind)) }</h2>
                     if let Some(size) = size { { views::main(ui, session, view, inspected, size) } }
                 </section>
             </div>

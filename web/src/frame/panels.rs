@@ -91,9 +91,9 @@ pub fn sheet(props: &Props) -> Html {
             data-drop={target.as_ref().map(|target| upload::hint(&props.ui, target))}
             ondrop={target.map(|target| upload::on_drop(&props.ui, target))}
         >
-            <div class="ph">
+            <div class="panel-head">
                 <h2>{ title }</h2>
-                <span class="sp" />
+                <span class="spacer" />
                 <button
                     class="tool"
                     data-do="close-panel"
@@ -185,7 +185,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                     { t.s(msg::CLUSTER_SINGLE) }
                 </button>
             </div>
-            <p class="lab">{ t.s(msg::CLUSTER_SINGLE_TEXT) }</p>
+            <p class="label">{ t.s(msg::CLUSTER_SINGLE_TEXT) }</p>
             <h3>{ t.s(msg::CLUSTER_CUSTOM) }</h3>
             <p><Prose ui={props.ui.clone()} text={t.s(msg::CLUSTER_TEXT)} /></p>
             <div class="form">
@@ -253,7 +253,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
             <div class="row gap wrap">
                 <button class="btn" onclick={begin} data-do="reset">{ t.s(msg::CLUSTER_RESET) }</button>
             </div>
-            <p class="lab">{ t.s(props.reset_note) }</p>
+            <p class="label">{ t.s(props.reset_note) }</p>
             { props.processes.clone() }
             { props.hosts.clone() }
             <h3>{ t.s(msg::CLUSTER_FILE) }</h3>

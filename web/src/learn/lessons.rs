@@ -57,7 +57,7 @@ pub fn built_in(ui: &Ui, course: &Course, catalog: &Catalog) -> Html {
                     }
                     { t.s(msg::LESSON_CHALLENGE) }
                     <span
-                        class="vh"
+                        class="visually-hidden"
                     >
                         { ": " }
                         { &challenge.title }
@@ -71,7 +71,7 @@ pub fn built_in(ui: &Ui, course: &Course, catalog: &Catalog) -> Html {
             <li>
                 { mark(number, standing) }
                 { to_lesson(ui, &lesson.id, html! { <>{ &lesson.title }{ status(t, standing) }</> }) }
-                <span class="lab lesson-aside">
+                <span class="label lesson-aside">
                     { say!(t, msg::LESSON_MINUTES, n = lesson.minutes) }
                     { challenge }
                 </span>
@@ -120,14 +120,14 @@ fn assigned(ui: &Ui, course: &Course, of: &Assignment, skipped: usize) -> Option
         html! {
             <li>
                 { mark(index + 1, standing) }
-                <button class="l" data-lesson={about.id.clone()} {onclick}>
+                <button class="link" data-lesson={about.id.clone()} {onclick}>
                     <b>{ plain(&about.title) }</b>
                     { " " }
                     { plain(&about.question) }
                     { status(t, standing) }
                 </button>
                 if about.minutes > 0 {
-                    <span class="lab">{ say!(t, msg::LESSON_MINUTES, n = about.minutes) }</span>
+                    <span class="label">{ say!(t, msg::LESSON_MINUTES, n = about.minutes) }</span>
                 }
             </li>
         }
@@ -144,7 +144,7 @@ fn assigned(ui: &Ui, course: &Course, of: &Assignment, skipped: usize) -> Option
             </div>
             <ol class="learn-tracks">{ for items }</ol>
             { save_form(ui, course, Some((of, 0)), "assignment-") }
-            <button class="l lab" data-do="assignment-remove" {onclick}>
+            <button class="link label" data-do="assignment-remove" {onclick}>
                 { t.s(msg::ASSIGNMENT_REMOVE) }
             </button>
         </section>
@@ -154,7 +154,7 @@ fn assigned(ui: &Ui, course: &Course, of: &Assignment, skipped: usize) -> Option
 fn finished(t: T, standings: &[Standing]) -> Html {
     let n = standings.iter().filter(|standing| **standing == Standing::Finished).count();
     html! {
-        <span class="lab" data-cell="finished">
+        <span class="label" data-cell="finished">
             { say!(t, msg::COURSE_FINISHED, n, all = standings.len()) }
         </span>
     }
@@ -163,7 +163,7 @@ fn finished(t: T, standings: &[Standing]) -> Html {
 /// Renders a lesson's number, by which teachers name it, or a check mark once it is finished. The tour has no number.
 fn mark(number: usize, standing: Option<Standing>) -> Html {
     html! {
-        <span class="lesson-number lab">
+        <span class="lesson-number label">
             if standing == Some(Standing::Finished) {
                 <b class="ok" aria-hidden="true">{ "✓" }</b>
             } else if number > 0 {
@@ -175,7 +175,7 @@ fn mark(number: usize, standing: Option<Standing>) -> Html {
 
 fn status(t: T, standing: Option<Standing>) -> Option<Html> {
     let (class, text) = match standing? {
-        Standing::Finished => ("vh", t.s(msg::LESSON_FINISHED).into()),
+        Standing::Finished => ("visually-hidden", t.s(msg::LESSON_FINISHED).into()),
         Standing::Started { step, of } => {
             ("lesson-reached", say!(t, msg::LESSON_REACHED, all = of, n = step))
         }

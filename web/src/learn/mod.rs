@@ -128,7 +128,7 @@ fn by_track(t: T, items: Vec<(&str, Html)>) -> Html {
             for track in Track::ALL.into_iter().filter(|track| of(*track).next().is_some()) {
                 <section>
                     <h4>{ t.s(terms::track(track)) }</h4>
-                    if track == Track::Incidents { <p class="lab">{ t.s(msg::COURSE_INCIDENTS) }</p> }
+                    if track == Track::Incidents { <p class="label">{ t.s(msg::COURSE_INCIDENTS) }</p> }
                     <ul>{ for of(track) }</ul>
                 </section>
             }

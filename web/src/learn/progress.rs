@@ -32,7 +32,9 @@ pub fn section(ui: &Ui, course: &Course) -> Html {
                 </button>
             </div>
             if let Some(n) = course.imported {
-                <p class="lab" role="status" data-taken={n.to_string()}>{ say!(t, msg::LESSON_TAKEN, n) }</p>
+                <p class="label" role="status" data-taken={n.to_string()}>
+                    { say!(t, msg::LESSON_TAKEN, n) }
+                </p>
             }
             <StartOver
                 ui={ui.clone()}

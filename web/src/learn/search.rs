@@ -30,7 +30,7 @@ pub fn results(Props { ui, query, catalog }: &Props) -> Html {
                     { t.s(msg::SEARCH_NONE) }
                     { answers_link(t) }
                 } else if hits.is_some() {
-                    <span class="vh">{ t.s(msg::SEARCH_FOUND) }</span>
+                    <span class="visually-hidden">{ t.s(msg::SEARCH_FOUND) }</span>
                 }
             </p>
             if let Some(hits) = hits.filter(|hits| !hits.is_empty()) {
@@ -52,7 +52,7 @@ pub fn answers_link(t: T) -> Html {
 
 fn item(ui: &Ui, hit: &Hit, catalog: &Catalog) -> Html {
     let title = html! { <b>{ &hit.title }</b> };
-    let label = |key| Some(html! { <span class="lab">{ ui.t.s(key) }</span> });
+    let label = |key| Some(html! { <span class="label">{ ui.t.s(key) }</span> });
     let (title, aside) = match hit.kind {
         HitKind::Answer => (learn_link::to_answer(ui, &hit.id, title), scenario_button(ui, &hit.id, catalog)),
         HitKind::Lesson => (learn_link::to_lesson(ui, &hit.id, title), label(msg::SEARCH_LESSON)),

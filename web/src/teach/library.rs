@@ -63,7 +63,7 @@ pub fn list(ui: &Ui, results: &Handle<Results>, open: bool) -> Html {
         html! {
             <li class="row">
                 <code>{ id }</code>
-                if is_earlier { <span class="lab">{ t.s(msg::RESULTS_COPIES_EARLIER) }</span> }
+                if is_earlier { <span class="label">{ t.s(msg::RESULTS_COPIES_EARLIER) }</span> }
                 <button class="tool" aria-label={label} {onclick}>{ icon("delete") }</button>
             </li>
         }

@@ -53,7 +53,7 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay }: &Replaying
                     { t.s(msg::REPLAY_CLASS) }
                 }
             </span>
-            <span class="sp" />
+            <span class="spacer" />
             if learner.is_some() {
                 <button
                     class="btn sm strong"

@@ -97,9 +97,9 @@ fn table(Props { t, label, data, .. }: &Props) -> Html {
             <tr>
                 <td>{ &series.label }</td>
                 for value in [series.at(data.latest()), lowest, highest] {
-                    <td class="r">{ format(value) }</td>
+                    <td class="numeric">{ format(value) }</td>
                 }
-                <td class="r">{ peak }</td>
+                <td class="numeric">{ peak }</td>
             </tr>
         }
     };
@@ -112,11 +112,11 @@ fn table(Props { t, label, data, .. }: &Props) -> Html {
         [t.s(msg::CHART_LATEST), t.s(msg::CHART_LOWEST), t.s(msg::CHART_HIGHEST), t.s(msg::CHART_HIGHEST_AT)];
     html! {
         <div class="chart">
-            <table class="tbl" aria-label={label}>
+            <table class="table" aria-label={label}>
                 <thead>
                     <tr>
                         <th>{ t.s(msg::CHART_SERIES) }</th>
-                        for heading in headings { <th class="r">{ heading }</th> }
+                        for heading in headings { <th class="numeric">{ heading }</th> }
                     </tr>
                 </thead>
                 <tbody>{ for data.series.iter().map(row) }</tbody>

@@ -49,14 +49,14 @@ pub fn file_list(props: &Props) -> Html {
                     { t.s(msg::FILES_NEW_TITLE) }
                 </button>
             </div>
-            <p class="lab">{ t.s(msg::FILES_DROP) }</p>
+            <p class="label">{ t.s(msg::FILES_DROP) }</p>
             <div class="row wrap">
                 <h3 class="mono" lang="en">{ folder }</h3>
-                <span class="sp" />
-                <button class="l" onclick={browse(HOME)}>{ t.s(msg::FILES_HOME) }</button>
-                <button class="l" onclick={browse(CONTROL_PLANE)} lang="en">{ CONTROL_PLANE }</button>
+                <span class="spacer" />
+                <button class="link" onclick={browse(HOME)}>{ t.s(msg::FILES_HOME) }</button>
+                <button class="link" onclick={browse(CONTROL_PLANE)} lang="en">{ CONTROL_PLANE }</button>
                 if let Some(parent) = parent(folder) {
-                    <button class="l" onclick={browse(parent)}>{ t.s(msg::FILES_UP) }</button>
+                    <button class="link" onclick={browse(parent)}>{ t.s(msg::FILES_UP) }</button>
                 }
             </div>
             if let Some(entries) = &entries {
@@ -128,7 +128,7 @@ fn open_button(props: &Props, path: &str, description: String) -> Html {
         >
             <code lang="en">{ file_name(path) }</code>
             { " " }
-            <span class="lab">{ description }</span>
+            <span class="label">{ description }</span>
         </button>
     }
 }

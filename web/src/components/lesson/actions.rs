@@ -90,7 +90,7 @@ pub fn item(t: T, status: Status, content: Html) -> Html {
     html! {
         <li data-status={name} aria-current={(status == Status::Current).then_some("step")} tabindex="-1">
             <span class="mark" aria-hidden="true">{ mark }</span>
-            <div><span class="vh">{ t.s(state) }{ ": " }</span>{ content }</div>
+            <div><span class="visually-hidden">{ t.s(state) }{ ": " }</span>{ content }</div>
         </li>
     }
 }
@@ -101,11 +101,14 @@ fn reading(props: &Props, render: Render, action: &Action) -> Option<Html> {
     let show = action.show.clone().filter(|_| action.status == ActionStatus::Current).map(|view| {
         let onclick = move |_| lesson::open_view(&ui, &view, Vec::new());
         html! {
-            <>{ " " }<button class="l" data-do="show-goal" {onclick}>{ t.s(msg::LESSON_NOW_SHOW) }</button></>
+            <>
+                { " " }
+                <button class="link" data-do="show-goal" {onclick}>{ t.s(msg::LESSON_NOW_SHOW) }</button>
+            </>
         }
     });
     Some(html! {
-        <p class="lab" data-cell="reading">
+        <p class="label" data-cell="reading">
             { match now {
                 Reading::Known(value) if action.kind == ActionKind::Enter => render(value),
                 Reading::Known(text) => html! { <>{ t.s(msg::LESSON_NOW) }{ " " }{ render(text) }</> },
@@ -135,7 +138,7 @@ fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
                     <legend>{ question }</legend>
                     for (option, text) in (1..).zip(&p.options) {
                         <button
-                            class="opt"
+                            class="option"
                             data-option={option.to_string()}
                             onclick={send(LessonAction::Answer { step, option })}
                         >
@@ -151,7 +154,7 @@ fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
 /// Renders the action's text, or else says what it does. A current command or control is always shown.
 fn instruction(t: T, render: Render, action: &Action) -> Html {
     let (has_text, is_current) = (!action.text.is_empty(), action.status == ActionStatus::Current);
-    let class = classes!(is_current.then_some("cmd"), (!has_text).then_some("alone"));
+    let class = classes!(is_current.then_some("command"), (!has_text).then_some("alone"));
     html! {
         <>
             { render(&action.text) }
@@ -166,7 +169,7 @@ fn instruction(t: T, render: Render, action: &Action) -> Html {
                 },
                 ActionKind::Control(inputs) if is_current || !has_text => html! {
                     for each in i18n::lesson::controls(t, inputs) {
-                        <div class={has_text.then_some("lab")}>{ each.path() }</div>
+                        <div class={has_text.then_some("label")}>{ each.path() }</div>
                     }
                 },
                 ActionKind::Step(phase) if !has_text => {
@@ -241,7 +244,7 @@ pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) ->
             <p data-selection={json.map(String::from)}>
                 { name }
                 { " " }
-                <button class="l" data-do="select-solution" {onclick}>{ t.s(msg::LESSON_SELECT) }</button>
+                <button class="link" data-do="select-solution" {onclick}>{ t.s(msg::LESSON_SELECT) }</button>
             </p>
         }
     });
@@ -260,10 +263,10 @@ pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) ->
             <div class="row wrap action-buttons">
                 { button }
                 if has_hint {
-                    <button class="l" data-do="hint" onclick={send(LessonAction::Hint)}>{ hint }</button>
+                    <button class="link" data-do="hint" onclick={send(LessonAction::Hint)}>{ hint }</button>
                 }
                 if step.has_solution && !is_solved && (!has_hint || !props.lesson.about.is_challenge) {
-                    <button class="l" data-do="solution" onclick={send(LessonAction::Solution)}>
+                    <button class="link" data-do="solution" onclick={send(LessonAction::Solution)}>
                         { t.s(msg::LESSON_SOLUTION_SHOW) }
                     </button>
                 }

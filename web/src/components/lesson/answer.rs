@@ -41,7 +41,7 @@ pub fn confirm(ConfirmProps { t, step, kind, session, view }: &ConfirmProps) -> 
     };
     html! {
         <>
-            <p class="lab pending" data-cell="pending" aria-live="polite">{ text }</p>
+            <p class="label pending" data-cell="pending" aria-live="polite">{ text }</p>
             <button class="btn primary" data-offer="confirm" {disabled} {onclick}>
                 { t.s(msg::LESSON_CONFIRM) }
             </button>

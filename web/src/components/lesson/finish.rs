@@ -145,7 +145,7 @@ fn save(ui: &Ui, course: &Course) -> Html {
     html! {
         <div class="hand-in">
             { super::name::save_form(ui, course, course.position(), "") }
-            <p class="lab">{ description }</p>
+            <p class="label">{ description }</p>
         </div>
     }
 }

@@ -22,7 +22,7 @@ pub fn list(props: &Props, render: Render, step: &Step) -> Html {
             KeepStatus::Holds => (Status::Holds, Html::default()),
             KeepStatus::Unknown => (
                 Status::Unknown,
-                html! { <p class="lab">{ t.s(msg::LESSON_NOW) }{ " " }{ t.s(msg::LESSON_NOW_UNKNOWN) }</p> },
+                html! { <p class="label">{ t.s(msg::LESSON_NOW) }{ " " }{ t.s(msg::LESSON_NOW_UNKNOWN) }</p> },
             ),
         };
         Some(item(t, status, html! { <>{ render(&keep.text) }{ detail }</> }))

@@ -72,7 +72,7 @@ pub fn lesson_panel(props: &Props) -> Html {
         <section {class} id="region-lesson" aria-label={t.s(msg::LESSON_RUNNING)}>
             <div class="lesson-head">
                 <h2>{ render(&lesson.about.title) }</h2>
-                <span class="dimtext nowrap" data-cell="place">
+                <span class="dim-text nowrap" data-cell="place">
                     { match step {
                         Some(_) if has_steps => say!(t, msg::LESSON_AT, n = number, all),
                         Some(_) => t.s(msg::LESSON_CHALLENGE).into(),
@@ -91,7 +91,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                 if has_steps && step.is_some() { { progress(t, number, all) } }
                 { course.and_then(|course| assignment_link(ui, course)) }
                 if course.and_then(|course| course.running.as_ref()).is_some_and(|running| running.behind) {
-                    <p class="lab" data-cell="earlier-result">{ t.s(msg::LESSON_RESULT_EARLIER) }</p>
+                    <p class="label" data-cell="earlier-result">{ t.s(msg::LESSON_RESULT_EARLIER) }</p>
                 }
                 if let Some(step) = step {
                     if !step.title.is_empty() { <h3 class="step-title">{ render(&step.title) }</h3> }
@@ -107,7 +107,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                     { challenge_help(props, &render, step) }
                     <div aria-live="polite">
                         if step::is_measuring(step, &props.view) {
-                            <p class="lab" data-cell="measuring">{ t.s(msg::LESSON_MEASURING) }</p>
+                            <p class="label" data-cell="measuring">{ t.s(msg::LESSON_MEASURING) }</p>
                         } else {
                             { result(t, &render, step) }
                         }
@@ -121,14 +121,14 @@ pub fn lesson_panel(props: &Props) -> Html {
                         }
                     </div>
                     if lesson.steps[*index + 1..].iter().any(step::has_progress) {
-                        <p class="lab" data-cell="undoes-later">{ t.s(msg::LESSON_AGAIN_LATER) }</p>
+                        <p class="label" data-cell="undoes-later">{ t.s(msg::LESSON_AGAIN_LATER) }</p>
                     }
                     // The element stays, or else the actions would be created again and lose their scroll position.
                     <div>
                         { elsewhere(props, step, &guide.show) }
                     </div>
                     if lesson.is_frozen && !step.is_complete {
-                        <p class="lab" data-cell="frozen">{ t.s(msg::LESSON_FROZEN) }</p>
+                        <p class="label" data-cell="frozen">{ t.s(msg::LESSON_FROZEN) }</p>
                     }
                 }
                 if lesson.done && course.is_none() && step.is_some() {
@@ -166,7 +166,7 @@ fn assignment_link(ui: &Ui, course: &Course) -> Option<Html> {
     let (number, all, view) = (index + 1, assignment.exercises.len(), ui.view.clone());
     let onclick = move |_| view.dispatch(ViewAction::Learn(Some(LearnPage::Index)));
     let label = say!(ui.t, msg::ASSIGNMENT_AT, n = number, all);
-    Some(html! { <button class="l lab" data-do="assignment" {onclick}>{ label }</button> })
+    Some(html! { <button class="link label" data-do="assignment" {onclick}>{ label }</button> })
 }
 
 /// Renders the commands, the hints and the solution below the checklist of a challenge.
@@ -191,12 +191,12 @@ fn challenge_help(props: &Props, render: Render, step: &Step) -> Option<Html> {
 fn blocked(t: T, step: &Step) -> Option<Html> {
     let line = step.blocking_command.as_ref()?;
     Some(html! {
-        <p class="lab" data-cell="blocked">
+        <p class="label" data-cell="blocked">
             { t.s(msg::LESSON_BLOCKED) }
             { " " }
             <code lang="en">{ text::words(line) }</code>
             { " " }
-            <button class="l" data-do="interrupt" onclick={|_| terminal::interrupt(1)}>
+            <button class="link" data-do="interrupt" onclick={|_| terminal::interrupt(1)}>
                 { t.s(msg::LESSON_BLOCKED_STOP) }
             </button>
         </p>
@@ -246,10 +246,10 @@ fn elsewhere(props: &Props, step: &Step, show: &Callback<MouseEvent>) -> Option<
         None => return None,
     };
     Some(html! {
-        <p class="lab" data-cell="elsewhere">
+        <p class="label" data-cell="elsewhere">
             { text }
             { " " }
-            <button class="l" data-do="show" onclick={show.clone()}>{ t.s(msg::LESSON_SHOW) }</button>
+            <button class="link" data-do="show" onclick={show.clone()}>{ t.s(msg::LESSON_SHOW) }</button>
         </p>
     })
 }

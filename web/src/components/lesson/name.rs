@@ -42,10 +42,10 @@ pub fn save_form(ui: &Ui, course: &Course, at: Option<(&Assignment, usize)>, pre
         Some((of, (_, index))) => {
             let (name, onclick) = (of.learner.clone(), move |_| assignment::ask_name(&owner, &of, index));
             html! {
-                <span class="sp">
+                <span class="spacer">
                     <bdi>{ name }</bdi>
                     { " " }
-                    <button type="button" class="l lab" data-do="rename" {onclick}>
+                    <button type="button" class="link label" data-do="rename" {onclick}>
                         { t.s(msg::NAME_CHANGE) }
                     </button>
                 </span>

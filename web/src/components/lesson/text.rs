@@ -26,7 +26,7 @@ pub fn words(code: &str) -> Html {
 /// Renders a list of commands in one box.
 pub fn commands(lines: &[String]) -> Html {
     html! {
-        <ul class="plain cmd commands" lang="en">
+        <ul class="plain command commands" lang="en">
             for line in lines { <li><code>{ words(line) }</code></li> }
         </ul>
     }
@@ -37,7 +37,7 @@ pub fn control(control: &Control) -> Html {
     html! {
         <li>
             { control.path() }
-            if !control.code.is_empty() { <code lang="en" class="cmd">{ words(&control.code) }</code> }
+            if !control.code.is_empty() { <code lang="en" class="command">{ words(&control.code) }</code> }
         </li>
     }
 }
@@ -47,7 +47,7 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
     let run = |run: &Run| match run {
         Run::Text(text) => html! { { text } },
         Run::Code(text) => html! { <code lang="en">{ words(text) }</code> },
-        Run::Command(text) => html! { <code lang="en" class="cmd own-line">{ words(text) }</code> },
+        Run::Command(text) => html! { <code lang="en" class="command own-line">{ words(text) }</code> },
         Run::Value(text) => html! { <b class="filled">{ text }</b> },
         Run::Term(text) => {
             match [text, &text.to_lowercase()].iter().find_map(|t| next_term(t, &glossary.0, &[])) {

@@ -37,15 +37,15 @@ pub fn span_table(props: &Props) -> Html {
     let drawing = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Table(false)));
     html! {
         <>
-            <table class="tbl spans">
+            <table class="table spans">
                 <thead>
                     <tr>
                         <th>{ t.s(msg::START_PROCESS) }</th>
                         <th>{ t.s(if props.following { msg::STRIP_STAGE } else { msg::STRIP_REQUEST }) }</th>
-                        <th class="r">{ t.s(msg::STRIP_BEGINS) }</th>
-                        <th class="r">{ t.s(msg::STRIP_TOOK) }</th>
-                        <th class="r">
-                            <button class="l" onclick={drawing}>{ t.s(msg::TWIN_DRAWING) }</button>
+                        <th class="numeric">{ t.s(msg::STRIP_BEGINS) }</th>
+                        <th class="numeric">{ t.s(msg::STRIP_TOOK) }</th>
+                        <th class="numeric">
+                            <button class="link" onclick={drawing}>{ t.s(msg::TWIN_DRAWING) }</button>
                         </th>
                     </tr>
                 </thead>
@@ -59,9 +59,9 @@ pub fn span_table(props: &Props) -> Html {
                     html! {
                         <tr key={s.span.to_string()} aria-current={now.then_some("step")}>
                             <td lang="en">{ &s.process }</td>
-                            <td lang="en"><button class="l" {onclick}>{ name }</button></td>
-                            <td class="r">{ begins(s) }</td>
-                            <td class="r">{ elapsed.unwrap_or_else(|| t.s(msg::STRIP_LASTS).into()) }</td>
+                            <td lang="en"><button class="link" {onclick}>{ name }</button></td>
+                            <td class="numeric">{ begins(s) }</td>
+                            <td class="numeric">{ elapsed.unwrap_or_else(|| t.s(msg::STRIP_LASTS).into()) }</td>
                             <td />
                         </tr>
                     }
@@ -69,7 +69,9 @@ pub fn span_table(props: &Props) -> Html {
                 </tbody>
             </table>
             if spans.len() > ROWS {
-                <p class="lab padx">{ say!(t, msg::CACHE_MORE, n = num((spans.len() - ROWS) as u64)) }</p>
+                <p class="label pad-sides">
+                    { say!(t, msg::CACHE_MORE, n = num((spans.len() - ROWS) as u64)) }
+                </p>
             }
         </>
     }

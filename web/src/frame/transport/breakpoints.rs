@@ -60,7 +60,7 @@ pub fn breakpoints(props: &Props) -> Html {
                         <li class="row wrap">
                             <b lang="en">{ b.stage.name() }</b>
                             <span class="mono" lang="en">{ requests(b, t.s(msg::BREAK_ANY)) }</span>
-                            <span class="sp" />
+                            <span class="spacer" />
                             <button class="tool sm" aria-label={t.s(msg::BREAK_REMOVE)} onclick={set(rest)}>
                                 { icon("cross") }
                             </button>
@@ -100,7 +100,7 @@ pub fn breakpoints(props: &Props) -> Html {
                 />
                 <button class="btn sm" data-do="break" onclick={set(more)}>{ t.s(msg::BREAK_SET) }</button>
             </div>
-            <p class="lab">{ t.s(msg::BREAK_HINT) }</p>
+            <p class="label">{ t.s(msg::BREAK_HINT) }</p>
         </section>
     }
 }

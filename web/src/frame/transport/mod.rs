@@ -116,7 +116,7 @@ pub fn transport(props: &Props) -> Html {
                 onclick={props.on_click(step::toggle_run)}
             >
                 { icon(if running { "clock-pause" } else { "clock-run" }) }
-                <span class={has_steps.then_some("vh")}>{ toggle }</span>
+                <span class={has_steps.then_some("visually-hidden")}>{ toggle }</span>
                 <span class="mono time">{ clock(s.progress.now).0 }</span>
             </button>
             <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
@@ -189,7 +189,7 @@ fn options(props: &Props) -> Html {
                     if !by_message && !by_write {
                         <div class="row">
                             <span>{ t.s(msg::STRIDE_LABEL) }</span>
-                            <span class="sp" />
+                            <span class="spacer" />
                             <Seg
                                 label={t.s(msg::STRIDE_LABEL)}
                                 options={strides.map(|(_, key)| AttrValue::from(t.s(key))).to_vec()}
@@ -213,7 +213,7 @@ fn options(props: &Props) -> Html {
                     </label>
                     <label class="row">
                         <span>{ t.s(msg::CLOCK_SPEED) }</span>
-                        <span class="sp" />
+                        <span class="spacer" />
                         <select class="speed" onchange={set_speed}>
                             for (speed, name) in step::SPEEDS.iter() {
                                 <option value={speed.to_string()} selected={*speed == v.cluster.speed}>
@@ -225,7 +225,7 @@ fn options(props: &Props) -> Html {
                     <div class="row">
                         <span>{ t.s(msg::CLOCK_TIME) }</span>
                         <span class="mono">{ time }{ fraction }</span>
-                        <span class="sp" />
+                        <span class="spacer" />
                         <button
                             class="btn sm"
                             data-do="previous-event"

@@ -164,7 +164,7 @@ impl Form {
             };
             html! {
                 <li class="row">
-                    <span class="lab" aria-hidden="true">{ index + 1 }</span>
+                    <span class="label" aria-hidden="true">{ index + 1 }</span>
                     { content }
                     { self.remove(&name, move |form| form.exercise.remove(&path)) }
                 </li>

@@ -164,7 +164,7 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
         let order = position.filter(|_| choice.items.len() > 1).map(|position| position + 1);
         let label = html! {
             <>
-                <span class="sp">
+                <span class="spacer">
                     <bdi>{ &item.title }</bdi>
                     { " " }
                     <code class="ink2">{ &item.id }</code>

@@ -149,9 +149,9 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 data-drop={upload::hint(ui, &file_target)}
                 ondrop={upload::on_drop(ui, file_target.clone())}
             >
-                <div class="ph">
+                <div class="panel-head">
                     { super::tabs(ui, TeachTab::Editor) }
-                    <span class="sp" />
+                    <span class="spacer" />
                     <button class="btn sm" data-do="check-exercise" onclick={problems.check.reform(|_| ())}>
                         { t.s(msg::EXERCISE_CHECK) }
                     </button>
@@ -200,7 +200,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 }
             </main>
             <section class="preview-head" aria-labelledby="preview-title">
-                <span class="sp" id="preview-title">{ t.s(msg::EXERCISE_PREVIEW_TITLE) }</span>
+                <span class="spacer" id="preview-title">{ t.s(msg::EXERCISE_PREVIEW_TITLE) }</span>
                 <button
                     class="btn sm"
                     data-do="restart-preview"

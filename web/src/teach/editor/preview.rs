@@ -182,7 +182,7 @@ pub fn bar(ui: &Ui) -> Html {
             <span>
                 { t.s(if recorder::is_active() { msg::EXERCISE_PREVIEW_RECORDING } else { msg::EXERCISE_PREVIEW }) }
             </span>
-            <span class="sp" />
+            <span class="spacer" />
             <button
                 class="btn sm strong"
                 data-do="back-to-editor"

@@ -89,7 +89,7 @@ impl Problems {
                     class={if problem.warning.is_some() { "warn" } else { "bad" }}
                 >
                     if line > 0 {
-                        <button class="l" onclick={go_to_line.reform(move |_| line)}>
+                        <button class="link" onclick={go_to_line.reform(move |_| line)}>
                             { say!(t, msg::EXERCISE_LINE, n = line) }
                         </button>
                     }

@@ -64,5 +64,5 @@ pub fn source(props: &Props) -> Html {
             editor.go_to_line(**line);
         }
     });
-    html! { <div class="cm exercise-yaml" ref={node} /> }
+    html! { <div class="code-editor exercise-yaml" ref={node} /> }
 }

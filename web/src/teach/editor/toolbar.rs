@@ -95,7 +95,7 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
             >
                 { icon("delete") }
             </button>
-            <span class="sp" />
+            <span class="spacer" />
             <label class="row">
                 { t.s(msg::EXERCISE_FROM) }
                 <select class="pick" data-do="draft-source" onchange={move |e| setter.set(index(e))}>

@@ -69,8 +69,8 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
     };
     html! {
         <section class="most-missed">
-            <div class="ph">
-                <h2 class="sp">{ t.s(msg::RESULTS_MISSED) }</h2>
+            <div class="panel-head">
+                <h2 class="spacer">{ t.s(msg::RESULTS_MISSED) }</h2>
                 <span class="bad">
                     { "✕ " }
                     { say!(t, msg::RESULTS_MISSED_BY, n = missed, all = answered) }
@@ -112,12 +112,12 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
     let last_step = steps_reached(entry).saturating_sub(1);
     html! {
         <section class="learner">
-            <div class="ph">
-                <h2 class="sp cut"><bdi>{ entry.name() }</bdi></h2>
+            <div class="panel-head">
+                <h2 class="spacer cut"><bdi>{ entry.name() }</bdi></h2>
                 <span class="ink2">{ say!(t, msg::RESULTS_SUMMARY, all, met, n = grade.hints()) }</span>
             </div>
             <div class="pad">
-                <p class="lab"><bdi>{ &entry.file }</bdi></p>
+                <p class="label"><bdi>{ &entry.file }</bdi></p>
                 for (_, meaning, detail) in entry.flags() {
                     <p class="warn">{ t.s(meaning) }{ " " }<code><bdi>{ detail }</bdi></code></p>
                 }
@@ -146,7 +146,7 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
                     </p>
                 }
                 if !actions.is_empty() {
-                    <h3 class="lab">{ t.s(msg::RESULTS_ACTIONS) }</h3>
+                    <h3 class="label">{ t.s(msg::RESULTS_ACTIONS) }</h3>
                     <ol class="actions" start={(actions.len().saturating_sub(LAST_ACTIONS) + 1).to_string()}>
                         { for actions[actions.len().saturating_sub(LAST_ACTIONS)..].iter().cloned() }
                     </ol>

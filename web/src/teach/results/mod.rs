@@ -81,9 +81,9 @@ pub fn class_results(props: &Props) -> Html {
     html! {
         <div class="class-results" data-drop={t.s(msg::DROP_RESULTS)} {ondrop}>
             <div class="results-main">
-                <div class="ph">
+                <div class="panel-head">
                     { props.children.clone() }
-                    <span class="sp" />
+                    <span class="spacer" />
                     if class.is_some() {
                         { exercise_select(props, &classes, chosen) }
                         <button
@@ -193,7 +193,7 @@ fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
     };
     html! {
         <div class="drop-area">
-            <span class="sp">
+            <span class="spacer">
                 <b>{ t.s(msg::RESULTS_DROP) }</b>
                 { " " }
                 <span class="ink2">{ t.s(msg::RESULTS_PRIVATE) }</span>

@@ -17,7 +17,7 @@ pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
             if claim.goals[goal] {
                 <span class="ok">
                     <span aria-hidden="true">{ "✓" }</span>
-                    <span class="vh">{ t.s(msg::GOAL_MET) }</span>
+                    <span class="visually-hidden">{ t.s(msg::GOAL_MET) }</span>
                 </span>
             } else if entry.grade.reached(step) {
                 <span class="bad">
@@ -25,14 +25,14 @@ pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
                     <span class="screen-only">{ t.s(msg::RESULTS_UNMET) }</span>
                 </span>
             } else {
-                <span class="dimtext screen-only">{ t.s(msg::RESULTS_UNREACHED) }</span>
+                <span class="dim-text screen-only">{ t.s(msg::RESULTS_UNREACHED) }</span>
             }
             if last && claim.solution {
                 { " " }
-                <span class="lab">{ t.s(msg::RESULTS_SOLUTION) }</span>
+                <span class="label">{ t.s(msg::RESULTS_SOLUTION) }</span>
             } else if last && claim.hints > 0 {
                 { " " }
-                <span class="lab">{ say!(t, msg::RESULTS_HINTS, n = claim.hints) }</span>
+                <span class="label">{ say!(t, msg::RESULTS_HINTS, n = claim.hints) }</span>
             }
         </>
     }
@@ -43,9 +43,9 @@ pub fn answer(t: T, class: &Class, entry: &Entry, step: usize) -> Html {
     match entry.grade.steps[step].answer {
         None => {
             html! {
-                <span class="dimtext">
+                <span class="dim-text">
                     <span aria-hidden="true">{ "–" }</span>
-                    <span class="vh">{ t.s(msg::RESULTS_UNANSWERED) }</span>
+                    <span class="visually-hidden">{ t.s(msg::RESULTS_UNANSWERED) }</span>
                 </span>
             }
         }
@@ -76,7 +76,11 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                     onclick={move |_| dispatcher.dispatch(Action::Select(id))}
                 >
                     <th scope="row">
-                        <button class="l" aria-pressed={is_selected.to_string()} title={entry.file.clone()}>
+                        <button
+                            class="link"
+                            aria-pressed={is_selected.to_string()}
+                            title={entry.file.clone()}
+                        >
                             <bdi>{ entry.name() }</bdi>
                         </button>
                     </th>
@@ -128,7 +132,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                             <span>{ t.s(msg::RESULTS_FIRST) }</span>
                         </th>
                     }
-                    <th scope="col"><span class="vh">{ t.s(msg::TABLE_ACTIONS) }</span></th>
+                    <th scope="col"><span class="visually-hidden">{ t.s(msg::TABLE_ACTIONS) }</span></th>
                 </tr>
             </thead>
             <tbody>{ for class.entries.iter().map(row) }</tbody>

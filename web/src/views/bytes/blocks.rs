@@ -175,22 +175,22 @@ pub fn blocks(props: &Props) -> Html {
             class={classes!("blocks", (encrypted.is_some() && row_bytes == 16).then_some("paired"))}
             style={format!("--bytes:{row_bytes}")}
         >
-            <div class="hx head" aria-hidden="true">
+            <div class="hex-row head" aria-hidden="true">
                 if let Some(l) = encrypted {
                     <span class="off">
-                        <span class="lab">{ if l.block > 0 { t.s(msg::BYTES_BLOCK) } else { "" } }</span>
+                        <span class="label">{ if l.block > 0 { t.s(msg::BYTES_BLOCK) } else { "" } }</span>
                     </span>
-                    <span class="half"><span class="lab cut">{ t.s(props.headings[0]) }</span></span>
+                    <span class="half"><span class="label cut">{ t.s(props.headings[0]) }</span></span>
                 }
                 <span
                     class="off"
                 />
                 <span class="half">
-                    <span class="lab cut">
+                    <span class="label cut">
                         { t.s(if encrypted.is_some() { msg::BYTES_PLAIN } else { props.headings[1] }) }
                     </span>
                 </span>
-                <span class="asc"><span class="lab">{ t.s(msg::LAYER_TEXT) }</span></span>
+                <span class="ascii"><span class="label">{ t.s(msg::LAYER_TEXT) }</span></span>
             </div>
             if let Some(l) = encrypted.or(Some(layer).filter(|l| l.form == Form::Stored)) {
                 <div class="parts" data-part={Part::Prefix.name()}>
@@ -225,7 +225,7 @@ pub fn blocks(props: &Props) -> Html {
                         let plain_row = row_cells(&plain_cells, offset, row_bytes);
                         let cursor = cursor.filter(|at| at / row_bytes == row).zip(active.clone());
                         html! {
-                            <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
+                            <div class="hex-row" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
                                 if let (Some(l), Some(cells)) = (encrypted, &hidden) {
                                     <span class="off" role="gridcell">
                                         if l.block > 0 {
@@ -258,7 +258,7 @@ pub fn blocks(props: &Props) -> Html {
                 </div>
             </div>
             if layer.total as usize > len {
-                <p class="lab">{ say!(t, msg::TEXT_MORE, n = i18n::num(layer.total - len as u32)) }</p>
+                <p class="label">{ say!(t, msg::TEXT_MORE, n = i18n::num(layer.total - len as u32)) }</p>
             }
         </div>
     }
@@ -278,5 +278,7 @@ fn part(l: &Layer, name: &str, start: usize, end: usize) -> Html {
         data.iter().take(PART_BYTES).map(|b| format!("{b:02x} ")).collect::<String>()
             + if data.len() > PART_BYTES { "…" } else { "" }
     };
-    html! { <div><span class="lab" lang="en">{ name.to_string() }</span><code lang="en">{ text }</code></div> }
+    html! {
+        <div><span class="label" lang="en">{ name.to_string() }</span><code lang="en">{ text }</code></div>
+    }
 }

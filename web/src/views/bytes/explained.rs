@@ -142,7 +142,7 @@ pub fn explained(props: &Props) -> Html {
             if let Some(node) = selected.map(|index| &nodes[index]) {
                 { node_panel(ui, node, highlight.style(&node.path).0, is_innermost, props.action.clone()) }
             } else {
-                <p class="node-hint lab">{ t.s(msg::BYTES_SELECT) }</p>
+                <p class="node-hint label">{ t.s(msg::BYTES_SELECT) }</p>
             }
         </>
     }
@@ -227,7 +227,7 @@ fn row_view(props: &RowProps) -> Html {
                 style={format!("--depth:{}", node.depth)}
                 title={name.clone()}
             >
-                <span class="tw" aria-hidden="true">
+                <span class="expander" aria-hidden="true">
                     { row.open.map(|open| if open { "▾" } else { "▸" }) }
                 </span>
                 { name }
@@ -244,7 +244,7 @@ fn row_view(props: &RowProps) -> Html {
                     { say!(t, msg::NODE_FOLLOW, n = num(following)) }
                 } else {
                     <code
-                        class="u"
+                        class="underlined"
                         lang="en"
                         data-h={(hue > 0).then(|| hue.to_string())}
                         data-p={pattern.to_string()}

@@ -35,16 +35,16 @@ pub fn icicle(props: &Props) -> Html {
     html! {
         <div class="icicle" aria-hidden="true">
             for row in rows.iter() {
-                <div class="ir">
+                <div class="icicle-row">
                     <span
-                        class="lab cut"
+                        class="label cut"
                         lang="en"
                         title={row.name.clone()}
                         style={format!("width:{label_width}px")}
                     >
                         { &row.name }
                     </span>
-                    <span class="ib" style={format!("width:{width}px")}>
+                    <span class="icicle-bar" style={format!("width:{width}px")}>
                         { for row.blocks.iter().filter(visible).map(|b| {
                         let highlight = highlight.among(b.field.iter().map(|i| &*value.fields[*i as usize].path));
                         html! {
@@ -99,7 +99,7 @@ fn block_view(BlockProps { ui, highlight, value, block: b, scale, font }: &Block
     let origin = (hue == 0 && field.leaf).then(|| origin_class(field.origin));
     html! {
         <i
-            class={classes!("f", origin, highlight.is(&field.path).then_some("highlighted"))}
+            class={classes!("field-span", origin, highlight.is(&field.path).then_some("highlighted"))}
             style={style}
             title={title}
             data-h={(hue > 0).then(|| hue.to_string())}

@@ -16,7 +16,7 @@ fn crumb(name: &str, detail: String, pressed: Option<bool>, onclick: Callback<Mo
         <li>
             <button class="btn sm" aria-pressed={pressed.map(|pressed| pressed.to_string())} {onclick}>
                 <b>{ name }</b>
-                <span class="lab">{ detail }</span>
+                <span class="label">{ detail }</span>
             </button>
         </li>
     }

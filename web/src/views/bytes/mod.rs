@@ -140,14 +140,14 @@ pub fn bytes_view(props: &Props) -> Html {
     let selectors = match props.subject {
         Subject::Stored => selectors::stored(props, history.as_deref(), suggestions.found().as_deref()),
         Subject::Request => selectors::request(props, &requests),
-        Subject::Pasted => html! { <span class="lab cut">{ t.s(msg::OWN_PRIVATE) }</span> },
+        Subject::Pasted => html! { <span class="label cut">{ t.s(msg::OWN_PRIVATE) }</span> },
     };
     let toggle_tamper = tamper_open.clone();
     html! {
         <div class="by">
-            <div class="ph">
+            <div class="panel-head">
                 { selectors }
-                <span class="sp" />
+                <span class="spacer" />
                 if current.is_some() && !tampered {
                     <button
                         class="tool"
@@ -226,7 +226,7 @@ fn tombstone_link(props: &Props, key: &Key) -> Option<Html> {
     let (view, revision) = (props.ui.view.clone(), (row.version == 0).then_some(row.mod_revision)?);
     let onclick = move |_| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
     Some(html! {
-        <button class="l" {onclick}>{ say!(props.ui.t, msg::BYTES_SHOW_TOMBSTONE, revision) }</button>
+        <button class="link" {onclick}>{ say!(props.ui.t, msg::BYTES_SHOW_TOMBSTONE, revision) }</button>
     })
 }
 
@@ -312,12 +312,12 @@ fn steps(props: &Props, value: &Value) -> Html {
         let size = if s.stage == DecodeStage::Decode { msg::STEP_AS_JSON } else { msg::BYTES };
         html! {
             <li class={s.error.as_ref().map(|_| "bad")} data-step={id}>
-                <span class="lab">{ if s.error.is_some() { "✕ " } else { "✓ " } }{ name }</span>
+                <span class="label">{ if s.error.is_some() { "✕ " } else { "✓ " } }{ name }</span>
                 <b class="mono" lang="en">{ &s.found }</b>
                 if let Some(why) = &s.error {
                     <code lang="en">{ why }</code>
                 } else {
-                    <span class="lab">{ say!(t, size, n = num(s.after)) }</span>
+                    <span class="label">{ say!(t, size, n = num(s.after)) }</span>
                 }
             </li>
         }
@@ -340,7 +340,7 @@ fn steps(props: &Props, value: &Value) -> Html {
             <ol class="plain crumbs" aria-label={t.s(msg::BYTES_STEPS)} aria-live="polite">
                 { for value.steps.iter().map(one) }
             </ol>
-            if let Some(hint) = hint { <p class="padx ink2">{ hint }</p> }
+            if let Some(hint) = hint { <p class="pad-sides ink2">{ hint }</p> }
         </>
     }
 }
@@ -367,8 +367,8 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
     };
     let single_layer = |index, head| {
         html! {
-            <div class="padx">
-                <p class="lab">{ t.s(head) }</p>
+            <div class="pad-sides">
+                <p class="label">{ t.s(head) }</p>
                 <Hex<Value>
                     ui={props.ui.clone()}
                     at={LayerRef { result: value.clone(), fields, layer, index }}

@@ -39,7 +39,7 @@ pub fn node_panel(ui: &Ui, node: &Node, hue: u8, has_offsets: bool, action: Html
                     <code class="digits">{ bytes }</code>
                 }
                 { name }
-                <span class="lab">{ detail }</span>
+                <span class="label">{ detail }</span>
             </li>
         }
     };
@@ -57,7 +57,7 @@ pub fn node_panel(ui: &Ui, node: &Node, hue: u8, has_offsets: bool, action: Html
                     { " " }
                     { words::headline(t, node) }
                 </h2>
-                <span class="sp" />
+                <span class="spacer" />
                 { action }
             </header>
             <ol class="segments" data-h={(hue > 0).then(|| hue.to_string())}>

@@ -58,7 +58,7 @@ pub fn decoder_form(props: &Props) -> Html {
         <div class={classes!("own", props.small.then_some("small"))}>
             <div class="input">
                 <label>
-                    <span class="lab">{ t.s(msg::OWN_BYTES) }{ file_note }</span>
+                    <span class="label">{ t.s(msg::OWN_BYTES) }{ file_note }</span>
                     <textarea
                         class="mono area"
                         data-do="paste"
@@ -77,7 +77,7 @@ pub fn decoder_form(props: &Props) -> Html {
             </div>
             <div class="more">
                 <label>
-                    <span class="lab">{ t.s(msg::OWN_KEY) }</span>
+                    <span class="label">{ t.s(msg::OWN_KEY) }</span>
                     <input
                         class="mono"
                         lang="en"
@@ -92,7 +92,7 @@ pub fn decoder_form(props: &Props) -> Html {
                     data-drop={upload::hint(ui, &Target::DecoderConfig)}
                     ondrop={upload::on_drop(ui, Target::DecoderConfig)}
                 >
-                    <span class="lab">{ t.s(msg::OWN_CONFIG) }</span>
+                    <span class="label">{ t.s(msg::OWN_CONFIG) }</span>
                     <textarea
                         class="mono area"
                         data-do="config"

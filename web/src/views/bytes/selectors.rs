@@ -86,7 +86,7 @@ pub fn request(props: &Props, requests: &[Request]) -> Html {
                     </option>
                 }
             </select>
-            <label class="lab">
+            <label class="label">
                 { t.s(msg::BYTES_STAGE) }
                 { " " }
                 <select class="pick mono" data-do="stage" onchange={at}>
@@ -154,7 +154,7 @@ pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) 
                 }
             </datalist>
             if !revisions.is_empty() {
-                <label class="lab">
+                <label class="label">
                     { t.s(msg::BYTES_REVISION) }
                     { " " }
                     <select class="pick mono" onchange={at}>

@@ -148,12 +148,12 @@ pub fn tamper_panel(props: &Props) -> Html {
                     { t.s(msg::TAMPER_FLIP) }
                 </button>
                 if offset.is_none() {
-                    <span class="lab bad">
+                    <span class="label bad">
                         { say!(t, msg::TAMPER_RANGE, last = format_offset(layer.total.saturating_sub(1), props.hex)) }
                     </span>
                 }
                 if let Some(node) = node {
-                    <span class="lab">{ i18n::outline::name(t, node) }</span>
+                    <span class="label">{ i18n::outline::name(t, node) }</span>
                 }
             </div>
             <div class="row wrap">

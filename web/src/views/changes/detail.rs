@@ -53,16 +53,16 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                     { " " }
                     { words::headline(t, detail) }
                 </h2>
-                <span class="sp" />
+                <span class="spacer" />
                 { step }
             </header>
             <div class="write-body" tabindex="0" role="group" aria-labelledby="write-title">
                 <div key={write.id}>
                     { detail.comparison.as_ref().map(|c| comparison(ui, c, if *tall { 14 } else { 7 }, None)) }
-                    <p class={detail.comparison.is_some().then_some("lab")}>
+                    <p class={detail.comparison.is_some().then_some("label")}>
                         { words::stored(t, detail) }
                         { " " }
-                        <button class="l" data-do="open-history" onclick={history}>
+                        <button class="link" data-do="open-history" onclick={history}>
                             { t.s(msg::CHANGES_HISTORY) }
                         </button>
                     </p>
@@ -82,7 +82,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                     <dd>
                         if let Some(request) = &detail.request {
                             <code lang="en">{ request }</code>
-                            if detail.trace.is_none() { <p class="lab">{ t.s(msg::CHANGES_TRACE_GONE) }</p> }
+                            if detail.trace.is_none() { <p class="label">{ t.s(msg::CHANGES_TRACE_GONE) }</p> }
                         } else {
                             { words::no_request(t, detail) }
                         }
@@ -126,9 +126,9 @@ fn first_few(t: T, mut entries: Vec<Html>, unnamed: usize) -> Html {
             { for entries }
             if !rest.is_empty() {
                 <details>
-                    <summary class="lab">{ more(rest.len() + unnamed) }</summary>
+                    <summary class="label">{ more(rest.len() + unnamed) }</summary>
                     { for rest }
-                    if unnamed > 0 { <p class="lab">{ more(unnamed) }</p> }
+                    if unnamed > 0 { <p class="label">{ more(unnamed) }</p> }
                 </details>
             }
         </>
@@ -142,7 +142,7 @@ fn link(ui: &Ui, write: &Write) -> Html {
         crate::dom::focus(".write-body");
         e
     });
-    html! { <p><button class="l" {onclick}>{ words::label(ui.t, write) }</button>{ ": " }{ text }</p> }
+    html! { <p><button class="link" {onclick}>{ words::label(ui.t, write) }</button>{ ": " }{ text }</p> }
 }
 
 fn cause(ui: &Ui, reason: &Reason) -> Html {

@@ -64,7 +64,7 @@ pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
         <div class="lanes" {style} role="group" aria-label={ui.t.s(msg::CHANGES_DIAGRAM)}>
             <div class="sheet-of-lanes">
                 <div class="lane revisions" aria-hidden="true">
-                    <span class="lane-name lab">{ ui.t.s(msg::START_REVISION) }</span>
+                    <span class="lane-name label">{ ui.t.s(msg::START_REVISION) }</span>
                     for (i, revision) in changes.columns.iter().enumerate() {
                         <span class={(current == Some(i)).then_some("current")}>{ *revision }</span>
                     }

@@ -76,12 +76,12 @@ pub fn changes_view(props: &Props) -> Html {
             </header>
             { stopped(t, &props.cluster, &changes) }
             if !props.cluster.separate_clusters().is_empty() {
-                <p class="gap lab">{ t.s(msg::CHANGES_SEPARATE) }</p>
+                <p class="gap label">{ t.s(msg::CHANGES_SEPARATE) }</p>
             } else if let Some(gap) = changes.gap {
-                <p class="gap lab">{ i18n::changes::gap(t, gap) }</p>
+                <p class="gap label">{ i18n::changes::gap(t, gap) }</p>
             }
             if props.connected && changes.totals.is_some_and(|totals| totals.scope != Scope::Everything) {
-                <p class="gap lab">{ t.s(msg::CHANGES_EXTERNAL) }</p>
+                <p class="gap label">{ t.s(msg::CHANGES_EXTERNAL) }</p>
             }
             if let Some(detail) = &changes.detail {
                 if props.table || narrow {
@@ -149,7 +149,7 @@ fn footer(props: &Props, changes: &Changes) -> Html {
     let is_drawn = changes.detail.is_some() && !props.table && props.size.width >= DIAGRAM_WIDTH;
     let page = |id: Option<u64>, key| {
         let onclick = changes::on_click(ui, ChangesAction::Select(id?));
-        Some(html! { <button class="l" {onclick}>{ t.s(key) }</button> })
+        Some(html! { <button class="link" {onclick}>{ t.s(key) }</button> })
     };
     html! {
         <div class="legend-line">
@@ -162,11 +162,11 @@ fn footer(props: &Props, changes: &Changes) -> Html {
                         { &entry.writer }
                     </span>
                 }
-                <span class="sp" />
-                <span class="lab">{ t.s(msg::CHANGES_SHAPES) }</span>
+                <span class="spacer" />
+                <span class="label">{ t.s(msg::CHANGES_SHAPES) }</span>
             } else {
                 { for changes.folds.iter().map(|folded| diagram::fold_button(ui, folded)) }
-                <span class="sp" />
+                <span class="spacer" />
             }
             { page(changes.earlier, msg::CHANGES_EARLIER) }
             { page(changes.later, msg::CHANGES_LATER) }

@@ -84,7 +84,7 @@ pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
             <p>
                 <b>{ i18n::changes::idle(t, changes, &process.name, process.alive) }</b>
                 if !cluster.lacks_manifest(&process.name) {
-                    <button class="l" data-do="resume-process" {onclick}>{ label }</button>
+                    <button class="link" data-do="resume-process" {onclick}>{ label }</button>
                 }
             </p>
         }
@@ -94,7 +94,7 @@ pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
             <div class="stopped" role="status">
                 { for idle.iter().map(line) }
                 if idle.iter().any(|process| changes.kubelets.contains(&process.name)) {
-                    <p class="lab">{ t.s(msg::RAFT_DOWN_KUBELET) }</p>
+                    <p class="label">{ t.s(msg::RAFT_DOWN_KUBELET) }</p>
                 }
             </div>
         }

@@ -20,7 +20,7 @@ pub fn table(Props { ui, changes }: &Props) -> Html {
     let (t, selected) = (ui.t, changes.detail.as_ref().map(|detail| detail.write.id));
     use_effect_with(selected, |_| {
         crate::dom::follow_selection(".writes button");
-        crate::dom::reveal(".writes .selr");
+        crate::dom::reveal(".writes .selected-row");
     });
     let row = |Mark { write, origin, causes, more_causes, is_waiting, .. }: &Mark| {
         let on = Some(write.id) == selected;
@@ -29,12 +29,12 @@ pub fn table(Props { ui, changes }: &Props) -> Html {
         html! {
             <tr
                 key={write.id}
-                class={classes!(on.then_some("selr"), is_waiting.then_some("waiting"))}
+                class={classes!(on.then_some("selected-row"), is_waiting.then_some("waiting"))}
                 onclick={changes::on_click(ui, ChangesAction::Select(write.id))}
             >
-                <td class="r">
+                <td class="numeric">
                     <button
-                        class="l mono"
+                        class="link mono"
                         data-write={write.id.to_string()}
                         aria-label={i18n::changes::label(t, write)}
                         aria-pressed={on.to_string()}
@@ -49,10 +49,10 @@ pub fn table(Props { ui, changes }: &Props) -> Html {
     };
     html! {
         <div class="writes">
-            <table class="tbl">
+            <table class="table">
                 <thead>
                     <tr>
-                        <th class="r">{ t.s(msg::START_REVISION) }</th>
+                        <th class="numeric">{ t.s(msg::START_REVISION) }</th>
                         <th>{ t.s(msg::CHANGES_WRITE) }</th>
                         <th class="origin-cell">{ t.s(msg::CHANGES_BECAUSE) }</th>
                     </tr>

@@ -42,7 +42,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
         <div class="configuration">
             <div class="toolbar">
                 if !enabled {
-                    <span class="lab sp">{ restart_note(ui) }</span>
+                    <span class="label spacer">{ restart_note(ui) }</span>
                     <button
                         class="btn sm strong"
                         data-do="encryption-on"
@@ -83,9 +83,9 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                             { t.s(msg::ENCRYPTION_OFF) }
                         </button>
                     } else {
-                        <code class="cut lab" lang="en" title={e.path.clone()}>{ &e.path }</code>
+                        <code class="cut label" lang="en" title={e.path.clone()}>{ &e.path }</code>
                     }
-                    <span class="sp" />
+                    <span class="spacer" />
                     <button
                         class="btn sm"
                         data-do="encryption-edit"
@@ -117,7 +117,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                 </div>
             } else {
                 <div
-                    class="scroll fill conf mono"
+                    class="scroll fill configuration-text mono"
                     tabindex="0"
                     role="group"
                     aria-label={t.s(msg::ENCRYPTION_CONFIG)}
@@ -143,9 +143,9 @@ fn lines(t: T, e: &Encryption) -> Vec<Html> {
     };
     let line = |(n, (text, prefixes)): (usize, (&str, Vec<_>))| {
         html! {
-            <div class="cl" key={n}>
-                <span class="g" aria-hidden="true">{ n + 1 }</span>
-                <span class="tx">{ text }</span>
+            <div class="configuration-line" key={n}>
+                <span class="line-number" aria-hidden="true">{ n + 1 }</span>
+                <span class="line-text">{ text }</span>
                 { for prefixes.into_iter().map(note) }
             </div>
         }

@@ -24,20 +24,20 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
     let t = ui.t;
     let Some(stored) = &e.stored else { return Html::default() };
     html! {
-        <div class="sec">
+        <div class="section">
             <h3 data-part={Part::Counts.name()}>{ t.s(msg::ENCRYPTION_COUNTS) }</h3>
-            <table class="tbl stored" data-part={Part::Counts.name()}>
+            <table class="table stored" data-part={Part::Counts.name()}>
                 <thead>
                     <tr>
                         <th>{ t.s(msg::CACHE_RESOURCE) }</th>
                         <th>{ t.s(msg::ENCRYPTION_PREFIX) }</th>
-                        <th class="r">{ t.s(msg::ENCRYPTION_VALUES) }</th>
+                        <th class="numeric">{ t.s(msg::ENCRYPTION_VALUES) }</th>
                         <th>{ t.s(msg::START_STATE) }</th>
                     </tr>
                 </thead>
                 <tbody>{ for stored.iter().map(|s| row(ui, s)) }</tbody>
             </table>
-            <p class="lab">{ t.s(msg::ENCRYPTION_KEYS) }</p>
+            <p class="label">{ t.s(msg::ENCRYPTION_KEYS) }</p>
         </div>
     }
 }
@@ -71,15 +71,15 @@ fn row(ui: &Ui, s: &StoredValues) -> Html {
                 }
                 if !s.key_id.is_empty() {
                     <br />
-                    <span class="lab" lang="en">{ "keyID " }{ &s.key_id }</span>
+                    <span class="label" lang="en">{ "keyID " }{ &s.key_id }</span>
                 }
             </td>
-            <td class="r">
+            <td class="numeric">
                 if s.key.is_empty() {
                     { num(s.count) }
                 } else {
                     <button
-                        class="l"
+                        class="link"
                         title={key_text(&s.key)}
                         aria-label={say!(t, msg::ENCRYPTION_SHOW, n = num(s.count), key = key_text(&s.key))}
                         onclick={open}

@@ -59,7 +59,7 @@ pub fn key_picker(props: &Props) -> Html {
                 {onclick}
             >
                 if props.key_name.is_some() {
-                    <span class="vh">{ t.s(msg::ENCRYPTION_VALUE_CHOOSE) }{ ": " }</span>
+                    <span class="visually-hidden">{ t.s(msg::ENCRYPTION_VALUE_CHOOSE) }{ ": " }</span>
                     <code lang="en">{ folder }<b>{ name }</b></code>
                 } else {
                     { t.s(msg::ENCRYPTION_VALUE_CHOOSE) }

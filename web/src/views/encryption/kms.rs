@@ -30,7 +30,7 @@ fn command(name: &'static str, label: String, command: String, paused: bool) -> 
 /// Renders the plugin's state and controls, or a note if there is no plugin.
 pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     let (t, server, target) = (ui.t, ui.server.clone(), ui.server.encryption_target());
-    let Some(kms) = &e.kms else { return html! { <p class="sec ink2">{ t.s(msg::KMS_NONE) }</p> } };
+    let Some(kms) = &e.kms else { return html! { <p class="section ink2">{ t.s(msg::KMS_NONE) }</p> } };
     let (toggle, verb) = if kms.running { (msg::KMS_STOP, "stop") } else { (msg::KMS_START, "start") };
     let can_write =
         kms.providers.iter().all(|provider| provider.v1 || matches!(provider.seed, Some((_, 1..))));
@@ -52,7 +52,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     };
     html! {
         <div class="kms">
-            <section class="sec">
+            <section class="section">
                 <h3 lang="en">{ &*ui.server.name }</h3>
                 { for kms.providers.iter().map(|provider| self::provider(t, kms, provider)) }
                 if let Some(config) = kms.enable.clone() {
@@ -65,7 +65,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                         >
                             { t.s(msg::KMS_ON) }
                         </button>
-                        <span class="lab">{ restart_note(ui) }</span>
+                        <span class="label">{ restart_note(ui) }</span>
                     </div>
                 } else {
                     <div class="row wrap">
@@ -85,32 +85,32 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                     </div>
                 }
             </section>
-            <section class="sec">
+            <section class="section">
                 <h3>
                     <span lang="en">{ "kms-plugin" }</span>
                     { " " }
-                    <span class={if kms.running { "lab" } else { "lab bad" }} data-cell="kms-state">
+                    <span class={if kms.running { "label" } else { "label bad" }} data-cell="kms-state">
                         { t.s(if kms.running { msg::PROCESS_READY } else { msg::PROCESS_STOPPED }) }
                     </span>
                 </h3>
-                <table class="tbl" data-part={Part::Kms.name()}>
+                <table class="table" data-part={Part::Kms.name()}>
                     <thead>
                         <tr>
                             <th>{ t.s(msg::KMS_KEK) }</th>
-                            <th class="r">{ t.s(msg::ENCRYPTION_VALUES) }</th>
+                            <th class="numeric">{ t.s(msg::ENCRYPTION_VALUES) }</th>
                             <th>{ t.s(msg::START_STATE) }</th>
                         </tr>
                     </thead>
                     <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, paused)) }</tbody>
                 </table>
-                if e.lost.is_none() { <p class="lab warn">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p> }
+                if e.lost.is_none() { <p class="label warn">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p> }
                 <div class="row wrap">
                     { command("kms-rotate", t.s(msg::KMS_ROTATE).into(), "kms-plugin rotate".into(), paused) }
                     { command("kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}"), paused) }
                 </div>
                 <div class="row wrap">
                     <span>{ t.s(msg::KMS_DELAY) }</span>
-                    <div class="seg" role="group" aria-label={t.s(msg::KMS_DELAY)}>
+                    <div class="segmented" role="group" aria-label={t.s(msg::KMS_DELAY)}>
                         { for DELAYS.map(delay) }
                     </div>
                     if !DELAYS.map(|seconds| seconds * 1_000_000_000).contains(&kms.delay) {
@@ -141,7 +141,7 @@ fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
                 <p class="warn">{ say!(t, msg::KMS_BEHIND, key = current) }</p>
             }
             if !healthy {
-                <p class="lab bad">
+                <p class="label bad">
                     { t.s(msg::KMS_CHECK_FAILED) }
                     { " " }
                     <code lang="en">{ &provider.error }</code>
@@ -172,7 +172,7 @@ fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
     html! {
         <tr key={key.id.clone()} data-kek={key.id.clone()}>
             <td lang="en"><code>{ &key.id }</code></td>
-            <td class="r">{ key.values.map_or("?".into(), num) }</td>
+            <td class="numeric">{ key.values.map_or("?".into(), num) }</td>
             <td>
                 <div class="row wrap">
                     { t.s(state) }
@@ -180,7 +180,7 @@ fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
                         { command("kms-destroy", t.s(msg::KMS_DESTROY).into(), destroy, paused) }
                     }
                 </div>
-                if let Some(warning) = warning { <p class="lab bad">{ warning }</p> }
+                if let Some(warning) = warning { <p class="label bad">{ warning }</p> }
             </td>
         </tr>
     }

@@ -64,7 +64,7 @@ pub fn encryption_view(props: &Props) -> Html {
     let chosen = TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0);
     let view = ui.view.clone();
     let choose = move |i: usize| view.dispatch(ViewAction::Encryption(EncryptionAction::Tab(TABS[i].0)));
-    let warning = |text| html! { <div class="sec"><p class="warn" role="status">{ t.s(text) }</p></div> };
+    let warning = |text| html! { <div class="section"><p class="warn" role="status">{ t.s(text) }</p></div> };
     let content = match selection.tab {
         EncryptionTab::Values if props.cluster.source.copy().is_none() => Html::default(),
         EncryptionTab::Values => {
@@ -76,7 +76,7 @@ pub fn encryption_view(props: &Props) -> Html {
         EncryptionTab::Providers => {
             html! {
                 <>
-                    <div class="sec">{ providers::tables(t, e, selection.draft.as_deref()) }</div>
+                    <div class="section">{ providers::tables(t, e, selection.draft.as_deref()) }</div>
                     { servers::table(ui, e) }
                 </>
             }
@@ -91,7 +91,7 @@ pub fn encryption_view(props: &Props) -> Html {
         EncryptionTab::Rotation => {
             html! {
                 <>
-                    <div class="sec">{ rotation::steps(ui, e, props.paused) }</div>
+                    <div class="section">{ rotation::steps(ui, e, props.paused) }</div>
                     { servers::table(ui, e) }
                     { counts::table(ui, e) }
                 </>
@@ -99,8 +99,8 @@ pub fn encryption_view(props: &Props) -> Html {
         }
     };
     html! {
-        <div class={classes!("enc", e.text.is_empty().then_some("off"))}>
-            <div class="ph">
+        <div class={classes!("encryption", e.text.is_empty().then_some("off"))}>
+            <div class="panel-head">
                 <span class="summary">{ summary(ui, e) }</span>
                 <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>
                     { t.s(msg::DETAIL_CONFIGURATION) }
@@ -132,7 +132,7 @@ pub fn encryption_view(props: &Props) -> Html {
             { for e.outdated.iter().filter(|_| !ui.in_incident()).map(|reason| outdated(t, reason)) }
             { servers::alerts(ui, e) }
             <div
-                class="enc-sections scroll"
+                class="encryption-sections scroll"
                 tabindex="0"
                 role="group"
                 aria-label={t.s(TABS[chosen].1)}

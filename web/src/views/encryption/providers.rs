@@ -35,7 +35,7 @@ pub fn prefix_text(t: T, prefix: &str) -> Html {
 fn rules(t: T, list: &[EncryptionRule]) -> Html {
     let rest = t.s(if list.is_empty() { msg::ENCRYPTION_EVERYTHING } else { msg::ENCRYPTION_REST });
     html! {
-        <table class="tbl">
+        <table class="table">
             <thead>
                 <tr>
                     <th>{ t.s(msg::CACHE_RESOURCE) }</th>

@@ -32,8 +32,8 @@ pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     html! {
         <>
             if has_unreadable { <p class="warn">{ ui.t.s(msg::ROTATE_UNREADABLE) }</p> }
-            if ui.server.several { <p class="lab">{ order }</p> }
-            <ol class="plain rot" data-part={Part::Rotation.name()}>
+            if ui.server.several { <p class="label">{ order }</p> }
+            <ol class="plain rotation" data-part={Part::Rotation.name()}>
                 { for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }
             </ol>
         </>
@@ -85,7 +85,7 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
                 if recommended == Some(action) { { icon("forward") } }
                 if per_server && state == ActionState::Done {
                     { icon("check") }
-                    <span class="vh">{ t.s(msg::ROTATE_DONE) }</span>
+                    <span class="visually-hidden">{ t.s(msg::ROTATE_DONE) }</span>
                 }
                 if per_server {
                     { say!(t, msg::ROTATE_ON, n = server + 1) }
@@ -103,15 +103,15 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
             <span class="num">{ n }</span>
             <span class="what">
                 <b>{ say!(t, what, key = s.key) }</b>
-                <span class={classes!("lab", tone)}>{ after }</span>
+                <span class={classes!("label", tone)}>{ after }</span>
                 if s.actions.iter().any(|action| action.state == ActionState::Premature) {
-                    <span class="lab bad" data-cell="premature">
+                    <span class="label bad" data-cell="premature">
                         { "✕ " }
                         { t.s(msg::ROTATE_PREMATURE) }
                     </span>
                 }
                 if let Some(command) = &command {
-                    <code class="lab" lang="en">{ command }</code>
+                    <code class="label" lang="en">{ command }</code>
                 }
                 if s.actions.len() > 1 { <span class="row wrap">{ for s.actions.iter().map(button) }</span> }
             </span>

@@ -56,8 +56,8 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
     };
     html! {
         if !e.servers.is_empty() {
-            <div class="sec">
-                <table class="tbl server-keys">
+            <div class="section">
+                <table class="table server-keys">
                     <thead>
                         <tr>
                             <th>{ t.s(msg::SERVERS_ONE) }</th>

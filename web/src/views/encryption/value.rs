@@ -98,7 +98,7 @@ fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>, is_serv
                 <span aria-hidden="true">{ mark }</span>
                 { t.s(word) }
             </b>
-            <p class="dimtext">
+            <p class="dim-text">
                 { say!(t, msg::ENCRYPTION_VALUE_FACTS, n = num(layer.total), revision) }
                 if let Some(state) = stale { { " · " }{ t.s(state_key(state)) } }
             </p>
@@ -112,7 +112,7 @@ fn dump(t: T, layer: &Layer, excerpt: &Excerpt) -> Html {
     let line = |line: &Line| match line {
         Line::Hidden(n) => html! {
             <tr>
-                <td colspan="4" class="lab">
+                <td colspan="4" class="label">
                     { "··· " }
                     { say!(t, msg::ENCRYPTION_VALUE_HIDDEN, n = num(*n as u64)) }
                 </td>

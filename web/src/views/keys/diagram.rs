@@ -66,7 +66,7 @@ pub fn diagram(ui: &Ui, v: &Versions, marks: Marks, page: u16) -> Html {
         let ui = ui.clone();
         html! {
             <button
-                class="l"
+                class="link"
                 aria-disabled={(count == 0).to_string()}
                 onclick={move |_| select(&ui, KeysAction::FirstRow(first))}
             >
@@ -76,7 +76,7 @@ pub fn diagram(ui: &Ui, v: &Versions, marks: Marks, page: u16) -> Html {
         }
     };
     let jump = |to: Option<i64>, label: String| {
-        to.map(|to| html! { <button class="l" onclick={cursor::move_to(ui, v, to)}>{ label }</button> })
+        to.map(|to| html! { <button class="link" onclick={cursor::move_to(ui, v, to)}>{ label }</button> })
     };
     html! {
         <section class="versions" aria-label={t.s(msg::VERSIONS_LABEL)}>
@@ -84,11 +84,11 @@ pub fn diagram(ui: &Ui, v: &Versions, marks: Marks, page: u16) -> Html {
                 class="version-grid"
                 style={format!("--columns:{};--rows:{}", v.columns.len(), v.rows.len().max(1))}
             >
-                <span class="lab corner" title={t.s(msg::VERSIONS_GAPS)}>
+                <span class="label corner" title={t.s(msg::VERSIONS_GAPS)}>
                     { t.s(msg::START_REVISION) }
                     { jump(v.beyond[0], format!("‹ {}", t.s(msg::VERSIONS_EARLIER))) }
                 </span>
-                <span class="lab corner result">{ say!(t, msg::VERSIONS_READ, revision = v.cursor) }</span>
+                <span class="label corner result">{ say!(t, msg::VERSIONS_READ, revision = v.cursor) }</span>
                 if compacted > 0 { <i class="compacted" style={span(0..compacted)} /> }
                 <>{ for v.columns.iter().enumerate().map(column) }</>
                 <>{ for v.rows.iter().enumerate().map(|(index, key)| row(ui, v, index, key, marks)) }</>
@@ -155,7 +155,7 @@ fn row(ui: &Ui, v: &Versions, index: usize, row: &KeyVersions, marks: Marks) -> 
                 data-part={pressed.then(|| Item::Revision.name())}
                 onclick={choose(Some(bar.revision))}
             >
-                <span class="vh">{ title }</span>
+                <span class="visually-hidden">{ title }</span>
                 <span aria-hidden="true">
                     if bar.version == 0 {
                         { "✕" }

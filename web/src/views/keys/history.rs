@@ -25,7 +25,7 @@ pub struct Props {
 pub fn history(Props { ui, history: key, selected }: &Props) -> Html {
     let t = ui.t;
     use_effect_with((key.key.clone(), *selected, key.omitted), |_| {
-        crate::dom::reveal_in_pane(".hist .selr", ROW)
+        crate::dom::reveal_in_pane(".history .selected-row", ROW)
     });
     let writes = key.writes.iter().map(Some).chain(core::iter::repeat(None));
     let mut rows: Vec<_> =
@@ -36,7 +36,10 @@ pub fn history(Props { ui, history: key, selected }: &Props) -> Html {
         let (ui, revision) = (ui.clone(), edge.map(|row| row.mod_revision));
         html! {
             if count > 0 {
-                <button class="l padx" onclick={move |_| super::select(&ui, KeysAction::Revision(revision))}>
+                <button
+                    class="link pad-sides"
+                    onclick={move |_| super::select(&ui, KeysAction::Revision(revision))}
+                >
                     { say!(t, msg::HISTORY_OMITTED, n = num(count)) }
                 </button>
             }
@@ -51,20 +54,20 @@ pub fn history(Props { ui, history: key, selected }: &Props) -> Html {
             data-part={Part::History.name()}
         >
             if key.compacted > 0 {
-                <p class="lab padx">
+                <p class="label pad-sides">
                     { say!(t, msg::HISTORY_COMPACTED, revision = num(key.compacted as u64)) }
                 </p>
             }
             { more(key.omitted[0], key.history.first()) }
             <table
-                class="tbl hist"
+                class="table history"
             >
                 <thead>
                     <tr>
-                        <th class="r">{ t.s(msg::START_REVISION) }</th>
-                        <th class="r" lang="en">{ "version" }</th>
+                        <th class="numeric">{ t.s(msg::START_REVISION) }</th>
+                        <th class="numeric" lang="en">{ "version" }</th>
                         <th>{ t.s(msg::HISTORY_BEGINS) }</th>
-                        <th class="r">{ t.s(msg::TREE_BYTES) }</th>
+                        <th class="numeric">{ t.s(msg::TREE_BYTES) }</th>
                     </tr>
                 </thead>
                 <tbody>{ for rows }</tbody>
@@ -86,16 +89,18 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
     let fields = write.map_or("", |write| &write.fields);
     html! {
         <tr
-            class={classes!(on.then_some("selr"), tombstone.then_some("tomb"))}
+            class={classes!(on.then_some("selected-row"), tombstone.then_some("tombstone-row"))}
             data-part={on.then(|| Item::Revision.name())}
             onclick={select}
         >
-            <td class="r"><button class="l mono" aria-pressed={on.to_string()}>{ revision }</button></td>
-            <td class="r">{ row.version }</td>
+            <td class="numeric">
+                <button class="link mono" aria-pressed={on.to_string()}>{ revision }</button>
+            </td>
+            <td class="numeric">{ row.version }</td>
             <td class="wrap">
                 if let Some((name, id)) = writer {
                     <button
-                        class="l"
+                        class="link"
                         lang="en"
                         data-do="open-changes"
                         title={t.s(msg::CHANGES_OPEN)}
@@ -105,17 +110,17 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
                     </button>
                 }
                 if tombstone {
-                    <p class="lab">{ format!("◇ {}", t.s(msg::HISTORY_TOMBSTONE)) }</p>
+                    <p class="label">{ format!("◇ {}", t.s(msg::HISTORY_TOMBSTONE)) }</p>
                 } else if row.version == 1 {
-                    <p class="lab">{ t.s(msg::HISTORY_CREATED) }</p>
+                    <p class="label">{ t.s(msg::HISTORY_CREATED) }</p>
                 } else if !fields.is_empty() {
-                    <p class="lab" lang="en">{ fields }</p>
+                    <p class="label" lang="en">{ fields }</p>
                 }
                 if !row.is_object && !row.prefix.is_empty() {
                     <p class="value-start"><code lang="en">{ &row.prefix }</code></p>
                 }
             </td>
-            <td class="r">{ num(row.size) }</td>
+            <td class="numeric">{ num(row.size) }</td>
         </tr>
     }
 }

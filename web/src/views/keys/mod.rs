@@ -125,7 +125,7 @@ pub fn keys_view(props: &Props) -> Html {
         is_list.then_some("only-list").or((table || is_search || ui.in_lesson()).then_some("with-mod"));
     html! {
         <div class={classes!("keys-view", is_search.then_some("searching"), list_columns)}>
-            <div class="ph">
+            <div class="panel-head">
                 <input
                     class="prefix mono"
                     lang="en"
@@ -136,9 +136,11 @@ pub fn keys_view(props: &Props) -> Html {
                     oninput={move |e| select(&searcher, KeysAction::List(KeyListAction::Search(typed(&e))))}
                 />
                 if title.is_empty() || is_list {
-                    <span class="sp folder">if has_diagram { { t.s(all_keys) } }</span>
+                    <span class="spacer folder">if has_diagram { { t.s(all_keys) } }</span>
                 } else {
-                    <code class="sp folder cut" lang="en" title={title.clone()}><bdi>{ title }</bdi></code>
+                    <code class="spacer folder cut" lang="en" title={title.clone()}>
+                        <bdi>{ title }</bdi>
+                    </code>
                 }
                 if !has_diagram { { cursor::handle(ui, &versions) } }
                 if selection.at.is_some() {
@@ -173,9 +175,9 @@ pub fn keys_view(props: &Props) -> Html {
                 if size.width >= MIN_DIAGRAM_WIDTH { <TableToggle ui={ui.clone()} {table} /> }
             </div>
             { answer_line(ui, &props.cluster, answer) }
-            <div class="ks" style={format!("--digits:{}", keys.revision.to_string().len())}>
+            <div class="key-tree" style={format!("--digits:{}", keys.revision.to_string().len())}>
                 { key_list(props, &keys) }
-                <div class="kcol key-detail">
+                <div class="key-column key-detail">
                     if has_diagram {
                         { diagram::diagram(ui, &versions, marks, rows) }
                     } else if let Some(history) = history.clone() {
@@ -195,13 +197,13 @@ pub fn keys_view(props: &Props) -> Html {
 fn key_list(Props { ui, selection, size, .. }: &Props, keys: &Ptr<Keys>) -> Html {
     let (t, list) = (ui.t, &selection.list);
     html! {
-        <section class="kcol key-list" aria-label={t.s(msg::KEYS_LABEL)}>
-            <div class="kr head" aria-hidden="true">
+        <section class="key-column key-list" aria-label={t.s(msg::KEYS_LABEL)}>
+            <div class="key-row head" aria-hidden="true">
                 <span>{ t.s(msg::KEYS_KEY) }</span>
-                <span class="r" lang="en">{ "create" }</span>
-                <span class="r" lang="en">{ "mod" }</span>
-                <span class="r" lang="en">{ "version" }</span>
-                <span class="r">{ t.s(msg::TREE_BYTES) }</span>
+                <span class="numeric" lang="en">{ "create" }</span>
+                <span class="numeric" lang="en">{ "mod" }</span>
+                <span class="numeric" lang="en">{ "version" }</span>
+                <span class="numeric">{ t.s(msg::TREE_BYTES) }</span>
             </div>
             if keys.is_compacted() {
                 <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>

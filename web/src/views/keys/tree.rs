@@ -175,7 +175,7 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
     });
     html! {
         <div
-            class={classes!("kr", on.then_some("on"))}
+            class={classes!("key-row", on.then_some("on"))}
             data-part={on.then(|| Item::Key.name())}
             role="row"
             id={on.then(|| format!("k{at}"))}
@@ -192,10 +192,10 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
             >
                 <bdi>{ key_text(name) }</bdi>
             </span>
-            <span class="r" role="gridcell">{ row.create_revision }</span>
-            <span class="r" role="gridcell">{ row.mod_revision }</span>
-            <span class="r" role="gridcell">{ row.version }</span>
-            <span class="r" role="gridcell">{ num(row.size) }</span>
+            <span class="numeric" role="gridcell">{ row.create_revision }</span>
+            <span class="numeric" role="gridcell">{ row.mod_revision }</span>
+            <span class="numeric" role="gridcell">{ row.version }</span>
+            <span class="numeric" role="gridcell">{ num(row.size) }</span>
         </div>
     }
 }
@@ -218,7 +218,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     });
     html! {
         <div
-            class={classes!("kr", "group", here.then_some("at"))}
+            class={classes!("key-row", "group", here.then_some("at"))}
             role="row"
             aria-expanded={open.to_string()}
             aria-level={(row.depth + 1).to_string()}
@@ -232,10 +232,10 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
                 title={key_text(&row.key)}
                 style={indent(props, row)}
             >
-                <span class="tw" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>
+                <span class="expander" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>
                 { key_text(last_segment(&row.key)) }
             </span>
-            <span class="r" role="gridcell">{ num(row.below) }</span>
+            <span class="numeric" role="gridcell">{ num(row.below) }</span>
         </div>
     }
 }

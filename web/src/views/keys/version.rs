@@ -87,7 +87,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                     { " " }
                     { i18n::versions::write(t, &name, row, writer.map(|(name, _)| &**name)) }
                 </h2>
-                <span class="sp" />
+                <span class="spacer" />
                 if let Some((_, id)) = writer {
                     <button
                         class="btn sm"
@@ -111,7 +111,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                     <p>
                         <b>{ t.s(msg::BYTES_STORED) }</b>
                         { " " }
-                        <span class="lab">
+                        <span class="label">
                             if row.version == 0 { { t.s(msg::LINE_BYTES_TOMBSTONE) } }
                             { stored }
                         </span>
@@ -122,14 +122,14 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                     <p>
                         <b>{ t.s(if is_decrypted { msg::BYTES_PLAIN } else { msg::VERSIONS_DECODED }) }</b>
                         if is_decrypted {
-                            <span class="lab">{ t.s(msg::VERSIONS_DECODED_KEY) }</span>
+                            <span class="label">{ t.s(msg::VERSIONS_DECODED_KEY) }</span>
                         } else if row.is_object {
-                            <span class="lab">{ t.s(msg::VERSIONS_DECODED_FORM) }</span>
+                            <span class="label">{ t.s(msg::VERSIONS_DECODED_FORM) }</span>
                         }
                         if !others.is_empty() { { base_select(ui, &others, base, no_base) } }
                         if row.version > 0 {
                             <button
-                                class="l lab"
+                                class="link label"
                                 data-do="whole-value"
                                 onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}
                             >
@@ -175,7 +175,7 @@ fn base_select(ui: &Ui, others: &[i64], base: Option<i64>, no_base: Msg) -> Html
         html! { <option {key} {value} {selected}>{ text }</option> }
     };
     html! {
-        <label class="lab">
+        <label class="label">
             { "· " }
             { t.s(msg::COMPARE_WITH) }
             { " " }
@@ -228,9 +228,9 @@ fn stored_bytes(BytesProps { t, value, changed }: &BytesProps) -> Html {
                 }
             </div>
             if view_answer::has_raw_secret(value) {
-                <p class="lab">{ t.s(msg::VERSIONS_RAW_SECRET) }</p>
+                <p class="label">{ t.s(msg::VERSIONS_RAW_SECRET) }</p>
             } else if view_answer::is_protobuf_secret(value) {
-                <p class="lab">{ t.s(msg::VERSIONS_BASE64) }</p>
+                <p class="label">{ t.s(msg::VERSIONS_BASE64) }</p>
             }
         </>
     }

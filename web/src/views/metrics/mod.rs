@@ -51,9 +51,9 @@ pub fn metrics_view(props: &Props) -> Html {
     let (percentile_label, percentile) = (t.s(msg::METRICS_PERCENTILE), selection.percentile);
     html! {
         <div class="metrics">
-            <div class="ph">
+            <div class="panel-head">
                 { choice(&props.ui, t.s(msg::VIEW_SECTION), &tabs, selection.tab(), MetricsAction::Tab) }
-                <span class="sp" />
+                <span class="spacer" />
                 if selection.tab().metrics().any(|(_, metric)| charts::shows_one_percentile(metric)) {
                     { choice(&props.ui, percentile_label, &percentiles, percentile, MetricsAction::Percentile) }
                 }
@@ -116,7 +116,7 @@ fn figure(props: &Props, index: usize, data: &Rc<ChartData>, uncounted: Option<&
                 >
                     { &title }
                 </button>
-                <code class="lab" lang="en">{ name }</code>
+                <code class="label" lang="en">{ name }</code>
             </figcaption>
             if let Some(objects) = uncounted {
                 { current_objects(t, objects) }
@@ -139,7 +139,7 @@ fn current_objects(t: T, objects: &[(String, u32)]) -> Html {
                     </div>
                 }
             </dl>
-            <p class="lab">
+            <p class="label">
                 if !objects.is_empty() { { t.s(msg::METRICS_CACHED) }{ " " } }
                 { t.s(msg::METRICS_UNCOUNTED) }
             </p>

@@ -14,13 +14,13 @@ pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html 
     // Most stages only add fields, so the column of previous values is omitted when it is empty.
     let before = changes.iter().any(|c| c.before.is_some());
     html! {
-        <div class="sec">
+        <div class="section">
             <div class="row under">
                 <h3>{ t.s(msg::PAYLOAD_CHANGES) }</h3>
-                <span class="sp" />
-                <span class="lab">{ say!(t, msg::PAYLOAD_FIELDS, n = num(changes.len() as u64)) }</span>
+                <span class="spacer" />
+                <span class="label">{ say!(t, msg::PAYLOAD_FIELDS, n = num(changes.len() as u64)) }</span>
             </div>
-            <table class="tbl diffs">
+            <table class="table diffs">
                 <thead>
                     <tr>
                         <th>{ t.s(msg::TREE_FIELD) }</th>
@@ -36,7 +36,7 @@ pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html 
                             link.dispatch(HighlightAction::Toggle(path.as_str().into()))
                         });
                         html! {
-                            <tr class={classes!(highlight.is(&c.path).then_some("selr"))} onclick={click}>
+                            <tr class={classes!(highlight.is(&c.path).then_some("selected-row"))} onclick={click}>
                                 <td>
                                     if c.path.is_empty() {
                                         { t.s(msg::INSPECTOR_VALUE) }
@@ -44,8 +44,12 @@ pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html 
                                         <code lang="en">{ &c.path }</code>
                                     }
                                 </td>
-                                if before { <td class="v" lang="en">{ c.before.as_deref().unwrap_or("–") }</td> }
-                                <td class="v" lang="en">{ c.after.as_deref().unwrap_or("–") }</td>
+                                if before {
+                                    <td class="diff-value" lang="en">
+                                        { c.before.as_deref().unwrap_or("–") }
+                                    </td>
+                                }
+                                <td class="diff-value" lang="en">{ c.after.as_deref().unwrap_or("–") }</td>
                                 <td>
                                     <span class={classes!("swatch", origin_class(c.origin))} aria-hidden="true" />
                                     { t.s(origin_key(c.origin)) }

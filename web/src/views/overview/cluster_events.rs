@@ -13,7 +13,7 @@ pub fn cluster_events(t: T, path: &Path) -> Html {
     }
     let lost = path.acknowledged_writes.saturating_sub(path.retained_writes);
     html! {
-        <div class="sec story" data-cell="story">
+        <div class="section story" data-cell="story">
             <h3>{ t.s(msg::STORY_TITLE) }</h3>
             <ol class="plain">
                 for h in &path.cluster_events {
@@ -25,7 +25,7 @@ pub fn cluster_events(t: T, path: &Path) -> Html {
                         <span>
                             { sentence(t, h) }
                             if !h.log_line.is_empty() {
-                                <code class="dimtext" lang="en">{ &h.log_line }</code>
+                                <code class="dim-text" lang="en">{ &h.log_line }</code>
                             }
                         </span>
                     </li>

@@ -96,7 +96,7 @@ pub fn diagram_view(props: &Props) -> Html {
                 <b lang="en">{ "etcd" }</b>
                 if !cluster.hosts.is_empty() && !diagram.is_elsewhere {
                     <button
-                        class="l"
+                        class="link"
                         data-do="hosts"
                         aria-pressed={show_hosts.to_string()}
                         onclick={move |_| toggle.set(!*toggle)}
@@ -105,12 +105,12 @@ pub fn diagram_view(props: &Props) -> Html {
                     </button>
                 }
                 <span
-                    class="sp"
+                    class="spacer"
                 />
                 if diagram.is_elsewhere {
                     <span class="warn">{ t.s(msg::OVERVIEW_ELSEWHERE) }</span>
                 } else if cluster.size() > 0 {
-                    <span class="lab">{ i18n::raft::quorum(t, cluster) }</span>
+                    <span class="label">{ i18n::raft::quorum(t, cluster) }</span>
                 }
             </div>
             if diagram.pipeline.is_write() {
@@ -126,7 +126,7 @@ pub fn diagram_view(props: &Props) -> Html {
                     <b lang="en" class={(!plugin.alive || plugin.paused).then_some("down")}>
                         { &plugin.name }
                     </b>
-                    <span class="vh">{ t.s(terms::process_state(plugin.state)) }</span>
+                    <span class="visually-hidden">{ t.s(terms::process_state(plugin.state)) }</span>
                 </div>
             }
             for (index, row) in diagram.rows.iter().enumerate() {
@@ -170,7 +170,7 @@ pub fn phase_button(scene: &Scene, phase: &PhaseBox, index: usize, at: Option<Re
             <b>{ t.s(terms::phase(phase.report.phase)) }</b>
             <span class="result">{ i18n::answer::label(t, &phase.report) }</span>
             if matches!(phase.state, PhaseState::Done | PhaseState::Failed) {
-                <span class="vh">{ t.s(terms::phase_state(phase.state)) }</span>
+                <span class="visually-hidden">{ t.s(terms::phase_state(phase.state)) }</span>
             }
         </button>
     }
@@ -219,7 +219,7 @@ fn host(scene: &Scene, process: &str, requested: bool) -> Html {
             class={classes!("host", (!host.running).then_some("down"))}
             title={say!(scene.ui.t, msg::HOST_RUNS, host = host.name, processes = host.processes.join(", "))}
         >
-            <span class="vh">{ scene.ui.t.s(msg::HOST_ONE) }{ " " }</span>
+            <span class="visually-hidden">{ scene.ui.t.s(msg::HOST_ONE) }{ " " }</span>
             { &host.name }
         </span>
     }

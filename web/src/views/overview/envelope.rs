@@ -16,7 +16,7 @@ fn abbreviated(key: &[u8]) -> String {
 pub fn key_chain(t: T, stage: Stage, keys: &EnvelopeKeys) -> Html {
     let link = |title: Msg, value: String, note: String| {
         html! {
-            <li><b>{ t.s(title) }</b>{ " " }<code lang="en">{ value }</code><p class="lab">{ note }</p></li>
+            <li><b>{ t.s(title) }</b>{ " " }<code lang="en">{ value }</code><p class="label">{ note }</p></li>
         }
     };
     let source = match (stage, keys.plugin_calls) {

@@ -196,7 +196,7 @@ fn hold_bar(ui: &Ui, held: &Held) -> Html {
             <b>{ say!(t, msg::HOLD_AT, stage = held.stage.name()) }</b>
             if let Some(process) = &held.process { <span lang="en">{ process }</span> }
             <span class="mono cut" lang="en">{ held.waiting.first().map(ToString::to_string) }</span>
-            <span class="sp" />
+            <span class="spacer" />
             <button class="btn sm" data-do="release" onclick={move |_| hold::release(&release)}>
                 { t.s(msg::HOLD_RELEASE) }
             </button>

@@ -52,7 +52,7 @@ pub fn panel(props: &Props) -> Html {
                 crate::dom::reveal(".phase-panel .panes");
             }
             crate::dom::reveal(
-                ".phase-panel .err, .phase-panel .yaml .highlighted, .phase-panel .diffs .selr",
+                ".phase-panel .err, .phase-panel .yaml .highlighted, .phase-panel .diffs .selected-row",
             );
         }
     });
@@ -104,7 +104,7 @@ pub fn panel(props: &Props) -> Html {
                         { t.s(msg::PANEL_STAGES) }
                     }
                 </h2>
-                <span class="sp" />
+                <span class="spacer" />
                 <Seg
                     label={t.s(msg::PANEL_LABEL)}
                     options={vec![AttrValue::from(t.s(msg::PANEL_SUMMARY)), t.s(msg::PANEL_STAGES).into()]}

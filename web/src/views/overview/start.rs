@@ -217,7 +217,7 @@ fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
         let (label, description) = texts(example);
         html! {
             <button
-                class="l"
+                class="link"
                 data-example={name}
                 title={t.s(description)}
                 aria-disabled={(!idle).then_some("true")}

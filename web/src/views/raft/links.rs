@@ -38,23 +38,23 @@ pub fn links(ui: &Ui, c: &Cluster, messages: &Messages) -> Html {
         return Html::default();
     }
     html! {
-        <section class="sec wide" aria-label={t.s(msg::LINKS_TITLE)}>
+        <section class="section wide" aria-label={t.s(msg::LINKS_TITLE)}>
             <h3>{ t.s(msg::LINKS_TITLE) }</h3>
-            <table class="tbl links">
+            <table class="table links">
                 <thead>
                     <tr>
                         <th>{ t.s(msg::LINKS_ENDS) }</th>
-                        <th class="r">{ t.s(msg::LINKS_LATENCY) }</th>
+                        <th class="numeric">{ t.s(msg::LINKS_LATENCY) }</th>
                         <th>{ t.s(msg::LINKS_SLOWER) }</th>
                         <th>{ t.s(msg::LINKS_LOSS) }</th>
                         <th>{ t.s(msg::LINKS_HOLDS) }</th>
                         <th>{ t.s(msg::LINKS_FOLLOWS) }</th>
-                        <th><span class="vh">{ t.s(msg::TABLE_ACTIONS) }</span></th>
+                        <th><span class="visually-hidden">{ t.s(msg::TABLE_ACTIONS) }</span></th>
                     </tr>
                 </thead>
                 <tbody>{ for c.links.iter().map(|l| row(t, c, l, messages)) }</tbody>
             </table>
-            <p class="lab"><Prose ui={ui.clone()} text={t.s(msg::LINKS_HINT)} /></p>
+            <p class="label"><Prose ui={ui.clone()} text={t.s(msg::LINKS_HINT)} /></p>
         </section>
     }
 }
@@ -76,11 +76,11 @@ fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
     html! {
         <tr>
             <td lang="en" class="nowrap">{ format!("{} → {}", l.from, l.to) }</td>
-            <td class="r">{ duration(l.latency) }</td>
+            <td class="numeric">{ duration(l.latency) }</td>
             <td>{ choice(label(t, msg::LINKS_SLOWER_LABEL, l), &SLOWER, l.delay, more, set_delay) }</td>
             <td>{ choice(label(t, msg::LINKS_LOSS_LABEL, l), &LOSS, u64::from(l.loss), share, set_loss) }</td>
             <td>{ hold(t, l, &rules) }</td>
-            <td class="wrap lab">
+            <td class="wrap label">
                 if l.cut {
                     <span class="tag bad">{ "✕ " }{ t.s(msg::LINKS_CUT) }</span>
                     { " " }
@@ -90,7 +90,7 @@ fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
                 }
                 { consequence }
             </td>
-            <td class="r">
+            <td class="numeric">
                 <button class="btn sm" onclick={faults::on_click([turn.clone()])} data-do="link">
                     { if l.cut { t.s(msg::FAULT_HEAL) } else { t.s(msg::FAULT_CUT) } }
                 </button>

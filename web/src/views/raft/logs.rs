@@ -15,9 +15,9 @@ use i18n::{T, msg, num, say};
 
 fn entry_class(state: EntryState) -> &'static str {
     match state {
-        EntryState::Committed => "le",
-        EntryState::CommitPending => "le commit-pending",
-        EntryState::Uncommitted => "le uncommitted",
+        EntryState::Committed => "log-entry",
+        EntryState::CommitPending => "log-entry commit-pending",
+        EntryState::Uncommitted => "log-entry uncommitted",
     }
 }
 
@@ -35,7 +35,7 @@ fn cell(
         let compacted = replica.terms.first().is_some_and(|range| range.first > last);
         return html! {
             <td {class}>
-                <span class="lab">
+                <span class="label">
                     { if compacted { t.s(msg::RAFT_LOG_COMPACTED) } else { t.s(msg::CLUSTER_ABSENT) } }
                 </span>
             </td>
@@ -69,7 +69,7 @@ fn cell(
                 <b>{ say!(t, msg::RAFT_TERM, n = terms) }</b>
                 <span class="cut">{ text }</span>
                 if state != EntryState::Committed {
-                    <span class="vh">{ t.s(i18n::raft::entry_state(state)) }</span>
+                    <span class="visually-hidden">{ t.s(i18n::raft::entry_state(state)) }</span>
                 }
             </div>
         </td>
@@ -115,7 +115,7 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
             <table data-part={Part::Logs.name()} aria-label={t.s(msg::RAFT_LOGS)}>
                 <thead>
                     <tr>
-                        <th scope="col" class="lab">{ t.s(msg::RAFT_LOG_INDEX) }</th>
+                        <th scope="col" class="label">{ t.s(msg::RAFT_LOG_INDEX) }</th>
                         { for columns.iter().map(heading) }
                     </tr>
                 </thead>
@@ -129,7 +129,7 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
                         leader = write.leader.as_deref().unwrap_or_default()) }
                 </p>
             }
-            <p class="raft-legend lab" aria-hidden="true" style={newest_term.map(term_color)}>
+            <p class="raft-legend label" aria-hidden="true" style={newest_term.map(term_color)}>
                 for state in [EntryState::Committed, EntryState::Uncommitted, EntryState::CommitPending] {
                     <span><i class={entry_class(state)} />{ t.s(i18n::raft::entry_state(state)) }</span>
                 }

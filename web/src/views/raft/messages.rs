@@ -50,7 +50,7 @@ pub fn panel(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u6
                     { " " }
                     <span lang="en">{ &m.kind }</span>
                     { " " }
-                    <span class="lab">{ state }</span>
+                    <span class="label">{ state }</span>
                 </button>
                 if open { { details(t, m) } }
             </li>
@@ -74,7 +74,7 @@ fn details(t: T, m: &Message) -> Html {
     html! {
         <div class="message-details">
             <p>{ sentence(t, m, m.to.clone()) }</p>
-            <p class="lab">{ describe(t, m) }{ " · " }{ say!(t, msg::BYTES, n = num(m.size)) }</p>
+            <p class="label">{ describe(t, m) }{ " · " }{ say!(t, msg::BYTES, n = num(m.size)) }</p>
             if m.delivery == Delivery::Held { <div class="row wrap">{ held_actions(t, m) }</div> }
         </div>
     }

@@ -222,9 +222,9 @@ fn raft_view(props: &Props) -> Html {
     let heal_label = if network.groups().len() > 1 { msg::RAFT_HEAL_PARTITION } else { msg::RAFT_HEAL_LINKS };
     html! {
         <div class="raft">
-            <div class="ph">
+            <div class="panel-head">
                 if props.ui.in_lesson() { <h2>{ i18n::raft::quorum(t, &props.cluster) }</h2> }
-                <span class="sp" />
+                <span class="spacer" />
                 if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) {
                     <span class="tag">{ t.s(msg::WORKLOAD_ACTIVE) }</span>
                 }
@@ -288,8 +288,11 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
                 { topology::topology(props, width.into(), height.into()) }
                 if footer {
                     <div class="topology-footer">
-                        <span class="lab raft-legend"><i class="ring-sample" />{ t.s(msg::RAFT_TIMER) }</span>
-                        <span class="lab hint">{ t.s(msg::RAFT_HINT) }</span>
+                        <span class="label raft-legend">
+                            <i class="ring-sample" />
+                            { t.s(msg::RAFT_TIMER) }
+                        </span>
+                        <span class="label hint">{ t.s(msg::RAFT_HINT) }</span>
                     </div>
                 }
             </div>

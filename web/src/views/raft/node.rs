@@ -129,7 +129,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
         }
     };
     let class = classes!(
-        "mem",
+        "member-card",
         selected.then_some("selected"),
         (i18n::raft::standing(&props.cluster, m) == Some(msg::ROLE_REMOVED)).then_some("former"),
         (place.caption.centre.1 < centre.1).then_some("above"),

@@ -66,7 +66,7 @@ pub fn scenario_menu(props: &Props) -> Html {
             if *open {
                 <ul class="menu-items">
                     { for Scenario::ALL.map(item) }
-                    if let Some(obstacle) = obstacle { <li class="lab">{ obstacle }</li> }
+                    if let Some(obstacle) = obstacle { <li class="label">{ obstacle }</li> }
                     if !recovery.is_empty() {
                         <li>
                             <button data-do="recover" onclick={recover}>

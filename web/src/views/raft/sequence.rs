@@ -67,10 +67,10 @@ pub fn sequence_diagram(props: &Props) -> Html {
     let value_text =
         description.clone().unwrap_or_else(|| say!(t, msg::NET_COUNT, n = num(m.list.len() as u64)));
     html! {
-        <section class="sec wide" aria-label={t.s(msg::NET_TITLE)}>
+        <section class="section wide" aria-label={t.s(msg::NET_TITLE)}>
             <div class="row under">
                 <h3>{ t.s(msg::NET_TITLE) }</h3>
-                <span class="sp" />
+                <span class="spacer" />
                 if let Some(event) = props.election {
                     <button class="btn sm" data-do="election" onclick={election(event)}>
                         { t.s(msg::NET_ELECTION) }
@@ -85,9 +85,9 @@ pub fn sequence_diagram(props: &Props) -> Html {
                 </button>
             </div>
             { for m.held.iter().take(HELD).map(|x| held(t, x)) }
-            if !m.held.is_empty() { <p class="lab">{ t.s(msg::NET_DUPLICATE_HINT) }</p> }
+            if !m.held.is_empty() { <p class="label">{ t.s(msg::NET_DUPLICATE_HINT) }</p> }
             if m.held.len() > HELD {
-                <p class="lab">{ say!(t, msg::CACHE_MORE, n = num((m.held.len() - HELD) as u64)) }</p>
+                <p class="label">{ say!(t, msg::CACHE_MORE, n = num((m.held.len() - HELD) as u64)) }</p>
             }
             if props.table {
                 { table(t, m) }
@@ -139,10 +139,10 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
         let mut waits = short(from, lane(&msg.to), step);
         waits.to.0 = waits.to.0.min(props.width - 8.0);
         let (class, mark, line) = match msg.delivery {
-            Delivery::Arrives(at) if at <= m.now => ("msg", "", Line { from, to: (x(at), lane(&msg.to)) }),
-            Delivery::Arrives(_) => ("msg fly", "›", waits),
-            Delivery::Held => ("msg held", "‖", waits),
-            Delivery::Lost | Delivery::Dropped => ("msg lost", "✕", waits),
+            Delivery::Arrives(at) if at <= m.now => ("raft-message", "", Line { from, to: (x(at), lane(&msg.to)) }),
+            Delivery::Arrives(_) => ("raft-message fly", "›", waits),
+            Delivery::Held => ("raft-message held", "‖", waits),
+            Delivery::Lost | Delivery::Dropped => ("raft-message lost", "✕", waits),
         };
         let plain = msg.kind.starts_with("MsgHeartbeat") || msg.kind == "MsgAppResp";
         let class = classes!(class, plain.then_some("dim"), (on == Some(msg.id)).then_some("on"));
@@ -184,7 +184,12 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
         }
     }).collect();
     html! {
-        <svg class="st1" width={props.width.to_string()} height={high.to_string()} aria-hidden="true">
+        <svg
+            class="sequence-diagram"
+            width={props.width.to_string()}
+            height={high.to_string()}
+            aria-hidden="true"
+        >
             for n in names.iter() {
                 <text class="ink" x="0" y={(lane(n) + 4.0).to_string()}>{ n.to_string() }</text>
                 <line
@@ -223,16 +228,16 @@ fn held(t: T, m: &Message) -> Html {
         _ => say!(t, msg::THEN_OTHER, from),
     };
     html! {
-        <div class="heldmsg">
+        <div class="held-message">
             <span aria-hidden="true">{ "❙❙" }</span>
             <span>
                 <b class="mono" lang="en">{ format!("{} → {}", m.from, m.to) }</b>
                 { " " }
                 { describe(t, m) }
                 <br />
-                <span class="lab">{ then }</span>
+                <span class="label">{ then }</span>
             </span>
-            <span class="sp" />
+            <span class="spacer" />
             { held_actions(t, m) }
         </div>
     }
@@ -240,14 +245,14 @@ fn held(t: T, m: &Message) -> Html {
 
 fn table(t: T, m: &Messages) -> Html {
     html! {
-        <table class="tbl">
+        <table class="table">
             <thead>
                 <tr>
                     <th>{ t.s(msg::NET_SENT) }</th>
                     <th>{ t.s(msg::LINKS_FROM) }</th>
                     <th>{ t.s(msg::LINKS_TO) }</th>
                     <th>{ t.s(msg::NET_MESSAGE) }</th>
-                    <th class="r">{ t.s(msg::TREE_BYTES) }</th>
+                    <th class="numeric">{ t.s(msg::TREE_BYTES) }</th>
                     <th>{ t.s(msg::NET_DELIVERY) }</th>
                 </tr>
             </thead>
@@ -258,7 +263,7 @@ fn table(t: T, m: &Messages) -> Html {
                         <td lang="en">{ &x.from }</td>
                         <td lang="en">{ &x.to }</td>
                         <td>{ describe(t, x) }</td>
-                        <td class="r">{ num(x.size) }</td>
+                        <td class="numeric">{ num(x.size) }</td>
                         <td>{ delivery_text(t, x, m.now) }</td>
                     </tr>
                 }

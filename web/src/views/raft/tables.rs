@@ -43,30 +43,32 @@ pub fn members(props: &Props) -> Html {
         html! {
             <tr data-member={m.name.clone()}>
                 <td lang="en"><b>{ &m.name }</b></td>
-                <td>{ role }<br /><span class="lab">{ detail }</span></td>
-                <td class="r">{ m.term }</td>
+                <td>{ role }<br /><span class="label">{ detail }</span></td>
+                <td class="numeric">{ m.term }</td>
                 <td lang="en">{ vote }</td>
-                <td class="r">{ num(m.last_index) }</td>
-                <td class="r">{ num(m.commit) }</td>
-                <td class="r">{ if m.role == RaftRole::Stopped { "–".into() } else { num(m.applied) } }</td>
+                <td class="numeric">{ num(m.last_index) }</td>
+                <td class="numeric">{ num(m.commit) }</td>
+                <td class="numeric">
+                    { if m.role == RaftRole::Stopped { "–".into() } else { num(m.applied) } }
+                </td>
                 <td class="wrap">{ for Action::available(network, m).into_iter().map(button) }</td>
             </tr>
         }
     };
     html! {
-        <section class="sec wide">
+        <section class="section wide">
             <h3>{ t.s(msg::CLUSTER_MEMBERS) }</h3>
-            <table class="tbl">
+            <table class="table">
                 <thead>
                     <tr>
                         <th>{ t.s(msg::MEMBERS_MEMBER) }</th>
                         <th>{ t.s(msg::CLUSTER_ROLE) }</th>
-                        <th class="r">{ t.s(msg::CLUSTER_TERM_NAME) }</th>
+                        <th class="numeric">{ t.s(msg::CLUSTER_TERM_NAME) }</th>
                         <th>{ t.s(msg::CLUSTER_VOTE) }</th>
-                        <th class="r">{ t.s(msg::CLUSTER_LAST) }</th>
-                        <th class="r">{ t.s(msg::CLUSTER_COMMIT) }</th>
-                        <th class="r">{ t.s(msg::MEMBERS_APPLIED) }</th>
-                        <th><span class="vh">{ t.s(msg::TABLE_ACTIONS) }</span></th>
+                        <th class="numeric">{ t.s(msg::CLUSTER_LAST) }</th>
+                        <th class="numeric">{ t.s(msg::CLUSTER_COMMIT) }</th>
+                        <th class="numeric">{ t.s(msg::MEMBERS_APPLIED) }</th>
+                        <th><span class="visually-hidden">{ t.s(msg::TABLE_ACTIONS) }</span></th>
                     </tr>
                 </thead>
                 <tbody>{ for props.cluster.members.iter().map(row) }</tbody>
@@ -88,13 +90,13 @@ pub fn entries(props: &Props) -> Html {
         }
     };
     html! {
-        <section class="sec wide">
+        <section class="section wide">
             <h3>{ t.s(msg::RAFT_LOGS) }</h3>
-            <table class="tbl">
+            <table class="table">
                 <thead>
                     <tr>
-                        <th class="r">{ t.s(msg::RAFT_LOG_INDEX) }</th>
-                        <th class="r">{ t.s(msg::CLUSTER_TERM_NAME) }</th>
+                        <th class="numeric">{ t.s(msg::RAFT_LOG_INDEX) }</th>
+                        <th class="numeric">{ t.s(msg::CLUSTER_TERM_NAME) }</th>
                         <th>{ t.s(msg::CLUSTER_ENTRY) }</th>
                         { for members.iter().map(|m| html! { <th lang="en">{ &m.name }</th> }) }
                     </tr>
@@ -102,8 +104,8 @@ pub fn entries(props: &Props) -> Html {
                 <tbody>
                     for entry in entries.values().rev().take(ENTRIES) {
                         <tr>
-                            <td class="r">{ entry.index }</td>
-                            <td class="r">{ entry.term }</td>
+                            <td class="numeric">{ entry.index }</td>
+                            <td class="numeric">{ entry.term }</td>
                             <td class="wrap" lang="en">{ &entry.summary }</td>
                             for m in members.iter() { <td>{ state(m, entry) }</td> }
                         </tr>
@@ -127,9 +129,9 @@ pub fn processes(props: &Props) -> Html {
         return Html::default();
     }
     html! {
-        <section class="sec wide" aria-label={t.s(msg::PROCESSES_TITLE)}>
+        <section class="section wide" aria-label={t.s(msg::PROCESSES_TITLE)}>
             <h3>{ t.s(msg::PROCESSES_TITLE) }</h3>
-            <table class="tbl">
+            <table class="table">
                 <tbody>
                     { for list.into_iter().map(|p| {
                 let name = || p.name.clone();
@@ -140,8 +142,8 @@ pub fn processes(props: &Props) -> Html {
                     <tr>
                         <td lang="en"><b>{ &p.name }</b></td>
                         <td>{ t.s(terms::process_state(p.state)) }</td>
-                        <td class="wrap lab">{ consequences::of_process(t, &props.cluster, &p.name) }</td>
-                        <td class="r">
+                        <td class="wrap label">{ consequences::of_process(t, &props.cluster, &p.name) }</td>
+                        <td class="numeric">
                             if !p.alive {
                                 { button(Fault::Restart { process: name() }, msg::FAULT_RESTART) }
                             } else if p.paused {
@@ -157,7 +159,7 @@ pub fn processes(props: &Props) -> Html {
             }) }
                 </tbody>
             </table>
-            <p class="lab">{ t.s(msg::PROCESSES_HINT) }</p>
+            <p class="label">{ t.s(msg::PROCESSES_HINT) }</p>
         </section>
     }
 }

@@ -111,11 +111,13 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
                 <span aria-hidden="true">{ mark }</span>
                 { title }
             </h3>
-            <p class="lab mono cut" lang="en" title={write.entry.summary.clone()}>{ &write.entry.summary }</p>
+            <p class="label mono cut" lang="en" title={write.entry.summary.clone()}>
+                { &write.entry.summary }
+            </p>
             <p>{ text }</p>
             <p class="ink2">
                 { say!(t, client, client = write.client.name()) }
-                if let Some(error) = error { { " " }<code class="lab" lang="en">{ &error.message }</code> }
+                if let Some(error) = error { { " " }<code class="label" lang="en">{ &error.message }</code> }
             </p>
         </section>
     }

@@ -12,7 +12,7 @@ pub const KINDS: [SizingTab; 3] = [SizingTab::Measured, SizingTab::Projected, Si
 
 /// Returns the CSS class that gives a box the line style of a kind.
 pub fn class(kind: SizingTab) -> &'static str {
-    ["sz-measured", "sz-projected", "sz-quoted"][kind as usize]
+    ["sizing-measured", "sizing-projected", "sizing-quoted"][kind as usize]
 }
 
 /// Returns the translated name of a kind of figure.
@@ -24,13 +24,13 @@ pub fn name(t: T, kind: SizingTab) -> &'static str {
 pub fn definition(t: T, kind: SizingTab) -> Html {
     let text =
         [msg::SIZING_MEASURED_ABOUT, msg::SIZING_PROJECTED_ABOUT, msg::SIZING_QUOTED_ABOUT][kind as usize];
-    html! { <p class="sz-definition">{ tag(t, kind) }<span>{ t.s(text) }</span></p> }
+    html! { <p class="sizing-definition">{ tag(t, kind) }<span>{ t.s(text) }</span></p> }
 }
 
 /// Renders the label of a kind of figure.
 pub fn tag(t: T, kind: SizingTab) -> Html {
     html! {
-        <span class={classes!("sz-tag", class(kind))}>
+        <span class={classes!("sizing-tag", class(kind))}>
             <span aria-hidden="true">{ ["= ", "≈ ", "“ "][kind as usize] }</span>
             { name(t, kind) }
         </span>
@@ -39,7 +39,7 @@ pub fn tag(t: T, kind: SizingTab) -> Html {
 
 /// Renders the definitions of all three kinds.
 pub fn legend(t: T) -> Html {
-    html! { <div class="sz-legend">{ for KINDS.map(|kind| definition(t, kind)) }</div> }
+    html! { <div class="sizing-legend">{ for KINDS.map(|kind| definition(t, kind)) }</div> }
 }
 
 /// Returns the translated name of a tier.
@@ -70,8 +70,8 @@ pub fn bytes_per_second(t: T, value: f64) -> String {
 /// Renders a table of row names and numbers. `current` is the index of a row to mark.
 pub fn table(label: &str, head: &[&str], rows: Vec<Vec<String>>, current: Option<usize>) -> Html {
     html! {
-        <div class="sz-table" tabindex="0" role="group" aria-label={label.to_owned()}>
-            <table class="tbl">
+        <div class="sizing-table" tabindex="0" role="group" aria-label={label.to_owned()}>
+            <table class="table">
                 <thead>
                     <tr>{ for head.iter().map(|title| html! { <th scope="col">{ *title }</th> }) }</tr>
                 </thead>

@@ -62,7 +62,7 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
     html! {
         <>
             if !form.ignored.is_empty() {
-                <p class="sz-refusal" role="alert">
+                <p class="sizing-refusal" role="alert">
                     { say!(t, msg::SIZING_IGNORED, parameters = form.ignored.join(", ")) }
                 </p>
             }
@@ -73,7 +73,7 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
             <fieldset>
                 <legend>{ t.s(msg::SIZING_GROUP_CONTROL_PLANE) }</legend>
                 { fields(&[Members, DiskLatencyMs, CompactionMinutes, QuotaMib]) }
-                <label class="sz-field">
+                <label class="sizing-field">
                     <span>{ t.s(msg::VIEW_CACHE) }</span>
                     <input
                         type="checkbox"
@@ -98,7 +98,7 @@ fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
     };
     html! {
         <div>
-            <label class="sz-field">
+            <label class="sizing-field">
                 <span>{ label(t, parameter) }</span>
                 <input
                     name={parameter.name()}
@@ -112,9 +112,9 @@ fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
                 />
             </label>
             if refused {
-                <p class="sz-refusal" {id} role="alert">{ limit }</p>
+                <p class="sizing-refusal" {id} role="alert">{ limit }</p>
             } else if let Some(size) = as_size(form.parameters, parameter) {
-                <p class="sz-size lab">{ "= " }{ size }</p>
+                <p class="sizing-size label">{ "= " }{ size }</p>
             }
         </div>
     }

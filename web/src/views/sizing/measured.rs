@@ -149,17 +149,17 @@ pub fn render(t: T, runs: &[&Run], question: Question, table: bool) -> Html {
         runs.iter().zip(all).map(move |(run, data)| {
             let label = caption(plot.title(t), run);
             html! {
-                <figure class="sz-box sz-measured">
+                <figure class="sizing-box sizing-measured">
                     <figcaption>{ label.clone() }</figcaption>
                     <Chart {t} {label} data={Rc::new(ChartData { min_top, ..data })} group="sizing" {table} />
-                    if let Some(summary) = plot.summary(t, run) { <p class="lab">{ summary }</p> }
-                    if plot == Plot::Latency { <p class="lab">{ t.s(msg::SIZING_LATENCY_NOTE) }</p> }
+                    if let Some(summary) = plot.summary(t, run) { <p class="label">{ summary }</p> }
+                    if plot == Plot::Latency { <p class="label">{ t.s(msg::SIZING_LATENCY_NOTE) }</p> }
                 </figure>
             }
         })
     });
     html! {
-        <div class="sz-charts">
+        <div class="sizing-charts">
             { for charts }
             { for runs.iter().map(|run| resources(t, run, caption(t.s(msg::SIZING_RESOURCES), run))) }
         </div>
@@ -174,11 +174,11 @@ fn resources(t: T, run: &Run, title: String) -> Html {
         vec![usage.resource.name().into(), num(usage.keys), size(usage.stored_bytes), written]
     };
     html! {
-        <figure class="sz-box sz-measured" data-cell="resources">
+        <figure class="sizing-box sizing-measured" data-cell="resources">
             <figcaption>{ &title }</figcaption>
             if let Some(report) = run.report() {
                 { figures::table(&title, &head, report.measured.resources.iter().map(row).collect(), None) }
-                <p class="lab">
+                <p class="label">
                     { say!(t, msg::SIZING_SENT, rate = bytes_per_second(t, report.measured.summary.etcd_sent_bytes)) }
                 </p>
             } else {

@@ -33,7 +33,7 @@ fn dispatch(ui: &Ui, action: SizingAction) {
 /// Starts a run. Where the results are below the form, moving the focus also scrolls to them.
 fn start(ui: &Ui, plan: Plan) {
     dispatch(ui, SizingAction::Start(plan));
-    focus(".sz-results");
+    focus(".sizing-results");
 }
 
 #[component(SizingView)]
@@ -44,7 +44,7 @@ pub fn sizing_view(Props { ui, sizing, table }: &Props) -> Html {
         move |e: SubmitEvent| {
             e.prevent_default();
             match plan {
-                None => _ = focus(".sz-form [aria-invalid=true]"),
+                None => _ = focus(".sizing-form [aria-invalid=true]"),
                 Some(plan) if !running => start(&ui, plan),
                 Some(_) => {}
             }
@@ -55,9 +55,9 @@ pub fn sizing_view(Props { ui, sizing, table }: &Props) -> Html {
     html! {
         <div class="sizing">
             { header(ui, sizing, plan) }
-            <div class="sz-body">
+            <div class="sizing-body">
                 <form
-                    class="sz-form"
+                    class="sizing-form"
                     id="sizing-form"
                     aria-label={t.s(msg::SIZING_PARAMETERS)}
                     novalidate=true
@@ -65,8 +65,10 @@ pub fn sizing_view(Props { ui, sizing, table }: &Props) -> Html {
                 >
                     <Fields ui={ui.clone()} form={sizing.form.clone()} />
                 </form>
-                <div class="sz-results" tabindex="0" role="group" aria-label={t.s(msg::SIZING_RESULTS)}>
-                    <div class="sz-offer" role="status">if let Some(plan) = offered { { offer(t, plan) } }</div>
+                <div class="sizing-results" tabindex="0" role="group" aria-label={t.s(msg::SIZING_RESULTS)}>
+                    <div class="sizing-offer" role="status">
+                        if let Some(plan) = offered { { offer(t, plan) } }
+                    </div>
                     if let Some(shown) = sizing.shown() {
                         <Results
                             ui={ui.clone()}
@@ -133,7 +135,7 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
         }
     };
     html! {
-        <div class="ph">
+        <div class="panel-head">
             <h3>{ t.s(msg::SIZING_TITLE) }</h3>
             <Seg
                 label={t.s(msg::SIZING_TIER)}
@@ -143,7 +145,7 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
             />
             { button }
             { progress }
-            <span class="vh" role="status">{ announcement.unwrap_or_default() }</span>
+            <span class="visually-hidden" role="status">{ announcement.unwrap_or_default() }</span>
         </div>
     }
 }
@@ -156,9 +158,9 @@ fn progress_bar(t: T, progress: &Progress) -> Html {
         Phase::Measure => say!(t, msg::SIZING_PROGRESS_MEASURE, done, total),
     };
     html! {
-        <span class="sz-progress">
+        <span class="sizing-progress">
             <progress max="100" value={progress.percent.to_string()} aria-label={t.s(msg::SIZING_PROGRESS)} />
-            <span class="lab">{ text }</span>
+            <span class="label">{ text }</span>
         </span>
     }
 }
@@ -168,7 +170,7 @@ fn offer(t: T, plan: Plan) -> Html {
     let (memory, limit) = (size(plan.parameters.memory_estimate()), size(MEMORY_LIMIT));
     let cluster = figures::cluster(t, plan.measured().nodes, plan.measured().pods);
     html! {
-        <p class="sz-warning" data-cell="offer">{ say!(t, msg::SIZING_OFFER, cluster, limit, memory) }</p>
+        <p class="sizing-warning" data-cell="offer">{ say!(t, msg::SIZING_OFFER, cluster, limit, memory) }</p>
     }
 }
 
@@ -197,7 +199,7 @@ fn introduction(ui: &Ui) -> Html {
         ),
     ];
     html! {
-        <div class="sz-introduction">
+        <div class="sizing-introduction">
             <p>{ t.s(msg::SIZING_INTRODUCTION) }</p>
             <h4>{ t.s(msg::SIZING_EXAMPLES) }</h4>
             <ul>
@@ -225,7 +227,7 @@ pub fn detail(t: T) -> Html {
         msg::SIZING_LOAD_SEPARATE,
     ];
     html! {
-        <div class="sz-detail scroll" tabindex="0" role="group" aria-label={t.s(msg::SIZING_LOAD_TITLE)}>
+        <div class="sizing-detail scroll" tabindex="0" role="group" aria-label={t.s(msg::SIZING_LOAD_TITLE)}>
             <h3>{ t.s(msg::SIZING_LOAD_TITLE) }</h3>
             <ul>{ for items.map(|key| html! { <li>{ t.s(key) }</li> }) }</ul>
         </div>

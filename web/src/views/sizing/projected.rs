@@ -92,12 +92,12 @@ fn formulas(t: T, p: &Projection) -> Html {
     }
     html! {
         <>
-            <dl class="sz-formulas" data-cell="formulas">
+            <dl class="sizing-formulas" data-cell="formulas">
                 { for lines.into_iter().map(|(words, numbers, result)| html! {
                 <div><dt>{ t.s(words) }</dt><dd>{ numbers }{ " " }<b>{ format!("≈\u{a0}{result}") }</b></dd></div>
             }) }
             </dl>
-            <p class="lab">{ t.s(msg::SIZING_FORMULA_OVERHEAD) }</p>
+            <p class="label">{ t.s(msg::SIZING_FORMULA_OVERHEAD) }</p>
         </>
     }
 }

@@ -35,24 +35,24 @@ pub fn results(props: &Props) -> Html {
     let per_report = |render: &dyn Fn(&Report) -> Html| -> Html {
         let column = |run: &&Run| {
             html! {
-                <div class={classes!("sz-box", figures::class(*tab))}>
+                <div class={classes!("sizing-box", figures::class(*tab))}>
                     if runs.len() > 1 { <h4>{ run_name(t, run.number) }</h4> }
                     { run.report().map_or_else(|| summary::no_report(t, run), render) }
                 </div>
             }
         };
-        html! { <div class="sz-columns">{ for runs.iter().map(column) }</div> }
+        html! { <div class="sizing-columns">{ for runs.iter().map(column) }</div> }
     };
     html! {
-        <div class={classes!("sz-runs", compared.is_some().then_some("sz-pair"))}>
+        <div class={classes!("sizing-runs", compared.is_some().then_some("sizing-pair"))}>
             if props.runs.len() > 1 { { selectors(props) } }
             if let [a, b] = runs[..] { { differences(t, a, b) } }
-            <div class="sz-columns">
+            <div class="sizing-columns">
                 { for runs.iter().map(|run| summary::render(ui, run, shown.question)) }
             </div>
-            <div class="sz-tools">
+            <div class="sizing-tools">
                 <Seg label={t.s(msg::SIZING_KIND)} {options} chosen={*tab as usize} {choose} />
-                <span class="sp" />
+                <span class="spacer" />
                 if *tab != SizingTab::Quoted { <TableToggle ui={ui.clone()} table={*table} /> }
             </div>
             { figures::definition(t, *tab) }
@@ -91,7 +91,7 @@ fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
     let others =
         runs.iter().filter(|run| *run != shown).map(|run| of_run(run, Some(run) == compared.as_ref()));
     html! {
-        <div class="sz-tools">
+        <div class="sizing-tools">
             <label>
                 { t.s(msg::SIZING_SHOW) }
                 <select class="sm" name="shown" onchange={onchange(|number| number.map(SizingAction::Show))}>
@@ -116,7 +116,7 @@ fn differences(t: T, a: &Run, b: &Run) -> Html {
     let rows = form::differences(t, a.plan.parameters, b.plan.parameters);
     let title = t.s(msg::SIZING_DIFFERENCES);
     html! {
-        <div class="sz-differences" data-cell="differences">
+        <div class="sizing-differences" data-cell="differences">
             if rows.is_empty() {
                 <p class="ink2">{ t.s(msg::SIZING_DIFFERENCES_NONE) }</p>
             } else {

@@ -32,13 +32,13 @@ pub fn render(ui: &Ui, run: &Run, question: Question) -> Html {
     };
     html! {
         <div
-            class="sz-summary"
+            class="sizing-summary"
             data-run={run.number.to_string()}
             data-done={run.report().is_some().to_string()}
         >
-            <div class="sz-tools">
+            <div class="sizing-tools">
                 <h4>{ run_name(t, run.number) }</h4>
-                <span class="ink2 sp">{ figures::cluster(t, requested.nodes, requested.pods) }</span>
+                <span class="ink2 spacer">{ figures::cluster(t, requested.nodes, requested.pods) }</span>
                 { export }
             </div>
             if let Status::Interrupted(why, _) = &run.status { { interruption(ui, run, why) } }
@@ -56,9 +56,9 @@ fn cards(t: T, run: &Run, question: Question) -> Html {
     let growth =
         |report: &Report| sizing::growth(t, &report.projected.requested, 60 * measured.duration_minutes);
     html! {
-        <div class="sz-cards">
+        <div class="sizing-cards">
             <div
-                class="sz-box sz-measured"
+                class="sizing-box sizing-measured"
                 data-cell="measured"
                 data-part={has_answer.then_some(Part::Answer.name())}
             >
@@ -76,7 +76,7 @@ fn cards(t: T, run: &Run, question: Question) -> Html {
             </div>
             if question == Question::Size {
                 <div
-                    class="sz-box sz-projected"
+                    class="sizing-box sizing-projected"
                     data-cell="verdict"
                     data-part={run.report().map(|_| Part::Answer.name())}
                 >
@@ -108,7 +108,7 @@ fn database(t: T, run: &Run) -> Html {
     let used = size(last.db_size_in_use_bytes);
     html! {
         <>
-            <p class="sz-headline" data-cell="db-size" data-bytes={bytes.to_string()}>
+            <p class="sizing-headline" data-cell="db-size" data-bytes={bytes.to_string()}>
                 { say!(t, msg::SIZING_SIZE, size = size(bytes), time = period(t, last.seconds.into())) }
             </p>
             <p>
@@ -121,7 +121,7 @@ fn database(t: T, run: &Run) -> Html {
 /// Renders an answer that needs the run's report.
 fn answer(t: T, run: &Run, answer: impl Fn(&Report) -> Answer) -> Html {
     let Some(Answer { headline, details }) = run.report().map(answer) else { return no_report(t, run) };
-    html! { <><p class="sz-headline">{ headline }</p><p>{ details.join(" ") }</p></> }
+    html! { <><p class="sizing-headline">{ headline }</p><p>{ details.join(" ") }</p></> }
 }
 
 /// Reports the requests that failed, because the figures then describe less load than was requested.
@@ -139,7 +139,7 @@ fn failures(t: T, measured: &Measured) -> Html {
     let text = sentences.into_iter().flatten().collect::<Vec<_>>().join(" ");
     html! {
         if !text.is_empty() {
-            <p class="sz-warning" data-cell="failures">
+            <p class="sizing-warning" data-cell="failures">
                 { text }
                 if let Some(error) = &measured.first_error { <code lang="en">{ error }</code> }
             </p>
@@ -151,7 +151,7 @@ fn interruption(ui: &Ui, run: &Run, why: &Interruption) -> Html {
     let t = ui.t;
     match why {
         Interruption::Cancelled => {
-            html! { <p class="sz-warning" data-cell="cancelled">{ t.s(msg::SIZING_CANCELLED) }</p> }
+            html! { <p class="sizing-warning" data-cell="cancelled">{ t.s(msg::SIZING_CANCELLED) }</p> }
         }
         Interruption::Failed(error) => {
             html! {

@@ -79,7 +79,7 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
                     }
                 </select>
                 if !items.is_empty() && listing != Listing::LargestKeys {
-                    <span class="lab">{ t.s(msg::STORAGE_BY_NOTE) }</span>
+                    <span class="label">{ t.s(msg::STORAGE_BY_NOTE) }</span>
                 }
             </div>
             <ol
@@ -106,7 +106,7 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
 fn key_link(ui: &Ui, key: &[u8], revision: Option<i64>) -> Html {
     let (ui, text, key) = (ui.clone(), key_text(key), key.to_vec());
     html! {
-        <button class="l name" lang="en" onclick={move |_| open_key(&ui, &key, revision, ViewKind::Keys)}>
+        <button class="link name" lang="en" onclick={move |_| open_key(&ui, &key, revision, ViewKind::Keys)}>
             { text }
         </button>
     }
@@ -115,7 +115,7 @@ fn key_link(ui: &Ui, key: &[u8], revision: Option<i64>) -> Html {
 fn page_link(ui: &Ui, page: u64) -> Html {
     let (t, ui) = (ui.t, ui.clone());
     let onclick = move |_| select(&ui, StorageAction::Page(Some(PageRef::Id(page))));
-    html! { <button class="l" {onclick}>{ say!(t, msg::STORAGE_PAGE_NUMBER, id = num(page)) }</button> }
+    html! { <button class="link" {onclick}>{ say!(t, msg::STORAGE_PAGE_NUMBER, id = num(page)) }</button> }
 }
 
 /// Renders what the search for Secrets outside the rows has found, and what it has examined.
@@ -135,7 +135,7 @@ fn unused_space(ui: &Ui, space: Option<&UnusedSpace>) -> Html {
                     <b>{ say!(t, msg::STORAGE_UNUSED_FOUND, n = num(*copies)) }</b>
                 }
                 <span
-                    class="lab"
+                    class="label"
                 >
                     { searched }
                 </span>
@@ -147,7 +147,7 @@ fn unused_space(ui: &Ui, space: Option<&UnusedSpace>) -> Html {
                     } else {
                         <span class="name">{ t.s(msg::STORAGE_UNUSED_NO_KEY) }</span>
                     }
-                    <span class="lab">{ say!(t, msg::STORAGE_UNUSED_COPIES, n = num(secret.copies)) }</span>
+                    <span class="label">{ say!(t, msg::STORAGE_UNUSED_COPIES, n = num(secret.copies)) }</span>
                     { page_link(ui, secret.page) }
                 </li>
             }
@@ -176,7 +176,7 @@ fn usage(ui: &Ui, item: &Usage, largest: u64, listing: Listing) -> Html {
             } else {
                 <span class="name" lang="en">{ key_text(&item.name) }</span>
             }
-            <span class="lab">{ count }</span>
+            <span class="label">{ count }</span>
             <span>{ size(item.bytes()) }</span>
             <div class="usage-bar" role="img" aria-label={split.clone()} title={split}>
                 { segment("current", item.current_bytes, largest) }
@@ -196,12 +196,12 @@ fn undecodable_row(ui: &Ui, row: &UndecodableRow) -> Html {
                 { key_link(ui, &row.key, Some(row.revision)) }
             }
             <span
-                class="lab"
+                class="label"
             >
                 { say!(t, msg::STORAGE_ROW_REVISION, revision = num(row.revision.unsigned_abs())) }
             </span>
             { page_link(ui, row.page) }
-            <code class="lab reason" lang="en">{ &row.error }</code>
+            <code class="label reason" lang="en">{ &row.error }</code>
         </li>
     }
 }

@@ -133,7 +133,7 @@ fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
     let save =
         move |_| view.dispatch(ViewAction::Files(FilesAction::Download(Some(Download::Snapshot(member)))));
     html! {
-        <div class="ph">
+        <div class="panel-head">
             <h3>{ t.s(msg::STORAGE_TITLE) }</h3>
             if !members.is_empty() && !props.read_only {
                 <Seg
@@ -144,7 +144,7 @@ fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
                 />
             }
             if !props.read_only {
-                <code class="path dimtext" lang="en">{ "member/snap/db" }</code>
+                <code class="path dim-text" lang="en">{ "member/snap/db" }</code>
             }
             if tabbed {
                 <Seg
@@ -155,7 +155,7 @@ fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
                 />
             }
             <span
-                class="sp"
+                class="spacer"
             />
             if !props.read_only {
                 <button class="btn sm" data-do="save-snapshot" disabled={!loaded} onclick={save}>

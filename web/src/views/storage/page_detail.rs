@@ -43,7 +43,7 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
     let link = |id: u64| {
         let ui = ui.clone();
         html! {
-            <button class="l" onclick={move |_| select(&ui, StorageAction::Page(Some(PageRef::Id(id))))}>
+            <button class="link" onclick={move |_| select(&ui, StorageAction::Page(Some(PageRef::Id(id))))}>
                 { num(id) }
             </button>
         }
@@ -119,17 +119,17 @@ fn row(ui: &Ui, row: &Row, selected: bool) -> Html {
         <li aria-current={selected.then_some("true")}>
             <code lang="en">{ key_text(&row.key) }</code>
             <span><i {class} />{ state }</span>
-            <span class="lab">
+            <span class="label">
                 { say!(t, msg::STORAGE_ROW_POSITION, size = size(row.size.into()), offset = num(row.offset)) }
             </span>
             <span class="row wrap">
                 if row.state != RowState::Tombstone {
-                    <button class="l" data-do="open-bytes" onclick={open(ViewKind::Bytes)}>
+                    <button class="link" data-do="open-bytes" onclick={open(ViewKind::Bytes)}>
                         { t.s(msg::STORAGE_ROW_BYTES) }
                     </button>
                 }
                 <button
-                    class="l"
+                    class="link"
                     data-do="open-keys"
                     onclick={open(ViewKind::Keys)}
                 >

@@ -142,10 +142,10 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
         <section class="pages">
             <div class="section-head">
                 <h4>{ t.s(msg::STORAGE_MAP) }</h4>
-                <span class="lab">{ caption }</span>
+                <span class="label">{ caption }</span>
                 if zoomed || step > 1 && page.is_some() {
                     <button
-                        class="l"
+                        class="link"
                         data-do="zoom"
                         onclick={move |_| select(&zoom_ui, StorageAction::Zoom(!zoomed))}
                     >
@@ -171,7 +171,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                     <path class="selected" data-part={Item::Page.name()} d={outline} />
                 </svg>
             </div>
-            <ul class="space-legend lab">
+            <ul class="space-legend label">
                 { for USES.iter().filter(|(usage, ..)| map.cells.contains(usage)).map(|(usage, name, letter)| html! {
                 <li><i class={*name} aria-hidden="true">{ *letter }</i>{ t.s(terms::page_use(*usage)) }</li>
             }) }

@@ -34,17 +34,17 @@ pub fn file(ui: &Ui, database: &Database) -> Html {
             <p class="figures">
                 <span>{ t.s(msg::STORAGE_IN_USE) }</span>
                 <b data-cell="in-use" data-bytes={file.size_in_use.to_string()}>{ size(file.size_in_use) }</b>
-                <span class="dimtext share">
+                <span class="dim-text share">
                     { say!(t, msg::STORAGE_OF_FILE, percent = percent(file.size_in_use, file.size)) }
                 </span>
-                <span class="sp" />
+                <span class="spacer" />
                 <span>{ t.s(msg::STORAGE_SIZE) }</span>
                 <b data-cell="size" data-bytes={file.size.to_string()}>{ size(file.size) }</b>
             </p>
             <div class="space-meter" aria-hidden="true">
                 { for parts.map(|(class, _, bytes)| segment(class, bytes, file.size)) }
             </div>
-            <ul class="space-legend lab">
+            <ul class="space-legend label">
                 for (class, text, bytes) in parts {
                     <li title={(class == "overhead").then(|| t.s(msg::STORAGE_OVERHEAD))}>
                         <i {class} />
@@ -82,7 +82,7 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
                 <p class="figures">
                     <span>{ t.s(msg::STORAGE_QUOTA) }</span>
                     <b>{ size(quota) }</b>
-                    <span class="dimtext share">
+                    <span class="dim-text share">
                         { say!(t, msg::STORAGE_QUOTA_SHARE, percent = percent(file_size, quota)) }
                     </span>
                 </p>
@@ -90,14 +90,14 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
                     { segment(if file_size >= quota { "exceeded" } else { "taken" }, file_size, quota) }
                 </div>
                 if database.alarms.is_empty() && larger.is_empty() {
-                    <p class="lab">{ t.s(msg::STORAGE_QUOTA_EFFECT) }</p>
+                    <p class="label">{ t.s(msg::STORAGE_QUOTA_EFFECT) }</p>
                 }
             } else {
                 <p class="figures"><span>{ t.s(msg::STORAGE_QUOTA_NONE) }</span></p>
             }
             if !ui.in_incident() { { alarms(t, database, members, paused) } }
             if !larger.is_empty() {
-                <p class="lab larger" data-cell="larger">
+                <p class="label larger" data-cell="larger">
                     { say!(t, msg::STORAGE_LARGER, members = larger.join(", ")) }
                 </p>
             }
@@ -127,7 +127,7 @@ fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
                     </span>
                     if let Some(command) = disarm {
                         <button
-                            class="l"
+                            class="link"
                             data-do="disarm"
                             title={command.clone()}
                             onclick={move |_| command::run(&command, paused)}
@@ -149,7 +149,7 @@ fn findings(ui: &Ui, database: &Database) -> Html {
         html! {
             if count > 0 {
                 <li>
-                    <button class="l" onclick={move |_| select(&ui, StorageAction::Listing(listing))}>
+                    <button class="link" onclick={move |_| select(&ui, StorageAction::Listing(listing))}>
                         { say!(t, text, n = num(count)) }
                     </button>
                 </li>

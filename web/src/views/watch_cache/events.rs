@@ -34,7 +34,7 @@ pub fn pagers(props: &Props, c: &Cache) -> [Html; 2] {
         |(n, text, end)| {
             html! {
                 if n > 0 {
-                    <button class="l" onclick={scroll(props, CacheAction::End(end))}>
+                    <button class="link" onclick={scroll(props, CacheAction::End(end))}>
                         { say!(t, text, n = num(n)) }
                     </button>
                 }
@@ -51,7 +51,7 @@ pub fn more_watchers(props: &Props, c: &Cache) -> Html {
         <p class="legend">
             if c.watchers.is_empty() { { t.s(msg::CACHE_UNWATCHED) } }
             for (arrow, n, first) in pages.into_iter().filter(|(_, n, _)| *n > 0) {
-                <button class="l" onclick={scroll(props, CacheAction::FirstWatcher(first))}>
+                <button class="link" onclick={scroll(props, CacheAction::FirstWatcher(first))}>
                     { arrow }
                     { say!(t, msg::CACHE_WATCHING_COUNT, n = num(n)) }
                 </button>
@@ -63,7 +63,7 @@ pub fn more_watchers(props: &Props, c: &Cache) -> Html {
 /// Renders a watcher's name and what it selects, as a button for its detail.
 pub fn watcher(props: &Props, w: &CacheWatcher) -> Html {
     let about = words::closed(props.ui.t, w, props.now).unwrap_or_else(|| words::plain_scope(props.ui.t, w));
-    let content = html! { <><b lang="en">{ w.name() }</b><span class="lab">{ about }</span></> };
+    let content = html! { <><b lang="en">{ w.name() }</b><span class="label">{ about }</span></> };
     props.opener(CachePanel::Watcher(w.id), classes!("watcher", w.closed.map(|_| "gone")), content)
 }
 
@@ -78,7 +78,9 @@ fn delivery(t: T, delivery: Delivery, change: Change) -> Html {
         Delivery::Sent(_) => html! { <td class="watched"><b class="tick">{ text }</b></td> },
         Delivery::Waiting => html! { <td class="watched"><span class="warn">{ text }</span></td> },
         Delivery::Filtered => html! { <td class="watched"><span>{ text }</span></td> },
-        Delivery::BeforeStart | Delivery::NotWatching => html! { <td><span class="lab">{ text }</span></td> },
+        Delivery::BeforeStart | Delivery::NotWatching => {
+            html! { <td><span class="label">{ text }</span></td> }
+        }
     }
 }
 

@@ -106,8 +106,8 @@ pub fn cache_view(props: &Props) -> Html {
     let answer = view_answer::cache(t, &props.cluster.source, c, &server.name);
     let restart_label = say!(t, msg::CACHE_RESTART, name = server.name);
     html! {
-        <div class="wc">
-            <div class="ph">
+        <div class="watch-cache">
+            <div class="panel-head">
                 <select class="pick mono" lang="en" aria-label={t.s(msg::CACHE_RESOURCE)} onchange={pick}>
                     for r in &c.all {
                         // A browser ignores `selected` on an option that was picked, so the key replaces it.
@@ -120,7 +120,7 @@ pub fn cache_view(props: &Props) -> Html {
                         </option>
                     }
                 </select>
-                <span class="sp" />
+                <span class="spacer" />
                 <button class="btn sm" data-do="hold-reflector" onclick={hold}>{ hold_label }</button>
                 <button
                     class="btn sm"
@@ -167,7 +167,7 @@ fn uncached(props: &Props, error: &str) -> Html {
         return html! { <p class="pad"><b>{ t.s(msg::LINE_NO_API_SERVER) }</b></p> };
     }
     html! {
-        <div class="wc">
+        <div class="watch-cache">
             <div class="answer-line">
                 <p>
                     <b>{ say!(t, msg::CACHE_UNCACHED, name = props.ui.server.name, resource = name) }</b>

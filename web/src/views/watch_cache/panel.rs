@@ -38,7 +38,7 @@ pub fn panel(props: &Props, c: &Cache) -> Html {
         <section class="phase-panel cache-panel" aria-labelledby="cache-title">
             <header>
                 <h2 id="cache-title"><span class="phase-name">{ name }</span>{ " " }{ headline }</h2>
-                <span class="sp" />
+                <span class="spacer" />
                 <Seg label={t.s(msg::VIEW_SECTION)} {options} {chosen} {choose} />
             </header>
             <div class="scroll" tabindex="0" role="group" aria-labelledby="cache-title">{ body }</div>
@@ -93,17 +93,23 @@ fn store(props: &Props, c: &Cache) -> Html {
         <>
             <p><b>{ words::differences(t, c) }</b></p>
             if !c.replicas.is_empty() { { replicas(props, c) } }
-            <table class="tbl cached-objects">
+            <table class="table cached-objects">
                 <thead>
-                    <tr><th>{ t.s(msg::KEYS_KEY) }</th><th class="r" lang="en">{ "resourceVersion" }</th></tr>
+                    <tr>
+                        <th>{ t.s(msg::KEYS_KEY) }</th>
+                        <th class="numeric" lang="en">{ "resourceVersion" }</th>
+                    </tr>
                 </thead>
                 <tbody>
                     for (key, revision) in &c.store {
-                        <tr><td class="wrap mono" lang="en">{ key }</td><td class="r">{ *revision }</td></tr>
+                        <tr>
+                            <td class="wrap mono" lang="en">{ key }</td>
+                            <td class="numeric">{ *revision }</td>
+                        </tr>
                     }
                 </tbody>
             </table>
-            if more > 0 { <p class="lab">{ say!(t, msg::CACHE_MORE, n = num(more)) }</p> }
+            if more > 0 { <p class="label">{ say!(t, msg::CACHE_MORE, n = num(more)) }</p> }
         </>
     }
 }
@@ -151,12 +157,12 @@ fn replicas(props: &Props, c: &Cache) -> Html {
     let t = props.ui.t;
     html! {
         <div>
-            <table class="tbl cache-replicas">
+            <table class="table cache-replicas">
                 <thead>
                     <tr>
                         <th>{ t.s(msg::SERVERS_ONE) }</th>
-                        <th class="r">{ t.s(msg::SERVERS_OBJECTS) }</th>
-                        <th class="r" lang="en">{ "resourceVersion" }</th>
+                        <th class="numeric">{ t.s(msg::SERVERS_OBJECTS) }</th>
+                        <th class="numeric" lang="en">{ "resourceVersion" }</th>
                     </tr>
                 </thead>
                 <tbody>
@@ -169,8 +175,8 @@ fn replicas(props: &Props, c: &Cache) -> Html {
                                     { &replica.server }
                                 }
                             </td>
-                            <td class="r">{ num(replica.objects) }</td>
-                            <td class={classes!("r", replica.lags.then_some("warn"))}>
+                            <td class="numeric">{ num(replica.objects) }</td>
+                            <td class={classes!("numeric", replica.lags.then_some("warn"))}>
                                 if replica.lags { { t.s(msg::SERVERS_BEHIND) }{ " · " } }
                                 { replica.revision }
                             </td>
@@ -179,7 +185,7 @@ fn replicas(props: &Props, c: &Cache) -> Html {
                 </tbody>
             </table>
             if c.replicas.iter().any(|replica| replica.lags) {
-                <p class="lab">{ t.s(msg::SERVERS_LAGS_TEXT) }</p>
+                <p class="label">{ t.s(msg::SERVERS_LAGS_TEXT) }</p>
             }
         </div>
     }

@@ -11,7 +11,7 @@ use crate::state::views::watch_cache::CachePanel;
 use crate::state::views::watch_cache::motion::Hop;
 
 fn label(title: &str, state: &str) -> Html {
-    html! { <><b>{ title }</b><span class="lab">{ state }</span></> }
+    html! { <><b>{ title }</b><span class="label">{ state }</span></> }
 }
 
 fn link(text: String, is_broken: bool) -> Html {

@@ -47,10 +47,14 @@ fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
                 let outcome = if r.code >= 400 { r.status() } else { source };
                 html! {
                     <li>
-                        <button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} {onclick}>
+                        <button
+                            class={classes!("read-row", on.then_some("on"))}
+                            aria-pressed={on.to_string()}
+                            {onclick}
+                        >
                             <code lang="en">{ format!("{} {}", r.verb, r.target) }</code>
-                            <span class="lab cut" lang="en">{ r.client.name() }</span>
-                            <span class="lab" lang="en">{ outcome }</span>
+                            <span class="label cut" lang="en">{ r.client.name() }</span>
+                            <span class="label" lang="en">{ outcome }</span>
                         </button>
                     </li>
                 }
@@ -93,7 +97,7 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
     html! {
         <div aria-live="polite">
             <h3 class="asked"><code lang="en">{ format!("{verb} {}", r.target) }</code></h3>
-            <p class="lab">
+            <p class="label">
                 <span lang="en">{ r.client.name() }</span>
                 if r.code > 0 {
                     { " · " }

@@ -14,7 +14,7 @@ pub fn table(props: &Props, c: &Cache) -> Html {
     let row = |event: &CacheEvent, class: Option<&'static str>, fate: String| {
         html! {
             <tr {class}>
-                <td class="r">{ event.revision }</td>
+                <td class="numeric">{ event.revision }</td>
                 <td class="wrap" lang="en" title={event.key.clone()}>
                     { event.change.name() }
                     { " " }
@@ -39,11 +39,11 @@ pub fn table(props: &Props, c: &Cache) -> Html {
                 <p class="warn">{ t.s(msg::CACHE_ZONE_ETCD) }{ ": " }{ num(ahead) }</p>
             }
             <table
-                class="tbl"
+                class="table"
             >
                 <thead>
                     <tr>
-                        <th class="r">{ t.s(msg::START_REVISION) }</th>
+                        <th class="numeric">{ t.s(msg::START_REVISION) }</th>
                         <th>{ t.s(msg::CACHE_CHANGE) }</th>
                         <th>{ t.s(msg::CACHE_SENT) }</th>
                     </tr>

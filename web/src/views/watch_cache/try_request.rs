@@ -45,9 +45,13 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
                     {chosen}
                     choose={set.reform(move |i: usize| offered[i])}
                 />
-                <span class="sp" />
+                <span class="spacer" />
                 if let Some(read) = c.reads.first().filter(|read| read.target == target && read.code > 0) {
-                    <button class="l" data-do="last-read" onclick={props.on_click(CacheAction::Read(None))}>
+                    <button
+                        class="link"
+                        data-do="last-read"
+                        onclick={props.on_click(CacheAction::Read(None))}
+                    >
                         { say!(t, msg::READS_GOT, ago = duration(props.now.saturating_sub(read.start))) }
                         { ": " }
                         { read.status() }
@@ -67,7 +71,7 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
                 { t.join(&[&rest, if is_at_risk { t.s(msg::TRY_FAULT) } else { "" }]) }
             </p>
             <code class="ink2" lang="en">{ text }</code>
-            if lacks_old { <p class="lab">{ t.s(msg::TRY_NONE_TOO_OLD) }</p> }
+            if lacks_old { <p class="label">{ t.s(msg::TRY_NONE_TOO_OLD) }</p> }
         </div>
     }
 }

@@ -18,7 +18,10 @@ pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
             StorageSupport::Never => t.s(msg::ENCODINGS_NEVER),
         };
         html! {
-            <tr class={encoding.used.then_some("selr")} aria-current={encoding.used.then_some("true")}>
+            <tr
+                class={encoding.used.then_some("selected-row")}
+                aria-current={encoding.used.then_some("true")}
+            >
                 <td>
                     { t.s(layer_key(encoding.form)) }
                     if encoding.used { { " " }<small>{ t.s(msg::ENCODINGS_USED) }</small> }
@@ -44,7 +47,7 @@ pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
                     { " " }
                     <span class="ink2">{ sizes.join(" · ") }</span>
                 </summary>
-                <table class="tbl">
+                <table class="table">
                     <thead>
                         <tr>
                             <th>{ t.s(msg::ENCODINGS_FORMAT) }</th>

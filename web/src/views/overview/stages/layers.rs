@@ -79,10 +79,10 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
                 <div class="row">
                     <h3>{ title }</h3>
                     if layer.form == Form::Yaml && detail.span.stage != Stage::Kubectl {
-                        <span class="lab cut">{ t.s(msg::PAYLOAD_OBJECT) }</span>
+                        <span class="label cut">{ t.s(msg::PAYLOAD_OBJECT) }</span>
                     } else {
-                        <span class="lab mono cut" lang="en">{ &layer.name }</span>
-                        <span class="lab nowrap">{ say!(t, msg::BYTES, n = num(layer.total)) }</span>
+                        <span class="label mono cut" lang="en">{ &layer.name }</span>
+                        <span class="label nowrap">{ say!(t, msg::BYTES, n = num(layer.total)) }</span>
                     }
                 </div>
                 if is_text(layer) {
@@ -142,12 +142,12 @@ pub fn size_breakdown(t: T, detail: &StageDetail) -> Html {
                             <span class={classes!("swatch", origin_class(*origin))} aria-hidden="true" />
                             { t.s(origin_key(*origin)) }
                             { " " }
-                            <span class="dimtext">{ say!(t, msg::BYTES, n = num(*n)) }</span>
+                            <span class="dim-text">{ say!(t, msg::BYTES, n = num(*n)) }</span>
                         </li>
                     }
                 </ul>
                 if output.is_some_and(|layer| layer.form == Form::Yaml) {
-                    <p class="lab">{ t.s(msg::PAYLOAD_SIZES_JSON) }</p>
+                    <p class="label">{ t.s(msg::PAYLOAD_SIZES_JSON) }</p>
                 }
             </div>
         }

@@ -10,17 +10,17 @@ use i18n::{T, duration, msg};
 /// Renders one row per member.
 pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
     let time = |at: Option<u64>| match at {
-        Some(ns) => html! { <td class="r">{ "+" }{ duration(ns) }</td> },
-        None => html! { <td class="r dimtext">{ t.s(msg::MEMBERS_NOT) }</td> },
+        Some(ns) => html! { <td class="numeric">{ "+" }{ duration(ns) }</td> },
+        None => html! { <td class="numeric dim-text">{ t.s(msg::MEMBERS_NOT) }</td> },
     };
     html! {
-        <div class="sec">
-            <table class="tbl">
+        <div class="section">
+            <table class="table">
                 <thead>
                     <tr>
                         <th>{ t.s(msg::MEMBERS_MEMBER) }</th>
-                        <th class="r">{ t.s(msg::MEMBERS_WAL) }</th>
-                        <th class="r">{ t.s(msg::MEMBERS_APPLIED) }</th>
+                        <th class="numeric">{ t.s(msg::MEMBERS_WAL) }</th>
+                        <th class="numeric">{ t.s(msg::MEMBERS_APPLIED) }</th>
                     </tr>
                 </thead>
                 <tbody>

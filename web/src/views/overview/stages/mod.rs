@@ -60,7 +60,7 @@ pub fn stages(props: &Props) -> Html {
         <>
             <div class="stage-bar">
                 { phase.map(|phase| stage_buttons(scene, phase, cursor.missing.or(span.map(|span| span.stage)))) }
-                <span class="sp" />
+                <span class="spacer" />
                 { span.map(|span| repetitions(scene, span)) }
             </div>
             if let Some(stage) = cursor.missing {
@@ -93,7 +93,7 @@ fn stage_buttons(scene: &Scene, phase: Phase, shown: Option<Stage>) -> Html {
                 onclick={scene.go(step.map_or(Position::Stage(stage), |step| Position::Span(step.span)))}
             >
                 <span lang="en">{ stage.name() }</span>
-                <span class="vh">{ t.s(terms::phase_state(state)) }</span>
+                <span class="visually-hidden">{ t.s(terms::phase_state(state)) }</span>
             </button>
         }
     };

@@ -14,7 +14,7 @@ use i18n::{T, msg, num, say};
 /// Renders a key's revisions by generation, marking the one that the read chose.
 pub fn key_index(t: T, index: &KeyHistory) -> Html {
     let omitted = |n: usize| {
-        (n > 0).then(|| html! { <p class="lab">{ say!(t, msg::INDEX_OMITTED, n = num(n as u64)) }</p> })
+        (n > 0).then(|| html! { <p class="label">{ say!(t, msg::INDEX_OMITTED, n = num(n as u64)) }</p> })
     };
     html! {
         <div class="key-index">
@@ -23,7 +23,9 @@ pub fn key_index(t: T, index: &KeyHistory) -> Html {
             { omitted(index.omitted.0) }
             for generation in index.revisions.chunk_by(|a, b| a.generation == b.generation) {
                 <div class="row wrap">
-                    <span class="lab">{ say!(t, msg::INDEX_GENERATION, n = generation[0].generation) }</span>
+                    <span class="label">
+                        { say!(t, msg::INDEX_GENERATION, n = generation[0].generation) }
+                    </span>
                     { for generation.iter().map(|r| {
                         let chosen = index.chosen == Some(r.revision) && !r.tombstone;
                         let note =
@@ -58,7 +60,7 @@ pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
             <li {class}>
                 <div class="row">
                     <b lang="en">{ format!("{} {name}", i + 1) }</b>
-                    <span class="sp" />
+                    <span class="spacer" />
                     <span>{ t.s(key) }</span>
                 </div>
                 <code lang="en">{ &attempt.prefix }</code>
@@ -67,7 +69,7 @@ pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
     };
     html! {
         <div class="providers">
-            <p class="lab">{ t.s(msg::PROVIDERS_TITLE) }</p>
+            <p class="label">{ t.s(msg::PROVIDERS_TITLE) }</p>
             <ol>{ for attempts.iter().enumerate().map(row) }</ol>
         </div>
     }
@@ -81,7 +83,7 @@ pub fn watch_events(ui: &Ui, events: &[WatchEvent]) -> Html {
             step::follow(&ui, trace);
             ui.stepper(StepperAction::Go(Some(trace), Position::Span(span)));
         };
-        html! { <li><button class="l" lang="en" {onclick}>{ title(&event.request) }</button></li> }
+        html! { <li><button class="link" lang="en" {onclick}>{ title(&event.request) }</button></li> }
     };
     html! {
         if !events.is_empty() {

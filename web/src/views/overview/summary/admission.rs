@@ -66,7 +66,7 @@ pub fn changes(props: &Props) -> Html {
                     onclick={move |_| chosen.set(index)}
                 >
                     <b>{ describe(t, &step.actor).0 }</b>
-                    <span class="lab">{ say!(t, msg::LABEL_ADDED, n = num(step.fields)) }</span>
+                    <span class="label">{ say!(t, msg::LABEL_ADDED, n = num(step.fields)) }</span>
                 </button>
             </li>
         }
@@ -80,7 +80,7 @@ pub fn changes(props: &Props) -> Html {
                         <li>
                             <div>
                                 <b><span class="good">{ "✓ " }</span>{ t.s(msg::ADMISSION_VALIDATION) }</b>
-                                <span class="lab">{ t.s(msg::ADMISSION_NO_ERRORS) }</span>
+                                <span class="label">{ t.s(msg::ADMISSION_NO_ERRORS) }</span>
                             </div>
                         </li>
                     }
@@ -104,7 +104,9 @@ pub fn changes(props: &Props) -> Html {
                         <p>{ say!(t, msg::ADMISSION_PLUGINS, names = t.list(&summary.plugins)) }</p>
                     }
                     if !earlier.is_empty() {
-                        <p><button class="l" data-do="earlier" onclick={show_stages}>{ earlier }</button></p>
+                        <p>
+                            <button class="link" data-do="earlier" onclick={show_stages}>{ earlier }</button>
+                        </p>
                     }
                 </div>
             </div>

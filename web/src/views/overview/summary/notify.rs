@@ -40,7 +40,7 @@ pub fn notify(ui: &Ui, notify: &NotifySummary, cluster: &Cluster) -> Html {
                             if let Some(write) = &receiver.effect {
                                 <span class="reason">
                                     <button
-                                        class="l"
+                                        class="link"
                                         onclick={changes::open(ui, ChangesAction::Reveal(write.id))}
                                     >
                                         { i18n::changes::label(t, write) }

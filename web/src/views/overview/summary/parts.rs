@@ -29,7 +29,7 @@ pub fn parts(parts: impl IntoIterator<Item = Part>) -> Html {
             <li data-h={part.hue.to_string()} style={format!("flex-grow:{}", part.text.chars().count())}>
                 <code lang="en" title={part.text.clone()}>{ part.text }</code>
                 <span>{ part.caption }</span>
-                if !part.note.is_empty() { <span class="lab">{ part.note }</span> }
+                if !part.note.is_empty() { <span class="label">{ part.note }</span> }
             </li>
         }
     };

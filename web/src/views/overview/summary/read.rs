@@ -37,14 +37,17 @@ fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
     };
     let row = |(i, (request, source)): (usize, (Msg, Msg))| {
         html! {
-            <tr class={(i == applied).then_some("selr")} aria-current={(i == applied).then_some("true")}>
+            <tr
+                class={(i == applied).then_some("selected-row")}
+                aria-current={(i == applied).then_some("true")}
+            >
                 <td>{ t.s(request) }</td>
                 <td>{ t.s(source) }</td>
             </tr>
         }
     };
     Some(html! {
-        <table class="tbl routing">
+        <table class="table routing">
             <thead>
                 <tr><th>{ t.s(msg::ROUTING_REQUEST) }</th><th>{ t.s(msg::ROUTING_SOURCE) }</th></tr>
             </thead>
@@ -59,8 +62,9 @@ fn history(t: T, history: &KeyHistory, writers: &[(i64, String)]) -> Html {
     let chosen = all.iter().position(|r| Some(r.revision) == history.chosen && !r.tombstone);
     let end = chosen.map_or(all.len(), |chosen| (chosen + 3).min(all.len()));
     let start = end.saturating_sub(MAX_REVISIONS);
-    let omitted =
-        |n: usize| (n > 0).then(|| html! { <li class="lab omitted">{ format!("+{}", num(n as u64)) }</li> });
+    let omitted = |n: usize| {
+        (n > 0).then(|| html! { <li class="label omitted">{ format!("+{}", num(n as u64)) }</li> })
+    };
     let revision = |index: usize| {
         let (revision, read) = (all[index], chosen == Some(index));
         let note =
@@ -73,9 +77,9 @@ fn history(t: T, history: &KeyHistory, writers: &[(i64, String)]) -> Html {
                     { revision.revision }
                 </span>
                 for (_, name) in writers.iter().filter(|(at, _)| *at == revision.revision).take(1) {
-                    <span class="lab writer" lang="en">{ name }</span>
+                    <span class="label writer" lang="en">{ name }</span>
                 }
-                <span class="lab">{ note.map(|note| t.s(note)) }</span>
+                <span class="label">{ note.map(|note| t.s(note)) }</span>
             </li>
         }
     };

@@ -111,7 +111,7 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
         html! {
             <li>
                 for exchange in received {
-                    <span class="lab">
+                    <span class="label">
                         { format!("{} → {}: {}. ", member(exchange.from), member(index), label(t, exchange.kind)) }
                     </span>
                 }
@@ -151,7 +151,7 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
                 </div>
             }
             <ol
-                class={if vertical { "sequence-list" } else { "vh" }}
+                class={if vertical { "sequence-list" } else { "visually-hidden" }}
             >
                 { for sequence.nodes.iter().enumerate().map(item) }
             </ol>

@@ -94,10 +94,10 @@ fn encoded_field(ui: &Ui, highlight: &FieldHighlight, form: Form, field: &Encode
                 >
                     { &field.name }
                     { ": " }
-                    <span class="u" data-h={hue.to_string()}>{ &field.text }</span>
+                    <span class="underlined" data-h={hue.to_string()}>{ &field.text }</span>
                 </button>
-                <p class="lab">{ say!(t, msg::CODEC_OFFSET, n = num(field.offset as u64)) }</p>
-                <p class="lab">{ t.s(msg::CODEC_HINT) }</p>
+                <p class="label">{ say!(t, msg::CODEC_OFFSET, n = num(field.offset as u64)) }</p>
+                <p class="label">{ t.s(msg::CODEC_HINT) }</p>
             </div>
             { parts(all) }
         </div>
@@ -137,7 +137,7 @@ pub fn cipher(
                     <dd lang="en">
                         <code>{ printable(bytes) }{ (field.bytes > bytes.len()).then_some("…") }</code>
                     </dd>
-                    <dd lang="en" class="lab mono">
+                    <dd lang="en" class="label mono">
                         { hex(&bytes[..bytes.len().min(FIELD_BYTES)], field.bytes) }
                     </dd>
                 </div>

@@ -29,7 +29,7 @@ pub fn strip(t: T, run: &WorkloadRun, member: &str) -> Html {
             (percent(fault.start - run.start), percent(fault.end.unwrap_or(run.end) - fault.start));
         html! {
             <i
-                class={format!("gt-{}", fault.condition.name())}
+                class={format!("guarantees-{}", fault.condition.name())}
                 style={format!("left:{left:.1}%;width:{width:.1}%")}
                 title={describe(fault)}
             />
@@ -39,7 +39,7 @@ pub fn strip(t: T, run: &WorkloadRun, member: &str) -> Html {
     let label = if periods.is_empty() { t.s(msg::CONDITION_NONE).into() } else { periods.join("; ") };
     html! {
         <span
-            class="gt-strip"
+            class="guarantees-strip"
             role="img"
             aria-label={label}
             style={format!("--elapsed:{:.1}%", percent(elapsed))}
@@ -58,7 +58,12 @@ pub fn legend(t: T, run: &WorkloadRun) -> Html {
         }
     }
     let item = |condition: Condition| {
-        html! { <span><i class={format!("gt-{}", condition.name())} />{ condition_name(t, condition) }</span> }
+        html! {
+            <span>
+                <i class={format!("guarantees-{}", condition.name())} />
+                { condition_name(t, condition) }
+            </span>
+        }
     };
-    html! { <p class="lab gt-legend" aria-hidden="true">{ for seen.into_iter().map(item) }</p> }
+    html! { <p class="label guarantees-legend" aria-hidden="true">{ for seen.into_iter().map(item) }</p> }
 }

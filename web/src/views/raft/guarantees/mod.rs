@@ -45,27 +45,27 @@ pub fn panel(props: &Props) -> Html {
         }
     };
     html! {
-        <div class="gt">
-            <div class="gt-columns">
+        <div class="guarantees">
+            <div class="guarantees-columns">
                 <fieldset>
                     <legend>{ t.s(msg::SAFEGUARDS_TITLE) }</legend>
                     { for Safeguard::ALL.iter().map(|safeguard| switch(props, *safeguard)) }
                 </fieldset>
-                <section aria-labelledby="gt-workload">
-                    <h3 id="gt-workload">{ t.s(msg::WORKLOAD_TITLE) }</h3>
+                <section aria-labelledby="guarantees-workload">
+                    <h3 id="guarantees-workload">{ t.s(msg::WORKLOAD_TITLE) }</h3>
                     { controls(props, run) }
                     <p role="status" data-cell="workload">{ status(t, run) }</p>
-                    if let Some(note) = note { <p class="lab">{ note }</p> }
+                    if let Some(note) = note { <p class="label">{ note }</p> }
                     if let Some(run) = run.filter(|run| !matches!(run.phase, RunPhase::Failed(_))) {
-                        <p class="lab">
+                        <p class="label">
                             { say!(t, msg::WORKLOAD_COUNTS, succeeded = num(run.succeeded), failed = num(run.failed)) }
                         </p>
                         { for props.cluster.members.iter().map(|member| member_row(props, run, member)) }
                         { fault_strip::legend(t, run) }
                     }
                 </section>
-                <section aria-labelledby="gt-verdicts">
-                    <h3 id="gt-verdicts">{ t.s(msg::RAFT_TAB_GUARANTEES) }</h3>
+                <section aria-labelledby="guarantees-verdicts">
+                    <h3 id="guarantees-verdicts">{ t.s(msg::RAFT_TAB_GUARANTEES) }</h3>
                     <ul>{ for Guarantee::ALL.map(|guarantee| verdict(t, guarantee, checks)) }</ul>
                 </section>
             </div>
@@ -86,7 +86,7 @@ fn switch(props: &Props, safeguard: Safeguard) -> Html {
         cluster::set_safeguard(safeguard, !enabled);
     };
     html! {
-        <label class="gt-switch">
+        <label class="guarantees-switch">
             <input
                 type="checkbox"
                 data-safeguard={name}
@@ -94,7 +94,7 @@ fn switch(props: &Props, safeguard: Safeguard) -> Html {
                 disabled={!applies && enabled}
                 {onclick}
             />
-            <span>{ t.s(terms::safeguard(safeguard)) }{ " " }<span class="lab">{ about }</span></span>
+            <span>{ t.s(terms::safeguard(safeguard)) }{ " " }<span class="label">{ about }</span></span>
         </label>
     }
 }
@@ -126,7 +126,7 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
     };
     let ui = props.ui.clone();
     html! {
-        <div class="gt-buttons">
+        <div class="guarantees-buttons">
             { button(WorkloadAction::StartWithFaults, !active) }
             { button(WorkloadAction::Start, !active) }
             { button(WorkloadAction::Stop, phase == Some(&RunPhase::Running)) }
@@ -190,10 +190,12 @@ fn member_row(props: &Props, run: &WorkloadRun, member: &Member) -> Html {
         _ => 2,
     });
     html! {
-        <div class="gt-member">
+        <div class="guarantees-member">
             <b>{ &member.name }</b>
             { fault_strip::strip(t, run, &member.name) }
-            if !actions.is_empty() { <span class="gt-actions">{ for actions.into_iter().map(button) }</span> }
+            if !actions.is_empty() {
+                <span class="guarantees-actions">{ for actions.into_iter().map(button) }</span>
+            }
         </div>
     }
 }
@@ -207,7 +209,7 @@ fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
             Verdict::Violated { .. } => (icon("cross"), msg::VERDICT_VIOLATED),
             Verdict::Unknown(_) => (Html::default(), msg::VERDICT_UNKNOWN),
         };
-        html! { <b class={format!("gt-{}", verdict.name())}>{ mark }{ t.s(label) }</b> }
+        html! { <b class={format!("guarantees-{}", verdict.name())}>{ mark }{ t.s(label) }</b> }
     };
     let about = match verdict {
         Some(Verdict::Unknown(reason)) => t.s(terms::unknown_reason(*reason)),
@@ -215,7 +217,7 @@ fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
     };
     html! {
         <li
-            class="gt-verdict"
+            class="guarantees-verdict"
             data-part={Part::Verdicts.name()}
             data-guarantee={name}
             data-verdict={verdict.map(Verdict::name)}
@@ -223,7 +225,7 @@ fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
             <span>{ t.s(terms::guarantee(guarantee)) }{ " " }</span>
             { verdict.map(tag) }
             { " " }
-            <span class="lab">{ about }</span>
+            <span class="label">{ about }</span>
         </li>
     }
 }

@@ -44,13 +44,13 @@ pub fn violation(props: &Props) -> Html {
     };
     html! {
         <section
-            class="gt-violation"
+            class="guarantees-violation"
             data-violation={name}
             ref={root}
-            aria-labelledby={format!("gt-{name}")}
+            aria-labelledby={format!("guarantees-{name}")}
         >
-            <div class="gt-head">
-                <h3 id={format!("gt-{name}")} class="gt-violated">
+            <div class="guarantees-head">
+                <h3 id={format!("guarantees-{name}")} class="guarantees-violated">
                     { say!(t, msg::VIOLATION_TITLE, guarantee = t.s(terms::guarantee(guarantee))) }
                 </h3>
                 <p>{ explanation }</p>
@@ -62,10 +62,10 @@ pub fn violation(props: &Props) -> Html {
             </div>
             if let Some(marked) = marked {
                 { lanes(props, timeline) }
-                <p class="lab">{ say!(t, msg::VIOLATION_AXIS, key = marked.key) }</p>
+                <p class="label">{ say!(t, msg::VIOLATION_AXIS, key = marked.key) }</p>
             }
             <p
-                class="lab"
+                class="label"
             >
                 <code lang="en">{ message }</code>
             </p>
@@ -83,7 +83,7 @@ fn reveal(root: &NodeRef, first: bool) -> Option<()> {
             panel.scroll_top() + (own.top() - view.top()).min(own.bottom() - view.bottom()) as i32,
         );
     }
-    let lanes = root.query_selector(".gt-lanes").ok()??;
+    let lanes = root.query_selector(".guarantees-lanes").ok()??;
     let marked = lanes.query_selector(".marked").ok()??.get_bounding_client_rect();
     lanes.set_scroll_left((marked.left() + marked.width() / 2.0 - view.left() - view.width() / 2.0) as i32);
     Some(())
@@ -124,7 +124,7 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
     clients.dedup();
     let lane = |(row, client): (usize, &u32)| {
         html! {
-            <span class="lab gt-lane" aria-hidden="true" style={format!("grid-row:{}", row + 1)}>
+            <span class="label guarantees-lane" aria-hidden="true" style={format!("grid-row:{}", row + 1)}>
                 { client_name(t, *client) }
             </span>
         }
@@ -142,7 +142,7 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
         let details = [Some(format!("#{}", operation.number)), revision, servers, condition];
         let onclick = open(&props.ui, operation);
         let class = classes!(
-            "gt-operation",
+            "guarantees-operation",
             operation.marked.then_some("marked"),
             (operation.response == Response::Failed).then_some("failed")
         );
@@ -154,19 +154,19 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
                 disabled={onclick.is_none()}
                 {onclick}
             >
-                <span class="vh">
+                <span class="visually-hidden">
                     { client_name(t, operation.client) }
                     { ": " }
                     if operation.marked { { t.s(msg::VERDICT_VIOLATED) }{ ": " } }
                 </span>
                 <code>{ summary(t, operation) }</code>
                 { " " }
-                <span class="lab">{ details.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span>
+                <span class="label">{ details.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span>
             </button>
         }
     };
     html! {
-        <div class="gt-lanes" role="group" aria-label={t.s(msg::VIOLATION_TIMELINE)}>
+        <div class="guarantees-lanes" role="group" aria-label={t.s(msg::VIOLATION_TIMELINE)}>
             { for clients.iter().enumerate().map(lane) }
             { for operations.iter().zip(grid_lines(operations)).map(bar) }
         </div>
