@@ -34,6 +34,6 @@ test("snapshot", async ({ browser, open }) => {
   row("1 GB snapshot: summary in Chromium, s", await seconds(() => app.act(chooser.setFiles(file))), 30);
   await app.expectText('[data-cell="keys"]', keys.toLocaleString("en-US"));
   row("1 GB snapshot: Keys view in Chromium, s", await seconds(() => app.showView("keys")));
-  await app.expectText(".answer-line", keys.toLocaleString("en-US"));
+  await app.expectText(".headline-bar", keys.toLocaleString("en-US"));
   row("1 GB snapshot: peak memory of the whole tab, MB", tabPeak(), 500);
 });

@@ -25,7 +25,7 @@ async function showDecoder(app: App) {
 test("a pasted value is decoded stage by stage, up to the stage that fails", JOURNEY, async ({ app }) => {
   await showDecoder(app);
   await app.fill(PASTE, VALUE.toString("hex"));
-  await app.expectText(".answer-line", /43 bytes of protobuf, not encrypted.*v1 ConfigMap/);
+  await app.expectText(".headline-bar", /43 bytes of protobuf, not encrypted.*v1 ConfigMap/);
   await app.expectText("#selected-node", /data.color.*teal/s);
   await app.click(HEX);
   await app.expectText('[data-step="input"]', new RegExp(`hex\\s+${VALUE.length} bytes`));
@@ -73,11 +73,11 @@ test("the page survives a 5 MB paste", async ({ app }) => {
     field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
   });
   await app.settled();
-  await app.expectText(".answer-line", /3,750,0\d\d bytes.*base64/s);
+  await app.expectText(".headline-bar", /3,750,0\d\d bytes.*base64/s);
   await expect(app.locator(PASTE)).toHaveValue("");
   await app.showView("overview");
   await app.showView("bytes");
-  await app.expectText(".answer-line", "base64");
+  await app.expectText(".headline-bar", "base64");
 });
 
 test("the fields of a stored key and its bytes lead to each other", async ({ app }) => {

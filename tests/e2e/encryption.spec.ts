@@ -75,7 +75,7 @@ test("encryption is enabled, all objects are rewritten, and the key is rotated",
     await app.click('[data-action="crash"]');
   }
   await app.showView("encryption");
-  await app.expectText(".answer-line", "Unknown: no etcd member is running.");
+  await app.expectText(".headline-bar", "Unknown: no etcd member is running.");
   await app.expectText(".rotation", "Cannot check which values still need it.");
   await app.expectAbsent(".rotation button:enabled");
   await app.do("restart-members");

@@ -2,7 +2,7 @@
 
 import { PRIMARY } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
-import { ANSWER, stepTo } from "./support/stepping";
+import { CONCLUSION, stepTo } from "./support/stepping";
 
 test("a stale read is drawn and links to its request, and every view names the cause", JOURNEY, async ({ open }) => {
   // The lesson opens the panel on a cluster without an API server, so the read is that of an etcd client.
@@ -25,7 +25,7 @@ test("a stale read is drawn and links to its request, and every view names the c
   await app.do("open-request");
   await app.expectText(PRIMARY, "Next: ReadIndex");
   await stepTo(app, "read-index");
-  await app.expectText(ANSWER, "switched off");
+  await app.expectText(CONCLUSION, "switched off");
 
   await app.showView("keys");
   await app.expectText('[data-cell="safeguards"]', "Safeguards switched off: ReadIndex.");

@@ -59,7 +59,7 @@ test("the Raft view makes no claims across separate clusters", async ({ app }) =
   await app.run("sed -i 's#path: /var/lib/etcd$#path: /srv/new#' /etc/kubernetes/manifests/etcd.yaml; sleep 8");
   await app.run("etcdctl put a b");
   await app.showView("raft");
-  await app.expectText(".answer-line", "2 separate clusters");
+  await app.expectText(".headline-bar", "2 separate clusters");
   await app.expectText(".write-outcome", "only in the cluster that received it");
   await expect(app.locator(".topology")).not.toContainText(/steps down|stale/i);
 });

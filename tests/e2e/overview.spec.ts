@@ -4,7 +4,7 @@ import { type App, PRIMARY } from "./support/app";
 import { JOURNEY, LAPTOP, PHONE, expect, test } from "./support/fixtures";
 import {
   AFTER,
-  ANSWER,
+  CONCLUSION,
   BEFORE,
   OUTCOME,
   expectStage,
@@ -43,7 +43,7 @@ test("a first visit reaches the stored bytes and reads them back", JOURNEY, asyn
 
   expect(await walk(app)).toEqual(["Encode", "Encrypt", "Replicate", "Store", "Respond", "Notify", "Disk"]);
   await app.expectVisible('.phase-panel[data-screen="disk"] .hex-box');
-  await app.expectText(ANSWER, /page \d+/);
+  await app.expectText(CONCLUSION, /page \d+/);
   const [revision] = /revision \d+/.exec(await app.text(OUTCOME))!;
   await expect(app.locator(".member .database")).toHaveText([revision, revision, revision], { ignoreCase: true });
   expect(await app.text(PRIMARY)).toBe("Read it back");

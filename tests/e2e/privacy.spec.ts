@@ -161,7 +161,7 @@ async function decrypt(app: App, way: Way) {
   await app.click("[data-source=own]");
   for (const supply of [way.value, way.key, way.config]) await supply(app);
   // A lesson has the decoding steps in place of the answer.
-  await app.expectText('.answer-line, [data-step="decode"]', "v1 ConfigMap");
+  await app.expectText('.headline-bar, [data-step="decode"]', "v1 ConfigMap");
   await write(app);
 }
 

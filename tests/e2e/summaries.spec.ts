@@ -2,7 +2,7 @@
 
 import type { App } from "./support/app";
 import { LAPTOP, expect, test } from "./support/fixtures";
-import { ANSWER, OUTCOME, currentScreen, panelTab, selectPhase, step, stepTo } from "./support/stepping";
+import { CONCLUSION, OUTCOME, currentScreen, panelTab, selectPhase, step, stepTo } from "./support/stepping";
 
 const CREATE = "kubectl create configmap settings --from-literal=color=teal";
 
@@ -139,7 +139,7 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
     for (const language of ["en", "ko", "ja"]) {
       await app.select("select.lang", language);
       await eachScreen(app, scenario.stored, async (screen) => {
-        for (const text of [OUTCOME, ANSWER]) expect(await app.text(text)).toMatch(/\p{L}/u);
+        for (const text of [OUTCOME, CONCLUSION]) expect(await app.text(text)).toMatch(/\p{L}/u);
         for (const misfit of await misfits(app)) {
           const problem = `${language}: ${misfit}`;
           problems[problem] ??= [];

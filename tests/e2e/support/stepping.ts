@@ -7,7 +7,7 @@ type Action = () => Promise<void>;
 
 /** Overview's outcome line, and the answer that opens a summary. */
 export const OUTCOME = '[data-cell="outcome"]';
-export const ANSWER = '[data-cell="answer"]';
+export const CONCLUSION = '[data-cell="conclusion"]';
 
 /** A tab of Overview's panel. */
 export const panelTab = (name: "summary" | "stages") =>

@@ -76,7 +76,7 @@ pub fn inspector(props: &Props) -> Html {
         }
         (format, _) => matches!(format, Some(ValueFormat::Text | ValueFormat::Tree)),
     };
-    let note = i18n::view_answer::decoded(t, value).filter(|_| is_decoded);
+    let note = i18n::headline::decoded(t, value).filter(|_| is_decoded);
     let no_fields = if value.error.is_some() { msg::INSPECTOR_UNREADABLE } else { msg::INSPECTOR_NO_OBJECT };
     let at = |index| LayerRef { result: value.clone(), fields, layer, index };
     html! {

@@ -1,6 +1,5 @@
 //! The components that the views and the frame are built from.
 
-pub mod answer_line;
 pub mod api_servers;
 pub mod cells;
 pub mod chart;
@@ -12,6 +11,7 @@ pub mod editor_pane;
 pub mod field_footer;
 pub mod files;
 pub mod glossary;
+pub mod headline_bar;
 pub mod help;
 pub mod hex;
 pub mod inspector;

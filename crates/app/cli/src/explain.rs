@@ -38,8 +38,8 @@ pub fn lines(world: &World) -> String {
         let phases = e.phases.iter().map(|report| Phase {
             name: t.s(i18n::terms::phase(report.phase)).into(),
             state: report.state.id(),
-            label: i18n::answer::label(t, report),
-            summary: i18n::answer::phase(t, &e, report).text(t),
+            label: i18n::conclusion::label(t, report),
+            summary: i18n::conclusion::phase(t, &e, report).text(t),
             error: report.failure.as_ref().and_then(|failure| failure.message()).map(str::to_owned),
         });
         let line = Line {

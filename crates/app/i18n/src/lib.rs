@@ -12,13 +12,14 @@
 //! In a text, `{name}` is replaced by a value, and `{n|key|keys}` chooses by whether the value `n` is "1". Texts that
 //! the upstream programs print never come through here: they are shown as they are.
 
-pub mod answer;
 pub mod availability;
 pub mod breakpoints;
 pub mod cache;
 pub mod changes;
 pub mod cluster_events;
+pub mod conclusion;
 pub mod explain;
+pub mod headline;
 mod key;
 pub mod lesson;
 mod message;
@@ -31,7 +32,6 @@ pub mod read;
 pub mod sizing;
 pub mod terms;
 pub mod versions;
-pub mod view_answer;
 
 pub use key::key_text;
 pub use message::{Argument, Msg, Variable, Variables, msg, variables, vars};

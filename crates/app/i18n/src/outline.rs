@@ -3,7 +3,7 @@
 use protocol::query::Form;
 use protocol::query::outline::{Node, NodeKind, Segment, SegmentKind};
 
-use crate::answer::format_name;
+use crate::conclusion::format_name;
 use crate::{T, msg, num, say};
 
 /// Names a row.

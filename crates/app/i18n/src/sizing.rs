@@ -6,38 +6,38 @@ use crate::{T, duration, msg, num, say, size};
 
 /// A headline, and the sentences below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
-    /// The answer itself.
+pub struct Conclusion {
+    /// The main sentence.
     pub headline: String,
     /// What qualifies or explains it.
     pub details: Vec<String>,
 }
 
 /// Says how long writes take, from the summary of a whole run.
-pub fn latency(t: T, summary: &Sample) -> Answer {
+pub fn latency(t: T, summary: &Sample) -> Conclusion {
     let Some(latency) = summary.commit_latency else {
-        return Answer { headline: t.s(msg::SIZING_ANSWER_NO_WRITES).into(), details: Vec::new() };
+        return Conclusion { headline: t.s(msg::SIZING_CONCLUSION_NO_WRITES).into(), details: Vec::new() };
     };
     let time = |ms: f64| duration((ms * 1e6) as u64);
-    Answer {
-        headline: say!(t, msg::SIZING_ANSWER_LATENCY, time = time(latency.p50_ms)),
-        details: vec![say!(t, msg::SIZING_ANSWER_LATENCY_TAIL, time = time(latency.p99_ms))],
+    Conclusion {
+        headline: say!(t, msg::SIZING_CONCLUSION_LATENCY, time = time(latency.p50_ms)),
+        details: vec![say!(t, msg::SIZING_CONCLUSION_LATENCY_TAIL, time = time(latency.p99_ms))],
     }
 }
 
 /// Says how many watch events are sent, from the summary of a whole run.
-pub fn fan_out(t: T, summary: &Sample) -> Answer {
+pub fn fan_out(t: T, summary: &Sample) -> Conclusion {
     let rate = |events: f64| {
         if events < 10.0 { format!("{events:.1}") } else { num(events.round() as u64) }
     };
-    Answer {
-        headline: say!(t, msg::SIZING_ANSWER_FAN_OUT, n = rate(summary.watch_events)),
-        details: vec![say!(t, msg::SIZING_ANSWER_FAN_OUT_ETCD, n = rate(summary.etcd_watch_events))],
+    Conclusion {
+        headline: say!(t, msg::SIZING_CONCLUSION_FAN_OUT, n = rate(summary.watch_events)),
+        details: vec![say!(t, msg::SIZING_CONCLUSION_FAN_OUT_ETCD, n = rate(summary.etcd_watch_events))],
     }
 }
 
 /// Says how large the database gets, from the projection of a run that measured `measured_seconds`.
-pub fn growth(t: T, projection: &Projection, measured_seconds: u32) -> Answer {
+pub fn growth(t: T, projection: &Projection, measured_seconds: u32) -> Conclusion {
     let history = projection.history_seconds.unwrap_or_default();
     let (quota, time) = (size(projection.quota_bytes), period(t, projection.seconds_to_quota));
     let full = projection.seconds_to_quota == 0;
@@ -64,7 +64,7 @@ pub fn growth(t: T, projection: &Projection, measured_seconds: u32) -> Answer {
     if projection.reaches_quota && fastest.is_none_or(|term| term.resource != projection.largest) {
         details.push(say!(t, msg::SIZING_VERDICT_LARGEST, resource = projection.largest.name()));
     }
-    Answer { headline, details }
+    Conclusion { headline, details }
 }
 
 /// Formats a time in the largest unit of which it has at least two.
@@ -83,8 +83,8 @@ mod tests {
     use super::*;
     use protocol::sizing::{Latency, Resource};
 
-    fn text(answer: Answer) -> String {
-        format!("{} | {}", answer.headline, answer.details.join(" ")).replace('\u{a0}', " ")
+    fn text(conclusion: Conclusion) -> String {
+        format!("{} | {}", conclusion.headline, conclusion.details.join(" ")).replace('\u{a0}', " ")
     }
 
     #[test]

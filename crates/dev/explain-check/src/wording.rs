@@ -1,7 +1,7 @@
 //! Every sentence is complete in three languages, and its numbers and names are those of the trace.
 
 use crate::{Case, Verdict};
-use i18n::{Lang, T, answer};
+use i18n::{Lang, T, conclusion};
 use protocol::explanation::{PhaseState, Summary};
 use std::collections::BTreeSet;
 use trace::{Attribute, StorageOp, StrategyStep};
@@ -29,7 +29,7 @@ pub fn check(case: &Case) -> Verdict {
     }
     for report in case.e.phases.iter().filter(|report| report.state == PhaseState::Done) {
         let t = T(Lang::En);
-        let (label, panel) = (answer::label(t, report), answer::phase(t, case.e, report).text(t));
+        let (label, panel) = (conclusion::label(t, report), conclusion::phase(t, case.e, report).text(t));
         // These panels list what the box counts.
         let lists = matches!(report.summary, Some(Summary::Notify(_) | Summary::Range(_)));
         let agrees = lists || facts(&label).is_subset(&facts(&panel));
@@ -38,17 +38,17 @@ pub fn check(case: &Case) -> Verdict {
     Ok(())
 }
 
-/// Returns the outcome, and each phase's label and answer.
+/// Returns the outcome, and each phase's label and conclusion.
 fn texts(t: T, case: &Case) -> Vec<String> {
     let e = case.e;
     let mut texts = vec![i18n::outcome::sentence(t, e)];
     for report in &e.phases {
-        texts.extend([answer::label(t, report), answer::phase(t, e, report).text(t)]);
+        texts.extend([conclusion::label(t, report), conclusion::phase(t, e, report).text(t)]);
         if let Some(Summary::Admission(admission)) = &report.summary {
-            texts.extend(Some(answer::earlier(t, &admission.earlier)).filter(|text| !text.is_empty()));
+            texts.extend(Some(conclusion::earlier(t, &admission.earlier)).filter(|text| !text.is_empty()));
         }
     }
-    texts.extend(e.disk.iter().map(|disk| answer::disk(t, disk).text(t)));
+    texts.extend(e.disk.iter().map(|disk| conclusion::disk(t, disk).text(t)));
     texts
 }
 
@@ -78,7 +78,7 @@ fn is_quoted(case: &Case, text: &str) -> bool {
 /// Reports whether a text has neither a placeholder nor a locale key in place of its sentence.
 fn is_filled(case: &Case, text: &str) -> bool {
     let is_key = |word: &str| {
-        let groups = ["answer", "outcome", "label", "progress", "purpose", "state", "say"];
+        let groups = ["conclusion", "outcome", "label", "progress", "purpose", "state", "say"];
         word.split_once('.').is_some_and(|(group, _)| groups.contains(&group))
     };
     (!text.contains('{') || quotes(case))

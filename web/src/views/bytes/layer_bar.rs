@@ -83,7 +83,7 @@ pub fn of_request(ui: &Ui, path: &Path, shown: Option<SpanId>) -> Html {
         let select =
             Callback::from(move |_| view.dispatch(ViewAction::Bytes(BytesAction::Request(selection))));
         let report = path.explanation.phase(phase).filter(|report| report.failure.is_none());
-        let label = report.map(|report| i18n::answer::label(t, report)).unwrap_or_default();
+        let label = report.map(|report| i18n::conclusion::label(t, report)).unwrap_or_default();
         crumb(t.s(terms::phase(phase)), label, Some(shown == Some(span)), select)
     };
     html! {

@@ -25,7 +25,7 @@ use self::icicle::Icicle;
 use self::paste::DecoderForm;
 use self::tamper::TamperPanel;
 use crate::actions::changes;
-use crate::components::answer_line::answer_line;
+use crate::components::headline_bar::headline_bar;
 use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer};
 use crate::components::size::Size;
@@ -35,7 +35,7 @@ use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, Vi
 use crate::state::views::bytes::layers::{self, Level};
 use crate::state::views::bytes::{BytesAction, choice};
 use crate::ui::{Seg, Ui};
-use i18n::{key_text, msg, num, say, view_answer};
+use i18n::{headline, key_text, msg, num, say};
 
 /// Below this height in px, the layers and the hex do not fit together.
 const SHORT: i32 = 440;
@@ -123,18 +123,16 @@ pub fn bytes_view(props: &Props) -> Html {
     let tamper_open = use_state(|| false);
     let tampered = current.as_ref().is_some_and(|(_, value)| value.tampered.is_some());
     let source = (!props.read_only).then_some(&props.cluster.source);
-    let answer = match (props.subject, &props.value) {
-        (Subject::Stored, Some(value)) => view_answer::bytes(t, source, value, None),
-        (Subject::Stored, None) => source.and_then(|source| view_answer::doubt(t, source)),
+    let line = match (props.subject, &props.value) {
+        (Subject::Stored, Some(value)) => headline::bytes(t, source, value, None),
+        (Subject::Stored, None) => source.and_then(|source| headline::doubt(t, source)),
         (Subject::Request, Some(value)) if shown > 0 => {
-            view_answer::bytes(t, Some(&props.cluster.source), value, Some(&props.path.explanation))
+            headline::bytes(t, Some(&props.cluster.source), value, Some(&props.path.explanation))
         }
-        (Subject::Pasted, Some(value)) if !props.hex && !props.ui.in_lesson() => {
-            view_answer::pasted(t, value)
-        }
+        (Subject::Pasted, Some(value)) if !props.hex && !props.ui.in_lesson() => headline::pasted(t, value),
         (Subject::Request | Subject::Pasted, _) => None,
     };
-    let needs_steps = props.subject == Subject::Pasted && answer.is_none();
+    let needs_steps = props.subject == Subject::Pasted && line.is_none();
     let is_unavailable =
         props.subject == Subject::Stored && source.is_some_and(|source| source.copy().is_none());
     let selectors = match props.subject {
@@ -175,7 +173,7 @@ pub fn bytes_view(props: &Props) -> Html {
                     />
                 }
             </div>
-            { answer_line(&props.ui, &props.cluster, answer) }
+            { headline_bar(&props.ui, &props.cluster, line) }
             if let Some((key_name, value)) = current.filter(|_| *tamper_open || tampered) {
                 <TamperPanel
                     key={key_text(&key_name)}

@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub use self::configuration::Configuration;
 use self::value::StoredValue;
 use crate::actions::encrypt;
-use crate::components::answer_line::answer_line;
+use crate::components::headline_bar::headline_bar;
 use crate::components::size::Size;
 use crate::query::use_query;
 use crate::state::Ptr;
@@ -25,7 +25,7 @@ use crate::state::frame::{FrameAction, Tab};
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::ui::{Seg, Ui};
-use i18n::{Msg, T, msg, say, view_answer};
+use i18n::{Msg, T, headline, msg, say};
 
 /// The tabs and the locale keys of their titles.
 const TABS: [(EncryptionTab, Msg); 4] = [
@@ -121,7 +121,7 @@ pub fn encryption_view(props: &Props) -> Html {
                     {choose}
                 />
             </div>
-            { answer_line(ui, &props.cluster, view_answer::encryption(t, &props.cluster.source, e)) }
+            { headline_bar(ui, &props.cluster, headline::encryption(t, &props.cluster.source, e)) }
             if !e.error.is_empty() {
                 <p class="err">
                     <b>{ t.s(msg::ENCRYPTION_DOWN) }</b>

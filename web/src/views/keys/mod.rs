@@ -6,7 +6,7 @@ mod history;
 mod tree;
 mod version;
 
-use i18n::{key_text, msg, say, view_answer};
+use i18n::{headline, key_text, msg, say};
 use protocol::query::{Cluster, DataSource, KeyQuery, Keys, Value, VersionsQuery};
 use yew::prelude::*;
 
@@ -14,7 +14,7 @@ use self::history::History;
 use self::tree::KeyGrid;
 use self::version::VersionPanel;
 use crate::actions::{command, step};
-use crate::components::answer_line::answer_line;
+use crate::components::headline_bar::headline_bar;
 use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
@@ -86,17 +86,17 @@ pub fn keys_view(props: &Props) -> Html {
     let history = history.found().filter(|key| selection.key.as_deref() == Some(&key.key));
     let points_at_compact = use_state_eq(|| false);
     let Some((keys, versions)) = keys.zip(versions.found()) else {
-        return answer_line(ui, &props.cluster, source.and_then(|source| view_answer::doubt(t, source)));
+        return headline_bar(ui, &props.cluster, source.and_then(|source| headline::doubt(t, source)));
     };
     let (cursor, paused) = (versions.cursor, props.paused);
     let compact = props.etcdctl(&format!("compaction {cursor}")).filter(|_| cursor > versions.compacted);
     let can_compact = compact.is_some();
     let previews = *points_at_compact && can_compact;
     let run_compaction = move |_| compact.iter().for_each(|line| command::run(line, paused));
-    let answer =
+    let line =
         match !previews && (is_search || table || versions.prefix.is_empty() && !versions.has_subfolders) {
-            true => view_answer::keys(t, source, &keys, is_search),
-            false => view_answer::folder(t, source, &versions, previews),
+            true => headline::keys(t, source, &keys, is_search),
+            false => headline::folder(t, source, &versions, previews),
         };
     let point = |on| {
         let setter = points_at_compact.setter();
@@ -174,7 +174,7 @@ pub fn keys_view(props: &Props) -> Html {
                 }
                 if size.width >= MIN_DIAGRAM_WIDTH { <TableToggle ui={ui.clone()} {table} /> }
             </div>
-            { answer_line(ui, &props.cluster, answer) }
+            { headline_bar(ui, &props.cluster, line) }
             <div class="key-tree" style={format!("--digits:{}", keys.revision.to_string().len())}>
                 { key_list(props, &keys) }
                 <div class="key-column key-detail">

@@ -1,6 +1,6 @@
 //! The selected version of a key: who wrote it, and its stored bytes beside its decoded difference.
 
-use i18n::{Msg, T, key_text, msg, view_answer};
+use i18n::{Msg, T, headline, key_text, msg};
 use protocol::ViewKind;
 use protocol::explanation::{Comparison, LineKind};
 use protocol::lesson::Part;
@@ -76,8 +76,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
     let no_base = if is_oldest || row.version == 1 { msg::COMPARE_NOTHING } else { msg::COMPARE_PREVIOUS };
     let is_decrypted = (!lines.is_empty() || whole.is_some())
         && pair.is_some_and(|(from, to)| compares_ciphertext(key, from, to));
-    let stored =
-        value.as_ref().and_then(|value| view_answer::bytes(t, None, value, None)).map(|line| line.lead);
+    let stored = value.as_ref().and_then(|value| headline::bytes(t, None, value, None)).map(|line| line.lead);
     let name = key_text(last_segment(&key.key));
     html! {
         <section class="phase-panel version-panel" aria-labelledby="version-title">
@@ -227,9 +226,9 @@ fn stored_bytes(BytesProps { t, value, changed }: &BytesProps) -> Html {
                     }
                 }
             </div>
-            if view_answer::has_raw_secret(value) {
+            if headline::has_raw_secret(value) {
                 <p class="label">{ t.s(msg::VERSIONS_RAW_SECRET) }</p>
-            } else if view_answer::is_protobuf_secret(value) {
+            } else if headline::is_protobuf_secret(value) {
                 <p class="label">{ t.s(msg::VERSIONS_BASE64) }</p>
             }
         </>

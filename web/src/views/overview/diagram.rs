@@ -168,7 +168,7 @@ pub fn phase_button(scene: &Scene, phase: &PhaseBox, index: usize, at: Option<Re
         >
             <span class="number">{ index + 1 }</span>
             <b>{ t.s(terms::phase(phase.report.phase)) }</b>
-            <span class="result">{ i18n::answer::label(t, &phase.report) }</span>
+            <span class="result">{ i18n::conclusion::label(t, &phase.report) }</span>
             if matches!(phase.state, PhaseState::Done | PhaseState::Failed) {
                 <span class="visually-hidden">{ t.s(terms::phase_state(phase.state)) }</span>
             }

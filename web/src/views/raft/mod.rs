@@ -15,7 +15,7 @@ mod topology;
 mod traffic;
 mod write_outcome;
 
-use i18n::{msg, view_answer};
+use i18n::{headline, msg};
 use protocol::TermId;
 use protocol::lesson::RaftTab;
 use protocol::query::guarantees::WorkloadRun;
@@ -29,7 +29,7 @@ pub use self::member::MemberDetail;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
 use crate::actions;
-use crate::components::answer_line::answer_line;
+use crate::components::headline_bar::headline_bar;
 use crate::components::motion::{Moving, use_motion};
 use crate::components::size::{Size, use_size};
 use crate::query::use_query;
@@ -237,7 +237,7 @@ fn raft_view(props: &Props) -> Html {
             if let Some(progress) = &props.scenario {
                 { scenario_bar(&props.ui, progress) }
             } else {
-                { answer_line(&props.ui, &props.cluster, view_answer::raft(t, network)) }
+                { headline_bar(&props.ui, &props.cluster, headline::raft(t, network)) }
             }
             <div
                 class="raft-body scroll"

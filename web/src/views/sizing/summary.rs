@@ -1,4 +1,4 @@
-//! A run's outcome in brief: the answer to its question, and what went wrong.
+//! A run's outcome in brief: the conclusion, and what went wrong.
 
 use i18n::{Msg, T, msg, num, percent, say, size, vars};
 use protocol::lesson::{Part, SizingTab};
@@ -10,7 +10,7 @@ use super::start;
 use crate::host;
 use crate::state::views::sizing::{Interruption, Question, Run, Status};
 use crate::ui::Ui;
-use i18n::sizing::{self, Answer, period};
+use i18n::sizing::{self, Conclusion, period};
 
 /// Renders the summary, with a CSV download once the run has finished.
 pub fn render(ui: &Ui, run: &Run, question: Question) -> Html {
@@ -48,10 +48,10 @@ pub fn render(ui: &Ui, run: &Run, question: Question) -> Html {
     }
 }
 
-/// Renders the measured answer and, for the size, the projected one.
+/// Renders the measured conclusion and, for the size, the projected one.
 fn cards(t: T, run: &Run, question: Question) -> Html {
     let measured = run.plan.measured();
-    let has_answer =
+    let has_conclusion =
         if question == Question::Size { !run.samples().is_empty() } else { run.report().is_some() };
     let growth =
         |report: &Report| sizing::growth(t, &report.projected.requested, 60 * measured.duration_minutes);
@@ -60,13 +60,13 @@ fn cards(t: T, run: &Run, question: Question) -> Html {
             <div
                 class="sizing-box sizing-measured"
                 data-cell="measured"
-                data-part={has_answer.then_some(Part::Answer.name())}
+                data-part={has_conclusion.then_some(Part::Answer.name())}
             >
                 { figures::tag(t, SizingTab::Measured) }
                 { match question {
                     Question::Size => database(t, run),
-                    Question::Latency => answer(t, run, |report| sizing::latency(t, &report.measured.summary)),
-                    Question::FanOut => answer(t, run, |report| sizing::fan_out(t, &report.measured.summary)),
+                    Question::Latency => conclusion(t, run, |report| sizing::latency(t, &report.measured.summary)),
+                    Question::FanOut => conclusion(t, run, |report| sizing::fan_out(t, &report.measured.summary)),
                 } }
                 if run.plan.divisor > 1 {
                     <p class="strong" data-cell="scaled">
@@ -81,7 +81,7 @@ fn cards(t: T, run: &Run, question: Question) -> Html {
                     data-part={run.report().map(|_| Part::Answer.name())}
                 >
                     { figures::tag(t, SizingTab::Projected) }
-                    { answer(t, run, growth) }
+                    { conclusion(t, run, growth) }
                 </div>
             }
         </div>
@@ -118,9 +118,11 @@ fn database(t: T, run: &Run) -> Html {
     }
 }
 
-/// Renders an answer that needs the run's report.
-fn answer(t: T, run: &Run, answer: impl Fn(&Report) -> Answer) -> Html {
-    let Some(Answer { headline, details }) = run.report().map(answer) else { return no_report(t, run) };
+/// Renders a conclusion that needs the run's report.
+fn conclusion(t: T, run: &Run, conclusion: impl Fn(&Report) -> Conclusion) -> Html {
+    let Some(Conclusion { headline, details }) = run.report().map(conclusion) else {
+        return no_report(t, run);
+    };
     html! { <><p class="sizing-headline">{ headline }</p><p>{ details.join(" ") }</p></> }
 }
 

@@ -8,7 +8,7 @@ mod sizes;
 
 use std::cell::RefCell;
 
-use i18n::{Msg, msg, view_answer};
+use i18n::{Msg, headline, msg};
 use protocol::lesson::StorageTab;
 use protocol::query::storage::Owner;
 use protocol::query::{Cluster, DatabaseQuery};
@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub use self::page_detail::PageDetail;
 use self::page_map::PageMapPanel;
 use crate::actions::upload;
-use crate::components::answer_line::answer_line;
+use crate::components::headline_bar::headline_bar;
 use crate::components::size::Size;
 use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
@@ -76,18 +76,18 @@ pub fn storage_view(props: &Props) -> Html {
     let tabbed = size.height < MIN_FULL_HEIGHT || ui.in_lesson();
     let shows = |tab| !tabbed || selection.tab == tab;
     let member = props.cluster.members.get(selection.member).filter(|_| !props.read_only);
-    let answer = match &result {
+    let line = match &result {
         QueryState::Found(database) => {
-            Some(view_answer::storage(t, member.map(|m| props.cluster.source_of(m)).as_ref(), database))
+            Some(headline::storage(t, member.map(|m| props.cluster.source_of(m)).as_ref(), database))
         }
-        QueryState::Unavailable => Some(view_answer::storage_unavailable(t, &props.cluster.source)),
+        QueryState::Unavailable => Some(headline::storage_unavailable(t, &props.cluster.source)),
         QueryState::Loading | QueryState::NotFound(_) => None,
     };
     html! {
         <div class={classes!("storage", tabbed.then_some("tabbed"))}>
             { page_map::patterns() }
             { header(props, tabbed, database.is_some()) }
-            { answer_line(ui, &props.cluster, answer) }
+            { headline_bar(ui, &props.cluster, line) }
             if let Some(database) = &database {
                 <div
                     class="storage-body scroll"

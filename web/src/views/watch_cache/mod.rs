@@ -7,14 +7,14 @@ mod reads;
 mod table;
 mod try_request;
 
-use i18n::{msg, say, view_answer};
+use i18n::{headline, msg, say};
 use protocol::query::cache::Window;
 use protocol::query::{CacheQuery, Cluster, Held, Now};
 use trace::Stage;
 use yew::prelude::*;
 
 use crate::actions::{self, command};
-use crate::components::answer_line::answer_line;
+use crate::components::headline_bar::headline_bar;
 use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::query::{QueryState, use_query};
@@ -103,7 +103,7 @@ pub fn cache_view(props: &Props) -> Html {
         None => actions::hold::all(REFLECTOR, process.clone()),
     };
     let hold_label = t.s(if props.held.is_some() { msg::CACHE_RELEASE } else { msg::CACHE_HOLD });
-    let answer = view_answer::cache(t, &props.cluster.source, c, &server.name);
+    let line = headline::cache(t, &props.cluster.source, c, &server.name);
     let restart_label = say!(t, msg::CACHE_RESTART, name = server.name);
     html! {
         <div class="watch-cache">
@@ -131,7 +131,7 @@ pub fn cache_view(props: &Props) -> Html {
                 </button>
                 if props.size.width >= MIN_DIAGRAM_WIDTH { <TableToggle ui={props.ui.clone()} {table} /> }
             </div>
-            { answer_line(&props.ui, &props.cluster, answer) }
+            { headline_bar(&props.ui, &props.cluster, line) }
             <div class="cache-tokens">{ token }</div>
             { path::path(props, drawn) }
             <div class="cache-events scroll" tabindex="0" role="group" aria-label={t.s(msg::CACHE_DRAWING)}>
@@ -168,7 +168,7 @@ fn uncached(props: &Props, error: &str) -> Html {
     }
     html! {
         <div class="watch-cache">
-            <div class="answer-line">
+            <div class="headline-bar">
                 <p>
                     <b>{ say!(t, msg::CACHE_UNCACHED, name = props.ui.server.name, resource = name) }</b>
                     { " " }

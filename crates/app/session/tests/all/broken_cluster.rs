@@ -2,7 +2,7 @@
 
 use crate::common::Page;
 use crate::operations::{procedure, run};
-use i18n::view_answer::{self, AnswerLine};
+use i18n::headline::{self, Headline};
 use i18n::{Lang, T};
 use protocol::explanation::{Explanation, Outcome};
 use protocol::query::cache::Refusal;
@@ -23,16 +23,16 @@ fn crash(page: &mut Page, names: &[&str]) {
     names.iter().for_each(|name| page.fault(Fault::Crash { process: (*name).into() }));
 }
 
-fn text(line: AnswerLine) -> String {
+fn text(line: Headline) -> String {
     EN.join(&[&line.lead, &line.rest])
 }
 
 fn doubt(page: &mut Page) -> Option<String> {
-    view_answer::doubt(EN, &page.query(ClusterQuery {}).source).map(text)
+    headline::doubt(EN, &page.query(ClusterQuery {}).source).map(text)
 }
 
 fn raft_answer(page: &mut Page) -> String {
-    text(view_answer::raft(EN, Network { cluster: &page.query(ClusterQuery {}), holds: &[] }))
+    text(headline::raft(EN, Network { cluster: &page.query(ClusterQuery {}), holds: &[] }))
 }
 
 /// Runs a command, and returns its main request.
@@ -129,7 +129,7 @@ fn only_a_row_is_called_stored() {
     let created = request(page, "kubectl create secret generic a --from-literal=password=hunter2; sleep 1");
     let first = bytes(page, created);
     assert_eq!(
-        view_answer::decoded(EN, &first).unwrap(),
+        headline::decoded(EN, &first).unwrap(),
         "Decoded. etcd stores the Secret's data as raw bytes, not as base64."
     );
     let refused = request(page, "kubectl create secret generic a");
@@ -154,7 +154,7 @@ fn reads_that_time_out_are_told_apart() {
     let fallback = request(page, "kubectl create configmap a; kubectl get configmaps");
     let e: Explanation = page.path(fallback).explanation;
     let cache = e.phases.iter().find(|report| report.phase == Phase::Cache).unwrap();
-    assert!(i18n::answer::phase(EN, &e, cache).lead.starts_with("The read waited for the cache"));
+    assert!(i18n::conclusion::phase(EN, &e, cache).lead.starts_with("The read waited for the cache"));
     assert_eq!(
         page.query(CacheQuery { name: "configmaps".into(), window: Default::default() }).differing,
         Some(1)

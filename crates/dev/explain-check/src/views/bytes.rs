@@ -1,8 +1,8 @@
 //! Bytes that are called stored are the named member's row, and Bytes agrees with a request's outcome.
 
-use super::{Evidence, Screens, answer};
+use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
-use i18n::view_answer;
+use i18n::headline;
 use mvcc::Row;
 use page_state::views::bytes::rows::Folding;
 use protocol::explanation::Outcome;
@@ -16,7 +16,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         match (result, evidence.live.get(&key[..])) {
             (Ok(value), Some(row)) => {
                 is_row(evidence, value, row)?;
-                answer(source, |t| view_answer::bytes(t, source, value, None))?;
+                check_headline(source, |t| headline::bytes(t, source, value, None))?;
             }
             (Err(missing), None) if (*missing == Missing::Unavailable) == evidence.source.is_none() => {}
             (_, row) => {
@@ -124,8 +124,8 @@ fn request(evidence: &Evidence, screens: &Screens, path: &Path, value: Option<&V
     {
         ensure!(kv.value == inner.data, "{} is drawn in a row that has another value", inner.name);
     }
-    answer(value.row.as_ref().and(Some(source)), |t| {
-        view_answer::bytes(t, Some(source), value, Some(&path.explanation))
+    check_headline(value.row.as_ref().and(Some(source)), |t| {
+        headline::bytes(t, Some(source), value, Some(&path.explanation))
     })?;
     let revision = outcome.stored_at().or(value.revision.filter(|_| *outcome == Outcome::InProgress));
     let mut writes = evidence.history.writes.iter().filter(|write| Some(write.revision) == revision);

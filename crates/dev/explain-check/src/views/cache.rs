@@ -1,8 +1,8 @@
 //! A cache is said to match etcd only if it does, and a read's failure is explained by its own cause.
 
-use super::{Evidence, Screens, answer};
+use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
-use i18n::view_answer;
+use i18n::headline;
 use protocol::explanation::{Outcome, Source};
 use protocol::query::cache::{Cache, Delivery, Refusal};
 use trace::ReadSource;
@@ -78,5 +78,5 @@ pub fn check(evidence: &Evidence, screens: &Screens, cache: &Cache) -> Verdict {
             );
         }
     }
-    answer(Some(source), |t| Some(view_answer::cache(t, source, cache, "kube-apiserver")))
+    check_headline(Some(source), |t| Some(headline::cache(t, source, cache, "kube-apiserver")))
 }

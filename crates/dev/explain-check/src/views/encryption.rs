@@ -1,9 +1,9 @@
 //! The counts equal a scan of the store, and advice is given only from the latest data.
 
-use super::{Evidence, Screens, answer};
+use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
 use apimachinery::json::Json;
-use i18n::view_answer;
+use i18n::headline;
 use protocol::query::encryption::{Rotation, StoredState, count};
 
 pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
@@ -58,5 +58,5 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
             );
         }
     }
-    answer(Some(source), |t| Some(view_answer::encryption(t, source, e)))
+    check_headline(Some(source), |t| Some(headline::encryption(t, source, e)))
 }

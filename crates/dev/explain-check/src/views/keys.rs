@@ -1,10 +1,10 @@
 //! The keys are those of the named member, and the latest include every acknowledged write.
 
-use super::{Evidence, Screens, answer};
+use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
 use cluster::Slot;
 use explain::request_trace::outcome;
-use i18n::view_answer;
+use i18n::headline;
 use protocol::query::Missing;
 use sim::history::{Position, Relation};
 
@@ -17,7 +17,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
             screens.keys == Err(Missing::Unavailable),
             "no member is running, but there is a list of keys"
         );
-        return answer(Some(source), |t| view_answer::doubt(t, source));
+        return check_headline(Some(source), |t| headline::doubt(t, source));
     };
     let revision = slot.status().map(|status| status.revision.unsigned_abs());
     ensure!(
@@ -40,7 +40,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         );
     }
     writes(evidence, slot, keys.compacted as i64, source.is_current())?;
-    answer(Some(source), |t| Some(view_answer::keys(t, Some(source), keys, false)))
+    check_headline(Some(source), |t| Some(headline::keys(t, Some(source), keys, false)))
 }
 
 /// Compares the rows with what the store's history is said to include. The latest must have every acknowledged write,

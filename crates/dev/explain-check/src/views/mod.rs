@@ -16,7 +16,7 @@ use crate::Verdict;
 use crate::history::History;
 use ::bytes::Bytes;
 use cluster::{Slot, World};
-use i18n::view_answer::{AnswerLine, Tone};
+use i18n::headline::{Headline, Tone};
 use i18n::{Lang, T};
 use mvcc::{Revision, Row};
 use protocol::ViewKind;
@@ -103,14 +103,14 @@ fn scan(slot: &Slot, revision: i64) -> BTreeMap<Bytes, Row> {
     last.into_iter().flatten().filter(|(key, row)| !row.tombstone && !key.is_empty()).collect()
 }
 
-/// Checks that an answer is complete, has the same numbers in three languages, and shows any doubt about `source`.
-fn answer(source: Option<&DataSource>, line: impl Fn(T) -> Option<AnswerLine>) -> Verdict {
+/// Checks that a headline is complete, has the same numbers in three languages, and shows any doubt about `source`.
+fn check_headline(source: Option<&DataSource>, line: impl Fn(T) -> Option<Headline>) -> Verdict {
     let [Some(en), Some(ko), Some(ja)] = Lang::ALL.map(|lang| line(T(lang))) else {
-        return Err("no answer".into());
+        return Err("no headline".into());
     };
     let is_doubt = matches!(en.tone, Tone::Stale | Tone::Unknown);
     ensure!(source.is_none_or(|source| source.is_current() != is_doubt), "{en:?} is from {source:?}");
-    let text = |line: &AnswerLine| format!("{} {} {}", line.lead, line.rest, line.source);
+    let text = |line: &Headline| format!("{} {} {}", line.lead, line.rest, line.source);
     for other in [&en, &ko, &ja] {
         let agrees = crate::wording::facts(&text(other)) == crate::wording::facts(&text(&en));
         ensure!(agrees && !other.lead.is_empty(), "{other:?} does not match {en:?}");

@@ -1,8 +1,8 @@
 //! The members and the quorum are those of the named member's Raft node, and the pinned write agrees with its outcome.
 
-use super::{Evidence, Screens, answer};
+use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
-use i18n::view_answer;
+use i18n::headline;
 use protocol::explanation::Outcome;
 use protocol::query::replication::{UserWrite, WriteState};
 use protocol::query::{Cluster, RaftRole, Standing};
@@ -19,7 +19,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         "an earlier write than the user's last is shown"
     );
     write.map_or(Ok(()), |write| pinned(evidence, screens, write))?;
-    answer(None, |t| Some(view_answer::raft(t, screens.network())))
+    check_headline(None, |t| Some(headline::raft(t, screens.network())))
 }
 
 fn membership(evidence: &Evidence, cluster: &Cluster) -> Verdict {

@@ -1,8 +1,8 @@
 //! The file is that of the selected member, with the sizes that the member reports and the keys in its rows.
 
-use super::{Evidence, Screens, answer};
+use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
-use i18n::view_answer;
+use i18n::headline;
 use protocol::query::Missing;
 
 pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
@@ -12,7 +12,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
     let (database, (status, slot)) = match (result, running) {
         (Ok(database), Some(running)) => (database, running),
         (Err(Missing::Unavailable), None) => {
-            return answer(None, |t| Some(view_answer::storage_unavailable(t, &screens.cluster.source)));
+            return check_headline(None, |t| Some(headline::storage_unavailable(t, &screens.cluster.source)));
         }
         _ => return Err(format!("the file of {} is {:?}", member.name, result.as_ref().map(drop))),
     };
@@ -41,11 +41,11 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         "{} lacks entries, without a warning",
         member.name
     );
-    let line = view_answer::storage(i18n::T::default(), Some(&source), database);
+    let line = headline::storage(i18n::T::default(), Some(&source), database);
     let counted_at = i18n::num(database.revision.unsigned_abs());
     ensure!(
         !source.is_current() || line.source.ends_with(&counted_at),
         "{line:?} was counted at {counted_at}"
     );
-    answer(Some(&source), |t| Some(view_answer::storage(t, Some(&source), database)))
+    check_headline(Some(&source), |t| Some(headline::storage(t, Some(&source), database)))
 }

@@ -1,9 +1,9 @@
 //! The cursor and each column of Keys' diagram agree with a range request at that revision.
 
-use super::{Evidence, Screens, answer};
+use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
 use bytes::Bytes;
-use i18n::view_answer;
+use i18n::headline;
 use mvcc::{Store, prefix_end};
 use protocol::query::versions::{Folder, ReadResult, Versions};
 use std::collections::BTreeMap;
@@ -21,7 +21,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
             .as_ref()
             .and_then(|slot| slot.with_store(|store| agrees(store, folder, versions)))
             .transpose()?;
-        answer(source, |t| Some(view_answer::folder(t, source, versions, false)))?;
+        check_headline(source, |t| Some(headline::folder(t, source, versions, false)))?;
     }
     Ok(())
 }

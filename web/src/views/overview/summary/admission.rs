@@ -18,7 +18,7 @@ const MAX_ERRORS: usize = 2;
 pub struct Props {
     pub ui: Ui,
     pub summary: AdmissionSummary,
-    /// The lines of a diff that fit below the answer.
+    /// The lines of a diff that fit below the conclusion.
     pub rows: usize,
 }
 
@@ -52,7 +52,7 @@ pub fn changes(props: &Props) -> Html {
     // The first change that can be shown whole is the easiest to understand.
     let chosen = use_state(|| steps.iter().position(|step| step.diff.lines.len() <= rows + 1).unwrap_or(0));
     let shown = steps.get(*chosen).or(steps.first());
-    let earlier = i18n::answer::earlier(t, &summary.earlier);
+    let earlier = i18n::conclusion::earlier(t, &summary.earlier);
     let show_stages = {
         let ui = ui.clone();
         move |_| ui.stepper(StepperAction::ShowStages(true))

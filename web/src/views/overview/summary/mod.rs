@@ -1,4 +1,4 @@
-//! The Summary tab: the answer to a phase's question, and one picture made for it.
+//! The Summary tab: the conclusion of a phase, and one picture made for it.
 
 mod admission;
 mod key;
@@ -24,12 +24,12 @@ use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::highlight::FieldHighlight;
 use crate::state::stepper::Screen;
-use i18n::answer::{self, Answer};
+use i18n::conclusion::{self, Conclusion};
 use i18n::msg;
 
-/// The height that the answer and the page's picture take above the bytes on disk, in px before scaling.
+/// The height that the conclusion and the page's picture take above the bytes on disk, in px before scaling.
 const ABOVE_BYTES: f64 = 130.0;
-/// The height of a two-line answer with a diff's last line, and of one line of a diff, in px before scaling.
+/// The height of a two-line conclusion with a diff's last line, and of one line of a diff, in px before scaling.
 const AROUND_DIFF: f64 = 88.0;
 const DIFF_LINE: f64 = 19.0;
 const MIN_DIFF_ROWS: usize = 8;
@@ -48,9 +48,9 @@ pub struct Props {
 pub fn summary_view(props: &Props) -> Html {
     let (scene, highlight) = (&props.scene, use_highlight());
     let (t, e, cursor) = (scene.ui.t, &scene.path.explanation, scene.cursor());
-    let (answer, picture) = match (cursor.screen, &e.disk) {
+    let (conclusion, picture) = match (cursor.screen, &e.disk) {
         (Screen::Phase(phase), _) if let Some(report) = e.phase(phase) => {
-            (answer::phase(t, e, report), picture(props, &highlight, report))
+            (conclusion::phase(t, e, report), picture(props, &highlight, report))
         }
         (Screen::Disk, Some(disk)) => {
             let detail = props.detail.as_ref().filter(|detail| Some(detail.span.span) == cursor.span);
@@ -66,19 +66,19 @@ pub fn summary_view(props: &Props) -> Html {
                     </div>
                 </>
             };
-            (answer::disk(t, disk), picture)
+            (conclusion::disk(t, disk), picture)
         }
-        _ => (Answer { lead: t.s(msg::ANSWER_DONE).into(), rest: String::new() }, Html::default()),
+        _ => (Conclusion { lead: t.s(msg::CONCLUSION_DONE).into(), rest: String::new() }, Html::default()),
     };
     let part = if let Screen::Phase(phase) = cursor.screen { Some(Item::Phase(phase).name()) } else { None };
     let zoom = if props.vertical { 1.0 } else { props.scale };
     html! {
         <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s(msg::PANEL_SUMMARY)}>
             <div class="summary-content" style={format!("--zoom:{zoom:.3}")}>
-                <p class="answer" aria-live="polite" data-cell="answer" data-part={part}>
-                    <b>{ answer.lead }</b>
+                <p class="conclusion" aria-live="polite" data-cell="conclusion" data-part={part}>
+                    <b>{ conclusion.lead }</b>
                     { " " }
-                    <span>{ answer.rest }</span>
+                    <span>{ conclusion.rest }</span>
                 </p>
                 { picture }
             </div>

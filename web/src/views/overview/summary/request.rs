@@ -6,7 +6,7 @@ use trace::AuthMethod;
 use yew::prelude::*;
 
 use super::parts::{Part, bar, card, error, fields, parts};
-use i18n::answer::format_name;
+use i18n::conclusion::format_name;
 use i18n::{Msg, T, msg, num, say};
 
 fn url(t: T, request: &RequestSummary) -> Vec<Part> {

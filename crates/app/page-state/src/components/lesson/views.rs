@@ -105,7 +105,7 @@ impl View {
         }
         if let Some(values) = selection.sizing {
             self.sizing.apply(SizingAction::Set(Form::new(values)));
-            self.sizing.hide_answer();
+            self.sizing.hide_conclusion();
         }
         if let Some(kind) = selection.view {
             self.show(kind);

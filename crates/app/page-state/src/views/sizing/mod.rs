@@ -279,7 +279,7 @@ impl Sizing {
     }
 
     /// Deselects the run of the form's parameters, which would give away the prediction of a restarted step.
-    pub(crate) fn hide_answer(&mut self) {
+    pub(crate) fn hide_conclusion(&mut self) {
         if self.shown().map(|run| run.plan) == self.form.plan() {
             self.shown = 0;
         }

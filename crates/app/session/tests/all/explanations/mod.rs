@@ -11,7 +11,7 @@ mod writes;
 
 use crate::common::Page;
 use explain_check::{Checker, Scope};
-use i18n::{Lang, T, answer};
+use i18n::{Lang, T, conclusion};
 use protocol::explanation::{Endpoint, Explanation, PhaseState, Summary};
 use protocol::query::EncryptionQuery;
 use protocol::{Config, Fault, Input, Run};
@@ -19,7 +19,7 @@ use sim::{TraceId, TraceRecord};
 use std::fmt::Write;
 use trace::Stage;
 
-/// The width of an answer's two lines, in Latin characters.
+/// The width of a conclusion's two lines, in Latin characters.
 const MAX_WIDTH: usize = 230;
 
 const AESCBC: &str = "{aescbc: {keys: [{name: key1, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}";
@@ -137,17 +137,17 @@ impl Scene {
         let mut out = format!("{command}\n{}\n\n", i18n::outcome::sentence(t, &e));
         for report in &e.phases {
             let (phase, state) = (format!("{:?}", report.phase), report.state.id());
-            let text = answer::phase(t, &e, report).text(t);
+            let text = conclusion::phase(t, &e, report).text(t);
             let label =
-                if report.state == PhaseState::Unused { String::new() } else { answer::label(t, report) };
+                if report.state == PhaseState::Unused { String::new() } else { conclusion::label(t, report) };
             writeln!(out, "{phase:<9} {state:<7} {label:<13} {text}").unwrap();
             if let Some(Summary::Admission(admission)) = &report.summary
                 && admission.earlier != Default::default()
             {
-                writeln!(out, "{:31} ({})", "", answer::earlier(t, &admission.earlier)).unwrap();
+                writeln!(out, "{:31} ({})", "", conclusion::earlier(t, &admission.earlier)).unwrap();
             }
             for t in Lang::ALL.map(T) {
-                let text = answer::phase(t, &e, report).text(t);
+                let text = conclusion::phase(t, &e, report).text(t);
                 let width: usize = text.chars().map(|c| if c < '\u{3000}' { 1 } else { 2 }).sum();
                 assert!(width <= MAX_WIDTH, "too long for two lines: {text}");
             }

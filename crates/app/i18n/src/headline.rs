@@ -1,6 +1,6 @@
-//! Words the line above each view: its answer in a sentence or two, and whose data that is.
+//! Words the headline above each view: what it shows, in a sentence or two, and whose data that is.
 //!
-//! Doubt about the data comes first. A view whose store is stale or unavailable says that instead of its answer.
+//! Doubt about the data comes first. A view whose store is stale or unavailable says that instead.
 
 use protocol::explanation::{Explanation, Outcome};
 use protocol::query::cache::Cache;
@@ -14,10 +14,10 @@ use crate::{T, msg, num, say, size};
 
 /// What a view says first.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AnswerLine {
+pub struct Headline {
     /// How it is drawn, and what is offered beside it.
     pub tone: Tone,
-    /// The answer.
+    /// The main sentence.
     pub lead: String,
     /// What follows from it; can be empty.
     pub rest: String,
@@ -25,7 +25,7 @@ pub struct AnswerLine {
     pub source: String,
 }
 
-/// The kind of an answer.
+/// The kind of a headline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     /// All is well.
@@ -40,17 +40,17 @@ pub enum Tone {
     Unknown,
 }
 
-impl AnswerLine {
-    fn new(tone: Tone, lead: impl Into<String>, rest: impl Into<String>) -> AnswerLine {
-        AnswerLine { tone, lead: lead.into(), rest: rest.into(), source: String::new() }
+impl Headline {
+    fn new(tone: Tone, lead: impl Into<String>, rest: impl Into<String>) -> Headline {
+        Headline { tone, lead: lead.into(), rest: rest.into(), source: String::new() }
     }
 
     /// Names the member that a line is about, or replaces the line if its data is in doubt. A file has no `source`.
-    fn according_to(self, t: T, source: Option<&DataSource>) -> AnswerLine {
+    fn according_to(self, t: T, source: Option<&DataSource>) -> Headline {
         match source {
-            Some(DataSource::Current(copy)) => AnswerLine { source: copy_name(t, copy), ..self },
+            Some(DataSource::Current(copy)) => Headline { source: copy_name(t, copy), ..self },
             Some(source) => doubt(t, source).unwrap_or(self),
-            None => AnswerLine { source: t.s(msg::LINE_SOURCE_FILE).into(), ..self },
+            None => Headline { source: t.s(msg::LINE_SOURCE_FILE).into(), ..self },
         }
     }
 }
@@ -60,7 +60,7 @@ fn copy_name(t: T, copy: &StoreCopy) -> String {
 }
 
 /// Says that the data is stale or unavailable, if it is.
-pub fn doubt(t: T, source: &DataSource) -> Option<AnswerLine> {
+pub fn doubt(t: T, source: &DataSource) -> Option<Headline> {
     Some(match source {
         DataSource::Current(_) => return None,
         DataSource::Stale(StoreCopy { member, revision }, why) => {
@@ -70,9 +70,9 @@ pub fn doubt(t: T, source: &DataSource) -> Option<AnswerLine> {
                 Staleness::Behind(newest) => say!(t, msg::LINE_STALE_BEHIND, revision = num(*newest)),
                 Staleness::SeparateClusters => t.s(msg::LINE_STALE_SEPARATE).into(),
             };
-            AnswerLine::new(Tone::Stale, say!(t, msg::LINE_STALE, member, revision = num(*revision)), rest)
+            Headline::new(Tone::Stale, say!(t, msg::LINE_STALE, member, revision = num(*revision)), rest)
         }
-        DataSource::Unavailable { on_disk } => AnswerLine::new(
+        DataSource::Unavailable { on_disk } => Headline::new(
             Tone::Unknown,
             t.s(msg::LINE_UNAVAILABLE),
             if *on_disk { t.s(msg::LINE_ON_DISK) } else { "" },
@@ -80,8 +80,8 @@ pub fn doubt(t: T, source: &DataSource) -> Option<AnswerLine> {
     })
 }
 
-/// Answers how many keys there are, or how many match a search. A file has no `source`.
-pub fn keys(t: T, source: Option<&DataSource>, keys: &Keys, is_search: bool) -> AnswerLine {
+/// Says how many keys there are, or how many match a search. A file has no `source`.
+pub fn keys(t: T, source: Option<&DataSource>, keys: &Keys, is_search: bool) -> Headline {
     let (n, revision) = (num(keys.keys), num(keys.revision));
     let lead = match keys.is_compacted() {
         true => say!(t, msg::LINE_KEYS_COMPACTED, revision),
@@ -91,25 +91,20 @@ pub fn keys(t: T, source: Option<&DataSource>, keys: &Keys, is_search: bool) -> 
         0 => t.s(msg::LINE_KEYS_ALL_HISTORY).into(),
         oldest => say!(t, msg::LINE_KEYS_HISTORY, revision = num(oldest)),
     };
-    AnswerLine::new(if keys.is_compacted() { Tone::Warning } else { Tone::Plain }, lead, rest)
+    Headline::new(if keys.is_compacted() { Tone::Warning } else { Tone::Plain }, lead, rest)
         .according_to(t, source)
 }
 
-/// Answers how many keys a folder had at the cursor, or else what a compaction to there would drop.
-pub fn folder(
-    t: T,
-    source: Option<&DataSource>,
-    versions: &Versions,
-    previews_compaction: bool,
-) -> AnswerLine {
+/// Says how many keys a folder had at the cursor, or else what a compaction to there would drop.
+pub fn folder(t: T, source: Option<&DataSource>, versions: &Versions, previews_compaction: bool) -> Headline {
     let revision = num(versions.cursor.unsigned_abs());
     let line = match versions.keys {
-        None => AnswerLine::new(
+        None => Headline::new(
             Tone::Warning,
             say!(t, msg::LINE_KEYS_COMPACTED, revision),
             say!(t, msg::LINE_KEYS_HISTORY, revision = num(versions.compacted.unsigned_abs())),
         ),
-        Some(_) if previews_compaction => AnswerLine::new(
+        Some(_) if previews_compaction => Headline::new(
             Tone::Warning,
             say!(t, msg::LINE_FOLDER_COMPACT, revision, n = num(versions.droppable)),
             t.s(msg::LINE_FOLDER_COMPACT_REST),
@@ -119,19 +114,19 @@ pub fn folder(
                 if versions.cursor < versions.latest { msg::LINE_FOLDER_PAST } else { msg::LINE_FOLDER };
             let rest =
                 if versions.has_subfolders { msg::LINE_FOLDER_SUBFOLDERS } else { msg::LINE_FOLDER_REST };
-            AnswerLine::new(Tone::Plain, say!(t, lead, revision, n = num(n)), t.s(rest))
+            Headline::new(Tone::Plain, say!(t, lead, revision, n = num(n)), t.s(rest))
         }
     };
     line.according_to(t, source)
 }
 
-/// Answers what a value's bytes are. `request` is the request that they are from. A file has no `source`.
+/// Says what a value's bytes are. `request` is the request that they are from. A file has no `source`.
 pub fn bytes(
     t: T,
     source: Option<&DataSource>,
     value: &Value,
     request: Option<&Explanation>,
-) -> Option<AnswerLine> {
+) -> Option<Headline> {
     let (lead, rest) = match &value.row {
         Some(StoredRow::Value { size, prefix: Some(prefix) }) => {
             let lead = match crate::explain::provider(prefix) {
@@ -165,7 +160,7 @@ pub fn bytes(
     // The client of a stored write may have seen an error.
     let rest = request.filter(|e| e.outcome.is_failure()).map_or(rest, |e| crate::outcome::sentence(t, e));
     let tone = if value.error.is_some() { Tone::Warning } else { Tone::Plain };
-    let mut line = AnswerLine::new(tone, lead, rest).according_to(t, source);
+    let mut line = Headline::new(tone, lead, rest).according_to(t, source);
     if let Some(DataSource::Current(StoreCopy { member, .. })) = source {
         line.source = say!(
             t,
@@ -176,8 +171,8 @@ pub fn bytes(
     Some(line)
 }
 
-/// Answers what pasted bytes are, if they decode to an object.
-pub fn pasted(t: T, value: &Value) -> Option<AnswerLine> {
+/// Says what pasted bytes are, if they decode to an object.
+pub fn pasted(t: T, value: &Value) -> Option<Headline> {
     let ([input, transformer, _, object], None) = (&value.steps[..], &value.error) else { return None };
     let n = num(input.after);
     let lead = match crate::explain::provider(&transformer.found) {
@@ -186,7 +181,7 @@ pub fn pasted(t: T, value: &Value) -> Option<AnswerLine> {
     };
     let kind = Some(object.found.trim()).filter(|kind| !kind.is_empty());
     let rest = kind.map(|name| say!(t, msg::LINE_BYTES_PASTED, name)).unwrap_or_default();
-    Some(AnswerLine {
+    Some(Headline {
         tone: Tone::Plain,
         lead,
         rest,
@@ -198,11 +193,15 @@ pub fn pasted(t: T, value: &Value) -> Option<AnswerLine> {
 fn encoding(value: &Value) -> Option<&'static str> {
     let layer =
         value.layers.iter().find(|layer| matches!(layer.form, Form::Protobuf | Form::Cbor | Form::Json))?;
-    value.layers.iter().any(|layer| layer.form == Form::Yaml).then(|| crate::answer::format_name(layer.form))
+    value
+        .layers
+        .iter()
+        .any(|layer| layer.form == Form::Yaml)
+        .then(|| crate::conclusion::format_name(layer.form))
 }
 
-/// Answers for bytes that are not a row of the store.
-fn of_request(t: T, e: &Explanation) -> AnswerLine {
+/// Describes bytes that are not a row of the store.
+fn of_request(t: T, e: &Explanation) -> Headline {
     let tone = match e.outcome {
         Outcome::Unknown { .. } | Outcome::Untraceable { .. } | Outcome::StoredDespiteFailure { .. } => {
             Tone::Warning
@@ -211,7 +210,7 @@ fn of_request(t: T, e: &Explanation) -> AnswerLine {
         _ if e.outcome.is_failure() => Tone::Failure,
         _ => Tone::Plain,
     };
-    AnswerLine::new(tone, crate::outcome::sentence(t, e), t.s(msg::LINE_BYTES_REQUEST))
+    Headline::new(tone, crate::outcome::sentence(t, e), t.s(msg::LINE_BYTES_REQUEST))
 }
 
 /// Says how the readable form of a stored value differs from its bytes. Returns `None` if it is not stored or decoded.
@@ -222,7 +221,7 @@ pub fn decoded(t: T, value: &Value) -> Option<String> {
     Some(match prefix {
         Some(_) => t.s(msg::INSPECTOR_DECRYPTED).into(),
         None if has_raw_secret(value) => t.s(msg::INSPECTOR_DECODED_SECRET).into(),
-        None => say!(t, msg::INSPECTOR_DECODED, format = crate::answer::format_name(form)),
+        None => say!(t, msg::INSPECTOR_DECODED, format = crate::conclusion::format_name(form)),
     })
 }
 
@@ -238,8 +237,8 @@ pub fn is_protobuf_secret(value: &Value) -> bool {
     is_secret && value.layers.iter().any(|layer| layer.form == Form::Protobuf)
 }
 
-/// Answers who votes, and whether they can commit.
-pub fn raft(t: T, network: Network) -> AnswerLine {
+/// Says who votes, and whether they can commit.
+pub fn raft(t: T, network: Network) -> Headline {
     let (cluster, n) = (network.cluster, network.running_voters());
     let (tone, rest) = match network.outlook() {
         Outlook::Split => (Tone::Failure, t.s(msg::LINE_RAFT_SEPARATE).into()),
@@ -255,7 +254,7 @@ pub fn raft(t: T, network: Network) -> AnswerLine {
         }
     };
     let member = cluster.configuration_of.as_ref().filter(|_| cluster.separate_clusters().is_empty());
-    AnswerLine {
+    Headline {
         tone,
         lead: say!(t, msg::SENTENCE, text = crate::raft::quorum(t, cluster)),
         rest,
@@ -263,8 +262,8 @@ pub fn raft(t: T, network: Network) -> AnswerLine {
     }
 }
 
-/// Answers what the watch cache in `server` holds, and whether etcd agrees.
-pub fn cache(t: T, source: &DataSource, cache: &Cache, server: &str) -> AnswerLine {
+/// Says what the watch cache in `server` holds, and whether etcd agrees.
+pub fn cache(t: T, source: &DataSource, cache: &Cache, server: &str) -> Headline {
     let behind = cache.etcd.as_ref().map_or(0, |etcd| etcd.ahead);
     let lead = match cache.ready {
         true if cache.is_blocked() && behind > 0 => say!(t, msg::LINE_CACHE_BEHIND, n = num(behind)),
@@ -282,14 +281,14 @@ pub fn cache(t: T, source: &DataSource, cache: &Cache, server: &str) -> AnswerLi
             (Tone::Warning, say!(t, msg::LINE_CACHE_DIFFERS, n = num(n), revision = num(copy.revision)))
         }
     };
-    AnswerLine { tone, lead, rest, source: say!(t, msg::LINE_SOURCE_MEMORY, name = server) }
+    Headline { tone, lead, rest, source: say!(t, msg::LINE_SOURCE_MEMORY, name = server) }
 }
 
-/// Answers how many values are encrypted, and whether they can be read.
-pub fn encryption(t: T, source: &DataSource, e: &Encryption) -> AnswerLine {
+/// Says how many values are encrypted, and whether they can be read.
+pub fn encryption(t: T, source: &DataSource, e: &Encryption) -> Headline {
     let Some(groups) = &e.stored else {
         let lead = if e.stopped { msg::LINE_ENCRYPTION_STOPPED } else { msg::LINE_NO_API_SERVER };
-        return AnswerLine::new(Tone::Warning, t.s(lead), "").according_to(t, Some(source));
+        return Headline::new(Tone::Warning, t.s(lead), "").according_to(t, Some(source));
     };
     let encrypted = match count(groups, |group| group.is_encrypted()) {
         0 => t.s(msg::LINE_ENCRYPTION_NONE).into(),
@@ -298,26 +297,26 @@ pub fn encryption(t: T, source: &DataSource, e: &Encryption) -> AnswerLine {
     let line = match [StoredState::Unreadable, StoredState::Stale]
         .map(|state| count(groups, |g| g.state == state))
     {
-        [0, 0] => AnswerLine::new(Tone::Plain, encrypted, ""),
-        [0, n] => AnswerLine::new(Tone::Plain, encrypted, say!(t, msg::LINE_ENCRYPTION_STALE, n = num(n))),
+        [0, 0] => Headline::new(Tone::Plain, encrypted, ""),
+        [0, n] => Headline::new(Tone::Plain, encrypted, say!(t, msg::LINE_ENCRYPTION_STALE, n = num(n))),
         [n, _] => {
-            AnswerLine::new(Tone::Failure, say!(t, msg::LINE_ENCRYPTION_UNREADABLE, n = num(n)), encrypted)
+            Headline::new(Tone::Failure, say!(t, msg::LINE_ENCRYPTION_UNREADABLE, n = num(n)), encrypted)
         }
     };
     line.according_to(t, Some(source))
 }
 
-/// Answers what a database file holds, and how small it could be. A snapshot file has no `source`.
-pub fn storage(t: T, source: Option<&DataSource>, database: &Database) -> AnswerLine {
+/// Says what a database file holds, and how small it could be. A snapshot file has no `source`.
+pub fn storage(t: T, source: Option<&DataSource>, database: &Database) -> Headline {
     let (now, after) = (size(database.file.size), size(database.after_both.size));
     let rest = match database.after_both.size < database.file.size && after != now {
         true => say!(t, msg::LINE_STORAGE_SHRINKS, size = after),
         false => String::new(),
     };
     let line = match database.alarms.iter().any(|alarm| alarm.kind == AlarmKind::NoSpace) {
-        true => AnswerLine::new(Tone::Failure, t.s(msg::LINE_STORAGE_NO_SPACE), rest),
+        true => Headline::new(Tone::Failure, t.s(msg::LINE_STORAGE_NO_SPACE), rest),
         false => {
-            AnswerLine::new(Tone::Plain, say!(t, msg::LINE_STORAGE, n = num(database.keys), size = now), rest)
+            Headline::new(Tone::Plain, say!(t, msg::LINE_STORAGE, n = num(database.keys), size = now), rest)
         }
     };
     let mut source = source.cloned();
@@ -329,9 +328,9 @@ pub fn storage(t: T, source: Option<&DataSource>, database: &Database) -> Answer
 }
 
 /// Says that the file of the selected member cannot be shown.
-pub fn storage_unavailable(t: T, source: &DataSource) -> AnswerLine {
+pub fn storage_unavailable(t: T, source: &DataSource) -> Headline {
     let all_down = doubt(t, source).filter(|line| line.tone == Tone::Unknown);
-    all_down.unwrap_or(AnswerLine::new(
+    all_down.unwrap_or(Headline::new(
         Tone::Unknown,
         t.s(msg::LINE_STORAGE_STOPPED),
         t.s(msg::LINE_STORAGE_SELECT),

@@ -1,4 +1,4 @@
-//! Words each phase of a request: the answer to its question, and the few words in its box. Both come from the same
+//! Words each phase of a request: its conclusion, and the few words in its box. Both come from the same
 //! summary, so they agree.
 
 mod etcd;
@@ -14,21 +14,21 @@ use trace::{Phase, RouteReason};
 
 use crate::{Msg, T, msg, outcome, say};
 
-/// The answer to a phase's question.
+/// What has happened in a phase, as the reply to the question in its title.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Answer {
-    /// The sentence that answers it.
+pub struct Conclusion {
+    /// The main sentence.
     pub lead: String,
     /// What follows from it; can be empty.
     pub rest: String,
 }
 
-impl Answer {
-    fn new(lead: impl Into<String>, rest: impl Into<String>) -> Answer {
-        Answer { lead: lead.into(), rest: rest.into() }
+impl Conclusion {
+    fn new(lead: impl Into<String>, rest: impl Into<String>) -> Conclusion {
+        Conclusion { lead: lead.into(), rest: rest.into() }
     }
 
-    /// Returns the whole answer.
+    /// Returns the whole text.
     pub fn text(&self, t: T) -> String {
         t.join(&[&self.lead, &self.rest])
     }
@@ -44,8 +44,8 @@ pub fn format_name(form: Form) -> &'static str {
     }
 }
 
-/// Answers the question of one of `e`'s phases.
-pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
+/// Returns the conclusion of one of `e`'s phases.
+pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
     let failure = report.failure.as_ref();
     // These phases can explain their own failure.
     let own = match (&report.summary, failure) {
@@ -64,11 +64,11 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
         (Some(Summary::Request(request)), None) => Some(server::request(t, e, request)),
         (Some(Summary::Rpc(rpc)), None) => {
             let rest = if rpc.calls > 1 {
-                say!(t, msg::ANSWER_RPC_LAST, n = rpc.calls)
+                say!(t, msg::CONCLUSION_RPC_LAST, n = rpc.calls)
             } else {
-                t.s(msg::ANSWER_RPC_REST).into()
+                t.s(msg::CONCLUSION_RPC_REST).into()
             };
-            Some(Answer::new(say!(t, msg::ANSWER_RPC, method = rpc.method), rest))
+            Some(Conclusion::new(say!(t, msg::CONCLUSION_RPC, method = rpc.method), rest))
         }
         (Some(Summary::Key(key)), None) => Some(server::key(t, e, key)),
         (Some(Summary::Encode(codec)), None) => Some(server::encode(t, codec)),
@@ -82,66 +82,69 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
     own.unwrap_or_else(|| general(t, e, report))
 }
 
-/// Answers for a phase whose summary does not.
-fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
+/// Concludes a phase whose summary says nothing.
+fn general(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
     use protocol::explanation::Outcome::{Responded, WatchFailed};
     let mut earlier = e.phases.iter().take_while(|other| other.phase != report.phase);
     let key = match (&report.failure, report.state, &e.outcome) {
         (Some(_), _, WatchFailed(code)) if report.phase == Phase::Cache => {
-            return Answer::new(
+            return Conclusion::new(
                 say!(
                     t,
-                    if *code == 410 { msg::ANSWER_CACHE_EXPIRED } else { msg::ANSWER_CACHE_REFUSED },
+                    if *code == 410 { msg::CONCLUSION_CACHE_EXPIRED } else { msg::CONCLUSION_CACHE_REFUSED },
                     code
                 ),
-                t.s(msg::ANSWER_CACHE_EXPIRED_REST),
+                t.s(msg::CONCLUSION_CACHE_EXPIRED_REST),
             );
         }
         (Some(Failure::Connection(_)), ..) if matches!(e.subject, Subject::Etcd { .. }) => {
-            return Answer::new(outcome::sentence(t, e), "");
+            return Conclusion::new(outcome::sentence(t, e), "");
         }
         (Some(_), _, WatchFailed(_)) => {
-            return Answer::new(outcome::sentence(t, e), "");
+            return Conclusion::new(outcome::sentence(t, e), "");
         }
         (Some(failure), ..) if failure.is_interruption() && report.phase != Phase::Respond => {
-            return Answer::new(t.s(msg::ANSWER_INTERRUPTED), outcome::failure(t, failure, false));
+            return Conclusion::new(t.s(msg::CONCLUSION_INTERRUPTED), outcome::failure(t, failure, false));
         }
         (Some(failure), ..) => {
-            let stored = e.outcome.stored_at().map(|revision| say!(t, msg::ANSWER_RESPOND_STORED, revision));
+            let stored =
+                e.outcome.stored_at().map(|revision| say!(t, msg::CONCLUSION_RESPOND_STORED, revision));
             let rest = stored.unwrap_or_else(|| outcome::not_stored(t, e).into());
-            return Answer::new(outcome::failure(t, failure, false), rest);
+            return Conclusion::new(outcome::failure(t, failure, false), rest);
         }
-        (_, PhaseState::Pending, _) => msg::ANSWER_PENDING,
-        (_, PhaseState::Done | PhaseState::Failed, _) => msg::ANSWER_DONE,
+        (_, PhaseState::Pending, _) => msg::CONCLUSION_PENDING,
+        (_, PhaseState::Done | PhaseState::Failed, _) => msg::CONCLUSION_DONE,
         _ if report.phase == Phase::Cache
             && let Some(key) = bypassed_cache(e) =>
         {
             key
         }
-        _ if report.phase == Phase::Notify && e.outcome.stored_at().is_some() => msg::ANSWER_UNWATCHED,
+        _ if report.phase == Phase::Notify && e.outcome.stored_at().is_some() => msg::CONCLUSION_UNWATCHED,
         // A follower passes the promotion of a learner to the leader in a request of its own.
-        (.., Responded(0)) if matches!(report.phase, Phase::Replicate | Phase::Store) => msg::ANSWER_UNTRACED,
-        _ if earlier.any(|other| other.state == PhaseState::Failed) => msg::ANSWER_UNREACHED,
-        _ => msg::ANSWER_UNUSED,
+        (.., Responded(0)) if matches!(report.phase, Phase::Replicate | Phase::Store) => {
+            msg::CONCLUSION_UNTRACED
+        }
+        _ if earlier.any(|other| other.state == PhaseState::Failed) => msg::CONCLUSION_UNREACHED,
+        _ => msg::CONCLUSION_UNUSED,
     };
-    Answer::new(t.s(key), "")
+    Conclusion::new(t.s(key), "")
 }
 
 /// Says why a read that was meant for the cache went to etcd.
 fn bypassed_cache(e: &Explanation) -> Option<Msg> {
     let Summary::Route(route) = e.summary(Phase::Route)? else { return None };
     match route.reason {
-        RouteReason::CacheTimeout => Some(msg::ANSWER_CACHE_TIMED_OUT),
-        RouteReason::CacheNotReady => Some(msg::ANSWER_CACHE_NOT_READY),
-        RouteReason::NoSnapshot(_) => Some(msg::ANSWER_CACHE_NO_SNAPSHOT),
+        RouteReason::CacheTimeout => Some(msg::CONCLUSION_CACHE_TIMED_OUT),
+        RouteReason::CacheNotReady => Some(msg::CONCLUSION_CACHE_NOT_READY),
+        RouteReason::NoSnapshot(_) => Some(msg::CONCLUSION_CACHE_NO_SNAPSHOT),
         _ => None,
     }
 }
 
-/// Answers which bytes are on disk.
-pub fn disk(t: T, disk: &DiskSummary) -> Answer {
-    Answer::new(
-        say!(t, msg::ANSWER_DISK, page = disk.row.page, member = disk.member),
-        t.s(msg::ANSWER_DISK_REST),
+/// Says which bytes are on disk.
+pub fn disk(t: T, disk: &DiskSummary) -> Conclusion {
+    Conclusion::new(
+        say!(t, msg::CONCLUSION_DISK, page = disk.row.page, member = disk.member),
+        t.s(msg::CONCLUSION_DISK_REST),
     )
 }

@@ -1,7 +1,7 @@
-//! The line under a view's toolbar: its answer, whose data that is, and the way back if it cannot know.
+//! The line under a view's toolbar: its headline, whose data that is, and the way back if it cannot know.
 
+use i18n::headline::{Headline, Tone};
 use i18n::msg;
-use i18n::view_answer::{AnswerLine, Tone};
 use protocol::ViewKind;
 use protocol::query::Cluster;
 use yew::prelude::*;
@@ -12,8 +12,8 @@ use crate::state::views::raft::faults::restart_members;
 use crate::ui::Ui;
 
 /// Renders a line. A lesson asks the learner for the answer, so it shows only doubt about the data.
-pub fn answer_line(ui: &Ui, cluster: &Cluster, line: impl Into<Option<AnswerLine>>) -> Html {
-    let Some(AnswerLine { tone, lead, rest, source }) = line.into() else { return Html::default() };
+pub fn headline_bar(ui: &Ui, cluster: &Cluster, line: impl Into<Option<Headline>>) -> Html {
+    let Some(Headline { tone, lead, rest, source }) = line.into() else { return Html::default() };
     let is_doubt = matches!(tone, Tone::Stale | Tone::Unknown);
     let is_loading = cluster.members.is_empty() && cluster.processes.is_empty();
     if is_loading || ui.in_lesson() && !is_doubt {
@@ -25,7 +25,7 @@ pub fn answer_line(ui: &Ui, cluster: &Cluster, line: impl Into<Option<AnswerLine
         Tone::Failure => Some("bad"),
     };
     html! {
-        <div class="answer-line">
+        <div class="headline-bar">
             <p role={is_doubt.then_some("status")}><b {class}>{ lead }</b>{ " " }{ rest }</p>
             if !is_doubt {
                 <span class="label">{ source }</span>
