@@ -6,7 +6,7 @@ import { atPrompt, BACKSPACE, ctrl, DOWN, ENTER, ESC, LEFT, TestTerminal, UP } f
 
 function withHistory() {
   const term = new TestTerminal();
-  term.editor.restore("", ["put a", "get a", "put b"]);
+  term.editor.load("", ["put a", "get a", "put b"]);
   return term.prompt();
 }
 
@@ -50,7 +50,7 @@ test("what is typed into a program has no history", () => {
 
 test("a saved history does not replace an existing one", () => {
   const { editor } = atPrompt().start("new");
-  editor.restore("", ["old"]);
+  editor.load("", ["old"]);
   assert.deepEqual(editor.history.entries, ["new"]);
 });
 

@@ -52,6 +52,6 @@ test("a reset otherwise leaves only the history", async () => {
 
 test("a restored screen appears above what was already typed", async () => {
   const term = new TestTerminal().press("ty");
-  term.editor.restore("$ ls\nfile", []);
+  term.editor.load("$ ls\nfile", []);
   assert.equal(await term.prompt().screen(), "$ ls\nfile\n$ ty|");
 });

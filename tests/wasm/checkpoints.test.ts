@@ -22,7 +22,7 @@ test("memory that changes and grows is restored exactly", () => {
   for (const event of kept.toReversed()) {
     const fresh = new WebAssembly.Memory({ initial: 1 });
     points.cut(event, 0);
-    points.restore(fresh);
+    points.load(fresh);
     assert.equal(digest(fresh), was[Number(event)], `event ${event}`);
   }
 });

@@ -62,7 +62,7 @@ for (const request of [
     await tab.send(request);
     await tab.send(request);
     assert.deepEqual(tab.notices, ["guest-replaced"]);
-    await tab.send({ type: "restore-guest" });
+    await tab.send({ type: "return-to-guest" });
     assert.equal(await (await new Tab().load()).keys(), "/a /c /guest");
     assert.equal(await savedKeys(), "/a /c /own");
   });
@@ -75,15 +75,15 @@ test("the work in several guests is restored in turn, until it is discarded", as
     await tab.send(openTerminal(), go(), line(`etcdctl put ${key} 1`));
   }
   for (const key of ["/y", "/x", "/z", "/y"]) {
-    await tab.send({ type: "restore-guest" });
+    await tab.send({ type: "return-to-guest" });
     assert.equal(await tab.keys(), key);
   }
   assert.deepEqual(tab.all("resolved"), []);
-  await tab.send({ type: "discard-guests" }, { type: "restore-guest" });
+  await tab.send({ type: "discard-guests" }, { type: "return-to-guest" });
   assert.deepEqual([tab.last("resolved").kind, await tab.keys()], ["guest-replaced", "/y"]);
 });
 
-for (const type of ["restore-guest", "discard-guests"] as const) {
+for (const type of ["return-to-guest", "discard-guests"] as const) {
   test(`work in a guest that was left guards the tab until ${type}`, async () => {
     const tab = await new Tab().load({ link: await shared() });
     await tab.send(line("etcdctl put /guest 1"));
@@ -99,7 +99,7 @@ test("reopening after an error starts the user's own cluster, and offers the wor
   await (await new Tab().load({ link: await shared() })).send(line("etcdctl put /guest 1"));
   const tab = await new Tab().load({ reopened: true });
   assert.deepEqual([await tab.keys(), tab.notices], ["/a /c /own", ["guest-replaced"]]);
-  await tab.send({ type: "restore-guest" });
+  await tab.send({ type: "return-to-guest" });
   assert.equal(await (await new Tab().load()).keys(), "/a /c /guest");
 });
 
@@ -112,7 +112,7 @@ test("a guest whose replay panics is not saved as the user's own cluster", async
     if (op === Op.Command && Buffer.from(body).includes("/offending")) throw new EnginePanic("unreachable");
     return call.call(this, op, body);
   });
-  await tab.send({ type: "restore-guest" });
+  await tab.send({ type: "return-to-guest" });
   assert.deepEqual([tab.notices, await savedKeys()], [["guest-replaced", "crashed"], "/a /c /own"]);
   assert.equal(tab.starts.at(-1)!.kind, "link");
 });

@@ -46,7 +46,7 @@ test("a changed copy replaces the saved cluster only on request, and keeps it as
   await second.send({ type: "take-over" });
   assert.deepEqual([second.notices, second.last("at-risk").atRisk], [["copy-saved"], false]);
   assert.equal(await savedKeys(), "/a /copy");
-  await second.send({ type: "restore-backup" });
+  await second.send({ type: "open-backup" });
   assert.equal(await savedKeys(), "/a /b");
 });
 
@@ -55,7 +55,7 @@ test("taking over from an open tab keeps a changed copy as the backup", async ()
   await second.send(put("/copy"));
   await second.send({ type: "take-over" });
   assert.deepEqual([second.notices, await savedKeys()], [["cluster-replaced"], "/a /b"]);
-  await second.send({ type: "restore-backup" });
+  await second.send({ type: "open-backup" });
   assert.equal(await savedKeys(), "/a /copy");
 });
 

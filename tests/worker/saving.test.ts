@@ -1,4 +1,4 @@
-// Saving, replacing and restoring the user's cluster.
+// Saving, replacing and reopening the user's cluster.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -79,7 +79,7 @@ test("a reset and an import keep the previous cluster as a backup", async () => 
   await tab.send({ type: "import-cluster", bytes: tab.last("file").bytes }, share());
   assert.deepEqual([tab.notices, tab.all("share-unavailable").length], [["cluster-replaced", "cluster-replaced"], 1]);
   assert.equal(await savedKeys(), "/a");
-  await tab.send({ type: "restore-backup" });
+  await tab.send({ type: "open-backup" });
   assert.equal(await savedKeys(), "/b");
 });
 

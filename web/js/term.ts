@@ -27,9 +27,9 @@ export interface Term
   fit(): void;
   theme(): void;
   text(): string;
-  // Save and restore the screen (without the line being edited), the history and the list of running commands.
+  // Save and load the screen (without the line being edited), the history and the list of running commands.
   serialize(running: string[]): string;
-  restore(saved: string): void;
+  load(saved: string): void;
   dispose(): void;
 }
 
@@ -270,9 +270,9 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       const text = (editor.isAtPrompt ? lines.slice(0, -1) : lines).join("\n").slice(-SAVED_CHARACTERS);
       return JSON.stringify([text, editor.history.entries.slice(-COMMANDS), running]);
     },
-    restore(saved) {
+    load(saved) {
       const [text, commands, running] = JSON.parse(saved) as [string, string[], string[]];
-      editor.restore(text, commands);
+      editor.load(text, commands);
       if (running.length > 0) screen.write(`\x1b[90m${hooks.ended.replace("{list}", running.join("; "))}\x1b[0m\r\n`);
     },
     dispose() {

@@ -37,7 +37,7 @@ fn receive(session: &Dispatcher<SessionAction>, message: Message) {
         }
         Message::DownloadProgress { percent } => session.dispatch(SessionAction::DownloadProgress(percent)),
         Message::DownloadFailed { error } => session.dispatch(SessionAction::DownloadFailed(error)),
-        Message::Restoring => session.dispatch(SessionAction::Restoring),
+        Message::Reopening => session.dispatch(SessionAction::Reopening),
         Message::Switching => {
             terminals::hold(true);
             session.dispatch(SessionAction::Switching);
@@ -45,7 +45,7 @@ fn receive(session: &Dispatcher<SessionAction>, message: Message) {
         Message::Disconnected => session.dispatch(SessionAction::Disconnected),
         Message::Saved { revision } => session.dispatch(SessionAction::Saved(revision)),
         Message::Loaded { revision } => {
-            terminals::restore_screens();
+            terminals::load_screens();
             session.dispatch(SessionAction::Saved(revision));
         }
         Message::Forked { end, first_line } => {
@@ -78,7 +78,7 @@ fn receive_response(session: &Dispatcher<SessionAction>, response: Response) -> 
     let events: Vec<Event> = protocol::decode(body)?;
     match cause {
         Cause::Started | Cause::Replaying => terminals::begin(cause == Cause::Replaying),
-        Cause::Rewound => terminals::restore(sequence, progress.event < newest),
+        Cause::Rewound => terminals::rewind(sequence, progress.event < newest),
         Cause::Update => {}
     }
     for event in &events {

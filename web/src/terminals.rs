@@ -46,7 +46,7 @@ pub fn attach(id: TermId, term: Term) {
         let mut terms = terms.borrow_mut();
         let slot = terms.entry(id).or_default();
         if !slot.before.is_empty() {
-            term.restore(&slot.before);
+            term.load(&slot.before);
         }
         slot.term = Some(term);
     });
@@ -226,7 +226,7 @@ pub fn retheme() {
 }
 
 /// Redraws the screens as they were after response `seq`. If that is in the `past`, pending actions are dropped.
-pub fn restore(seq: u64, past: bool) {
+pub fn rewind(seq: u64, past: bool) {
     redraw(seq, past, false);
 }
 
@@ -262,7 +262,7 @@ fn redraw(seq: u64, past: bool, keep: bool) {
     for (term, before, events) in all {
         term.reset(keep);
         if !before.is_empty() {
-            term.restore(&before);
+            term.load(&before);
         }
         for event in &events {
             show(&term, event);
@@ -296,8 +296,8 @@ pub fn save_screens() {
     }
 }
 
-/// Restores the screens saved by [`save_screens`].
-pub fn restore_screens() {
+/// Loads the screens saved by [`save_screens`].
+pub fn load_screens() {
     let rows = host::pref("terminals").and_then(|rows| JSON::parse(&rows).ok()?.dyn_into::<Array>().ok());
     for row in rows.unwrap_or_default().iter().filter_map(|row| row.dyn_into::<Array>().ok()) {
         let (Some(id), Some(saved)) = (row.get(0).as_f64(), row.get(1).as_string()) else { continue };
@@ -305,7 +305,7 @@ pub fn restore_screens() {
             let mut terms = terms.borrow_mut();
             let slot = terms.entry(id as TermId).or_default();
             if let Some(term) = &slot.term {
-                term.restore(&saved);
+                term.load(&saved);
             }
             slot.before = saved;
         });

@@ -13,8 +13,8 @@ export type Request = { "type": "command", bytes: Bytes, }
   | { "type": "take-over" }
   | { "type": "switch-timeline" }
   | { "type": "reset", boot: Bytes, }
-  | { "type": "restore-backup" }
-  | { "type": "restore-guest" }
+  | { "type": "open-backup" }
+  | { "type": "return-to-guest" }
   | { "type": "discard-guests" }
   | { "type": "import-cluster", bytes: Bytes, }
   | { "type": "export-cluster" }
@@ -33,7 +33,7 @@ export type Request = { "type": "command", bytes: Bytes, }
 export type Message = { "type": "response" } & Response
   | { "type": "download-progress", percent: number, }
   | { "type": "download-failed", error: string, }
-  | { "type": "restoring" }
+  | { "type": "reopening" }
   | { "type": "switching" }
   | { "type": "disconnected" }
   | { "type": "saved", revision: number, }
@@ -518,7 +518,7 @@ export enum Op {
   SnapshotRequest = 11,
   SizingStart = 12,
   SizingAdvance = 13,
-  Restore = 14,
+  Load = 14,
   SetSpeed = 15,
   Describe = 16,
   Status = 17,

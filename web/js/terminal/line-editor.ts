@@ -225,7 +225,7 @@ export class LineEditor {
   }
 
   /** Writes a saved screen before the first prompt, and adopts its history unless there already is one. */
-  restore(text: string, history: string[]) {
+  load(text: string, history: string[]) {
     // The edited line is redrawn with the prompt.
     if (this.line.length > 0) this.screen.write("\r\x1b[J");
     if (text) this.screen.write(`${text}\r\n`);

@@ -43,8 +43,8 @@ export class Checkpoints {
     this.thin();
   }
 
-  // Restores the newest checkpoint.
-  restore(memory: WebAssembly.Memory) {
+  // Loads the newest checkpoint.
+  load(memory: WebAssembly.Memory) {
     const { words } = this.list.at(-1)!;
     const missing = 4 * words - memory.buffer.byteLength;
     if (missing > 0) memory.grow(missing / 65536);

@@ -98,10 +98,10 @@ export class Dispatcher {
         return supervisor.switchTimeline();
       case "reset":
         return supervisor.reset(request.boot);
-      case "restore-backup":
-        return supervisor.restoreBackup();
-      case "restore-guest":
-        return supervisor.restoreGuest();
+      case "open-backup":
+        return supervisor.openBackup();
+      case "return-to-guest":
+        return supervisor.returnToGuest();
       case "discard-guests":
         return supervisor.discardGuests();
       case "import-cluster":

@@ -1,5 +1,5 @@
 // Decides when to save the running cluster. The user's own cluster is saved as its disks. A guest is saved as its
-// inputs and restored by replay, so that it can still be rewound, graded and shared.
+// inputs and reopened by replay, so that it can still be rewound, graded and shared.
 //
 // Terminal output waits for the save, within the limits below, so that a reload does not lose a write that the user has
 // seen acknowledged.

@@ -45,7 +45,7 @@ export class Startup {
     if (persistent && !ownerIsOpen) await store.claim();
     if (persistent) store.setState(ownerIsOpen ? "other-tab" : "this-tab");
     const [guest, saved] = await Promise.all([store.isOwner ? store.load("guest") : undefined, store.load("saved")]);
-    if (link || guest || saved) outbox.post({ type: "restoring" });
+    if (link || guest || saved) outbox.post({ type: "reopening" });
     const module = await download;
     const supervisor = new Supervisor(module, outbox, this.clock, boot, store);
     if (store.isOwner) await supervisor.unreadable.load();

@@ -38,7 +38,7 @@ export class Supervisor implements RunningCluster {
   readonly lessons: Lessons;
   readonly unreadable: Unreadable;
   private readonly saver: Saver;
-  // The user's work in the clusters of answers and links that they have left, the next to restore last. Not stored.
+  // The user's work in the clusters of answers and links that they have left, the next to return to last. Not stored.
   private readonly replacedGuests: GuestInputs[] = [];
   private takingOver: Promise<void> | undefined;
   // Set while the engine is unusable and the saved cluster is being loaded.
@@ -237,7 +237,7 @@ export class Supervisor implements RunningCluster {
   }
 
   // Undoes a reset or an import. The page saved that cluster's terminal contents when it was replaced.
-  async restoreBackup() {
+  async openBackup() {
     await this.startOwn(await this.store.load("before"), "before");
     await this.saveAsOwn();
   }
@@ -254,7 +254,7 @@ export class Supervisor implements RunningCluster {
   }
 
   // Returns to the user's work in the cluster of an answer or a link.
-  restoreGuest() {
+  returnToGuest() {
     const guest = this.replacedGuests.pop();
     if (!guest) return;
     const others = this.replacedGuests.length;

@@ -1,7 +1,7 @@
 // The history of one running cluster: its engine instance, input log and checkpoints.
 //
 // The simulation is deterministic, so a position (an event index and a number of applied inputs) identifies a state.
-// Going back restores the nearest earlier checkpoint and replays the log from there. An input in the past forks the
+// Going back loads the nearest earlier checkpoint and replays the log from there. An input in the past forks the
 // timeline; the abandoned branch is kept until the next fork.
 
 import type { LoggedInput, Moment, Run } from "../input-log";
@@ -255,7 +255,7 @@ export class Timeline {
 
   private boot(): Bytes {
     const { boot, saved } = this.origin;
-    return saved ? this.engine.call(Op.Restore, saved) : this.engine.call(Op.Boot, boot);
+    return saved ? this.engine.call(Op.Load, saved) : this.engine.call(Op.Boot, boot);
   }
 
   private moment(): Moment {
@@ -310,7 +310,7 @@ export class Timeline {
   private moveTo(target: Position, { newInstance = false, revision = 0n, time = 0n } = {}) {
     const responses: Bytes[] = [];
     const backwards = newInstance || target.event < this.head.event || target.inputs < this.applied;
-    const sequence = backwards ? this.restoreBefore(target, newInstance, responses) : this.outbox.sequence;
+    const sequence = backwards ? this.rewindBefore(target, newInstance, responses) : this.outbox.sequence;
     const follow = this.lastFollow;
     if (
       follow &&
@@ -344,9 +344,9 @@ export class Timeline {
     }
   }
 
-  // Restores the last checkpoint up to `target`, or boots again. Returns the number of the last response sent before
+  // Loads the last checkpoint up to `target`, or boots again. Returns the number of the last response sent before
   // that state.
-  private restoreBefore(target: Position, newInstance: boolean, responses: Bytes[]): number {
+  private rewindBefore(target: Position, newInstance: boolean, responses: Bytes[]): number {
     this.checkpoints.cut(target.event, target.inputs);
     const checkpoint = this.checkpoints.list.at(-1);
     if (!checkpoint || newInstance) this.engine = new Engine(this.module, this.origin.memoryLimit);
@@ -355,8 +355,8 @@ export class Timeline {
       responses.push(this.boot());
       return 0;
     }
-    this.checkpoints.restore(this.engine.memory);
-    // Read the restored header.
+    this.checkpoints.load(this.engine.memory);
+    // Read the loaded header.
     this.engine.run(0n, 0n, { passStops: true, keepEvents: true });
     return checkpoint.seq;
   }

@@ -32,18 +32,18 @@ pub fn export_unreadable() {
 }
 
 /// Undoes the last reset or import.
-pub fn restore_backup() {
-    post_and_focus_view(Request::RestoreBackup);
+pub fn open_backup() {
+    post_and_focus_view(Request::OpenBackup);
 }
 
 /// Returns to the user's work in the cluster of an answer or a link, and shows their commands.
-pub fn restore_guest(ui: &Ui) {
+pub fn return_to_guest(ui: &Ui) {
     ui.view.dispatch(ViewAction::Open(ViewKind::Overview));
     ui.frame(FrameAction::Show(Tab::Terminal(1)));
-    post_and_focus_view(Request::RestoreGuest);
+    post_and_focus_view(Request::ReturnToGuest);
 }
 
-/// Forgets the work that [`restore_guest`] would return to.
+/// Forgets the work that [`return_to_guest`] would return to.
 pub fn discard_guests() {
     post_and_focus_view(Request::DiscardGuests);
 }

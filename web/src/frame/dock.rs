@@ -143,7 +143,7 @@ pub fn dock(props: &Props) -> Html {
         <aside
             class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))}
             aria-label={t.s(msg::DOCK_LABEL)}
-            inert={session.lifecycle == Lifecycle::Restoring}
+            inert={session.lifecycle == Lifecycle::Reopening}
         >
             if column { { width_splitter(props) } }
             <div class="dock-panels" id="region-panel">

@@ -38,7 +38,7 @@ pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html
     html! {
         <main
             class="main"
-            inert={session.lifecycle == Lifecycle::Restoring}
+            inert={session.lifecycle == Lifecycle::Reopening}
             data-drop={target.as_ref().map(|target| upload::hint(ui, target))}
             ondrop={target.map(|target| upload::on_drop(ui, target))}
         >

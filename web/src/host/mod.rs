@@ -145,12 +145,12 @@ extern "C" {
     /// Applies the page's current colours.
     #[wasm_bindgen(method)]
     pub fn theme(this: &Term);
-    /// Serializes the screen for [`Term::restore`].
+    /// Serializes the screen for [`Term::load`].
     #[wasm_bindgen(method)]
     pub fn serialize(this: &Term, running: &Array) -> String;
-    /// Restores the result of [`Term::serialize`].
+    /// Loads the result of [`Term::serialize`].
     #[wasm_bindgen(method)]
-    pub fn restore(this: &Term, saved: &str);
+    pub fn load(this: &Term, saved: &str);
     #[wasm_bindgen(method, js_name = dispose)]
     pub fn dispose_term(this: &Term);
 

@@ -157,7 +157,7 @@ pub fn main(
                 read_only={file}
                 cluster={session.cluster.clone()}
                 selection={view.cluster.storage.clone()}
-                restores={session.timeline.restores}
+                epoch={session.timeline.epoch}
                 {paused}
                 {size}
             />

@@ -37,7 +37,7 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
         (Op::Boot, _) => {
             protocol::encode(&cluster.insert(RunningCluster::boot(protocol::decode(body)?)?).take_events())
         }
-        (Op::Restore, _) => {
+        (Op::Load, _) => {
             let boot = Boot { saved: Some(body.to_vec()), ..Boot::default() };
             protocol::encode(&cluster.insert(RunningCluster::boot(boot)?).take_events())
         }

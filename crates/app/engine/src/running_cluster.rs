@@ -16,7 +16,7 @@ pub enum RunningCluster {
 }
 
 impl RunningCluster {
-    /// Starts the cluster. A lesson is ignored when a saved cluster is restored.
+    /// Starts the cluster. A lesson is ignored when a saved cluster is loaded.
     ///
     /// # Errors
     /// Returns a message for the user if the configuration, saved cluster or lesson is invalid.

@@ -30,8 +30,8 @@ pub enum Lifecycle {
     /// The first cluster has not started.
     #[default]
     Loading,
-    /// A cluster is being restored from storage or a link, or its inputs are being replayed.
-    Restoring,
+    /// A cluster is being reopened from storage or a link, or its inputs are being replayed.
+    Reopening,
     /// Another cluster was requested. This one is shown until that has started or is rejected.
     Switching,
     /// A move in the timeline was requested.
@@ -93,7 +93,7 @@ pub struct Timeline {
     /// The furthest event reached.
     pub newest: u64,
     /// Identifies the engine's memory, which each rewind and start replaces, for subscriptions and caches.
-    pub restores: u32,
+    pub epoch: u32,
     /// The abandoned branch, until its notice is closed.
     pub fork: Option<Fork>,
 }
@@ -200,8 +200,8 @@ pub enum SessionAction {
     DownloadProgress(u8),
     /// The download failed with this error.
     DownloadFailed(String),
-    /// Enters [`Lifecycle::Restoring`].
-    Restoring,
+    /// Enters [`Lifecycle::Reopening`].
+    Reopening,
     /// Enters [`Lifecycle::Switching`].
     Switching,
     /// Enters [`Lifecycle::Rewinding`].
@@ -254,7 +254,7 @@ impl Session {
 
     /// Whether there is a cluster that accepts commands.
     pub fn has_cluster(&self) -> bool {
-        !matches!(self.lifecycle, Lifecycle::Loading | Lifecycle::Restoring)
+        !matches!(self.lifecycle, Lifecycle::Loading | Lifecycle::Reopening)
     }
 
     /// Whether there is a cluster, and it is not about to be replaced.
@@ -393,7 +393,7 @@ impl Session {
             scenario: start.answer.map(|answer| AnswerScenario { answer, evidence }),
             relay: start.relay,
             following: Following { linked, ..Following::default() },
-            timeline: Timeline { first, restores: self.timeline.restores, ..Timeline::default() },
+            timeline: Timeline { first, epoch: self.timeline.epoch, ..Timeline::default() },
             notices: Notices { list: mem::take(&mut self.notices.list), ..Notices::default() },
             persistence: Persistence { ownership: self.persistence.ownership, ..Persistence::default() },
             course: mem::take(&mut self.course),
@@ -406,7 +406,7 @@ impl Session {
             *self = self.next_cluster(*start, progress.event);
         }
         if cause != Cause::Update {
-            self.timeline.restores += 1;
+            self.timeline.epoch += 1;
             if progress.event != self.progress.event {
                 self.changes.rewind();
             }
@@ -416,7 +416,7 @@ impl Session {
         // A rewind that ends after the event requested last is an earlier request's.
         let is_earlier = |event| (self.timeline.first..progress.event).contains(&event);
         self.lifecycle = match (cause, self.lifecycle) {
-            (Cause::Replaying, _) => Lifecycle::Restoring,
+            (Cause::Replaying, _) => Lifecycle::Reopening,
             (Cause::Update, state) | (_, state @ Lifecycle::Switching) => state,
             (_, state @ Lifecycle::Rewinding { to: Some(event) }) if is_earlier(event) => state,
             (Cause::Started | Cause::Rewound, _) => Lifecycle::Ready,
@@ -469,7 +469,7 @@ impl Session {
             SessionAction::Response(response) => s.respond(response),
             SessionAction::DownloadProgress(percent) => s.download = EngineDownload { percent, error: None },
             SessionAction::DownloadFailed(error) => s.download.error = Some(error),
-            SessionAction::Restoring => s.lifecycle = Lifecycle::Restoring,
+            SessionAction::Reopening => s.lifecycle = Lifecycle::Reopening,
             SessionAction::Switching => {
                 s.notices.dismiss(Topic::Worker(NoticeKind::Rejected));
                 if s.has_cluster() {

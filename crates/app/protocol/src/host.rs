@@ -73,7 +73,7 @@ pub enum Op {
     /// ended, and a [`crate::sizing::Update`].
     SizingAdvance = 13,
     /// Like [`Op::Boot`], for a saved cluster. Body: the output of [`Op::Save`].
-    Restore = 14,
+    Load = 14,
     /// Like [`Op::Command`] with [`crate::Run::Go`], or with [`crate::Run::Pause`] if the speed is 0. Body: u32.
     SetSpeed = 15,
     /// Body: postcard [`Command`]. Returns the result of [`describe`]: a [`CommandKind`] byte and UTF-8 text.
@@ -101,7 +101,7 @@ impl Op {
     pub const ALL: [Op; 23] = [
         Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job,
         Op::SnapshotOpen, Op::SnapshotData, Op::SnapshotRequest, Op::SizingStart, Op::SizingAdvance,
-        Op::Restore, Op::SetSpeed, Op::Describe, Op::Status, Op::OpenLink, Op::Encode, Op::TakeReplies,
+        Op::Load, Op::SetSpeed, Op::Describe, Op::Status, Op::OpenLink, Op::Encode, Op::TakeReplies,
         Op::Scenario, Op::Transcript,
     ];
 

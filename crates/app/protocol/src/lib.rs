@@ -260,8 +260,9 @@ pub enum Tamper {
     Flip { key: Vec<u8>, offset: u32 },
     /// Exchanges the stored values of two keys.
     Swap { key: Vec<u8>, other: Vec<u8> },
-    /// Restores every tampered value that has not been written since.
-    Restore,
+    /// Puts back every tampered value that has not been written since. Share links have it under its first name.
+    #[serde(rename = "Restore")]
+    Undo,
 }
 
 /// A fault to inject or clear. Processes are identified by name (`m1`, `kube-apiserver`), and held messages

@@ -104,7 +104,7 @@ impl Tamperer {
                     .map(|(kv, from)| (kv.clone(), from.value.clone(), swap_effect(&from.value)))
                     .into()
             }
-            Tamper::Restore => {
+            Tamper::Undo => {
                 let rows = self.by_key.keys().filter_map(|key| current(key).ok());
                 return Ok(rows
                     .filter_map(|kv| Some((kv.clone(), self.record_of(&kv)?.original.clone())))

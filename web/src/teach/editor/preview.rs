@@ -29,7 +29,7 @@ const RESTART_DELAY: u32 = 700;
 #[derive(Clone, PartialEq)]
 pub struct Cluster {
     number: u32,
-    pub restores: u32,
+    pub epoch: u32,
     preview: bool,
     lesson: Option<Ptr<Lesson>>,
 }
@@ -37,10 +37,10 @@ pub struct Cluster {
 impl Cluster {
     /// Copies from the session what the editor needs.
     pub fn of(session: &Session) -> Cluster {
-        let (number, restores) = (session.cluster_number, session.timeline.restores);
+        let (number, epoch) = (session.cluster_number, session.timeline.epoch);
         Cluster {
             number,
-            restores,
+            epoch,
             preview: session.kind == ClusterKind::Preview,
             lesson: session.lesson.clone(),
         }
@@ -165,7 +165,7 @@ pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: 
         sent.replace(target.clone());
     }
     let (view, latest) = (ui.view.clone(), sent.borrow().clone().filter(|_| running));
-    use_effect_with((latest, cluster.restores), move |(latest, _)| {
+    use_effect_with((latest, cluster.epoch), move |(latest, _)| {
         if let Some(Target { text, id, step, .. }) = latest.clone() {
             host::view(View::Draft { text, step });
             view.dispatch(ViewAction::LessonStep(Some((id, step))));

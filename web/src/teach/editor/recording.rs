@@ -65,7 +65,7 @@ pub fn use_recorder(
         move |_| state.set(State::Idle)
     });
     // A restart or a rewind undoes the moves so far.
-    use_effect_with((matches!(*state, State::Recording(_)), cluster.restores), |(recording, _)| {
+    use_effect_with((matches!(*state, State::Recording(_)), cluster.epoch), |(recording, _)| {
         if *recording { recorder::start() } else { drop(recorder::stop()) }
     });
     use_effect_with(matches!(*state, State::Recording(_)) && preview.running, |started| {

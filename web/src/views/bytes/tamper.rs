@@ -106,7 +106,7 @@ pub fn tamper_panel(props: &Props) -> Html {
                     <button
                         class="btn sm"
                         data-do="tamper-restore"
-                        onclick={send(Some(Tamper::Restore))}
+                        onclick={send(Some(Tamper::Undo))}
                     >
                         { t.s(msg::TAMPER_RESTORE) }
                     </button>

@@ -44,7 +44,7 @@ pub struct Props {
     /// Whether the database is that of a file which the user opened, and not a member's.
     pub read_only: bool,
     /// Changes with each rewind and new cluster, after which earlier file sizes no longer apply.
-    pub restores: u32,
+    pub epoch: u32,
     pub paused: bool,
     pub size: Size,
 }
@@ -68,7 +68,7 @@ pub fn storage_view(props: &Props) -> Html {
     let zoomed =
         page.as_ref().filter(|_| selection.zoomed).map(|page| query::page_map(selection.member, page.id));
     let zoomed_map = use_query(zoomed).found();
-    let peaks = use_memo(props.restores, |_| RefCell::new(PeakSizes::default()));
+    let peaks = use_memo(props.epoch, |_| RefCell::new(PeakSizes::default()));
     let extent = database.as_ref().and_then(|database| {
         Some(peaks.borrow_mut().record(&database.owner.as_ref()?.name, database.file.map.pages))
     });

@@ -143,12 +143,12 @@ impl Topic {
                 &[(Remedy::ExportProgress, msg::NOTICE_PROGRESS_UNSAVED_DOWNLOAD)]
             }
             Topic::Worker(ScriptUnavailable | RelayLogFull) => &[(Remedy::Reload, msg::DO_RELOAD)],
-            Topic::Worker(ClusterReplaced) => &[(Remedy::RestoreBackup, msg::CLUSTER_RESTORE_BACKUP)],
+            Topic::Worker(ClusterReplaced) => &[(Remedy::OpenBackup, msg::CLUSTER_RESTORE_BACKUP)],
             Topic::Worker(GuestReplaced) => &[
-                (Remedy::RestoreGuest, msg::CLUSTER_RESTORE_GUEST),
+                (Remedy::ReturnToGuest, msg::CLUSTER_RESTORE_GUEST),
                 (Remedy::DiscardGuests, msg::CLUSTER_DISCARD_GUEST),
             ],
-            Topic::Worker(CopySaved) => &[(Remedy::RestoreBackup, msg::TABS_RESTORE)],
+            Topic::Worker(CopySaved) => &[(Remedy::OpenBackup, msg::TABS_RESTORE)],
             Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => {
                 &[(Remedy::ExportUnreadable, msg::NOTICE_DAMAGED_DOWNLOAD)]
             }
@@ -169,9 +169,9 @@ pub enum Remedy {
     /// Reloads the page.
     Reload,
     /// Returns to the cluster that was replaced.
-    RestoreBackup,
+    OpenBackup,
     /// Returns to the user's work in an answer's or a link's cluster.
-    RestoreGuest,
+    ReturnToGuest,
     /// Gives up all such work.
     DiscardGuests,
     /// Downloads the cluster.

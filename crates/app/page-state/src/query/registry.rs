@@ -40,7 +40,7 @@ pub enum Outgoing {
 pub struct QueryContext {
     has_cluster: bool,
     cluster_number: u32,
-    restores: u32,
+    epoch: u32,
     followed: Option<TraceId>,
     decoder_input: Rc<DecoderInput>,
     /// The EncryptionConfiguration of the open file, if a file is open.
@@ -54,7 +54,7 @@ impl QueryContext {
         QueryContext {
             has_cluster: session.has_cluster(),
             cluster_number: session.cluster_number,
-            restores: session.timeline.restores,
+            epoch: session.timeline.epoch,
             followed: session.following.trace,
             decoder_input: view.bytes.input.clone(),
             file_config: view.cluster.snapshot.file().map(|_| view.cluster.snapshot.config.clone()),
@@ -161,15 +161,15 @@ impl Registry {
     /// Updates the context. It must be current before an observer names its query.
     pub fn set_context(&mut self, new: QueryContext) {
         let old = mem::replace(&mut self.context, new.clone());
-        let (restored, configured) = (new.restores != old.restores, new.file_config != old.file_config);
-        if restored && new.has_cluster {
+        let (replaced, configured) = (new.epoch != old.epoch, new.file_config != old.file_config);
+        if replaced && new.has_cluster {
             self.outbox.push(Outgoing::Cluster(Command::UnsubscribeAll));
         }
         let input = &new.decoder_input;
-        if input.number > 0 && (restored || input.number != old.decoder_input.number) {
+        if input.number > 0 && (replaced || input.number != old.decoder_input.number) {
             self.outbox.push(Outgoing::Cluster(Command::SetDecoderInput { data: input.data.to_vec() }));
         }
-        if let Some(trace) = new.followed.filter(|_| restored) {
+        if let Some(trace) = new.followed.filter(|_| replaced) {
             self.outbox.push(Outgoing::Cluster(Command::Follow(Follow::Trace(trace))));
         }
         match &new.file_config {
@@ -180,7 +180,7 @@ impl Registry {
             None => self.file_query = None,
         }
         for subscription in self.subscriptions.values_mut() {
-            subscription.sent &= !if subscription.origin == Origin::File { configured } else { restored };
+            subscription.sent &= !if subscription.origin == Origin::File { configured } else { replaced };
             if new.cluster_number != old.cluster_number {
                 (subscription.result, subscription.sent) = (QueryState::Loading, false);
             }

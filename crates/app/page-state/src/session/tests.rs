@@ -22,9 +22,9 @@ fn notify(kind: NoticeKind) -> SessionAction {
 fn the_lifecycle_follows_the_worker() {
     let mut session = Rc::new(Session::default());
     for (action, expected) in [
-        (SessionAction::Restoring, Lifecycle::Restoring),
-        (notify(NoticeKind::ProgressUnsaved), Lifecycle::Restoring),
-        (response(Cause::Replaying, 0, vec![]), Lifecycle::Restoring),
+        (SessionAction::Reopening, Lifecycle::Reopening),
+        (notify(NoticeKind::ProgressUnsaved), Lifecycle::Reopening),
+        (response(Cause::Replaying, 0, vec![]), Lifecycle::Reopening),
         (response(Cause::Rewound, 9, vec![]), Lifecycle::Ready),
         (SessionAction::Rewinding(Some(8)), Lifecycle::Rewinding { to: Some(8) }),
         (SessionAction::Rewinding(Some(7)), Lifecycle::Rewinding { to: Some(7) }),

@@ -42,10 +42,10 @@ pub enum Request<'a> {
     SwitchTimeline,
     /// Starts a new cluster, and keeps the user's previous one as a backup.
     Reset { boot: &'a Bytes },
-    /// Restores that backup.
-    RestoreBackup,
+    /// Opens that backup.
+    OpenBackup,
     /// Returns to the last cluster that a [`NoticeKind::GuestReplaced`] was about. Repeating it visits each in turn.
-    RestoreGuest,
+    ReturnToGuest,
     /// Forgets all those clusters.
     DiscardGuests,
     /// Replaces the user's cluster with one from a file, and keeps a backup.
@@ -96,8 +96,8 @@ pub enum Message {
     DownloadProgress { percent: u8 },
     /// The engine download failed. The worker waits for [`Request::RetryDownload`].
     DownloadFailed { error: String },
-    /// The first cluster is being restored from storage or a link.
-    Restoring,
+    /// The first cluster is being reopened from storage or a link.
+    Reopening,
     /// Another cluster was requested. Its first response follows, or a [`NoticeKind::Rejected`].
     Switching,
     /// Real programs can no longer reach the connected cluster. A notice says why.
@@ -214,16 +214,16 @@ pub enum NoticeKind {
     ClusterLarge,
     /// Lesson progress could not be stored. See [`Request::ExportProgress`].
     ProgressUnsaved,
-    /// This tab's copy replaced the saved cluster, which is available through [`Request::RestoreBackup`].
+    /// This tab's copy replaced the saved cluster, which is available through [`Request::OpenBackup`].
     CopySaved,
     NothingToUndo,
     /// A saved cluster, the user's own or a guest, could not be read. See [`Request::ExportUnreadable`].
     SavedClusterDamaged,
     /// The stored progress could not be read. See [`Request::ExportUnreadable`].
     SavedProgressDamaged,
-    /// The previous cluster is available through [`Request::RestoreBackup`].
+    /// The previous cluster is available through [`Request::OpenBackup`].
     ClusterReplaced,
-    /// The previous cluster was an answer's or a link's, and had the user's work. See [`Request::RestoreGuest`].
+    /// The previous cluster was an answer's or a link's, and had the user's work. See [`Request::ReturnToGuest`].
     GuestReplaced,
     /// The revision is from before the page was loaded, so it has no position to rewind to.
     RevisionUnavailable,

@@ -43,7 +43,7 @@ fn try_out(page: &mut Page, tamper: Tamper) -> (TamperEffect, String) {
     page.pass(1);
     assert_eq!(value(page).flipped, flipped);
     let result = (value(page).tampered.expect("the value is tampered"), page.enter(1, SHOW));
-    page.input(Input::Tamper(Tamper::Restore));
+    page.input(Input::Tamper(Tamper::Undo));
     page.pass(1);
     assert_eq!((value(page).tampered, page.enter(1, SHOW).trim()), (None, "a YWFh"));
     result
@@ -127,7 +127,7 @@ fn bad_input_and_later_writes_are_left_alone() {
     page.input(Input::Tamper(Tamper::Flip { key: A.into(), offset: 0 }));
     page.pass(1);
     page.enter(1, "etcdctl put /registry/secrets/default/a newer");
-    page.input(Input::Tamper(Tamper::Restore));
+    page.input(Input::Tamper(Tamper::Undo));
     page.pass(1);
     assert_eq!(page.enter(1, "etcdctl get /registry/secrets/default/a --print-value-only").trim(), "newer");
 }

@@ -164,7 +164,7 @@ impl Primary {
             Primary::Apply | Primary::NoApiServer => msg::DO_APPLY,
             Primary::Busy => msg::DO_BUSY,
             Primary::Loading if s.download.error.is_some() => msg::DO_UNAVAILABLE,
-            Primary::Loading if s.lifecycle == Lifecycle::Restoring => msg::DO_RESTORING,
+            Primary::Loading if s.lifecycle == Lifecycle::Reopening => msg::DO_RESTORING,
             Primary::Loading => msg::DO_LOADING,
         };
         t.s(key).into()

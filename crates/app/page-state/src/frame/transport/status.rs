@@ -55,7 +55,7 @@ pub fn status(t: T, s: &Session, v: &View, in_incident: bool) -> Status {
     }
     if !s.is_usable() {
         let key = match s.lifecycle {
-            Lifecycle::Restoring => msg::NOW_RESTORING,
+            Lifecycle::Reopening => msg::NOW_RESTORING,
             Lifecycle::Switching => msg::NOW_SWITCHING,
             _ => msg::NOW_LOADING,
         };

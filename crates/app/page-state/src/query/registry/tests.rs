@@ -4,7 +4,7 @@ use super::*;
 use crate::query::{self, EXCERPT};
 
 fn running() -> QueryContext {
-    QueryContext { has_cluster: true, cluster_number: 1, restores: 1, ..QueryContext::default() }
+    QueryContext { has_cluster: true, cluster_number: 1, epoch: 1, ..QueryContext::default() }
 }
 
 /// Returns a registry for a running cluster, with observer 1, which shows the 7 keys of subscription 2 for "a".
@@ -78,7 +78,7 @@ fn after_a_rewind_the_inputs_precede_the_queries_and_the_results_stay() {
     let decoder_input = Rc::new(DecoderInput { number: 1, ..DecoderInput::default() });
     registry.set_context(QueryContext { decoder_input: decoder_input.clone(), ..running() });
     assert_eq!(sent(&mut registry), ["SetDecoderInput { data: [] }"]);
-    registry.set_context(QueryContext { restores: 2, followed: Some(5), decoder_input, ..running() });
+    registry.set_context(QueryContext { epoch: 2, followed: Some(5), decoder_input, ..running() });
     assert_eq!(search(&mut registry, observer, "a"), Some(7));
     assert_eq!(
         sent(&mut registry),
@@ -87,11 +87,11 @@ fn after_a_rewind_the_inputs_precede_the_queries_and_the_results_stay() {
 }
 
 #[test]
-fn a_new_cluster_clears_the_results_and_is_queried_once_it_is_restored() {
+fn a_new_cluster_clears_the_results_and_is_queried_once_it_is_reopened() {
     let (mut registry, observer) = observing();
-    registry.set_context(QueryContext { has_cluster: false, cluster_number: 2, restores: 2, ..running() });
+    registry.set_context(QueryContext { has_cluster: false, cluster_number: 2, epoch: 2, ..running() });
     assert_eq!((search(&mut registry, observer, "a"), sent(&mut registry)), (None, vec![]));
-    registry.set_context(QueryContext { cluster_number: 2, restores: 3, ..running() });
+    registry.set_context(QueryContext { cluster_number: 2, epoch: 3, ..running() });
     assert_eq!(sent(&mut registry), ["UnsubscribeAll", "subscribe 2"]);
 }
 
