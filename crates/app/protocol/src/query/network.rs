@@ -181,7 +181,12 @@ impl<'a> Network<'a> {
     pub fn other_endpoint(self) -> Option<&'a Member> {
         self.cluster.members.iter().find(|m| m.name == "m1" && m.role == RaftRole::Stopped)?;
         let commits = self.cluster.source.is_current() && matches!(self.outlook(), Outlook::Commits { .. });
-        self.cluster.voters().find(|m| commits && self.leader_of(m).is_some())
+        let is_certain = commits && !self.depends_on_degraded_links(&[]);
+        let is_slow = |from: &Member, to: &Member| {
+            self.cluster.links.iter().any(|l| l.from == from.name && l.to == to.name && is_degraded(l))
+        };
+        let serves = |m| self.leader_of(m).is_some_and(|leader| !is_slow(m, leader) && !is_slow(leader, m));
+        self.cluster.voters().find(|m| is_certain && serves(*m))
     }
 
     /// Returns the outlook after crashes, pauses, cuts and their reversals. Other faults are ignored.

@@ -186,6 +186,20 @@ fn another_endpoint_is_suggested_only_with_a_quorum() {
 }
 
 #[test]
+fn no_endpoint_is_suggested_if_the_quorum_needs_a_slow_link() {
+    let page = &mut etcd(3);
+    crash(page, &["m1"]);
+    page.pass(5);
+    page.input(Input::Fault(Fault::Link {
+        from: "m2".into(),
+        to: "m3".into(),
+        delay: 2_000_000_000,
+        loss: 0,
+    }));
+    assert!(Network { cluster: &page.query(ClusterQuery {}), holds: &[] }.other_endpoint().is_none());
+}
+
+#[test]
 fn a_damaged_value_is_counted_apart_from_its_neighbours() {
     let page = &mut Page::bare(1, 1);
     let config = include_str!("../../../../../static/manifests/encryption.yaml").to_owned();
