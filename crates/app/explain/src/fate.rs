@@ -72,7 +72,7 @@ impl<'a> Write<'a> {
             .and_then(|span| find!(span.attributes, Attribute::Mvcc { revision, .. } => (span, *revision)));
         let mut write = Write { proposal, appended, applied, position, fate: Fate::NotAppended };
         let slots = walk.context.slots();
-        // A terminal can run an etcd of its own, or a leader of this cluster that has exited since.
+        // `etcd --data-dir x &` in a terminal starts a server outside the cluster, whose writes are in no member's log.
         let took_part = |slot: &Slot| {
             let process = slot.etcd.process(slot.index);
             walk.t.spans.iter().any(|span| *span.process == *process.name())
@@ -86,7 +86,7 @@ impl<'a> Write<'a> {
             Fate::Committed
         } else {
             match write.in_logs(walk.context, term, index) {
-                // A crash can lose the commit index, but not the commit.
+                // Crash on the leader just after the quorum loses its commit index, but the entry stays committed.
                 Fate::Uncommitted(_) if walk.caused(Stage::Quorum).any(has_quorum) => Fate::Committed,
                 fate => fate,
             }
@@ -108,7 +108,7 @@ impl<'a> Write<'a> {
     /// Returns the members that have the entry in their log, by name. That reads the WAL of each stopped one.
     pub(crate) fn holders(&self, context: Context) -> Vec<String> {
         let Some((_, term, index)) = self.appended else { return Vec::new() };
-        // An index and a term identify an entry only until a restore starts another log.
+        // `etcdutl snapshot restore` starts another log, which uses the same indexes and terms for other data.
         let data = self.proposal.and_then(SpanRecord::output);
         let holds = |Slot { etcd, index: slot }: &Slot| match etcd.applied(*slot) {
             Some(_) => etcd.log_entry(*slot, index).is_some_and(|entry| {
@@ -126,6 +126,7 @@ impl<'a> Write<'a> {
 
     fn in_logs(&self, context: Context, term: u64, index: u64) -> Fate {
         let holders = self.holders(context);
+        // After `--force-new-cluster` on one member, either side may yet commit the entry.
         if context.world().is_some_and(|world| !source::separate_clusters(world).is_empty()) {
             return Fate::Uncommitted(holders);
         }
@@ -159,7 +160,7 @@ impl<'a> Write<'a> {
         match closest.unwrap_or_else(|| relation(context.sim.journal().records().position())) {
             Relation::Continues | Relation::Behind | Relation::Inherits => Fate::Committed,
             Relation::Diverged => Fate::Discarded,
-            // The members run on a database from outside, so only its rows can tell.
+            // After `etcdutl snapshot restore` of a file from before a reload, only the rows can tell.
             Relation::Unrelated => {
                 let by_rows = |world: &World| {
                     world.with_store(|store| match self.is_in(store) {

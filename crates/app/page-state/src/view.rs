@@ -265,7 +265,7 @@ impl View {
         if self.editor.doc.effect.is_none() {
             self.frame.follow_view(kind);
         }
-        // Play would go on with something else than it started with.
+        // In Changes, Play steps through the writes, and elsewhere through a request. It stops when that differs.
         self.stepper.playing &= (kind == ViewKind::Changes) == (self.view_kind == ViewKind::Changes);
         self.view_kind = kind;
         self.select_latest_write();

@@ -10,6 +10,9 @@
 //! | Fact | Decided in | Reaches the page as |
 //! |---|---|---|
 //! | Who is a voter, a learner or removed | `cluster/src/roster.rs` | `Member::standing` |
+//! | Which command sent a request | `sim/src/command.rs` | The followed request |
+//! | What a request can change | `wire/src/grpc/methods.rs` | `trace::Modifies` |
+//! | Which history a store or a cache is in | `sim/src/history` | `Fate`, `Outlook::Split` and `Cluster::outages` |
 //! | Whose store is read, and whether it is the latest | `explain/src/source.rs` | `Cluster::source` |
 //! | What has become of a write | `explain/src/fate.rs` | The outcome, `WriteState` and `Value::row` |
 //! | What each byte of a value is | `inspect/src/outline` | A tree of `Node`s |
