@@ -6,7 +6,7 @@ import { CONCLUSION, OUTCOME, currentScreen, panelTab, selectPhase, step, stepTo
 
 const CREATE = "kubectl create configmap settings --from-literal=color=teal";
 
-interface Scenario {
+interface Situation {
   /** Runs commands, of which the last makes the request. */
   run(app: App): Promise<unknown>;
   /** Matches the request's name in Recent requests. */
@@ -19,7 +19,7 @@ async function runAll(app: App, ...lines: string[]) {
   for (const line of lines) await app.run(line);
 }
 
-const SCENARIOS: Record<string, Scenario> = {
+const SITUATIONS: Record<string, Situation> = {
   "creating the sample Pod": {
     run: (app) => app.run("kubectl apply -f dnsutils.yaml"),
     request: /^POST pods .* 201$/,
@@ -129,16 +129,16 @@ async function eachScreen(app: App, stored: boolean | undefined, check: (screen:
   }
 }
 
-for (const [name, scenario] of Object.entries(SCENARIOS)) {
+for (const [name, situation] of Object.entries(SITUATIONS)) {
   test(`the summaries of ${name} fit a laptop`, async ({ open }) => {
     const app = await open(LAPTOP);
-    await scenario.run(app);
-    await expect(app.locator(".following option:checked")).toHaveText(scenario.request);
+    await situation.run(app);
+    await expect(app.locator(".following option:checked")).toHaveText(situation.request);
     // Each problem, with the screens on which it occurs.
     const problems: Record<string, string[]> = {};
     for (const language of ["en", "ko", "ja"]) {
       await app.select("select.lang", language);
-      await eachScreen(app, scenario.stored, async (screen) => {
+      await eachScreen(app, situation.stored, async (screen) => {
         for (const text of [OUTCOME, CONCLUSION]) expect(await app.text(text)).toMatch(/\p{L}/u);
         for (const misfit of await misfits(app)) {
           const problem = `${language}: ${misfit}`;
@@ -155,10 +155,10 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
 for (const name of ["creating the sample Pod", "reading an encrypted Secret", "a conflict", "an invalid Deployment"]) {
   test(`the summaries of ${name} are accessible in both themes`, async ({ open }) => {
     const app = await open(LAPTOP);
-    await SCENARIOS[name].run(app);
+    await SITUATIONS[name].run(app);
     for (const colorScheme of ["light", "dark"] as const) {
       await app.act(app.page.emulateMedia({ colorScheme }));
-      await eachScreen(app, SCENARIOS[name].stored, (screen) =>
+      await eachScreen(app, SITUATIONS[name].stored, (screen) =>
         // The two themes share their markup.
         test.step(`${screen}, ${colorScheme}`, () =>
           app.expectAccessible(".overview", { contrastOnly: colorScheme === "dark" })),

@@ -55,9 +55,9 @@ impl Observer {
 fn etcd_requests_are_explained_truthfully_under_faults() {
     let mut report = Report::default();
     for seed in 0..12 {
-        let mut scenario = etcd_soak::Scenario::from_seed(seed);
-        scenario.workload.traced = true;
-        let mut run = etcd_soak::Run::start(&scenario).unwrap();
+        let mut plan = etcd_soak::Plan::from_seed(seed);
+        plan.workload.traced = true;
+        let mut run = etcd_soak::Run::start(&plan).unwrap();
         let mut observer = Observer::start(Context::new(run.sim(), run.cluster()));
         while run.advance(1).is_none() {
             observer.observe(Context::new(run.sim(), run.cluster()));
@@ -72,10 +72,10 @@ fn etcd_requests_are_explained_truthfully_under_faults() {
 fn kubernetes_requests_are_explained_truthfully_under_faults() {
     let mut report = Report::default();
     for seed in 0..6 {
-        let mut scenario = kube_soak::Scenario::from_seed(seed);
-        scenario.workload.traced = true;
+        let mut plan = kube_soak::Plan::from_seed(seed);
+        plan.workload.traced = true;
         let mut observer = None;
-        kube_soak::run_observed(&scenario, |sim, etcd| {
+        kube_soak::run_observed(&plan, |sim, etcd| {
             let context = Context::new(sim, etcd);
             observer.get_or_insert_with(|| Observer::start(context)).observe(context);
         })

@@ -1,9 +1,9 @@
-//! Draws a scenario from a seed.
+//! Draws a plan from a seed.
 //!
 //! Independent faults would leave the cluster dead for most of a walk. So steps come in episodes: break something, use
 //! the cluster, and usually repair it.
 
-use crate::{Advice, Scenario, Step, scripts};
+use crate::{Advice, Plan, Step, scripts};
 use page_state::views::raft::faults::Action;
 use protocol::query::availability::Capability;
 use protocol::query::encryption::Rotation;
@@ -40,16 +40,16 @@ const KUBECTL_COMMANDS: [&str; 16] = [
     "kubectl get --raw '/api/v1/configmaps?resourceVersion=9&resourceVersionMatch=Exact'",
 ];
 
-impl Scenario {
+impl Plan {
     /// Draws a cluster and at least 40 steps.
-    pub fn from_seed(seed: u64) -> Scenario {
+    pub fn from_seed(seed: u64) -> Plan {
         let config = Config { seed, profile: Profile::Kubeadm, ..Config::default() };
         let mut g = Generator { rng: Rng::new(seed, "page walk"), config, steps: Vec::new() };
         g.cluster();
         while g.steps.len() < STEPS {
             g.episode();
         }
-        Scenario { config: g.config, steps: g.steps }
+        Plan { config: g.config, steps: g.steps }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Random walks through what a person can do in the page, without a browser.
 //!
 //! ```text
-//!   seed ─▶ Scenario: a cluster and about 40 steps
+//!   seed ─▶ Plan: a cluster and about 40 steps
 //!             each step ─▶ Page: inputs and virtual time ─▶ every view's queries ─▶ explain-check
 //!                 └─ a step that follows the page's advice also compares the result with the prediction
 //! ```
@@ -16,13 +16,13 @@ mod cache;
 mod coverage;
 mod generate;
 mod page;
+mod plan;
 mod run;
-mod scenario;
 mod scripts;
 
 pub use coverage::Reached;
+pub use plan::{Advice, Plan, Step};
 pub use run::{Report, Violation, run};
-pub use scenario::{Advice, Scenario, Step};
 
 #[cfg(test)]
 mod tests;

@@ -1,8 +1,8 @@
-//! Takes the steps of a scenario, and checks every view after each.
+//! Takes the steps of a plan, and checks every view after each.
 
 use crate::advice::{self, RESTART};
 use crate::page::Page;
-use crate::{Advice, Reached, Scenario, Step};
+use crate::{Advice, Plan, Reached, Step};
 use explain_check::Screens;
 use i18n::{T, terms};
 use page_state::views::encryption::turn_on::TurnOn;
@@ -32,14 +32,14 @@ pub struct Violation {
     pub message: String,
 }
 
-/// Runs a scenario.
+/// Runs a plan.
 ///
 /// # Errors
 /// If its cluster cannot be started.
-pub fn run(scenario: &Scenario) -> Result<Report, String> {
-    let (mut page, mut report) = (Page::open(scenario.config.clone())?, Report::default());
+pub fn run(plan: &Plan) -> Result<Report, String> {
+    let (mut page, mut report) = (Page::open(plan.config.clone())?, Report::default());
     let mut screens = page.screens(0);
-    for step in &scenario.steps {
+    for step in &plan.steps {
         let verdict = take(&mut page, &screens, step);
         report.steps += 1;
         if let Step::Follow(advice) = step {

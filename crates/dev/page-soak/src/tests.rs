@@ -1,4 +1,4 @@
-use crate::{Advice, Reached, Scenario, Step, run, scripts};
+use crate::{Advice, Plan, Reached, Step, run, scripts};
 use protocol::{Config, Fault, Profile};
 
 /// Together, these reach every kind of state, and follow every kind of advice but the rarest, which has its own test.
@@ -6,7 +6,7 @@ const SEEDS: [u64; 6] = [80002, 80017, 80027, 80029, 80034, 80052];
 
 #[test]
 fn every_view_is_true_on_a_few_walks() {
-    let reports = SEEDS.map(|seed| run(&Scenario::from_seed(seed)).unwrap());
+    let reports = SEEDS.map(|seed| run(&Plan::from_seed(seed)).unwrap());
     for (seed, report) in SEEDS.iter().zip(&reports) {
         assert_eq!(report.violation, None, "cargo xtask soak --workload page --seed {seed}");
     }
@@ -28,7 +28,7 @@ fn assert_predicted(seed: u64, members: u8, kube: bool, steps: Vec<Step>, state:
     let Some(Step::Follow(advice)) = steps.last().cloned() else { panic!("the last step is not advice") };
     let profile = Profile::Kubeadm;
     let config = Config { seed, members, kube, profile, nodes: 0, controllers: false, ..Config::default() };
-    let report = run(&Scenario { config, steps }).unwrap();
+    let report = run(&Plan { config, steps }).unwrap();
     assert_eq!((report.violation, report.predictions[advice.kind()]), (None, 1));
     let index = Reached::ALL.iter().position(|reached| reached.description == state).unwrap();
     assert!(report.reached[index] > 0, "not reached: {state}");

@@ -1,6 +1,6 @@
-//! Runs one scenario, treating a panic as a failure, and explains and reduces failures.
+//! Runs one plan, treating a panic as a failure, and explains and reduces failures.
 
-use crate::workload::{Describe, Report, Scenario};
+use crate::workload::{Describe, Plan, Report};
 use etcd_soak::Verdict;
 use std::cell::Cell;
 use std::fmt;
@@ -63,20 +63,19 @@ pub fn record_panics() {
     }));
 }
 
-/// Runs a valid scenario.
-pub fn run(scenario: &impl Scenario) -> Outcome {
+/// Runs a valid plan.
+pub fn run(plan: &impl Plan) -> Outcome {
     IN_RUN.set(true);
-    let result = panic::catch_unwind(AssertUnwindSafe(|| scenario.run().expect("a valid scenario")));
+    let result = panic::catch_unwind(AssertUnwindSafe(|| plan.run().expect("a valid plan")));
     IN_RUN.set(false);
     result.map_err(|_| PANIC.take())
 }
 
-/// Reduces the faults of a seed's scenario, and prints the result with the command that reproduces it.
-pub fn print_reduced<S: Scenario>(seed: u64, scenario: &S, failure: &Failure) {
-    let faults = scenario.faults();
-    let kept =
-        etcd_soak::reduce(faults, |some| failure.recurs_in(&run(&scenario.with_faults(some.to_vec()))));
-    let mut reduced = scenario.with_faults(kept.iter().map(|index| faults[*index].clone()).collect());
+/// Reduces the faults of a seed's plan, and prints the result with the command that reproduces it.
+pub fn print_reduced<S: Plan>(seed: u64, plan: &S, failure: &Failure) {
+    let faults = plan.faults();
+    let kept = etcd_soak::reduce(faults, |some| failure.recurs_in(&run(&plan.with_faults(some.to_vec()))));
+    let mut reduced = plan.with_faults(kept.iter().map(|index| faults[*index].clone()).collect());
     print_details(&reduced, &run(&reduced));
     let disabled: String = reduced
         .safeguards()
@@ -90,9 +89,9 @@ pub fn print_reduced<S: Scenario>(seed: u64, scenario: &S, failure: &Failure) {
 }
 
 /// Prints the cluster, the faults as they were injected, and the verdicts.
-pub fn print_details(scenario: &impl Scenario, outcome: &Outcome) {
-    println!("{}", scenario.cluster());
-    for (index, fault) in scenario.faults().iter().enumerate() {
+pub fn print_details(plan: &impl Plan, outcome: &Outcome) {
+    println!("{}", plan.cluster());
+    for (index, fault) in plan.faults().iter().enumerate() {
         let injected =
             outcome.iter().flat_map(|report| &report.faults).find(|injected| injected.fault == index);
         println!("  {}", fault.describe(injected));

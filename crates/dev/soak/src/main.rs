@@ -1,4 +1,4 @@
-//! `cargo xtask soak`: runs seeded fault scenarios on all cores, and reduces those that fail.
+//! `cargo xtask soak`: runs seeded fault plans on all cores, and reduces those that fail.
 
 mod failure;
 mod summary;
@@ -15,9 +15,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 use summary::Summary;
 use trace::Safeguard;
-use workload::Scenario;
+use workload::Plan;
 
-/// Runs seeded fault scenarios against a simulated cluster, and checks its guarantees
+/// Runs seeded fault plans against a simulated cluster, and checks its guarantees
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask soak")]
 struct Cli {
@@ -34,13 +34,13 @@ struct Cli {
     /// Run one seed, and show its faults
     #[arg(long, group = "single")]
     seed: Option<u64>,
-    /// Run the scenario in a JSON file
+    /// Run the plan in a JSON file
     #[arg(long, value_name = "FILE", group = "single")]
-    scenario: Option<PathBuf>,
+    plan: Option<PathBuf>,
     /// Keep only the faults, or the steps of a walk, with these indexes
     #[arg(long, value_name = "INDEXES", value_delimiter = ',', num_args = 0..=1, requires = "single")]
     faults: Option<Vec<usize>>,
-    /// Print the scenario as JSON instead of running it
+    /// Print the plan as JSON instead of running it
     #[arg(long, requires = "single")]
     print: bool,
     /// Switch off a safeguard
@@ -73,12 +73,12 @@ fn main() -> ExitCode {
     let cli = Cli::parse();
     failure::record_panics();
     let passed = match cli.workload {
-        Workload::Etcd => run::<etcd_soak::Scenario>(&cli),
-        Workload::Kubernetes => run::<kube_soak::Scenario>(&cli),
+        Workload::Etcd => run::<etcd_soak::Plan>(&cli),
+        Workload::Kubernetes => run::<kube_soak::Plan>(&cli),
         Workload::Page if !cli.disable.is_empty() => {
             Err("--disable does not apply to --workload page".into())
         }
-        Workload::Page => run::<page_soak::Scenario>(&cli),
+        Workload::Page => run::<page_soak::Plan>(&cli),
     };
     match passed {
         Ok(true) => ExitCode::SUCCESS,
@@ -91,20 +91,19 @@ fn main() -> ExitCode {
 }
 
 /// Runs what the flags select, and returns whether nothing failed.
-fn run<S: Scenario>(cli: &Cli) -> Result<bool, String> {
-    let mut single = single_scenario::<S>(cli)?;
+fn run<S: Plan>(cli: &Cli) -> Result<bool, String> {
+    let mut single = single_plan::<S>(cli)?;
     let switch = Safeguard::ModRevisionComparison;
-    let is_disabled =
-        |scenario: &mut S| scenario.safeguards().is_some_and(|all| all.disabled.contains(&switch));
+    let is_disabled = |plan: &mut S| plan.safeguards().is_some_and(|all| all.disabled.contains(&switch));
     if cli.workload == Workload::Etcd && single.as_mut().map_or(cli.disable.contains(&switch), is_disabled) {
         return Err(format!("{} is a safeguard of the API server: use --workload kubernetes", switch.name()));
     }
-    Ok(single.map_or_else(|| run_seeds::<S>(cli), |scenario| run_single(cli, &scenario)))
+    Ok(single.map_or_else(|| run_seeds::<S>(cli), |plan| run_single(cli, &plan)))
 }
 
-/// Returns the scenario that `--seed` or `--scenario` selects, with the other flags applied.
-fn single_scenario<S: Scenario>(cli: &Cli) -> Result<Option<S>, String> {
-    let mut scenario = match (cli.seed, &cli.scenario) {
+/// Returns the plan that `--seed` or `--plan` selects, with the other flags applied.
+fn single_plan<S: Plan>(cli: &Cli) -> Result<Option<S>, String> {
+    let mut plan = match (cli.seed, &cli.plan) {
         (Some(seed), _) => S::from_seed(seed),
         (None, Some(path)) => {
             let text = std::fs::read_to_string(path).map_err(|e| format!("{}: {e}", path.display()))?;
@@ -112,31 +111,31 @@ fn single_scenario<S: Scenario>(cli: &Cli) -> Result<Option<S>, String> {
         }
         (None, None) => return Ok(None),
     };
-    scenario.safeguards().into_iter().for_each(|all| all.disabled.extend(&cli.disable));
+    plan.safeguards().into_iter().for_each(|all| all.disabled.extend(&cli.disable));
     if let Some(indexes) = &cli.faults {
         let missing =
-            |index| format!("--faults: {index} is not an index of the {} faults", scenario.faults().len());
-        let fault = |index: &usize| scenario.faults().get(*index).cloned().ok_or_else(|| missing(*index));
-        scenario = scenario.with_faults(indexes.iter().map(fault).collect::<Result<_, _>>()?);
+            |index| format!("--faults: {index} is not an index of the {} faults", plan.faults().len());
+        let fault = |index: &usize| plan.faults().get(*index).cloned().ok_or_else(|| missing(*index));
+        plan = plan.with_faults(indexes.iter().map(fault).collect::<Result<_, _>>()?);
     }
-    scenario.check()?;
-    Ok(Some(scenario))
+    plan.check()?;
+    Ok(Some(plan))
 }
 
-fn run_single(cli: &Cli, scenario: &impl Scenario) -> bool {
+fn run_single(cli: &Cli, plan: &impl Plan) -> bool {
     if cli.print {
-        println!("{}", serde_json::to_string_pretty(scenario).expect("a scenario has no maps"));
+        println!("{}", serde_json::to_string_pretty(plan).expect("a plan has no maps"));
         return true;
     }
-    let outcome = failure::run(scenario);
-    failure::print_details(scenario, &outcome);
+    let outcome = failure::run(plan);
+    failure::print_details(plan, &outcome);
     let mut summary = Summary::default();
     summary.add(&outcome);
     print!("\n{summary}");
     Failure::of(&outcome).is_none()
 }
 
-fn run_seeds<S: Scenario>(cli: &Cli) -> bool {
+fn run_seeds<S: Plan>(cli: &Cli) -> bool {
     let (next, summary, failed) = (AtomicU64::new(0), Mutex::new(Summary::default()), Mutex::new(Vec::new()));
     let work = || {
         while cli.keep_going || lock(&failed).is_empty() {
@@ -145,13 +144,13 @@ fn run_seeds<S: Scenario>(cli: &Cli) -> bool {
                 return;
             }
             let seed = u64::from(cli.first) + offset;
-            let mut scenario = S::from_seed(seed);
-            scenario.safeguards().into_iter().for_each(|all| all.disabled.extend(&cli.disable));
-            let outcome = failure::run(&scenario);
+            let mut plan = S::from_seed(seed);
+            plan.safeguards().into_iter().for_each(|all| all.disabled.extend(&cli.disable));
+            let outcome = failure::run(&plan);
             lock(&summary).add(&outcome);
             if let Some(failure) = Failure::of(&outcome) {
                 println!("seed {seed}: {failure}");
-                lock(&failed).push((seed, scenario, failure));
+                lock(&failed).push((seed, plan, failure));
             }
         }
     };
@@ -161,9 +160,9 @@ fn run_seeds<S: Scenario>(cli: &Cli) -> bool {
     print!("{}", lock(&summary));
     let failed = lock(&failed);
     let first = failed.iter().min_by_key(|(seed, ..)| *seed);
-    if let Some((seed, scenario, failure)) = first.filter(|_| !cli.keep_going) {
+    if let Some((seed, plan, failure)) = first.filter(|_| !cli.keep_going) {
         println!("\nReducing the faults of seed {seed}.");
-        failure::print_reduced(*seed, scenario, failure);
+        failure::print_reduced(*seed, plan, failure);
     }
     first.is_none()
 }

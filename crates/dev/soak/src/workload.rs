@@ -1,4 +1,4 @@
-//! What the command needs from the scenarios and reports of each workload.
+//! What the command needs from the plans and reports of each workload.
 
 use etcd_soak::{Fault, InjectedFault, Verdict};
 use serde::Serialize;
@@ -10,8 +10,8 @@ use trace::Safeguards;
 /// The number of earlier operations on the same key that are shown with an impossible one.
 const CONTEXT: usize = 6;
 
-/// The scenario of a workload.
-pub trait Scenario: Clone + Send + Serialize + DeserializeOwned {
+/// The plan of a workload.
+pub trait Plan: Clone + Send + Serialize + DeserializeOwned {
     /// What a failure is reduced by: a fault, or a step of a walk.
     type Fault: Clone + Describe;
     /// The flag that selects the workload, with a leading space, unless it is the default.
@@ -65,12 +65,12 @@ pub struct Violation {
     pub operations: Vec<String>,
 }
 
-impl Scenario for etcd_soak::Scenario {
+impl Plan for etcd_soak::Plan {
     type Fault = Fault;
     const FLAG: &str = "";
 
     fn from_seed(seed: u64) -> Self {
-        etcd_soak::Scenario::from_seed(seed)
+        etcd_soak::Plan::from_seed(seed)
     }
 
     fn safeguards(&mut self) -> Option<&mut Safeguards> {
@@ -114,12 +114,12 @@ impl Scenario for etcd_soak::Scenario {
     }
 }
 
-impl Scenario for kube_soak::Scenario {
+impl Plan for kube_soak::Plan {
     type Fault = kube_soak::Fault;
     const FLAG: &str = " --workload kubernetes";
 
     fn from_seed(seed: u64) -> Self {
-        kube_soak::Scenario::from_seed(seed)
+        kube_soak::Plan::from_seed(seed)
     }
 
     fn safeguards(&mut self) -> Option<&mut Safeguards> {
@@ -175,12 +175,12 @@ impl Scenario for kube_soak::Scenario {
     }
 }
 
-impl Scenario for page_soak::Scenario {
+impl Plan for page_soak::Plan {
     type Fault = page_soak::Step;
     const FLAG: &str = " --workload page";
 
     fn from_seed(seed: u64) -> Self {
-        page_soak::Scenario::from_seed(seed)
+        page_soak::Plan::from_seed(seed)
     }
 
     fn safeguards(&mut self) -> Option<&mut Safeguards> {
@@ -196,7 +196,7 @@ impl Scenario for page_soak::Scenario {
     }
 
     fn cluster(&self) -> String {
-        page_soak::Scenario::cluster(self)
+        page_soak::Plan::cluster(self)
     }
 
     fn check(&self) -> Result<(), String> {

@@ -61,7 +61,7 @@ enum Task {
     Generate { parts: Vec<generate::Part> },
     /// Report sizes and speeds (by default, all parts except `build`)
     Bench { parts: Vec<bench::Part> },
-    /// Run seeded fault scenarios and check the guarantees (see `soak --help`)
+    /// Run seeded fault plans and check the guarantees (see `soak --help`)
     #[command(disable_help_flag = true)]
     Soak {
         #[arg(allow_hyphen_values = true)]

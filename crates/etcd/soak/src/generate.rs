@@ -1,11 +1,11 @@
-//! Draws a scenario from a seed.
+//! Draws a plan from a seed.
 
-use crate::{Fault, FaultKind, Scenario, Target, Workload};
+use crate::{Fault, FaultKind, Plan, Target, Workload};
 use sim::Rng;
 
-impl Scenario {
+impl Plan {
     /// Draws a cluster, a workload and at least ten faults, with every safeguard enabled.
-    pub fn from_seed(seed: u64) -> Scenario {
+    pub fn from_seed(seed: u64) -> Plan {
         let rng = &Rng::new(seed, "soak/scenario");
         let flags = [
             format!("--snapshot-count={}", pick(rng, &[5, 20, 50])),
@@ -32,13 +32,13 @@ impl Scenario {
         let interruptions: Vec<Fault> = faults.iter().filter_map(|fault| interruption(rng, fault)).collect();
         faults.extend(interruptions);
         faults.sort_by_key(|fault| fault.at_ms);
-        Scenario {
+        Plan {
             seed,
             members: pick(rng, &[1, 2, 3, 3, 3, 4, 5, 5]),
             flags: flags.join(" "),
             workload,
             faults,
-            ..Scenario::default()
+            ..Plan::default()
         }
     }
 }

@@ -1,22 +1,22 @@
 //! Runs a workload and a list of faults against a simulated etcd cluster, and checks etcd's guarantees.
 //!
 //! ```text
-//!   seed ─▶ Scenario ─▶ Run ─┬─ clients and watchers ──▶ history, watch responses ─┐
+//!   seed ─▶ Plan ─▶ Run ─┬─ clients and watchers ──▶ history, watch responses ─┐
 //!                            ├─ Injector: faults ──▶ cluster                       ├─▶ Report
 //!                            └─ Monitor ◀── member events, Raft status ────────────┘
 //! ```
 //!
-//! A run is a function of its [`Scenario`]. The [`Monitor`] and the [`Injector`] are tasks of the simulation and
+//! A run is a function of its [`Plan`]. The [`Monitor`] and the [`Injector`] are tasks of the simulation and
 //! know nothing of the workload, so they also work on a cluster with other clients. A [`LiveRun`] runs the workload and
 //! the checks on a cluster that is already in use.
 //!
 //! ```
-//! use etcd_soak::{Fault, FaultKind, Scenario, Target};
+//! use etcd_soak::{Fault, FaultKind, Plan, Target};
 //! let crash = FaultKind::Crash { target: Target::Leader, after_append_us: None };
 //! let faults = vec![Fault { at_ms: 500, duration_ms: 2000, kind: crash }];
-//! let report = etcd_soak::run(&Scenario { faults, ..Scenario::default() })?;
+//! let report = etcd_soak::run(&Plan { faults, ..Plan::default() })?;
 //! assert_eq!(report.violations().count(), 0);
-//! # Ok::<(), etcd_soak::ScenarioError>(())
+//! # Ok::<(), etcd_soak::PlanError>(())
 //! ```
 
 #![warn(missing_docs)]
@@ -27,10 +27,10 @@ mod injector;
 mod live;
 mod monitor;
 mod operations;
+mod plan;
 mod reduce;
 mod report;
 mod run;
-mod scenario;
 mod verify;
 mod watchers;
 mod workload;
@@ -40,8 +40,8 @@ pub use generate::{between, pick};
 pub use injector::Injector;
 pub use live::{LiveError, LiveReport, LiveRun};
 pub use monitor::Monitor;
+pub use plan::{Fault, FaultKind, Plan, PlanError, Target, Workload, in_range};
 pub use reduce::reduce;
 pub use report::{Guarantee, InjectedFault, Operation, Outcome, Report, Request, Verdict, Violation};
 pub use run::{Run, run};
-pub use scenario::{Fault, FaultKind, Scenario, ScenarioError, Target, Workload, in_range};
 pub use verify::current_keys;

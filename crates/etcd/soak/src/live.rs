@@ -2,7 +2,7 @@
 
 use crate::run::Driver;
 use crate::workload::{PREFIX, TIMEOUT, key};
-use crate::{Injector, Monitor, Report, Scenario, Workload};
+use crate::{Injector, Monitor, Plan, Report, Workload};
 use bytes::Bytes;
 use checker::history::History;
 use collect::CollectTree;
@@ -128,7 +128,7 @@ async fn run(
     }
     let election = (0..cluster.len()).filter_map(|slot| Some(cluster.config(slot)?.election)).max();
     let driver = Driver {
-        scenario: Scenario { workload: WORKLOAD, ..Scenario::default() },
+        plan: Plan { workload: WORKLOAD, ..Plan::default() },
         history,
         injector: Rc::new(Injector::passive(&process, &monitor)),
         process,

@@ -1,7 +1,7 @@
 //! The faults that are requests to etcd: leader transfers, membership changes and maintenance.
 
 use crate::generate::pick;
-use crate::scenario::MAX_MEMBERS;
+use crate::plan::MAX_MEMBERS;
 use crate::{FaultKind, Injector, Reached};
 use bytes::Bytes;
 use etcd_client::Client;

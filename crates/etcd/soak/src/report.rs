@@ -137,7 +137,7 @@ impl Violation {
 /// The time during which a fault was in effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InjectedFault {
-    /// The index in [`crate::Scenario::faults`].
+    /// The index in [`crate::Plan::faults`].
     pub fault: usize,
     /// The indexes of the members that it targeted, from 0 for m1.
     pub members: Vec<usize>,

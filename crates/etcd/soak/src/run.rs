@@ -1,8 +1,8 @@
-//! Runs a scenario: starts the cluster, injects the faults during the workload, waits for recovery, and checks.
+//! Runs a plan: starts the cluster, injects the faults during the workload, waits for recovery, and checks.
 
 use crate::watchers::Watcher;
 use crate::workload::{self, Clients, PREFIX, TIMEOUT};
-use crate::{Guarantee, Injector, Monitor, Report, Scenario, ScenarioError, Violation, verify};
+use crate::{Guarantee, Injector, Monitor, Plan, PlanError, Report, Violation, verify};
 use checker::history::History;
 use collect::CollectTree;
 use etcd_server::Cluster;
@@ -16,12 +16,12 @@ use wire::etcdserverpb::PutRequest;
 const PATIENCE: u32 = 60;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Runs a scenario to its end.
+/// Runs a plan to its end.
 ///
 /// # Errors
-/// The scenario is invalid.
-pub fn run(scenario: &Scenario) -> Result<Report, ScenarioError> {
-    let mut run = Run::start(scenario)?;
+/// The plan is invalid.
+pub fn run(plan: &Plan) -> Result<Report, PlanError> {
+    let mut run = Run::start(plan)?;
     loop {
         if let Some(report) = run.advance(10_000) {
             return Ok(report);
@@ -36,22 +36,21 @@ pub struct Run {
 }
 
 impl Run {
-    /// Starts the cluster of a scenario. Nothing happens until [`Run::advance`].
+    /// Starts the cluster of a plan. Nothing happens until [`Run::advance`].
     ///
     /// # Errors
-    /// The scenario is invalid.
-    pub fn start(scenario: &Scenario) -> Result<Run, ScenarioError> {
-        let config = scenario.validate()?;
+    /// The plan is invalid.
+    pub fn start(plan: &Plan) -> Result<Run, PlanError> {
+        let config = plan.validate()?;
         let patience = config.member(0)?.election * PATIENCE;
-        let sim = Sim::new(scenario.seed);
-        sim.set_safeguards(scenario.safeguards.clone());
-        sim.trace().set_detail(if scenario.workload.traced { Detail::Full } else { Detail::Off });
+        let sim = Sim::new(plan.seed);
+        sim.set_safeguards(plan.safeguards.clone());
+        sim.trace().set_detail(if plan.workload.traced { Detail::Full } else { Detail::Off });
         let (cluster, process) = (Cluster::start(&sim, config.clone()), sim.process("soak"));
         let monitor = Monitor::start(&process, &cluster);
         let injector = Injector::start(&process, &monitor, config);
-        let driver =
-            Driver { scenario: scenario.clone(), history: History::new(&sim), injector, process, patience };
-        let (injector, faults) = (driver.injector.clone(), scenario.faults.clone());
+        let driver = Driver { plan: plan.clone(), history: History::new(&sim), injector, process, patience };
+        let (injector, faults) = (driver.injector.clone(), plan.faults.clone());
         let faults = async move { injector.inject(&faults).await };
         Ok(Run { monitor, task: driver.process.clone().spawn(driver.run(faults)) })
     }
@@ -82,7 +81,7 @@ impl Drop for Run {
 }
 
 pub(crate) struct Driver {
-    pub scenario: Scenario,
+    pub plan: Plan,
     pub history: History,
     pub injector: Rc<Injector>,
     pub process: Process,
@@ -108,7 +107,7 @@ impl Driver {
         if let Some(Err(violation)) = recovery {
             monitor.report(violation);
         }
-        verify::history(monitor, &reference, &self.history, self.scenario.max_search_steps.into());
+        verify::history(monitor, &reference, &self.history, self.plan.max_search_steps.into());
         watchers.iter().for_each(|watcher| verify::watcher(monitor, &reference, watcher));
         if watchers.is_empty() {
             monitor.report_unknown(Guarantee::Watch);
@@ -125,7 +124,7 @@ impl Driver {
 
     async fn budget_exhausted(&self) {
         let sim = self.process.sim();
-        let limit = sim.event() + u64::from(self.scenario.max_events);
+        let limit = sim.event() + u64::from(self.plan.max_events);
         while sim.event() < limit {
             sim.sleep(POLL_INTERVAL).await;
         }
@@ -137,7 +136,7 @@ impl Driver {
         faults: impl Future<Output = ()>,
         watchers: &mut Vec<Rc<Watcher>>,
     ) -> Result<(), Violation> {
-        let (sim, injector, workload) = (self.process.sim(), &self.injector, &self.scenario.workload);
+        let (sim, injector, workload) = (self.process.sim(), &self.injector, &self.plan.workload);
         if injector.supervises {
             self.wait_for(|| injector.cluster.leader().map(drop).ok_or(Violation::Unavailable)).await?;
             self.wait_for(|| injector.caught_up()).await?;
@@ -182,7 +181,7 @@ impl Driver {
 
     /// Reads every key and writes through every voter. Returns the revision of the last write.
     async fn final_requests(&self) -> i64 {
-        let (injector, workload) = (&self.injector, &self.scenario.workload);
+        let (injector, workload) = (&self.injector, &self.plan.workload);
         let (mut served, mut revision) = (Vec::new(), 0);
         let is_voter =
             |(slot, member): (usize, wire::etcdserverpb::Member)| (!member.is_learner).then_some(slot);

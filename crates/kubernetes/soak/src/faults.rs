@@ -1,9 +1,9 @@
-//! Injects the faults of a scenario. Those of etcd are left to its injector.
+//! Injects the faults of a plan. Those of etcd are left to its injector.
 
 use crate::findings::Findings;
 use crate::rotation::Operator;
 use crate::servers::Servers;
-use crate::{FaultKind, Reached, Scenario, Violation};
+use crate::{FaultKind, Plan, Reached, Violation};
 use etcd_soak::{InjectedFault, Injector};
 use futures::future::{join, try_join_all};
 use sim::Duration;
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub(crate) struct Faults {
-    pub scenario: Scenario,
+    pub plan: Plan,
     pub etcd: Rc<Injector>,
     pub servers: Rc<Servers>,
     pub operator: Operator,
@@ -28,22 +28,22 @@ impl Faults {
     /// # Errors
     /// A key rotation made no progress.
     pub async fn inject(&self) -> Result<(), Violation> {
-        let faults = &self.scenario.faults;
-        let etcd: Vec<_> = self.scenario.etcd_faults().map(|(_, fault)| fault).collect();
+        let faults = &self.plan.faults;
+        let etcd: Vec<_> = self.plan.etcd_faults().map(|(_, fault)| fault).collect();
         let own = (0..faults.len()).filter(|index| !matches!(faults[*index].kind, FaultKind::Etcd(_)));
         join(self.etcd.inject(&etcd), try_join_all(own.map(|index| self.run(index)))).await.1.map(drop)
     }
 
     /// Returns the faults that have ended.
     pub fn injected(&self) -> Vec<InjectedFault> {
-        let indexes: Vec<usize> = self.scenario.etcd_faults().map(|(index, _)| index).collect();
+        let indexes: Vec<usize> = self.plan.etcd_faults().map(|(index, _)| index).collect();
         let etcd =
             self.etcd.injected().into_iter().map(|at| InjectedFault { fault: indexes[at.fault], ..at });
         etcd.chain(self.ended.borrow().iter().cloned()).collect()
     }
 
     async fn run(&self, index: usize) -> Result<(), Violation> {
-        let (sim, fault) = (&self.servers.sim, &self.scenario.faults[index]);
+        let (sim, fault) = (&self.servers.sim, &self.plan.faults[index]);
         sim.sleep(Duration::from_millis(fault.at_ms.into())).await;
         let start = sim.now().0;
         if fault.kind == FaultKind::RotateKey {

@@ -1,14 +1,14 @@
-//! Draws a scenario from a seed.
+//! Draws a plan from a seed.
 
-use crate::{Fault, FaultKind, Provider, Scenario};
+use crate::{Fault, FaultKind, Plan, Provider};
 use etcd_soak::{Workload, between, pick};
 use sim::Rng;
 
-impl Scenario {
-    /// Takes the etcd cluster and the faults that [`etcd_soak::Scenario::from_seed`] draws, and adds API servers and
+impl Plan {
+    /// Takes the etcd cluster and the faults that [`etcd_soak::Plan::from_seed`] draws, and adds API servers and
     /// their faults. Every safeguard is enabled.
-    pub fn from_seed(seed: u64) -> Scenario {
-        let (etcd, rng) = (etcd_soak::Scenario::from_seed(seed), &Rng::new(seed, "soak/kubernetes"));
+    pub fn from_seed(seed: u64) -> Plan {
+        let (etcd, rng) = (etcd_soak::Plan::from_seed(seed), &Rng::new(seed, "soak/kubernetes"));
         let api_servers = between(rng, 2, 3);
         let local = pick(rng, &[Provider::AesCbc, Provider::AesGcm, Provider::Secretbox]);
         let provider = pick(rng, &[local, Provider::Kms]);
@@ -42,8 +42,8 @@ impl Scenario {
             });
         }
         faults.sort_by_key(|fault| fault.at_ms);
-        let default = Scenario::default();
-        Scenario {
+        let default = Plan::default();
+        Plan {
             seed,
             members: etcd.members,
             flags: etcd.flags,

@@ -8,7 +8,7 @@
 //! ```
 //!
 //! The clients work on a few Secrets, which are encrypted at rest. There are no controllers. etcd's faults and
-//! checks are those of [`etcd_soak`]. A run is a function of its [`Scenario`].
+//! checks are those of [`etcd_soak`]. A run is a function of its [`Plan`].
 
 #![warn(missing_docs)]
 
@@ -20,10 +20,10 @@ mod history;
 mod keys;
 mod model;
 mod patience;
+mod plan;
 mod report;
 mod rotation;
 mod run;
-mod scenario;
 mod secret;
 mod servers;
 mod stored;
@@ -32,7 +32,7 @@ mod watchers;
 mod workload;
 
 pub use coverage::Reached;
+pub use plan::{Fault, FaultKind, Plan, Provider};
 pub use report::{Guarantee, Operation, Outcome, Report, Request, Verdict, Violation};
 pub use run::{run, run_observed};
-pub use scenario::{Fault, FaultKind, Provider, Scenario};
 pub use secret::{Data, Secret};

@@ -12,7 +12,7 @@
 
 use crate::history::History;
 use crate::patience::{Patience, require_service};
-use crate::{Outcome, Provider, Reached, Request, Scenario, Violation, keys};
+use crate::{Outcome, Plan, Provider, Reached, Request, Violation, keys};
 use etcd_soak::between;
 use futures::lock::Mutex;
 use sim::Process;
@@ -33,11 +33,11 @@ pub(crate) struct Operator {
 }
 
 impl Operator {
-    pub fn new(scenario: &Scenario, history: Rc<History>, patience: Rc<Patience>) -> Operator {
+    pub fn new(plan: &Plan, history: Rc<History>, patience: Rc<Patience>) -> Operator {
         Operator {
             process: patience.sim.process("operator"),
-            provider: scenario.provider,
-            automatic_reload: scenario.automatic_reload,
+            provider: plan.provider,
+            automatic_reload: plan.automatic_reload,
             history,
             patience,
             keys: RefCell::new(vec![1]),

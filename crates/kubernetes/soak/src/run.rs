@@ -1,4 +1,4 @@
-//! Runs a scenario: starts the control plane, injects the faults during the workload, waits for recovery, and checks.
+//! Runs a plan: starts the control plane, injects the faults during the workload, waits for recovery, and checks.
 
 use crate::faults::Faults;
 use crate::findings::Findings;
@@ -8,9 +8,9 @@ use crate::rotation::Operator;
 use crate::servers::{REQUEST_TIMEOUT, Servers};
 use crate::watchers::Watcher;
 use crate::workload::Clients;
-use crate::{Data, Guarantee, Outcome, Report, Request, Scenario, Violation, stored, verify};
+use crate::{Data, Guarantee, Outcome, Plan, Report, Request, Violation, stored, verify};
 use etcd_server::{Cluster, ClusterConfig};
-use etcd_soak::{Injector, Monitor, ScenarioError};
+use etcd_soak::{Injector, Monitor, PlanError};
 use futures::FutureExt;
 use sim::{Detail, Duration, Process, Sim};
 use std::cell::{Cell, RefCell};
@@ -19,28 +19,25 @@ use std::rc::Rc;
 /// The Secret that the final requests write.
 const LAST: &str = "last";
 
-/// Runs a scenario to its end.
+/// Runs a plan to its end.
 ///
 /// # Errors
-/// The scenario is invalid.
-pub fn run(scenario: &Scenario) -> Result<Report, ScenarioError> {
-    run_observed(scenario, |_, _| {})
+/// The plan is invalid.
+pub fn run(plan: &Plan) -> Result<Report, PlanError> {
+    run_observed(plan, |_, _| {})
 }
 
 /// Like [`run`], and calls `observe` after every event.
 ///
 /// # Errors
-/// The scenario is invalid.
-pub fn run_observed(
-    scenario: &Scenario,
-    mut observe: impl FnMut(&Sim, &Cluster),
-) -> Result<Report, ScenarioError> {
-    let config = scenario.validate()?;
-    let sim = Sim::new(scenario.seed);
-    sim.set_safeguards(scenario.safeguards.clone());
-    sim.trace().set_detail(if scenario.workload.traced { Detail::Full } else { Detail::Off });
+/// The plan is invalid.
+pub fn run_observed(plan: &Plan, mut observe: impl FnMut(&Sim, &Cluster)) -> Result<Report, PlanError> {
+    let config = plan.validate()?;
+    let sim = Sim::new(plan.seed);
+    sim.set_safeguards(plan.safeguards.clone());
+    sim.trace().set_detail(if plan.workload.traced { Detail::Full } else { Detail::Off });
     let cluster = Cluster::start(&sim, config.clone());
-    let mut task = sim.process("host").spawn(Driver::new(&sim, scenario, &cluster, config).run());
+    let mut task = sim.process("host").spawn(Driver::new(&sim, plan, &cluster, config).run());
     let report = loop {
         if let Some(report) = (&mut task).now_or_never() {
             break report;
@@ -55,7 +52,7 @@ pub fn run_observed(
 }
 
 struct Driver {
-    scenario: Scenario,
+    plan: Plan,
     process: Process,
     cluster: Cluster,
     servers: Rc<Servers>,
@@ -67,10 +64,10 @@ struct Driver {
 }
 
 impl Driver {
-    fn new(sim: &Sim, scenario: &Scenario, cluster: &Cluster, config: ClusterConfig) -> Driver {
+    fn new(sim: &Sim, plan: &Plan, cluster: &Cluster, config: ClusterConfig) -> Driver {
         let process = sim.process("soak");
         let findings = Rc::new(Findings::new(Monitor::start(&process, cluster)));
-        let servers = Rc::new(Servers::new(sim, scenario, &config));
+        let servers = Rc::new(Servers::new(sim, plan, &config));
         let patience = Rc::new(Patience { sim: sim.clone(), faults_end: Cell::new(sim.now()) });
         let history = Rc::new(History {
             servers: servers.clone(),
@@ -79,17 +76,17 @@ impl Driver {
             succeeded: Cell::new(0),
         });
         let faults = Faults {
-            scenario: scenario.clone(),
+            plan: plan.clone(),
             etcd: Injector::start(&process, &findings.monitor, config),
             servers: servers.clone(),
-            operator: Operator::new(scenario, history.clone(), patience.clone()),
+            operator: Operator::new(plan, history.clone(), patience.clone()),
             findings: findings.clone(),
             active: RefCell::default(),
             ended: RefCell::default(),
         };
-        let watchers = (0..scenario.workload.watchers).map(|_| Rc::default()).collect();
-        let (scenario, cluster) = (scenario.clone(), cluster.clone());
-        Driver { scenario, process, cluster, servers, history, watchers, faults, patience, findings }
+        let watchers = (0..plan.workload.watchers).map(|_| Rc::default()).collect();
+        let (plan, cluster) = (plan.clone(), cluster.clone());
+        Driver { plan, process, cluster, servers, history, watchers, faults, patience, findings }
     }
 
     async fn run(self) -> Report {
@@ -122,7 +119,7 @@ impl Driver {
             self.complete(self.read_through_every_server()).await;
         }
         let history = self.history.operations.borrow().clone();
-        verify::linearizability(findings, &history, &changes, self.scenario.max_search_steps.into());
+        verify::linearizability(findings, &history, &changes, self.plan.max_search_steps.into());
         Report {
             verdicts: Guarantee::all().map(|guarantee| (guarantee, findings.verdict(guarantee))).collect(),
             history,
@@ -137,7 +134,7 @@ impl Driver {
     async fn complete(&self, phase: impl Future<Output = Result<(), Violation>>) -> bool {
         let sim = self.process.sim();
         let budget_exhausted = async {
-            while sim.event() < self.scenario.max_events.into() {
+            while sim.event() < self.plan.max_events.into() {
                 sim.sleep(POLL_INTERVAL).await;
             }
         };
@@ -164,10 +161,10 @@ impl Driver {
             self.process.spawn(servers.clone().observe(server, self.findings.clone()));
             self.patience.retry(async || servers.check_ready(server)).await?;
         }
-        let duration_ms = self.scenario.faults.iter().map(|fault| fault.at_ms + fault.duration_ms).max();
+        let duration_ms = self.plan.faults.iter().map(|fault| fault.at_ms + fault.duration_ms).max();
         let faults_end = sim.now() + Duration::from_millis(duration_ms.unwrap_or(0).into());
         self.patience.faults_end.set(faults_end);
-        let workload = self.scenario.workload.clone();
+        let workload = self.plan.workload.clone();
         let clients =
             Rc::new(Clients { workload, history: history.clone(), faults_end, stopped: Cell::new(false) });
         let start_client = |number| {

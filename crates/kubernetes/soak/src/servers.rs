@@ -1,7 +1,7 @@
 //! Starts, stops and observes the API servers.
 
 use crate::findings::Findings;
-use crate::{Reached, Scenario, Violation, keys};
+use crate::{Plan, Reached, Violation, keys};
 use apiserver::{ApiServer, Files, Flags};
 use etcd_server::{ClusterConfig, MemberConfig};
 use sim::{Duration, Process, Sim};
@@ -21,7 +21,7 @@ pub(crate) struct Servers {
     pub config: Rc<RefCell<String>>,
     count: u32,
     args: Vec<String>,
-    /// The etcd members, including those that the scenario may add.
+    /// The etcd members, including those that the plan may add.
     members: Vec<MemberConfig>,
     /// The last start of each server, which may have crashed since.
     started: RefCell<BTreeMap<u32, Rc<ApiServer>>>,
@@ -48,26 +48,26 @@ pub(crate) fn address(server: u32) -> String {
 }
 
 impl Servers {
-    /// Prepares the servers of a scenario, without starting them.
-    pub fn new(sim: &Sim, scenario: &Scenario, etcd: &ClusterConfig) -> Servers {
+    /// Prepares the servers of a plan, without starting them.
+    pub fn new(sim: &Sim, plan: &Plan, etcd: &ClusterConfig) -> Servers {
         let adds = |(_, fault): &(usize, etcd_soak::Fault)| {
             matches!(fault.kind, etcd_soak::FaultKind::AddMember { .. })
         };
-        let slots = scenario.members + scenario.etcd_faults().filter(adds).count() as u32;
+        let slots = plan.members + plan.etcd_faults().filter(adds).count() as u32;
         let members: Vec<_> = (0..slots).filter_map(|slot| etcd.member(slot).ok()).collect();
         let urls: Vec<_> = members.iter().map(|member| member.advertise_client_urls[0].as_str()).collect();
         let args = vec![
             format!("--etcd-servers={}", urls.join(",")),
             format!("--encryption-provider-config={CONFIG_PATH}"),
-            format!("--encryption-provider-config-automatic-reload={}", scenario.automatic_reload),
+            format!("--encryption-provider-config-automatic-reload={}", plan.automatic_reload),
             format!("--request-timeout={}s", REQUEST_TIMEOUT.as_secs()),
             "--etcd-compaction-interval=10s".to_owned(),
             "--service-cluster-ip-range=10.96.0.0/12".to_owned(),
         ];
         Servers {
             sim: sim.clone(),
-            config: Rc::new(RefCell::new(keys::configuration(scenario.provider, &[1]))),
-            count: scenario.api_servers,
+            config: Rc::new(RefCell::new(keys::configuration(plan.provider, &[1]))),
+            count: plan.api_servers,
             args,
             members,
             started: RefCell::default(),

@@ -64,13 +64,13 @@ pub(crate) fn secrets_at(changes: &[Change], revision: i64) -> BTreeMap<String, 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Scenario;
+    use crate::Plan;
     use crate::servers::Servers;
 
     #[test]
     fn plaintext_and_a_missing_key_are_violations() {
-        let scenario = Scenario::default();
-        let servers = Servers::new(&sim::Sim::new(1), &scenario, &scenario.validate().unwrap());
+        let plan = Plan::default();
+        let servers = Servers::new(&sim::Sim::new(1), &plan, &plan.validate().unwrap());
         servers.start(0);
         let check = |value: &[u8]| read(&servers.get(0), "s", 7, value);
         assert_eq!(check(b"k8s\0"), Err(Violation::Plaintext { name: "s".to_owned(), revision: 7 }));

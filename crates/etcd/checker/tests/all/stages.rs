@@ -55,7 +55,7 @@ struct World {
     sim: Sim,
     cluster: Cluster,
     observer: Observer,
-    scenario: String,
+    case: String,
 }
 
 impl World {
@@ -65,7 +65,7 @@ impl World {
             self.sim.run_until_time((self.sim.now() + Duration::from_millis(50)).min(until));
             let all = self.cluster.statuses(50);
             if let Err(e) = self.observer.observe(all.iter().flatten()) {
-                panic!("{}: {e}", self.scenario);
+                panic!("{}: {e}", self.case);
             }
         }
     }
@@ -83,7 +83,7 @@ impl World {
             if self.cluster.leader().is_some() && all.iter().all(settled) && commit > 2 * all.len() as u64 {
                 return;
             }
-            assert!(self.sim.now() < end, "{}: the cluster did not settle: {all:#?}", self.scenario);
+            assert!(self.sim.now() < end, "{}: the cluster did not settle: {all:#?}", self.case);
         }
     }
 
@@ -153,13 +153,9 @@ fn put(value: &'static str) -> PutRequest {
 fn inject_fault_at(seed: u64, members: u32, stage: Stage, fault: Fault) -> Result<(), Status> {
     let sim = Sim::new(seed);
     let cluster = Cluster::start(&sim, ClusterConfig { members, ..ClusterConfig::default() });
-    let scenario = format!("seed {seed}, {members} members, {fault:?} at {stage:?}");
-    let mut w = World {
-        sim: sim.clone(),
-        cluster: cluster.clone(),
-        observer: Observer::new(),
-        scenario: scenario.clone(),
-    };
+    let case = format!("seed {seed}, {members} members, {fault:?} at {stage:?}");
+    let mut w =
+        World { sim: sim.clone(), cluster: cluster.clone(), observer: Observer::new(), case: case.clone() };
     w.settle();
     let leader = cluster.leader().expect("a leader exists");
     let process = sim.process("client");
@@ -180,7 +176,7 @@ fn inject_fault_at(seed: u64, members: u32, stage: Stage, fault: Fault) -> Resul
         .set_breakpoints(vec![Hold { trace: Some(ctx.trace), stage: Some(stage), process: None }.into()]);
     let end: Time = sim.now() + Duration::from_secs(1);
     while !sim.stop_requested() {
-        assert!(sim.step() && sim.now() < end, "{scenario}: not reached");
+        assert!(sim.step() && sim.now() < end, "{case}: not reached");
     }
     sim.clear_stop();
     sim.trace().set_breakpoints(vec![]);
@@ -190,7 +186,7 @@ fn inject_fault_at(seed: u64, members: u32, stage: Stage, fault: Fault) -> Resul
     w.end(fault, leader);
     w.settle();
     w.run(Duration::from_secs(6));
-    let result = result.borrow_mut().take().unwrap_or_else(|| panic!("{scenario}: the call did not end"));
+    let result = result.borrow_mut().take().unwrap_or_else(|| panic!("{case}: the call did not end"));
 
     let all = cluster.client(&process).with_timeout(Duration::from_secs(5));
     let c = all.clone();
@@ -201,21 +197,21 @@ fn inject_fault_at(seed: u64, members: u32, stage: Stage, fault: Fault) -> Resul
         .expect("read succeeds");
     let value = value.kvs[0].value.clone();
     match &result {
-        Ok(()) => assert_eq!(value, "new", "{scenario}: acknowledged, and lost"),
+        Ok(()) => assert_eq!(value, "new", "{case}: acknowledged, and lost"),
         Err(s) => {
-            assert!(matches!(s.code, Code::Unavailable | Code::DeadlineExceeded), "{scenario}: {s}");
-            assert!(value == "new" || value == "old", "{scenario}: {value:?}");
+            assert!(matches!(s.code, Code::Unavailable | Code::DeadlineExceeded), "{case}: {s}");
+            assert!(value == "new" || value == "old", "{case}: {value:?}");
         }
     }
     if matches!(stage, Stage::Commit | Stage::Apply | Stage::Mvcc | Stage::TxnResponse | Stage::DbPage) {
-        assert_eq!(value, "new", "{scenario}: committed, and lost");
+        assert_eq!(value, "new", "{case}: committed, and lost");
     }
     sim.block_on(async move { all.put(None, put("next")).await })
         .expect("the call completes")
         .expect("put succeeds");
     w.run(Duration::from_secs(1));
     if let Err(e) = checker::replicas::compare(&cluster) {
-        panic!("{scenario}: {e}");
+        panic!("{case}: {e}");
     }
     result
 }

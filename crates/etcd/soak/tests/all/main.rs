@@ -1,6 +1,6 @@
-//! Runs of drawn and of hand-written scenarios.
+//! Runs of drawn and of hand-written plans.
 
-mod scenarios;
+mod plans;
 mod seeds;
 
 /// As in the `etcdscope` command. The C library's allocator would take a sixth of the time.

@@ -1,6 +1,6 @@
 //! A fixed set of seeds. `cargo xtask soak --seed N` shows one of them.
 
-use etcd_soak::{Guarantee, Reached, Scenario, Verdict, run};
+use etcd_soak::{Guarantee, Plan, Reached, Verdict, run};
 use std::collections::BTreeSet;
 use trace::{Safeguard, Safeguards};
 
@@ -8,8 +8,8 @@ use trace::{Safeguard, Safeguards};
 fn guarantees_hold_and_every_fault_and_recovery_path_is_reached() {
     let mut missing: BTreeSet<Reached> = Reached::ALL.iter().copied().collect();
     for seed in 0..80 {
-        let scenario = Scenario::from_seed(seed);
-        let report = run(&scenario).unwrap();
+        let plan = Plan::from_seed(seed);
+        let report = run(&plan).unwrap();
         assert!(
             report.verdicts.values().all(|v| *v == Verdict::Passed),
             "seed {seed}: {:?}",
@@ -22,18 +22,18 @@ fn guarantees_hold_and_every_fault_and_recovery_path_is_reached() {
 }
 
 #[test]
-fn a_run_is_a_function_of_its_scenario() {
-    assert_eq!(run(&Scenario::from_seed(1)), run(&Scenario::from_seed(1)));
+fn a_run_is_a_function_of_its_plan() {
+    assert_eq!(run(&Plan::from_seed(1)), run(&Plan::from_seed(1)));
 }
 
 /// Asserts that one of the first 200 seeds violates one of `guarantees` without `safeguard`, and passes with it.
 fn assert_caught(safeguard: Safeguard, guarantees: &[Guarantee]) {
-    let fails = |scenario: &Scenario| {
-        let report = run(&Scenario { safeguards: Safeguards::without([safeguard]), ..scenario.clone() });
+    let fails = |plan: &Plan| {
+        let report = run(&Plan { safeguards: Safeguards::without([safeguard]), ..plan.clone() });
         report.unwrap().violations().any(|violation| guarantees.contains(&violation.guarantee()))
     };
-    let scenario = (0..200).map(Scenario::from_seed).find(fails).expect("a seed that fails");
-    assert_eq!(run(&scenario).unwrap().violations().next(), None, "seed {}", scenario.seed);
+    let plan = (0..200).map(Plan::from_seed).find(fails).expect("a seed that fails");
+    assert_eq!(run(&plan).unwrap().violations().next(), None, "seed {}", plan.seed);
 }
 
 #[test]

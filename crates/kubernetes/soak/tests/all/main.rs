@@ -1,4 +1,4 @@
-//! Runs of drawn and of hand-written scenarios.
+//! Runs of drawn and of hand-written plans.
 
-mod scenarios;
+mod plans;
 mod seeds;

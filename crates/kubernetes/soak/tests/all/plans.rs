@@ -1,31 +1,30 @@
-//! Hand-written scenarios, and what their reports say.
+//! Hand-written plans, and what their reports say.
 
 use etcd_soak::Guarantee::{Linearizability, Progress};
 use etcd_soak::Workload;
 use kube_soak::*;
 
-/// Returns a small scenario. Each fault has its start and its duration, in milliseconds.
-fn scenario(faults: impl IntoIterator<Item = (u32, u32, FaultKind)>) -> Scenario {
+/// Returns a small plan. Each fault has its start and its duration, in milliseconds.
+fn plan(faults: impl IntoIterator<Item = (u32, u32, FaultKind)>) -> Plan {
     let faults =
         faults.into_iter().map(|(at_ms, duration_ms, kind)| Fault { at_ms, duration_ms, kind }).collect();
-    Scenario {
+    Plan {
         members: 1,
         faults,
         workload: Workload { operations: 50, ..Workload::default() },
-        ..Scenario::default()
+        ..Plan::default()
     }
 }
 
-fn run_passing(scenario: &Scenario) -> Report {
-    let report = run(scenario).unwrap();
+fn run_passing(plan: &Plan) -> Report {
+    let report = run(plan).unwrap();
     assert!(report.verdicts.values().all(|verdict| *verdict == Verdict::Passed), "{:?}", report.verdicts);
     report
 }
 
 #[test]
 fn a_local_key_is_rotated_by_reloading_each_server_twice() {
-    let report =
-        run_passing(&Scenario { automatic_reload: true, ..scenario([(500, 0, FaultKind::RotateKey)]) });
+    let report = run_passing(&Plan { automatic_reload: true, ..plan([(500, 0, FaultKind::RotateKey)]) });
     assert_eq!([Reached::ConfigReloaded, Reached::LocalKeyRotated].map(|r| report.coverage[&r]), [4, 1]);
 }
 
@@ -36,40 +35,37 @@ fn a_kek_is_rotated_although_a_server_restarts_during_an_outage() {
         (500, 3000, FaultKind::KmsOutage),
         (1000, 0, FaultKind::RotateKey),
     ];
-    let scenario = Scenario { provider: Provider::Kms, ..scenario(faults) };
-    let report = run_passing(&scenario);
+    let plan = Plan { provider: Provider::Kms, ..plan(faults) };
+    let report = run_passing(&plan);
     let counts =
         [Reached::ApiServerCrash, Reached::KmsOutage, Reached::KekRotated].map(|r| report.coverage[&r]);
     assert_eq!(counts, [1, 1, 1]);
-    assert_eq!(run(&scenario), Ok(report), "a run is a function of its scenario");
+    assert_eq!(run(&plan), Ok(report), "a run is a function of its plan");
 }
 
 #[test]
 fn an_exhausted_budget_is_unknown() {
-    let report = run(&Scenario { max_search_steps: 5, ..scenario([]) }).unwrap();
+    let report = run(&Plan { max_search_steps: 5, ..plan([]) }).unwrap();
     assert_eq!(report.verdicts[&Guarantee::Storage(Linearizability)], Verdict::Unknown);
     assert_eq!(report.verdicts[&Guarantee::Storage(Progress)], Verdict::Passed);
-    let report = run(&Scenario { max_events: 2000, ..scenario([]) }).unwrap();
+    let report = run(&Plan { max_events: 2000, ..plan([]) }).unwrap();
     assert!(report.verdicts.values().all(|verdict| *verdict == Verdict::Unknown), "{:?}", report.verdicts);
 }
 
 #[test]
 fn a_server_that_never_becomes_ready_violates_progress() {
-    let report = run(&Scenario { flags: "--quota-backend-bytes=1".into(), ..scenario([]) }).unwrap();
+    let report = run(&Plan { flags: "--quota-backend-bytes=1".into(), ..plan([]) }).unwrap();
     let violations: Vec<_> = report.violations().collect();
     assert!(matches!(violations[..], [Violation::NotReady { server: 0, .. }]), "{violations:?}");
     assert_eq!(report.verdicts[&Guarantee::WatchCache], Verdict::Unknown);
 }
 
 #[test]
-fn invalid_scenarios_are_rejected() {
-    let error = |scenario| run(&scenario).unwrap_err().to_string();
+fn invalid_plans_are_rejected() {
+    let error = |plan| run(&plan).unwrap_err().to_string();
+    assert_eq!(error(Plan { api_servers: 0, ..plan([]) }), "api_servers is 0, but must be between 1 and 5");
     assert_eq!(
-        error(Scenario { api_servers: 0, ..scenario([]) }),
-        "api_servers is 0, but must be between 1 and 5"
-    );
-    assert_eq!(
-        error(scenario([(0, 0, FaultKind::CrashApiServer(2))])),
+        error(plan([(0, 0, FaultKind::CrashApiServer(2))])),
         "the API server of a fault is 2, but must be between 0 and 1"
     );
 }

@@ -9,10 +9,10 @@ pub(crate) const MAX_MEMBERS: usize = 9;
 /// The latest start and the longest duration of a fault, in milliseconds.
 const MAX_FAULT_MS: u32 = 600_000;
 
-/// Everything that determines a run. [`Scenario::from_seed`] draws one; the default has no faults.
+/// Everything that determines a run. [`Plan::from_seed`] draws one; the default has no faults.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct Scenario {
+pub struct Plan {
     /// Seeds the simulation: election timeouts, the clients' choices, packet loss and torn writes.
     pub seed: u64,
     /// The initial number of members.
@@ -112,9 +112,9 @@ pub enum Target {
     All,
 }
 
-/// A scenario that cannot be run.
+/// A plan that cannot be run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum ScenarioError {
+pub enum PlanError {
     /// A number is outside its range.
     #[error("{field} is {value}, but must be between {min} and {max}")]
     #[allow(missing_docs)]
@@ -124,9 +124,9 @@ pub enum ScenarioError {
     Flags(#[from] etcd_server::ConfigError),
 }
 
-impl Default for Scenario {
-    fn default() -> Scenario {
-        Scenario {
+impl Default for Plan {
+    fn default() -> Plan {
+        Plan {
             seed: 0,
             members: 3,
             flags: "--snapshot-count=20 --snapshot-catchup-entries=10".into(),
@@ -145,24 +145,20 @@ impl Default for Workload {
     }
 }
 
-/// Checks a number of a scenario.
+/// Checks a number of a plan.
 ///
 /// # Errors
 /// `value` is below `min` or above `max`.
-pub fn in_range(field: &'static str, value: u32, min: u32, max: u32) -> Result<(), ScenarioError> {
-    if (min..=max).contains(&value) {
-        Ok(())
-    } else {
-        Err(ScenarioError::OutOfRange { field, value, min, max })
-    }
+pub fn in_range(field: &'static str, value: u32, min: u32, max: u32) -> Result<(), PlanError> {
+    if (min..=max).contains(&value) { Ok(()) } else { Err(PlanError::OutOfRange { field, value, min, max }) }
 }
 
-impl Scenario {
-    /// Checks the scenario and returns the configuration of its cluster.
+impl Plan {
+    /// Checks the plan and returns the configuration of its cluster.
     ///
     /// # Errors
     /// A number is outside its range, or a flag is invalid.
-    pub fn validate(&self) -> Result<ClusterConfig, ScenarioError> {
+    pub fn validate(&self) -> Result<ClusterConfig, PlanError> {
         in_range("members", self.members, 1, MAX_MEMBERS as u32)?;
         in_range("clients", self.workload.clients, 1, 32)?;
         in_range("keys", self.workload.keys, 1, 100)?;
@@ -181,7 +177,7 @@ impl<K> Fault<K> {
     ///
     /// # Errors
     /// One of them is outside its range.
-    pub fn validate_schedule(faults: &[Fault<K>]) -> Result<(), ScenarioError> {
+    pub fn validate_schedule(faults: &[Fault<K>]) -> Result<(), PlanError> {
         in_range("the number of faults", faults.len().try_into().unwrap_or(u32::MAX), 0, 200)?;
         faults.iter().try_for_each(|fault| {
             in_range("at_ms", fault.at_ms, 0, MAX_FAULT_MS)?;
@@ -191,7 +187,7 @@ impl<K> Fault<K> {
 }
 
 impl Fault {
-    fn validate(&self) -> Result<(), ScenarioError> {
+    fn validate(&self) -> Result<(), PlanError> {
         use FaultKind::*;
         let targets = match self.kind {
             Partition { from, to, .. } => vec![from, to],

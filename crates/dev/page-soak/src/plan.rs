@@ -1,4 +1,4 @@
-//! A cluster and the steps taken in it. Any subset of the steps is a valid scenario, so that a failure can be reduced.
+//! A cluster and the steps taken in it. Any subset of the steps is a valid plan, so that a failure can be reduced.
 
 use page_state::views::raft::faults::Action;
 use protocol::query::availability::Capability;
@@ -9,7 +9,7 @@ use std::fmt;
 
 /// Everything that determines a walk.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Scenario {
+pub struct Plan {
     /// The cluster.
     pub config: Config,
     /// What the person does, in order.
@@ -132,7 +132,7 @@ enum ActionName {
     Lead,
 }
 
-impl Scenario {
+impl Plan {
     /// Describes the cluster in one line.
     pub fn cluster(&self) -> String {
         let Config { seed, members, kube, apiservers, controllers, etcd_flags, .. } = &self.config;

@@ -1,14 +1,14 @@
 //! The description of a run: a control plane, a workload and a list of faults.
 
 use etcd_server::ClusterConfig;
-use etcd_soak::{ScenarioError, Workload, in_range};
+use etcd_soak::{PlanError, Workload, in_range};
 use serde::{Deserialize, Serialize};
 use trace::Safeguards;
 
-/// Everything that determines a run. [`Scenario::from_seed`] draws one; the default has no faults.
+/// Everything that determines a run. [`Plan::from_seed`] draws one; the default has no faults.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct Scenario {
+pub struct Plan {
     /// Seeds the simulation.
     pub seed: u64,
     /// The initial number of etcd members.
@@ -65,10 +65,10 @@ pub enum FaultKind {
     RotateKey,
 }
 
-impl Default for Scenario {
-    fn default() -> Scenario {
-        let etcd = etcd_soak::Scenario::default();
-        Scenario {
+impl Default for Plan {
+    fn default() -> Plan {
+        let etcd = etcd_soak::Plan::default();
+        Plan {
             seed: etcd.seed,
             members: etcd.members,
             flags: etcd.flags,
@@ -84,12 +84,12 @@ impl Default for Scenario {
     }
 }
 
-impl Scenario {
-    /// Checks the scenario and returns the configuration of its etcd cluster.
+impl Plan {
+    /// Checks the plan and returns the configuration of its etcd cluster.
     ///
     /// # Errors
     /// A number is outside its range, or a flag is invalid.
-    pub fn validate(&self) -> Result<ClusterConfig, ScenarioError> {
+    pub fn validate(&self) -> Result<ClusterConfig, PlanError> {
         in_range("api_servers", self.api_servers, 1, 5)?;
         etcd_soak::Fault::validate_schedule(&self.faults)?;
         for fault in &self.faults {
@@ -97,18 +97,18 @@ impl Scenario {
                 in_range("the API server of a fault", server, 0, self.api_servers - 1)?;
             }
         }
-        let etcd = etcd_soak::Scenario {
+        let etcd = etcd_soak::Plan {
             members: self.members,
             flags: self.flags.clone(),
             workload: self.workload.clone(),
             faults: self.etcd_faults().map(|(_, fault)| fault).collect(),
             max_search_steps: self.max_search_steps,
-            ..etcd_soak::Scenario::default()
+            ..etcd_soak::Plan::default()
         };
         etcd.validate()
     }
 
-    /// Returns the faults of the etcd cluster, each with its index in [`Scenario::faults`].
+    /// Returns the faults of the etcd cluster, each with its index in [`Plan::faults`].
     pub(crate) fn etcd_faults(&self) -> impl Iterator<Item = (usize, etcd_soak::Fault)> {
         self.faults.iter().enumerate().filter_map(|(index, Fault { at_ms, duration_ms, kind })| {
             let FaultKind::Etcd(kind) = kind.clone() else { return None };

@@ -1,11 +1,11 @@
-//! Hand-written scenarios, and what their reports say.
+//! Hand-written plans, and what their reports say.
 
 use etcd_soak::*;
 use trace::{Safeguard, Safeguards};
 
-fn scenario(kinds: impl IntoIterator<Item = FaultKind>) -> Scenario {
+fn plan(kinds: impl IntoIterator<Item = FaultKind>) -> Plan {
     let faults = kinds.into_iter().map(|kind| Fault { at_ms: 500, duration_ms: 3000, kind }).collect();
-    Scenario { faults, workload: Workload { operations: 50, ..Workload::default() }, ..Scenario::default() }
+    Plan { faults, workload: Workload { operations: 50, ..Workload::default() }, ..Plan::default() }
 }
 
 fn isolate(from: Target) -> FaultKind {
@@ -14,10 +14,10 @@ fn isolate(from: Target) -> FaultKind {
 
 #[test]
 fn a_stale_read_is_identified_and_has_a_trace() {
-    let mut scenario = scenario([isolate(Target::Follower(0))]);
-    scenario.safeguards = Safeguards::without([Safeguard::ReadIndex]);
-    scenario.workload.traced = true;
-    let report = run(&scenario).unwrap();
+    let mut plan = plan([isolate(Target::Follower(0))]);
+    plan.safeguards = Safeguards::without([Safeguard::ReadIndex]);
+    plan.workload.traced = true;
+    let report = run(&plan).unwrap();
     let violations: Vec<_> = report.violations().collect();
     let [Violation::NotLinearizable { operation }] = violations[..] else { panic!("{violations:?}") };
     let (read, partition) = (&report.history[*operation], &report.faults[0]);
@@ -27,31 +27,31 @@ fn a_stale_read_is_identified_and_has_a_trace() {
 
 #[test]
 fn a_power_failure_loses_writes_that_were_acknowledged_before_fsync() {
-    let mut scenario = scenario([FaultKind::SlowDisk { target: Target::All, fsync_ms: 3000 }]);
-    scenario.members = 1;
+    let mut plan = plan([FaultKind::SlowDisk { target: Target::All, fsync_ms: 3000 }]);
+    plan.members = 1;
     let kind = FaultKind::Crash { target: Target::All, after_append_us: None };
-    scenario.faults.push(Fault { at_ms: 2500, duration_ms: 1500, kind });
-    let loses_a_write = |scenario: &Scenario, seed| {
-        let report = run(&Scenario { seed, ..scenario.clone() }).unwrap();
+    plan.faults.push(Fault { at_ms: 2500, duration_ms: 1500, kind });
+    let loses_a_write = |plan: &Plan, seed| {
+        let report = run(&Plan { seed, ..plan.clone() }).unwrap();
         matches!(report.verdicts[&Guarantee::Durability], Verdict::Violated(Violation::WriteLost { .. }))
     };
     // A crash can also keep the unsynced writes.
-    assert!(!(0..5).any(|seed| loses_a_write(&scenario, seed)));
-    scenario.safeguards = Safeguards::without([Safeguard::WalFsync]);
-    assert!((0..5).any(|seed| loses_a_write(&scenario, seed)));
+    assert!(!(0..5).any(|seed| loses_a_write(&plan, seed)));
+    plan.safeguards = Safeguards::without([Safeguard::WalFsync]);
+    assert!((0..5).any(|seed| loses_a_write(&plan, seed)));
 }
 
 #[test]
 fn a_deposed_leader_can_crash_at_any_step_of_installing_a_snapshot() {
-    let mut base = scenario([FaultKind::SnapshotCatchUp { target: Target::Leader, value_bytes: 10 }]);
+    let mut base = plan([FaultKind::SnapshotCatchUp { target: Target::Leader, value_bytes: 10 }]);
     base.faults[0].duration_ms = 5000;
     let target = Target::Member(run(&base).unwrap().faults[0].members[0] as u32);
     // Each step is an fsync of 1 ms.
     for delay in (500..5000).step_by(500) {
-        let mut scenario = base.clone();
+        let mut plan = base.clone();
         let kind = FaultKind::Crash { target, after_append_us: Some(delay) };
-        scenario.faults.push(Fault { at_ms: 5500, duration_ms: 100, kind });
-        let report = run(&scenario).unwrap();
+        plan.faults.push(Fault { at_ms: 5500, duration_ms: 100, kind });
+        let report = run(&plan).unwrap();
         assert_eq!(report.violations().next(), None, "after {delay} µs");
         assert!(report.coverage.count(Reached::SnapshotCatchUp) > 0);
     }
@@ -61,7 +61,7 @@ fn a_deposed_leader_can_crash_at_any_step_of_installing_a_snapshot() {
 fn coverage_counts_what_happened_and_not_what_was_scheduled() {
     let crash = |member| FaultKind::Crash { target: Target::Member(member), after_append_us: None };
     // There is no m6, and a member that is down cannot be defragmented.
-    let report = run(&scenario([crash(1), crash(5), FaultKind::Defragment { target: Target::All }])).unwrap();
+    let report = run(&plan([crash(1), crash(5), FaultKind::Defragment { target: Target::All }])).unwrap();
     let counts =
         [Reached::Crash, Reached::Restart, Reached::Defragmentation].map(|r| report.coverage.count(r));
     assert_eq!(counts, [1, 1, 2]);
@@ -69,41 +69,38 @@ fn coverage_counts_what_happened_and_not_what_was_scheduled() {
 
 #[test]
 fn an_exhausted_budget_is_unknown() {
-    let report = run(&Scenario { max_search_steps: 5, ..scenario([]) }).unwrap();
+    let report = run(&Plan { max_search_steps: 5, ..plan([]) }).unwrap();
     assert_eq!(report.verdicts[&Guarantee::Linearizability], Verdict::Unknown);
     assert_eq!(report.verdicts[&Guarantee::Progress], Verdict::Passed);
-    let report = run(&Scenario { max_events: 2000, ..scenario([]) }).unwrap();
+    let report = run(&Plan { max_events: 2000, ..plan([]) }).unwrap();
     assert!(report.verdicts.values().all(|verdict| *verdict == Verdict::Unknown), "{:?}", report.verdicts);
 }
 
 #[test]
 fn a_cluster_that_stops_serving_violates_progress() {
-    let report = run(&Scenario { flags: "--quota-backend-bytes=1".into(), ..scenario([]) }).unwrap();
+    let report = run(&Plan { flags: "--quota-backend-bytes=1".into(), ..plan([]) }).unwrap();
     assert_eq!(report.verdicts[&Guarantee::Progress], Verdict::Violated(Violation::Unavailable));
     assert_eq!(report.verdicts[&Guarantee::ReplicaEquality], Verdict::Unknown);
 }
 
 #[test]
-fn invalid_scenarios_are_rejected() {
-    let error = |scenario| run(&scenario).unwrap_err().to_string();
-    assert_eq!(error(Scenario { members: 0, ..scenario([]) }), "members is 0, but must be between 1 and 9");
-    assert_eq!(
-        error(Scenario { flags: "--x".into(), ..scenario([]) }),
-        "flags: flag provided but not defined: -x"
-    );
+fn invalid_plans_are_rejected() {
+    let error = |plan| run(&plan).unwrap_err().to_string();
+    assert_eq!(error(Plan { members: 0, ..plan([]) }), "members is 0, but must be between 1 and 9");
+    assert_eq!(error(Plan { flags: "--x".into(), ..plan([]) }), "flags: flag provided but not defined: -x");
     let loss = FaultKind::Loss { target: Target::All, percent: 101 };
-    assert_eq!(error(scenario([loss])), "percent is 101, but must be between 0 and 100");
+    assert_eq!(error(plan([loss])), "percent is 101, but must be between 0 and 100");
 }
 
 #[test]
 fn a_learner_that_has_missed_the_addition_of_a_second_voter_is_stopped_until_that_has_joined() {
-    let mut scenario = scenario([]);
-    (scenario.members, scenario.flags) = (1, "--strict-reconfig-check=false".into());
-    scenario.faults = vec![
+    let mut plan = plan([]);
+    (plan.members, plan.flags) = (1, "--strict-reconfig-check=false".into());
+    plan.faults = vec![
         Fault { at_ms: 500, duration_ms: 0, kind: FaultKind::AddMember { learner: true } },
         Fault { at_ms: 2000, duration_ms: 5000, kind: isolate(Target::Member(1)) },
         Fault { at_ms: 3000, duration_ms: 0, kind: FaultKind::AddMember { learner: false } },
     ];
-    let report = run(&scenario).unwrap();
+    let report = run(&plan).unwrap();
     assert!(report.verdicts.values().all(|verdict| *verdict == Verdict::Passed), "{:?}", report.verdicts);
 }
