@@ -1,7 +1,7 @@
 //! Runs the examples of the start screen.
 
-use protocol::query::net::Messages;
 use protocol::query::network::Network;
+use protocol::query::raft::Messages;
 use protocol::{Fault, Run, TermId};
 
 use super::{cluster, encrypt, hold, scenario, step};

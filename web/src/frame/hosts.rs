@@ -1,8 +1,8 @@
 //! The hosts of the cluster, with the processes that fail together and the effect of stopping each host.
 
 use protocol::Fault;
-use protocol::query::net::Messages;
 use protocol::query::network::Network;
+use protocol::query::raft::Messages;
 use protocol::query::{Cluster, Host};
 use yew::prelude::*;
 

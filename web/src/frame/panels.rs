@@ -2,8 +2,8 @@
 
 use i18n::{Msg, msg, terms};
 use protocol::query::Cluster;
-use protocol::query::net::Messages;
 use protocol::query::network::Network;
+use protocol::query::raft::Messages;
 use protocol::{Config, Profile, Topology};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;

@@ -6,7 +6,7 @@
 //!                                 └─▶ messages
 //! ```
 //!
-//! [`changes`] does the same for what a command caused, from the journal.
+//! [`views`] has a module for each view, which reads what it shows from these and from the cluster.
 //!
 //! Nothing here changes the cluster. The replay of the recorded scripts checks every [`Explanation`] against the
 //! response, the store and the Raft logs.
@@ -16,7 +16,6 @@
 
 #![warn(missing_docs)]
 
-pub mod changes;
 pub mod compare;
 mod context;
 mod diff;
@@ -31,8 +30,10 @@ pub mod request_trace;
 pub mod source;
 pub mod stage_source;
 pub mod steps;
+pub mod store;
 mod subject;
 mod summary;
+pub mod views;
 mod walk;
 
 pub use context::Context;

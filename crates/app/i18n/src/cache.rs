@@ -1,9 +1,9 @@
 //! Words the state of a watch cache, its watchers, and what a request would return.
 
-use protocol::query::cache::{
+use protocol::query::cache_request::{CacheRequest, Prediction, Version};
+use protocol::query::watch_cache::{
     Cache, CacheWatcher, Change, Closed, Delivery, Difference, Reflector, object_name,
 };
-use protocol::query::cache_request::{CacheRequest, Prediction, Version};
 
 use crate::{T, duration, msg, num, say};
 

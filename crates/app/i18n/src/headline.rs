@@ -3,11 +3,11 @@
 //! Doubt about the data comes first. A view whose store is stale or unavailable says that instead.
 
 use protocol::explanation::{Explanation, Outcome};
-use protocol::query::cache::Cache;
 use protocol::query::encryption::{Encryption, StoredState, count};
 use protocol::query::network::{Network, Outlook};
 use protocol::query::storage::{AlarmKind, Database};
 use protocol::query::versions::Versions;
+use protocol::query::watch_cache::Cache;
 use protocol::query::{DataSource, Form, Keys, Staleness, StoreCopy, StoredRow, Value};
 
 use crate::{T, msg, num, say, size};

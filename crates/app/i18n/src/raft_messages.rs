@@ -1,6 +1,6 @@
 //! Describes Raft messages in words.
 
-use protocol::query::net::{Delivery, Message};
+use protocol::query::raft::{Delivery, Message};
 
 use crate::{T, duration, msg, num, say};
 

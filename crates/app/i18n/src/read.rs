@@ -1,7 +1,7 @@
 //! Words how recent the data of a read was, or why it failed.
 
 use crate::{T, msg, num, say};
-use protocol::query::cache::{Cache, Read, Refusal, Rule};
+use protocol::query::watch_cache::{Cache, Read, Refusal, Rule};
 use trace::ReadSource;
 
 /// Describes the freshness of a read. Returns `None` until a get or list has been served.

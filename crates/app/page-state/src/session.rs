@@ -8,9 +8,8 @@ use std::rc::Rc;
 
 use i18n::{Msg, msg};
 use protocol::lesson::{Evidence, Lesson};
-use protocol::query::net::Messages;
 use protocol::query::network::Network;
-use protocol::query::replication::Replication;
+use protocol::query::raft::{Messages, Replication};
 use protocol::query::{Cluster, Held, Now, Path};
 use protocol::socket::RelayInfo;
 use protocol::view::Focus;

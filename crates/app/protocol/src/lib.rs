@@ -266,7 +266,7 @@ pub enum Tamper {
 }
 
 /// A fault to inject or clear. Processes are identified by name (`m1`, `kube-apiserver`), and held messages
-/// by [`query::net::Message::id`].
+/// by [`query::raft::Message::id`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Fault {

@@ -2,7 +2,7 @@
 //! supplies the translated text. In a query, a `trace` of `None` means the followed request.
 
 pub mod availability;
-pub mod cache;
+mod bytes;
 pub mod cache_request;
 mod cluster;
 mod data_source;
@@ -11,17 +11,20 @@ mod entry_state;
 pub mod guarantees;
 mod keys;
 pub mod metrics;
-pub mod net;
 pub mod network;
 pub mod outline;
-mod path;
-pub mod replication;
+mod overview;
+pub mod raft;
 mod result;
 mod steps;
 pub mod storage;
-mod value;
 pub mod versions;
+pub mod watch_cache;
 
+pub use bytes::{
+    Change, DecodeStage, DecryptHint, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role,
+    Step, StorageSupport, StoredRow, TamperEffect, Value,
+};
 pub use cluster::{
     ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, ProcessState, Program,
     RaftRole, Setting, Standing, Startup, quorum,
@@ -29,15 +32,11 @@ pub use cluster::{
 pub use data_source::{DataSource, Staleness, StoreCopy};
 pub use entry_state::EntryState;
 pub use keys::{Key, KeyRow, Keys, Write};
-pub use path::{
+pub use overview::{
     Held, Now, Path, Request, ResponseStatus, StageDetail, StageSpan, Strip, StripSpan, WatchEvent,
 };
 pub use result::{Missing, Query, QueryResult};
 pub use steps::{Pipeline, RequestStep, Steps, Stride};
-pub use value::{
-    Change, DecodeStage, DecryptHint, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role,
-    Step, StorageSupport, StoredRow, TamperEffect, Value,
-};
 
 use serde::{Deserialize, Serialize};
 
@@ -119,11 +118,11 @@ queries! {
     /// Members, links and processes.
     Cluster(ClusterQuery {}) -> Cluster;
     /// The watch cache of a resource, such as `pods` or `deployments.apps`.
-    Cache(CacheQuery { name: String, window: cache::Window }) -> cache::Cache;
+    Cache(CacheQuery { name: String, window: watch_cache::Window }) -> watch_cache::Cache;
     /// The state of encryption at rest, and the effect that the `draft` configuration would have.
     Encryption(EncryptionQuery { draft: Option<String> }) -> encryption::Encryption;
     /// The latest `count` Raft messages, optionally including heartbeats.
-    Messages(MessagesQuery { count: u16, heartbeats: bool }) -> net::Messages;
+    Messages(MessagesQuery { count: u16, heartbeats: bool }) -> raft::Messages;
     /// The versions of a folder's keys, in a window of at most `rows` and `columns`.
     Versions(VersionsQuery {
         folder: versions::Folder,
@@ -145,7 +144,7 @@ queries! {
     /// The running lesson.
     Lesson(LessonQuery { lang: Lang }) -> Lesson;
     /// The terms in each Raft log, and the entry of the user's latest write.
-    Replication(ReplicationQuery {}) -> replication::Replication;
+    Replication(ReplicationQuery {}) -> raft::Replication;
     /// The summary of the database file of the member with this index. A stopped member's is unavailable.
     Database(DatabaseQuery { member: usize }) -> storage::Database;
     /// A range of the pages of that file.

@@ -1,11 +1,9 @@
 //! Fault injection: crashes and pauses processes, degrades links and disks, and holds Raft messages.
 
 use crate::outbox::Outbox;
-use crate::raft_state::{self, EntryId};
 use cluster::{Slot, World};
+use explain::views::raft::state::{self, EntryId, StoppedMembers};
 use indexmap::IndexMap;
-use protocol::query::Member;
-use protocol::query::replication::TermRange;
 use protocol::{Event, Fault};
 use trace::ClusterEventKind;
 
@@ -14,12 +12,7 @@ pub const MAX_DELAY: u64 = 60_000_000_000;
 
 #[derive(Default)]
 pub struct FaultInjector {
-    /// The persisted Raft state of each stopped member, by member index.
-    pub crashed_members: IndexMap<usize, Member>,
-    /// The terms in each stopped member's WAL, by member index.
-    pub crashed_terms: IndexMap<usize, Vec<TermRange>>,
-    /// The last entry that each member had committed before a fault, by member index.
-    pub committed: IndexMap<usize, EntryId>,
+    pub stopped: StoppedMembers,
     /// How often each member's disk had changed when it was last read.
     changes_read: IndexMap<usize, u64>,
     /// The target of the leadership transfer in progress.
@@ -128,9 +121,10 @@ impl FaultInjector {
             let Some(status) = etcd.status(i, 0) else { continue };
             let entry = |index| etcd.log_entry(i, index).map(|entry| EntryId { index, term: entry.term });
             // A member that has restarted may not have caught up with its earlier commit index.
-            let earlier = self.committed.get(&i).filter(|earlier| entry(earlier.index) == Some(**earlier));
+            let earlier =
+                self.stopped.committed.get(&i).filter(|earlier| entry(earlier.index) == Some(**earlier));
             let index = earlier.map_or(0, |earlier| earlier.index).max(status.commit);
-            self.committed.extend(entry(index).map(|entry| (i, entry)));
+            self.stopped.committed.extend(entry(index).map(|entry| (i, entry)));
         }
     }
 
@@ -154,12 +148,12 @@ impl FaultInjector {
             }
             let disk = world.sim().disk(process.name());
             if world.is_wal_removed(i) {
-                self.crashed_members.swap_remove(&i);
-                self.crashed_terms.swap_remove(&i);
+                self.stopped.members.swap_remove(&i);
+                self.stopped.terms.swap_remove(&i);
                 self.changes_read.swap_remove(&i);
             } else if self.changes_read.insert(i, disk.changes()) != Some(disk.changes()) {
-                self.crashed_members.insert(i, raft_state::member_on_disk(world, i).unwrap_or_default());
-                self.crashed_terms.insert(i, raft_state::terms_on_disk(world, i).unwrap_or_default());
+                self.stopped.members.insert(i, state::member_on_disk(world, i).unwrap_or_default());
+                self.stopped.terms.insert(i, state::terms_on_disk(world, i).unwrap_or_default());
             }
         }
     }

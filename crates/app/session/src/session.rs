@@ -6,10 +6,7 @@ use crate::gateway::Gateway;
 use crate::guarantees::WorkloadRunner;
 use crate::outbox::Outbox;
 use crate::probe::Probe;
-use crate::queries::requests::{RequestCache, RequestQueries, main_request};
-use crate::queries::{
-    QueryContext, census, diagnostics, manifest_completion, metrics, shell_completion, storage,
-};
+use crate::queries::{QueryContext, diagnostics, manifest_completion, shell_completion};
 use crate::saver::Saver;
 use crate::stepper::Stepper;
 use crate::subscriptions::Subscriptions;
@@ -18,6 +15,9 @@ use crate::terminals::Terminals;
 use crate::trace_eviction::TraceEvictor;
 use cluster::{SavedCluster, World};
 use encryption::EncryptionConfiguration;
+use explain::views::encryption::CensusCache;
+use explain::views::overview::{RequestCache, RequestQueries, main_request};
+use explain::views::{metrics, storage};
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
 use protocol::lesson::{Lang, Lesson};
@@ -43,7 +43,7 @@ pub struct Session {
     metrics: metrics::History,
     request_cache: RequestCache,
     analyses: storage::AnalysisCache,
-    censuses: census::CensusCache,
+    censuses: CensusCache,
     /// User-supplied input for the value decoder.
     decoder_input: Vec<u8>,
     /// The index of the API server that queries describe.
@@ -74,7 +74,7 @@ impl Session {
             metrics: metrics::History::default(),
             request_cache: RequestCache::default(),
             analyses: storage::AnalysisCache::default(),
-            censuses: census::CensusCache::default(),
+            censuses: CensusCache::default(),
             decoder_input: Vec::new(),
             selected_apiserver: 0,
         })

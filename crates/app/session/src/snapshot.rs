@@ -2,9 +2,9 @@
 //!
 //! A request that needs a row's value fails with its byte range, and is evaluated again once that has arrived.
 
-use crate::queries::{keys, value, versions};
 use bytes::Bytes;
 use explain::compare::Values;
+use explain::views::keys::{self, versions};
 use indexmap::IndexMap;
 use inspect::database::Row;
 use inspect::decode::{self, add_layers};
@@ -149,15 +149,17 @@ impl OpenFile {
             AnyQuery::Value(q @ ValueQuery { source: Source::Stored { key, revision }, .. }) => {
                 match self.snapshot.find(key, *revision) {
                     Ok((_, row)) => self.value(row, q)?,
-                    Err(LookupError::Deleted(at)) if Some(at) == *revision => value::respond(q, |window| {
-                        let history = model.index().history(key)?;
-                        let row = history.rows().rfind(|row| row.revision == at)?;
-                        let previous = history.previous(row).map(|put| put.revision);
-                        Some(Value {
-                            placement: self.placement(row, key),
-                            ..value::tombstone(key, at, previous, window)
+                    Err(LookupError::Deleted(at)) if Some(at) == *revision => {
+                        explain::views::bytes::respond(q, |window| {
+                            let history = model.index().history(key)?;
+                            let row = history.rows().rfind(|row| row.revision == at)?;
+                            let previous = history.previous(row).map(|put| put.revision);
+                            Some(Value {
+                                placement: self.placement(row, key),
+                                ..explain::views::bytes::tombstone(key, at, previous, window)
+                            })
                         })
-                    }),
+                    }
                     Err(LookupError::Absent | LookupError::Deleted(_)) => QueryResult::not_found(""),
                     Err(error) => QueryResult::not_found(error),
                 }
@@ -229,7 +231,7 @@ impl OpenFile {
         };
         let decrypted = self.decrypter.decrypt(&kv).map_err(|e| e.to_string());
         let mut value = Value {
-            row: Some(value::stored_row(&kv.value)),
+            row: Some(explain::views::bytes::stored_row(&kv.value)),
             placement: self.placement(row, &kv.key),
             title: String::from_utf8_lossy(&kv.key).into_owned(),
             revision: Some(row.revision),
@@ -238,7 +240,7 @@ impl OpenFile {
             ..Value::default()
         };
         let known = ValueBytes { plain: decrypted.ok(), stored: Some(kv.value.clone()) };
-        Ok(value::respond(query, |window| {
+        Ok(explain::views::bytes::respond(query, |window| {
             add_layers(
                 &mut value,
                 &known,

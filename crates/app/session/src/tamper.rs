@@ -1,10 +1,11 @@
 //! Changes stored values directly in etcd, to show what each encryption provider detects.
 
 use crate::outbox::Outbox;
-use crate::store;
 use bytes::Bytes;
 use cluster::World;
 use encryption::PartKind;
+use explain::store;
+use explain::views::bytes::Tampering;
 use protocol::Tamper;
 use protocol::query::TamperEffect;
 use sim::Duration;
@@ -17,14 +18,6 @@ const PROCESS: &str = "intruder";
 const TIMEOUT: Duration = Duration::from_secs(5);
 /// The size of an AES block in bytes.
 const BLOCK: usize = 16;
-
-/// What was done to a value.
-#[derive(Clone, Copy)]
-pub struct Tampering {
-    pub effect: TamperEffect,
-    /// The offset of the changed byte; `None` for a swap.
-    pub flipped: Option<u32>,
-}
 
 struct Tampered {
     original: Bytes,

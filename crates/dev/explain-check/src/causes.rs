@@ -26,13 +26,14 @@ pub fn check(context: Context, history: &History) -> Checked {
     let journal = &*context.sim.journal().records();
     for change in journal.changes() {
         let verdict = causes(context, history, journal, change, &mut checked.deliveries);
-        let write = || words::write(T::default(), &explain::changes::describe(change));
+        let write = || words::write(T::default(), &explain::views::changes::describe(change));
         checked.violations.extend(verdict.err().map(|e| format!("{e} | {}: {}", change.revision, write())));
     }
     let commands = journal.commands().iter().map(|command| Scope::Command(command.id));
     for scope in commands.chain([Scope::Everything]) {
         let select = |write| Selection { scope: Some(scope), write, unfolded: Vec::new() };
-        let show = |write| explain::changes::view(world, &|_, value| Ok(value.clone()), &select(write));
+        let show =
+            |write| explain::views::changes::view(world, &|_, value| Ok(value.clone()), &select(write));
         let first = show(None);
         let last = first.marks.last().filter(|_| first.marks.len() > 1).map(|mark| show(Some(mark.write.id)));
         let verdicts =

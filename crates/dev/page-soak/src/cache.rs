@@ -4,8 +4,8 @@ use crate::advice::{Verdict, expect, is_healthy};
 use crate::page::Page;
 use explain_check::Screens;
 use protocol::query::CacheQuery;
-use protocol::query::cache::{Cache, Closed, Delivery, Refusal, Window};
 use protocol::query::cache_request::{CacheRequest, Prediction};
+use protocol::query::watch_cache::{Cache, Closed, Delivery, Refusal, Window};
 use trace::ReadSource;
 
 /// Watches with a selector while an object enters it, changes and leaves it.

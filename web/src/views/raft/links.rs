@@ -1,8 +1,8 @@
 //! The table of links. Each direction can be delayed, made lossy or cut, or hold messages of one type.
 
 use protocol::Fault;
-use protocol::query::net::{HoldRule, Messages};
 use protocol::query::network::Network;
+use protocol::query::raft::{HoldRule, Messages};
 use protocol::query::{Cluster, Link};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use protocol::lesson::Part;
 use protocol::query::network::Network;
-use protocol::query::replication::{Replica, Replication};
+use protocol::query::raft::{Replica, Replication};
 use protocol::query::{Entry, EntryState, Member};
 use yew::prelude::*;
 

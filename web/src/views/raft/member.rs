@@ -1,7 +1,7 @@
 //! The Raft view's detail panel: the state of one member, its faults, and a preview of their consequences.
 
-use protocol::query::net::Messages;
 use protocol::query::network::Network;
+use protocol::query::raft::Messages;
 use protocol::query::{Cluster, Member, RaftRole, Startup};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The Messages panel: the messages that are in flight or held, and the details of the selected one.
 
 use protocol::query::MessagesQuery;
-use protocol::query::net::{Delivery, Message, Messages};
+use protocol::query::raft::{Delivery, Message, Messages};
 use protocol::{Fault, ViewKind};
 use yew::prelude::*;
 

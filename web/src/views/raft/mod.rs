@@ -19,9 +19,8 @@ use i18n::{headline, msg};
 use protocol::TermId;
 use protocol::lesson::RaftTab;
 use protocol::query::guarantees::WorkloadRun;
-use protocol::query::net::{Message, Messages};
 use protocol::query::network::Network;
-use protocol::query::replication::Replication;
+use protocol::query::raft::{Message, Messages, Replication};
 use protocol::query::{Cluster, GuaranteesQuery};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Scripted failures. Each step injects faults or types a command, and ends when the cluster reaches its goal state.
 
 use protocol::query::network::{Network, Outlook};
-use protocol::query::replication::{Replication, WriteState};
+use protocol::query::raft::{Replication, WriteState};
 use protocol::query::{Member, RaftRole};
 
 use crate::state::views::raft::faults;

@@ -2,7 +2,7 @@
 //! readable. Held messages can be delivered, dropped or duplicated.
 
 use protocol::query::Cluster;
-use protocol::query::net::{Delivery, Message, Messages};
+use protocol::query::raft::{Delivery, Message, Messages};
 use yew::prelude::*;
 
 use super::messages::held_actions;

@@ -1,7 +1,7 @@
 //! The newest message on each link of the topology.
 
 use protocol::query::Member;
-use protocol::query::net::{Delivery, Message};
+use protocol::query::raft::{Delivery, Message};
 use yew::prelude::*;
 
 use super::topology::at;

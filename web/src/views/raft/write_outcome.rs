@@ -4,7 +4,7 @@ use protocol::TraceId;
 use protocol::lesson::Part;
 use protocol::query::PathQuery;
 use protocol::query::network::{Network, Outlook};
-use protocol::query::replication::{Replication, WriteState};
+use protocol::query::raft::{Replication, WriteState};
 use yew::prelude::*;
 
 use crate::query::use_query;

@@ -2,7 +2,7 @@
 
 use i18n::{T, cache as words, msg, num, say};
 use protocol::lesson::Part;
-use protocol::query::cache::{Cache, CacheEvent, CacheWatcher, Change, Delivery, WATCHERS};
+use protocol::query::watch_cache::{Cache, CacheEvent, CacheWatcher, Change, Delivery, WATCHERS};
 use yew::prelude::*;
 
 use super::Props;

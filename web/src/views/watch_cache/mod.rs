@@ -8,7 +8,7 @@ mod table;
 mod try_request;
 
 use i18n::{headline, msg, say};
-use protocol::query::cache::Window;
+use protocol::query::watch_cache::Window;
 use protocol::query::{CacheQuery, Cluster, Held, Now};
 use trace::Stage;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use i18n::{cache as words, duration, msg, num, say};
 use protocol::lesson::{CacheTab, Part};
-use protocol::query::cache::{Cache, Delivery, object_name};
+use protocol::query::watch_cache::{Cache, Delivery, object_name};
 use yew::prelude::*;
 
 use super::{Props, reads, try_request};

@@ -2,7 +2,7 @@
 
 use i18n::{cache as words, msg, num, say};
 use protocol::lesson::{CacheTab, Part};
-use protocol::query::cache::{Cache, Reflector};
+use protocol::query::watch_cache::{Cache, Reflector};
 use yew::prelude::*;
 
 use super::Props;

@@ -2,7 +2,7 @@
 
 use i18n::{Msg, T, msg, num, say};
 use protocol::lesson::Part;
-use protocol::query::cache::{Cache, Read, Rule};
+use protocol::query::watch_cache::{Cache, Read, Rule};
 use trace::ReadSource;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use i18n::{msg, num, say};
 use protocol::lesson::Part;
-use protocol::query::cache::{Cache, CacheEvent, Delivery, object_name};
+use protocol::query::watch_cache::{Cache, CacheEvent, Delivery, object_name};
 use yew::prelude::*;
 
 use super::Props;

@@ -1,9 +1,9 @@
 //! *Try a request*: a list or a watch, what it would return, and the command that sends it.
 
 use i18n::{cache as words, duration, msg, say};
-use protocol::query::cache::Cache;
 use protocol::query::cache_request::{CacheRequest, Version};
 use protocol::query::network::Network;
+use protocol::query::watch_cache::Cache;
 use yew::prelude::*;
 
 use super::Props;

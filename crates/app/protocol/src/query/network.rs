@@ -1,7 +1,7 @@
 //! Determines from reachability whether the cluster can commit, now or after a fault.
 
 use crate::Fault;
-use crate::query::net::HoldRule;
+use crate::query::raft::HoldRule;
 use crate::query::{Cluster, Link, Member, RaftRole, Startup};
 
 /// What the cluster does if nothing else changes.

@@ -5,12 +5,12 @@ mod requests;
 
 pub use requests::{RangeSummary, RequestSummary};
 
-use crate::queries::storage;
-use crate::store;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World, home_path};
 use etcd_server::{MemberInfo, backend};
+use explain::store;
+use explain::views::{self, storage};
 use mvcc::{Backend, Bucket, BucketKey, Store};
 use prost::Message;
 use raft::StateRole;
@@ -122,13 +122,13 @@ impl Probe<'_> {
 
     /// Returns a member's role, as the Raft view shows it.
     pub fn role(&self, member: &str) -> Option<protocol::query::RaftRole> {
-        let members = crate::queries::members::cluster(self.world, None, &Default::default()).members;
+        let members = views::cluster::cluster(self.world, None, &Default::default()).members;
         members.into_iter().find(|other| other.name == member).map(|member| member.role)
     }
 
     /// Returns a metric of a member or an API server, summed over its labels, or why there is none.
     pub fn metric(&self, process: &str, name: &str) -> Result<f64, String> {
-        crate::queries::metrics::current(self.world, process, name)
+        views::metrics::current(self.world, process, name)
     }
 
     /// Calls `f` with the committed rows of the leader, or else of the first running member.

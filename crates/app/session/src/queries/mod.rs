@@ -1,65 +1,23 @@
-//! Evaluates the page's queries. A query only reads: it sends no request and draws no randomness.
+//! Passes each of the page's queries to [`explain::views`], and decides when its result may have changed.
 //!
-//! Otherwise, opening a view would change the run. Queries therefore read the stores directly, and decrypt with
-//! `Transformer::decrypt_locally`, which works out what a KMS plugin would respond without calling it.
-//!
-//! # Each fact is decided once
-//!
-//! Two views that work out the same fact will disagree when the cluster is broken. Use these instead:
-//!
-//! | Fact | Decided in | Reaches the page as |
-//! |---|---|---|
-//! | Who is a voter, a learner or removed | `cluster/src/roster.rs` | `Member::standing` |
-//! | Which command sent a request | `sim/src/command.rs` | The followed request |
-//! | What a request can change | `wire/src/grpc/methods.rs` | `trace::Modifies` |
-//! | Which history a store or a cache is in | `sim/src/history` | `Fate`, `Outlook::Split` and `Cluster::outages` |
-//! | Whose store is read, and whether it is the latest | `explain/src/source.rs` | `Cluster::source` |
-//! | What has become of a write | `explain/src/fate.rs` | The outcome, `WriteState` and `Value::row` |
-//! | What each byte of a value is | `inspect/src/outline` | A tree of `Node`s |
-//! | What a revision reads, and what a compaction removes | `versions.rs` | `Versions` |
-//! | What the watch cache would do with a request | `protocol/src/query/cache_request.rs` | `Prediction` |
-//! | Whether the cluster can commit, now or after a fault | `protocol/src/query/network.rs` | `Outlook` |
-//! | Whether writes, reads, scheduling and controllers work | `availability` | `Cluster::availability` |
-//!
-//! The two in `protocol` are pure functions, so that the page can call them for a preview.
-//!
-//! # Unknown is not empty
-//!
-//! While no member runs, a query that reads a store is `Unavailable`. An empty list or `NotFound` would tell the user
-//! that the data is gone. Likewise, a count that advice depends on is an `Option`, known only from a current store.
+//! The editor's and the terminals' own questions are answered by the submodules.
 
-mod apiservers;
-mod availability;
-pub mod census;
-mod cluster_events;
 pub mod diagnostics;
-mod encryption;
-mod encryption_examples;
 mod files;
-pub(crate) mod keys;
-mod kms;
 pub mod manifest_completion;
-pub(crate) mod members;
-pub mod metrics;
-mod raft_messages;
-mod replication;
-pub mod requests;
-mod rotation;
 pub mod shell_completion;
-pub mod storage;
-mod trace_strip;
-pub(crate) mod value;
-pub(crate) mod versions;
-pub mod watch_cache;
 
 use crate::faults::FaultInjector;
 use crate::gateway::Gateway;
 use crate::guarantees::WorkloadRunner;
-use crate::store;
 use crate::tamper::Tamperer;
 use crate::terminals::Terminals;
 use cluster::{ApiServerSupervisor, World, home_path};
 use explain::compare::Values;
+use explain::store;
+use explain::views::keys::{self, versions};
+use explain::views::overview::RequestQueries;
+use explain::views::{self, bytes, changes, encryption, metrics, raft, storage, watch_cache};
 use inspect::decode::{decode_input, decode_manifest};
 use protocol::Mode;
 use protocol::explanation::changes::Scope;
@@ -68,7 +26,6 @@ use protocol::query::{
     AnyQuery, Cluster, CommandWritesQuery, DatabaseQuery, File, PageMapQuery, PageQuery, Query, QueryResult,
     Source, StageQuery, Value, ValueQuery,
 };
-use requests::RequestQueries;
 use sim::{Time, TraceId};
 use std::rc::Rc;
 
@@ -86,7 +43,7 @@ pub struct QueryContext<'a> {
     pub metrics: &'a metrics::History,
     pub decoder_input: &'a [u8],
     pub analyses: &'a storage::AnalysisCache,
-    pub censuses: &'a census::CensusCache,
+    pub censuses: &'a encryption::CensusCache,
     /// Renders the running lesson, if there is one.
     pub lesson: &'a dyn Fn(Lang) -> Option<Lesson>,
 }
@@ -106,7 +63,7 @@ pub enum Fingerprint {
     FinishedRequest {
         trace: TraceId,
         spans: usize,
-        in_store: Option<value::InStore>,
+        in_store: Option<bytes::InStore>,
     },
     Metrics {
         next_sample: Time,
@@ -146,16 +103,16 @@ impl QueryContext<'_> {
                 let id = trace.map(TraceId).or(self.requests.followed)?;
                 world.sim().trace().scan(TraceId(id.0.saturating_sub(1)), |from| {
                     let t = from.next().filter(|t| t.id == id && !t.is_open())?;
-                    let in_store = value::InStore::of(world, &explain::fate::Write::of(world, t));
+                    let in_store = bytes::InStore::of(world, &explain::fate::Write::of(world, t));
                     Some(Fingerprint::FinishedRequest { trace: id, spans: t.spans.len(), in_store })
                 })
             }
             AnyQuery::Value(ValueQuery { source: Source::Stored { key, revision }, .. }) => {
                 let (kv, compacted) =
-                    world.with_store(|s| (value::find_row(s, key, *revision), s.compact_revision()))?;
+                    world.with_store(|s| (bytes::find_row(s, key, *revision), s.compact_revision()))?;
                 let kv = kv.ok()??;
                 let error = store::decrypt(self.server, key, &kv.value).err();
-                let placement = value::placement(
+                let placement = bytes::placement(
                     world,
                     key,
                     if kv.version == 0 { (*revision)? } else { kv.mod_revision },
@@ -207,19 +164,18 @@ impl QueryContext<'_> {
                 let values = Values::read(world, &decrypt, &q.key, q.from, q.to);
                 q.found(values.map_or_else(|reason| reason, |v| v.comparison()))
             }
-            AnyQuery::Changes(q) => q.found(explain::changes::view(world, &decrypt, &q.selection)),
+            AnyQuery::Changes(q) => q.found(changes::view(world, &decrypt, &q.selection)),
             AnyQuery::CommandWrites(q) => {
-                let totals =
-                    |id| explain::changes::totals(&world.sim().journal().records(), Scope::Command(id));
+                let totals = |id| changes::totals(&world.sim().journal().records(), Scope::Command(id));
                 let totals = self.terminals.last_command(q.term).map(|command| command.id).map(totals);
                 q.found_if_some(totals.filter(|totals| totals.own > 0))
             }
             AnyQuery::Value(q) => self.value(q),
             AnyQuery::Cluster(q) => q.found(Cluster {
                 programs: self.gateway.watching_programs(),
-                ..members::cluster(world, server, &self.faults.crashed_members)
+                ..views::cluster::cluster(world, server, &self.faults.stopped.members)
             }),
-            AnyQuery::Replication(q) => q.found(replication::replication(world, self.faults)),
+            AnyQuery::Replication(q) => q.found(raft::replication(world, &self.faults.stopped)),
             AnyQuery::Cache(_) if server.is_some_and(|server| server.with_server(|_| ()).is_none()) => {
                 QueryResult::UNAVAILABLE
             }
@@ -234,7 +190,7 @@ impl QueryContext<'_> {
             AnyQuery::Encryption(q) => {
                 q.found(encryption::encryption(world, self.censuses, server, q.draft.as_deref()))
             }
-            AnyQuery::Messages(q) => q.found(raft_messages::messages(world, q.count, q.heartbeats)),
+            AnyQuery::Messages(q) => q.found(raft::messages(world, q.count, q.heartbeats)),
             AnyQuery::Versions(q) => q.found_if_available(world.with_store(|s| versions::of_store(s, q))),
             AnyQuery::Metrics(q) => q.found(self.metrics.query(world, q.tab, q.range)),
             AnyQuery::Files(q) => q.found(files::list(world.files(), &home_path(&q.dir))),
@@ -268,17 +224,17 @@ impl QueryContext<'_> {
         let world = self.world;
         match &query.source {
             Source::Stored { key, revision } => {
-                match world.with_store(|s| value::find_row(s, key, *revision)) {
-                    Some(Ok(Some(kv))) if kv.version == 0 => value::respond(query, |window| {
+                match world.with_store(|s| bytes::find_row(s, key, *revision)) {
+                    Some(Ok(Some(kv))) if kv.version == 0 => bytes::respond(query, |window| {
                         let revision = (*revision)?;
                         let previous =
                             world.with_store(|s| s.key_index(key)?.put_at(revision - 1))?.map(|rev| rev.main);
-                        let placement = value::placement(world, key, revision);
-                        Some(Value { placement, ..value::tombstone(key, revision, previous, window) })
+                        let placement = bytes::placement(world, key, revision);
+                        Some(Value { placement, ..bytes::tombstone(key, revision, previous, window) })
                     }),
-                    Some(Ok(kv)) => value::respond(query, |window| {
+                    Some(Ok(kv)) => bytes::respond(query, |window| {
                         kv.map(|kv| {
-                            value::stored_value(world, self.server, &kv, self.tamperer.effect(&kv), window)
+                            bytes::stored_value(world, self.server, &kv, self.tamperer.effect(&kv), window)
                         })
                     }),
                     Some(Err(reason)) => QueryResult::not_found(reason),
@@ -289,13 +245,13 @@ impl QueryContext<'_> {
             Source::DecoderInput { key, config, .. } => {
                 let transformers =
                     self.server.and_then(|server| server.with_server(|s| s.transformers().clone()));
-                value::respond(query, |window| {
+                bytes::respond(query, |window| {
                     decode_input(self.decoder_input, key, config, transformers, window)
                 })
             }
             Source::Request { trace, span } => {
                 let trace = trace.map(TraceId).or(self.requests.followed);
-                value::respond(query, |window| value::request_value(world, trace?, *span, window))
+                bytes::respond(query, |window| bytes::request_value(world, trace?, *span, window))
             }
         }
     }

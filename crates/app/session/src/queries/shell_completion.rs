@@ -161,7 +161,7 @@ fn names(world: &World, resource: &str, namespace: &str) -> Vec<(String, String)
 }
 
 fn keys_with_prefix(world: &World, prefix: &str) -> Vec<String> {
-    let found = world.with_store(|s| crate::store::list(s, prefix)).unwrap_or_default();
+    let found = world.with_store(|s| explain::store::list(s, prefix)).unwrap_or_default();
     found.iter().take(MAX_SUGGESTIONS * 10).map(|kv| String::from_utf8_lossy(&kv.key).into_owned()).collect()
 }
 

@@ -4,7 +4,7 @@ use crate::common::Page;
 use crate::operations::run;
 use protocol::explanation::Outcome;
 use protocol::host::Boot;
-use protocol::query::replication::WriteState;
+use protocol::query::raft::WriteState;
 use protocol::query::{ClusterQuery, NowQuery, OutageCause, ReplicationQuery};
 use protocol::{Config, Fault, Input, Profile};
 use session::Session;

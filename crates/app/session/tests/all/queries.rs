@@ -219,7 +219,7 @@ fn a_get_reports_the_revision_that_was_read_and_not_the_objects() {
 
 #[test]
 fn reads_report_their_source_and_revision() {
-    use protocol::query::cache::{Closed, Rule};
+    use protocol::query::watch_cache::{Closed, Rule};
     let mut page = page_with_configmap(None);
     let cache = |page: &mut Page| {
         page.query(CacheQuery { name: "configmaps".to_owned(), window: Default::default() })

@@ -3,8 +3,8 @@
 use crate::common::Page;
 use protocol::Input;
 use protocol::query::CacheQuery;
-use protocol::query::cache::{Cache, Change, Delivery, Reflector, Window};
 use protocol::query::cache_request::{CacheRequest, Prediction, Version};
+use protocol::query::watch_cache::{Cache, Change, Delivery, Reflector, Window};
 use trace::Stage;
 
 fn secrets(page: &mut Page, window: Window) -> Cache {

@@ -4,7 +4,7 @@ use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
 use i18n::headline;
 use protocol::explanation::{Outcome, Source};
-use protocol::query::cache::{Cache, Delivery, Refusal};
+use protocol::query::watch_cache::{Cache, Delivery, Refusal};
 use trace::ReadSource;
 
 pub fn check(evidence: &Evidence, screens: &Screens, cache: &Cache) -> Verdict {

@@ -20,13 +20,12 @@ use i18n::headline::{Headline, Tone};
 use i18n::{Lang, T};
 use mvcc::{Revision, Row};
 use protocol::ViewKind;
-use protocol::query::cache::Cache;
 use protocol::query::encryption::Encryption;
-use protocol::query::net::HoldRule;
 use protocol::query::network::Network;
-use protocol::query::replication::Replication;
+use protocol::query::raft::{HoldRule, Replication};
 use protocol::query::storage::Database;
 use protocol::query::versions::{Folder, Versions};
+use protocol::query::watch_cache::Cache;
 use protocol::query::{Cluster, DataSource, Keys, Missing, Path, Value};
 use std::collections::BTreeMap;
 

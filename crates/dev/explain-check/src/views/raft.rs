@@ -4,7 +4,7 @@ use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
 use i18n::headline;
 use protocol::explanation::Outcome;
-use protocol::query::replication::{UserWrite, WriteState};
+use protocol::query::raft::{UserWrite, WriteState};
 use protocol::query::{Cluster, RaftRole, Standing};
 use std::collections::BTreeSet;
 

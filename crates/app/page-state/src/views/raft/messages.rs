@@ -1,7 +1,7 @@
 //! The messages that are in flight or held, and the title of their panel.
 
 use i18n::{T, msg};
-use protocol::query::net::{Delivery, Message};
+use protocol::query::raft::{Delivery, Message};
 
 use crate::session::Session;
 
@@ -34,7 +34,7 @@ pub fn title(t: T, session: &Session, recent: &[Message]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use protocol::query::net::Messages;
+    use protocol::query::raft::Messages;
     use protocol::{Mode, RunProgress};
 
     use super::*;

@@ -1,6 +1,6 @@
 //! Places the columns, lines and labels of the sequence diagram.
 
-use protocol::query::net::{Delivery, Message, Messages};
+use protocol::query::raft::{Delivery, Message, Messages};
 
 /// The distance between lifelines, in px.
 pub const LANE: f64 = 56.0;

@@ -5,8 +5,8 @@ pub mod short_names;
 
 use protocol::TraceId;
 use protocol::lesson::CacheTab;
-use protocol::query::cache::Cache;
 use protocol::query::cache_request::CacheRequest;
+use protocol::query::watch_cache::Cache;
 
 /// What is selected in the Watch cache view.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! The way of a new event: from etcd into the ring buffer, and on to its watchers.
 
-use protocol::query::cache::{Cache, Delivery};
+use protocol::query::watch_cache::{Cache, Delivery};
 
 /// A part of the way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub fn frames(before: &Cache, after: &Cache) -> Vec<(Hop, Cache)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::query::cache::{CacheWatcher, Change};
+    use protocol::query::watch_cache::{CacheWatcher, Change};
 
     #[test]
     fn one_event_moves_as_far_as_it_was_sent() {

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use trace::{Attributes, Client, ClusterEvent, Stage};
 
 use super::Steps;
-use super::value::{Change, Encoding, Field, Layer, Origin};
+use super::bytes::{Change, Encoding, Field, Layer, Origin};
 use crate::explanation::Explanation;
 use crate::{SpanId, TraceId};
 

@@ -1,12 +1,11 @@
 //! Shows a stored value, or the payload of a request, in all its forms.
 
+use crate::fate::{Fate, Write};
+use crate::request_trace::kubectl_get;
 use crate::store;
-use crate::tamper::Tampering;
+use crate::{payload, provenance};
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
-use explain::fate::{Fate, Write};
-use explain::request_trace::kubectl_get;
-use explain::{payload, provenance};
 use inspect::decode::{self, add_layers};
 use inspect::layers::ValueBytes;
 use mvcc::{BucketKey, Store};
@@ -17,10 +16,19 @@ use trace::Stage;
 use wire::Message;
 use wire::mvccpb::KeyValue;
 
+/// What the user has done to a stored value.
+#[derive(Clone, Copy)]
+pub struct Tampering {
+    /// What reading it now does.
+    pub effect: protocol::query::TamperEffect,
+    /// The offset of the changed byte; `None` for a swap.
+    pub flipped: Option<u32>,
+}
+
 const MAX_SIBLINGS: usize = 20;
 
 /// Builds the result of a query. `decode` is given the offset and length of the bytes to put in each layer.
-pub(crate) fn respond(query: &ValueQuery, decode: impl FnOnce((u32, u32)) -> Option<Value>) -> QueryResult {
+pub fn respond(query: &ValueQuery, decode: impl FnOnce((u32, u32)) -> Option<Value>) -> QueryResult {
     let mut value = decode((0, if query.outline { u32::MAX } else { query.len }));
     if let Some(value) = value.as_mut().filter(|_| query.outline) {
         inspect::outline::add(value);
@@ -30,11 +38,7 @@ pub(crate) fn respond(query: &ValueQuery, decode: impl FnOnce((u32, u32)) -> Opt
 }
 
 /// Finds the row of a [`protocol::query::Source::Stored`]. The error is etcd's.
-pub(super) fn find_row(
-    store: &Store,
-    key: &[u8],
-    revision: Option<i64>,
-) -> Result<Option<Rc<KeyValue>>, String> {
+pub fn find_row(store: &Store, key: &[u8], revision: Option<i64>) -> Result<Option<Rc<KeyValue>>, String> {
     let mut revisions =
         store.key_index(key).into_iter().flat_map(|index| index.generations()).flat_map(|g| &g.revs);
     match revision.and_then(|at| store.row(*revisions.rfind(|rev| rev.main == at)?)) {
@@ -44,7 +48,7 @@ pub(super) fn find_row(
 }
 
 /// Decodes the row that deleted `key` at `revision`. `previous` is as in [`StoredRow::Tombstone`].
-pub(crate) fn tombstone(key: &[u8], revision: i64, previous: Option<i64>, window: (u32, u32)) -> Value {
+pub fn tombstone(key: &[u8], revision: i64, previous: Option<i64>, window: (u32, u32)) -> Value {
     let mut value = Value {
         title: String::from_utf8_lossy(key).into_owned(),
         revision: Some(revision),
@@ -57,7 +61,7 @@ pub(crate) fn tombstone(key: &[u8], revision: i64, previous: Option<i64>, window
 }
 
 /// Decodes a stored value: as YAML, as encoded, as encrypted, and in its backend row.
-pub(super) fn stored_value(
+pub fn stored_value(
     world: &World,
     server: Option<&ApiServerSupervisor>,
     kv: &KeyValue,
@@ -93,13 +97,13 @@ pub(super) fn stored_value(
 }
 
 /// Describes the row of a put.
-pub(crate) fn stored_row(value: &[u8]) -> StoredRow {
+pub fn stored_row(value: &[u8]) -> StoredRow {
     let prefix = value.starts_with(inspect::ENCRYPTED_PREFIX).then(|| decode::value_prefix(value));
     StoredRow::Value { size: value.len() as u32, prefix }
 }
 
 /// Finds the row of `key` at `revision` in the file of the member whose store is shown, if it has committed it.
-pub(super) fn placement(world: &World, key: &[u8], revision: i64) -> Option<Placement> {
+pub fn placement(world: &World, key: &[u8], revision: i64) -> Option<Placement> {
     let member = world.newest_member()?;
     let row = member.with_store(|store| {
         let mut revisions = store.key_index(key)?.generations().iter().flat_map(|g| &g.revs);
@@ -122,7 +126,7 @@ pub struct InStore {
 
 impl InStore {
     /// Returns `None` if there is no write, it has been discarded, or no member is running.
-    pub(super) fn of(world: &World, write: &Write) -> Option<InStore> {
+    pub fn of(world: &World, write: &Write) -> Option<InStore> {
         let ((_, revision), kv) = write.applied.zip(write.row()).filter(|_| write.fate == Fate::Committed)?;
         world.with_store(|store| {
             let index = store.key_index(&kv.key)?;
@@ -160,12 +164,7 @@ fn read_command(server: &apiserver::ApiServer, key: &str) -> Option<String> {
 }
 
 /// Decodes the payload of a request at `span`, by default its latest.
-pub(super) fn request_value(
-    world: &World,
-    trace: TraceId,
-    span: Option<u64>,
-    window: (u32, u32),
-) -> Option<Value> {
+pub fn request_value(world: &World, trace: TraceId, span: Option<u64>, window: (u32, u32)) -> Option<Value> {
     let t = world.sim().trace().get(trace)?;
     let at = span.and_then(|span| t.spans.iter().position(|s| s.id == sim::SpanId(span)));
     let spans = &t.spans[..at.map_or(t.spans.len(), |at| at + 1)];

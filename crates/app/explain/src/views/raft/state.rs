@@ -1,7 +1,8 @@
 //! Reads the members' Raft state, for both fault injection and queries.
 
 use cluster::World;
-use protocol::query::replication::TermRange;
+use indexmap::IndexMap;
+use protocol::query::raft::TermRange;
 use protocol::query::{Entry, Member};
 
 /// How many entries of a member's log are reported.
@@ -10,8 +11,21 @@ pub const MAX_LOG_ENTRIES: u64 = 40;
 /// Identifies a log entry in all members.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct EntryId {
+    /// Its position in the log.
     pub index: u64,
+    /// The term in which it was proposed.
     pub term: u64,
+}
+
+/// What is known of members that may be stopped, by member index. The session updates it as they stop and start.
+#[derive(Default)]
+pub struct StoppedMembers {
+    /// The persisted Raft state of each stopped member.
+    pub members: IndexMap<usize, Member>,
+    /// The terms in each stopped member's WAL.
+    pub terms: IndexMap<usize, Vec<TermRange>>,
+    /// The last entry that each member had committed before a fault.
+    pub committed: IndexMap<usize, EntryId>,
 }
 
 /// Converts a log entry for the page.

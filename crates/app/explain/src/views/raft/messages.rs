@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use cluster::{Slot, World};
-use protocol::query::net::{Delivery, HoldRule, Message, Messages, Timer};
+use protocol::query::raft::{Delivery, HoldRule, Message, Messages, Timer};
 use sim::{DeliveryStatus, Time, TraceRecord};
 use trace::Stage;
 use wire::Message as _;
@@ -48,7 +48,7 @@ fn message_log(world: &World, count: usize, heartbeats: bool) -> Vec<sim::Messag
 }
 
 /// Returns the latest `count` messages.
-pub(super) fn messages(world: &World, count: u16, heartbeats: bool) -> Messages {
+pub fn messages(world: &World, count: u16, heartbeats: bool) -> Messages {
     let net = world.sim().net();
     let log = message_log(world, usize::from(count), heartbeats);
     Messages {
@@ -67,7 +67,8 @@ pub(super) fn messages(world: &World, count: u16, heartbeats: bool) -> Messages 
     }
 }
 
-pub(super) fn hold_rules(world: &World) -> Vec<HoldRule> {
+/// Returns the rules by which the network holds Raft messages.
+pub fn hold_rules(world: &World) -> Vec<HoldRule> {
     let rule = |r: sim::HoldRule| HoldRule { from: r.from, to: r.to, kind: r.kind };
     world.sim().net().hold_rules().into_iter().map(rule).collect()
 }
@@ -81,7 +82,7 @@ pub(super) fn newest_per_link(world: &World) -> Vec<Message> {
 }
 
 /// Returns the links on which a message with a request's last proposal, or a heartbeat for its read, was lost.
-pub(super) fn lost(world: &World, t: &TraceRecord) -> Vec<(String, String)> {
+pub(crate) fn lost(world: &World, t: &TraceRecord) -> Vec<(String, String)> {
     let last = |stage| t.spans_of(stage).next_back();
     let data = last(Stage::Propose).and_then(|span| span.output());
     // A leader repeats the entry to a silent follower. Only the first attempts belong to the request's steps.

@@ -30,7 +30,7 @@ struct Situation<'a> {
 
 /// Judges requests to the `selected` API server. `cluster` is the rest of the same query's result.
 pub(super) fn of(world: &World, cluster: &Cluster, selected: Option<&ApiServerSupervisor>) -> Availability {
-    let holds = &super::raft_messages::hold_rules(world);
+    let holds = &crate::views::raft::hold_rules(world);
     let situation = Situation { world, network: Network { cluster, holds } };
     let mut checks = vec![
         (Capability::Writes, situation.writes(selected)),
@@ -112,7 +112,7 @@ impl Situation<'_> {
 
     /// Reports whether an informer has data from before a restore, which its watch will not correct.
     fn has_missed_restore(&self, informer: &Informer) -> bool {
-        informer.seen().is_some_and(|seen| explain::source::has_left(self.world, seen))
+        informer.seen().is_some_and(|seen| crate::source::has_left(self.world, seen))
     }
 
     /// Reports whether the user holds every request at a stage, other than those that `is_harmless`.

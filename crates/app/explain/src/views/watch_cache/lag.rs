@@ -3,7 +3,7 @@
 use crate::store;
 use cluster::{ApiServerSupervisor, World};
 use mvcc::{Revision, Row, Store};
-use protocol::query::cache::{CacheEvent, Change, Difference, InEtcd, Reflector};
+use protocol::query::watch_cache::{CacheEvent, Change, Difference, InEtcd, Reflector};
 use std::collections::BTreeMap;
 use storage::cacher::CacheView;
 use trace::Stage;

@@ -1,12 +1,12 @@
 //! Compares the API servers with each other.
 
-use super::encryption::effective_config;
-use super::members::row;
+use super::row;
+use crate::views::encryption::effective_config;
 use apimachinery::yaml;
 use apiserver::ApiServer;
 use cluster::{ApiServerSupervisor, World};
 use protocol::query;
-use protocol::query::cache::CacheReplica;
+use protocol::query::watch_cache::CacheReplica;
 
 /// Describes each server, and how it disagrees with the others.
 pub(super) fn apiservers(world: &World) -> Vec<query::ApiServer> {
@@ -47,7 +47,7 @@ fn lags(all: &[ApiServerSupervisor], server: &ApiServer, group: &str, resource: 
 }
 
 /// Describes a resource's cache in each running server, if the cluster has several servers.
-pub(super) fn cache_replicas(world: &World, group: &str, resource: &str) -> Vec<CacheReplica> {
+pub(crate) fn cache_replicas(world: &World, group: &str, resource: &str) -> Vec<CacheReplica> {
     let all @ [_, _, ..] = world.apiservers() else { return Vec::new() };
     let replica = |supervisor: &ApiServerSupervisor| {
         supervisor.with_server(|server| {

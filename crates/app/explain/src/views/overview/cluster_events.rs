@@ -1,7 +1,7 @@
 //! The faults and elections during a request, and a check that they lost no acknowledged write.
 
+use crate::request_trace::{outcome, written};
 use cluster::World;
-use explain::request_trace::{outcome, written};
 use mvcc::{Revision, Store};
 use sim::TraceRecord;
 use trace::ClusterEvent;
@@ -41,5 +41,5 @@ pub(super) fn count_writes(world: &World) -> (u32, u32) {
         (acknowledged, retained)
     };
     // A write that a stale copy lacks has not been lost.
-    world.with_store(count).filter(|_| explain::source::of(world).is_current()).unwrap_or_default()
+    world.with_store(count).filter(|_| crate::source::of(world).is_current()).unwrap_or_default()
 }

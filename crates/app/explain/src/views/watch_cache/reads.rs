@@ -1,8 +1,8 @@
 //! Describes how recent reads of a resource were served.
 
+use crate::request_trace::{self, full_target, info, outcome};
 use cluster::{ApiServerSupervisor, World};
-use explain::request_trace::{self, full_target, info, outcome};
-use protocol::query::cache::{Read, Refusal, Rule};
+use protocol::query::watch_cache::{Read, Refusal, Rule};
 use sim::{SpanId, Time, TraceId, TraceRecord};
 use trace::{Attribute, ReadSource, RouteReason, Stage, find};
 
@@ -85,7 +85,7 @@ fn read(t: &TraceRecord, group: &str, resource: &str, now: Time) -> Option<Read>
 
 /// Returns the cause of a failure, from the step that Overview marks as failed.
 fn refusal(t: &TraceRecord, read: &Read, now: Time) -> Option<Refusal> {
-    let steps = (read.code >= 400).then(|| explain::steps::of(t, now))?;
+    let steps = (read.code >= 400).then(|| crate::steps::of(t, now))?;
     let failed = t.span(SpanId(steps.passed[steps.failure?].span))?;
     match (failed.stage?, failed.attributes.error()) {
         (Stage::CacheWait, Some(_)) => {

@@ -32,7 +32,7 @@ impl Situation<'_> {
         if let Some(server) = server {
             // A consistent list comes from the cache too.
             doubt(
-                explain::source::has_missed_restore(self.world, server),
+                crate::source::has_missed_restore(self.world, server),
                 Reason::MissedRestore(server.instance().name()),
             )?;
             caches(server).map_err(|verdict| uncertain(verdict.reason))?;

@@ -1,14 +1,13 @@
 //! The terms in each member's log, and the log entry of the user's latest write.
 
-use super::raft_messages;
-use crate::faults::FaultInjector;
-use crate::raft_state::{self, term_ranges};
+use super::messages;
+use super::state::{self, StoppedMembers, term_ranges};
+use crate::fate::{Fate, Write};
+use crate::request_trace::outcome;
 use cluster::{RosterEntry, Slot, World};
 use etcd_server::{Cluster, EntryView, MemberStatus};
-use explain::fate::{Fate, Write};
-use explain::request_trace::outcome;
 use protocol::query::Standing;
-use protocol::query::replication::{Replica, Replication, UserWrite, WriteState};
+use protocol::query::raft::{Replica, Replication, UserWrite, WriteState};
 use sim::history::{Position, Relation};
 use sim::{TraceId, TraceRecord};
 use trace::Stage;
@@ -19,10 +18,10 @@ use wire::raftpb::{ENTRY_CONF_CHANGE, ENTRY_NORMAL};
 /// The number of the user's writes that are checked for having been overwritten.
 const RECENT_WRITES: usize = 4;
 
-pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication {
+/// Returns the terms in each member's log, and where the entry of the user's latest write is.
+pub fn replication(world: &World, stopped: &StoppedMembers) -> Replication {
     let latest = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(|t| user_write(world, t)));
-    let (mut write, position) =
-        latest.filter(|_| explain::source::separate_clusters(world).is_empty()).unzip();
+    let (mut write, position) = latest.filter(|_| crate::source::separate_clusters(world).is_empty()).unzip();
     let replica = |etcd: &Cluster, i: usize| {
         let name = etcd.process(i).name().to_owned();
         let Some(status) = etcd.status(i, 0) else {
@@ -34,19 +33,19 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
             name,
             terms: term_ranges(status.first_index, status.last_index, term_at),
             highest_commit: status.commit,
-            entry_at_write: entry.map(|entry| raft_state::entry(&EntryView::new(&entry))),
+            entry_at_write: entry.map(|entry| state::entry(&EntryView::new(&entry))),
             steps_down_in: steps_down_in(etcd, i, &status),
         }
     };
     let own = |i| {
         let mut replica = replica(world.etcd(), i);
         if world.etcd().status(i, 0).is_none() {
-            replica.terms = faults.crashed_terms.get(&i).cloned().unwrap_or_default();
-            replica.highest_commit = faults.crashed_members.get(&i).map_or(0, |member| member.commit);
+            replica.terms = stopped.terms.get(&i).cloned().unwrap_or_default();
+            replica.highest_commit = stopped.members.get(&i).map_or(0, |member| member.commit);
         }
         // The data directory may have been replaced since.
         let earlier =
-            faults.committed.get(&i).filter(|entry| replica.term_at(entry.index) == Some(entry.term));
+            stopped.committed.get(&i).filter(|entry| replica.term_at(entry.index) == Some(entry.term));
         replica.highest_commit = earlier.map_or(0, |entry| entry.index).max(replica.highest_commit);
         replica
     };
@@ -67,7 +66,7 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
     });
     overwritten.retain(|write| matches!(write.state, WriteState::Overwritten(_)));
     overwritten.reverse();
-    Replication { members, write, overwritten, messages: raft_messages::newest_per_link(world) }
+    Replication { members, write, overwritten, messages: messages::newest_per_link(world) }
 }
 
 /// A leader checks once per election timeout whether a majority has responded since the previous check.
@@ -145,8 +144,7 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Option<Posit
         Fate::Untraceable => (WriteState::LogReplaced, Vec::new()),
         Fate::Discarded => (WriteState::Discarded, Vec::new()),
     };
-    let entry =
-        raft_state::entry(&EntryView::new(&wire::raftpb::Entry { term, index, r#type, data: Some(data) }));
+    let entry = state::entry(&EntryView::new(&wire::raftpb::Entry { term, index, r#type, data: Some(data) }));
     let leader = appended.map(|(leader, ..)| leader.to_owned());
     let has_run = t.spans_of(Stage::Mvcc).any(|span| span.passed && span.id > proposal.id);
     let rejected =

@@ -5,7 +5,8 @@ use protocol::query::versions::{Bar, Folder, KeyVersions, ReadResult, Versions};
 use protocol::query::{KeyRow, VersionsQuery};
 
 /// The rows that a store has of one key.
-pub(crate) trait History {
+pub trait History {
+    /// Returns the key.
     fn key(&self) -> &[u8];
     /// Returns the revision of each row, oldest first, and whether it is a tombstone.
     fn revisions(&self) -> impl Iterator<Item = (i64, bool)>;
@@ -29,7 +30,7 @@ impl History for InStore<'_> {
     }
 
     fn put(&self, revision: i64) -> Option<KeyRow> {
-        self.0.row(self.2.put_at(revision)?).map(super::keys::row)
+        self.0.row(self.2.put_at(revision)?).map(super::row)
     }
 }
 
@@ -47,7 +48,8 @@ impl History for inspect::database::History<'_> {
     }
 }
 
-pub(super) fn of_store(store: &Store, query: &VersionsQuery) -> Versions {
+/// Lays out the versions in a member's store.
+pub fn of_store(store: &Store, query: &VersionsQuery) -> Versions {
     let range = crate::store::prefix_range(query.folder.prefix());
     let keys = store.key_indexes(&range).map(|(key, index)| InStore(store, key, index));
     of_keys(keys, query, store.revision(), store.compact_revision().max(0))
@@ -85,7 +87,7 @@ impl Lifetime {
 }
 
 /// `keys` are those that start with the folder's prefix, in order.
-pub(crate) fn of_keys(
+pub fn of_keys(
     keys: impl Iterator<Item = impl History>,
     query: &VersionsQuery,
     latest: i64,

@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 use trace::Client;
 
-use super::net::{Delivery, Message};
-use super::{Entry, ResponseStatus};
+use super::{Delivery, Message};
 use crate::TraceId;
+use crate::query::{Entry, ResponseStatus};
 
 /// What the Raft view needs in addition to [`super::Cluster`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

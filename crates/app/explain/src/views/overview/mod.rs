@@ -1,13 +1,15 @@
 //! Queries about requests and their stages.
 
-use super::{cluster_events, trace_strip};
-use cluster::World;
-use explain::payload::{self, Format};
-use explain::request_trace::{
+mod cluster_events;
+mod trace_strip;
+
+use crate::payload::{self, Format};
+use crate::request_trace::{
     full_target, is_auxiliary, is_continuation, is_discovery, outcome, read_back, renews_lease, server,
     written_row,
 };
-use explain::{provenance, stage_source, steps};
+use crate::{provenance, stage_source, steps};
+use cluster::World;
 use indexmap::IndexMap;
 use inspect::layers::{self, Fields};
 use inspect::provenance::Provenance;
@@ -34,7 +36,7 @@ const FOLLOW_TIMEOUT: Duration = Duration::from_secs(30);
 pub struct RequestCache {
     /// The number of fields that each finished span changed.
     changed_fields: RefCell<IndexMap<SpanId, u32>>,
-    explanations: RefCell<IndexMap<TraceId, (explain::Progress, Explanation)>>,
+    explanations: RefCell<IndexMap<TraceId, (crate::Progress, Explanation)>>,
 }
 
 /// Returns the request that stands for a command. A paginated list is represented by its first page.
@@ -60,11 +62,17 @@ pub fn main_request(world: &World, command: &Command) -> Option<TraceId> {
 
 /// The state that queries about requests read.
 pub struct RequestQueries<'a> {
+    /// The cluster.
     pub world: &'a World,
+    /// The request that the page follows.
     pub followed: Option<TraceId>,
+    /// Whether the cluster is running.
     pub mode: protocol::Mode,
+    /// The request at which *Step commands* last paused.
     pub stepped: Option<TraceId>,
+    /// The command that the user ran last.
     pub last_command: Option<Rc<Command>>,
+    /// The results for requests that have not changed.
     pub cache: &'a RequestCache,
 }
 
@@ -91,6 +99,7 @@ impl RequestQueries<'_> {
         })
     }
 
+    /// Returns the stages of a request, by default the followed one, or `None` if its trace is gone.
     pub fn path(&self, trace: Option<u64>) -> Option<Path> {
         let t = self.trace_or_followed(trace)?;
         let spans = t.spans.iter().filter_map(|span| self.stage_span(&t, span)).collect();
@@ -105,7 +114,7 @@ impl RequestQueries<'_> {
             spans,
             explanation: self.explanation(&t, &steps),
             steps,
-            lost: super::raft_messages::lost(self.world, &t),
+            lost: crate::views::raft::lost(self.world, &t),
             watch_events: self.watch_events(&t),
             written,
             read_back: read_back(&t),
@@ -116,13 +125,14 @@ impl RequestQueries<'_> {
     }
 
     fn explanation(&self, t: &TraceRecord, steps: &Steps) -> Explanation {
-        let progress = explain::Progress::of(self.world, t, steps);
+        let progress = crate::Progress::of(self.world, t, steps);
         let mut cached = self.cache.explanations.borrow_mut();
         let is_full = cached.len() > MAX_CACHED_EXPLANATIONS;
         cached.retain(|id, (at, _)| if *id == t.id { *at == progress } else { !is_full });
-        cached.entry(t.id).or_insert_with(|| (progress, explain::request(self.world, t))).1.clone()
+        cached.entry(t.id).or_insert_with(|| (progress, crate::request(self.world, t))).1.clone()
     }
 
+    /// Returns the current activity.
     pub fn now(&self) -> Now {
         let mut now = Now { holds: self.holds(), ..Now::default() };
         let mut written = None;
@@ -173,6 +183,7 @@ impl RequestQueries<'_> {
         events
     }
 
+    /// Returns the spans of the followed request, or else of the last `duration` nanoseconds.
     pub fn strip(&self, duration: u64) -> Strip {
         trace_strip::strip(self.world.sim(), self.still_followed(), duration)
     }

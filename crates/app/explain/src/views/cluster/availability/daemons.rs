@@ -1,8 +1,8 @@
 //! Whether the scheduler and the controllers do their work.
 
 use super::{Check, Situation, doubt, no, uncertain};
+use crate::source::has_missed_restore;
 use controllers::Daemon;
-use explain::source::has_missed_restore;
 use kube_client::Informer;
 use kube_client::leader_election::Leadership;
 use protocol::query::availability::{Reason, Verdict, Wait, Works};

@@ -25,7 +25,9 @@ pub struct FileVersion {
 
 /// The pages and rows of one version of a file.
 pub struct Analysis {
+    /// Identifies the contents of the file.
     pub version: FileVersion,
+    /// Its pages and rows.
     pub model: Model<Value>,
     owner: Owner,
     expires: Time,

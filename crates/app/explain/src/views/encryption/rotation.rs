@@ -18,7 +18,7 @@ use protocol::query::encryption::{
 use std::cmp::Reverse;
 
 /// The EncryptionConfiguration of an API server.
-pub(super) struct ServerConfig {
+pub(crate) struct ServerConfig {
     pub text: String,
     /// The server is running but not ready. No ready server is restarted until it is.
     pub starting: bool,

@@ -5,7 +5,9 @@ mod reads;
 
 use apimachinery::errors::qualified;
 use cluster::{ApiServerSupervisor, World};
-use protocol::query::cache::{Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, Delivery, WATCHERS};
+use protocol::query::watch_cache::{
+    Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, Delivery, WATCHERS,
+};
 use protocol::query::{CacheQuery, DataSource, Staleness};
 use storage::EventType;
 use storage::cacher::{self, CacheView, Cacher, CloseReason, RingEventView, WatcherView};
@@ -77,7 +79,7 @@ fn watcher(w: &WatcherView, prefix: &str, deliveries: Vec<Delivery>) -> CacheWat
 }
 
 /// Returns the server's error for a resource that it does not serve, such as one whose definition was deleted.
-pub(super) fn unserved(server: &ApiServerSupervisor, name: &str) -> Option<&'static str> {
+pub fn unserved(server: &ApiServerSupervisor, name: &str) -> Option<&'static str> {
     let (resource, group) = name.split_once('.').unwrap_or((name, ""));
     let registry = server.with_server(|s| s.registry(group, resource))?;
     let is_served = registry.is_some_and(|registry| registry.served_version().is_some());
@@ -85,7 +87,7 @@ pub(super) fn unserved(server: &ApiServerSupervisor, name: &str) -> Option<&'sta
 }
 
 /// Returns `None` if the server is down or has no such cache.
-pub(super) fn cache(
+pub fn cache(
     world: &World,
     server: &ApiServerSupervisor,
     CacheQuery { name, window }: &CacheQuery,
@@ -124,7 +126,7 @@ pub(super) fn cache(
     });
     let (compared, error) = compared.unzip();
     let (etcd, differences) = compared.unzip();
-    let source = explain::source::of(world);
+    let source = crate::source::of(world);
     let differences = differences.filter(|_| source.is_current());
     let event = |e: &RingEventView| CacheEvent {
         change: change(e.kind),
@@ -155,7 +157,7 @@ pub(super) fn cache(
         is_confirmed: c.ready
             && server.with_server(is_connected) == Some(true)
             && matches!(source, DataSource::Current(_) | DataSource::Stale(_, Staleness::SeparateClusters)),
-        missed_restore: explain::source::has_missed_restore(world, server),
+        missed_restore: crate::source::has_missed_restore(world, server),
         capacity: c.capacity as u32,
         start: c.start_index,
         count: c.count as u32,
@@ -167,7 +169,7 @@ pub(super) fn cache(
         hidden_watchers: [first, total.saturating_sub(first + WATCHERS)],
         watching: c.watchers.len() as u32,
         reads: reads::recent(world, server, group, resource),
-        replicas: super::apiservers::cache_replicas(world, group, resource),
+        replicas: crate::views::cluster::cache_replicas(world, group, resource),
     })
 }
 

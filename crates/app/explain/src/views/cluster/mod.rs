@@ -1,7 +1,12 @@
-//! Members, processes and links.
+//! Members, processes and links, and what works now. The Cluster panel and every view use them.
 
-use super::availability::{self, seconds};
-use crate::raft_state::{MAX_LOG_ENTRIES, entry};
+mod apiservers;
+mod availability;
+
+pub(crate) use apiservers::cache_replicas;
+
+use self::availability::seconds;
+use crate::views::raft::state::{MAX_LOG_ENTRIES, entry};
 use cluster::{ApiServerSupervisor, RosterEntry, Slot, World};
 use indexmap::IndexMap;
 use protocol::query::{
@@ -9,7 +14,7 @@ use protocol::query::{
 };
 use raft::StateRole;
 
-pub(super) fn row(process: &sim::Process, ready: bool) -> Process {
+fn row(process: &sim::Process, ready: bool) -> Process {
     let state = match (process.alive(), process.paused()) {
         (false, _) => ProcessState::Stopped,
         (true, true) => ProcessState::Paused,
@@ -88,16 +93,17 @@ fn add_member(out: &mut Cluster, world: &World, listed: &RosterEntry, on_disk: O
 
 /// Reports running members that belong to different clusters, under the name of one in the smallest.
 fn cluster_id_mismatch(world: &World) -> Option<Outage> {
-    let clusters = explain::source::separate_clusters(world);
+    let clusters = crate::source::separate_clusters(world);
     let (_, smallest) = clusters.first()?;
-    let is_forced = explain::source::is_forced_apart(world);
+    let is_forced = crate::source::is_forced_apart(world);
     Some(Outage {
         process: smallest[0].clone(),
         cause: OutageCause::ClusterIdMismatch { clusters, is_forced },
     })
 }
 
-pub(crate) fn cluster(
+/// Describes the cluster. `crashed` has the persisted state of each stopped member, by member index.
+pub fn cluster(
     world: &World,
     selected: Option<&ApiServerSupervisor>,
     crashed: &IndexMap<usize, Member>,
@@ -105,7 +111,7 @@ pub(crate) fn cluster(
     let (sim, roster) = (world.sim(), world.roster());
     let mut out = Cluster {
         configuration_of: roster.according_to,
-        source: explain::source::of(world),
+        source: crate::source::of(world),
         profile: world.config().profile,
         hosts: world.hosts(),
         safeguards: sim.safeguards(),
@@ -114,7 +120,7 @@ pub(crate) fn cluster(
     for entry in &roster.entries {
         add_member(&mut out, world, entry, world.member_index(&entry.name).and_then(|i| crashed.get(&i)));
     }
-    out.apiservers = super::apiservers::apiservers(world);
+    out.apiservers = apiservers::apiservers(world);
     out.processes.extend(out.apiservers.iter().map(|server| server.process.clone()));
     out.processes.extend(world.kms_plugin().map(|plugin| row(plugin.process(), true)));
     if let Some(controllers) = world.controllers() {
@@ -136,7 +142,7 @@ pub(crate) fn cluster(
         let causes = pod.outages().into_iter().filter(|_| is_expected && !world.has_lost_lease(pod.name()));
         out.outages.extend(causes.map(|cause| Outage { process: pod.name().to_owned(), cause }));
     }
-    let stale = world.apiservers().iter().filter(|server| explain::source::has_missed_restore(world, server));
+    let stale = world.apiservers().iter().filter(|server| crate::source::has_missed_restore(world, server));
     let stale =
         stale.map(|server| Outage { process: server.instance().name(), cause: OutageCause::MissedRestore });
     // A restart helps only once etcd has the right data.

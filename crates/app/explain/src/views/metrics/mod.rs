@@ -6,7 +6,7 @@
 mod lines;
 mod sample;
 
-use crate::queries::storage;
+use crate::views::storage;
 use apimachinery::errors::qualified;
 use apiserver::ApiServer;
 use cluster::World;
@@ -26,6 +26,7 @@ const MIN_WINDOW: Duration = Duration::from_secs(10);
 const MAX_SAMPLES: usize = 300;
 const MAX_MARKS: usize = 200;
 
+/// The samples so far: every recent one, and fewer of the older ones.
 pub struct History {
     next: Time,
     recent: VecDeque<Rc<Sample>>,
@@ -55,6 +56,7 @@ impl Default for History {
 }
 
 impl History {
+    /// Stops sampling.
     pub fn disable(&mut self) {
         self.next = Time(u64::MAX);
     }
@@ -64,6 +66,7 @@ impl History {
         self.next
     }
 
+    /// Takes a sample if its time has come. Call it after every event.
     pub fn sample_if_due(&mut self, world: &World) {
         let now = world.sim().now();
         if now < self.next {

@@ -1,8 +1,14 @@
 //! Summarizes encryption at rest, as one API server sees it.
 
-use super::census::CensusCache;
-use super::encryption_examples::examples;
-use super::rotation::{self, ServerConfig};
+mod census;
+mod examples;
+mod kms;
+mod rotation;
+
+pub use census::CensusCache;
+
+use self::examples::examples;
+use self::rotation::ServerConfig;
 use cluster::{ApiServerSupervisor, World};
 use encryption::{EncryptionConfiguration, TransformerMap};
 use protocol::query::encryption::{Encryption, EncryptionRule, Outdated, ServerKeys, StoredState, count};
@@ -27,7 +33,8 @@ fn draft(supervisor: &ApiServerSupervisor, text: &str) -> Result<TransformerMap,
     config.and_then(|c| active.with_config(&c)).map_err(|e| e.to_string())
 }
 
-pub(super) fn encryption(
+/// Describes a server's encryption, and the effect that the draft configuration `text` would have.
+pub fn encryption(
     world: &World,
     censuses: &CensusCache,
     supervisor: Option<&ApiServerSupervisor>,
@@ -61,7 +68,7 @@ pub(super) fn encryption(
         out.path = supervisor.pod().host_path(&supervisor.encryption_config());
         out.text = read(world, &out.path);
         out.examples = examples(world, DEFAULT_SECRETS, &[]);
-        out.kms = super::kms::kms(world, supervisor, &out.text, None);
+        out.kms = self::kms::kms(world, supervisor, &out.text, None);
         return out;
     };
     out.rules = rules;
@@ -77,11 +84,11 @@ pub(super) fn encryption(
     }
     let census = censuses.get(world, supervisor, text.zip(next));
     // A key that no value of a stale copy needs may be needed by one that it lacks.
-    let complete = census.as_ref().filter(|_| explain::source::of(world).is_current());
+    let complete = census.as_ref().filter(|_| crate::source::of(world).is_current());
     let groups = complete.map(|census| census.groups.as_slice());
     let configs: Vec<_> = world.apiservers().iter().map(|s| effective_config(world, s)).collect();
     out.rotation = rotation::plan(&configs, supervisor.instance().0, groups).unwrap_or_default();
-    out.kms = super::kms::kms(world, supervisor, &out.text, groups);
+    out.kms = self::kms::kms(world, supervisor, &out.text, groups);
     out.lost = complete.map(|census| census.lost);
     out.stored = census.map(|census| census.groups);
     out
@@ -98,7 +105,7 @@ fn outdated(server: &apiserver::ApiServer, text: &str) -> Option<Outdated> {
 }
 
 /// Returns the configuration that a server runs with, or would start with.
-pub(super) fn effective_config(world: &World, supervisor: &ApiServerSupervisor) -> ServerConfig {
+pub(crate) fn effective_config(world: &World, supervisor: &ApiServerSupervisor) -> ServerConfig {
     let running =
         supervisor.with_server(|s| ServerConfig { text: s.encryption_config(), starting: !s.ready() });
     running.unwrap_or_else(|| {

@@ -1,20 +1,22 @@
 //! Lists keys and their histories from the most up-to-date member.
 
+pub mod versions;
+
+use crate::compare::Values;
 use crate::store;
 use cluster::{ApiServerSupervisor, World};
-use explain::compare::Values;
 use inspect::decode::value_prefix;
 use mvcc::{Row, Store};
 use protocol::query::{Key, KeyQuery, KeyRow, Keys, Write};
 
 /// Limits for computing changed fields: the number of revisions and the value size in bytes.
-pub(crate) const DIFF_LIMITS: (usize, u32) = (16, 16 * 1024);
+pub const DIFF_LIMITS: (usize, u32) = (16, 16 * 1024);
 
 /// The number of revisions in a history. A Lease in a cluster without compaction has millions.
 const MAX_HISTORY: usize = 200;
 
 /// Returns how many of a key's oldest and newest `revisions` to leave out of its history.
-pub(crate) fn omitted(revisions: impl ExactSizeIterator<Item = i64>, around: Option<i64>) -> [usize; 2] {
+pub fn omitted(revisions: impl ExactSizeIterator<Item = i64>, around: Option<i64>) -> [usize; 2] {
     let count = revisions.len();
     let later = revisions.filter(|revision| around.is_some_and(|around| *revision > around)).count();
     // The window moves by half of its length, so it has some revisions on both sides.
@@ -22,7 +24,7 @@ pub(crate) fn omitted(revisions: impl ExactSizeIterator<Item = i64>, around: Opt
     [(count - newer).saturating_sub(MAX_HISTORY), newer]
 }
 
-pub(super) fn row(r: &Row) -> KeyRow {
+fn row(r: &Row) -> KeyRow {
     let kv = &r.kv;
     KeyRow {
         key: kv.key.to_vec(),
@@ -89,7 +91,8 @@ impl Add for Keys {
     }
 }
 
-pub(super) fn keys(
+/// Returns a page of the key list. The arguments are those of [`protocol::query::KeysQuery`].
+pub fn keys(
     s: &Store,
     search: &str,
     (first, count): (u32, u16),
@@ -113,7 +116,7 @@ pub(super) fn keys(
 
 /// Adds the `live` keys that contain `search` to an empty page of `count` rows. Each key comes with a function that
 /// describes it.
-pub(crate) fn list<'a>(
+pub fn list<'a>(
     mut keys: Keys,
     live: impl Iterator<Item = (&'a [u8], impl FnOnce() -> KeyRow)>,
     search: &str,
@@ -140,7 +143,8 @@ pub(crate) fn list<'a>(
     keys
 }
 
-pub(super) fn key(
+/// Returns the history of a key, or `None` if no member is running.
+pub fn key(
     world: &World,
     server: Option<&ApiServerSupervisor>,
     KeyQuery { key, around, with_fields }: &KeyQuery,

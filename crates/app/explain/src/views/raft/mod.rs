@@ -1,0 +1,9 @@
+//! The members' logs, and the messages between them.
+
+mod messages;
+mod replication;
+pub mod state;
+
+pub(crate) use messages::lost;
+pub use messages::{hold_rules, messages};
+pub use replication::replication;
