@@ -110,8 +110,6 @@ fn frame(props: &Props) -> Html {
     effects::highlight::use_pin(&ui, &session, &view, &inspected);
     effects::stepping::use_step_commands(&view);
     effects::stepping::use_play(&ui, &session, &view);
-    effects::scenario::use_scenario(&ui, &session, &view);
-    effects::example::use_example(&ui, &session, &view);
     effects::sizing::use_run(&ui, &view);
     effects::editor::use_documents(&ui, &view, own);
     effects::course::use_course(&ui, &session, &view);
@@ -136,8 +134,7 @@ fn frame(props: &Props) -> Html {
     };
     let course = (!session.kind.is_for_teacher() && view.teach.is_none()).then(|| session.course.clone());
     // These follow the clock, so they need updates from an idle cluster too (web/js/worker-client.ts).
-    let live = match view.cluster.raft.active_scenario().is_some() || view.cluster.overview.example.is_some()
-    {
+    let live = match view.active_scenario().is_some() {
         true => Some("always"),
         false => (view.view_kind == protocol::ViewKind::Raft || view.frame.timeline).then_some("visible"),
     };

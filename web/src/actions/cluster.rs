@@ -115,11 +115,6 @@ pub fn delay_watches(program: &str, seconds: u64) {
     host::input(Input::DelayWatches { program: program.into(), delay: seconds * 1_000_000_000 });
 }
 
-/// Stops virtual time.
-pub fn pause() {
-    host::run(Run::Pause);
-}
-
 /// Injects or clears a fault.
 pub fn inject(fault: Fault) {
     host::input(Input::Fault(fault));

@@ -5,9 +5,9 @@ use protocol::{Input, Run, Tamper, ViewKind};
 
 use crate::host;
 use crate::state::view::ViewAction;
-pub use crate::state::views::encryption::turn_on::EXAMPLE;
-use crate::state::views::encryption::turn_on::TurnOn;
 use crate::ui::Ui;
+pub use protocol::query::turn_on::EXAMPLE;
+use protocol::query::turn_on::TurnOn;
 
 /// Returns a random 256-bit key in base64, like `head -c 32 /dev/urandom | base64`.
 pub fn secret() -> String {

@@ -7,7 +7,6 @@ pub mod cluster;
 pub mod command;
 pub mod edit;
 pub mod encrypt;
-pub mod example;
 pub mod files;
 pub mod glossary;
 pub mod hold;

@@ -14,9 +14,7 @@ pub fn press(ui: &Ui, s: &Session, v: &View) {
         Primary::Next(_) | Primary::NextWrite | Primary::LastWrite | Primary::NextMessage => {
             step::next(ui, s, v)
         }
-        Primary::ScenarioStep(_) | Primary::ScenarioResume => {
-            v.cluster.raft.scenario.iter().for_each(|progress| scenario::next(ui, s, progress));
-        }
+        Primary::ScenarioStep(_) | Primary::ScenarioResume => scenario::resume(ui),
         Primary::Release => {
             s.held().into_iter().for_each(hold::pause_and_release);
             step::next(ui, s, v);

@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use crate::actions::encrypt;
 use crate::query::use_query;
-use crate::state::views::encryption::turn_on::TurnOn;
 use crate::ui::Ui;
+use protocol::query::turn_on::TurnOn;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

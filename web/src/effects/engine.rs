@@ -3,9 +3,10 @@
 use protocol::ViewKind;
 use protocol::lesson::Lang;
 use protocol::query::{
-    ClusterQuery, LessonQuery, MessagesQuery, NowQuery, PathQuery, Query, ReplicationQuery, Source,
-    ValueQuery,
+    ClusterQuery, LessonQuery, MessagesQuery, NowQuery, PathQuery, Query, ReplicationQuery, ScenarioQuery,
+    Source, ValueQuery,
 };
+use protocol::scenario::State;
 use yew::prelude::*;
 
 use crate::query::{self, EXCERPT, QueryState, WHOLE, use_query, use_query_with};
@@ -28,11 +29,17 @@ pub fn use_session_queries(ui: &Ui, session: &Session, view: &View, lang: Lang) 
     let named = view.view_kind == ViewKind::Bytes || session.now.trace.is_none();
     let path = inspected::request(session, view).map(|trace| PathQuery { trace: named.then_some(trace) });
     use_in_session(ui, path, SessionAction::Path);
-    let raft = view.view_kind == ViewKind::Raft || view.cluster.raft.active_scenario().is_some();
+    let raft = view.view_kind == ViewKind::Raft;
     use_in_session(ui, raft.then_some(ReplicationQuery {}), SessionAction::Replication);
     let messages =
         raft.then_some(MessagesQuery { count: MESSAGES, heartbeats: view.cluster.raft.heartbeats });
     use_in_session(ui, messages, SessionAction::Messages);
+    let running = view.active_scenario().filter(|now| now.state == State::Running && !session.is_rewound());
+    use_in_session(
+        ui,
+        running.map(|now| ScenarioQuery { position: now.position.clone() }),
+        SessionAction::Turn,
+    );
 }
 
 #[hook]

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::actions::{assignment, cluster, edit, example, lesson};
+use crate::actions::{assignment, cluster, edit, lesson, scenario};
 use crate::host::{self, learn::use_catalog, messages::Request};
 use crate::state::highlight::HighlightAction;
 use crate::state::learn::Launch;
@@ -29,6 +29,10 @@ pub fn use_effects(ui: &Ui, session: &Handle<Session>, view: &View, channels: &C
 fn perform(ui: &Ui, session: &Session, effect: Effect) {
     match effect {
         Effect::Send(command) => host::send(command),
+        Effect::Input(input) => host::input(input),
+        Effect::Type { term, line, speed } => {
+            terminals::run_line(term, &ui.server.address(&line), Some(protocol::Run::Go { speed }))
+        }
         Effect::CatchUp(relay) => cluster::catch_up(ui, &relay),
         Effect::ClearHighlight => ui.highlight.dispatch(HighlightAction::NewCluster),
         Effect::DiscardText => {
@@ -38,7 +42,7 @@ fn perform(ui: &Ui, session: &Session, effect: Effect) {
         Effect::OpenLesson(linked) => lesson::follow(ui, &linked),
         Effect::StartNumberedLesson(number) => lesson::begin_numbered(number),
         Effect::StartNamedLesson(id) => lesson::begin_named(id),
-        Effect::StartExample(chosen) => example::start(ui, session, chosen),
+        Effect::StartExample(chosen) => scenario::start_example(ui, session, chosen),
         Effect::StartScenario { answer, text } => {
             host::post(Request::StartScenario { answer: &answer, text: &text, keep_edited: true })
         }

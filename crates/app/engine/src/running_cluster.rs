@@ -54,7 +54,7 @@ impl RunningCluster {
     /// See [`Session::take_events`].
     pub fn take_events(&mut self) -> Vec<Event> {
         match self {
-            Self::Plain(session) => session.take_events(),
+            Self::Plain(session) => session.take_events_with(&|_, _| None, lesson::live_scenario::turn),
             Self::Lesson(lesson) => lesson.take_events(),
         }
     }

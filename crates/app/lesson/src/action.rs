@@ -226,9 +226,17 @@ fn mistakes(action: &Node, kind: &Kind) -> Vec<(Mistake, Text)> {
 
 fn control(node: &Node) -> Option<Move> {
     let parsed = Move::parse(node)?;
-    if matches!(
+    if !matches!(
         parsed,
-        Move::Answer(_) | Move::Continue | Move::Enter { .. } | Move::Line { .. } | Move::Sleep(_)
+        Move::Interrupt(_)
+            | Move::Fault(_)
+            | Move::Isolate(..)
+            | Move::Encryption(..)
+            | Move::File { .. }
+            | Move::Hold(..)
+            | Move::Release(..)
+            | Move::Safeguard(..)
+            | Move::Workload(_)
     ) {
         node.report("is not a control of the page");
     }

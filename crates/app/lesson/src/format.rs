@@ -457,8 +457,6 @@ fn step(node: &Node) -> Step {
     let mut actions: Vec<Action> = node.get("actions").items().iter().filter_map(Action::parse).collect();
     let ordered = actions.len();
     actions.extend(node.get("goals").items().iter().filter_map(Action::parse_goal));
-    let remember = node.get("remember");
-    let names = remember.json.as_obj().map(|o| o.keys().cloned().collect::<Vec<_>>()).unwrap_or_default();
     Step {
         title: node.get("title").required_if_strict().text(),
         text: node.get("text").required_text(),
@@ -470,7 +468,7 @@ fn step(node: &Node) -> Step {
         keep: node.get("keep").items().iter().filter_map(Keep::parse).collect(),
         claims: node.get("claims").items().iter().filter_map(Node::program).collect(),
         predict: predict(&node.get("predict")),
-        remember: names.into_iter().filter_map(|n| Some((n.clone(), remember.get(&n).program()?))).collect(),
+        remember: node.get("remember").programs(),
         actions,
         ordered,
         after: node.get("after").text(),

@@ -1,6 +1,7 @@
 //! The variables and functions of a lesson's expressions, and the judgement of a condition.
 
 use crate::goal_context::GoalContext;
+use crate::goal_raft;
 use crate::markup::Template;
 use cel::{EvalError, Program, Scope, Value};
 use protocol::query::DataSource;
@@ -8,7 +9,7 @@ use session::Session;
 use std::cell::Cell;
 
 /// The names that read etcd's store, and so have no value while every member is stopped. Functions end in `()`.
-const STORE_NAMES: [&str; 10] = [
+const STORE_NAMES: [&str; 11] = [
     "revision",
     "compacted",
     "membership",
@@ -19,20 +20,34 @@ const STORE_NAMES: [&str; 10] = [
     "readable()",
     "object()",
     "objects()",
+    "unused_name()",
 ];
+
+/// The names that read the history of an attempt, separated by white space.
+const HISTORY_NAMES: &str = "requests etcd_requests all_requests commands new_requests new_etcd_requests \
+    new_commands selected changes answers was";
 
 /// All other valid names, separated by white space.
 const OTHER_NAMES: &str = "members leader apiservers processes running_pods disabled_safeguards verdicts \
-    requests etcd_requests all_requests commands new_requests new_etcd_requests new_commands selected changes answers was \
-    page() file() cached() metric() providers() format_size() \
+    raft running_commands pending() recovering() page() file() cached() metric() providers() format_size() \
     size() contains() startsWith() endsWith() matches() string() int() double() bytes() dyn() has() \
     exists() all() map() filter() split() join() trim() replace() substring() indexOf() sum()";
 
 /// Returns the first undefined name in an expression.
 pub fn undefined_name(program: &Program) -> Option<String> {
-    let is_defined =
-        |name: &str| OTHER_NAMES.split_whitespace().chain(STORE_NAMES).any(|other| other == name);
-    program.names().into_iter().find(|name| !is_defined(name))
+    let all = || OTHER_NAMES.split_whitespace().chain(HISTORY_NAMES.split_whitespace()).chain(STORE_NAMES);
+    program.names().into_iter().find(|name| all().all(|other| other != name))
+}
+
+/// Returns the first name in an expression that reads the history of an attempt.
+pub fn history_name(program: &Program) -> Option<String> {
+    program.names().into_iter().find(|name| HISTORY_NAMES.split_whitespace().any(|other| other == name))
+}
+
+/// Reports whether a condition without a [`history_name`] holds.
+pub fn holds_now(condition: &Program, session: &Session) -> bool {
+    let context = &GoalContext::new(&Default::default(), session);
+    GoalScope { session, context }.judge(condition) == Verdict::Holds
 }
 
 /// Reports whether an expression reads etcd's store.
@@ -158,6 +173,11 @@ impl Scope for GoalScope<'_> {
                 let leader = self.session.probe().members().into_iter().find(|m| m.role == "leader");
                 leader.map(|m| m.name).unwrap_or_default().as_str().into()
             }
+            "raft" => goal_raft::raft(self.session),
+            "running_commands" => Value::list(self.session.running_commands().iter().map(|command| {
+                let terminal = Value::Int(command.terminal.unwrap_or(0).into());
+                Value::map([("terminal", terminal), ("line", command.line.as_str().into())])
+            })),
             "apiservers" => Value::list(self.session.probe().apiservers().into_iter().map(|server| {
                 Value::map([
                     ("name", server.name.as_str().into()),
@@ -206,6 +226,17 @@ impl Scope for GoalScope<'_> {
             }
             ("keys", [Value::Text(prefix)]) => {
                 Ok(Value::list(session.probe().key_names(prefix).iter().map(|k| k.as_str().into())))
+            }
+            ("unused_name", [Value::Text(part), Value::Text(base)]) => {
+                let keys: Vec<_> =
+                    session.probe().key_names("").into_iter().filter(|key| key.contains(&**part)).collect();
+                let mut names = [base.to_string()].into_iter().chain((2..).map(|n| format!("{base}-{n}")));
+                let unused = names.find(|name| !keys.iter().any(|key| key.ends_with(&format!("/{name}"))));
+                Ok(unused.expect("there are more names than keys").as_str().into())
+            }
+            ("pending", [Value::Text(key)]) => Ok(goal_raft::pending(session, key)),
+            ("recovering", rest) => {
+                Ok(Value::Bool(session.probe().cluster(server(rest)?).availability.is_recovering()))
             }
             ("history", [Value::Text(key)]) => {
                 let probe = session.probe();

@@ -171,7 +171,7 @@ impl LessonSession {
             self.session.invalidate_lesson();
         }
         let render = |session: &Session, lang| Some(self.attempt.as_ref()?.render(session, lang));
-        let mut events = self.session.take_events_with_lesson(&render);
+        let mut events = self.session.take_events_with(&render, crate::live_scenario::turn);
         events.append(&mut self.events);
         events
     }

@@ -1,9 +1,10 @@
-//! Moves: the scripted inputs of a lesson's set-up, controls, solutions and wrong answers.
+//! Moves: the scripted inputs of a lesson's set-up, controls and solutions, and of every scenario.
 
 use crate::markup::Template;
 use crate::reader::Node;
-use protocol::{Fault, Input, WorkloadAction};
-use session::Session;
+use cel::Program;
+use protocol::scenario::Translated;
+use protocol::{Fault, WorkloadAction};
 use trace::{Safeguard, Stage};
 
 /// One action of a scripted learner.
@@ -35,6 +36,15 @@ pub enum Move {
     Fault(Fault),
     /// Cuts all links of a member, or with `false` restores them.
     Isolate(String, bool),
+    /// Cuts a member off from the majority, together with the other voters that are not needed for one.
+    IsolateMinority(String),
+    /// Crashes a majority of the voters, sparing this one if there are others.
+    CrashMajority(String),
+    /// Clears the faults.
+    Recover(Recovery),
+    /// Adds a new key for a resource to the configuration of the API server with this name, by default the first,
+    /// unless it encrypts the resource already.
+    Encrypt(String, Option<String>),
     /// Turns encryption at rest on with this configuration, or off, for the API server with this index or for all.
     Encryption(Option<String>, Option<usize>),
     /// Saves a file in the editor.
@@ -54,25 +64,47 @@ pub enum Move {
     Workload(WorkloadAction),
     /// Advances virtual time by this many nanoseconds.
     Sleep(u64),
+    /// Advances virtual time until a condition holds.
+    Wait {
+        /// An expression about the cluster's current state.
+        condition: Program,
+        /// The virtual nanoseconds after which the move fails.
+        timeout: u64,
+    },
+    /// Pauses the cluster until the user presses a button with this label. Only a [`crate::live_scenario`] has a user.
+    Pause(Translated),
 }
 
-const KINDS: [&str; 12] = [
+/// What [`Move::Recover`] repairs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Recovery {
+    /// The members, their links and their held messages.
+    Etcd,
+    /// Also every other process, and the held requests.
+    All,
+}
+
+const KINDS: [&str; 14] = [
     "answer",
     "enter",
     "line",
     "interrupt",
     "fault",
     "encryption",
+    "encrypt",
     "file",
     "hold",
     "release",
     "safeguard",
     "workload",
     "sleep",
+    "wait",
 ];
 
 /// Maximum duration of a sleep, in seconds.
 const MAX_SLEEP: u64 = 3600;
+/// The default `timeout` of a wait, in nanoseconds.
+const WAIT_TIMEOUT: u64 = 600_000_000_000;
 /// Maximum duration of an fsync, in seconds.
 const MAX_FSYNC: u64 = 60;
 
@@ -82,38 +114,22 @@ pub(crate) fn duration(text: &str) -> Option<u64> {
     (nanos <= MAX_SLEEP * 1_000_000_000).then_some(nanos)
 }
 
+/// Reads a required duration, in nanoseconds.
+fn required_duration(node: &Node) -> Option<u64> {
+    let nanos = duration(&node.string());
+    if nanos.is_none() {
+        node.report(format!("must be a time such as 5s or 1500ms, at most {MAX_SLEEP}s"));
+    }
+    nanos
+}
+
 /// Reads the name of one of `choices`, which is required.
 fn named<T: Copy>(node: &Node, choices: &[T], name: fn(T) -> &'static str) -> Option<T> {
     node.required_string();
     node.choice(choices, name)
 }
 
-/// Replaces the name `leader` with that of the leader of the highest term.
-fn resolve(name: String, session: &Session) -> Result<String, String> {
-    if name != "leader" {
-        return Ok(name);
-    }
-    let leaders = session.probe().members().into_iter().filter(|member| member.role == "leader");
-    Ok(leaders.max_by_key(|member| member.term).ok_or("there is no leader")?.name)
-}
-
-fn resolve_names(mut fault: Fault, session: &Session) -> Result<Fault, String> {
-    let names = match &mut fault {
-        Fault::Crash { process }
-        | Fault::Restart { process }
-        | Fault::Pause { process }
-        | Fault::Resume { process }
-        | Fault::SlowDisk { process, .. } => vec![process],
-        Fault::Cut { from, to, .. } | Fault::Heal { from, to, .. } => vec![from, to],
-        _ => Vec::new(),
-    };
-    for name in names {
-        *name = resolve(name.clone(), session)?;
-    }
-    Ok(fault)
-}
-
-fn fault(node: &Node) -> Option<Fault> {
+fn fault(node: &Node) -> Option<Move> {
     let field = node.get("fault");
     let action = field.one_of(&[
         "crash",
@@ -128,23 +144,32 @@ fn fault(node: &Node) -> Option<Fault> {
         "stop-host",
         "start-host",
         "slow-disk",
+        "isolate-minority",
+        "crash-majority",
+        "recover",
+        "recover-etcd",
     ]);
+    if ["recover", "recover-etcd"].contains(&action.as_str()) {
+        node.allow_fields(&["fault"]);
+        return Some(Move::Recover(if action == "recover" { Recovery::All } else { Recovery::Etcd }));
+    }
     if action == "slow-disk" {
         node.allow_fields(&["fault", "member", "fsync"]);
         let fsync = duration(&node.get("fsync").string()).filter(|nanos| *nanos <= MAX_FSYNC * 1_000_000_000);
         if fsync.is_none() {
             node.get("fsync").report(format!("must be a time such as 200ms, at most {MAX_FSYNC}s"));
         }
-        return Some(Fault::SlowDisk { process: node.get("member").required_string(), fsync: fsync? });
+        let process = node.get("member").required_string();
+        return Some(Move::Fault(Fault::SlowDisk { process, fsync: fsync? }));
     }
     if ["stop-host", "start-host"].contains(&action.as_str()) {
         node.allow_fields(&["fault", "host"]);
         let host = node.get("host").required_string();
-        return Some(if action == "stop-host" {
+        return Some(Move::Fault(if action == "stop-host" {
             Fault::StopHost { host }
         } else {
             Fault::StartHost { host }
-        });
+        }));
     }
     if ["cut", "heal"].contains(&action.as_str()) {
         node.allow_fields(&["fault", "from", "to", "both"]);
@@ -153,20 +178,23 @@ fn fault(node: &Node) -> Option<Fault> {
             node.get("to").required_string(),
             node.get("both").boolean(false),
         );
-        return Some(if action == "cut" {
+        return Some(Move::Fault(if action == "cut" {
             Fault::Cut { from, to, both }
         } else {
             Fault::Heal { from, to, both }
-        });
+        }));
     }
     node.allow_fields(&["fault", "member"]);
     let process = node.get("member").required_string();
     Some(match action.as_str() {
-        "crash" => Fault::Crash { process },
-        "restart" => Fault::Restart { process },
-        "pause" => Fault::Pause { process },
-        "resume" => Fault::Resume { process },
-        "lead" => Fault::Lead { process },
+        "crash" => Move::Fault(Fault::Crash { process }),
+        "restart" => Move::Fault(Fault::Restart { process }),
+        "pause" => Move::Fault(Fault::Pause { process }),
+        "resume" => Move::Fault(Fault::Resume { process }),
+        "lead" => Move::Fault(Fault::Lead { process }),
+        "isolate" | "reconnect" => Move::Isolate(process, action == "isolate"),
+        "isolate-minority" => Move::IsolateMinority(process),
+        "crash-majority" => Move::CrashMajority(process),
         _ => return None,
     })
 }
@@ -189,6 +217,7 @@ impl Move {
             return None;
         };
         let value = node.get(kind);
+        let process = || Some(node.get("process").string()).filter(|name| !name.is_empty());
         let terminal = |node: &Node, default| node.number(1, 8, default) as u32;
         Some(match kind {
             "answer" => {
@@ -212,11 +241,11 @@ impl Move {
                 node.allow_fields(&["interrupt"]);
                 Move::Interrupt(terminal(&value, None))
             }
-            "fault" if let Some(name @ ("isolate" | "reconnect")) = value.json.as_str() => {
-                node.allow_fields(&["fault", "member"]);
-                Move::Isolate(node.get("member").required_string(), name == "isolate")
+            "fault" => fault(node)?,
+            "encrypt" => {
+                node.allow_fields(&["encrypt", "process"]);
+                Move::Encrypt(value.required_string(), process())
             }
-            "fault" => Move::Fault(fault(node)?),
             "encryption" => {
                 node.allow_fields(&["encryption", "server"]);
                 let server = node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize;
@@ -228,10 +257,9 @@ impl Move {
             }
             "hold" | "release" => {
                 node.allow_fields(&[kind, "process"]);
-                let process = Some(node.get("process").string()).filter(|name| !name.is_empty());
                 value.required_string();
                 let stage = value.stage()?;
-                if kind == "hold" { Move::Hold(stage, process) } else { Move::Release(stage, process) }
+                if kind == "hold" { Move::Hold(stage, process()) } else { Move::Release(stage, process()) }
             }
             "safeguard" => {
                 node.allow_fields(&["safeguard", "enabled"]);
@@ -244,43 +272,20 @@ impl Move {
                 node.allow_fields(&["workload"]);
                 Move::Workload(named(&value, &WorkloadAction::ALL, WorkloadAction::name)?)
             }
-            _ => {
+            "sleep" => {
                 node.allow_fields(&["sleep"]);
-                let nanos = duration(&value.string());
-                if nanos.is_none() {
-                    value.report(format!("must be a time such as 5s or 1500ms, at most {MAX_SLEEP}s"));
+                Move::Sleep(required_duration(&value)?)
+            }
+            _ => {
+                node.allow_fields(&["wait", "timeout"]);
+                let (condition, timeout) = (value.program()?, node.get("timeout"));
+                if let Some(name) = crate::goal_scope::history_name(&condition) {
+                    value.report(format!("can read only the cluster's current state, not {name}"));
                 }
-                Move::Sleep(nanos?)
+                let timeout = if timeout.is_missing() { WAIT_TIMEOUT } else { required_duration(&timeout)? };
+                Move::Wait { condition, timeout }
             }
         })
-    }
-
-    /// Returns the inputs that the page sends for this move. Answers, values, `continue` and sleeps have none.
-    ///
-    /// # Errors
-    /// Fails if the move names `leader` and there is none.
-    pub fn inputs(&self, session: &Session) -> Result<Vec<Input>, String> {
-        Ok(vec![match self.clone() {
-            Move::Answer(_) | Move::Continue | Move::Enter { .. } | Move::Sleep(_) => return Ok(Vec::new()),
-            Move::Isolate(member, isolate) => {
-                let member = resolve(member, session)?;
-                let others = session.probe().members().into_iter().filter(|other| other.name != member);
-                let link = |to| {
-                    let (from, both) = (member.clone(), true);
-                    if isolate { Fault::Cut { from, to, both } } else { Fault::Heal { from, to, both } }
-                };
-                return Ok(others.map(|other| Input::Fault(link(other.name))).collect());
-            }
-            Move::Line { terminal: term, line, .. } => Input::TermLine { term, line },
-            Move::Interrupt(term) => Input::TermInterrupt { term },
-            Move::Fault(fault) => Input::Fault(resolve_names(fault, session)?),
-            Move::Encryption(config, server) => Input::Encryption { config, server },
-            Move::File { path, text } => Input::WriteFile { path, data: text.into_bytes() },
-            Move::Hold(stage, process) => Input::Hold { trace: None, stage, process },
-            Move::Release(stage, process) => Input::Release { trace: None, stage, process },
-            Move::Safeguard(safeguard, enabled) => Input::Safeguard { safeguard, enabled },
-            Move::Workload(action) => Input::Workload(action),
-        }])
     }
 
     /// Describes the move for error messages.
@@ -313,6 +318,13 @@ impl Move {
             },
             Move::Isolate(member, true) => format!("isolate {member}"),
             Move::Isolate(member, false) => format!("reconnect {member}"),
+            Move::IsolateMinority(member) => format!("isolate a minority with {member}"),
+            Move::CrashMajority(member) => format!("crash a majority without {member}"),
+            Move::Recover(Recovery::Etcd) => "recover etcd".to_owned(),
+            Move::Recover(Recovery::All) => "recover".to_owned(),
+            Move::Encrypt(resource, _) => format!("encrypt: {resource}"),
+            Move::Wait { condition, .. } => format!("wait: {}", condition.source()),
+            Move::Pause(label) => format!("pause: {}", label.en),
             Move::Encryption(None, _) => "encryption: off".to_owned(),
             Move::Encryption(Some(text), _) => format!("encryption:\n{text}"),
             Move::File { path, text } => format!("{path}:\n{text}"),

@@ -2,6 +2,7 @@
 
 use crate::action::Kind;
 use crate::attempt::Attempt;
+use crate::goal_scope;
 use crate::lesson_session::LessonSession;
 use crate::moves::Move;
 use crate::pace::{Pace, READING};
@@ -177,6 +178,11 @@ impl Player {
                 self.input(Input::TermInterrupt { term: terminal + self.terminal_offset })
             }
             Move::Sleep(nanos) => drop(self.wait(*nanos, |_| false)),
+            Move::Wait { condition, timeout } => {
+                if !self.wait(*timeout, |engine| goal_scope::holds_now(condition, engine.session())) {
+                    return Err(format!("the condition did not hold within {}s", *timeout as f64 / 1e9));
+                }
+            }
             other => other.inputs(self.engine.session())?.into_iter().for_each(|input| self.input(input)),
         }
         self.take_rejections()

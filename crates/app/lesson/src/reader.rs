@@ -253,6 +253,12 @@ impl<'a> Node<'a> {
         }
     }
 
+    /// Reads an optional object of named CEL expressions.
+    pub fn programs(&self) -> Vec<(String, Program)> {
+        let names = self.json.as_obj().into_iter().flat_map(|fields| fields.keys());
+        names.filter_map(|name| Some((name.clone(), self.get(name).program()?))).collect()
+    }
+
     /// Reports an undefined name in `program`.
     fn check_names(&self, program: &Program) {
         if let Some(name) = crate::goal_scope::undefined_name(program) {

@@ -1,7 +1,8 @@
 //! The scenario of an answer: the commands that demonstrate it. See `docs/ANSWERS.md`.
 //!
 //! A scenario has a lesson's `world`, `files`, `setup`, moves and `evidence`, but no learner. Playing it gives the
-//! output that the answer prints, and an input log from which the page builds the same cluster.
+//! output that the answer prints, and an input log from which the page builds the same cluster. A
+//! [`crate::live_scenario`] is played in the running cluster instead.
 
 use crate::evidence::Evidence;
 use crate::format;
@@ -134,7 +135,7 @@ fn step(node: &Node) -> Step {
     let moves = moves(&node.get("moves").required_if_strict());
     for m in &moves {
         match m {
-            Move::Line { terminal: 1, wait: true, .. } | Move::Sleep(_) => {}
+            Move::Line { terminal: 1, wait: true, .. } | Move::Sleep(_) | Move::Wait { .. } => {}
             Move::Line { .. } => {
                 node.report("an answer has one terminal; run the command with `&` or `timeout`")
             }

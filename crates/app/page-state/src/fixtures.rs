@@ -5,13 +5,6 @@ use protocol::query::{
 };
 use trace::{Phase, Stage};
 
-use crate::views::raft::scenario::{Progress, Scenario};
-
-pub fn progress(boundaries: &[u64]) -> Progress {
-    let (scenario, boundaries) = (Scenario::MinorityLeader, boundaries.to_vec());
-    Progress { scenario, leader: "m1".into(), terminal: 1, previous_write: None, boundaries }
-}
-
 /// Returns request 7, whose span IDs are ten times the step numbers, from 1.
 pub fn path(steps: &[(Stage, Phase)], next: Option<(Stage, Phase)>) -> Path {
     let step = |(&(stage, phase), n): (&(Stage, Phase), u64)| RequestStep {

@@ -37,7 +37,7 @@ impl Attention {
             session.at_breakpoint() || in_progress && (session.paused() || session.held().is_some());
         let is_linked = session.following.linked.is_some_and(|focus| focus.request.is_some());
         // An example ends as its last command is typed. The earlier ones only prepare that.
-        let is_preparing = view.cluster.overview.example.is_some();
+        let is_preparing = view.cluster.scenario.as_ref().is_some_and(|playing| playing.example().is_some());
         if session.stepping() {
             Attention::Stepping
         } else if is_stopped || is_linked || is_preparing || session.is_rewound() {

@@ -30,6 +30,7 @@ pub mod inspected;
 pub mod learn;
 pub mod page;
 pub mod query;
+pub mod scenario;
 pub mod session;
 pub mod share;
 pub mod shell;

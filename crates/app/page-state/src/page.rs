@@ -17,22 +17,23 @@ mod engine;
 mod following;
 mod launch;
 mod lifecycle;
+mod scenario;
 
 use std::mem;
 use std::rc::Rc;
 
-use protocol::Command;
+use protocol::scenario::Example;
 use protocol::socket::RelayInfo;
 use protocol::view::Follow;
+use protocol::{Command, Input, TermId};
 
 use crate::Ptr;
 use crate::components::lesson::assignment::Exercise;
 use crate::learn::LinkedLesson;
 use crate::learn::catalog::Catalog;
-use crate::session::{Session, SessionAction};
+use crate::session::{Fork, Session, SessionAction};
 use crate::stepper::StepperAction;
 use crate::view::{View, ViewAction};
-use crate::views::overview::example::Example;
 
 /// The page's state. Each part is replaced when it changes, so that comparing pointers tells what to render.
 pub struct Page {
@@ -44,6 +45,7 @@ pub struct Page {
     catalog: Option<Ptr<Catalog>>,
     settings: engine::Settings,
     seen: following::Seen,
+    seen_fork: Latest<Option<Fork>>,
     /// The effects of the message that is being handled.
     effects: Vec<Effect>,
 }
@@ -65,6 +67,17 @@ pub enum Message {
 pub enum Effect {
     /// Sends a command that is not an input to the engine.
     Send(Command),
+    /// Sends an input of a scenario.
+    Input(Input),
+    /// Types a command of a scenario, for the selected API server.
+    Type {
+        /// The terminal.
+        term: TermId,
+        /// The command.
+        line: String,
+        /// The speed to run at afterwards, in thousandths. *Step commands* would otherwise pause the cluster.
+        speed: u32,
+    },
     /// Brings a connected cluster to the present date, and runs it.
     CatchUp(RelayInfo),
     /// Clears the [`crate::highlight::Highlight`].
@@ -111,6 +124,7 @@ impl Page {
             catalog: None,
             settings: engine::Settings::default(),
             seen: following::Seen::default(),
+            seen_fork: Latest::default(),
             effects: Vec::new(),
         }
     }
@@ -147,7 +161,9 @@ impl Page {
 
     /// Makes the decisions that depend on several messages. If there is none to make, the state stays as it is.
     fn rendered(&mut self) {
+        // In this order, the requests that prepare an example are dismissed before it ends.
         self.follow_requests();
+        self.play_scenario();
         if self.session.has_cluster() {
             self.send_settings();
             self.effects.extend(self.linked_lesson.take().map(Effect::OpenLesson));

@@ -98,11 +98,6 @@ pub fn key_suggestions(search: &str, at: Option<i64>) -> KeysQuery {
     KeysQuery { search: search.into(), first: 0, count: 50, at, find: None, open: None }
 }
 
-/// Requests up to 1,000 current keys that contain `search`.
-pub fn keys_containing(search: &str) -> KeysQuery {
-    KeysQuery { search: search.into(), first: 0, count: 1000, at: None, find: None, open: None }
-}
-
 /// Requests a value in all its representations, with `len` bytes of each.
 pub fn value(source: Source, len: u32) -> ValueQuery {
     ValueQuery { source, len, outline: false }

@@ -11,6 +11,7 @@ use protocol::lesson::{Evidence, Lesson};
 use protocol::query::network::Network;
 use protocol::query::raft::{Messages, Replication};
 use protocol::query::{Cluster, Held, Now, Path};
+use protocol::scenario::Turn;
 use protocol::socket::RelayInfo;
 use protocol::view::Focus;
 use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Saving, Start};
@@ -162,10 +163,12 @@ pub struct Session {
     pub path: Ptr<Path>,
     /// The running lesson.
     pub lesson: Option<Ptr<Lesson>>,
-    /// The Raft logs. They are updated only in the Raft view and during a scenario.
+    /// The Raft logs. They are updated only in the Raft view.
     pub replication: Ptr<Replication>,
     /// The latest and the held Raft messages, updated like `replication`.
     pub messages: Ptr<Messages>,
+    /// What the scenario that is playing must do, until that has been done.
+    pub turn: Option<Ptr<Turn>>,
 }
 
 impl PartialEq for Session {
@@ -243,6 +246,8 @@ pub enum SessionAction {
     Replication(Option<Ptr<Replication>>),
     /// Updates [`Session::messages`].
     Messages(Option<Ptr<Messages>>),
+    /// Updates [`Session::turn`].
+    Turn(Option<Ptr<Turn>>),
 }
 
 impl Session {
@@ -406,6 +411,7 @@ impl Session {
         }
         if cause != Cause::Update {
             self.timeline.epoch += 1;
+            self.turn = None;
             if progress.event != self.progress.event {
                 self.changes.rewind();
             }
@@ -426,7 +432,7 @@ impl Session {
     /// Applies something that has just happened, or that was replayed and has happened at an earlier event.
     fn handle(&mut self, event: Event, replayed_at: Option<u64>) {
         match event {
-            Event::Prompt { term, .. } => self.terminals.prompt(term),
+            Event::Prompt { term, .. } => _ = self.terminals.running.remove(&term),
             Event::Busy { term, command } => {
                 if replayed_at.is_none() {
                     self.following.linked = None;
@@ -517,6 +523,7 @@ impl Session {
             SessionAction::Lesson(lesson) => s.lesson = lesson,
             SessionAction::Replication(replication) => s.replication = replication.unwrap_or_default(),
             SessionAction::Messages(messages) => s.messages = messages.unwrap_or_default(),
+            SessionAction::Turn(turn) => s.turn = turn,
         }
         // What is broken when a challenge opens is its task. What the learner breaks later is reported.
         s.notices.outages_dismissed |= s.shows_challenge() && !self.shows_challenge();

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use protocol::ViewKind;
 use protocol::lesson::{self, BytesTab, SelectionKind, ViewSelection};
+use protocol::scenario::{ScenarioId, State};
 use protocol::view::Breakpoint;
 
 use crate::Ptr;
@@ -17,6 +18,7 @@ use crate::components::snapshot::{Snapshot, SnapshotAction};
 pub use crate::frame::Panel;
 use crate::frame::{Frame, FrameAction, Tab};
 use crate::learn::{Launch, LearnPage};
+use crate::scenario::{Moment, Playing, ScenarioAction};
 use crate::stepper::{Position, Stepper, StepperAction};
 use crate::teach::{Replaying, TeachTab};
 use crate::views::bytes::{BytesAction, BytesSource};
@@ -26,7 +28,6 @@ use crate::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::views::keys::KeySelection;
 pub use crate::views::keys::KeysAction;
 use crate::views::metrics::{MetricsAction, MetricsSelection};
-use crate::views::overview::{OverviewAction, OverviewState};
 use crate::views::presentation::Presentation;
 pub use crate::views::presentation::ValueFormat;
 use crate::views::raft::{RaftAction, RaftState};
@@ -80,8 +81,8 @@ pub struct ClusterView {
     pub api_server: usize,
     /// How each view presents its data; see [`View::presentation`].
     pub presentations: [Presentation; ViewKind::ALL.len()],
-    /// The state of Overview.
-    pub overview: OverviewState,
+    /// The example until its last command is typed, or the Raft scenario until the user exits it.
+    pub scenario: Option<Playing>,
     /// The selection of Changes.
     pub changes: ChangesSelection,
     /// The selection of Keys and Bytes.
@@ -110,7 +111,7 @@ impl Default for ClusterView {
             snapshot: Default::default(),
             api_server: 0,
             presentations: Default::default(),
-            overview: Default::default(),
+            scenario: None,
             changes: Default::default(),
             keys: Default::default(),
             raft: Default::default(),
@@ -151,8 +152,8 @@ pub enum ViewAction {
     Snapshot(SnapshotAction),
     /// Selects an API server by index.
     ApiServer(usize),
-    /// Changes the state of Overview.
-    Overview(OverviewAction),
+    /// Starts, resumes or leaves a scenario.
+    Scenario(ScenarioAction),
     /// Changes the selection of Changes.
     Changes(ChangesAction),
     /// Changes the selected key or revision, or the list of keys.
@@ -260,6 +261,16 @@ impl View {
         self.stepper.forget_cluster();
     }
 
+    /// Returns the state of the scenario, unless it has finished.
+    pub fn active_scenario(&self) -> Option<&Moment> {
+        self.cluster.scenario.as_ref().map(|playing| &playing.now).filter(|now| now.state != State::Finished)
+    }
+
+    /// Like [`View::active_scenario`], but leaves out an example, which the user does not step through.
+    pub fn raft_scenario(&self) -> Option<&Moment> {
+        self.active_scenario().filter(|now| matches!(now.position.scenario, ScenarioId::Raft(_)))
+    }
+
     pub(super) fn show(&mut self, kind: ViewKind) {
         // A document that a command waits for stays visible.
         if self.editor.doc.effect.is_none() {
@@ -355,7 +366,7 @@ impl View {
             ViewAction::Files(action) => v.apply_files(action),
             ViewAction::Snapshot(action) => v.apply_snapshot(action),
             ViewAction::ApiServer(index) => v.cluster.api_server = index,
-            ViewAction::Overview(action) => v.cluster.overview.apply(action),
+            ViewAction::Scenario(action) => action.apply(&mut v.cluster.scenario),
             ViewAction::Changes(action) => v.cluster.changes.apply(action),
             ViewAction::Keys(action) => {
                 // The editor has nothing to do with an opened file.

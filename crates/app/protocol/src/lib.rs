@@ -19,6 +19,7 @@ pub mod json;
 pub mod lesson;
 pub mod query;
 pub mod samples;
+pub mod scenario;
 mod size;
 pub mod sizing;
 pub mod snapshot;

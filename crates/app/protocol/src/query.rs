@@ -18,6 +18,7 @@ pub mod raft;
 mod result;
 mod steps;
 pub mod storage;
+pub mod turn_on;
 pub mod versions;
 pub mod watch_cache;
 
@@ -42,6 +43,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::explanation::{Comparison, changes};
 use crate::lesson::{Lang, Lesson};
+use crate::scenario::{Position, Turn};
 use crate::{SpanId, TermId, TraceId};
 
 /// Identifies a subscription. Assigned by the page.
@@ -143,6 +145,8 @@ queries! {
     File(FileQuery { path: String }) -> File;
     /// The running lesson.
     Lesson(LessonQuery { lang: Lang }) -> Lesson;
+    /// The next turn of a scenario. It is not found while the scenario waits.
+    Scenario(ScenarioQuery { position: Position }) -> Turn;
     /// The terms in each Raft log, and the entry of the user's latest write.
     Replication(ReplicationQuery {}) -> raft::Replication;
     /// The summary of the database file of the member with this index. A stopped member's is unavailable.

@@ -22,8 +22,9 @@ use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
 use protocol::lesson::{Lang, Lesson};
 use protocol::query::guarantees::Check;
+use protocol::scenario::{Position, Turn};
 use protocol::view::Breakpoint;
-use protocol::{Command, Event, Fault, Input, Mode, RunProgress, View};
+use protocol::{Command, Event, Fault, Input, Mode, RunProgress, TermId, View};
 use sim::{Hold, Time, TraceId};
 use std::rc::Rc;
 
@@ -98,6 +99,16 @@ impl Session {
     /// Returns the log of the commands entered in the terminals.
     pub fn command_log(&self) -> &CommandLog {
         &self.terminals.log
+    }
+
+    /// Returns the command that was last entered in a terminal.
+    pub fn last_command(&self, term: TermId) -> Option<Rc<sim::Command>> {
+        self.terminals.last_command(term)
+    }
+
+    /// Returns the running command of each terminal that has one.
+    pub fn running_commands(&self) -> Vec<Rc<sim::Command>> {
+        self.terminals.running()
     }
 
     /// Returns how many lines have been entered since the last command began, including its own, or 0 without one.
@@ -317,18 +328,19 @@ impl Session {
 
     /// Returns the pending events. Queries are evaluated only here, never for the states in between.
     pub fn take_events(&mut self) -> Vec<Event> {
-        self.take_events_with_lesson(&|_, _| None)
+        self.take_events_with(&|_, _| None, |_, _| None)
     }
 
-    /// Makes the next [`Session::take_events_with_lesson`] render the lesson again.
+    /// Makes the next [`Session::take_events_with`] render the lesson again.
     pub fn invalidate_lesson(&mut self) {
         self.subscriptions.invalidate_lesson();
     }
 
-    /// Like [`Session::take_events`], with `render` for the queries about the running lesson.
-    pub fn take_events_with_lesson(
+    /// Like [`Session::take_events`], with `render` for the running lesson and `turn` for scenarios.
+    pub fn take_events_with(
         &mut self,
         render: &dyn Fn(&Session, Lang) -> Option<Lesson>,
+        turn: fn(&Session, &Position) -> Option<Turn>,
     ) -> Vec<Event> {
         self.faults.check_leader_transfer(&self.world, &self.outbox);
         self.faults.read_stopped_members(&self.world);
@@ -359,6 +371,7 @@ impl Session {
             analyses: &self.analyses,
             censuses: &self.censuses,
             lesson: &|lang| render(self, lang),
+            turn: &|position| turn(self, position),
         };
         subscriptions.refresh(&context, &self.outbox);
         self.subscriptions = subscriptions;

@@ -94,6 +94,10 @@ impl Terminals {
         self.shells.get(&term)?.last_command()
     }
 
+    pub fn running(&self) -> Vec<Rc<Command>> {
+        self.shells.values().filter(|shell| shell.busy()).filter_map(|shell| shell.last_command()).collect()
+    }
+
     pub fn is_busy(&self, term: TermId) -> bool {
         self.shells.get(&term).is_some_and(|s| s.busy())
     }

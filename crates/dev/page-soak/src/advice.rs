@@ -5,7 +5,7 @@ use crate::page::Page;
 use explain_check::Screens;
 use page_state::components::api_server::SelectedServer;
 use page_state::views::encryption::rewrite_command;
-use page_state::views::raft::faults::{Action, host_crashes, recover, restart_members};
+use page_state::views::raft::faults::{Action, host_crashes, restart_members};
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
 use protocol::query::network::{Outlook, Transfer};
 use protocol::query::{
@@ -152,7 +152,7 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
 }
 
 pub fn is_healthy(screens: &Screens) -> bool {
-    screens.cluster.source.is_current() && recover(screens.network()).is_empty()
+    screens.cluster.source.is_current() && screens.network().recovery().is_empty()
 }
 
 fn read_secret(page: &mut Page, screens: &Screens) -> Verdict {

@@ -1,7 +1,7 @@
 //! Plays the role of the page: sends inputs, moves time, and subscribes to the views' queries.
 
 use explain_check::{Checker, Scope, Screens};
-use page_state::query::{WHOLE, keys_containing};
+use page_state::query::{WHOLE, key_suggestions};
 use protocol::host::Boot;
 use protocol::query::versions::Folder;
 use protocol::query::*;
@@ -172,7 +172,7 @@ impl Page {
                 .collect(),
             holds: self.get(MessagesQuery { count: 0, heartbeats: false }).rules,
             replication: self.get(ReplicationQuery {}),
-            keys: self.query(keys_containing("")),
+            keys: self.query(protocol::query::KeysQuery { count: 1000, ..key_suggestions("", None) }),
             values: KEYS.map(|key| (key.into(), self.query(stored(key)))).into(),
             caches: ["configmaps", "secrets"]
                 .into_iter()

@@ -5,8 +5,7 @@ use crate::page::Page;
 use crate::{Advice, Plan, Reached, Step};
 use explain_check::Screens;
 use i18n::{T, terms};
-use page_state::views::encryption::turn_on::TurnOn;
-use page_state::views::raft::faults;
+use protocol::query::turn_on::TurnOn;
 use protocol::{Fault, Input, Tamper, ViewKind};
 use sim::TraceId;
 
@@ -98,7 +97,7 @@ fn take(page: &mut Page, screens: &Screens, step: &Step) -> Option<Result<(), St
         }
         Step::Wait(ms) => page.wait(*ms),
         Step::Recover => {
-            page.inject(faults::recover(screens.network()));
+            page.inject(screens.network().recovery());
             let others = screens
                 .cluster
                 .processes

@@ -4,6 +4,7 @@
 
 use i18n::{Msg, msg, say};
 use protocol::ViewKind;
+use protocol::scenario::Example;
 use yew::prelude::*;
 
 use crate::actions::primary;
@@ -15,10 +16,11 @@ use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::NextLesson;
 use crate::state::frame::transport::primary::Primary;
 use crate::state::learn::{Launch, LearnPage};
+use crate::state::scenario::translate;
 use crate::state::session::Session;
 use crate::state::view::{Subject, View, ViewAction};
 use crate::state::views::bytes::BytesAction;
-use crate::state::views::overview::example::Example;
+use crate::state::views::overview::example;
 use crate::store::Handle;
 use crate::ui::{Ui, icon};
 
@@ -201,11 +203,12 @@ fn open_menu(Props { ui }: &Props) -> Html {
 
 /// Renders the examples that the cluster can run, and what the running one is waiting for.
 fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
-    let (t, running) = (ui.t, view.cluster.overview.example.as_ref());
-    let available: Vec<Example> = Example::ALL.into_iter().filter(|e| e.is_available(session)).collect();
+    let (t, running) = (ui.t, view.cluster.scenario.as_ref().filter(|playing| playing.example().is_some()));
+    let available: Vec<Example> =
+        Example::ALL.into_iter().filter(|e| example::is_available(*e, session)).collect();
     let button = |example: Example| {
         let (ui, name) = (ui.clone(), example.name());
-        let is_chosen = running.is_some_and(|progress| progress.example == example)
+        let is_chosen = running.is_some_and(|playing| playing.example() == Some(example))
             || view.launch == Some(Launch::Example(example));
         let idle = running.is_none();
         let onclick = move |_| {
@@ -228,14 +231,15 @@ fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
             </button>
         }
     };
-    let queued = view.launch.as_ref().filter(|launch| launch.is_on_start_screen()).map(|_| msg::START_QUEUED);
-    let status = running.map(|progress| progress.status(&session.cluster)).or(queued);
+    let queued =
+        view.launch.as_ref().filter(|launch| launch.is_on_start_screen()).map(|_| t.s(msg::START_QUEUED));
+    let status = running.map(|playing| translate(t, &playing.now.caption.note)).or(queued);
     html! {
         if !available.is_empty() {
             <div class="start-examples" role="group" aria-labelledby="start-examples">
                 <span id="start-examples">{ t.s(msg::START_EXAMPLES) }</span>
                 { for available.into_iter().map(button) }
-                <span role="status">{ status.map(|key| t.s(key)) }</span>
+                <span role="status">{ status.map(String::from) }</span>
             </div>
         }
     }

@@ -7,7 +7,6 @@ mod logs;
 mod member;
 pub mod messages;
 mod node;
-pub mod scenario;
 mod scenario_controls;
 mod sequence;
 mod tables;
@@ -22,6 +21,7 @@ use protocol::query::guarantees::WorkloadRun;
 use protocol::query::network::Network;
 use protocol::query::raft::{Message, Messages, Replication};
 use protocol::query::{Cluster, GuaranteesQuery};
+use protocol::scenario::State;
 use yew::prelude::*;
 
 pub use self::member::MemberDetail;
@@ -33,11 +33,11 @@ use crate::components::motion::{Moving, use_motion};
 use crate::components::size::{Size, use_size};
 use crate::query::use_query;
 use crate::state::Ptr;
+use crate::state::scenario::Moment;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::raft::RaftAction;
 use crate::state::views::raft::messages::pending;
-use crate::state::views::raft::scenario::{Progress, Step};
 use crate::store::Handle;
 use crate::ui::{Seg, Ui};
 
@@ -72,8 +72,8 @@ pub struct Props {
     pub paused: bool,
     /// The terminals in which a command is running.
     pub busy_terminals: Vec<TermId>,
-    /// The scenario as of `event`.
-    pub scenario: Option<Progress>,
+    /// The Raft scenario as of `event`.
+    pub scenario: Option<Moment>,
     pub event: u64,
     pub is_rewound: bool,
     pub size: Size,
@@ -96,16 +96,14 @@ impl Props {
 
 /// Restores every link. That is either the scenario's next step, or its end.
 fn heal(props: &Props) {
-    match props.scenario.clone() {
-        Some(next) if next.step() == Some(Step::Heal) && !next.is_running() => {
-            actions::scenario::begin_step(&props.ui, props.network(), props.event, next);
-        }
-        scenario => {
-            faults::inject(&crate::state::views::raft::faults::heal(&props.cluster));
-            if scenario.is_some() {
-                actions::scenario::exit(&props.ui);
-            }
-        }
+    if let Some(Moment { state: State::Paused { heals: true, .. }, .. }) =
+        props.scenario.as_ref().filter(|_| !props.is_rewound)
+    {
+        return actions::scenario::resume(&props.ui);
+    }
+    faults::inject(&props.network().heals());
+    if props.scenario.is_some() {
+        actions::scenario::exit(&props.ui);
     }
 }
 
@@ -127,6 +125,7 @@ pub struct RaftProps {
 pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
     let recent = messages::use_recent(session, view);
     let pending = pending(session, &recent.list);
+    let scenario = view.cluster.scenario.as_ref().filter(|playing| playing.example().is_none());
     let props = Props {
         ui: ui.clone(),
         cluster: session.cluster.clone(),
@@ -142,12 +141,7 @@ pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
         speed: view.cluster.speed,
         paused: !session.in_real_time(),
         busy_terminals: session.terminals.running.keys().copied().collect(),
-        scenario: view
-            .cluster
-            .raft
-            .scenario
-            .as_ref()
-            .and_then(|progress| progress.at(session.progress.event)),
+        scenario: scenario.and_then(|playing| playing.at(session.progress.event)).cloned(),
         event: session.progress.event,
         is_rewound: session.is_rewound(),
         size: *size,
@@ -233,8 +227,8 @@ fn raft_view(props: &Props) -> Html {
                 <ScenarioMenu ..props.clone() />
                 <Seg label={t.s(msg::RAFT_TABS)} {options} {chosen} {choose} />
             </div>
-            if let Some(progress) = &props.scenario {
-                { scenario_bar(&props.ui, progress) }
+            if let Some((title, text)) = props.scenario.as_ref().and_then(|now| now.describe(props.ui.t)) {
+                { scenario_bar(&props.ui, title, text) }
             } else {
                 { headline_bar(&props.ui, &props.cluster, headline::raft(t, network)) }
             }

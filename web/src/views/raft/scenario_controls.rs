@@ -1,14 +1,14 @@
 //! The Scenarios menu, and the bar that describes the current step. The transport's primary button takes the steps.
 
+use protocol::query::network::Outlook;
+use protocol::scenario::{RaftScenario, ScenarioId};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::scenario::healthy_leader;
 use super::{Props, faults};
-use crate::actions::scenario::{begin_step, exit};
+use crate::actions::scenario::{exit, start};
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::state::views::raft::faults::recover;
-use crate::state::views::raft::scenario::{Progress, Scenario, describe, title};
+use crate::state::scenario::title;
 use crate::ui::{Ui, icon};
 use i18n::msg;
 
@@ -16,22 +16,20 @@ use i18n::msg;
 pub fn scenario_menu(props: &Props) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let MenuHandle { root, button, open, close, onkeydown } = use_menu(".scenarios button:enabled");
-    let start = healthy_leader(network).zip([1, 2].into_iter().find(|id| !props.busy_terminals.contains(id)));
-    let recovery = recover(network);
-    let obstacle = match &start {
+    let terminal = [1, 2].into_iter().find(|id| !props.busy_terminals.contains(id));
+    let recovery = network.recovery();
+    let is_healthy = matches!(network.outlook(), Outlook::Commits { .. }) && recovery.is_empty();
+    let obstacle = match terminal {
         _ if props.is_rewound => Some(t.s(msg::RAFT_SCENARIOS_PAST)),
-        Some(_) => None,
-        None if network.voters() < 3 => Some(t.s(msg::RAFT_SCENARIOS_TOO_SMALL)),
-        None if healthy_leader(network).is_none() => Some(t.s(msg::RAFT_SCENARIOS_UNHEALTHY)),
+        _ if network.voters() < 3 => Some(t.s(msg::RAFT_SCENARIOS_TOO_SMALL)),
+        _ if !is_healthy => Some(t.s(msg::RAFT_SCENARIOS_UNHEALTHY)),
         None => Some(t.s(msg::RAFT_SCENARIOS_BUSY)),
+        Some(_) => None,
     };
-    let item = |scenario: Scenario| {
-        let (props, close, start) = (props.clone(), close.clone(), start.clone());
+    let item = |scenario: RaftScenario| {
+        let (ui, close) = (props.ui.clone(), close.clone());
         let onclick = move |_| {
-            let Some((leader, terminal)) = start.clone() else { return };
-            let previous_write = props.replication.write.as_ref().map(|write| write.trace);
-            let progress = Progress { scenario, leader, terminal, previous_write, boundaries: Vec::new() };
-            begin_step(&props.ui, props.network(), props.event, progress);
+            terminal.into_iter().for_each(|terminal| start(&ui, ScenarioId::Raft(scenario), terminal));
             close.emit(());
         };
         html! {
@@ -65,7 +63,7 @@ pub fn scenario_menu(props: &Props) -> Html {
             </button>
             if *open {
                 <ul class="menu-items">
-                    { for Scenario::ALL.map(item) }
+                    { for RaftScenario::ALL.map(item) }
                     if let Some(obstacle) = obstacle { <li class="label">{ obstacle }</li> }
                     if !recovery.is_empty() {
                         <li>
@@ -81,9 +79,8 @@ pub fn scenario_menu(props: &Props) -> Html {
 }
 
 /// Renders the description of the current step, and the button that exits the scenario.
-pub fn scenario_bar(ui: &Ui, progress: &Progress) -> Html {
+pub fn scenario_bar(ui: &Ui, title: String, text: String) -> Html {
     let (t, ui) = (ui.t, ui.clone());
-    let (title, text) = describe(t, progress);
     html! {
         <div class="scenario-bar" role="group" aria-label={title.clone()}>
             <p aria-live="polite"><b>{ title }</b>{ " " }{ text }</p>

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::Props;
 use crate::actions::command;
 use crate::state::view::ViewAction;
-use crate::state::views::raft::faults::recover;
 use crate::state::views::watch_cache::CacheAction;
 use crate::ui::Seg;
 
@@ -26,7 +25,7 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
         offered.iter().map(|request| words::version(t, c, *request).into()).collect();
     let (lead, rest) = words::prediction(t, c, request);
     let is_at_risk = request.predict(c).needs_etcd()
-        && !recover(Network { cluster: &props.cluster, holds: &[] }).is_empty();
+        && !Network { cluster: &props.cluster, holds: &[] }.recovery().is_empty();
     let (line, target) = (props.ui.server.address(&request.command(c)), request.target(c));
     let text = line.clone();
     html! {

@@ -7,6 +7,7 @@ mod course;
 mod drafts;
 mod exercises;
 mod keep;
+mod live_scenarios;
 mod published;
 mod results;
 mod scenarios;

@@ -101,6 +101,9 @@ fn the_schema_has_every_move() {
         "workload: start",
         "sleep: 1s",
         "enter: a",
+        "encrypt: a",
+        "wait: a",
+        "fault: recover",
     ];
     for (n, fields) in (1..).zip(moves) {
         assert_same(

@@ -7,8 +7,9 @@ use super::Decision::{Dismiss, Follow, Wait};
 use super::*;
 use crate::Ptr;
 use crate::fixtures::{GET, path};
+use crate::scenario::ScenarioAction;
 use crate::stepper::StepperAction;
-use crate::views::overview::example::{Example, Progress};
+use protocol::scenario::{self, Example, ScenarioId};
 
 const RUNNING: Mode = Mode::RealTime { speed: 1000 };
 
@@ -110,7 +111,8 @@ fn the_request_that_a_link_names_stays() {
 #[test]
 fn a_command_that_prepares_an_example_is_not_followed() {
     let mut view = view();
-    view.cluster.overview.example = Some(Progress::new(Example::Deployment, 1));
+    let start = scenario::Position::start(ScenarioId::Example(Example::Deployment), 1, "");
+    ScenarioAction::Start(start).apply(&mut view.cluster.scenario);
     assert_eq!(Candidate::of(&finished(RUNNING), &view).decide(Some(7), None), Dismiss);
 }
 

@@ -3,7 +3,7 @@
 pub mod catalog;
 pub mod failure;
 
-use crate::views::overview::example::Example;
+use protocol::scenario::Example;
 
 /// What Learn shows.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,6 +6,7 @@ use crate::components::notice::Topic;
 use crate::learn::{Launch, LearnPage};
 use crate::session::SessionAction;
 use crate::view::ViewAction;
+use crate::views::overview::example;
 
 impl Page {
     /// Performs [`crate::view::View::launch`]. A link to an answer without a scenario opens Learn, which needs no
@@ -33,7 +34,7 @@ impl Page {
             Launch::Lesson(id) => self.effects.push(Effect::StartNamedLesson(id)),
             // The cluster that was saved may be a lesson's, or lack what the example needs.
             Launch::Example(chosen)
-                if session.kind.properties().has_lesson || !chosen.is_available(&session) => {}
+                if session.kind.properties().has_lesson || !example::is_available(chosen, &session) => {}
             Launch::Example(chosen) => self.effects.push(Effect::StartExample(chosen)),
         }
         self.change_view(ViewAction::Launch(None));

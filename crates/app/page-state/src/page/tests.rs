@@ -1,3 +1,5 @@
+mod scenarios;
+
 use protocol::lesson::{Evidence, Lesson};
 use protocol::query::{Now, Path, RaftRole};
 use protocol::view::Focus;

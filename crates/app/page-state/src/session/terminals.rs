@@ -22,23 +22,6 @@ pub struct EditRequest {
 pub struct Terminals {
     /// Each running command, with the event at which it was entered.
     pub running: BTreeMap<TermId, (String, u64)>,
-    /// The number of commands that have ended in each terminal.
-    pub(crate) ended: BTreeMap<TermId, u32>,
     /// A request that the editor has not opened yet.
     pub edit: Option<EditRequest>,
-}
-
-impl Terminals {
-    /// Counts the commands that have ended in a terminal. Unlike `running`, it also reflects a command that began and
-    /// ended between two updates.
-    pub fn ended(&self, term: TermId) -> u32 {
-        self.ended.get(&term).copied().unwrap_or(0)
-    }
-
-    /// Records that a terminal is at its prompt.
-    pub(crate) fn prompt(&mut self, term: TermId) {
-        if self.running.remove(&term).is_some() {
-            *self.ended.entry(term).or_default() += 1;
-        }
-    }
 }

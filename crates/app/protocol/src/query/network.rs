@@ -189,6 +189,33 @@ impl<'a> Network<'a> {
         self.cluster.voters().find(|m| is_certain && serves(*m))
     }
 
+    /// Returns the faults that restore every link that is cut.
+    pub fn heals(self) -> Vec<Fault> {
+        let cut = self.cluster.links.iter().filter(|link| link.cut);
+        cut.map(|link| Fault::Heal { from: link.from.clone(), to: link.to.clone(), both: false }).collect()
+    }
+
+    /// Returns the faults that restore every link, remove its delay and loss, release held messages, and restart or
+    /// resume every member.
+    pub fn recovery(self) -> Vec<Fault> {
+        let degraded = self.cluster.links.iter().filter(|link| is_degraded(link));
+        let reset =
+            degraded.map(|l| Fault::Link { from: l.from.clone(), to: l.to.clone(), delay: 0, loss: 0 });
+        let release =
+            |rule: HoldRule| Fault::ReleaseMessages { from: rule.from, to: rule.to, kind: rule.kind };
+        let down = self.cluster.members.iter().filter(|m| m.is_member() && !self.is_running(m));
+        let start = down.map(|m| match m.name.clone() {
+            process if m.role == RaftRole::Stopped => Fault::Restart { process },
+            process => Fault::Resume { process },
+        });
+        self.heals()
+            .into_iter()
+            .chain(reset)
+            .chain(self.holds.iter().cloned().map(release))
+            .chain(start)
+            .collect()
+    }
+
     /// Returns the outlook after crashes, pauses, cuts and their reversals. Other faults are ignored.
     pub fn outlook_after(self, faults: &[Fault]) -> Outlook {
         if self.is_split() {

@@ -13,6 +13,8 @@ use explain::store;
 use explain::views::{self, storage};
 use mvcc::{Backend, Bucket, BucketKey, Store};
 use prost::Message;
+use protocol::query::Cluster;
+use protocol::query::encryption::Encryption;
 use raft::StateRole;
 use sim::Process;
 use std::rc::Rc;
@@ -120,10 +122,24 @@ impl Probe<'_> {
         self.world.member_indexes().into_iter().map(member).collect()
     }
 
+    /// Returns the members, links and processes as the page shows them, with the API server of this name selected, by
+    /// default the first. It does not read the logs of stopped members.
+    pub fn cluster(&self, server: Option<&str>) -> Cluster {
+        views::cluster::cluster(self.world, self.server(server), &Default::default())
+    }
+
+    /// Returns the encryption of the API server with this name, by default the first.
+    pub fn encryption(&self, server: Option<&str>) -> Encryption {
+        views::encryption::encryption(self.world, &Default::default(), self.server(server), None)
+    }
+
+    fn server(&self, name: Option<&str>) -> Option<&ApiServerSupervisor> {
+        self.world.apiservers().iter().find(|server| name.is_none_or(|name| name == server.process().name()))
+    }
+
     /// Returns a member's role, as the Raft view shows it.
     pub fn role(&self, member: &str) -> Option<protocol::query::RaftRole> {
-        let members = views::cluster::cluster(self.world, None, &Default::default()).members;
-        members.into_iter().find(|other| other.name == member).map(|member| member.role)
+        self.cluster(None).members.into_iter().find(|other| other.name == member).map(|member| member.role)
     }
 
     /// Returns a metric of a member or an API server, summed over its labels, or why there is none.

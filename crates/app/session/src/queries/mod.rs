@@ -26,6 +26,7 @@ use protocol::query::{
     AnyQuery, Cluster, CommandWritesQuery, DatabaseQuery, File, PageMapQuery, PageQuery, Query, QueryResult,
     Source, StageQuery, Value, ValueQuery,
 };
+use protocol::scenario::{Position, Turn};
 use sim::{Time, TraceId};
 use std::rc::Rc;
 
@@ -46,6 +47,8 @@ pub struct QueryContext<'a> {
     pub censuses: &'a encryption::CensusCache,
     /// Renders the running lesson, if there is one.
     pub lesson: &'a dyn Fn(Lang) -> Option<Lesson>,
+    /// Returns the next turn of a scenario, if it is due.
+    pub turn: &'a dyn Fn(&Position) -> Option<Turn>,
 }
 
 /// A cheap summary of the inputs of an expensive query. The result is recomputed only when it changes.
@@ -212,6 +215,7 @@ impl QueryContext<'_> {
                 None => QueryResult::not_found("member/snap/db"),
             },
             AnyQuery::Guarantees(q) => q.found_if_some(self.workload.query(world)),
+            AnyQuery::Scenario(q) => q.found_if_some((self.turn)(&q.position)),
             AnyQuery::Lesson(q) => q.found_if_some((self.lesson)(q.lang)),
         }
     }

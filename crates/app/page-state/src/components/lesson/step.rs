@@ -118,7 +118,7 @@ pub fn controls_clock(session: &Session, view: &View) -> bool {
     session.is_usable() && session.paused() && !is_frozen
         || session.stepping()
         || session.is_rewound()
-        || view.cluster.raft.scenario.is_some()
+        || view.cluster.scenario.is_some()
         || view.frame.timeline
 }
 

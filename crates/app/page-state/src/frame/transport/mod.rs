@@ -29,7 +29,7 @@ pub fn has_steps(session: &Session, view: &View) -> bool {
         || session.held().is_some()
         || session.is_rewound()
         || view.stepper.playing
-        || view.cluster.raft.active_scenario().is_some()
+        || view.raft_scenario().is_some()
 }
 
 /// Returns the position that the transport moves, if Changes is shown and has a write.

@@ -2,13 +2,14 @@
 
 use i18n::{T, explain, msg, say};
 use protocol::query::Stride;
+use protocol::scenario::{State, Translated};
 use protocol::{TermId, ViewKind};
 use trace::{Phase, Stage};
 
 use super::{steps_by_message, write_cursor};
+use crate::scenario::translate;
 use crate::session::{Lifecycle, Session};
 use crate::view::View;
-use crate::views::raft::scenario::Step;
 
 /// The primary button's action, or the reason that it is disabled.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,8 +20,8 @@ pub enum Primary {
     NextWrite,
     /// Runs until the next Raft message is sent.
     NextMessage,
-    /// Begins this step of the Raft scenario.
-    ScenarioStep(Step),
+    /// Goes on with the step of the Raft scenario that has this label.
+    ScenarioStep(Translated),
     /// Resumes the step of the scenario that the user has paused.
     ScenarioResume,
     /// Disabled: a step of the scenario is running.
@@ -89,12 +90,11 @@ impl Primary {
     }
 
     fn in_scenario(s: &Session, v: &View) -> Option<Primary> {
-        let progress = v.cluster.raft.active_scenario()?;
-        Some(match progress.is_running() {
+        Some(match &v.raft_scenario()?.state {
             _ if s.is_rewound() => Primary::ReturnToNow,
-            true if s.paused() => Primary::ScenarioResume,
-            true => Primary::ScenarioRunning,
-            false => Primary::ScenarioStep(progress.step()?),
+            State::Paused { label, .. } => Primary::ScenarioStep(label.clone()),
+            _ if s.paused() => Primary::ScenarioResume,
+            _ => Primary::ScenarioRunning,
         })
     }
 
@@ -133,19 +133,8 @@ impl Primary {
             Primary::Next(None) => msg::DO_NEXT,
             Primary::NextWrite | Primary::LastWrite => msg::CHANGES_NEXT,
             Primary::NextMessage => msg::RAFT_NEXT_MESSAGE,
-            Primary::ScenarioStep(step) => {
-                let name = match step {
-                    Step::CrashLeader => msg::RAFT_ACTION_CRASH_LEADER,
-                    Step::AwaitElection => msg::RAFT_ACTION_ELECTION,
-                    Step::AwaitTimeout => msg::RAFT_ACTION_TIMEOUT,
-                    Step::Heal => msg::RAFT_ACTION_HEAL,
-                    Step::Restart => msg::RAFT_ACTION_RESTART,
-                    // A scenario starts with its write, so that is never the next step.
-                    Step::Write | Step::PartitionAndWrite | Step::CrashFollowersAndWrite => {
-                        return t.s(msg::DO_NEXT).into();
-                    }
-                };
-                return say!(t, msg::DO_NEXT_NAMED, name = t.s(name));
+            Primary::ScenarioStep(ref label) => {
+                return say!(t, msg::DO_NEXT_NAMED, name = translate(t, label));
             }
             Primary::ScenarioRunning => msg::RAFT_STEP_RUNNING,
             Primary::Release => msg::HOLD_RELEASE,
@@ -174,15 +163,21 @@ impl Primary {
 #[cfg(test)]
 mod tests {
     use protocol::query::{Path, Stride};
+    use protocol::scenario::{self, RaftScenario, ScenarioId};
     use protocol::{Mode, RunProgress};
 
     use super::*;
     use crate::Ptr;
-    use crate::fixtures::{self, GET, path};
+    use crate::fixtures::{GET, path};
+    use crate::scenario::ScenarioAction;
     use crate::session::{Lifecycle, Timeline};
     use crate::stepper::{Position, StepperAction};
 
     const READ_INDEX: Option<(Stage, Phase)> = Some((Stage::ReadIndex, Phase::ReadIndex));
+
+    fn election() -> Translated {
+        Translated { en: "Election".into(), ..Translated::default() }
+    }
 
     fn session(path: Path) -> Session {
         Session { lifecycle: Lifecycle::Ready, path: Ptr::new(path), ..Session::default() }
@@ -207,18 +202,21 @@ mod tests {
 
     #[test]
     fn a_scenario_takes_precedence_over_the_followed_request() {
-        let primary = |boundaries: &[u64], mode, newest| {
+        let primary = |state, mode, newest| {
             let timeline = Timeline { newest, ..Timeline::default() };
             let progress = RunProgress { mode, ..RunProgress::default() };
             let mut view = View::new("~/a.yaml", "");
-            view.cluster.raft.scenario = Some(fixtures::progress(boundaries));
+            let start = scenario::Position::start(ScenarioId::Raft(RaftScenario::QuorumLoss), 1, "");
+            ScenarioAction::Start(start).apply(&mut view.cluster.scenario);
+            view.cluster.scenario.as_mut().unwrap().now.state = state;
             Primary::of(&Session { progress, timeline, ..session(path(&GET[..4], READ_INDEX)) }, &view)
         };
-        assert_eq!(primary(&[0], Mode::RealTime { speed: 100 }, 0), Primary::ScenarioRunning);
-        assert_eq!(primary(&[0], Mode::Paused, 0), Primary::ScenarioResume);
-        assert_eq!(primary(&[0; 2], Mode::Paused, 0), Primary::ScenarioStep(Step::AwaitElection));
-        assert_eq!(primary(&[0; 2], Mode::Paused, 9), Primary::ReturnToNow);
-        assert_eq!(primary(&[0; 6], Mode::Paused, 0), Primary::Next(READ_INDEX));
+        let paused = || State::Paused { label: election(), heals: false };
+        assert_eq!(primary(State::Running, Mode::RealTime { speed: 100 }, 0), Primary::ScenarioRunning);
+        assert_eq!(primary(State::Running, Mode::Paused, 0), Primary::ScenarioResume);
+        assert_eq!(primary(paused(), Mode::Paused, 0), Primary::ScenarioStep(election()));
+        assert_eq!(primary(paused(), Mode::Paused, 9), Primary::ReturnToNow);
+        assert_eq!(primary(State::Finished, Mode::Paused, 0), Primary::Next(READ_INDEX));
     }
 
     #[test]
@@ -240,7 +238,7 @@ mod tests {
         for (action, text) in [
             (Primary::Next(Some((Stage::Route, Phase::Route))), "Next: Route"),
             (Primary::Next(Some((Stage::ReadIndex, Phase::ReadIndex))), "Next: ReadIndex"),
-            (Primary::ScenarioStep(Step::AwaitElection), "Next: Election"),
+            (Primary::ScenarioStep(election()), "Next: Election"),
             (Primary::ScenarioRunning, "Running…"),
             (Primary::ScenarioResume, "Resume the cluster"),
             (Primary::Resume, "Resume the cluster"),

@@ -5,7 +5,6 @@ use crate::session::cluster_changes;
 use crate::session::{Lifecycle, Session};
 use crate::stepper::Screen;
 use crate::view::View;
-use crate::views::raft::scenario;
 use i18n::{T, availability, cluster_events, explain, msg, num, raft_messages, say};
 use protocol::ViewKind;
 use protocol::query::DataSource;
@@ -80,8 +79,7 @@ pub fn status(t: T, s: &Session, v: &View, in_incident: bool) -> Status {
         };
     }
     // The Raft view has a bar for this.
-    if let Some(progress) = v.cluster.raft.active_scenario().filter(|_| !in_raft) {
-        let (label, text) = scenario::describe(t, progress);
+    if let Some((label, text)) = v.raft_scenario().filter(|_| !in_raft).and_then(|now| now.describe(t)) {
         return Status { label, ..plain(text) };
     }
     if let Some(held) = s.held() {

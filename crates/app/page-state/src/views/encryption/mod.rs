@@ -2,7 +2,6 @@
 
 pub mod configuration;
 pub mod excerpt;
-pub mod turn_on;
 
 use std::rc::Rc;
 

@@ -2,21 +2,13 @@
 
 use i18n::{Msg, msg};
 use protocol::Fault;
-use protocol::query::network::{Network, Outlook, is_degraded};
+use protocol::query::network::{Network, Outlook};
 use protocol::query::{Cluster, Host, Member, RaftRole, Startup};
-
-use crate::views::raft::scenario::Step;
 
 /// Cuts or restores both directions of a link.
 pub fn set_link(a: &Member, b: &Member, cut: bool) -> Fault {
     let (from, to, both) = (a.name.clone(), b.name.clone(), true);
     if cut { Fault::Cut { from, to, both } } else { Fault::Heal { from, to, both } }
-}
-
-/// Restores every link that is cut.
-pub fn heal(cluster: &Cluster) -> Vec<Fault> {
-    let cut = cluster.links.iter().filter(|link| link.cut);
-    cut.map(|link| Fault::Heal { from: link.from.clone(), to: link.to.clone(), both: false }).collect()
 }
 
 /// Returns the crashes that stopping a host amounts to.
@@ -33,49 +25,14 @@ pub fn restart_members(cluster: &Cluster) -> Vec<Fault> {
         .collect()
 }
 
-/// Restores every link, removes its delay and loss, releases held messages, and restarts or resumes every member.
-pub fn recover(network: Network) -> Vec<Fault> {
-    let down = network.cluster.members.iter().filter(|m| m.is_member() && !network.is_running(m));
-    let start = down.flat_map(|m| {
-        if m.role == RaftRole::Stopped { Action::Restart } else { Action::Resume }.faults(network, m)
-    });
-    let release = network.holds.iter().cloned().map(|rule| Fault::ReleaseMessages {
-        from: rule.from,
-        to: rule.to,
-        kind: rule.kind,
-    });
-    let degraded = network.cluster.links.iter().filter(|link| is_degraded(link));
-    let reset =
-        degraded.map(|link| Fault::Link { from: link.from.clone(), to: link.to.clone(), delay: 0, loss: 0 });
-    heal(network.cluster).into_iter().chain(reset).chain(release).chain(start).collect()
-}
-
-/// Returns the faults of [`recover`] if the cluster has no quorum, and they would give it one.
+/// Returns the faults of [`Network::recovery`] if the cluster has no quorum, and they would give it one.
 pub fn repairs(network: Network) -> Vec<Fault> {
     let possible = restart_members(network.cluster);
-    let mut faults = recover(network);
+    let mut faults = network.recovery();
     faults.retain(|fault| !matches!(fault, Fault::Restart { .. }) || possible.contains(fault));
     let helps = network.outlook() == Outlook::NoQuorum
         && Network { holds: &[], ..network }.outlook_after(&faults) != Outlook::NoQuorum;
     if helps { faults } else { Vec::new() }
-}
-
-/// Returns the faults that begin a scenario's step. `leader` was the leader when the scenario started.
-pub fn step_faults(step: Step, network: Network, leader: &Member) -> Vec<Fault> {
-    // The leader loses a majority of the members and keeps the rest.
-    let followers: Vec<&Member> = network.others(leader).filter(|m| m.is_voter()).collect();
-    let (kept, lost) = followers.split_at(followers.len().saturating_sub(network.quorum()));
-    let crash = |m: &&Member| Fault::Crash { process: m.name.clone() };
-    match step {
-        Step::PartitionAndWrite => {
-            let minority = kept.iter().copied().chain([leader]);
-            minority.flat_map(|a| lost.iter().map(|b| set_link(a, b, true))).collect()
-        }
-        Step::CrashFollowersAndWrite => lost.iter().map(crash).collect(),
-        Step::CrashLeader => vec![crash(&leader)],
-        Step::Heal | Step::Restart => recover(network),
-        Step::Write | Step::AwaitElection | Step::AwaitTimeout => Vec::new(),
-    }
 }
 
 /// Something that can be done to a member.
@@ -151,25 +108,6 @@ impl Action {
             Action::Pause => vec![Fault::Pause { process }],
             Action::Resume => vec![Fault::Resume { process }],
             Action::Lead => vec![Fault::Lead { process }],
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::fixtures::cluster;
-
-    #[test]
-    fn the_leader_loses_its_quorum_in_any_cluster_size() {
-        for size in 3..=5 {
-            let mut roles = vec![(RaftRole::Follower, 2); size];
-            roles[1].0 = RaftRole::Leader;
-            let cluster = cluster(&roles, &[]);
-            let network = Network { cluster: &cluster, holds: &[] };
-            let after = |step: Step| network.outlook_after(&step_faults(step, network, &cluster.members[1]));
-            assert_eq!(after(Step::CrashFollowersAndWrite), Outlook::NoQuorum, "{size} members");
-            assert_eq!(after(Step::PartitionAndWrite), Outlook::Election, "{size} members");
         }
     }
 }

@@ -6,14 +6,11 @@ pub mod guarantees;
 pub mod layout;
 pub mod logs;
 pub mod messages;
-pub mod scenario;
 pub mod sequence;
 
 use std::collections::BTreeSet;
 
 use protocol::lesson::RaftTab;
-
-use self::scenario::Progress;
 
 /// What is selected in the Raft view, and how far the user has stepped there.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,8 +25,6 @@ pub struct RaftState {
     pub heartbeats: bool,
     /// The events at which stepping by Raft message has stopped.
     pub message_stops: BTreeSet<u64>,
-    /// The Raft scenario, until the user exits it.
-    pub scenario: Option<Progress>,
 }
 
 /// A change to the [`RaftState`].
@@ -44,8 +39,6 @@ pub enum RaftAction {
     ToggleHeartbeats,
     /// Records a stop, or with `None` starts a new series of them.
     MessageStop(Option<u64>),
-    /// Starts, advances or ends the scenario.
-    Scenario(Option<Progress>),
 }
 
 impl RaftState {
@@ -58,12 +51,6 @@ impl RaftState {
             RaftAction::ToggleHeartbeats => self.heartbeats = !self.heartbeats,
             RaftAction::MessageStop(Some(event)) => _ = self.message_stops.insert(event),
             RaftAction::MessageStop(None) => self.message_stops.clear(),
-            RaftAction::Scenario(progress) => self.scenario = progress,
         }
-    }
-
-    /// Returns the scenario if it has not finished.
-    pub fn active_scenario(&self) -> Option<&Progress> {
-        self.scenario.as_ref().filter(|progress| progress.step().is_some())
     }
 }

@@ -1,0 +1,39 @@
+//! What expressions can read of the Raft logs.
+
+use cel::Value;
+use explain::views::raft::hold_rules;
+use protocol::query::Member;
+use protocol::query::network::Network;
+use session::Session;
+
+fn names<'a>(members: impl Iterator<Item = &'a Member>) -> Value {
+    Value::list(members.map(|member| member.name.as_str().into()))
+}
+
+/// Returns the variable `raft`.
+pub fn raft(session: &Session) -> Value {
+    let (cluster, holds) = (session.probe().cluster(None), hold_rules(session.world()));
+    let network = Network { cluster: &cluster, holds: &holds };
+    // A leader knows which entries are committed only once it has committed one of its own term.
+    let is_established =
+        |m: &Member| m.log.iter().any(|entry| entry.term == m.term && entry.index <= m.commit);
+    let leader = cluster.members.iter().find(|m| network.keeps_leadership(m) && is_established(m));
+    let is_in_sync = |m: &&Member| {
+        network.is_running(m)
+            && leader.is_some_and(|leader| (m.term, m.commit) == (leader.term, leader.commit))
+    };
+    Value::map([
+        ("leader", leader.map_or("", |leader| &leader.name).into()),
+        ("url", leader.map_or("", |leader| &leader.client_url).into()),
+        ("voters", names(cluster.voters())),
+        ("in_sync", names(cluster.voters().filter(is_in_sync))),
+        ("quorum", Value::Int(cluster.quorum() as i64)),
+    ])
+}
+
+/// Returns the running members whose latest entries include one for `key` that they do not know to be committed.
+pub fn pending(session: &Session, key: &str) -> Value {
+    let has_entry =
+        |m: &&Member| m.log.iter().any(|entry| entry.index > m.commit && entry.key.as_deref() == Some(key));
+    names(session.probe().cluster(None).members.iter().filter(has_entry))
+}

@@ -1,0 +1,116 @@
+//! The page's part in an example or a Raft scenario. `lesson` tests the moves.
+
+use protocol::scenario::{self, Caption, RaftScenario, ScenarioId, State, Turn};
+use protocol::{Fault, Mode};
+
+use super::*;
+use crate::scenario::ScenarioAction;
+
+const RAFT: ScenarioId = ScenarioId::Raft(RaftScenario::QuorumLoss);
+const EXAMPLE: ScenarioId = ScenarioId::Example(Example::Outage);
+const RUNNING: Mode = Mode::RealTime { speed: 1000 };
+
+fn paused() -> State {
+    State::Paused { label: Default::default(), heals: false }
+}
+
+/// Returns a page whose scenario has just begun to run, at event 10.
+fn playing(id: ScenarioId) -> Page {
+    let mut page = running(ClusterKind::Own);
+    page.reach(Cause::Update, 10, 10, RUNNING);
+    page.act(ViewAction::Scenario(ScenarioAction::Start(scenario::Position::start(id, 1, ""))));
+    assert_eq!(page.render(), [GO]);
+    page
+}
+
+impl Page {
+    fn reach(&mut self, cause: Cause, event: u64, newest: u64, mode: Mode) {
+        let progress = RunProgress { event, mode, ..RunProgress::default() };
+        self.report(SessionAction::Response(Response { progress, newest, ..response(cause, event) }));
+        self.render();
+    }
+
+    /// Returns a turn from the present position to a step. The first step is slow.
+    fn turn(&self, step: usize, inputs: Vec<Input>, state: State) -> Ptr<Turn> {
+        let from = self.view.cluster.scenario.as_ref().unwrap().now.position.clone();
+        let to = scenario::Position { step, next: from.next + 1, ..from.clone() };
+        let caption = Caption { steps: 3, is_slow: step == 0, ..Caption::default() };
+        Ptr::new(Turn { from, inputs, to, caption, state })
+    }
+
+    fn take(&mut self, step: usize, inputs: Vec<Input>, state: State) -> Vec<Effect> {
+        self.report(SessionAction::Turn(Some(self.turn(step, inputs, state))));
+        self.render()
+    }
+
+    fn step_at(&self, event: u64) -> Option<usize> {
+        Some(self.view.cluster.scenario.as_ref()?.at(event)?.position.step)
+    }
+}
+
+#[test]
+fn a_turn_is_taken_once_and_only_while_the_cluster_runs() {
+    let mut page = playing(RAFT);
+    let crash = Input::Fault(Fault::Crash { process: "m1".into() });
+    let turn = page.turn(0, vec![crash.clone()], State::Running);
+    page.reach(Cause::Update, 11, 11, Mode::Paused);
+    page.report(SessionAction::Turn(Some(turn.clone())));
+    assert_eq!(page.render(), []);
+    page.report(SessionAction::Turn(None));
+    page.reach(Cause::Update, 11, 11, RUNNING);
+    page.report(SessionAction::Turn(Some(turn.clone())));
+    assert_eq!(page.render(), [Effect::Send(Command::Run(Run::Go { speed: 100 })), Effect::Input(crash)]);
+    page.report(SessionAction::Turn(Some(turn)));
+    assert_eq!(page.render(), []);
+    let line = Input::TermLine { term: 1, line: "ls".into() };
+    assert_eq!(
+        page.take(0, vec![line], State::Running),
+        [Effect::Type { term: 1, line: "ls".into(), speed: 100 }]
+    );
+}
+
+#[test]
+fn a_raft_scenario_pauses_follows_a_rewind_and_ends_with_its_timeline() {
+    let mut page = playing(RAFT);
+    page.take(0, vec![], State::Running);
+    page.reach(Cause::Update, 20, 20, RUNNING);
+    assert_eq!(page.take(1, vec![], paused()), [Effect::Send(Command::Run(Run::Pause))]);
+    page.act(ViewAction::Scenario(ScenarioAction::Resume));
+    assert_eq!(page.render(), [GO]);
+    page.reach(Cause::Update, 30, 30, RUNNING);
+    page.take(2, vec![], paused());
+    page.reach(Cause::Rewound, 25, 30, Mode::Paused);
+    assert_eq!([9, 10, 25, 30].map(|event| page.step_at(event)), [None, Some(0), Some(1), Some(2)]);
+    // An input here discards the end of the second step.
+    page.reach(Cause::Update, 25, 25, Mode::Paused);
+    assert_eq!(
+        page.view.raft_scenario().map(|now| (now.position.step, &now.state)),
+        Some((1, &State::Running))
+    );
+    page.report(SessionAction::Forked(Some(Fork { end: 25, first_line: String::new(), undone: false })));
+    page.render();
+    assert_eq!(page.view.cluster.scenario, None);
+}
+
+#[test]
+fn an_example_starts_in_the_present_and_a_rewind_ends_it() {
+    let mut page = running(ClusterKind::Own);
+    page.reach(Cause::Rewound, 5, 9, Mode::Paused);
+    page.act(ViewAction::Scenario(ScenarioAction::Start(scenario::Position::start(EXAMPLE, 1, ""))));
+    assert_eq!(page.render(), []);
+    page.report(SessionAction::Response(response(Cause::Rewound, 9)));
+    assert!(page.render().contains(&GO));
+    page.reach(Cause::Rewound, 8, 9, Mode::Paused);
+    assert_eq!(page.view.cluster.scenario, None);
+}
+
+#[test]
+fn an_example_ends_with_its_picture_or_a_notice() {
+    let mut page = playing(EXAMPLE);
+    page.take(2, vec![], State::Finished);
+    assert_eq!((&page.view.cluster.scenario, page.view.panel), (&None, Some(Panel::Cluster)));
+    let mut page = playing(EXAMPLE);
+    page.take(1, vec![], State::Failed("wait: false".into()));
+    assert_eq!(page.view.cluster.scenario, None);
+    assert!(page.session.visible_notices().any(|(topic, _)| *topic == Topic::ExampleFailed));
+}
