@@ -280,7 +280,7 @@ pub fn show_action(ui: &Ui, action: Option<&Action>) {
 pub fn show_evidence(ui: &Ui, step: &Step) {
     let Some(evidence) = &step.evidence else { return };
     open_view(ui, &evidence.view, evidence.selections.clone());
-    if evidence.mark == Some(Mark::Part(Part::Answer)) {
+    if evidence.mark == Some(Mark::Part(Part::Conclusion)) {
         ui.view.dispatch(ViewAction::Sizing(SizingAction::EnsureRun));
     }
 }

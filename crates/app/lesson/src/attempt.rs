@@ -31,7 +31,7 @@ pub struct StepState {
     /// Number of inputs applied before the step started.
     pub inputs: u32,
     /// The chosen option, counted from 1.
-    pub answer: Option<u16>,
+    pub choice: Option<u16>,
     /// The number of the step's own hints that were revealed.
     pub(crate) hints: u16,
     /// In the order of the step's actions and goals.
@@ -84,7 +84,7 @@ impl StepState {
     }
 
     pub(crate) fn is_asking(&self, step: &Step) -> bool {
-        step.predict.is_some() && self.answer.is_none()
+        step.predict.is_some() && self.choice.is_none()
     }
 
     /// Returns the step's evidence in the cluster as it is, which by default is the last correct selection.
@@ -101,7 +101,7 @@ impl StepState {
         // The whole range is the evidence, not the one byte that was clicked.
         let selection = match selected {
             Selection::Bytes { .. } | Selection::Page(_) => {
-                crate::progress::answer(action, scope).unwrap_or(selected)
+                crate::progress::solution(action, scope).unwrap_or(selected)
             }
             other => other,
         };
@@ -198,11 +198,11 @@ impl Attempt {
             self.start_next_step(session);
         }
         self.context.was.extend(kept);
-        if let Some(StepState { event, inputs, answer, hints, actions, .. }) = before {
+        if let Some(StepState { event, inputs, choice, hints, actions, .. }) = before {
             let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
             (state.event, state.inputs) = (event, inputs);
-            state.answer =
-                answer.filter(|n| step.predict.as_ref().is_some_and(|p| usize::from(*n) <= p.options.len()));
+            state.choice =
+                choice.filter(|n| step.predict.as_ref().is_some_and(|p| usize::from(*n) <= p.options.len()));
             state.hints = hints.min(step.hints.len() as u16);
             state.actions[..unchanged].clone_from_slice(&actions[..unchanged]);
         }
@@ -421,12 +421,12 @@ impl Attempt {
                     None => state.hints = (state.hints + 1).min(step.hints.len() as u16),
                 }
             }
-            LessonAction::Answer { step: n, option } => {
+            LessonAction::Choose { step: n, option } => {
                 let options = step.predict.as_ref().map_or(0, |p| p.options.len());
                 let valid = (1..=options).contains(&usize::from(*option)) && usize::from(*n) == number;
-                if valid && state.answer.is_none() {
-                    state.answer = Some(*option);
-                    self.context.answers.insert(n.to_string().into(), Value::Int(i64::from(*option)));
+                if valid && state.choice.is_none() {
+                    state.choice = Some(*option);
+                    self.context.choices.insert(n.to_string().into(), Value::Int(i64::from(*option)));
                 }
             }
             LessonAction::Select { step: n, selection } => {

@@ -82,7 +82,7 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
         let path = format!("steps[{step}].goals[{goal}]");
         problems.warn(&path, Warning::MetByDoingNothing, "is met by doing nothing");
     }
-    for (name, branches) in [("also", &lesson.alternatives), ("refused", &lesson.wrong_answers)] {
+    for (name, branches) in [("also", &lesson.alternatives), ("refused", &lesson.refused)] {
         for (i, branch) in branches.iter().enumerate() {
             if let Err(reason) = play_branch(text, branch, name == "refused") {
                 problems.report(&format!("{name}[{i}]"), reason);

@@ -60,7 +60,7 @@ pub fn play_step(
         |player: &Player, n: usize| player.engine.attempt().is_some_and(|a| a.steps[index].actions[n].met);
     if step.predict.is_some() {
         player.pause(READING);
-        player.answer(index).map_err(whole)?;
+        player.choose(index).map_err(whole)?;
     }
     for (n, action) in step.actions[..step.ordered].iter().enumerate() {
         let path = format!("steps[{index}].actions[{n}]");
@@ -92,7 +92,7 @@ fn play_action(
     player: &mut Player,
     problems: &Diagnostics,
 ) -> Result<(), String> {
-    player.await_answer();
+    player.await_solution();
     if is_broken(&player.engine) {
         return Err(reason_unmet(player));
     }
@@ -134,7 +134,7 @@ fn check_find(
 ) -> Result<(), String> {
     let (Kind::Find(targets), Some(attempt)) = (&action.kind, player.engine.attempt()) else { return Ok(()) };
     let scope = attempt.scope(player.engine.session());
-    let answer = progress::answer(action, &scope)?;
+    let solution = progress::solution(action, &scope)?;
     let accepts = |selection: &Selection| targets.iter().any(|t| t.accepts(selection, &scope) == Ok(true));
     let opened = view.into_iter().flat_map(|view| {
         let named = [Selection::Key(view.key.clone()), Selection::Field(view.field.clone())];
@@ -143,10 +143,10 @@ fn check_find(
     if strict && opened.into_iter().any(|selection| accepts(&selection)) {
         return Err("the step's `stage` already selects the answer".to_owned());
     }
-    if strict && matches!(answer, Selection::Write(id) if !is_learners_write(id, scope.session)) {
+    if strict && matches!(solution, Selection::Write(id) if !is_learners_write(id, scope.session)) {
         return Err("Changes does not open on this write: no command of the learner caused it".to_owned());
     }
-    if strict && choices(&answer, scope.session).is_some_and(|all| all.iter().all(accepts)) {
+    if strict && choices(&solution, scope.session).is_some_and(|all| all.iter().all(accepts)) {
         return Err("every selection that the page offers is right".to_owned());
     }
     Ok(())
@@ -183,7 +183,7 @@ pub fn check_request(player: &Player, strict: bool) -> Result<(), String> {
         return Ok(());
     };
     let session = player.engine.session();
-    let Ok(Selection::Phase(phase)) = progress::answer(action, &attempt.scope(session)) else {
+    let Ok(Selection::Phase(phase)) = progress::solution(action, &attempt.scope(session)) else {
         return Ok(());
     };
     let shown = attempt.render(session, Lang::En).steps.pop().and_then(|step| step.request);
@@ -228,9 +228,9 @@ fn is_learners_write(id: u64, session: &Session) -> bool {
 }
 
 /// Returns what can be selected beside an answer, or `None` if there are always others.
-fn choices(answer: &Selection, session: &Session) -> Option<Vec<Selection>> {
+fn choices(solution: &Selection, session: &Session) -> Option<Vec<Selection>> {
     let probe = session.probe();
-    Some(match answer {
+    Some(match solution {
         Selection::Write(id) => {
             let journal = session.world().sim().journal().records();
             let command = journal.get(*id)?.commands.last()?;

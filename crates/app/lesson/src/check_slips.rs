@@ -196,7 +196,7 @@ impl ClumsyLearner<'_> {
         if self.player.is_at(index) && self.takes(Slip::Pause, "the pause") {
             self.player.wait(PAUSE, |engine| engine.attempt().is_some_and(|a| a.is_frozen(engine.session())));
         }
-        self.player.answer(index).map_err(|reason| self.fail(reason))?;
+        self.player.choose(index).map_err(|reason| self.fail(reason))?;
         let attempt = self.player.engine.attempt();
         let solution = attempt.and_then(|a| a.lesson.solution.get(index).cloned()).unwrap_or_default();
         let is_at_action = |player: &Player| {

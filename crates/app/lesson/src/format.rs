@@ -61,7 +61,7 @@ pub struct Lesson {
     /// Alternative solutions that the goals must accept.
     pub alternatives: Vec<Branch>,
     /// Wrong answers that the goals must reject.
-    pub wrong_answers: Vec<Branch>,
+    pub refused: Vec<Branch>,
     /// SHA-256, in hexadecimal, of the parts that affect a grade. Wording, hints and solutions do not.
     pub digest: String,
     /// The variables. Every other field has their values in it.
@@ -317,12 +317,12 @@ fn lesson(node: &Node) -> Lesson {
         Branch { step, moves: moves(&node.get("moves")), obstacle }
     };
     let alternatives = node.get("also").items().iter().map(|node| branch(node, false)).collect();
-    let wrong_answers = node.get("refused").items().iter().map(|node| branch(node, true)).collect();
+    let refused = node.get("refused").items().iter().map(|node| branch(node, true)).collect();
     if solution.len() > steps.len() {
         node.get("solution").report("must have one list of moves for each step");
     }
     let setup = moves(&node.get("setup"));
-    if setup.iter().any(|m| matches!(m, Move::Answer(_) | Move::Continue | Move::Enter { .. })) {
+    if setup.iter().any(|m| matches!(m, Move::Choose(_) | Move::Continue | Move::Enter { .. })) {
         node.get("setup").report("cannot answer a question or continue: no step has started");
     }
     let track = node.get("track").required_if_strict().one_of(&Track::ALL.map(Track::id));
@@ -352,7 +352,7 @@ fn lesson(node: &Node) -> Lesson {
         solution,
         hides_solutions: node.get("hide_solutions").boolean(false),
         alternatives,
-        wrong_answers,
+        refused,
         digest: String::new(),
         variables: Vec::new(),
         variant: page::Variant::Default,

@@ -37,7 +37,7 @@ pub struct GoalContext {
     truncated: usize,
     list: Value,
     /// The chosen options, by step number.
-    pub answers: BTreeMap<Rc<str>, Value>,
+    pub choices: BTreeMap<Rc<str>, Value>,
     /// The values captured by `remember`, by name.
     pub was: BTreeMap<Rc<str>, Value>,
     /// The learner's last correct selection.
@@ -59,7 +59,7 @@ impl GoalContext {
             output: 0,
             truncated: 0,
             list: Value::list([]),
-            answers: BTreeMap::new(),
+            choices: BTreeMap::new(),
             was: BTreeMap::new(),
             selected: Value::Null,
             marked: (0, newest),
@@ -110,7 +110,7 @@ impl GoalContext {
             "new_requests" => self.requests.after(self.marked.1),
             "new_etcd_requests" => self.etcd_requests.after(self.marked.1),
             "selected" => self.selected.clone(),
-            "answers" => Value::Map(Rc::new(self.answers.clone())),
+            "answers" => Value::Map(Rc::new(self.choices.clone())),
             "was" => Value::Map(Rc::new(self.was.clone())),
             _ => return None,
         })

@@ -98,11 +98,11 @@ fn replay_earlier(
     result: &ResultFile,
     exercise: &Exercise,
 ) -> Result<Vec<Claim>, String> {
-    use LessonAction::{Answer, Hint, Solution};
+    use LessonAction::{Choose, Hint, Solution};
     let last = attempt
         .inputs
         .iter()
-        .rposition(|l| matches!(l.input, Input::Lesson(Answer { .. } | Hint | Solution)));
+        .rposition(|l| matches!(l.input, Input::Lesson(Choose { .. } | Hint | Solution)));
     let Some(last) = last else { return Ok(Vec::new()) };
     let (inputs, end) = (attempt.inputs[..=last].to_vec(), attempt.inputs[last].event);
     let replayer =
@@ -138,12 +138,12 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
     let mut unverified = discrepancy(result, lesson, &steps);
     for attempt in result.earlier.iter().rev() {
         let found = replay_earlier(attempt, result, exercise)?;
-        let answers = |claims: &[Claim]| claims.iter().filter_map(|claim| claim.answer).collect::<Vec<_>>();
-        if answers(&attempt.claims) != answers(&found) {
+        let choices = |claims: &[Claim]| claims.iter().filter_map(|claim| claim.choice).collect::<Vec<_>>();
+        if choices(&attempt.claims) != choices(&found) {
             unverified.get_or_insert("the answers of an earlier attempt differ from its replay".to_owned());
         }
         for (step, earlier) in steps.iter_mut().zip(found) {
-            step.answer = earlier.answer.or(step.answer);
+            step.choice = earlier.choice.or(step.choice);
             step.hints = earlier.hints.max(step.hints);
             step.solution |= earlier.solution;
         }
@@ -216,7 +216,7 @@ fn first_mismatch(claimed: &[Claim], found: &[Claim]) -> Option<String> {
     if claimed.len() != found.len() {
         return Some("its steps are not those of the lesson".to_owned());
     }
-    let differs = |c: &Claim, f: &Claim| (c.answer, &c.goals, c.done) != (f.answer, &f.goals, f.done);
+    let differs = |c: &Claim, f: &Claim| (c.choice, &c.goals, c.done) != (f.choice, &f.goals, f.done);
     let (i, (c, f)) = claimed.iter().zip(found).enumerate().find(|(_, (c, f))| differs(c, f))?;
     let word = |met: bool| if met { "met" } else { "not met" };
     let goal = c.goals.iter().zip(&f.goals).position(|(c, f)| c != f);

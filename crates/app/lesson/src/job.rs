@@ -1,6 +1,6 @@
 //! Runs the jobs of the teacher's tools.
 
-use crate::worksheet::{answer_key, worksheet};
+use crate::worksheet::{solved_worksheet, worksheet};
 use crate::{Lesson, Player, Rules, check, grade};
 use protocol::teach::{Job, JobResult, Problem, exercises};
 use session::share_link::{Run, replay_message};
@@ -12,8 +12,8 @@ pub fn run(job: Job) -> JobResult {
         Job::Check { exercise } => JobResult::Check(check::check(&exercise, Rules::Basic)),
         Job::Parse { exercise } => JobResult::Parse(parse(&exercise)),
         Job::Solve { exercise, steps } => JobResult::Solve(solve(&exercise, steps)),
-        Job::Worksheet { exercise, lang, answers } => JobResult::Worksheet(if answers {
-            answer_key(&exercise, lang)
+        Job::Worksheet { exercise, lang, is_solved } => JobResult::Worksheet(if is_solved {
+            solved_worksheet(&exercise, lang)
         } else {
             worksheet(&exercise, lang)
         }),

@@ -17,7 +17,7 @@ impl Move {
     /// Fails if the move names `leader` and there is none, or if the cluster does not allow it.
     pub fn inputs(&self, session: &Session) -> Result<Vec<Input>, String> {
         Ok(vec![match self.clone() {
-            Move::Answer(_) | Move::Continue | Move::Enter { .. } => return Ok(Vec::new()),
+            Move::Choose(_) | Move::Continue | Move::Enter { .. } => return Ok(Vec::new()),
             Move::Sleep(_) | Move::Wait { .. } | Move::Pause(_) => return Ok(Vec::new()),
             Move::Isolate(member, isolate) => {
                 let member = resolve(member, session)?;

@@ -11,7 +11,7 @@ use trace::{Safeguard, Stage};
 #[derive(Clone, Debug, PartialEq)]
 pub enum Move {
     /// Answers the current step's prediction with this option, from 1.
-    Answer(u16),
+    Choose(u16),
     /// Completes a step that has no actions.
     Continue,
     /// Enters a value.
@@ -222,7 +222,7 @@ impl Move {
         Some(match kind {
             "answer" => {
                 node.allow_fields(&["answer"]);
-                Move::Answer(value.number(1, 9, None) as u16)
+                Move::Choose(value.number(1, 9, None) as u16)
             }
             "enter" => {
                 node.allow_fields(&["enter", "goal"]);
@@ -292,7 +292,7 @@ impl Move {
     pub fn describe(&self) -> String {
         let both = |both: bool| if both { " (both ways)" } else { "" };
         match self {
-            Move::Answer(n) => format!("answer: {n}"),
+            Move::Choose(n) => format!("answer: {n}"),
             Move::Continue => "continue".to_owned(),
             Move::Enter { value, .. } => {
                 format!("enter: {}", value.fill(|p| Some(format!("{{{}}}", p.source()))).unwrap_or_default())

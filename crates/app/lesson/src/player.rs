@@ -138,15 +138,15 @@ impl Player {
     /// Fails if the move does not apply to the current step, is rejected or times out.
     pub fn play(&mut self, m: &Move) -> Result<(), String> {
         match m {
-            Move::Answer(option) => {
+            Move::Choose(option) => {
                 let has_open_question = |d: &LessonSession| {
                     let now = d.attempt().and_then(|s| s.current());
-                    now.is_some_and(|(step, state)| step.predict.is_some() && state.answer.is_none())
+                    now.is_some_and(|(step, state)| step.predict.is_some() && state.choice.is_none())
                 };
                 if !self.settle(has_open_question) {
                     return Err("no question is open".to_owned());
                 }
-                self.input(Input::Lesson(LessonAction::Answer { step: self.step(), option: *option }));
+                self.input(Input::Lesson(LessonAction::Choose { step: self.step(), option: *option }));
             }
             Move::Continue => {
                 let can_continue = |d: &LessonSession| {
@@ -234,7 +234,7 @@ impl Player {
         if let Some(moves) = solution.filter(|moves| is_challenge || !moves.is_empty()) {
             return self.play_step(index, &moves);
         }
-        self.answer(index)?;
+        self.choose(index)?;
         while self.is_at(index) && self.do_action()? {}
         self.finish_step(index)
     }
@@ -245,8 +245,8 @@ impl Player {
     /// # Errors
     /// Fails if a move fails.
     pub fn play_step(&mut self, index: usize, moves: &[Move]) -> Result<bool, String> {
-        if !moves.iter().any(|m| matches!(m, Move::Answer(_))) {
-            self.answer(index)?;
+        if !moves.iter().any(|m| matches!(m, Move::Choose(_))) {
+            self.choose(index)?;
         }
         for (n, m) in moves.iter().enumerate() {
             if n > 0 {
@@ -323,11 +323,11 @@ impl Player {
     }
 
     /// Answers the prediction of the step with this index correctly, if it is open.
-    pub(crate) fn answer(&mut self, index: usize) -> Result<(), String> {
+    pub(crate) fn choose(&mut self, index: usize) -> Result<(), String> {
         let current = self.engine.attempt().and_then(Attempt::current).filter(|_| self.is_at(index));
         let open = current.filter(|(step, state)| state.is_asking(step));
         match open.and_then(|(step, _)| step.predict.as_ref()) {
-            Some(predict) => self.play(&Move::Answer(predict.right)),
+            Some(predict) => self.play(&Move::Choose(predict.right)),
             None => Ok(()),
         }
     }
@@ -357,7 +357,7 @@ impl Player {
     /// Fails if the page could not offer it, or if a move fails.
     pub(crate) fn do_action(&mut self) -> Result<bool, String> {
         let before = position(&self.engine);
-        self.await_answer();
+        self.await_solution();
         let Some(attempt) = self.engine.attempt().filter(|_| position(&self.engine) == before) else {
             return Ok(true);
         };
@@ -382,7 +382,7 @@ impl Player {
                 self.take_rejections()?;
             }
             Kind::Find(_) | Kind::Step(_) => {
-                let selection = progress::answer(action, &attempt.scope(self.engine.session()))?;
+                let selection = progress::solution(action, &attempt.scope(self.engine.session()))?;
                 self.select(selection);
             }
             Kind::Enter => {
@@ -400,7 +400,7 @@ impl Player {
     }
 
     /// Waits for what the current action asks to find, which can appear just after the command before it has ended.
-    pub(crate) fn await_answer(&mut self) {
+    pub(crate) fn await_solution(&mut self) {
         self.settle(|engine| {
             let Some(attempt) = engine.attempt().filter(|attempt| !attempt.is_frozen(engine.session()))
             else {

@@ -11,9 +11,9 @@ use session::CommandRecord;
 use std::collections::BTreeMap;
 
 /// How long what an earlier action has caused can take to appear, in virtual nanoseconds.
-const ANSWER_APPEARS: u64 = 20_000_000_000;
+const SOLUTION_APPEARS: u64 = 20_000_000_000;
 /// How long it can then be missing, as a value's page is until the next backend commit.
-const ANSWER_RETURNS: u64 = 1_000_000_000;
+const SOLUTION_RETURNS: u64 = 1_000_000_000;
 
 /// Captured values of placeholders, keyed by their source text. Those without a value are missing.
 pub type Placeholders = BTreeMap<String, String>;
@@ -53,7 +53,7 @@ pub struct ActionState {
     /// The virtual time since which a find or enter action has had no answer, in nanoseconds.
     pub(crate) missing_since: Option<u64>,
     /// Whether it has had an answer at any time since its turn came.
-    pub(crate) had_answer: bool,
+    pub(crate) had_solution: bool,
 }
 
 /// Splits an input for both directions of a link in two, so that it equals the same change made in another way.
@@ -104,8 +104,8 @@ impl ActionState {
         }
         let result = match &action.kind {
             Kind::Step(_) => return,
-            Kind::Find(_) => return self.note_answer(answer(action, scope).map(drop), scope),
-            Kind::Enter => return self.note_answer(value(action, scope).map(drop), scope),
+            Kind::Find(_) => return self.note_solution(solution(action, scope).map(drop), scope),
+            Kind::Enter => return self.note_solution(value(action, scope).map(drop), scope),
             Kind::Run(run) => self.run(run, action.cel.as_ref(), scope, tries),
             Kind::Control(moves) => {
                 if self.inputs.is_empty() {
@@ -126,15 +126,15 @@ impl ActionState {
     /// missing.
     /// `now` is the virtual time.
     pub(crate) fn is_overdue(&self, now: u64) -> Option<bool> {
-        Some(now - self.missing_since? >= if self.had_answer { ANSWER_RETURNS } else { ANSWER_APPEARS })
+        Some(now - self.missing_since? >= if self.had_solution { SOLUTION_RETURNS } else { SOLUTION_APPEARS })
     }
 
     /// Records whether the cluster has what a find or an enter action asks for.
-    fn note_answer(&mut self, answer: Result<(), String>, scope: &GoalScope) {
-        self.had_answer |= answer.is_ok();
+    fn note_solution(&mut self, solution: Result<(), String>, scope: &GoalScope) {
+        self.had_solution |= solution.is_ok();
         self.missing_since =
-            answer.is_err().then(|| self.missing_since.unwrap_or(scope.session.progress().now));
-        self.error = answer.err().unwrap_or_default();
+            solution.is_err().then(|| self.missing_since.unwrap_or(scope.session.progress().now));
+        self.error = solution.err().unwrap_or_default();
     }
 
     fn conclude(&mut self, verdict: Verdict) {
@@ -238,7 +238,7 @@ pub fn values(program: &Program, scope: &GoalScope) -> Result<Vec<String>, Strin
     }
 }
 
-/// Returns a value that meets an enter action. Fails like [`answer`].
+/// Returns a value that meets an enter action. Fails like [`solution`].
 pub fn value(action: &Action, scope: &GoalScope) -> Result<String, String> {
     let right =
         action.cel.as_ref().filter(|_| action.kind == Kind::Enter).ok_or("it is not met by a value")?;
@@ -249,7 +249,7 @@ pub fn value(action: &Action, scope: &GoalScope) -> Result<String, String> {
 ///
 /// # Errors
 /// Says why the cluster has none.
-pub fn answer(action: &Action, scope: &GoalScope) -> Result<Selection, String> {
+pub fn solution(action: &Action, scope: &GoalScope) -> Result<Selection, String> {
     match &action.kind {
         Kind::Step(phase) => Ok(Selection::Phase(*phase)),
         Kind::Find(targets) => targets

@@ -148,7 +148,7 @@ impl StepRenderer<'_> {
             } else {
                 self.attempt.requests.of(step).filter(|_| is_looking)
             },
-            command: current.and_then(|action| self.command_of_answer(action)),
+            command: current.and_then(|action| self.command_of_solution(action)),
             is_sequence: step.sequence,
             replay: self.replay().filter(|_| step.sequence),
             blocking_command: blocking
@@ -192,8 +192,8 @@ impl StepRenderer<'_> {
     }
 
     /// Returns the ID of the command that has caused the write that an action asks for.
-    fn command_of_answer(&self, action: &Action) -> Option<u64> {
-        let page::Selection::Write(id) = progress::answer(action, &self.scope).ok()? else { return None };
+    fn command_of_solution(&self, action: &Action) -> Option<u64> {
+        let page::Selection::Write(id) = progress::solution(action, &self.scope).ok()? else { return None };
         self.scope.session.world().sim().journal().records().get(id)?.commands.last().copied()
     }
 
@@ -220,7 +220,7 @@ impl StepRenderer<'_> {
         page::Predict {
             question: early(&predict.question),
             options: predict.options.iter().map(early).collect(),
-            answer: self.state.answer,
+            choice: self.state.choice,
             right: is_complete.then_some(predict.right),
             why: self.line(is_complete.then_some(&predict.why), self.late()),
         }
@@ -282,7 +282,7 @@ impl StepRenderer<'_> {
             }
             (Kind::Find(_) | Kind::Enter, _) if index < self.step.ordered => {
                 // The first action of an exercise can ask for something that the learner has yet to create.
-                let is_expected = state.had_answer || index > 0 || self.number > 1;
+                let is_expected = state.had_solution || index > 0 || self.number > 1;
                 is_expected && state.is_overdue(self.scope.session.progress().now) == Some(true)
             }
             (_, ActionKind::Run { line, .. }) => line.is_empty(),
@@ -343,7 +343,7 @@ impl StepRenderer<'_> {
             };
             rendered.solution = self.inputs(if is_ordered { self.moves(action) } else { self.solution });
             rendered.solution.extend(values.filter_map(enter));
-            let found = progress::answer(action, &self.scope).ok();
+            let found = progress::solution(action, &self.scope).ok();
             rendered.found = found.map(|selection| target::describe(selection, self.scope.session));
         }
     }

@@ -103,7 +103,7 @@ impl Replayer {
             let time = time.ok_or("damaged: an input has no time")?;
             self.run_until(start.saturating_add(time), SLICE, |_| false);
             if let Input::Lesson(
-                LessonAction::Answer { step, .. }
+                LessonAction::Choose { step, .. }
                 | LessonAction::Continue { step }
                 | LessonAction::Select { step, .. }
                 | LessonAction::Enter { step, .. }

@@ -83,7 +83,7 @@ impl LessonVersion {
 pub fn claims(attempt: &Attempt) -> Vec<Claim> {
     let claim = |(i, step): (usize, &crate::format::Step)| match attempt.steps.get(i) {
         Some(b) => Claim {
-            answer: b.answer,
+            choice: b.choice,
             hints: b.hints_used(),
             solution: b.solution_used(),
             goals: (b.actions.iter().enumerate())
@@ -207,7 +207,7 @@ mod tests {
     fn sample() -> ResultFile {
         let attempt = AttemptLog {
             replay_version: REPLAY_VERSION,
-            claims: vec![Claim { answer: Some(2), hints: 1, goals: vec![true, false], ..Claim::default() }],
+            claims: vec![Claim { choice: Some(2), hints: 1, goals: vec![true, false], ..Claim::default() }],
             duration: 5,
             end: 9,
             inputs: vec![

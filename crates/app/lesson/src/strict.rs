@@ -24,7 +24,7 @@ pub fn check(lesson: &Lesson, root: &Node) {
         require(step.ordered == 0 && step.predict.is_none(), "steps", "a challenge has only `goals`");
         require(step.hints.len() >= 2, "steps", "a challenge needs at least two hints");
         require(!lesson.solution.is_empty(), "solution", "is missing");
-        require(!lesson.wrong_answers.is_empty(), "refused", "is missing");
+        require(!lesson.refused.is_empty(), "refused", "is missing");
         require(!lesson.variables.is_empty(), "variables", "is missing");
         require(lesson.follows.is_none() || !lesson.commands.is_empty(), "commands", "is missing");
         return;

@@ -30,7 +30,7 @@ pub fn worksheet(exercise: &str, lang: Lang) -> Result<Vec<Block>, String> {
 }
 
 /// Returns the answer key of an exercise, or why the exercise cannot start.
-pub fn answer_key(exercise: &str, lang: Lang) -> Result<Vec<Block>, String> {
+pub fn solved_worksheet(exercise: &str, lang: Lang) -> Result<Vec<Block>, String> {
     let (lesson, mut player) = (parse(exercise, Variant::Default)?, Player::new(exercise)?);
     let mut blocks = vec![Block::Title(about(&lesson, lang).title), Block::Variables(lesson.values())];
     blocks.extend(lesson.deadline.map(Block::Deadline));

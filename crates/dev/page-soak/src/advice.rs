@@ -71,7 +71,7 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
         Advice::Recovery => crate::availability::recovery(page),
         Advice::CacheTicks => crate::cache::ticks(page),
         Advice::ReadSecret => read_secret(page, screens),
-        Advice::RaftAnswer => outlook(page, screens, &[]),
+        Advice::RaftHeadline => outlook(page, screens, &[]),
         Advice::Rotate(step) => rotate(page, &screens.encryption, *step),
         Advice::Maintain => maintain(page),
         Advice::RestartMembers => {

@@ -120,7 +120,7 @@ impl Generator {
         for _ in 0..=self.rng.below(2) {
             self.steps.push(match self.rng.below(10) {
                 0 => Step::Wait(self.pick(&[50, 1500, 6000, 30_000])),
-                1 => Step::Follow(self.pick(&[Advice::RaftAnswer, Advice::OtherEndpoint])),
+                1 => Step::Follow(self.pick(&[Advice::RaftHeadline, Advice::OtherEndpoint])),
                 2 if self.config.kube => Step::Follow(self.cache_advice()),
                 _ => Step::Command(self.command(), self.pick(&[1, 8, 8, 8, 65])),
             });

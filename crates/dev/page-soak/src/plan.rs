@@ -59,7 +59,7 @@ pub enum Advice {
     /// Whether Bytes calls a Secret readable.
     ReadSecret,
     /// Raft's answer to whether writes can be committed.
-    RaftAnswer,
+    RaftHeadline,
     /// A step of the key rotation, and how many values it makes unreadable.
     Rotate(Rotation),
     /// The size of the first member's file after a compaction and a defragmentation.
@@ -86,7 +86,7 @@ impl Advice {
         "followed: a host's preview",
         "followed: a request in Watch cache",
         "followed: reading a Secret",
-        "followed: Raft's answer",
+        "followed: Raft's headline",
         "followed: a step of a key rotation",
         "followed: compaction and defragmentation",
         "followed: restarting the members",
@@ -106,7 +106,7 @@ impl Advice {
             Advice::Host(_) => 2,
             Advice::CacheRequest(_) | Advice::CacheTicks => 3,
             Advice::ReadSecret => 4,
-            Advice::RaftAnswer => 5,
+            Advice::RaftHeadline => 5,
             Advice::Rotate(_) => 6,
             Advice::Maintain => 7,
             Advice::RestartMembers => 8,
@@ -184,8 +184,8 @@ impl fmt::Display for Step {
             Step::Follow(Advice::ReadSecret) => {
                 f.write_str("Open the Secret a in Bytes, and get it with kubectl")
             }
-            Step::Follow(Advice::RaftAnswer) => {
-                f.write_str("Read Raft's answer, wait, and send a write to the leader")
+            Step::Follow(Advice::RaftHeadline) => {
+                f.write_str("Read Raft's headline, wait, and send a write to the leader")
             }
             Step::Follow(Advice::Rotate(step)) => write!(f, "In Key rotation, run {step:?} on every server"),
             Step::Follow(Advice::Try(capability)) => {

@@ -45,7 +45,7 @@ fn a_removal_whose_commit_index_was_lost_leaves_no_quorum() {
         Step::Fault(Fault::Crash { process: "m2".into() }),
         Step::Wait(1500),
         Step::Follow(Advice::RestartMembers),
-        Step::Follow(Advice::RaftAnswer),
+        Step::Follow(Advice::RaftHeadline),
     ];
     assert_predicted(368, 3, false, steps, "no quorum");
 }

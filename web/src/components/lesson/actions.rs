@@ -3,8 +3,8 @@
 use protocol::lesson::{Action, ActionKind, ActionStatus, LessonAction, Miss, Predict, Reading, Step};
 use yew::prelude::*;
 
-use super::answer::{Confirm, ValueForm};
 use super::guide::Guide;
+use super::submit::{Confirm, ValueForm};
 use super::text::{control, words};
 use super::{Props, Render, send};
 use crate::actions::lesson;
@@ -69,7 +69,7 @@ pub enum Status {
     /// A goal of a checklist that is not met.
     Open,
     /// A prediction that is answered, and not known to be right.
-    Answered,
+    Chosen,
     Holds,
     Unknown,
     Broken,
@@ -82,7 +82,7 @@ pub fn item(t: T, status: Status, content: Html) -> Html {
         Status::Current => ("current", "●", msg::GOAL_OPEN),
         Status::Later => ("later", "○", msg::GOAL_OPEN),
         Status::Open => ("open", "○", msg::GOAL_OPEN),
-        Status::Answered => ("answered", "–", msg::LESSON_PREDICTED),
+        Status::Chosen => ("answered", "–", msg::LESSON_PREDICTED),
         Status::Holds => ("holds", "✓", msg::LESSON_KEEP_HOLDS),
         Status::Unknown => ("unknown", "?", msg::LESSON_KEEP_UNKNOWN),
         Status::Broken => ("broken", "✕", msg::LESSON_KEEP_BROKEN),
@@ -123,12 +123,12 @@ fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
     let is_judged = p.right.is_some() && !is_measuring(step, &props.view);
     let (t, step) = (props.ui.t, props.index as u16 + 1);
     let question = html! { <>{ t.s(msg::LESSON_PREDICT) }{ " " }{ render(&p.question) }</> };
-    let class = classes!("chosen", (is_judged && p.right != p.answer).then_some("wrong"));
-    match p.answer.and_then(|n| p.options.get(usize::from(n) - 1)) {
-        Some(answer) => item(
+    let class = classes!("chosen", (is_judged && p.right != p.choice).then_some("wrong"));
+    match p.choice.and_then(|n| p.options.get(usize::from(n) - 1)) {
+        Some(choice) => item(
             t,
-            if is_judged && p.right == p.answer { Status::Met } else { Status::Answered },
-            html! { <>{ question }<p {class}>{ t.s(msg::LESSON_CHOSEN) }{ " " }{ render(answer) }</p></> },
+            if is_judged && p.right == p.choice { Status::Met } else { Status::Chosen },
+            html! { <>{ question }<p {class}>{ t.s(msg::LESSON_CHOSEN) }{ " " }{ render(choice) }</p></> },
         ),
         None => item(
             t,
@@ -140,7 +140,7 @@ fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
                         <button
                             class="option"
                             data-option={option.to_string()}
-                            onclick={send(LessonAction::Answer { step, option })}
+                            onclick={send(LessonAction::Choose { step, option })}
                         >
                             { render(text) }
                         </button>

@@ -1,11 +1,11 @@
 //! Displays the running lesson: one step with its actions and result, or the recap. The engine checks the actions.
 
 mod actions;
-mod answer;
 mod finish;
 mod guide;
 mod keep;
 pub mod name;
+mod submit;
 pub mod text;
 
 use protocol::lesson::{Lesson, LessonAction, Line, Step};
@@ -207,7 +207,7 @@ fn blocked(t: T, step: &Step) -> Option<Html> {
 fn result(t: T, render: Render, step: &Step) -> Option<Html> {
     let predict = step.predict.as_ref().filter(|_| step.is_complete);
     let right =
-        predict.filter(|p| p.answer != p.right).and_then(|p| p.options.get(usize::from(p.right?) - 1));
+        predict.filter(|p| p.choice != p.right).and_then(|p| p.options.get(usize::from(p.right?) - 1));
     (predict.is_some() || !step.after.is_empty()).then(|| {
         html! {
             <div class={classes!("lesson-result", right.map(|_| "corrected"))}>

@@ -19,10 +19,10 @@ pub struct Props {
     pub assignment: String,
 }
 
-async fn lay_out(assignment: String, lang: i18n::Lang, answers: bool) -> Result<Vec<Block>, String> {
+async fn lay_out(assignment: String, lang: i18n::Lang, is_solved: bool) -> Result<Vec<Block>, String> {
     let mut all = Vec::new();
     for exercise in split(&assignment) {
-        match jobs::outcome(&Job::Worksheet { exercise, lang: language(lang), answers }).await {
+        match jobs::outcome(&Job::Worksheet { exercise, lang: language(lang), is_solved }).await {
             Ok(JobResult::Worksheet(Ok(blocks))) => all.extend(blocks),
             failed => return Err(found(failed).into_iter().map(|problem| problem.message).collect()),
         }
@@ -39,13 +39,13 @@ pub fn print(Props { ui, assignment }: &Props) -> Html {
             crate::host::timeout(0, || _ = gloo::utils::window().print()).forget();
         }
     });
-    let button = |(name, label, answers)| {
+    let button = |(name, label, is_solved)| {
         let (sheet, assignment) = (sheet.setter(), assignment.clone());
         let onclick = move |_| {
-            let (sheet, blocks) = (sheet.clone(), lay_out(assignment.clone(), t.0, answers));
-            sheet.set(Some((answers, None)));
+            let (sheet, blocks) = (sheet.clone(), lay_out(assignment.clone(), t.0, is_solved));
+            sheet.set(Some((is_solved, None)));
             wasm_bindgen_futures::spawn_local(async move {
-                sheet.set(Some((answers, Some(blocks.await.map(Ptr::new)))))
+                sheet.set(Some((is_solved, Some(blocks.await.map(Ptr::new)))))
             });
         };
         html! { <button class="btn sm" data-do={name} {onclick}>{ t.s(label) }</button> }

@@ -50,11 +50,11 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
             if !class.questions().is_empty() { <p class="pad ink2">{ t.s(msg::RESULTS_MISSED_NONE) }</p> }
         };
     };
-    let (outline, answered) = (&class.outline.steps[step], class.count(step, |_| true));
+    let (outline, respondents) = (&class.outline.steps[step], class.count(step, |_| true));
     let number = class.questions().iter().filter(|other| **other <= step).count();
     let option = |(option, text): (u16, &Line)| {
         let (count, right) =
-            (class.count(step, |answer| answer == option), Some(option) == class.right(step));
+            (class.count(step, |choice| choice == option), Some(option) == class.right(step));
         html! {
             <li class={right.then_some("right")}>
                 <b>{ letter(option) }</b>
@@ -63,7 +63,7 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
                     if right { { " " }<b class="ok nowrap">{ "✓ " }{ t.s(msg::RESULTS_RIGHT) }</b> }
                 </span>
                 <b>{ count }</b>
-                <i aria-hidden="true"><i style={format!("width:{}%", 100 * count / answered)} /></i>
+                <i aria-hidden="true"><i style={format!("width:{}%", 100 * count / respondents)} /></i>
             </li>
         }
     };
@@ -73,7 +73,7 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
                 <h2 class="spacer">{ t.s(msg::RESULTS_MISSED) }</h2>
                 <span class="bad">
                     { "✕ " }
-                    { say!(t, msg::RESULTS_MISSED_BY, n = missed, all = answered) }
+                    { say!(t, msg::RESULTS_MISSED_BY, n = missed, all = respondents) }
                 </span>
             </div>
             <div class="pad">
@@ -133,7 +133,7 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
                             <li>
                                 { numbered(msg::RESULTS_QUESTION, n) }
                                 { " " }
-                                { table::answer(t, class, entry, step) }
+                                { table::choice(t, class, entry, step) }
                             </li>
                         }
                     </ul>

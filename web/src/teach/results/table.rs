@@ -39,8 +39,8 @@ pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
 }
 
 /// Renders a learner's first answer to a step's question.
-pub fn answer(t: T, class: &Class, entry: &Entry, step: usize) -> Html {
-    match entry.grade.steps[step].answer {
+pub fn choice(t: T, class: &Class, entry: &Entry, step: usize) -> Html {
+    match entry.grade.steps[step].choice {
         None => {
             html! {
                 <span class="dim-text">
@@ -95,7 +95,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                         { say!(t, msg::RESULTS_OF, n = met, all) }
                     </td>
                     { for goals.iter().map(|&(step, goal, _)| html! { <td>{ goal_state(t, entry, step, goal) }</td> }) }
-                    { for questions.iter().map(|&step| html! { <td>{ answer(t, class, entry, step) }</td> }) }
+                    { for questions.iter().map(|&step| html! { <td>{ choice(t, class, entry, step) }</td> }) }
                     <td>{ detail::replay_button(props, entry, 0, t.s(msg::RESULTS_REPLAY).into()) }</td>
                 </tr>
                 if is_selected && props.narrow {
@@ -111,7 +111,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
     let met = |step: usize, goal: usize| {
         class.counted().filter(|entry| entry.grade.steps[step].goals[goal]).count()
     };
-    let correct = |step| class.count(step, |answer| Some(answer) == class.right(step));
+    let correct = |step| class.count(step, |choice| Some(choice) == class.right(step));
     html! {
         <table class="grades">
             <caption class="print-only">{ plain(&class.outline.about.title) }</caption>

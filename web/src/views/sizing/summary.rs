@@ -60,7 +60,7 @@ fn cards(t: T, run: &Run, question: Question) -> Html {
             <div
                 class="sizing-box sizing-measured"
                 data-cell="measured"
-                data-part={has_conclusion.then_some(Part::Answer.name())}
+                data-part={has_conclusion.then_some(Part::Conclusion.name())}
             >
                 { figures::tag(t, SizingTab::Measured) }
                 { match question {
@@ -78,7 +78,7 @@ fn cards(t: T, run: &Run, question: Question) -> Html {
                 <div
                     class="sizing-box sizing-projected"
                     data-cell="verdict"
-                    data-part={run.report().map(|_| Part::Answer.name())}
+                    data-part={run.report().map(|_| Part::Conclusion.name())}
                 >
                     { figures::tag(t, SizingTab::Projected) }
                     { conclusion(t, run, growth) }

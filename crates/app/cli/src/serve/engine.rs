@@ -14,7 +14,7 @@ pub struct Engine {
     session: Session,
     /// See [`Position::checksum`].
     checksum: u32,
-    unanswered_edits: Vec<u64>,
+    pending_edits: Vec<u64>,
 }
 
 impl Engine {
@@ -37,7 +37,7 @@ impl Engine {
         if detail == Detail::Full {
             world.sim().trace().keep_all();
         }
-        Ok(Engine { session, checksum: 0, unanswered_edits: Vec::new() })
+        Ok(Engine { session, checksum: 0, pending_edits: Vec::new() })
     }
 
     pub fn world(&self) -> &World {
@@ -69,7 +69,7 @@ impl Engine {
                         output::print(
                             b"not modelled here: an editor without the page, so it was closed (use sed)\n",
                         );
-                        self.unanswered_edits.push(effect);
+                        self.pending_edits.push(effect);
                     }
                     _ => {}
                 }
@@ -80,7 +80,7 @@ impl Engine {
 
     /// Returns an input that closes the editor, if a command is waiting for that.
     pub fn close_editor(&mut self) -> Option<Input> {
-        self.unanswered_edits.pop().map(|effect| Input::Edited { effect, text: None })
+        self.pending_edits.pop().map(|effect| Input::Edited { effect, text: None })
     }
 
     /// Returns the pending replies, and adds them to the checksum.

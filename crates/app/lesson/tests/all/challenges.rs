@@ -103,10 +103,10 @@ fn each_practice_variant_differs_from_the_last_and_counts_only_outside_an_assign
 
 #[test]
 fn a_worksheet_has_a_blank_for_a_value_and_only_its_key_has_the_recap() {
-    let blocks = |answers| match lesson::job::run(Job::Worksheet {
+    let blocks = |is_solved| match lesson::job::run(Job::Worksheet {
         exercise: CHALLENGE.into(),
         lang: Lang::En,
-        answers,
+        is_solved,
     }) {
         JobResult::Worksheet(blocks) => blocks.unwrap(),
         other => panic!("{other:?}"),
@@ -117,7 +117,7 @@ fn a_worksheet_has_a_blank_for_a_value_and_only_its_key_has_the_recap() {
         Block::Recap(recap) => Some(plain(&recap.points[0])),
         _ => None,
     };
-    let texts = |answers| blocks(answers).into_iter().filter_map(added).collect::<Vec<_>>();
+    let texts = |is_solved| blocks(is_solved).into_iter().filter_map(added).collect::<Vec<_>>();
     assert_eq!(texts(false), ["Who is the owner?", "The owner stays"]);
     assert_eq!(texts(true), ["The owner stays", "A prefix is a range."]);
 }
@@ -174,7 +174,7 @@ fn a_deadline_is_shown_and_must_be_true() {
     assert_eq!(problems(&text, Rules::Basic), [""; 0]);
     let player = Player::new(&text).unwrap();
     assert_eq!(player.engine.attempt().unwrap().render(player.engine.session(), Lang::En).deadline, Some(60));
-    let printed = lesson::job::run(Job::Worksheet { exercise: text, lang: Lang::En, answers: false });
+    let printed = lesson::job::run(Job::Worksheet { exercise: text, lang: Lang::En, is_solved: false });
     assert!(matches!(printed, JobResult::Worksheet(Ok(blocks)) if blocks.contains(&Block::Deadline(60))));
 
     let first = |text: String| problems(&text, Rules::Basic).remove(0);

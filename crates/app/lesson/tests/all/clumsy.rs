@@ -10,9 +10,9 @@ const WRITES: &str = "{run: etcdctl put /owner alice, cel: 'key(\"/owner\").text
 const VERSIONS: &str = "history(\"/owner\")";
 
 /// Returns a step that asks for the version that the latest replaced, and takes `answer` for it.
-fn replaced_version(answer: &str, more: &str) -> String {
+fn replaced_version(solution: &str, more: &str) -> String {
     strict(&format!(
-        "{more} actions: [{WRITES}, {{find: {{key: /owner, revision: '{{{answer}}}'}}, text: $, hints: [$], wrong: []}}], \
+        "{more} actions: [{WRITES}, {{find: {{key: /owner, revision: '{{{solution}}}'}}, text: $, hints: [$], wrong: []}}], \
          claims: ['{VERSIONS}.filter(v, v.mod_revision > selected.revision).size() == 1']"
     ))
 }

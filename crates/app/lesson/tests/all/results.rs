@@ -99,11 +99,11 @@ fn checker_reports_problems() {
 #[test]
 fn a_result_is_graded_by_its_replay() {
     let done = graded(
-        &result_file(&played(&[Move::Answer(1), line("etcdctl put /a 1"), line("false"), Move::Continue]))
+        &result_file(&played(&[Move::Choose(1), line("etcdctl put /a 1"), line("false"), Move::Continue]))
             .to_bytes(),
     );
     assert!(done.done(), "{done:?}");
-    assert_eq!((done.learner.as_str(), done.steps[0].answer, done.right[0]), ("piyo", Some(1), Some(2)));
+    assert_eq!((done.learner.as_str(), done.steps[0].choice, done.right[0]), ("piyo", Some(1), Some(2)));
     let half = graded(&result_file(&played(&[line("etcdctl put /a 1")])).to_bytes());
     assert!(!half.done() && half.refused.is_none());
     assert_eq!(half.steps.iter().map(|s| s.goals.clone()).collect::<Vec<_>>(), [vec![true, false], vec![]]);
@@ -111,8 +111,8 @@ fn a_result_is_graded_by_its_replay() {
 
 #[test]
 fn claims_are_never_scored() {
-    let mut forged = result_file(&played(&[Move::Answer(1), line("etcdctl put /a 1")]));
-    forged.attempt.claims[0].answer = Some(2);
+    let mut forged = result_file(&played(&[Move::Choose(1), line("etcdctl put /a 1")]));
+    forged.attempt.claims[0].choice = Some(2);
     for claim in &mut forged.attempt.claims {
         claim.done = true;
         claim.goals.fill(true);
@@ -122,7 +122,7 @@ fn claims_are_never_scored() {
     {
         forged.attempt.replay_version = version;
         let grade = graded(&forged.to_bytes());
-        assert_eq!((grade.goals(), grade.done(), grade.steps[0].answer), ((1, 2), false, Some(1)));
+        assert_eq!((grade.goals(), grade.done(), grade.steps[0].choice), ((1, 2), false, Some(1)));
         let reason = format!("{cause}: it claims goal 2 of step 1 as met, the replay finds it not met");
         assert_eq!(grade.unverified, Some(reason));
     }
@@ -237,19 +237,19 @@ fn a_result_from_another_version_is_replayed_by_time() {
 
 #[test]
 fn first_answers_and_help_come_from_the_replay_of_every_attempt() {
-    let mut first = result_file(&played(&[Move::Answer(1)])).attempt;
+    let mut first = result_file(&played(&[Move::Choose(1)])).attempt;
     for action in [LessonAction::Hint, LessonAction::Hint, LessonAction::Solution] {
         let last = first.inputs.last().unwrap().clone();
         first.inputs.push(session::input_log::LoggedInput { input: Input::Lesson(action), ..last });
     }
-    let last = result_file(&played(&[Move::Answer(2)]));
+    let last = result_file(&played(&[Move::Choose(2)]));
     let mut result = ResultFile { earlier: vec![first, last.attempt.clone()], ..last };
     let tries = |result: &ResultFile| {
         let Grade { steps, unverified, .. } = graded(&result.to_bytes());
-        (steps[0].answer, steps[0].hints, steps[0].solution, unverified.is_some())
+        (steps[0].choice, steps[0].hints, steps[0].solution, unverified.is_some())
     };
     assert_eq!(tries(&result), (Some(1), 2, true, false));
-    result.earlier[0].claims[0].answer = Some(2);
+    result.earlier[0].claims[0].choice = Some(2);
     assert_eq!(tries(&result), (Some(1), 2, true, true));
 }
 
@@ -303,11 +303,11 @@ fn answers_and_hints_are_hidden_until_requested() {
     assert_eq!(step.actions[0].unmet, [text("Nothing at "), Run::Value("2".into()), text(".")]);
     assert_eq!(step.actions[0].error, "key(\"/a\") is not there");
     assert!(step.solution.is_empty() && !step.is_complete);
-    let l = query_lesson(Some(LessonAction::Answer { step: 1, option: 1 }));
-    assert_eq!(l.steps[0].predict.as_ref().map(|p| (p.answer, p.right)), Some((Some(1), None)));
+    let l = query_lesson(Some(LessonAction::Choose { step: 1, option: 1 }));
+    assert_eq!(l.steps[0].predict.as_ref().map(|p| (p.choice, p.right)), Some((Some(1), None)));
     // A second answer, and one to a step that is not current, do not count.
-    let l = query_lesson(Some(LessonAction::Answer { step: 1, option: 2 }));
-    assert_eq!(l.steps[0].predict.as_ref().and_then(|p| p.answer), Some(1));
+    let l = query_lesson(Some(LessonAction::Choose { step: 1, option: 2 }));
+    assert_eq!(l.steps[0].predict.as_ref().and_then(|p| p.choice), Some(1));
     assert_eq!(query_lesson(Some(LessonAction::Hint)).steps[0].hints, [vec![text("a")]]);
     assert_eq!(
         query_lesson(Some(LessonAction::Solution)).steps[0].solution.len(),

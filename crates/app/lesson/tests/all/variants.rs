@@ -122,17 +122,17 @@ fn mistakes_in_variables_are_reported_by_line() {
 
 #[test]
 fn only_the_answer_key_has_the_answers() {
-    let blocks = |exercise: &str, answers| match lesson::job::run(Job::Worksheet {
+    let blocks = |exercise: &str, is_solved| match lesson::job::run(Job::Worksheet {
         exercise: exercise.into(),
         lang: Lang::En,
-        answers,
+        is_solved,
     }) {
         JobResult::Worksheet(blocks) => blocks.unwrap(),
         other => panic!("{other:?}"),
     };
-    let [sheet, key] = [false, true].map(|answers| format!("{:?}", blocks(EXERCISE, answers)));
-    for answer in [r#"It holds")], true"#, "Two run.", "etcdctl put /demo", "secret", r#"Value("1")"#] {
-        assert_eq!((sheet.contains(answer), key.contains(answer)), (false, true), "{answer}");
+    let [sheet, key] = [false, true].map(|is_solved| format!("{:?}", blocks(EXERCISE, is_solved)));
+    for solution in [r#"It holds")], true"#, "Two run.", "etcdctl put /demo", "secret", r#"Value("1")"#] {
+        assert_eq!((sheet.contains(solution), key.contains(solution)), (false, true), "{solution}");
     }
     assert!(sheet.contains("/‹key›") && sheet.contains("____"), "{sheet}");
     assert_eq!(blocks(&EXERCISE.replace("etcdctl put", "echo"), true).last(), Some(&Block::Unsolved));

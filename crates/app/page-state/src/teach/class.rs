@@ -65,14 +65,14 @@ impl<'a> Class<'a> {
     /// Counts the learners whose first answer to a step's question matches.
     pub fn count(&self, step: usize, matches: impl Fn(u16) -> bool) -> usize {
         self.counted()
-            .filter_map(|entry| entry.grade.steps[step].answer)
-            .filter(|answer| matches(*answer))
+            .filter_map(|entry| entry.grade.steps[step].choice)
+            .filter(|choice| matches(*choice))
             .count()
     }
 
     /// Returns the step whose question had the most wrong first answers, and their number, if any had one.
     pub fn most_missed(&self) -> Option<(usize, usize)> {
-        let missed = |step| (step, self.count(step, |answer| Some(answer) != self.right(step)));
+        let missed = |step| (step, self.count(step, |choice| Some(choice) != self.right(step)));
         self.questions().into_iter().map(missed).rev().max_by_key(|(_, n)| *n).filter(|(_, n)| *n > 0)
     }
 }
@@ -83,10 +83,10 @@ mod tests {
     use protocol::teach::{Claim, Grade, Replay};
     use std::rc::Rc;
 
-    fn entry(digest: &str, answers: [Option<u16>; 2]) -> Entry {
+    fn entry(digest: &str, choices: [Option<u16>; 2]) -> Entry {
         let step = StepOutline { options: vec![Vec::new(); 3], ..StepOutline::default() };
         let outline = Outline { digest: digest.into(), steps: vec![step; 2], ..Outline::default() };
-        let steps = answers.map(|answer| Claim { answer, ..Claim::default() }).to_vec();
+        let steps = choices.map(|choice| Claim { choice, ..Claim::default() }).to_vec();
         let grade = Grade { steps, right: vec![Some(1), Some(2)], ..Grade::default() };
         let replay = Some((Rc::new(Replay { outline, ..Replay::default() }), "".into()));
         Entry { id: (0, 0), file: String::new(), grade, replay, needs_exercise: false }

@@ -28,7 +28,8 @@ pub enum Lang {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum LessonAction {
     /// Answers a prediction. Only the first answer to the current step counts.
-    Answer { step: u16, option: u16 },
+    #[serde(rename = "Answer")]
+    Choose { step: u16, option: u16 },
     /// Leaves a step. One that has no actions is completed by it, once its prediction is answered.
     Continue { step: u16 },
     /// Reveals the next hint of the current action or step.
@@ -258,7 +259,7 @@ impl Step {
 
     /// Reports whether the prediction waits for an answer.
     pub fn is_asking(&self) -> bool {
-        self.predict.as_ref().is_some_and(|predict| predict.answer.is_none())
+        self.predict.as_ref().is_some_and(|predict| predict.choice.is_none())
     }
 }
 
@@ -414,7 +415,7 @@ pub struct Predict {
     pub question: Line,
     pub options: Vec<Line>,
     /// The option chosen, from 1.
-    pub answer: Option<u16>,
+    pub choice: Option<u16>,
     /// The correct option, from 1; `None` until the step is complete.
     pub right: Option<u16>,
     /// The explanation; empty until the step is complete.

@@ -196,5 +196,5 @@ parts! {
     /// What compaction and defragmentation would free.
     Previews "previews" Storage,
     /// The summary of a sizing run.
-    Answer "answer" Sizing,
+    Conclusion "answer" Sizing,
 }

@@ -97,7 +97,7 @@ pub enum Job {
     /// Plays the set-up of an exercise, and the solution of its first `steps` steps.
     Solve { exercise: String, steps: usize },
     /// Lays an exercise out for paper. For the `answers`, plays its solution.
-    Worksheet { exercise: String, lang: Lang, answers: bool },
+    Worksheet { exercise: String, lang: Lang, is_solved: bool },
 }
 
 /// The result of the [`Job`] of the same name.
@@ -184,7 +184,8 @@ impl fmt::Display for Problem {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Claim {
     /// The chosen option, counted from 1.
-    pub answer: Option<u16>,
+    #[serde(rename = "answer")]
+    pub choice: Option<u16>,
     /// Number of hints revealed.
     pub hints: u16,
     /// Whether the solution was revealed.
@@ -201,7 +202,8 @@ pub struct Claim {
 #[serde(default)]
 pub struct FirstTry {
     /// The option chosen first, counted from 1.
-    pub answer: Option<u16>,
+    #[serde(rename = "answer")]
+    pub choice: Option<u16>,
     /// The highest number of hints revealed.
     pub hints: u16,
     /// Whether the solution was ever revealed.

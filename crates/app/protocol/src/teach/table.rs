@@ -55,7 +55,7 @@ pub fn letter(option: u16) -> char {
 /// Returns the cells under `HEADER`.
 fn summary((file, g): &Row) -> [String; 11] {
     let (met, goals) = g.goals();
-    let right = g.steps.iter().zip(&g.right).filter(|(s, r)| r.is_some() && s.answer == **r).count();
+    let right = g.steps.iter().zip(&g.right).filter(|(s, r)| r.is_some() && s.choice == **r).count();
     let number = |n: usize| if g.refused.is_some() { String::new() } else { n.to_string() };
     let verdict = match (&g.refused, &g.unverified) {
         (Some(_), _) => "not graded",
@@ -94,23 +94,23 @@ fn goal_cells(grade: &Grade) -> Vec<String> {
     steps.flat_map(|(i, step)| step.goals.iter().map(move |met| cell(i, met).to_owned())).collect()
 }
 
-fn answer_cells(grade: &Grade) -> Vec<String> {
+fn choice_cells(grade: &Grade) -> Vec<String> {
     let questions = grade.steps.iter().zip(&grade.right).filter(|(_, right)| right.is_some());
-    questions.map(|(step, _)| step.answer.map(letter).into_iter().collect()).collect()
+    questions.map(|(step, _)| step.choice.map(letter).into_iter().collect()).collect()
 }
 
 /// Returns the header and the rows. Goals and questions are numbered through each exercise, as in the page.
 pub fn cells(rows: &[Row]) -> Vec<Vec<String>> {
     let most =
         |cells: fn(&Grade) -> Vec<String>| rows.iter().map(|row| cells(&row.1).len()).max().unwrap_or(0);
-    let (goals, questions) = (most(goal_cells), most(answer_cells));
+    let (goals, questions) = (most(goal_cells), most(choice_cells));
     let mut header: Vec<String> = HEADER.map(str::to_owned).into();
     header.extend((1..=goals).map(|n| format!("Goal {n}")));
     header.extend((1..=questions).map(|n| format!("Question {n}")));
     header.push("Solutions shown".to_owned());
     let line = |row: &Row| {
         let mut line = Vec::from(summary(row));
-        for (mut cells, columns) in [(goal_cells(&row.1), goals), (answer_cells(&row.1), questions)] {
+        for (mut cells, columns) in [(goal_cells(&row.1), goals), (choice_cells(&row.1), questions)] {
             cells.resize(columns, String::new());
             line.append(&mut cells);
         }
@@ -148,7 +148,7 @@ mod tests {
 
     fn row(file: &str, learner: &str) -> Row {
         let steps = vec![
-            Claim { answer: Some(2), hints: 1, solution: true, goals: vec![true, false], done: false },
+            Claim { choice: Some(2), hints: 1, solution: true, goals: vec![true, false], done: false },
             Claim { goals: vec![false], ..Claim::default() },
         ];
         let (learner, lesson, fingerprint) = (learner.into(), "revisions".into(), "ab".into());

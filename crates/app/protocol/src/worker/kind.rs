@@ -44,7 +44,7 @@ pub enum Saving {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Sharing {
-    /// A link with its inputs.
+    /// A link with its inputs. The engine refuses one while an exercise runs, because it would include the solutions.
     Inputs,
     /// Its exercise, without the learner's work.
     Exercise,

@@ -63,14 +63,14 @@ pub fn is_unstarted(step: &Step) -> bool {
 
 /// Reports whether the learner has done anything in a step, which restarting an earlier one would undo.
 pub fn has_progress(step: &Step) -> bool {
-    step.predict.as_ref().is_some_and(|predict| predict.answer.is_some())
+    step.predict.as_ref().is_some_and(|predict| predict.choice.is_some())
         || step.actions.iter().any(|action| action.status == ActionStatus::Met)
 }
 
 /// Reports whether a step's evidence is a sizing run that is in progress or was cancelled. Its conclusion waits for
 /// the result, but not for that of a run that has failed.
 pub fn is_measuring(step: &Step, view: &View) -> bool {
-    matches!(step.evidence, Some(Evidence { mark: Some(Mark::Part(Part::Answer)), .. }))
+    matches!(step.evidence, Some(Evidence { mark: Some(Mark::Part(Part::Conclusion)), .. }))
         && view.sizing.shown().is_some_and(|run| {
             matches!(run.status, Status::Running(_) | Status::Interrupted(Interruption::Cancelled, _))
         })
@@ -261,7 +261,7 @@ mod tests {
     #[test]
     fn a_conclusion_waits_for_a_cancelled_run_but_not_for_a_failed_one() {
         use crate::views::sizing::SizingAction;
-        let evidence = Evidence { mark: Some(Mark::Part(Part::Answer)), ..Evidence::default() };
+        let evidence = Evidence { mark: Some(Mark::Part(Part::Conclusion)), ..Evidence::default() };
         let step = Step { evidence: Some(evidence), ..Step::default() };
         for (end, waits) in [(Interruption::Cancelled, true), (Interruption::OutOfMemory { bytes: 1 }, false)]
         {
@@ -279,7 +279,7 @@ mod tests {
         let mut lesson = Lesson { steps: vec![step], done: true, ..Lesson::default() };
         assert_eq!(Outcome::of(&lesson, &[]), Outcome::Completed);
         lesson.about.is_challenge = true;
-        let outcome = |hints, solution| Outcome::of(&lesson, &[FirstTry { answer: None, hints, solution }]);
+        let outcome = |hints, solution| Outcome::of(&lesson, &[FirstTry { choice: None, hints, solution }]);
         assert_eq!(
             [outcome(0, false), outcome(3, false), outcome(3, true)],
             [Outcome::Solved(1), Outcome::Solved(3), Outcome::SolutionShown]
