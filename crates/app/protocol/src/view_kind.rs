@@ -74,10 +74,9 @@ mod tests {
     use super::ViewKind;
 
     #[test]
-    fn the_lesson_schema_and_the_guides_list_every_view() {
+    fn the_guides_list_every_view() {
         let ids = ViewKind::ALL.map(ViewKind::id);
         let lists = [
-            ("static/lesson.schema.json", format!("{ids:?}")),
             ("docs/LESSONS.md", format!("({})", ids.join(", "))),
             ("docs/HOSTING.md", format!("({})", ids.join(", "))),
         ];

@@ -27,6 +27,8 @@ These record accepted behaviour. Update them only for an intended change, and re
 pub enum Part {
     /// web/js/generated: the TypeScript types of messages and result files
     Types,
+    /// static/lesson.schema.json, from the parser of exercises
+    Schema,
     /// docs/SCORECARD.md, from a replay of every recording
     Scorecard,
     /// static/answers/*.output.json, from their scenarios, whose claims must still hold
@@ -38,6 +40,7 @@ pub fn generate(parts: &[Part]) -> Result {
     for part in if parts.is_empty() { Part::value_variants() } else { parts } {
         let (files, tests) = match part {
             Part::Types => ("web/js/generated", ["--tests", "the_generated_typescript_is_current"]),
+            Part::Schema => ("static/lesson.schema.json", ["--test=all", "the_generated_schema_is_current"]),
             Part::Scorecard => ("docs/SCORECARD.md", ["--test=scripts", "scorecard"]),
             Part::Answers => ("static/answers", ["--test=answers", "answers/"]),
         };

@@ -1,122 +1,401 @@
-//! Keeps the published JSON Schema in step with the parser, whose errors list the fields and values that it accepts.
+//! Generates `static/lesson.schema.json`, the JSON Schema of the lesson format.
+//!
+//! The names come from the parser, whose errors list the fields and values that it accepts. Each definition below has
+//! a small exercise with `bogus` in its place. A new value, such as a view or a stage, therefore needs only
+//! `cargo xtask generate schema`, and a new field fails this test until it is given a type.
 
 use lesson::Lesson;
-use serde_json::Value;
-use std::collections::BTreeSet;
+use protocol::{MAX_APISERVERS, MAX_MEMBERS, ViewKind};
+use serde_json::{Map, Value, json};
+use std::path::Path;
 
-const SCHEMA: &str = include_str!("../../../../../static/lesson.schema.json");
+#[test]
+fn the_generated_schema_is_current() {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../static/lesson.schema.json");
+    let text = format!("{:#}\n", schema());
+    if std::env::var_os("ETCDSCOPE_GENERATE").is_some() {
+        std::fs::write(&path, &text).unwrap();
+    }
+    assert!(std::fs::read_to_string(path).unwrap() == text, "run `cargo xtask generate schema`");
+}
 
-/// Asserts that the names at `pointer` in the schema are `others` and those that the parser offers in place of `bogus`.
-fn assert_same(pointer: &str, exercise: &str, others: &[&str]) {
-    let schema: Value = serde_json::from_str(SCHEMA).unwrap();
-    let published: BTreeSet<&str> = match schema.pointer(pointer).expect(pointer) {
-        Value::Object(fields) => fields.keys().map(String::as_str).collect(),
-        values => values.as_array().unwrap().iter().filter_map(Value::as_str).collect(),
-    };
+/// Returns the names that the parser offers in place of `bogus`, or none if nothing is allowed there.
+fn accepted(exercise: &str) -> Vec<String> {
     let problems = Lesson::parse(exercise).unwrap_err();
-    let problem = problems.iter().find(|problem| problem.to_string().contains("bogus")).expect(exercise);
-    let accepted = problem.message.split_once("one of ").unwrap().1.split(", ");
-    assert_eq!(published, accepted.chain(others.iter().copied()).collect(), "{pointer}");
+    let mut about_bogus = problems.iter().filter(|problem| problem.to_string().contains("bogus"));
+    let list = about_bogus.find_map(|problem| problem.message.split_once("one of "));
+    list.into_iter().flat_map(|(_, list)| list.split(", ")).map(String::from).collect()
 }
 
-#[test]
-fn the_schema_has_the_fields_and_values_of_the_format() {
-    for (pointer, exercise) in [
-        ("/properties", "bogus: 1"),
-        ("/properties/track/enum", "track: bogus"),
-        ("/properties/refused/items/properties", "refused: [{bogus: 1}]"),
-        ("/properties/variables/items/properties", "variables: [{bogus: 1}]"),
-        ("/properties/variables/items/properties/kind/enum", "variables: [{kind: bogus}]"),
-        ("/properties/also/items/properties", "also: [{bogus: 1}]"),
-        ("/$defs/text/anyOf/1/properties", "title: {bogus: 1}"),
-        ("/properties/recap/properties", "recap: {bogus: 1}"),
-        ("/$defs/world/properties", "world: {bogus: 1}"),
-    ] {
-        assert_same(pointer, exercise, &[]);
-    }
-    for (pointer, step) in [
-        ("", "bogus: 1"),
-        ("/stop/properties", "stop: {bogus: 1}"),
-        ("/stop/properties/verb/enum", "stop: {verb: bogus}"),
-        ("/predict/properties", "predict: {bogus: 1}"),
-        ("/keep/items/properties", "keep: [{bogus: 1}]"),
-        ("/goals/items/properties", "goals: [{bogus: 1}]"),
-    ] {
-        assert_same(&format!("/$defs/step/properties{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
-    }
-    for (pointer, step) in [
-        ("view/properties", "stage: {bogus: 1}"),
-        ("viewName/enum", "stage: {view: bogus}"),
-        ("phase/enum", "stage: {phase: bogus}"),
-        ("view/properties/sizing/properties", "stage: {sizing: {bogus: 1}}"),
-        ("view/properties/sizing/properties/tier/enum", "stage: {sizing: {tier: bogus}}"),
-        ("target/properties", "actions: [{find: {bogus: 1}}]"),
-        ("target/properties/metric/enum", "evidence: {metric: bogus}"),
-        ("target/properties/write/properties", "evidence: {write: {bogus: 1}}"),
-        ("target/properties/write/properties/verb/enum", "evidence: {write: {verb: bogus}}"),
-        ("evidence/properties", "evidence: {bogus: 1}"),
-        ("evidence/properties/part/enum", "evidence: {part: bogus}"),
-    ] {
-        assert_same(&format!("/$defs/{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
-    }
-    let others = ["control", "step", "find", "wait", "goal", "solution", "enter", "wrong"];
-    assert_same("/$defs/action/properties", "steps: [{actions: [{run: a, bogus: 1}]}]", &others);
-    // The schema lists the tabs of all views.
-    let tabs: [(&str, &[&str]); 8] = [
-        ("keys", &["diagram", "table"]),
-        ("bytes", &["explained", "hex"]),
-        ("cache", &["request", "reads", "reflector", "store", "ring"]),
-        ("raft", &["topology", "sequence", "guarantees"]),
-        ("encryption", &["values", "providers", "rotation", "kms"]),
-        ("storage", &["pages", "space", "maintenance"]),
-        ("metrics", &["overview", "disk", "cache", "database"]),
-        ("sizing", &["measured", "projected", "quoted"]),
-    ];
-    for (view, _) in tabs {
-        let others = tabs.iter().filter(|(other, _)| *other != view).flat_map(|(_, names)| *names);
-        assert_same(
-            "/$defs/tab/enum",
-            &format!("steps: [{{stage: {{view: {view}, tab: bogus}}}}]"),
-            &others.copied().collect::<Vec<_>>(),
-        );
-    }
-    assert_same("/$defs/stage/enum", "setup: [{hold: bogus}]", &[]);
+fn step(fields: &str) -> String {
+    format!("steps: [{{{fields}}}]")
 }
 
-#[test]
-fn the_schema_has_every_move() {
-    let moves = [
-        "answer: 1",
-        "line: a",
-        "interrupt: 1",
-        "fault: crash",
-        "fault: slow-disk",
-        "fault: stop-host",
-        "fault: cut",
-        "encryption: a",
-        "file: a",
-        "hold: a",
-        "release: a",
-        "safeguard: read-index",
-        "workload: start",
-        "sleep: 1s",
-        "enter: a",
-        "encrypt: a",
-        "wait: a",
-        "fault: recover",
-    ];
-    for (n, fields) in (1..).zip(moves) {
-        assert_same(
-            &format!("/$defs/move/anyOf/{n}/properties"),
-            &format!("setup: [{{bogus: 1, {fields}}}]"),
-            &[],
-        );
+/// Describes the values that can replace `bogus`.
+fn values(exercise: &str) -> Value {
+    assert!(!accepted(exercise).is_empty(), "{exercise}");
+    json!({"enum": accepted(exercise)})
+}
+
+/// Describes an object with the fields that can replace `bogus`. `types` has the schema of each, and may have others.
+fn object(exercise: &str, required: &[&str], types: &Value) -> Value {
+    assert!(!accepted(exercise).is_empty(), "{exercise}");
+    object_of(accepted(exercise), required, types)
+}
+
+fn object_of(names: Vec<String>, required: &[&str], types: &Value) -> Value {
+    let field = |name: String| {
+        let schema = types.get(&name).unwrap_or_else(|| panic!("give the field {name} a type")).clone();
+        (name, schema)
+    };
+    let properties: Map<_, _> = names.into_iter().map(field).collect();
+    let object = json!({"type": "object", "additionalProperties": false, "properties": properties});
+    if required.is_empty() { object } else { with(object, json!({"required": required})) }
+}
+
+/// Adds the members of one JSON object to another.
+fn with(mut schema: Value, more: Value) -> Value {
+    schema.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+    schema
+}
+
+fn doc(schema: Value, description: &str) -> Value {
+    with(schema, json!({"description": description}))
+}
+
+/// Requires exactly one of these sets of fields.
+fn one_of(schema: Value, sets: &[&[&str]]) -> Value {
+    with(schema, json!({"oneOf": sets.iter().map(|set| json!({"required": set})).collect::<Value>()}))
+}
+
+fn def(name: &str) -> Value {
+    json!({"$ref": format!("#/$defs/{name}")})
+}
+
+fn list(items: Value) -> Value {
+    json!({"type": "array", "items": items})
+}
+
+fn list_of(min: u8, max: u8, items: Value) -> Value {
+    with(list(items), json!({"minItems": min, "maxItems": max}))
+}
+
+fn map(values: Value) -> Value {
+    json!({"type": "object", "additionalProperties": values})
+}
+
+fn integer(min: u8, max: u8) -> Value {
+    with(at_least(min), json!({"maximum": max}))
+}
+
+fn at_least(min: u8) -> Value {
+    json!({"type": "integer", "minimum": min})
+}
+
+fn string() -> Value {
+    json!({"type": "string"})
+}
+
+fn word() -> Value {
+    json!({"type": "string", "minLength": 1})
+}
+
+fn boolean() -> Value {
+    json!({"type": "boolean"})
+}
+
+fn schema() -> Value {
+    let languages = json!({"en": def("markup"), "ko": def("markup"), "ja": def("markup")});
+    let translated = with(object("title: {bogus: 1}", &[], &languages), json!({"minProperties": 1}));
+    let tabs =
+        ViewKind::ALL.map(|view| accepted(&step(&format!("stage: {{view: {}, tab: bogus}}", view.id()))));
+    let mut tabs = tabs.concat();
+    tabs.sort();
+    tabs.dedup();
+    let head = json!({
+        "$schema": "https://json-schema.org/draft/2020-12/schema",
+        "$comment": "Generated by `cargo xtask generate schema`.",
+        "title": "etcdscope exercise",
+        "description":
+            "One exercise or lesson. `etcdscope lesson check` also validates the expressions and plays the solution.",
+        "$defs": {
+            "markup": {"anyOf": [word(), {"type": "number"}, boolean()]},
+            "text": {"description": "A text, or one for each language.", "anyOf": [def("markup"), translated]},
+            "cel": doc(word(), "A CEL expression."),
+            "template": {"type": ["string", "integer"], "description": "It may have placeholders."},
+            "stage": values("setup: [{hold: bogus}]"),
+            "phase": doc(values(&step("stage: {phase: bogus}")), "The phase whose summary Overview shows."),
+            "viewName": values(&step("stage: {view: bogus}")),
+            "tab": {"enum": tabs},
+            "view": view(),
+            "target": doc(
+                with(object(&step("actions: [{find: {bogus: 1}}]"), &[], &targets()), json!({"minProperties": 1})),
+                "Something to select in a view.",
+            ),
+            "find": {"anyOf": [def("target"), list(def("target"))]},
+            "wrong": wrong(),
+            "action": action(),
+            "step": lesson_step(),
+            "move": moves(),
+            "moves": list(def("move")),
+        },
+    });
+    with(head, exercise())
+}
+
+fn exercise() -> Value {
+    let value = json!({"anyOf": [string(), {"type": "integer"}]});
+    let variable = json!({
+        "name": {"type": "string", "pattern": "^[a-z][A-Za-z0-9_-]*$"},
+        "kind": values("variables: [{kind: bogus}]"),
+        "default": value,
+        "choices": list_of(2, 10, value.clone()),
+    });
+    let variables = list(object("variables: [{bogus: 1}]", &["name", "default"], &variable));
+    let recap =
+        json!({"points": list_of(1, 3, def("text")), "commands": doc(list(word()), "For a real cluster.")});
+    let branch =
+        json!({"moves": def("moves"), "step": at_least(1), "goal": at_least(1), "keep": at_least(1)});
+    let refused = one_of(object("refused: [{bogus: 1}]", &[], &branch), &[&["goal"], &["keep"]]);
+    let files = with(map(string()), json!({"propertyNames": {"pattern": "^~?/"}}));
+    let types = json!({
+        "format": {"const": 1},
+        "id": doc(json!({"type": "string", "pattern": "^[a-z0-9-]+$"}), "Names the exercise in links and results."),
+        "title": def("text"),
+        "track": values("track: bogus"),
+        "minutes": integer(1, 240),
+        "question": doc(def("text"), "Shown in the list of lessons."),
+        "challenge": doc(boolean(), "Makes the goals a live checklist, which must all hold at once."),
+        "deadline": doc(string(), "The time within which a challenge must be solved, such as 90s."),
+        "follows": doc(string(), "The ID of the lesson that this challenge ends."),
+        "commands": doc(list(word()), "The commands that have been taught, as a reminder."),
+        "recap": doc(object("recap: {bogus: 1}", &["points"], &recap), "The last screen."),
+        "expressions": doc(map(def("cel")), "Named expressions. Write <<name>> to use one."),
+        "variables": doc(
+            with(variables, json!({"maxItems": 20})),
+            "Values that differ for each learner of an assignment. Write <<name>> to use one.",
+        ),
+        "world": world(),
+        "files": doc(files, "Initial files for the terminals, by path."),
+        "setup": doc(def("moves"), "Played before step 1, in hidden terminals."),
+        "steps": with(list(def("step")), json!({"minItems": 1})),
+        "solution": doc(list(def("moves")), "For each step, the moves that complete it."),
+        "hide_solutions": doc(boolean(), "Learners cannot reveal any solution, including values and selections."),
+        "also": doc(
+            list(object("also: [{bogus: 1}]", &[], &branch)),
+            "Other solutions, each from the start of its step.",
+        ),
+        "refused": doc(list(refused), "Wrong answers, and where they get stuck."),
+        "note": {"description": "For the author; ignored."},
+    });
+    object("bogus: 1", &["format", "id", "title", "steps"], &types)
+}
+
+fn world() -> Value {
+    let types = json!({
+        "seed": at_least(0),
+        "members": integer(1, MAX_MEMBERS),
+        "apiservers": integer(1, MAX_APISERVERS),
+        "profile": doc(values("world: {profile: bogus}"), "How etcd is installed."),
+        "topology": doc(values("world: {topology: bogus}"), "Which processes share a host."),
+        "leader_elect": doc(boolean(), "Leader election for the scheduler and the controller manager, under kubeadm."),
+        "nodes": integer(0, 10),
+        "controllers": boolean(),
+        "kube": boolean(),
+        "encryption": doc(string(), "An EncryptionConfiguration."),
+        "apiserver_flags": string(),
+        "etcd_flags": string(),
+    });
+    doc(object("world: {bogus: 1}", &[], &types), "Overrides of the default cluster configuration.")
+}
+
+fn view() -> Value {
+    let sizing = step("stage: {sizing: {bogus: 1}}");
+    let numbers = accepted(&sizing).into_iter().map(|name| (name, at_least(0))).collect();
+    let others = json!({"tier": values(&step("stage: {sizing: {tier: bogus}}")), "watch-cache": boolean()});
+    let types = json!({
+        "view": def("viewName"),
+        "key": string(),
+        "revision": {"anyOf": [{"type": "integer"}, def("cel")]},
+        "phase": def("phase"),
+        "stage": def("stage"),
+        "field": string(),
+        "cache": string(),
+        "open": doc(string(), "A file for the editor."),
+        "tab": def("tab"),
+        "server": integer(1, MAX_APISERVERS),
+        "sizing": doc(
+            object(&sizing, &[], &with(numbers, others)),
+            "The values of the Sizing view's form: a tier, and the flags of `etcdscope size` that differ from it.",
+        ),
+    });
+    doc(object(&step("stage: {bogus: 1}"), &[], &types), "The view to open, and the selection in it.")
+}
+
+/// Returns the type of each field that names something to select.
+fn targets() -> Value {
+    let templates = ["key", "member", "revision", "field", "writer", "from", "to"];
+    let templates: Value = templates.into_iter().map(|name| (name, def("template"))).collect();
+    let write = with(templates.clone(), json!({"verb": values(&step("evidence: {write: {verb: bogus}}"))}));
+    let page = object(&step("evidence: {page: {bogus: 1}}"), &["key"], &templates);
+    let others = json!({
+        "metric": values(&step("evidence: {metric: bogus}")),
+        "phase": def("phase"),
+        "write": object(&step("evidence: {write: {bogus: 1}}"), &[], &write),
+        "page": with(page, json!({"type": ["object", "string", "integer"]})),
+        "bytes": object(&step("evidence: {bytes: {bogus: 1}}"), &["from", "to"], &templates),
+    });
+    with(templates, others)
+}
+
+fn evidence() -> Value {
+    let types = json!({
+        "part": values(&step("evidence: {part: bogus}")),
+        "output": def("template"),
+        "terminal": {"enum": [1, 2]},
+        "view": def("viewName"),
+        "tab": def("tab"),
+        "cache": string(),
+        "server": integer(1, MAX_APISERVERS),
+    });
+    let evidence = object(&step("evidence: {bogus: 1}"), &[], &with(targets(), types));
+    doc(evidence, "What the page outlines once the step is complete.")
+}
+
+fn wrong() -> Value {
+    let fields = |action| accepted(&step(&format!("actions: [{{{action}, wrong: [{{bogus: 1}}]}}]")));
+    let types = json!({"find": def("find"), "enter": def("cel"), "why": def("text")});
+    let item = object_of([fields("find: {key: a}"), fields("enter: '1'")].concat(), &["why"], &types);
+    doc(list(item), "Likely wrong answers, and why each is wrong.")
+}
+
+/// Returns the kinds of action or move: the names that the parser offers for an empty one.
+fn kinds(exercise: &str) -> Vec<String> {
+    let problems = Lesson::parse(exercise).unwrap_err();
+    let (_, list) = problems.iter().find_map(|problem| problem.message.split_once("one of ")).unwrap();
+    list.split(", ").map(String::from).collect()
+}
+
+fn action() -> Value {
+    let fields = |kind| accepted(&step(&format!("actions: [{{{kind}: a, bogus: 1}}]")));
+    let types = json!({
+        "run": doc(def("template"), "A command that the page offers to run."),
+        "terminal": {"enum": [1, 2]},
+        "fails": doc(boolean(), "Whether the command is meant to fail."),
+        "background": doc(boolean(), "Whether the command is meant to keep running."),
+        "control": {"anyOf": [def("move"), def("moves")]},
+        "cel": doc(def("cel"), "Replaces the check that the command or control was used."),
+        "step": def("phase"),
+        "find": def("find"),
+        "enter": doc(def("cel"), "The value to enter, or a list of accepted values."),
+        "wrong": def("wrong"),
+        "wait": def("cel"),
+        "goal": def("cel"),
+        "solution": def("moves"),
+        "text": def("text"),
+        "unmet": def("text"),
+        "hints": list(def("text")),
+        "stage": def("view"),
+    });
+    let action = object_of(kinds(&step("actions: [{}]")).into_iter().flat_map(fields).collect(), &[], &types);
+    let with_text: [&[&str]; 4] =
+        [&["find", "text"], &["wait", "text"], &["goal", "text"], &["enter", "text"]];
+    one_of(action, &[&[&["run"][..], &["control"], &["step"]][..], &with_text].concat())
+}
+
+fn lesson_step() -> Value {
+    let stop =
+        json!({"stage": def("stage"), "verb": values(&step("stop: {verb: bogus}")), "resource": string()});
+    let predict = json!({
+        "question": def("text"),
+        "options": list_of(2, 6, def("text")),
+        "right": doc(integer(1, 6), "The correct option, counted from 1."),
+        "why": def("text"),
+    });
+    let predict = object(&step("predict: {bogus: 1}"), &["question", "options", "right"], &predict);
+    let condition = json!({
+        "text": def("text"),
+        "cel": def("cel"),
+        "lost": doc(def("text"), "Says what was lost, while the condition is broken."),
+        "enter": doc(def("cel"), "The value to enter, or a list of accepted values."),
+        "wrong": def("wrong"),
+        "now": doc(def("text"), "Says what is true now."),
+        "show": def("view"),
+        "unmet": doc(def("text"), "Shown while the goal is not met."),
+    });
+    let goal = one_of(
+        object(&step("goals: [{bogus: 1}]"), &[], &condition),
+        &[&["text", "cel"], &["text", "enter"]],
+    );
+    let types = json!({
+        "title": def("text"),
+        "text": doc(def("text"), "The instructions."),
+        "stage": def("view"),
+        "stop": doc(object(&step("stop: {bogus: 1}"), &[], &stop), "A breakpoint while the step is current."),
+        "predict": doc(predict, "A multiple-choice question."),
+        "actions": doc(list(def("action")), "Met in order, before the goals."),
+        "evidence": evidence(),
+        "freeze": doc(boolean(), "Pauses the cluster while the learner reads."),
+        "sequence": doc(boolean(), "Offers Play and Replay."),
+        "claims": doc(list(def("cel")), "What the texts assert; the check verifies it."),
+        "keep": doc(list(object(&step("keep: [{bogus: 1}]"), &["text", "cel"], &condition)), "What must stay true."),
+        "remember": doc(map(def("cel")), "Evaluated when the step starts, and available as `was.NAME`."),
+        "goals": list(goal),
+        "after": doc(def("text"), "Shown when the step has ended."),
+        "hints": list(def("text")),
+    });
+    object(&step("bogus: 1"), &["text"], &types)
+}
+
+fn moves() -> Value {
+    let duration = doc(string(), "A duration such as 5s.");
+    let types = json!({
+        "answer": integer(1, 9),
+        "enter": def("template"),
+        "goal": at_least(1),
+        "line": word(),
+        "terminal": integer(1, 8),
+        "wait": boolean(),
+        "interrupt": integer(1, 8),
+        "member": word(),
+        "fsync": duration,
+        "host": word(),
+        "from": word(),
+        "to": word(),
+        "both": boolean(),
+        "encryption": {"type": ["string", "null"]},
+        "server": integer(1, MAX_APISERVERS),
+        "encrypt": word(),
+        "process": string(),
+        "file": word(),
+        "text": string(),
+        "hold": def("stage"),
+        "release": def("stage"),
+        "safeguard": values("setup: [{safeguard: bogus}]"),
+        "enabled": {"type": "boolean", "default": false},
+        "workload": values("setup: [{workload: bogus}]"),
+        "sleep": duration,
+        "timeout": duration,
+    });
+    let fields = |start: String| accepted(&format!("setup: [{{{start}, bogus: 1}}]"));
+    let mut all = vec![doc(string(), "A command for terminal 1, or `continue`.")];
+    for kind in kinds("setup: [{}]").into_iter().filter(|kind| kind != "fault") {
+        // As a field of `line`, `wait` is a boolean.
+        let types = with(types.clone(), if kind == "wait" { json!({"wait": def("cel")}) } else { json!({}) });
+        all.push(object_of(fields(format!("{kind}: a")), &[&kind], &types));
     }
-    assert_same("/$defs/move/anyOf/12/properties/safeguard/enum", "setup: [{safeguard: bogus}]", &[]);
-    assert_same("/$defs/move/anyOf/13/properties/workload/enum", "setup: [{workload: bogus}]", &[]);
-    let problems = Lesson::parse("setup: [{}]").unwrap_err();
-    let kinds = problems.iter().find_map(|problem| problem.message.split_once("or one of ")).unwrap().1;
-    for kind in kinds.split(", ") {
-        assert!(moves.iter().any(|fields| fields.starts_with(kind)), "{kind}");
+    // Faults with the same fields share a definition.
+    let mut faults = std::collections::BTreeMap::<_, Vec<_>>::new();
+    for fault in accepted("setup: [{fault: bogus}]") {
+        faults.entry(fields(format!("fault: {fault}"))).or_default().push(fault);
     }
+    for (fields, names) in faults {
+        let required: Vec<_> = fields.iter().map(String::as_str).filter(|name| *name != "both").collect();
+        all.push(object_of(
+            fields.clone(),
+            &required,
+            &with(types.clone(), json!({"fault": {"enum": names}})),
+        ));
+    }
+    json!({"anyOf": all})
 }
