@@ -1,7 +1,7 @@
 //! What a trace records about its request: what it can change, and which command sent it.
 
 use crate::common::Page;
-use protocol::query::{NowQuery, Stride};
+use protocol::query::{NowQuery, ReplicationQuery, Stride};
 use protocol::{Command, Config, Input, Mode, Run};
 use sim::{RunStatus, TraceId, TraceRecord};
 use trace::Modifies::{Keys, Member, Metadata, Nothing};
@@ -86,6 +86,7 @@ fn a_loop_does_not_take_over_a_step() {
         page.pass(1);
         let written = page.query(NowQuery {}).written;
         assert_eq!(page.path(written).request.target, "/mine 1");
+        assert_eq!(page.query(ReplicationQuery {}).write.map(|write| write.trace), written);
     }
 }
 

@@ -20,7 +20,12 @@ const RECENT_WRITES: usize = 4;
 
 /// Returns the terms in each member's log, and where the entry of the user's latest write is.
 pub fn replication(world: &World, stopped: &StoppedMembers) -> Replication {
-    let latest = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(|t| user_write(world, t)));
+    let latest = world.sim().trace().scan(TraceId(0), |all| {
+        // The command that began last decides, so that a loop in another terminal does not replace its write.
+        let mut writes: Vec<_> = all.filter(|t| t.client.is_user() && t.modifies.is_write()).collect();
+        writes.sort_by_key(|t| t.command.as_ref().map(|command| command.id));
+        writes.into_iter().rev().find_map(|t| user_write(world, t))
+    });
     let (mut write, position) = latest.filter(|_| crate::source::separate_clusters(world).is_empty()).unzip();
     let replica = |etcd: &Cluster, i: usize| {
         let name = etcd.process(i).name().to_owned();
