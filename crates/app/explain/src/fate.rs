@@ -36,6 +36,8 @@ pub enum Fate {
     Committed,
     /// It created a revision that the cluster's present data lacks, as after a restore.
     Discarded,
+    /// It created a revision that only these members have, because the others were restored from an earlier snapshot.
+    Partial(Vec<String>),
     /// It created a revision, and the cluster now runs on data whose past is unknown.
     Untraceable,
 }
@@ -48,8 +50,9 @@ pub struct Write<'a> {
     pub appended: Option<(&'a str, u64, u64)>,
     /// The MVCC stage that created a revision, and that revision.
     pub applied: Option<(&'a SpanRecord, i64)>,
-    /// The position of the first store that applied its entry, with or without a revision.
-    pub position: Option<Position>,
+    /// The position of each store that has applied its entry, with or without a revision. They are all the same, unless
+    /// the members of one cluster were restored from different snapshots.
+    pub positions: Vec<Position>,
     /// What has become of it.
     pub fate: Fate,
 }
@@ -66,11 +69,12 @@ impl<'a> Write<'a> {
             find!(span.attributes, Attribute::Append { term, index, .. } => (&*span.process, *term, *index))
         });
         let executed = walk.last(Phase::Store, Stage::Mvcc).filter(|span| span.passed);
-        let position = executed.and_then(|span| span.position);
+        let copies = walk.caused(Stage::Mvcc).filter(|span| executed.is_some() && span.passed);
+        let positions = executed.into_iter().chain(copies).filter_map(|span| span.position).collect();
         let applied = executed
             .filter(|span| wrote(span))
             .and_then(|span| find!(span.attributes, Attribute::Mvcc { revision, .. } => (span, *revision)));
-        let mut write = Write { proposal, appended, applied, position, fate: Fate::NotAppended };
+        let mut write = Write { proposal, appended, applied, positions, fate: Fate::NotAppended };
         let slots = walk.context.slots();
         // `etcd --data-dir x &` in a terminal starts a server outside the cluster, whose writes are in no member's log.
         let took_part = |slot: &Slot| {
@@ -80,8 +84,8 @@ impl<'a> Write<'a> {
         let Some((_, term, index)) = appended.filter(|_| slots.iter().any(took_part)) else { return write };
         let has_quorum =
             |span: &SpanRecord| find!(span.attributes, Attribute::QuorumReached { .. } => ()).is_some();
-        write.fate = if let Some(((_, revision), position)) = applied.zip(position) {
-            write.in_stores(walk.context, position, revision)
+        write.fate = if let Some((_, revision)) = applied.filter(|_| !write.positions.is_empty()) {
+            write.in_stores(walk.context, revision)
         } else if walk.caused(Stage::Apply).next().is_some() {
             Fate::Committed
         } else {
@@ -151,12 +155,24 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// Decides whether the cluster still has a write that created `revision` and took a store to `position`.
-    fn in_stores(&self, context: Context, position: Position, revision: i64) -> Fate {
-        let running = context.slots().into_iter().filter(Slot::is_running).map(|slot| slot.position());
-        let relation = |store| context.sim.histories().relation(store, position);
+    /// Decides whether the cluster still has a write that created `revision`.
+    fn in_stores(&self, context: Context, revision: i64) -> Fate {
+        let relation = |store| {
+            let all = self.positions.iter().map(|seen| context.sim.histories().relation(store, *seen));
+            all.min().unwrap_or(Relation::Unrelated)
+        };
+        let running: Vec<_> = context.slots().into_iter().filter(Slot::is_running).collect();
+        let members = |wanted| running.iter().filter(move |slot| relation(slot.position()) == wanted);
+        // `etcdutl snapshot restore` of another file for each member gives one cluster whose members differ.
+        let heirs: Vec<_> = members(Relation::Inherits).map(Slot::name).collect();
+        if !heirs.is_empty()
+            && members(Relation::Diverged).next().is_some()
+            && context.world().is_some_and(|world| source::separate_clusters(world).is_empty())
+        {
+            return Fate::Partial(heirs);
+        }
         // Of separate clusters, one is enough. Without a running member, the one that was written last counts.
-        let closest = running.map(relation).min();
+        let closest = running.iter().map(|slot| relation(slot.position())).min();
         match closest.unwrap_or_else(|| relation(context.sim.journal().records().position())) {
             Relation::Continues | Relation::Behind | Relation::Inherits => Fate::Committed,
             Relation::Diverged => Fate::Discarded,

@@ -36,6 +36,12 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Outcome {
         {
             Outcome::Untraceable { revision, failure }
         }
+        (failure, Some(revision))
+            if let Fate::Partial(members) = &write.fate
+                && (failure.is_some() || has_response) =>
+        {
+            Outcome::PartlyLost { revision, members: members.clone(), failure }
+        }
         (Some(failure), Some(revision)) => Outcome::StoredDespiteFailure { revision, failure },
         (Some(failure), None) if applied.is_none() && may_be_applied(walk, &failure) => {
             undecided(walk, write)
@@ -79,7 +85,7 @@ fn undecided(walk: &Walk, write: Write) -> Outcome {
         Fate::Superseded { index, is_replaced: true, .. } => Outcome::Overwritten(index),
         Fate::Superseded { index, .. } => Outcome::Superseded(index),
         Fate::Uncommitted(holders) => Outcome::Unknown { holders },
-        Fate::Committed | Fate::Discarded | Fate::Untraceable => {
+        Fate::Committed | Fate::Discarded | Fate::Partial(_) | Fate::Untraceable => {
             Outcome::Unknown { holders: write.holders(walk.context) }
         }
         Fate::NotAppended => Outcome::Unknown { holders: summary::holders(walk) },

@@ -203,9 +203,10 @@ fn encoding(value: &Value) -> Option<&'static str> {
 /// Describes bytes that are not a row of the store.
 fn of_request(t: T, e: &Explanation) -> Headline {
     let tone = match e.outcome {
-        Outcome::Unknown { .. } | Outcome::Untraceable { .. } | Outcome::StoredDespiteFailure { .. } => {
-            Tone::Warning
-        }
+        Outcome::Unknown { .. }
+        | Outcome::PartlyLost { .. }
+        | Outcome::Untraceable { .. }
+        | Outcome::StoredDespiteFailure { .. } => Tone::Warning,
         Outcome::Discarded { .. } => Tone::Failure,
         _ if e.outcome.is_failure() => Tone::Failure,
         _ => Tone::Plain,

@@ -137,6 +137,9 @@ fn of_last_call(t: T, e: &Explanation) -> String {
             _ => say!(t, msg::OUTCOME_UNKNOWN_MANY, names = t.list(holders)),
         },
         Outcome::Discarded { revision, .. } => say!(t, msg::OUTCOME_DISCARDED, revision),
+        Outcome::PartlyLost { revision, members, .. } => {
+            say!(t, msg::OUTCOME_PARTLY_LOST, revision, members = t.list(members))
+        }
         Outcome::Untraceable { revision, .. } => say!(t, msg::OUTCOME_UNTRACEABLE, revision),
         Outcome::Superseded(index) => say!(t, msg::OUTCOME_SUPERSEDED, index),
         Outcome::Overwritten(index) => say!(t, msg::OUTCOME_OVERWRITTEN, index),

@@ -42,9 +42,10 @@ pub fn outcome_line(props: &Props) -> Html {
     };
     let (tone, mark) = match &explanation.outcome {
         Outcome::InProgress => (None, ""),
-        Outcome::Unknown { .. } | Outcome::Untraceable { .. } | Outcome::StoredDespiteFailure { .. } => {
-            (Some("uncertain"), "? ")
-        }
+        Outcome::Unknown { .. }
+        | Outcome::PartlyLost { .. }
+        | Outcome::Untraceable { .. }
+        | Outcome::StoredDespiteFailure { .. } => (Some("uncertain"), "? "),
         Outcome::Stored { change: Change::Terminating { .. }, .. } => (None, ""),
         Outcome::Discarded { .. } => (Some("failed"), "✕ "),
         outcome if outcome.is_failure() => (Some("failed"), "✕ "),

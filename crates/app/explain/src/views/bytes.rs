@@ -127,7 +127,10 @@ pub struct InStore {
 impl InStore {
     /// Returns `None` if there is no write, it has been discarded, or no member is running.
     pub fn of(world: &World, write: &Write) -> Option<InStore> {
-        let ((_, revision), kv) = write.applied.zip(write.row()).filter(|_| write.fate == Fate::Committed)?;
+        let ((_, revision), kv) = write
+            .applied
+            .zip(write.row())
+            .filter(|_| matches!(write.fate, Fate::Committed | Fate::Partial(_)))?;
         world.with_store(|store| {
             let index = store.key_index(&kv.key)?;
             let row = write.is_in(store).then(|| match kv.version {

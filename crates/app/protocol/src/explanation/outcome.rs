@@ -104,6 +104,15 @@ pub enum Outcome {
         /// What the client saw, unless it was a success.
         failure: Option<Failure>,
     },
+    /// The write was applied, but some members of the cluster have since been restored from a snapshot that lacks it.
+    PartlyLost {
+        /// The revision that holds it.
+        revision: i64,
+        /// The running members that still have it.
+        members: Vec<String>,
+        /// What the client saw, unless it was a success.
+        failure: Option<Failure>,
+    },
     /// The write was applied, but etcd now runs on data whose past is unknown, and which may or may not include it.
     Untraceable {
         /// The revision that held it.
@@ -159,6 +168,7 @@ impl Outcome {
             InProgress
                 | Stored { .. }
                 | Discarded { failure: None, .. }
+                | PartlyLost { failure: None, .. }
                 | Untraceable { failure: None, .. }
                 | NotWritten(_)
                 | Read { .. }
@@ -173,6 +183,7 @@ impl Outcome {
             Outcome::Stored { revision, .. }
             | Outcome::StoredDespiteFailure { revision, .. }
             | Outcome::Discarded { revision, .. }
+            | Outcome::PartlyLost { revision, .. }
             | Outcome::Untraceable { revision, .. } => Some(*revision),
             _ => None,
         }

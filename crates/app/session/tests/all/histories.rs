@@ -104,6 +104,32 @@ fn a_write_is_lost_once_only_the_restored_member_runs() {
 }
 
 #[test]
+fn members_that_were_restored_from_different_snapshots_have_different_writes() {
+    let page = &mut Page::new(config(3), 1);
+    let in_both = put(page, "a");
+    run(page, "etcdctl snapshot save 1.db");
+    let in_one = put(page, "b");
+    run(page, "etcdctl snapshot save 2.db");
+    let peers = "m1=https://etcd1:2380,m2=https://etcd2:2380,m3=https://etcd3:2380";
+    let restore = |(n, file, dir)| {
+        format!(
+            "etcdutl snapshot restore {file} --data-dir /var/lib/{dir} --name m{n} --initial-cluster {peers} \
+             --initial-advertise-peer-urls https://etcd{n}:2380"
+        )
+    };
+    let restores =
+        [(1, "1.db", "etcd"), (2, "2.db", "etcd-2"), (3, "1.db", "etcd-3")].map(restore).join("; ");
+    run(page, &format!("{STOP}; rm -r /var/lib/etcd*; {restores}; {START}"));
+    let outcome = page.path(in_one).explanation.outcome;
+    assert_eq!(outcome, Outcome::PartlyLost { revision: 3, members: vec!["m2".into()], failure: None });
+    let later = put(page, "c");
+    page.pass(1);
+    assert_eq!(outcomes(page, [in_both, later]), ["stored", "stored"]);
+    let pinned = page.query(ReplicationQuery {}).write.unwrap();
+    assert_eq!((pinned.state, pinned.holders.len()), (WriteState::Committed, 3));
+}
+
+#[test]
 fn an_old_database_under_a_newer_log_catches_up_in_the_same_history() {
     let page = &mut Page::new(config(1), 1);
     run(page, "sleep 1; cp /var/lib/etcd/member/snap/db old");

@@ -26,7 +26,8 @@ pub fn replication(world: &World, stopped: &StoppedMembers) -> Replication {
         writes.sort_by_key(|t| t.command.as_ref().map(|command| command.id));
         writes.into_iter().rev().find_map(|t| user_write(world, t))
     });
-    let (mut write, position) = latest.filter(|_| crate::source::separate_clusters(world).is_empty()).unzip();
+    let (mut write, positions) =
+        latest.filter(|_| crate::source::separate_clusters(world).is_empty()).unzip();
     let replica = |etcd: &Cluster, i: usize| {
         let name = etcd.process(i).name().to_owned();
         let Some(status) = etcd.status(i, 0) else {
@@ -62,7 +63,7 @@ pub fn replication(world: &World, stopped: &StoppedMembers) -> Replication {
     let roster = world.roster().entries;
     let members: Vec<Replica> = roster.iter().map(describe).collect();
     if let Some(write) = &mut write {
-        locate(world, &roster, &members, write, position.flatten());
+        locate(world, &roster, &members, write, &positions.unwrap_or_default());
     }
     let mut overwritten: Vec<_> = world.sim().trace().scan(TraceId(0), |all| {
         let recent = all.rev().filter(|t| t.client.is_user() && t.spans_of(Stage::Propose).next().is_some());
@@ -86,20 +87,20 @@ fn steps_down_in(etcd: &Cluster, member: usize, status: &MemberStatus) -> Option
 }
 
 /// Finds the members that have a write's entry, and notices if the logs have been replaced since it was applied at
-/// `position`.
+/// `positions`.
 fn locate(
     world: &World,
     roster: &[RosterEntry],
     replicas: &[Replica],
     write: &mut UserWrite,
-    position: Option<Position>,
+    positions: &[Position],
 ) {
     let UserWrite { entry, state, holders, .. } = write;
     if *state == WriteState::Committed {
         let has_log = |slot: &Slot| {
-            position.is_none_or(|seen| {
-                world.sim().histories().relation(slot.position(), seen) <= Relation::Behind
-            })
+            let relations =
+                positions.iter().map(|seen| world.sim().histories().relation(slot.position(), *seen));
+            relations.min().is_none_or(|closest| closest <= Relation::Behind)
         };
         let holds = |replica: &Replica| match replica.term_at(entry.index) {
             Some(term) => {
@@ -123,15 +124,15 @@ fn locate(
     }
 }
 
-/// Describes a request from a terminal, if it is a write to this cluster. Also returns [`Write::position`].
-fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Option<Position>)> {
+/// Describes a request from a terminal, if it is a write to this cluster. Also returns [`Write::positions`].
+fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Vec<Position>)> {
     if !t.client.is_user() || !t.modifies.is_write() {
         return None;
     }
-    let Write { proposal, appended, fate, applied, position } = Write::of(world, t);
+    let Write { proposal, appended, fate, applied, positions } = Write::of(world, t);
     let request =
         UserWrite { trace: t.id.0, client: t.client.clone(), outcome: outcome(t), ..UserWrite::default() };
-    let Some(proposal) = proposal else { return Some((request, None)) };
+    let Some(proposal) = proposal else { return Some((request, Vec::new())) };
     let proposer = world.slots().iter().map(Slot::name).find(|name| **name == *proposal.process)?;
     let (term, index) = appended.map_or((0, 0), |(_, term, index)| (term, index));
     let data = proposal.output().cloned().unwrap_or_default();
@@ -146,7 +147,7 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Option<Posit
         }
         Fate::Superseded { term, holders, .. } => (WriteState::Superseded(term), holders),
         Fate::Committed => (WriteState::Committed, Vec::new()),
-        Fate::Untraceable => (WriteState::LogReplaced, Vec::new()),
+        Fate::Partial(_) | Fate::Untraceable => (WriteState::LogReplaced, Vec::new()),
         Fate::Discarded => (WriteState::Discarded, Vec::new()),
     };
     let entry = state::entry(&EntryView::new(&wire::raftpb::Entry { term, index, r#type, data: Some(data) }));
@@ -154,5 +155,5 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Option<Posit
     let has_run = t.spans_of(Stage::Mvcc).any(|span| span.passed && span.id > proposal.id);
     let rejected =
         has_run && applied.is_none() && request.outcome.as_ref().is_some_and(|status| status.failed);
-    Some((UserWrite { proposer, leader, rejected, entry, state, holders, ..request }, position))
+    Some((UserWrite { proposer, leader, rejected, entry, state, holders, ..request }, positions))
 }
