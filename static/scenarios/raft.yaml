@@ -1,12 +1,13 @@
 # The scenarios of the Raft view. crates/app/lesson/src/live_scenario.rs describes the format.
-# The write is slow, so that the cluster pauses long before any timeout.
+# The write is slow, so that the cluster pauses long before any timeout. A wait ends the scenario if the user's own faults
+# keep it from holding.
 
 minority:
 - note:
     en: Cut <<leader>> off from the majority and send it a write.
     ko: <<leader>> 멤버를 과반수와 분리하고 쓰기를 보냅니다.
     ja: <<leader>>を多数派から切り離し、書き込みを送ります。
-  remember: &leader {leader: raft.leader, url: raft.url}
+  remember: &leader {leader: raft.leader, url: raft.url, term: raft.term}
   slow: true
   moves:
   - {fault: isolate-minority, member: <<leader>>}
@@ -22,7 +23,8 @@ minority:
       ko: 리더 선출
       ja: リーダー選出
   - &elected
-    wait: '!(raft.leader in ["", "<<leader>>"])'
+    wait: raft.term > int("<<term>>")
+    timeout: 30s
 - note:
     en: Heal the partition and watch the log of <<leader>>.
     ko: 파티션을 복구하고 <<leader>> 멤버의 로그를 지켜보세요.
@@ -33,7 +35,7 @@ minority:
       ko: 파티션 복구
       ja: 分断の解消
   - fault: recover-etcd
-  - wait: raft.in_sync == raft.voters
+  - {wait: raft.in_sync == raft.voters, timeout: 30s}
 
 crash:
 - note:
@@ -66,7 +68,7 @@ crash:
       ko: 재시작
       ja: 再起動
   - fault: recover-etcd
-  - wait: raft.in_sync == raft.voters
+  - {wait: raft.in_sync == raft.voters, timeout: 30s}
 
 quorum:
 - note:

@@ -25,6 +25,7 @@ pub fn raft(session: &Session) -> Value {
     Value::map([
         ("leader", leader.map_or("", |leader| &leader.name).into()),
         ("url", leader.map_or("", |leader| &leader.client_url).into()),
+        ("term", Value::Int(leader.map_or(0, |leader| leader.term as i64))),
         ("voters", names(cluster.voters())),
         ("in_sync", names(cluster.voters().filter(is_in_sync))),
         ("quorum", Value::Int(cluster.quorum() as i64)),

@@ -5,13 +5,13 @@
 //!
 //! ```yaml
 //! crash:
-//! - note: {en: Crash <<old>>., ko: …, ja: …}    # shown during the step
-//!   remember: {old: raft.leader}                # evaluated as the step begins; <<old>> is replaced from then on
-//!   slow: true                                  # runs at a tenth of real time
+//! - note: {en: Crash <<old>>., ko: …, ja: …}       # shown during the step
+//!   remember: {old: raft.leader, term: raft.term}  # evaluated as the step begins, and substituted from then on
+//!   slow: true                                     # runs at a tenth of real time
 //!   moves:
-//!   - pause: {en: Crash, ko: …, ja: …}          # until the user presses "Next: Crash"
+//!   - pause: {en: Crash, ko: …, ja: …}             # until the user presses "Next: Crash"
 //!   - {fault: crash, member: <<old>>}
-//!   - wait: '!(raft.leader in ["", "<<old>>"])'
+//!   - {wait: raft.term > int("<<term>>"), timeout: 30s}
 //! ```
 //!
 //! `<<server>>` is the name of the selected API server. Every command runs in the position's terminal.
@@ -28,8 +28,10 @@ use session::Session;
 const EXAMPLES: &str = include_str!("../../../../static/scenarios/examples.yaml");
 const RAFT: &str = include_str!("../../../../static/scenarios/raft.yaml");
 
-/// The time in which the terminal must become idle and a command must end, in virtual nanoseconds.
+/// The time in which a command must end, in virtual nanoseconds.
 const LINE_TIMEOUT: u64 = 60_000_000_000;
+/// The same for a command that the user runs in the scenario's terminal.
+const BUSY_TIMEOUT: u64 = 5_000_000_000;
 
 struct Step {
     caption: Caption,
@@ -74,6 +76,8 @@ fn advance(turn: &mut Turn, session: &Session) -> Result<State, String> {
                 if at.sent_after.is_none() && is_idle {
                     at.sent_after = Some(id);
                     turn.inputs.push(Input::TermLine { term: at.terminal, line: line.clone() });
+                } else if at.sent_after.is_none() && waited > BUSY_TIMEOUT {
+                    return Ok(State::Displaced);
                 }
                 // The page follows the request of the last command only if the scenario has ended before it begins.
                 let is_last = (at.step + 1, at.next + 1) == (step.caption.steps, step.moves.len());

@@ -151,6 +151,8 @@ pub enum State {
     Finished,
     /// A move is impossible in this cluster, or has waited too long. The text is untranslated.
     Failed(String),
+    /// A command of the user keeps its terminal busy.
+    Displaced,
 }
 
 /// A plain text in the page's languages.

@@ -150,7 +150,7 @@ fn an_example_clears_the_faults_and_holds_and_waits_for_its_terminal() {
     page.input(Input::Fault(Fault::Cut { from: "m1".into(), to: "m3".into(), both: true }));
     page.input(Input::Fault(Fault::Crash { process: "kube-apiserver".into() }));
     page.input(Input::Hold { trace: None, stage: Stage::Validate, process: None });
-    page.input(Input::TermLine { term: TERMINAL, line: "sleep 20".into() });
+    page.input(Input::TermLine { term: TERMINAL, line: "sleep 4".into() });
     assert_eq!(page.example(Example::Deployment), "deployment.apps/nginx created");
 }
 
@@ -197,6 +197,33 @@ fn the_raft_scenarios_pause_after_each_step_in_any_cluster_size() {
         assert!(!page.session.command_log().is_running(TERMINAL) && page.finish().contains("Error: "));
         assert_eq!((page.play(), page.stopped_members()), (State::Finished, 0));
     }
+}
+
+#[test]
+fn an_example_gives_way_to_a_long_command_in_its_terminal() {
+    let mut page = etcd(3);
+    page.input(Input::TermLine { term: TERMINAL, line: "etcdctl watch a".into() });
+    assert_eq!(page.start(ScenarioId::Example(Example::LeaderCrash)), State::Displaced);
+}
+
+#[test]
+fn an_election_ends_its_step_whoever_wins_and_an_impossible_one_ends_the_scenario() {
+    let mut page = etcd(3);
+    assert_paused(page.start(ScenarioId::Raft(RaftScenario::LeaderCrash)), "Crash");
+    let members = page.session.probe().members();
+    let follower = members.iter().find(|m| m.role == "follower").unwrap().name.clone();
+    let leader = members.iter().find(|m| m.role == "leader").unwrap().name.clone();
+    page.input(Input::Fault(Fault::Crash { process: follower.clone() }));
+    assert!(matches!(page.play(), State::Failed(wait) if wait.starts_with("wait: raft.term >")));
+    // The step is at its wait again, and the old leader takes over in a later term.
+    page.position.since = None;
+    [follower, leader.clone()]
+        .into_iter()
+        .for_each(|process| page.input(Input::Fault(Fault::Restart { process })));
+    page.sleep(5 * SECOND);
+    page.input(Input::Fault(Fault::Lead { process: leader }));
+    page.sleep(5 * SECOND);
+    assert_paused(page.play(), "Restart");
 }
 
 fn with_setup(moves: &str) -> String {

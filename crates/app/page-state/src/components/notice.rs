@@ -29,6 +29,10 @@ pub enum Topic {
     ExportFailed,
     /// An example of the start screen was abandoned.
     ExampleFailed,
+    /// The same for a Raft scenario.
+    ScenarioFailed,
+    /// Either was abandoned because the user's command occupied its terminal.
+    ScenarioDisplaced,
     /// A button needs a terminal, and all are running a command.
     TerminalsBusy,
 }
@@ -76,6 +80,8 @@ impl Topic {
             Topic::TooManyExercises => msg::NOTICE_TOO_MANY_EXERCISES,
             Topic::ExportFailed => msg::SNAPSHOT_EXPORT_FAILED,
             Topic::ExampleFailed => msg::NOTICE_EXAMPLE_FAILED,
+            Topic::ScenarioFailed => msg::NOTICE_SCENARIO_FAILED,
+            Topic::ScenarioDisplaced => msg::NOTICE_SCENARIO_DISPLACED,
             Topic::TerminalsBusy => msg::NOTICE_TERMINALS_BUSY,
         }
     }

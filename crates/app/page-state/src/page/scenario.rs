@@ -57,7 +57,9 @@ impl Page {
         let speed = playing.now.speed();
         match playing.now.state {
             State::Paused { .. } => self.effects.push(Effect::Send(Command::Run(Run::Pause))),
-            State::Failed(_) => self.effects.push(Effect::Send(Command::Run(Run::Go { speed: 1000 }))),
+            State::Failed(_) | State::Displaced => {
+                self.effects.push(Effect::Send(Command::Run(Run::Go { speed: 1000 })))
+            }
             _ if speed != before => self.effects.push(Effect::Send(Command::Run(Run::Go { speed }))),
             _ => {}
         }
@@ -65,10 +67,11 @@ impl Page {
             Input::TermLine { term, line } => Effect::Type { term, line, speed },
             input => Effect::Input(input),
         }));
+        let notice = |topic| SessionAction::Notify(topic, String::new());
         match (&playing.now.state, playing.example()) {
-            (State::Failed(_), _) => {
-                self.change_session(SessionAction::Notify(Topic::ExampleFailed, String::new()))
-            }
+            (State::Failed(_), Some(_)) => self.change_session(notice(Topic::ExampleFailed)),
+            (State::Failed(_), None) => self.change_session(notice(Topic::ScenarioFailed)),
+            (State::Displaced, _) => self.change_session(notice(Topic::ScenarioDisplaced)),
             (State::Finished, Some(finished)) => {
                 self.change_view(ViewAction::Stepper(StepperAction::BeginAt(example::phase(finished))));
                 if finished == Example::Outage {

@@ -109,8 +109,14 @@ fn an_example_ends_with_its_picture_or_a_notice() {
     let mut page = playing(EXAMPLE);
     page.take(2, vec![], State::Finished);
     assert_eq!((&page.view.cluster.scenario, page.view.panel), (&None, Some(Panel::Cluster)));
-    let mut page = playing(EXAMPLE);
-    page.take(1, vec![], State::Failed("wait: false".into()));
-    assert_eq!(page.view.cluster.scenario, None);
-    assert!(page.session.visible_notices().any(|(topic, _)| *topic == Topic::ExampleFailed));
+    for (id, state, notice) in [
+        (EXAMPLE, State::Failed(String::new()), Topic::ExampleFailed),
+        (RAFT, State::Failed(String::new()), Topic::ScenarioFailed),
+        (EXAMPLE, State::Displaced, Topic::ScenarioDisplaced),
+    ] {
+        let mut page = playing(id);
+        page.take(1, vec![], state);
+        assert_eq!(page.view.cluster.scenario, None);
+        assert!(page.session.visible_notices().any(|(topic, _)| *topic == notice));
+    }
 }
