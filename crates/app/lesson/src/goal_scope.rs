@@ -44,10 +44,10 @@ pub fn history_name(program: &Program) -> Option<String> {
     program.names().into_iter().find(|name| HISTORY_NAMES.split_whitespace().any(|other| other == name))
 }
 
-/// Reports whether a condition without a [`history_name`] holds.
-pub fn holds_now(condition: &Program, session: &Session) -> bool {
+/// Judges a condition without a [`history_name`].
+pub fn judge_now(condition: &Program, session: &Session) -> Verdict {
     let context = &GoalContext::new(&Default::default(), session);
-    GoalScope { session, context }.judge(condition) == Verdict::Holds
+    GoalScope { session, context }.judge(condition)
 }
 
 /// Reports whether an expression reads etcd's store.
@@ -236,7 +236,11 @@ impl Scope for GoalScope<'_> {
             }
             ("pending", [Value::Text(key)]) => Ok(goal_raft::pending(session, key)),
             ("recovering", rest) => {
-                Ok(Value::Bool(session.probe().cluster(server(rest)?).availability.is_recovering()))
+                let (name, cluster) = (server(rest)?, session.probe().cluster(server(rest)?));
+                match name.filter(|name| cluster.apiservers.iter().all(|other| other.process.name != *name)) {
+                    Some(name) => Err(format!("there is no API server named {name:?}")),
+                    None => Ok(Value::Bool(cluster.availability.is_recovering())),
+                }
             }
             ("history", [Value::Text(key)]) => {
                 let probe = session.probe();

@@ -17,7 +17,7 @@
 //! `<<server>>` is the name of the selected API server. Every command runs in the position's terminal.
 
 use crate::goal_context::GoalContext;
-use crate::goal_scope::{GoalScope, holds_now};
+use crate::goal_scope::{GoalScope, Verdict, judge_now};
 use crate::moves::Move;
 use crate::reader::{Diagnostics, Node, Rules};
 use cel::Program;
@@ -68,7 +68,7 @@ fn advance(turn: &mut Turn, session: &Session) -> Result<State, String> {
         }
         let waited = now.saturating_sub(*at.since.get_or_insert(now));
         let (is_complete, timeout) = match current {
-            Move::Wait { condition, timeout } => (holds_now(condition, session), *timeout),
+            Move::Wait { condition, timeout } => (judge_now(condition, session) == Verdict::Holds, *timeout),
             Move::Sleep(nanos) => (waited >= *nanos, u64::MAX),
             Move::Line { line, wait, .. } => {
                 let last = session.last_command(at.terminal);

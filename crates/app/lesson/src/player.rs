@@ -2,7 +2,7 @@
 
 use crate::action::Kind;
 use crate::attempt::Attempt;
-use crate::goal_scope;
+use crate::goal_scope::{Verdict, judge_now};
 use crate::lesson_session::LessonSession;
 use crate::moves::Move;
 use crate::pace::{Pace, READING};
@@ -179,8 +179,12 @@ impl Player {
             }
             Move::Sleep(nanos) => drop(self.wait(*nanos, |_| false)),
             Move::Wait { condition, timeout } => {
-                if !self.wait(*timeout, |engine| goal_scope::holds_now(condition, engine.session())) {
-                    return Err(format!("the condition did not hold within {}s", *timeout as f64 / 1e9));
+                self.wait(*timeout, |engine| judge_now(condition, engine.session()) == Verdict::Holds);
+                if let Verdict::Fails(error) | Verdict::Unknown(error) =
+                    judge_now(condition, self.engine.session())
+                {
+                    let (seconds, colon) = (*timeout as f64 / 1e9, if error.is_empty() { "" } else { ": " });
+                    return Err(format!("the condition did not hold within {seconds}s{colon}{error}"));
                 }
             }
             other => other.inputs(self.engine.session())?.into_iter().for_each(|input| self.input(input)),

@@ -238,6 +238,10 @@ fn a_lesson_can_wait_too() {
     let never =
         Move::Wait { condition: cel::Program::new("size(raft.in_sync) == 3").unwrap(), timeout: 2 * SECOND };
     assert_eq!(player.play(&never), Err("the condition did not hold within 2s".into()));
+    for (source, error) in [("raft.leadr == 1", "leadr"), ("recovering('a')", "no API server named")] {
+        let wait = Move::Wait { condition: cel::Program::new(source).unwrap(), timeout: SECOND };
+        assert!(player.play(&wait).unwrap_err().contains(error), "{source}");
+    }
 }
 
 #[test]
