@@ -24,14 +24,16 @@ impl TurnOn {
         // The providers of rules that name the same resource are concatenated, but a name overrides a wildcard.
         let hides_keys =
             rule.is_some_and(|rule| rule.resource != resource) && prefixes.iter().any(|p| !p.is_empty());
+        // In YAML, a plain value that begins with `*` is an alias.
+        let item = if resource.starts_with('*') { format!("'{resource}'") } else { resource.to_owned() };
         if prefixes.first().is_some_and(|prefix| !prefix.is_empty()) {
             TurnOn::Done
         } else if current.stopped || current.outdated.is_some() || hides_keys {
             TurnOn::Edit
         } else if current.text.is_empty() {
-            TurnOn::Configure(example_with(resource))
+            TurnOn::Configure(example_with(&item))
         } else {
-            with_first_rule(&current.text, resource).map_or(TurnOn::Edit, TurnOn::Configure)
+            with_first_rule(&current.text, &item).map_or(TurnOn::Edit, TurnOn::Configure)
         }
     }
 }
@@ -91,6 +93,10 @@ mod tests {
         assert_eq!(plan("secrets"), TurnOn::Configure(EXAMPLE.into()));
         let extended = EXAMPLE.replace("  - pods\n", "  - pods\n  - deployments.apps\n");
         assert_eq!(plan("deployments.apps"), TurnOn::Configure(extended));
+        assert_eq!(
+            plan("*.apps"),
+            TurnOn::Configure(EXAMPLE.replace("  - pods\n", "  - pods\n  - '*.apps'\n"))
+        );
     }
 
     #[test]
