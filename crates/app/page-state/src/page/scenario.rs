@@ -44,6 +44,9 @@ impl Page {
 
     fn resume(&mut self, mut playing: Playing, event: u64) -> Playing {
         playing.push(Moment { event, state: State::Running, ..playing.now.clone() });
+        for topic in [Topic::ExampleFailed, Topic::ScenarioFailed, Topic::ScenarioDisplaced] {
+            self.change_session(SessionAction::Dismiss(topic));
+        }
         self.change_view(ViewAction::Stepper(StepperAction::Play(false)));
         self.change_view(ViewAction::Speed(1000));
         self.effects.push(Effect::Send(Command::Run(Run::Go { speed: playing.now.speed() })));

@@ -118,5 +118,8 @@ fn an_example_ends_with_its_picture_or_a_notice() {
         page.take(1, vec![], state);
         assert_eq!(page.view.cluster.scenario, None);
         assert!(page.session.visible_notices().any(|(topic, _)| *topic == notice));
+        page.act(ViewAction::Scenario(ScenarioAction::Start(scenario::Position::start(id, 1, ""))));
+        page.render();
+        assert_eq!(page.session.visible_notices().count(), 0);
     }
 }
