@@ -7,10 +7,10 @@ use super::{Delivery, Message};
 use crate::TraceId;
 use crate::query::{Entry, ResponseStatus};
 
-/// What the Raft view needs in addition to [`super::Cluster`].
+/// What the Raft view needs in addition to [`crate::query::Cluster`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Replication {
-    /// In the order of [`super::Cluster::members`].
+    /// In the order of [`crate::query::Cluster::members`].
     pub members: Vec<Replica>,
     /// The latest write from a terminal; `None` while the members form separate clusters.
     pub write: Option<UserWrite>,
