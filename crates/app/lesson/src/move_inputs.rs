@@ -30,6 +30,9 @@ impl Move {
             }
             Move::IsolateMinority(member) => {
                 let (minority, majority) = split_voters(member, session)?;
+                if minority.is_empty() {
+                    return Err("a single voter cannot be in a minority".to_owned());
+                }
                 let cut = |from: &String, to: &String| Fault::Cut {
                     from: from.clone(),
                     to: to.clone(),

@@ -253,3 +253,9 @@ fn a_lesson_cannot_pause_or_wait_for_its_history() {
         "can read only the cluster's current state, not commands"
     );
 }
+
+#[test]
+fn a_single_voter_cannot_be_isolated() {
+    let inputs = Move::IsolateMinority("m1".into()).inputs(&etcd(1).session);
+    assert_eq!(inputs, Err("a single voter cannot be in a minority".into()));
+}
