@@ -238,6 +238,8 @@ impl Sentences<'_> {
             | A::SafeguardDisabled(_)
             | A::Warning(_)
             | A::WatchFailed { .. }
+            | A::ThreeWayMerge(_)
+            | A::FieldManager { .. }
             | A::Auxiliary => return None,
             A::Decoded { .. }
             | A::Admission { .. }

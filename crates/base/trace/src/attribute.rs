@@ -61,6 +61,15 @@ pub enum Attribute {
     },
     /// The decode stage applies a patch to the current object.
     Patch(PatchType),
+    /// A span that is no stage: kubectl has compared the object that it got with a manifest. Its input is the manifest,
+    /// and its output the patch.
+    ThreeWayMerge(PatchType),
+    /// A span below the decode stage of a server-side apply. Its input is the manifest's field set as `FieldsV1`, and
+    /// its output a JSON list of the paths that conflict.
+    FieldManager {
+        name: String,
+        force: bool,
+    },
     /// One plugin of the mutate or admit stage ran.
     Admission {
         plugin: Name,

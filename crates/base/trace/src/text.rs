@@ -83,6 +83,8 @@ impl Rows {
             A::Failed(message) => self.export("error", message),
             A::SafeguardDisabled(safeguard) => self.add("disabled", &safeguard.name()),
             A::Auxiliary => self.export("auxiliary", &true),
+            A::ThreeWayMerge(kind) => self.attribute(&A::Patch(*kind)),
+            A::FieldManager { name, force } => self.add("manager", name).add("force", force),
             A::Etcdctl { method } => self.add("method", method),
             A::Http(info) => self
                 .add("verb", &info.verb)

@@ -12,11 +12,12 @@ mod typed;
 mod validate;
 mod versions;
 
-pub use apply::{Apply, Conflicts, apply};
+pub use apply::{Apply, Conflicts, apply, path_text};
 pub use compare::{Comparison, compare};
 pub use node::Node;
 pub use set::{PathElement, Scalar, Set};
 pub use shape::{ListRule, Shape};
+pub use typed::field_set;
 pub use validate::validate;
 pub use versions::Versions;
 

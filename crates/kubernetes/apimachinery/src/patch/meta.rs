@@ -166,3 +166,27 @@ fn strategy(f: &'static Field) -> Strategy {
         merge_key: f.merge_key,
     }
 }
+
+/// How a patch merges the lists at one level of an object. The default, that of a JSON merge patch, replaces them all.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct MergeSchema(Option<Meta>);
+
+impl MergeSchema {
+    /// Returns the schema of a strategic merge patch for a kind.
+    pub fn strategic(gvk: &Gvk) -> MergeSchema {
+        MergeSchema(Meta::of(gvk, Rules::OpenApiV3))
+    }
+
+    /// Returns the schema of the map in the field `name`.
+    #[must_use]
+    pub fn member(self, name: &str) -> MergeSchema {
+        MergeSchema(self.0.and_then(|meta| Some(meta.member(name).ok()?.0)))
+    }
+
+    /// Returns the schema of the items of the list in the field `name`, and their merge key, which is empty for
+    /// scalars. Returns `None` if a patch replaces the list as a whole.
+    pub fn merged_list(self, name: &str) -> Option<(MergeSchema, &'static str)> {
+        let (items, strategy) = self.0?.list(name).ok()?;
+        strategy.merge.then_some((MergeSchema(Some(items)), strategy.merge_key))
+    }
+}

@@ -25,7 +25,7 @@ mod strategic;
 pub use govalue::go_value;
 pub use json_patch::json_patch;
 pub use merge::{create_three_way_json, merge_patch};
-pub use meta::Rules;
+pub use meta::{MergeSchema, Rules};
 
 use crate::catalog::Gvk;
 use crate::json::{Json, Map};

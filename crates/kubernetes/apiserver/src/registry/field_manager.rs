@@ -127,6 +127,11 @@ impl<'a> FieldManager<'a> {
         })
     }
 
+    /// Returns the fields that a manifest sets.
+    pub fn field_set(&self, manifest: &Json) -> managedfields::Set {
+        managedfields::field_set(manifest, &self.shape(self.api_version))
+    }
+
     /// Converts to the request's version, whose field names managedFields use.
     fn in_request_version(&self, s: &Struct) -> Result<Struct, ConversionError> {
         let gvk = s.gvk();

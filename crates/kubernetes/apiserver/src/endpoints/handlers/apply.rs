@@ -37,6 +37,7 @@ impl UpdatedObjectInfo for Apply<'_> {
             span.record_input_object(&scope.registry.convert(old, &scope.gvk)?);
         }
         let obj = self.merged(existing);
+        span.iter().for_each(|span| self.record_fields(span, obj.as_ref().err()));
         match &obj {
             Ok(o) => span.record_output_object(o),
             Err(e) => span.record(|| Attribute::Rejected(e.message.clone())),
@@ -71,6 +72,21 @@ impl Apply<'_> {
         }
         span.record_output_object(&obj);
         Ok(obj)
+    }
+
+    /// Records the fields that the manifest claims, and those that conflict, below the decode stage.
+    fn record_fields(&self, decode: &sim::Span, error: Option<&ApiError>) {
+        let (call, env) = (self.call, &self.call.deps.env);
+        let span = env.sim.trace().span(&decode.ctx(), "field manager", env.process.name());
+        let (name, force) = (&self.options.field_manager, self.options.force);
+        span.record(|| Attribute::FieldManager { name: name.clone(), force });
+        span.record_input(|| {
+            let version = call.info.group_version();
+            let manager = FieldManager::new(&self.scope.registry, &version, &call.info.subresource);
+            manager.field_set(self.manifest).to_text()
+        });
+        let causes = error.and_then(|e| e.details.as_ref()).into_iter().flat_map(|details| &details.causes);
+        span.record_output(|| Json::Arr(causes.map(|cause| cause.field.as_str().into()).collect()).to_vec());
     }
 
     /// Merges the manifest into the current object and updates its managedFields.
