@@ -1,8 +1,8 @@
 //! Types of the request trace, shared by the components that record it and by the page, lesson goals and OTLP export.
 //!
 //! A trace describes one [`Request`]. It has a span for each [`Stage`] that the request reaches, and each span records
-//! what the stage did as [`Attribute`]s. Faults and elections belong to no request; they are [`ClusterEvent`]s. The
-//! recorder is `sim::Trace`.
+//! what the stage did as [`Attribute`]s. Faults and elections belong to no request; they are [`ClusterEvent`]s. What
+//! only a client knows about its requests is in its [`Note`]s. The recorder is `sim::Trace`.
 //!
 //! Consumers match on these types. Text is produced on demand by [`Attributes::rows`] and is never parsed back.
 //!
@@ -17,6 +17,7 @@ mod database;
 mod envelope;
 mod key;
 mod modifies;
+mod note;
 mod origin;
 mod phase;
 mod read;
@@ -34,6 +35,7 @@ pub use database::{BackendCommit, PageSet, RowLocation};
 pub use envelope::EnvelopeKeys;
 pub use key::KeyParts;
 pub use modifies::Modifies;
+pub use note::{DryRun, FileLine, InputFault, Negative, Note, ObjectRef, ObjectResult};
 pub use origin::Origin;
 pub use phase::Phase;
 pub use read::{

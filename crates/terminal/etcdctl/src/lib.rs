@@ -118,7 +118,8 @@ pub fn etcdctl(cmd: Cmd) -> LocalBoxFuture<'static, CommandResult> {
 }
 
 async fn run_and_report(cmd: Cmd) -> CommandResult {
-    let io = cmd.io.clone();
+    let (io, sim) = (cmd.io.clone(), cmd.sim().clone());
+    sim.begin_client();
     let log = Log::new(cmd.sim(), &io);
     let ended = run(cmd, log.clone()).await;
     log.flush().await?;
@@ -126,6 +127,7 @@ async fn run_and_report(cmd: Cmd) -> CommandResult {
         Ok(s) => Ok(s),
         Err(ExitError(s, text)) => {
             if !text.is_empty() {
+                sim.note(trace::Note::Error(text.clone()));
                 let panics = text.starts_with("panic: ");
                 io.stderr.write(if panics { text } else { format!("Error: {text}\n") }).await?;
             }
@@ -136,6 +138,7 @@ async fn run_and_report(cmd: Cmd) -> CommandResult {
 
 /// Prints the usage text after an invalid flag.
 async fn usage_error(cmd: &Cmd, command: Option<&'static Command>, text: &str) -> RunResult {
+    cmd.sim().note(trace::Note::Error(text.to_owned()));
     cmd.err(format!("Error: {text}\n")).await?;
     cmd.out(usage::usage(command)).await?;
     cmd.err("\n").await?;

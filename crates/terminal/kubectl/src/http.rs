@@ -15,7 +15,7 @@ use sim::Span;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use trace::{Attribute, Stage};
+use trace::{Attribute, Note, ObjectRef, PatchType, Stage};
 use wire::http::{Request, Response};
 
 const AGENT: &str = "kubectl/v1.36.2 (linux/amd64) kubernetes/$Format";
@@ -42,6 +42,10 @@ pub(crate) struct Http {
     until: Cell<Option<sim::Time>>,
     warned: Rc<RefCell<BTreeSet<String>>>,
     purpose: Purpose,
+    /// The object that the next request is sent for.
+    concern: RefCell<Option<ObjectRef>>,
+    /// The kubectl stage of the last get of an object.
+    last_get: Cell<Option<sim::Ctx>>,
 }
 
 /// The kind of request that a command exists to send. The trace marks its other requests as auxiliary.
@@ -190,6 +194,8 @@ impl Http {
             until: Cell::default(),
             warned: Rc::default(),
             purpose,
+            concern: RefCell::default(),
+            last_get: Cell::default(),
         };
         (http, namespace)
     }
@@ -203,14 +209,36 @@ impl Http {
         }
         let ctx =
             self.sim.trace().begin(trace::Request::http(&req.method, req.path()), trace::Client::Kubectl);
+        let (trace, is_auxiliary) = (ctx.trace.0, !self.purpose.is_served_by(&req));
+        self.concern.take().into_iter().for_each(|object| self.sim.note(Note::Concerns { trace, object }));
+        if is_auxiliary {
+            self.sim.note(Note::Auxiliary { trace });
+        }
         let span = self.sim.stage(&ctx, Stage::Kubectl, "kubectl").await;
+        if req.method == "GET" {
+            self.last_get.set(Some(span.ctx()));
+        }
         span.record_input(|| Vec::from(manifest));
         span.record_output(|| req.encode());
-        if !self.purpose.is_served_by(&req) {
+        if is_auxiliary {
             span.record(|| Attribute::Auxiliary);
         }
         span.pass();
         (span, req)
+    }
+
+    /// Says which object the next request is sent for.
+    pub(crate) fn concern(&self, info: &Info) {
+        self.concern.replace(Some(crate::notes::object_ref(&info.resource, &info.namespace, &info.name)));
+    }
+
+    /// Records apply's merge in the trace of the last get, whose response it has used.
+    pub(crate) fn record_merge(&self, manifest: &Json, patch: &Json, kind: PatchType) {
+        let Some(ctx) = self.last_get.get() else { return };
+        let span = self.sim.trace().span(&ctx, "three-way merge", "kubectl");
+        span.record(|| Attribute::ThreeWayMerge(kind));
+        span.record_input(|| manifest.to_vec());
+        span.record_output(|| patch.to_vec());
     }
 
     /// Returns the deferred configuration error, if any.
@@ -294,6 +322,7 @@ impl Http {
         manifest: &str,
         about: Option<&Info>,
     ) -> Result<Json, KubectlError> {
+        about.into_iter().for_each(|info| self.concern(info));
         let response = self.send(req.clone(), manifest).await?;
         if response.status < 400 {
             return parse_body(&response);

@@ -10,6 +10,7 @@ mod flags;
 mod http;
 mod klog;
 mod kubeconfig;
+mod notes;
 mod options;
 mod printers;
 mod record;
@@ -93,11 +94,13 @@ fn usage(command: &Command, text: &str) -> ExitError {
 }
 
 async fn kubectl(cmd: Cmd) -> CommandResult {
-    let stderr = cmd.io.stderr.clone();
+    let (stderr, sim) = (cmd.io.stderr.clone(), cmd.sim().clone());
+    sim.begin_client();
     match run(cmd).await {
         Ok(status) => Ok(status),
         Err(ExitError(status, text)) => {
             if !text.is_empty() {
+                sim.note(trace::Note::Error(notes::excerpt(&text)));
                 let end = if text.ends_with('\n') { "" } else { "\n" };
                 stderr.write(format!("{text}{end}")).await?;
             }
@@ -160,6 +163,9 @@ async fn run(mut cmd: Cmd) -> RunResult {
     let (http, context) = Http::open(&cmd, &flags, purpose);
     let namespace = flags.get("namespace").filter(|n| !n.is_empty()).map_or(context, str::to_owned);
     let call = Call { cmd, command, flags, http, namespace };
+    if call.flags.on("local") {
+        call.add_note(trace::Note::DryRun(trace::DryRun::Client));
+    }
     let ended = run(&call).await;
     if matches!(&ended, Err(ExitError(_, text)) if text.starts_with("Error from server")) {
         call.http.log.refused().await?;

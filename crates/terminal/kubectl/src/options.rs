@@ -5,9 +5,11 @@ use crate::printers::ObjectPrinter;
 use crate::resource::builder::Info;
 use crate::resource::type_name;
 use crate::{Call, ExitError};
+use apimachinery::catalog::Resource;
 use apimachinery::json::{Json, Map};
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
+use trace::{Note, ObjectResult};
 
 /// `--dry-run`
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +49,19 @@ impl DryRun {
 impl Call {
     /// Parses `--dry-run`, warning about deprecated values.
     pub(crate) async fn dry_run_mode(&self) -> Result<DryRun, KubectlError> {
+        Ok(self.note_dry_run(self.parse_dry_run().await?))
+    }
+
+    pub(crate) fn note_dry_run(&self, dry: DryRun) -> DryRun {
+        match dry {
+            DryRun::None => {}
+            DryRun::Client => self.add_note(Note::DryRun(trace::DryRun::Client)),
+            DryRun::Server => self.add_note(Note::DryRun(trace::DryRun::Server)),
+        }
+        dry
+    }
+
+    async fn parse_dry_run(&self) -> Result<DryRun, KubectlError> {
         let old = "can be replaced with --dry-run=client.";
         match self.flags.get("dry-run") {
             None | Some("none") => Ok(DryRun::None),
@@ -101,6 +116,19 @@ impl Call {
         vec![("fieldManager", manager), ("fieldValidation", validation), ("dryRun", dry)]
     }
 
+    /// Records what has become of an object, and prints that as `what`, or prints the object in the requested format.
+    pub(crate) async fn report(
+        &self,
+        form: Option<&ObjectPrinter>,
+        resource: &Resource,
+        object: &Json,
+        (result, what): (ObjectResult, &str),
+        dry: DryRun,
+    ) -> Result<(), KubectlError> {
+        self.note_result(resource, object, result);
+        self.print(form, object, &shown_as(resource, object), what, dry).await
+    }
+
     /// Prints the result line, or the object in the requested format.
     pub(crate) async fn print(
         &self,
@@ -140,10 +168,14 @@ impl Call {
 
 /// `configmap/x`
 pub(crate) fn shown(info: &Info, object: &Json) -> String {
+    shown_as(&info.resource, object)
+}
+
+fn shown_as(resource: &Resource, object: &Json) -> String {
     let kind = object.str_at("kind").to_lowercase();
     let group = object.str_at("apiVersion").split_once('/').map_or("", |g| g.0);
     let ty = match (kind.as_str(), group) {
-        ("", _) => type_name(&info.resource),
+        ("", _) => type_name(resource),
         (k, "") => k.to_owned(),
         (k, g) => format!("{k}.{g}"),
     };
@@ -183,11 +215,11 @@ pub(crate) fn last_applied(object: &Json) -> Option<&str> {
 pub(crate) async fn print_result(
     call: &Call,
     form: Option<&ObjectPrinter>,
-    object: &Json,
-    name: &str,
-    what: &str,
+    info: &crate::resource::select::Info,
+    (result, what): (ObjectResult, &str),
 ) -> Result<(), ExitError> {
-    Ok(call.print(form, object, name, what, DryRun::None).await?)
+    call.add_note(Note::Result(crate::notes::object_ref(&info.r, &info.namespace, &info.name), result));
+    Ok(call.print(form, &info.object, &info.shown(), what, DryRun::None).await?)
 }
 
 /// Pairs to set, and keys to remove.

@@ -158,15 +158,15 @@ impl Gateway {
         };
         let program = self.programs.entry(name.to_owned()).or_insert_with(|| Program::new(name, world.sim()));
         let is_tool = run.is_some() || matches!(server, Server::Member(_));
-        let (cause, is_new) = match purpose {
-            Purpose::Background => (Cause::from_origin(Origin::Periodic), false),
+        let (cause, run, is_new) = match purpose {
+            Purpose::Background => (Cause::from_origin(Origin::Periodic), None, false),
             Purpose::Watch | Purpose::Request => program.join_burst(headers, run),
         };
         let caller = Caller {
             id,
             program: name.to_owned(),
             process: if purpose == Purpose::Watch { &program.watches } else { &program.requests }.clone(),
-            attribution: Attribution { writer: Some(program.watches.writer(name)), cause, run: None },
+            attribution: Attribution { writer: Some(program.watches.writer(name)), cause, run },
             endpoint: Endpoint::of(server, world),
             replies: self.replies.clone(),
         };

@@ -4,8 +4,9 @@
 //! those of one [`Run`] of kubectl or Helm, and for other programs, those that follow each other closely.
 
 use protocol::external::{CallId, Headers, Message, process_name};
-use sim::{Cause, Duration, Process, Sim, Time};
+use sim::{Cause, Duration, Process, ProgramRun, RunStatus, Sim, Time};
 use std::collections::VecDeque;
+use std::rc::Rc;
 use wire::http::header;
 
 /// A program that sends no request for this long has ended its burst.
@@ -29,6 +30,7 @@ pub struct Program {
 
 struct Burst {
     cause: Cause,
+    record: Rc<ProgramRun>,
     last_request: Time,
     run: Option<Run>,
 }
@@ -45,21 +47,32 @@ impl Program {
         }
     }
 
-    /// Adds a request to its burst or starts one. Returns the burst's cause, and whether it is new.
-    pub fn join_burst(&mut self, headers: &Headers, run: Option<Run>) -> (Cause, bool) {
+    /// Adds a request to its burst or starts one. Returns the burst's cause and record, and whether it is new.
+    pub fn join_burst(
+        &mut self,
+        headers: &Headers,
+        run: Option<Run>,
+    ) -> (Cause, Option<Rc<ProgramRun>>, bool) {
         let sim = self.requests.sim();
         if let Some(burst) = self.recent.iter_mut().find(|burst| burst.run == run)
             && (run.is_some() || sim.now() < burst.last_request + BURST_GAP)
         {
             burst.last_request = sim.now();
-            return (burst.cause.clone(), false);
+            return (burst.cause.clone(), Some(burst.record.clone()), false);
         }
         self.bursts += 1;
         let command = header(headers, "kubectl-command").unwrap_or(&self.name);
         let cause = sim.new_command(&format!("{command} #{}", self.bursts));
-        self.recent.push_front(Burst { cause: cause.clone(), last_request: sim.now(), run });
+        let record = ProgramRun::new(command.split(' ').map(str::to_owned).collect());
+        record.status.set(RunStatus::External);
+        self.recent.push_front(Burst {
+            cause: cause.clone(),
+            record: record.clone(),
+            last_request: sim.now(),
+            run,
+        });
         self.recent.truncate(MAX_RECENT);
-        (cause, true)
+        (cause, Some(record), true)
     }
 }
 

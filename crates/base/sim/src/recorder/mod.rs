@@ -104,10 +104,11 @@ impl Trace {
         self.with(|t| t.detail = detail);
     }
 
-    /// Disables the memory budget, and the limits of the journal.
+    /// Disables the memory budget, and the limits of the journal and of the list of commands.
     pub fn keep_all(&self) {
         self.with(|t| t.unbounded = true);
         self.0.0.journal.borrow_mut().unbounded = true;
+        self.0.0.client_commands.borrow_mut().unbounded = true;
     }
 
     /// Marks a trace as an effect of `command`, and prefers the effects of the commands from `oldest` on.
@@ -123,10 +124,14 @@ impl Trace {
         let (start, crate::Attribution { writer, cause, run }) = (self.0.now(), self.0.attribution());
         // A server can send requests of its own while it serves a command.
         let (command, run) = if client.is_user() { (cause.command().cloned(), run) } else { (None, None) };
-        run.iter().for_each(|run| run.has_sent_request.set(true));
         let modifies =
             if request.is_direct() { Modifies::Nothing } else { Modifies::of_http(request.verb()) };
         self.0.journal().list_command(modifies);
+        if let Some(run) = &run {
+            run.has_sent_request.set(true);
+            run.tried_to_write.update(|tried| tried || modifies.is_write());
+            self.0.note(trace::Note::Request { trace: self.newest().0 + 1, request: request.clone() });
+        }
         self.with(|t| {
             t.last_trace_id += 1;
             let id = TraceId(t.last_trace_id);
@@ -161,6 +166,11 @@ impl Trace {
         let recorded = self.with(|t| {
             let record = t.get_mut(id).filter(|record| record.request.is_direct())?;
             record.modifies = record.modifies.max(modifies());
+            record
+                .run
+                .iter()
+                .filter(|_| record.modifies.is_write())
+                .for_each(|run| run.tried_to_write.set(true));
             Some(record.modifies)
         });
         recorded.into_iter().for_each(|modifies| self.0.journal().list_command(modifies));

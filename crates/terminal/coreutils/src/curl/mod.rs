@@ -122,6 +122,7 @@ fn write_out(format: &str, facts: &IndexMap<&str, String>) -> String {
 }
 
 pub(crate) async fn curl(cmd: Cmd) -> CommandResult {
+    cmd.sim().begin_client();
     let words = match config::words(&cmd).await {
         Ok(words) => words,
         Err(file) => {
@@ -188,6 +189,7 @@ how to fix it, please visit the web page mentioned above.";
 
 /// Prints the error unless silenced, and returns `status`.
 async fn report_error(cmd: &Cmd, o: &Opts, status: i32, text: &str) -> Result<i32, Exit> {
+    cmd.sim().note(trace::Note::Error(format!("curl: ({status}) {text}")));
     if !o.has('s') || o.has('S') {
         cmd.err(format!("curl: ({status}) {text}\n")).await?;
     }
@@ -380,6 +382,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         Err(_) => return report_error(cmd, o, 1, "Received HTTP/0.9 when not allowed").await,
     };
     let code = stream.head.status;
+    cmd.sim().note(trace::Note::HttpStatus(code));
     let version = stream.head.version;
     let head = String::from_utf8_lossy(&stream.head.encode()).into_owned();
     if o.has('v') {

@@ -3,13 +3,14 @@
 use super::create::generator::object;
 use super::overrides::{create, typed};
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, shown};
+use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
 use gocompat::pflag::{Flag, FlagType};
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("allow-missing-template-keys", ' ', FlagType::Bool),
@@ -160,7 +161,7 @@ async fn one(
         Err(_) => create(call, old(call, &o)?, "kubectl-autoscale", dry).await?,
     };
     let what = if dry == DryRun::Client { "created" } else { "autoscaled" };
-    call.print(form, &object, &shown(&made, &object), what, dry).await
+    call.report(form, &made.resource, &object, (ObjectResult::Created, what), dry).await
 }
 
 /// Converts to autoscaling/v1, which supports only CPU utilization.

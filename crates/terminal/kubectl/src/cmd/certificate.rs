@@ -1,7 +1,7 @@
 //! `kubectl certificate approve` and `deny`: add a condition to a CertificateSigningRequest.
 
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, shown};
+use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
@@ -10,6 +10,7 @@ use apimachinery::json::Json;
 use apimachinery::time::Time;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("allow-missing-template-keys", ' ', FlagType::Bool),
@@ -117,6 +118,12 @@ async fn one(
             }
         }
     }
-    let name = shown(&info, &info.object);
-    call.print(form, &info.object, &name, &verdict.to_lowercase(), DryRun::None).await
+    call.report(
+        form,
+        &info.resource,
+        &info.object,
+        (ObjectResult::Updated, &verdict.to_lowercase()),
+        DryRun::None,
+    )
+    .await
 }

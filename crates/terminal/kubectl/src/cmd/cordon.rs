@@ -7,6 +7,7 @@ use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] =
     &[("dry-run", ' ', FlagType::Optional("unchanged")), ("selector", 'l', FlagType::String)];
@@ -66,6 +67,7 @@ pub(super) async fn mark(call: &Call, nodes: &[Info], dry: DryRun, on: bool) -> 
     for n in nodes {
         let un = if on { "" } else { "un" };
         let what = if (n.object.bool_at("spec.unschedulable") == Some(true)) == on {
+            call.note_result(&n.resource, &n.object, ObjectResult::Unchanged);
             format!("already {un}cordoned")
         } else {
             let mut body = Json::obj();
@@ -80,6 +82,7 @@ pub(super) async fn mark(call: &Call, nodes: &[Info], dry: DryRun, on: bool) -> 
                     continue;
                 }
             }
+            call.note_result(&n.resource, &n.object, ObjectResult::Updated);
             format!("{un}cordoned")
         };
         call.line(format!("node/{} {what}{}", n.name, dry.suffix())).await?;

@@ -10,6 +10,7 @@ use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
 use sim::Duration;
+use trace::{Note, ObjectResult};
 use wire::http::Request;
 
 pub(crate) const FLAGS: &[Flag] = &[
@@ -250,6 +251,8 @@ impl Delete {
     }
 
     async fn print_result(&self, call: &Call, info: &Info) -> Result<(), KubectlError> {
+        let object = crate::notes::object_ref(&info.resource, &info.namespace, &info.name);
+        call.add_note(Note::Result(object, ObjectResult::Deleted));
         if self.quiet {
             return Ok(());
         }
@@ -304,6 +307,7 @@ impl Delete {
         list.subresource.clear();
         let to = list.target(&[("fieldSelector", &only), ("resourceVersion", version), ("watch", "true")]);
         let req = Request::new("GET", to).with_header("Accept", "application/json");
+        call.http.concern(info);
         let mut stream = call.http.stream(req).await?;
         let mut buf = Vec::new();
         while let Some(part) = call.http.part(&mut stream).await? {

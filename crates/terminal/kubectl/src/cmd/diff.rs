@@ -8,6 +8,7 @@ use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("concurrency", ' ', FlagType::Int),
@@ -26,7 +27,11 @@ pub(crate) const FLAGS: &[Flag] = &[
 
 /// Exits with 1 if there are differences, so error statuses are one higher than usual.
 pub(crate) async fn diff(call: &Call) -> RunResult {
+    call.add_note(trace::Note::DryRun(trace::DryRun::Server));
     let found = compare(call).await;
+    if matches!(found, Ok(1)) {
+        call.add_note(trace::Note::Negative(trace::Negative::Differences));
+    }
     found
         .map_err(|ExitError(status, text)| ExitError(if text.is_empty() { status } else { status + 1 }, text))
 }
@@ -88,6 +93,12 @@ async fn all(call: &Call, folders: &[String; 2]) -> Result<(), ExitError> {
         if info.resource.kind == "Secret" && info.resource.version == "v1" && !call.flags.on("show-secrets") {
             mask(&mut sides);
         }
+        let result = match &sides {
+            [None, _] => ObjectResult::Created,
+            [live, merged] if live == merged => ObjectResult::Unchanged,
+            _ => ObjectResult::Updated,
+        };
+        call.note_result(&info.resource, &info.object, result);
         for (folder, side) in folders.iter().zip(&sides) {
             let text = side.as_ref().map(apimachinery::yaml::from_json).unwrap_or_default();
             let file = format!("{folder}/{}", file_name(&info));

@@ -4,7 +4,7 @@
 //! The editor is `$KUBE_EDITOR`, `$EDITOR` or `vi`, which opens the page's editor.
 
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, LAST_APPLIED, last_applied, shown, with_last_applied};
+use crate::options::{DryRun, LAST_APPLIED, last_applied, with_last_applied};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::resource::files::type_error;
@@ -14,6 +14,7 @@ use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("allow-missing-template-keys", ' ', FlagType::Bool),
@@ -304,6 +305,9 @@ impl<'a> EditSession<'a> {
             if content(&original) == content(&edited) || !has_lines {
                 let _ = fs.remove(&file);
                 let why = if has_lines { "no changes made" } else { "saved file was empty" };
+                for info in infos.iter() {
+                    self.call.note_result(&info.resource, &info.object, ObjectResult::Unchanged);
+                }
                 self.call.note(format!("Edit cancelled, {why}.")).await?;
                 return Ok(0);
             }
@@ -374,7 +378,7 @@ impl<'a> EditSession<'a> {
         if self.mode == Mode::Create {
             let to = new.collection(&call.write_query("kubectl-create", self.validation, DryRun::None));
             new.object = call.http.put("POST", &to, "application/json", &new.object, &new.text, &new).await?;
-            return self.print_result(&new, "created").await;
+            return self.print_result(&new, (ObjectResult::Created, "created")).await;
         }
         let uid = new.object.str_at("metadata.uid");
         let Some(old) = infos.iter().find(|i| i.object.str_at("metadata.uid") == uid) else {
@@ -386,7 +390,7 @@ impl<'a> EditSession<'a> {
         let mut before = old.object.clone();
         before.remove_at("metadata.managedFields");
         if before == new.object {
-            return self.print_result(&new, "skipped").await;
+            return self.print_result(&new, (ObjectResult::Unchanged, "skipped")).await;
         }
         if self.mode == Mode::LastApplied {
             let text = format!("{}\n", new.object.to_text());
@@ -395,7 +399,7 @@ impl<'a> EditSession<'a> {
             let to =
                 new.target(&call.write_query("kubectl-client-side-apply", self.validation, DryRun::None));
             call.http.put("PATCH", &to, "application/merge-patch+json", &patch, &new.text, &new).await?;
-            return self.print_result(&new, "edited").await;
+            return self.print_result(&new, (ObjectResult::Updated, "edited")).await;
         }
         let gvk = new.resource.gvk();
         let (patch, content) = if catalog::by_gvr(&new.resource.gvr()).is_some() {
@@ -418,15 +422,14 @@ impl<'a> EditSession<'a> {
         match call.http.put("PATCH", &to, content, &patch, &new.text, &new).await {
             Ok(o) => {
                 new.object = o;
-                self.print_result(&new, "edited").await
+                self.print_result(&new, (ObjectResult::Updated, "edited")).await
             }
             Err(p @ KubectlError::Closed(_)) => Err(p),
             Err(p) => Ok(call.note(results.add(&p, &new)).await?),
         }
     }
 
-    async fn print_result(&self, info: &Info, what: &str) -> Result<(), KubectlError> {
-        let name = shown(info, &info.object);
-        self.call.print(self.form.as_ref(), &info.object, &name, what, DryRun::None).await
+    async fn print_result(&self, info: &Info, result: (ObjectResult, &str)) -> Result<(), KubectlError> {
+        self.call.report(self.form.as_ref(), &info.resource, &info.object, result, DryRun::None).await
     }
 }

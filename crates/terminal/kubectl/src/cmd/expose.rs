@@ -3,13 +3,14 @@
 use super::create::generator::object;
 use super::overrides::{create, int32, overridden, parse_labels, typed};
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, shown};
+use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, RunResult};
 use apimachinery::json::{Json, Map};
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::atoi;
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("allow-missing-template-keys", ' ', FlagType::Bool),
@@ -76,7 +77,7 @@ async fn one(
 ) -> Result<(), KubectlError> {
     let service = overridden(call, service(call, info)?)?;
     let (made, object) = create(call, service, "kubectl-expose", dry).await?;
-    call.print(form, &object, &shown(&made, &object), "exposed", dry).await
+    call.report(form, &made.resource, &object, (ObjectResult::Created, "exposed"), dry).await
 }
 
 /// Returns the object's Pod selector.

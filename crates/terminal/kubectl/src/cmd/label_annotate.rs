@@ -1,13 +1,14 @@
 //! `kubectl label` and `kubectl annotate`: keys set and removed by a merge patch.
 
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, shown};
+use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("all", ' ', FlagType::Bool),
@@ -229,8 +230,8 @@ impl MetadataChange {
             (true, false, true) => "unlabeled",
             (true, false, false) => "not labeled",
         };
-        let name = shown(&info, &info.object);
-        call.print(form, &info.object, &name, what, dry).await
+        let result = if added || removed { ObjectResult::Updated } else { ObjectResult::Unchanged };
+        call.report(form, &info.resource, &info.object, (result, what), dry).await
     }
 
     fn check_overwrite(&self, have: &Map) -> Result<(), KubectlError> {

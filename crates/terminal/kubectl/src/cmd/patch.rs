@@ -2,7 +2,7 @@
 
 use super::apply::local;
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, shown};
+use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
@@ -10,6 +10,7 @@ use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
+use trace::ObjectResult;
 
 pub(crate) const PATCH: &[Flag] = &[
     ("allow-missing-template-keys", ' ', FlagType::Bool),
@@ -136,7 +137,10 @@ async fn one(
     } else {
         new
     };
-    let what = if info.object == new { "patched (no change)" } else { "patched" };
+    let result = match info.object == new {
+        true => (ObjectResult::Unchanged, "patched (no change)"),
+        false => (ObjectResult::Updated, "patched"),
+    };
     // Upstream omits the dry-run suffix here.
-    call.print(form, &new, &shown(&info, &new), what, DryRun::None).await
+    call.report(form, &info.resource, &new, result, DryRun::None).await
 }

@@ -3,12 +3,13 @@
 use super::create::send_raw;
 use super::delete::Delete;
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, last_applied, shown, with_last_applied};
+use crate::options::{DryRun, last_applied, with_last_applied};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
+use trace::ObjectResult;
 
 pub(crate) const REPLACE: &[Flag] = &[
     ("allow-missing-template-keys", ' ', FlagType::Bool),
@@ -112,8 +113,7 @@ async fn put(
         let new = call.http.put("PUT", &to, "application/json", &info.object, &info.text, &info).await;
         info.object = new.map_err(|p| p.sourced("replacing", &info.source))?;
     }
-    let name = shown(&info, &info.object);
-    call.print(form, &info.object, &name, "replaced", dry).await
+    call.report(form, &info.resource, &info.object, (ObjectResult::Updated, "replaced"), dry).await
 }
 
 /// Implements `--force`: deletes the objects, waits for their removal and recreates them.
@@ -142,8 +142,8 @@ async fn again(
         let to = info.collection(&call.write_query("kubectl-replace", validation, DryRun::None));
         match call.http.put("POST", &to, "application/json", &info.object, &info.text, &info).await {
             Ok(o) => {
-                let name = shown(&info, &o);
-                call.print(form, &o, &name, "replaced", DryRun::None).await?;
+                call.report(form, &info.resource, &o, (ObjectResult::Created, "replaced"), DryRun::None)
+                    .await?;
             }
             Err(p) => errors.push(p),
         }

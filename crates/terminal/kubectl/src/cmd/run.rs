@@ -3,13 +3,14 @@
 use super::create::generator::object;
 use super::overrides::{create, int32, overridden, parse_labels, typed};
 use crate::errors::KubectlError;
-use crate::options::{DryRun, shown};
+use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
 use collect::CollectTree;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::{atoi, quote};
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("allow-missing-template-keys", ' ', FlagType::Bool),
@@ -84,7 +85,8 @@ pub(crate) async fn run(call: &Call) -> RunResult {
         match expose(call) {
             Ok(s) => match create(call, s, "kubectl-run", dry).await {
                 Ok((i, s)) => {
-                    call.print(form.as_ref(), &s, &shown(&i, &s), "created", dry).await?;
+                    call.report(form.as_ref(), &i.resource, &s, (ObjectResult::Created, "created"), dry)
+                        .await?;
                     if get("output") == "yaml" {
                         call.line("---").await?;
                     }
@@ -94,7 +96,7 @@ pub(crate) async fn run(call: &Call) -> RunResult {
             Err(p) => failed = Some(p),
         }
     }
-    call.print(form.as_ref(), &pod, &shown(&info, &pod), "created", dry).await?;
+    call.report(form.as_ref(), &info.resource, &pod, (ObjectResult::Created, "created"), dry).await?;
     failed.map_or(Ok(0), |p| Err(p.into()))
 }
 

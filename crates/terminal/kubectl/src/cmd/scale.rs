@@ -9,6 +9,7 @@ use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use sim::Duration;
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("filename", 'f', FlagType::String),
@@ -70,7 +71,7 @@ pub(crate) async fn scale(call: &Call) -> RunResult {
         if matches!(info.r.group.as_str(), "apps" | "") {
             info.object.set_at("spec.replicas", replicas);
         }
-        print_result(call, form.as_ref(), &info.object, &info.shown(), &dry.suffix("scaled")).await?;
+        print_result(call, form.as_ref(), &info, (ObjectResult::Updated, &dry.suffix("scaled"))).await?;
     }
     joined(errors)?;
     Ok(0)
@@ -159,9 +160,14 @@ impl Call {
     pub(crate) fn dry_run(&self) -> Result<DryRun, ExitError> {
         match self.flags.get("dry-run") {
             None | Some("none" | "false") => Ok(DryRun::None),
-            Some("client" | "true") => Ok(DryRun::Client),
-            Some("server") => Ok(DryRun::Server),
-            Some("unchanged") => Ok(DryRun::Client),
+            Some("client" | "true" | "unchanged") => {
+                self.note_dry_run(crate::options::DryRun::Client);
+                Ok(DryRun::Client)
+            }
+            Some("server") => {
+                self.note_dry_run(crate::options::DryRun::Server);
+                Ok(DryRun::Server)
+            }
             Some(v) => Err(ExitError::error(format!(
                 "Invalid dry-run value ({v}). Must be \"none\", \"server\", or \"client\"."
             ))),

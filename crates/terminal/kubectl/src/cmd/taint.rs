@@ -10,6 +10,7 @@ use apimachinery::json::Json;
 use apimachinery::meta::{is_qualified_name, is_valid_label_value};
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("all", ' ', FlagType::Bool),
@@ -247,5 +248,5 @@ async fn one(
             call.http.put("PATCH", &to, "application/strategic-merge-patch+json", &patch, "", &info).await?;
     }
     // Upstream omits the dry-run suffix here.
-    call.print(form, &new, &format!("node/{}", info.name), what, DryRun::None).await
+    call.report(form, &info.resource, &new, (ObjectResult::Updated, what), DryRun::None).await
 }

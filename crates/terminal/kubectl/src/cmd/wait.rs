@@ -12,6 +12,7 @@ use apimachinery::jsonpath::Template;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
 use sim::{Duration, Time};
+use trace::ObjectResult;
 use wire::http::Request;
 
 pub(crate) const FLAGS: &[Flag] = &[
@@ -183,9 +184,8 @@ pub(crate) async fn wait(call: &Call) -> RunResult {
                         super::apply::print_result(
                             call,
                             form.as_ref(),
-                            &info.object,
-                            &info.shown(),
-                            "condition met",
+                            &info,
+                            (ObjectResult::ConditionMet, "condition met"),
                         )
                         .await?;
                     }

@@ -243,7 +243,8 @@ impl Builder {
         let (documents, error) = apimachinery::yaml::decode_stream(text);
         for (object, at) in documents.into_iter().filter(|d| !d.0.is_null()) {
             let text = String::from_utf8_lossy(text.get(at.range).unwrap_or_default()).into_owned();
-            self.flatten(call, Document { object, source: source.to_owned(), text }, &mut infos).await;
+            let at = trace::FileLine { path: None, line: at.line + 1 };
+            self.flatten(call, Document { object, source: source.to_owned(), text, at }, &mut infos).await;
         }
         infos
             .extend(error.map(|e| Err(KubectlError::text(format!("error parsing {source}: {}", e.message)))));
@@ -268,14 +269,15 @@ impl Builder {
         }
         for object in items {
             // The text is that of the whole list, and a copy for each item would take quadratic memory.
-            let one = Document { object, source: d.source.clone(), text: String::new() };
+            let one = Document { object, source: d.source.clone(), text: String::new(), at: d.at.clone() };
             infos.push(self.info(call, one, false).await);
         }
     }
 
     async fn info(&self, call: &Call, d: Document, top: bool) -> Result<Info, KubectlError> {
         if let Some(e) = decode_error(&d.object) {
-            return Err(KubectlError::text(format!("unable to decode {}: {e}", quote(&d.source))));
+            let error = KubectlError::text(format!("unable to decode {}: {e}", quote(&d.source)));
+            return Err(call.note_invalid(&d.object, d.at, error));
         }
         let resource = call.map_kind(&d, top).await?;
         let mut object = d.object;
@@ -286,17 +288,20 @@ impl Builder {
             namespace = if own.is_empty() { call.namespace.clone() } else { own.clone() };
             let forced = call.flags.get("namespace").filter(|n| !n.is_empty() && !self.everywhere);
             if let Some(n) = forced.filter(|n| **n != namespace) {
-                return Err(KubectlError::text(format!(
+                let error = KubectlError::text(format!(
                     "the namespace from the provided object {} does not match the namespace {}. You must pass \
                      '--namespace={namespace}' to perform this operation.",
                     quote(&namespace),
                     quote(n)
-                )));
+                ));
+                return Err(call.note_invalid(&object, d.at, error));
             }
             object.set_at("metadata.namespace", namespace.as_str());
         } else {
             object.remove_at("metadata.namespace");
         }
+        let named = crate::notes::object_ref(&resource, &namespace, object.str_at("metadata.name"));
+        call.add_note(trace::Note::Manifest(named, d.at));
         Ok(Info {
             resource,
             namespace,
@@ -526,6 +531,7 @@ impl Call {
         if check_namespace && got.as_ref().is_err_and(|p| p.is(StatusReason::NotFound)) {
             let to = format!("/api/v1/namespaces/{}", escape(&info.namespace));
             let req = Request::new("GET", to).with_header("Accept", accept);
+            self.http.concern(info);
             match self.http.call(req, "", None).await {
                 Err(p) if p.is(StatusReason::NotFound) => return Err(p),
                 _ => {}

@@ -14,6 +14,8 @@ pub(crate) struct Document {
     pub(crate) object: Json,
     pub(crate) source: String,
     pub(crate) text: String,
+    /// Where it starts.
+    pub(crate) at: trace::FileLine,
 }
 
 pub(crate) fn is_url(file: &str) -> bool {
@@ -173,19 +175,22 @@ impl Call {
                     return Ok(out);
                 }
                 if let Some(e) = type_error(&object) {
-                    out.push(Err(KubectlError::text(format!(
+                    let error = KubectlError::text(format!(
                         "error validating {}: error validating data: {e}; if you choose to ignore these errors, turn \
                          validation off with --validate=false",
                         quote(source)
-                    ))));
+                    ));
+                    out.push(Err(self.note_invalid(&object, self.file_line(file, at.line + 1), error)));
                     return Ok(out);
                 }
             }
             let text = String::from_utf8_lossy(data.get(at.range).unwrap_or_default()).into_owned();
-            out.push(Ok(Document { object, source: source.to_owned(), text }));
+            let at = self.file_line(file, at.line + 1);
+            out.push(Ok(Document { object, source: source.to_owned(), text, at }));
         }
         if let Some(e) = error {
-            out.push(Err(KubectlError::text(format!("error parsing {source}: {}", e.message))));
+            let error = KubectlError::text(format!("error parsing {source}: {}", e.message));
+            out.push(Err(self.note_invalid(&Json::Null, self.file_line(file, e.line.unwrap_or(1)), error)));
         }
         Ok(out)
     }

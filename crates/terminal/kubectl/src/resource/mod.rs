@@ -28,6 +28,8 @@ pub(crate) struct Item {
     pub(crate) object: Json,
     /// Source name for error messages.
     pub(crate) source: String,
+    /// Where its document starts.
+    pub(crate) at: trace::FileLine,
 }
 
 /// `pod`, `deployment.apps`
@@ -227,7 +229,11 @@ impl Call {
                 all.push(w);
             }
         }
-        if all.is_empty() { vec![word.to_owned()] } else { all }
+        if all.is_empty() {
+            return vec![word.to_owned()];
+        }
+        self.add_note(trace::Note::Category(word.to_owned()));
+        all
     }
 
     /// Maps a document's kind to a resource. `top` is false for list items.
@@ -258,10 +264,11 @@ impl Call {
             return Ok(r);
         }
         let none = format!("no matches for kind {} in version {}", quote(kind), quote(version));
+        let invalid = |error| Err(self.note_invalid(&d.object, d.at.clone(), error));
         if !top {
-            return Err(KubectlError::Raw(format!("unable to recognize {none}")));
+            return invalid(KubectlError::Raw(format!("unable to recognize {none}")));
         }
-        Err(KubectlError::text(format!(
+        invalid(KubectlError::text(format!(
             "resource mapping not found for name: {} namespace: {} from {}: {none}\nensure CRDs are installed first",
             quote(d.object.str_at("metadata.name")),
             quote(d.object.str_at("metadata.namespace")),
@@ -289,7 +296,8 @@ impl Call {
     }
 
     pub(crate) async fn mapping(&self, item: &Item) -> Result<Resource, ExitError> {
-        let d = Document { object: item.object.clone(), source: item.source.clone(), text: String::new() };
+        let (object, source, at) = (item.object.clone(), item.source.clone(), item.at.clone());
+        let d = Document { object, source, text: String::new(), at };
         Ok(self.map_kind(&d, true).await?)
     }
 
@@ -306,7 +314,7 @@ impl Call {
                     Ok(d) => {
                         let many = d.object.get("items").and_then(Json::as_arr).cloned();
                         for object in many.unwrap_or_else(|| vec![d.object.clone()]) {
-                            out.push(Item { object, source: d.source.clone() });
+                            out.push(Item { object, source: d.source.clone(), at: d.at.clone() });
                         }
                     }
                     Err(p) => errors.push(p),

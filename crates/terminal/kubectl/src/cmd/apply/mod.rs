@@ -4,7 +4,7 @@ mod prune;
 mod server_side;
 
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, LAST_APPLIED, last_applied, modified, shown};
+use crate::options::{DryRun, LAST_APPLIED, last_applied, modified};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
@@ -13,6 +13,7 @@ use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use apimachinery::patch::{Rules, create_three_way_with};
 use gocompat::pflag::{Flag, FlagType};
+use trace::{ObjectResult, PatchType};
 
 pub(crate) use crate::options::print_result;
 
@@ -223,7 +224,12 @@ impl Apply<'_> {
             p.sourced(&format!("applying patch:\n{text}\nto:\n{}\nfor:", info.describe()), &info.source)
         })?;
         self.warn_if_deleting(info).await?;
-        self.print_result(info, if unchanged { "unchanged" } else { "configured" }).await
+        let result = if unchanged {
+            (ObjectResult::Unchanged, "unchanged")
+        } else {
+            (ObjectResult::Updated, "configured")
+        };
+        self.print_result(info, result).await
     }
 
     pub(super) async fn warn_if_deleting(&self, info: &Info) -> Result<(), KubectlError> {
@@ -237,13 +243,18 @@ impl Apply<'_> {
         Ok(())
     }
 
-    pub(super) async fn print_result(&self, info: &Info, what: &str) -> Result<(), KubectlError> {
+    pub(super) async fn print_result(
+        &self,
+        info: &Info,
+        result: (ObjectResult, &str),
+    ) -> Result<(), KubectlError> {
         match &self.form {
-            Some(f) if !f.is_name() => Ok(()),
-            f => {
-                let name = shown(info, &info.object);
-                self.call.print(f.as_ref(), &info.object, &name, what, self.dry).await
+            // The objects are printed together at the end.
+            Some(f) if !f.is_name() => {
+                self.call.note_result(&info.resource, &info.object, result.0);
+                Ok(())
             }
+            f => self.call.report(f.as_ref(), &info.resource, &info.object, result, self.dry).await,
         }
     }
 
@@ -257,7 +268,7 @@ impl Apply<'_> {
                 self.call.http.put("POST", &to, "application/json", &info.object, &info.text, info).await;
             info.object = made.map_err(|p| p.sourced("creating", &info.source))?;
         }
-        self.print_result(info, "created").await
+        self.print_result(info, (ObjectResult::Created, "created")).await
     }
 
     /// Computes the patch against the live object, with upstream's fallbacks and warnings.
@@ -304,6 +315,8 @@ impl Apply<'_> {
                 Ok(p) => p,
                 Err(p) => return (Json::Null, Err(p.sourced("patching", &info.source))),
             };
+            let kind = if content.contains("strategic") { PatchType::Strategic } else { PatchType::Merge };
+            self.call.http.record_merge(wanted, &patch, kind);
             if patch.as_obj().is_some_and(|p| p.is_empty()) {
                 return (patch, Ok(live));
             }
@@ -467,6 +480,7 @@ pub(crate) async fn set(call: &Call) -> RunResult {
             )));
         }
         if before.is_some_and(|b| b.trim_end() == text.trim_end()) {
+            call.note_result(&info.resource, &live, ObjectResult::Unchanged);
             call.line(format!("set-last-applied {}: no changes required.", info.name)).await?;
             continue;
         }
@@ -479,8 +493,8 @@ pub(crate) async fn set(call: &Call) -> RunResult {
             let content = "application/merge-patch+json";
             info.object = call.http.put("PATCH", &to, content, &patch, &info.text, &info).await?;
         }
-        let name = shown(&info, &info.object);
-        call.print(form.as_ref(), &info.object, &name, "configured", dry).await?;
+        call.report(form.as_ref(), &info.resource, &info.object, (ObjectResult::Updated, "configured"), dry)
+            .await?;
     }
     Ok(0)
 }

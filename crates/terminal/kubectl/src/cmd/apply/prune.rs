@@ -6,6 +6,7 @@ use crate::options::{DryRun, last_applied};
 use crate::resource::builder::Info;
 use apimachinery::catalog::{self, Gvk, Resource};
 use apimachinery::json::Json;
+use trace::ObjectResult;
 
 /// Namespaced kinds that are pruned by default, in order.
 const NAMESPACED: [(&str, &str); 14] = [
@@ -122,7 +123,7 @@ impl Apply<'_> {
                     }
                     call.http.put("DELETE", &one.target(&[]), "application/json", &options, "", &one).await?;
                 }
-                self.print_result(&one, "pruned").await?;
+                self.print_result(&one, (ObjectResult::Deleted, "pruned")).await?;
             }
         }
         Ok(())

@@ -7,6 +7,7 @@ use crate::resource::builder::Info;
 use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use apimachinery::managedfields::{PathElement, Set};
+use trace::ObjectResult;
 
 const MANAGER: &str = "kubectl";
 /// Field manager that owns the last-applied annotation.
@@ -86,7 +87,7 @@ impl Apply<'_> {
             }
         }
         self.warn_if_deleting(info).await?;
-        self.print_result(info, "serverside-applied").await
+        self.print_result(info, (ObjectResult::Updated, "serverside-applied")).await
     }
 
     fn manager(&self) -> &str {

@@ -1,13 +1,14 @@
 //! `kubectl auth reconcile`: adds missing rules and subjects (`k8s.io/component-helpers/auth/rbac`).
 
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, shown};
+use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::errors::StatusReason;
 use apimachinery::json::{Json, Map};
 use gocompat::pflag::{Flag, FlagType};
+use trace::ObjectResult;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("allow-missing-template-keys", ' ', FlagType::Bool),
@@ -241,7 +242,12 @@ async fn one(call: &Call, info: Info, form: Option<&ObjectPrinter>, dry: DryRun)
             _ => {}
         }
     }
-    call.print(form, &plan.object, &shown(&info, &plan.object), "reconciled", dry).await?;
+    let result = match plan.operation {
+        "" => ObjectResult::Unchanged,
+        "create" => ObjectResult::Created,
+        _ => ObjectResult::Updated,
+    };
+    call.report(form, &info.resource, &plan.object, (result, "reconciled"), dry).await?;
     if plan.operation.is_empty() {
         return Ok(());
     }

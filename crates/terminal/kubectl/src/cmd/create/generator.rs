@@ -1,7 +1,7 @@
 //! Shared by the `kubectl create TYPE` commands: common flags, and sending an object like a typed client.
 
 use crate::errors::KubectlError;
-use crate::options::{DryRun, LAST_APPLIED, shown};
+use crate::options::{DryRun, LAST_APPLIED};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::Info;
 use crate::{Call, RunResult};
@@ -9,6 +9,7 @@ use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
+use trace::ObjectResult;
 use wire::http::Request;
 
 pub(crate) const PLAIN: &[Flag] = flags!();
@@ -118,8 +119,7 @@ pub(crate) async fn finish(call: &Call, mut object: Json, failed: &str) -> RunRe
             Err(p) => return Err(KubectlError::text(format!("{failed}{}", p.message())).into()),
         };
     }
-    let name = shown(&info, &object);
-    call.print(form.as_ref(), &object, &name, "created", dry).await?;
+    call.report(form.as_ref(), &info.resource, &object, (ObjectResult::Created, "created"), dry).await?;
     Ok(0)
 }
 

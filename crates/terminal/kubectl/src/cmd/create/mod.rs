@@ -20,11 +20,12 @@ pub(crate) mod token;
 
 use super::get::check_raw;
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, shown, with_last_applied};
+use crate::options::{DryRun, with_last_applied};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use gocompat::pflag::{Flag, FlagType};
+use trace::ObjectResult;
 use wire::http::Request;
 
 pub(crate) const FLAGS: &[Flag] = &[
@@ -103,8 +104,7 @@ async fn one(
         let made = call.http.put("POST", &to, "application/json", &info.object, &info.text, &info).await;
         info.object = made.map_err(|p| p.sourced("creating", &info.source))?;
     }
-    let name = shown(&info, &info.object);
-    call.print(form, &info.object, &name, "created", dry).await
+    call.report(form, &info.resource, &info.object, (ObjectResult::Created, "created"), dry).await
 }
 
 /// Sends a request to the `--raw` path, with the body from `-f`.

@@ -10,6 +10,7 @@ use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::{Json, Map};
 use collect::CollectTree;
 use std::collections::BTreeMap;
+use trace::ObjectResult;
 
 const REVISION: &str = "deployment.kubernetes.io/revision";
 const CAUSE: &str = "kubernetes.io/change-cause";
@@ -219,11 +220,18 @@ async fn roll_back(
     let Some(kept) = kept else {
         return Err(KubectlError::text(format!("unable to find specified revision {to} in history")));
     };
-    let name = shown(info, &info.object);
     if dry == DryRun::Client {
         let will = if past.sets { "" } else { "will roll back to " };
         let text = template_text(&past.object(info, kept)?);
-        return call.print(form, &info.object, &name, &format!("{will}{text}"), dry).await;
+        return call
+            .report(
+                form,
+                &info.resource,
+                &info.object,
+                (ObjectResult::Updated, &format!("{will}{text}")),
+                dry,
+            )
+            .await;
     }
     if past.sets && info.object.bool_at("spec.paused") == Some(true) {
         return Err(KubectlError::text(
@@ -234,7 +242,7 @@ async fn roll_back(
     let template = without_hash(&old);
     if template == without_hash(&info.object) {
         let what = format!("skipped rollback (current template already matches revision {to})");
-        return call.print(form, &info.object, &name, &what, dry).await;
+        return call.report(form, &info.resource, &info.object, (ObjectResult::Unchanged, &what), dry).await;
     }
     let (content, patch) = if past.sets {
         let own = info.object.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
@@ -257,7 +265,7 @@ async fn roll_back(
         KubectlError::Closed(_) => p,
         p => KubectlError::text(format!("failed restoring revision {to}: {}", p.message())),
     })?;
-    call.print(form, &info.object, &name, "rolled back", dry).await
+    call.report(form, &info.resource, &info.object, (ObjectResult::Updated, "rolled back"), dry).await
 }
 
 /// Returns the Pod template without the `pod-template-hash` label.

@@ -4,13 +4,14 @@ pub(crate) mod history;
 pub(crate) mod status;
 
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, shown};
+use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
+use trace::ObjectResult;
 
 pub(crate) const STATUS: &[Flag] = &[
     ("filename", 'f', FlagType::String),
@@ -135,7 +136,7 @@ async fn one(
             p => KubectlError::text(format!("failed to patch: {}", p.message())),
         })?;
     }
-    call.print(form, &info.object, &shown(&info, &info.object), what, DryRun::None).await
+    call.report(form, &info.resource, &info.object, (ObjectResult::Updated, what), DryRun::None).await
 }
 
 /// `kubectl rollout restart`

@@ -8,7 +8,7 @@ pub(crate) mod serviceaccount;
 pub(crate) mod subject;
 
 use crate::errors::{KubectlError, done};
-use crate::options::{DryRun, shown};
+use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
@@ -37,6 +37,7 @@ macro_rules! flags {
     };
 }
 use flags;
+use trace::ObjectResult;
 
 pub(crate) const PLAIN: &[Flag] = flags!();
 
@@ -127,6 +128,7 @@ impl<'a> Setting<'a> {
                 }
             };
             if patch.as_obj().is_some_and(|p| p.is_empty()) && !self.unchanged_too {
+                self.call.note_result(&info.resource, &info.object, ObjectResult::Unchanged);
                 continue;
             }
             if self.local || self.dry == DryRun::Client {
@@ -147,8 +149,8 @@ impl<'a> Setting<'a> {
                     }
                 }
             }
-            let name = shown(&info, &info.object);
-            match self.call.print(self.form.as_ref(), &info.object, &name, what, self.dry).await {
+            let result = (ObjectResult::Updated, what);
+            match self.call.report(self.form.as_ref(), &info.resource, &info.object, result, self.dry).await {
                 Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
                 r => errors.extend(r.err()),
             }

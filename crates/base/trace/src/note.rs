@@ -1,0 +1,108 @@
+//! What a run of kubectl, etcdctl or curl has done, beyond what the traces of its requests show.
+//!
+//! `kubectl apply -f shop.yaml`, for an object that has not changed, leaves these notes:
+//!
+//! ```text
+//!   Manifest(ConfigMap shop/settings, shop.yaml line 6)
+//!   Request { trace: 41, GET /api/v1/namespaces/shop/configmaps/settings }
+//!   Concerns { trace: 41, ConfigMap shop/settings }
+//!   Auxiliary { trace: 41 }
+//!   Result(ConfigMap shop/settings, Unchanged)
+//! ```
+
+use crate::Request;
+use serde::{Deserialize, Serialize};
+
+/// One fact about a run. The recorder notes each request, and the program notes the rest.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "each variant documents its fields")]
+pub enum Note {
+    /// It sent a request, which has this trace.
+    Request { trace: u64, request: Request },
+    /// It sent that request for this object or collection.
+    Concerns { trace: u64, object: ObjectRef },
+    /// That request only prepares or waits, like the get before an apply.
+    Auxiliary { trace: u64 },
+    /// It read an object from the document that starts at this line.
+    Manifest(ObjectRef, FileLine),
+    /// It could not use a document, and reported `message`. `name` is the kind and the name, if the document has them.
+    InvalidInput { fault: InputFault, message: String, name: String, at: FileLine },
+    /// It has finished with an object.
+    Result(ObjectRef, ObjectResult),
+    /// It changes nothing.
+    DryRun(DryRun),
+    /// It expanded this argument, such as `all`, to several resources.
+    Category(String),
+    /// Its exit status is a negative answer, and no failure.
+    Negative(Negative),
+    /// curl received a response with this status code.
+    HttpStatus(u16),
+    /// It reported this error as it exited.
+    Error(String),
+}
+
+/// An object, or a collection, as a client names it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ObjectRef {
+    /// The API group; empty for the core group.
+    pub group: String,
+    /// Such as `configmaps`.
+    pub resource: String,
+    /// Such as `ConfigMap`.
+    pub kind: String,
+    /// Empty for a cluster-scoped resource, or for all namespaces.
+    pub namespace: String,
+    /// Empty for a collection, or until a name has been generated.
+    pub name: String,
+}
+
+/// A line of a manifest.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FileLine {
+    /// The absolute path; `None` if the text was not read from a file, as with standard input.
+    pub path: Option<String>,
+    /// Counted from 1.
+    pub line: u32,
+}
+
+/// Why a client could not use a document.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum InputFault {
+    /// It is neither YAML nor JSON.
+    Syntax,
+    /// It is not an object that can be sent: its kind is missing or unknown, for example.
+    Object,
+}
+
+/// What kubectl reports for an object. In a dry run, it is what would have happened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ObjectResult {
+    /// It was created.
+    Created,
+    /// It was patched, replaced or applied.
+    Updated,
+    /// Its deletion was accepted.
+    Deleted,
+    /// It is already as requested.
+    Unchanged,
+    /// The condition of `kubectl wait` holds.
+    ConditionMet,
+}
+
+/// How far a dry run goes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DryRun {
+    /// The client sends no write.
+    Client,
+    /// The server checks each write, and stores none.
+    Server,
+}
+
+/// A command that worked, and whose answer is no.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Negative {
+    /// `kubectl diff` found differences.
+    Differences,
+    /// `kubectl auth can-i` found that the action is not allowed.
+    NotAllowed,
+}
