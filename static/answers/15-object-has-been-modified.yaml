@@ -49,7 +49,7 @@ scenario:
     - new_requests.exists(r, r.code == 409 && r.message.contains("the object has been modified"))
     - object("configmaps", "default", "app").data.color == "red"
     - object("configmaps", "default", "app").metadata.labels.team == "shop"
-  evidence: {phase: admission, part: outcome}
+  evidence: {phase: read, part: outcome}
 recording: kube/answer_object_has_been_modified
 marks: [the object has been modified]
 advice:

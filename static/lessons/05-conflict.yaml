@@ -97,7 +97,7 @@ steps:
   - run: kubectl replace -f b.yaml
     fails: true
     cel: new_requests.exists(r, r.name == "shirt" && r.reason == "Conflict")
-  - find: {phase: admission}
+  - find: {phase: read}
     text:
       en: Select the phase that decided the outcome
       ko: 결과를 결정한 단계를 선택하세요
@@ -113,10 +113,15 @@ steps:
         en: The request itself was valid, and passed that phase.
         ko: 요청 자체는 올바르므로 이 단계를 통과했습니다.
         ja: リクエスト自体は正しく、このフェーズは通過しました。
+    - find: {phase: admission}
+      why:
+        en: Its plugins ran, but none of them objected.
+        ko: 플러그인이 실행되기는 했지만 거부한 것은 없습니다.
+        ja: プラグインは実行されましたが、どれも拒否していません。
     hints:
-    - en: It is the last one before the unused phases.
-      ko: 사용되지 않은 단계들의 바로 앞입니다.
-      ja: 使われなかったフェーズの直前です。
+    - en: It is the phase that has the stored object to compare with.
+      ko: 비교 대상인 저장된 오브젝트를 가져오는 단계입니다.
+      ja: 比較の対象になる、保存済みのオブジェクトを得るフェーズです。
   keep: [*same, *file, *first]
   claims: ['<<shirt>>.size == "small"']
   after:

@@ -41,7 +41,7 @@ test("a replace conflicts and a patch is retried", async ({ app }) => {
   await app.expectText('[data-cell="held"]', /PUT .*\/configmaps\/cm/);
   // Once released, it fails.
   await stepUntil(".status.bad");
-  await app.expectVisible('.phase.failed[data-phase="admission"]');
+  await app.expectVisible('.phase.failed[data-phase="read"]');
   await step(app);
   await app.expectText(`.failed > ${OUTCOME}`, "409");
   await app.click(`${PRIMARY}:has-text("Resume")`);

@@ -49,39 +49,64 @@ use walk::Walk;
 /// Explains a request as far as it has run in a cluster, such as a [`World`].
 pub fn request<'a>(cluster: impl Into<Context<'a>>, t: &TraceRecord) -> Explanation {
     let walk = Walk::new(cluster.into(), t);
-    let failing = walk.failing_phase();
+    let mut explanation = attempt(&walk, None);
+    let earlier =
+        walk.steps.retries.iter().map(|start| attempt(&walk.attempt_of(start - 1), Some(&explanation)));
+    explanation.earlier = earlier.collect();
+    // A phase that only an earlier attempt has reached is shown as it was then.
+    for report in explanation.phases.iter_mut().filter(|report| report.state == PhaseState::Unused) {
+        let earlier = explanation.earlier.iter().filter_map(|attempt| attempt.phase(report.phase));
+        if let Some(earlier) = earlier.rev().find(|earlier| earlier.state == PhaseState::Done) {
+            report.clone_from(earlier);
+        }
+    }
+    explanation
+}
+
+/// Explains one attempt. An earlier one gets the subject and the outcome from the `last`.
+fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
+    let t = walk.t;
+    let failing = walk.failing_phase().filter(|_| last.is_none());
     let report = |phase: &Phase| {
         let failure =
             ending::failure(t).or_else(|| ending::watch_failure(t)).filter(|_| failing == Some(*phase));
-        PhaseReport { phase: *phase, state: PhaseState::Failed, summary: summary::of(&walk, *phase), failure }
+        PhaseReport { phase: *phase, state: PhaseState::Failed, summary: summary::of(walk, *phase), failure }
     };
     let disk = walk.last(Phase::Store, Stage::DbPage).and_then(|span| {
         let row = find!(span.attributes, Attribute::DbRow(row) => trace::RowLocation::clone(row))?;
         Some(DiskSummary { member: span.process.to_string(), row })
     });
     let mut explanation = Explanation {
-        client: match (&t.client, &t.writer) {
-            (Client::Terminal(_), _) => "curl",
-            (Client::Component(_), Some(writer)) => &writer.name,
-            (client, _) => client.name(),
-        }
-        .to_owned(),
-        subject: subject::of(&walk),
+        client: client_name(t).to_owned(),
+        subject: last.map_or_else(|| subject::of(walk), |last| last.subject.clone()),
         phases: walk.steps.pipeline.phases().iter().map(report).collect(),
         disk,
         ..Explanation::default()
     };
-    explanation.outcome = outcome::of(&walk, &explanation);
+    explanation.outcome = last.map_or_else(|| outcome::of(walk, &explanation), |last| last.outcome.clone());
     explanation.change =
         explanation.outcome.stored_at().and_then(|revision| fate::change_id(walk.context.sim, t, revision));
     let undecided = matches!(explanation.outcome, Outcome::Unknown { .. });
     for report in explanation.phases.iter_mut().filter(|report| Some(report.phase) != failing) {
-        report.state = phases::state(&walk, report.phase, undecided);
+        match last.and_then(|last| last.phase(report.phase)) {
+            Some(shared) if matches!(report.phase, Phase::Respond | Phase::Notify) => {
+                report.clone_from(shared)
+            }
+            _ => report.state = phases::state(walk, report.phase, undecided),
+        }
     }
-    explanation.messages = messages::of(&walk, &explanation);
-    explanation.samples = summary::samples::of(&walk, &explanation);
-    explanation.members = messages::members(&walk, &explanation);
+    explanation.messages = messages::of(walk, &explanation);
+    explanation.samples = summary::samples::of(walk, &explanation);
+    explanation.members = messages::members(walk, &explanation);
     explanation
+}
+
+fn client_name(t: &TraceRecord) -> &str {
+    match (&t.client, &t.writer) {
+        (Client::Terminal(_), _) => "curl",
+        (Client::Component(_), Some(writer)) => &writer.name,
+        (client, _) => client.name(),
+    }
 }
 
 /// Runs the cluster for a second of virtual time, so that the watch events and the backend commit that follow a

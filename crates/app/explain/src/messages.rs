@@ -56,6 +56,7 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<Message> {
                 .last_step(Phase::Range)
                 .map(|step| step + 1)
                 .filter(|next| *next < walk.steps.passed.len()),
+            None if walk.is_earlier() => walk.step(Phase::Store, Stage::TxnResponse),
             None if walk.t.spans_of(Stage::TxnResponse).any(|s| s.passed && s.id >= span.id) || watches => {
                 walk.step(Phase::Respond, Stage::Response)
             }
@@ -135,9 +136,9 @@ pub(crate) fn members(walk: &Walk, e: &Explanation) -> Vec<MemberReport> {
             leader => leader.then_some(0),
         };
         let own = |span: &&SpanRecord| span.passed && *span.process == **name;
-        let appended = walk.caused(Stage::Append).filter(own).find_map(crate::summary::entry_index);
+        let appended = walk.caused_then(Stage::Append).filter(own).find_map(crate::summary::entry_index);
         let first = walk.step(phase, Stage::Append).filter(|_| orders);
-        let created = walk.caused(Stage::Mvcc).filter(own).find(|span| wrote(span));
+        let created = walk.caused(Stage::Mvcc).filter(own).find(|span| wrote(span) && appended.is_some());
         let created =
             created.and_then(|span| find!(span.attributes, Attribute::Mvcc { revision, .. } => *revision));
         MemberReport {

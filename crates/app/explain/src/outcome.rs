@@ -8,8 +8,8 @@ use crate::{ending, summary};
 use apimachinery::json::Json;
 use indexmap::IndexMap;
 use protocol::explanation::{
-    Action, AdmissionSummary, Change, Effect, Explanation, Failure, NoWrite, Outcome, Source, Subject,
-    Summary, Verdict, WriteKind,
+    Action, AdmissionSummary, Change, Effect, Explanation, Failure, NoWrite, Outcome, ReadVerdict, Source,
+    Subject, Summary, WriteKind,
 };
 use protocol::query::Pipeline;
 use trace::{Attribute, Phase, Stage, StorageOp, StorageResult, find};
@@ -46,10 +46,10 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Outcome {
         (Some(failure), None) if applied.is_none() && may_be_applied(walk, &failure) => {
             undecided(walk, write)
         }
-        (Some(failure), None) => rejected(failure, admission, walk),
+        (Some(failure), None) => rejected(failure, e, walk),
         (None, _) if !has_response => Outcome::InProgress,
         (None, Some(revision)) => {
-            let conflicts = admission.map_or(0, |admission| admission.earlier.conflicts);
+            let conflicts = summary::conflicts(walk);
             Outcome::Stored { change: change(walk, e, admission), revision, conflicts }
         }
         (None, None) => without_revision(walk, e),
@@ -67,11 +67,9 @@ fn may_be_applied(walk: &Walk, failure: &Failure) -> bool {
         Failure::Connection(_) | Failure::Cancelled | Failure::ServerLost => true,
     };
     match walk.steps.pipeline {
-        Pipeline::Write | Pipeline::EtcdWrite if walk.last(Phase::Replicate, Stage::Propose).is_some() => {
-            true
-        }
-        Pipeline::Write if ending::response(walk.t).is_none() && is_open(walk.t) => true,
-        Pipeline::Write => {
+        pipeline if pipeline.is_write() && walk.last(Phase::Replicate, Stage::Propose).is_some() => true,
+        Pipeline::Write | Pipeline::Update if ending::response(walk.t).is_none() && is_open(walk.t) => true,
+        Pipeline::Write | Pipeline::Update => {
             sent.is_some_and(|sent| sent.passed && (timed_out || sent.attributes.error().is_none()))
         }
         Pipeline::EtcdWrite => timed_out,
@@ -92,10 +90,11 @@ fn undecided(walk: &Walk, write: Write) -> Outcome {
     }
 }
 
-fn rejected(failure: Failure, admission: Option<&AdmissionSummary>, walk: &Walk) -> Outcome {
-    let verdict = admission.map(|admission| &admission.verdict);
-    if let (Some(Verdict::Conflict { given, current }), Failure::Status { .. }) = (verdict, &failure) {
-        return Outcome::Conflict { given: *given, current: *current };
+fn rejected(failure: Failure, e: &Explanation, walk: &Walk) -> Outcome {
+    if let (Some(Summary::Read(read)), Failure::Status { code: 409, .. }) = (e.summary(Phase::Read), &failure)
+        && let ReadVerdict::Stale { given, current, .. } = read.verdict
+    {
+        return Outcome::Conflict { given, current };
     }
     let mut fields: Vec<String> = Vec::new();
     for error in summary::field_errors(walk).into_iter().filter(|error| !error.field.is_empty()) {
@@ -112,20 +111,18 @@ fn change(walk: &Walk, e: &Explanation, admission: Option<&AdmissionSummary>) ->
         let pod = Json::parse(walk.last(Phase::Encode, Stage::Convert)?.input()?).ok()?;
         Some(pod.str_at("spec.nodeName").to_owned())
     };
-    match (action, admission.map(|admission| &admission.kind)) {
+    match (action, &summary::kind(walk)) {
         (Action::DeleteCollection, _) => collection_deleted(walk),
         (Action::Bind, _) if let Some(node) = node() => Change::Bound(node),
-        (_, Some(WriteKind::Create)) => Change::Created,
-        (_, Some(WriteKind::Delete)) => Change::Deleted,
-        (_, Some(WriteKind::MarkForDeletion { finalizers, grace_seconds }))
-            if admission.is_some_and(marks) =>
-        {
+        (_, WriteKind::Create) => Change::Created,
+        (_, WriteKind::Delete) => Change::Deleted,
+        (_, WriteKind::MarkForDeletion { finalizers, grace_seconds, .. }) if admission.is_some_and(marks) => {
             Change::Terminating { finalizers: finalizers.clone(), grace_seconds: *grace_seconds }
         }
-        (_, Some(WriteKind::Update | WriteKind::MarkForDeletion { .. })) => {
+        (_, WriteKind::Update | WriteKind::MarkForDeletion { .. }) => {
             Change::Updated(admission.and_then(AdmissionSummary::changed_fields))
         }
-        (_, Some(WriteKind::Nothing) | None) => Change::Other,
+        (_, WriteKind::Nothing) => Change::Other,
     }
 }
 
@@ -138,8 +135,7 @@ fn marks(admission: &AdmissionSummary) -> bool {
 fn collection_deleted(walk: &Walk) -> Change {
     // An object without a grace period can be marked and then deleted; its last write counts.
     let mut keys = IndexMap::new();
-    let phases = [Phase::Admission, Phase::Key].into_iter();
-    for span in phases.flat_map(|phase| walk.spans(phase)) {
+    for span in walk.spans_so_far() {
         if find!(span.attributes, Attribute::StorageResult(StorageResult::Written { .. }) => ()).is_some() {
             let deletes =
                 find!(span.attributes, Attribute::Storage(StorageOp::Delete { .. }) => ()).is_some();
@@ -198,13 +194,13 @@ fn without_revision(walk: &Walk, e: &Explanation) -> Outcome {
 }
 
 fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
-    let storage = walk.last(Phase::Key, Stage::Storage).map(|span| &span.attributes.0);
+    let storage = walk.storage().map(|span| &span.attributes.0);
     let unchanged =
         storage.is_some_and(|all| all.contains(&Attribute::StorageResult(StorageResult::Unchanged)));
-    let admitted = walk.spans(Phase::Admission).next().is_some();
+    let has_read = walk.last_step(Phase::Read).is_some();
     let listed =
         |span: &sim::SpanRecord| find!(span.attributes, Attribute::Served { items: Some(1..), .. } => ());
-    let matched = walk.spans(Phase::Admission).find_map(listed).is_some();
+    let matched = walk.spans_so_far().find_map(listed).is_some();
     // A delete that has a body takes its options only from there.
     let evicted = !walk.t.spans.iter().any(sim::SpanRecord::has_payload);
     let body = summary::request_body(walk.t).and_then(|body| inspect::decode::object_json(&body).ok()?);
@@ -215,7 +211,7 @@ fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
     match action {
         _ if dry_run => Some(NoWrite::DryRun),
         Action::Delete | Action::Evict | Action::DeleteCollection if evicted => None,
-        Action::Delete | Action::Evict if admitted => Some(NoWrite::AlreadyTerminating),
+        Action::Delete | Action::Evict if has_read => Some(NoWrite::AlreadyTerminating),
         Action::DeleteCollection if matched => Some(NoWrite::AlreadyTerminating),
         Action::DeleteCollection => Some(NoWrite::NoMatch),
         _ => unchanged.then_some(NoWrite::Unchanged),

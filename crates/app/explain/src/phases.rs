@@ -1,25 +1,28 @@
 //! Groups steps into the phases of their pipeline, and decides each phase's state.
 //!
-//! A request passes each phase once, so that its picture keeps its shape. What does not fit is folded:
+//! An update's steps follow its route, which can lead back to Read:
 //!
 //! ```text
-//!   request │ read  mutate  storage … mvcc (conflict)  read  mutate │ storage │ codec │ … │ response
-//!   Request │                      Admission                        │   Key   │ Encode│ … │ Respond
+//!   Request │ Read │ Admission │ Encode │ … │ Store (conflict) ║ Read │ Admission │ … │ Store │ Respond
+//!                          attempt 1                           ║            attempt 2
 //! ```
 //!
-//! A write's reads belong to the phase that needs them. When a stage returns to an earlier phase, a new attempt has
-//! begun, and the previous one becomes part of that phase.
+//! Any other request passes each phase once. What does not fit, such as the pages of a list, is folded into the phase
+//! in which it starts again.
 
 use crate::ending;
-use crate::steps::{stage_of, wrote};
+use crate::steps::{has_failed, stage_of, wrote};
 use crate::walk::Walk;
 use protocol::explanation::PhaseState;
 use protocol::query::Pipeline;
 use sim::SpanRecord;
-use trace::{Phase, Stage};
+use trace::{AdmissionResult, Attribute, Phase, Stage, StorageOp, StrategyStep, find};
+
+/// The number of an update's earlier attempts that keep their phases. Those before are part of the first Read.
+const MAX_EARLIER_ATTEMPTS: usize = 3;
 
 /// Returns the phase of a stage on the way to the response, when the step before it is in `previous`.
-pub(crate) fn of_stage(pipeline: Pipeline, stage: Stage, previous: Option<Phase>) -> Phase {
+fn of_stage(pipeline: Pipeline, stage: Stage, previous: Option<Phase>) -> Phase {
     let previous = previous.unwrap_or_default();
     let phase = match stage {
         Stage::Kubectl | Stage::Etcdctl | Stage::Http | Stage::Authn | Stage::Authz => Phase::Request,
@@ -50,8 +53,69 @@ pub(crate) fn of_stage(pipeline: Pipeline, stage: Stage, previous: Option<Phase>
     }
 }
 
-/// Returns the phase of each span of the main line. `over` is whether the line is complete.
-pub(crate) fn assign(pipeline: Pipeline, line: &[&SpanRecord], over: bool) -> Vec<Phase> {
+/// Returns the phase of the stage that follows `line`, whose spans are in `phases`.
+pub(crate) fn of_next(pipeline: Pipeline, stage: Stage, line: &[&SpanRecord], phases: &[Phase]) -> Phase {
+    let previous = phases.last().copied();
+    if pipeline != Pipeline::Update {
+        return of_stage(pipeline, stage, previous);
+    }
+    match stage {
+        Stage::Route | Stage::CacheWait | Stage::CacheRead | Stage::ReadIndex | Stage::Range => Phase::Read,
+        Stage::Decrypt | Stage::Deserialize => Phase::Read,
+        // A deletion has no object to mutate, and its handler calls the plugins before it reads.
+        Stage::Mutate if previous == Some(Phase::Request) => Phase::Request,
+        // The storage stage opens the next phase. Only a strategy gives it an object to encode.
+        Stage::Storage => {
+            let mut since_read =
+                line.iter().zip(phases).rev().take_while(|(_, phase)| **phase != Phase::Read);
+            let encodes = since_read.any(|(span, _)| span.stage == Some(Stage::Strategy));
+            if encodes { Phase::Encode } else { Phase::Replicate }
+        }
+        _ => of_stage(pipeline, stage, previous),
+    }
+}
+
+/// Returns the phase of each span of an update's main line, and the index at which each later attempt begins.
+fn of_update(line: &[&SpanRecord], over: bool) -> (Vec<Phase>, Vec<usize>) {
+    let (mut phases, mut retries) = (Vec::with_capacity(line.len()), Vec::new());
+    for (i, span) in line.iter().enumerate() {
+        let decided = find!(span.attributes,
+            Attribute::Strategy(StrategyStep::Conflict { .. }) => Phase::Read,
+            Attribute::Admission { result: AdmissionResult::Denied(_), .. } => Phase::Admission,
+            Attribute::Storage(StorageOp::Delete { .. }) => Phase::Replicate,
+        );
+        let phase = match decided {
+            Some(phase) => phase,
+            None if span.stage == Some(Stage::Mutate) && has_failed(span) => Phase::Admission,
+            None => of_next(Pipeline::Update, stage_of(span), &line[..i], &phases),
+        };
+        if phases.last() == Some(&Phase::Store) && !matches!(phase, Phase::Store | Phase::Respond) {
+            retries.push(i);
+        }
+        phases.push(phase);
+    }
+    // A request with several transactions is described by the last that wrote, if the others found nothing to do.
+    if let Some(written) = line.iter().rposition(|span| wrote(span)).filter(|_| over) {
+        let later = retries.split_off(retries.partition_point(|start| *start <= written));
+        later.first().into_iter().for_each(|start| phases[*start..].fill(Phase::Respond));
+    }
+    let folded = retries.drain(..retries.len().saturating_sub(MAX_EARLIER_ATTEMPTS)).next_back();
+    for phase in phases[..folded.unwrap_or(0)].iter_mut().filter(|phase| **phase != Phase::Request) {
+        *phase = Phase::Read;
+    }
+    (phases, retries)
+}
+
+/// Returns the phase of each span of the main line, and [`Steps::retries`](protocol::query::Steps::retries). `over` is
+/// whether the line is complete.
+pub(crate) fn assign(pipeline: Pipeline, line: &[&SpanRecord], over: bool) -> (Vec<Phase>, Vec<usize>) {
+    match pipeline {
+        Pipeline::Update => of_update(line, over),
+        _ => (folded(pipeline, line, over), Vec::new()),
+    }
+}
+
+fn folded(pipeline: Pipeline, line: &[&SpanRecord], over: bool) -> Vec<Phase> {
     let mut phases: Vec<Phase> = Vec::with_capacity(line.len());
     let mut attempts = vec![0];
     for (i, span) in line.iter().enumerate() {
@@ -80,10 +144,11 @@ pub(crate) fn assign(pipeline: Pipeline, line: &[&SpanRecord], over: bool) -> Ve
 pub(crate) fn state(walk: &Walk, phase: Phase, undecided: bool) -> PhaseState {
     let steps = &walk.steps;
     let position = |phase| steps.pipeline.position(phase);
-    let reached = steps.passed.iter().map(|step| (step.stage, step.phase)).chain(steps.next);
+    let reached = walk.attempt_steps().map(|(_, step)| (step.stage, step.phase)).chain(steps.next);
     let mut later = reached.filter(|(stage, _)| *stage != Stage::DbPage).map(|(_, other)| position(other));
     let left = later.any(|other| other > position(phase))
         || steps.finished
+        || walk.is_earlier()
         || steps.next.is_some_and(|(stage, _)| stage == Stage::DbPage);
     let complete = match phase {
         Phase::Replicate => {
@@ -92,6 +157,8 @@ pub(crate) fn state(walk: &Walk, phase: Phase, undecided: bool) -> PhaseState {
         Phase::Store => walk.last(phase, Stage::Mvcc).is_some_and(|span| span.passed),
         // What an API server makes of the event does not concern the request that caused it.
         Phase::Notify => walk.step(phase, Stage::EtcdWatch).is_some_and(|step| !steps.passed[step].failed),
+        // The request has survived an objection that was based on a cached object, or has failed later.
+        Phase::Read | Phase::Admission => walk.spans(phase).any(|span| span.passed),
         _ => walk.last_step(phase).is_some_and(|step| !steps.passed[step].failed),
     };
     match phase {
@@ -101,7 +168,7 @@ pub(crate) fn state(walk: &Walk, phase: Phase, undecided: bool) -> PhaseState {
         Phase::Respond if walk.last(phase, Stage::Response).is_some() => PhaseState::Done,
         // An endpoint without objects, such as `/version`, has no response stage.
         Phase::Respond if left && ending::handled(walk.t).is_some() => PhaseState::Done,
-        Phase::Replicate | Phase::Store | Phase::Notify if undecided => PhaseState::Pending,
+        Phase::Replicate | Phase::Store | Phase::Notify if undecided => PhaseState::Undecided,
         _ if left => PhaseState::Unused,
         _ => PhaseState::Pending,
     }

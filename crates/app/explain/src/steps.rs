@@ -18,7 +18,7 @@ use indexmap::IndexMap;
 use protocol::explanation::Failure;
 use protocol::query::{Pipeline, RequestStep, Steps};
 use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
-use trace::{Attribute, MvccResult, Phase, Stage, StorageResult, find};
+use trace::{Attribute, MvccResult, Phase, RouteReason, Stage, StorageResult, find};
 use wire::Message;
 use wire::etcdserverpb::{MemberListRequest, RangeRequest, TxnRequest};
 
@@ -48,8 +48,8 @@ pub fn of(t: &TraceRecord, now: Time) -> Steps {
     }
 
     let pipeline = pipeline(t);
-    let phases = phases::assign(pipeline, &line, over);
-    let mut steps = Steps { pipeline, ..Steps::default() };
+    let (phases, retries) = phases::assign(pipeline, &line, over);
+    let mut steps = Steps { pipeline, retries, ..Steps::default() };
     for (i, (span, phase)) in line.iter().zip(&phases).enumerate() {
         let stage = stage_of(span);
         // A step that ends with a response to the API server includes its arrival, so that the next one is known.
@@ -66,8 +66,8 @@ pub fn of(t: &TraceRecord, now: Time) -> Steps {
         let failed = has_failed(span) && !relays;
         steps.passed.push(RequestStep { span: span.id.0, stage, phase: *phase, event, failed });
     }
-    steps.failure = failing_step(t, &line, &steps.passed);
-    steps.next = next.map(|stage| (stage, phases::of_stage(pipeline, stage, phases.last().copied())));
+    steps.failure = failing_step(t, &line, &steps);
+    steps.next = next.map(|stage| (stage, phases::of_next(pipeline, stage, &line, &phases)));
     if over {
         let proposal = line
             .iter()
@@ -106,7 +106,13 @@ fn has_result(t: &TraceRecord, line: &[&SpanRecord]) -> bool {
 /// Returns the pipeline of a request. Of etcdctl's calls, it is that of the last.
 pub fn pipeline(t: &TraceRecord) -> Pipeline {
     if !t.request.is_direct() {
-        return if t.modifies.is_write() { Pipeline::Write } else { Pipeline::Read };
+        let changes_pod =
+            ["/binding", "/bindings", "/eviction"].iter().any(|end| t.request.path().ends_with(end));
+        return match t.request.verb() {
+            _ if !t.modifies.is_write() => Pipeline::Read,
+            "POST" if !changes_pod => Pipeline::Write,
+            _ => Pipeline::Update,
+        };
     }
     let call = t.spans_of(Stage::Etcdctl).next_back();
     match call.and_then(first_etcd_stage) {
@@ -336,7 +342,8 @@ fn first_etcd_stage(etcdctl: &SpanRecord) -> Option<Stage> {
 }
 
 /// Returns the position of the step that explains why a request failed.
-fn failing_step(t: &TraceRecord, line: &[&SpanRecord], steps: &[RequestStep]) -> Option<usize> {
+fn failing_step(t: &TraceRecord, line: &[&SpanRecord], all: &Steps) -> Option<usize> {
+    let (steps, first) = (&all.passed, all.retries.last().copied().unwrap_or(0));
     let Some(failure) = ending::failure(t) else {
         // A watch reports its failure in the stream, after a successful response.
         return line
@@ -345,7 +352,7 @@ fn failing_step(t: &TraceRecord, line: &[&SpanRecord], steps: &[RequestStep]) ->
     };
     let response = steps.iter().rposition(|step| step.stage == Stage::Response);
     let stored = |i: usize| steps[i].phase == Phase::Store && wrote(line[i]);
-    if (0..line.len()).any(stored) {
+    if (first..line.len()).any(stored) {
         return response;
     }
     let (code, reason) = match &failure {
@@ -354,9 +361,10 @@ fn failing_step(t: &TraceRecord, line: &[&SpanRecord], steps: &[RequestStep]) ->
     };
     // The last step before the response. Only if that is in the same phase does an earlier failure still count.
     let last = steps.iter().rposition(|step| step.stage != Stage::Response)?;
+    let last = before_confirmation(&line[..=last]).unwrap_or(last);
     // etcd carries on without the client, so only the response is missing.
     if failure.is_interruption()
-        && steps[..=last].iter().any(|step| step.phase == Phase::Replicate && !step.failed)
+        && steps[first..=last].iter().any(|step| step.phase == Phase::Replicate && !step.failed)
     {
         return response;
     }
@@ -376,11 +384,18 @@ fn failing_step(t: &TraceRecord, line: &[&SpanRecord], steps: &[RequestStep]) ->
         _ if failure == Failure::Cancelled => {
             ending::is_disconnected(t) && line.iter().all(|span| span.passed)
         }
-        Phase::Request | Phase::Admission | Phase::Route => true,
+        Phase::Request | Phase::Read | Phase::Admission | Phase::Route => true,
         Phase::Replicate => true,
         _ => false,
     };
-    (0..=last).rfind(explains).or(decides.then_some(last)).or(response)
+    (first..=last).rfind(explains).or(decides.then_some(last)).or(response)
+}
+
+/// Returns the step before a line's last read, if that has only confirmed the cached object. The error arose there.
+fn before_confirmation(line: &[&SpanRecord]) -> Option<usize> {
+    line.last().filter(|last| last.stage == Some(Stage::Deserialize) && !has_failed(last))?;
+    let route = line.iter().rposition(|span| span.stage == Some(Stage::Route))?;
+    line[route].attributes.0.contains(&Attribute::Route(RouteReason::ConfirmCached)).then(|| route - 1)
 }
 
 /// Returns the steps that follow the response to a proposal, and the stage that is still expected.

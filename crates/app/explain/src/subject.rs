@@ -87,7 +87,7 @@ fn object(walk: &Walk, info: &RequestInfo, action: Action) -> Object {
     let stages = [Stage::CacheRead, Stage::Deserialize, Stage::Strategy, Stage::Decode];
     let payload = || {
         let usable = |stage: &&Stage| **stage != Stage::Decode || info.subresource.is_empty();
-        let phases = [Phase::Request, Phase::Admission, Phase::Decode, Phase::Cache];
+        let phases = [Phase::Request, Phase::Read, Phase::Admission, Phase::Decode, Phase::Cache];
         let span =
             stages.iter().filter(usable).flat_map(|stage| phases.map(|phase| walk.last(phase, *stage)));
         span.flatten().find_map(|span| Json::parse(span.output()?).ok())

@@ -150,7 +150,9 @@ fn of_last_call(t: T, e: &Explanation) -> String {
             t.join(&[&say!(t, msg::OUTCOME_INVALID, names = t.list(fields)), not_stored(t, e)])
         }
         // The quota is checked before the proposal, and the alarm when the entry is applied.
-        Outcome::Failed(Failure::NoSpace(_)) if e.summary(Phase::Store).is_some() => {
+        Outcome::Failed(Failure::NoSpace(_))
+            if e.phase(Phase::Store).is_some_and(|store| store.failure.is_some()) =>
+        {
             t.s(msg::OUTCOME_ALARM).into()
         }
         Outcome::Failed(Failure::Connection(_)) if matches!(e.subject, Subject::Etcd { .. }) => {

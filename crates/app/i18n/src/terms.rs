@@ -54,6 +54,8 @@ pub fn phase(phase: Phase) -> Msg {
         Phase::Store => msg::PHASE_STORE,
         Phase::Respond => msg::PHASE_RESPOND,
         Phase::Notify => msg::PHASE_NOTIFY,
+        Phase::Read => msg::PHASE_READ,
+        Phase::Client => msg::PHASE_CLIENT,
     }
 }
 
@@ -75,6 +77,8 @@ pub fn phase_purpose(phase: Phase) -> Msg {
         Phase::Store => msg::PURPOSE_STORE,
         Phase::Respond => msg::PURPOSE_RESPOND,
         Phase::Notify => msg::PURPOSE_NOTIFY,
+        Phase::Read => msg::PURPOSE_READ,
+        Phase::Client => msg::PHASE_CLIENT,
     }
 }
 
@@ -96,6 +100,8 @@ pub fn phase_question(phase: Phase) -> Msg {
         Phase::Store => msg::QUESTION_STORE,
         Phase::Respond => msg::QUESTION_RESPOND,
         Phase::Notify => msg::QUESTION_NOTIFY,
+        Phase::Read => msg::QUESTION_READ,
+        Phase::Client => msg::QUESTION_CLIENT,
     }
 }
 
@@ -103,6 +109,7 @@ pub fn phase_question(phase: Phase) -> Msg {
 pub fn phase_state(state: PhaseState) -> Msg {
     match state {
         PhaseState::Pending => msg::STATE_PENDING,
+        PhaseState::Undecided => msg::STATE_UNDECIDED,
         PhaseState::Done => msg::STATE_DONE,
         PhaseState::Failed => msg::STATE_FAILED,
         PhaseState::Unused => msg::STATE_UNUSED,

@@ -188,7 +188,7 @@ pub fn check_request(player: &Player, strict: bool) -> Result<(), String> {
     };
     let shown = attempt.render(session, Lang::En).steps.pop().and_then(|step| step.request);
     let request = session.probe().requests(u64::MAX, &shown.into_iter().collect_tree(), |_| true).pop();
-    match request.and_then(|request| request.pipeline.position(phase)) {
+    match request.and_then(|request| request.pipeline.counterpart(phase)) {
         Some(_) => Ok(()),
         None => Err(format!("no request that met an earlier action has the phase {}", phase.id())),
     }

@@ -178,15 +178,22 @@ impl ActionState {
     pub(crate) fn select(&mut self, action: &Action, selection: &Selection, scope: &GoalScope) {
         match &action.kind {
             // The phases on the way are not wrong.
-            Kind::Step(phase) => self.met = *selection == Selection::Phase(*phase),
+            Kind::Step(phase) => self.met = selection.is_phase(*phase),
             Kind::Find(targets) if targets[0].kind() == selection.kind() => {
                 let accepts =
                     |targets: &[Target]| targets.iter().any(|t| t.accepts(selection, scope) == Ok(true));
-                self.met = accepts(targets);
+                let is_mistake =
+                    |(mistake, _): &(Mistake, _)| matches!(mistake, Mistake::Find(wrong) if accepts(wrong));
+                // Before an update had Read, what now fails there failed in Admission.
+                let was_admission = || {
+                    *selection == Selection::Phase(trace::Phase::Read)
+                        && targets.iter().any(|target| target.phase() == Some(trace::Phase::Admission))
+                        && scope.session.probe().last_failed_phase() == Some(trace::Phase::Read)
+                };
+                self.met = accepts(targets) || !action.mistakes.iter().any(is_mistake) && was_admission();
                 self.miss =
                     (!self.met).then(|| Miss::Selected(target::describe(selection.clone(), scope.session)));
-                self.mistake = (action.mistakes.iter())
-                    .position(|(mistake, _)| matches!(mistake, Mistake::Find(targets) if accepts(targets)));
+                self.mistake = action.mistakes.iter().position(is_mistake);
             }
             _ => {}
         }

@@ -217,7 +217,8 @@ impl<'a> Node<'a> {
 
     /// Reads an optional phase identifier.
     pub fn phase(&self) -> Option<Phase> {
-        let mut phases = [Pipeline::Write.phases(), Pipeline::Read.phases()].concat();
+        let mut phases =
+            [Pipeline::Write.phases(), Pipeline::Read.phases(), Pipeline::Update.phases()].concat();
         phases.sort();
         phases.dedup();
         phases.iter().copied().find(|phase| self.json.as_str() == Some(phase.id())).or_else(|| {

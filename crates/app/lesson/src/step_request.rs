@@ -38,8 +38,9 @@ impl StepRequests {
     /// Returns the latest request that has the phases that a step asks for, or `None` if it asks for none.
     pub fn of(&self, step: &Step) -> Option<TraceId> {
         let phases = phases(step);
-        let count =
-            |pipeline: Pipeline| phases.iter().filter(|phase| pipeline.position(**phase).is_some()).count();
+        let count = |pipeline: Pipeline| {
+            phases.iter().filter(|phase| pipeline.counterpart(**phase).is_some()).count()
+        };
         let best = self.all.iter().max_by_key(|(_, pipeline)| count(*pipeline));
         best.filter(|(_, pipeline)| count(*pipeline) > 0).map(|(trace, _)| *trace)
     }

@@ -234,6 +234,7 @@ impl Target {
                 let both = pages(selected, scope.session).zip(pages(&wanted, scope.session));
                 both.is_some_and(|(selected, wanted)| wanted.contains(selected.start()))
             }
+            (Target::Phase(phase), ..) => selection.is_phase(*phase),
             (_, _, wanted) => *selection == wanted,
         })
     }

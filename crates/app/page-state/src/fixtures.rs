@@ -24,7 +24,7 @@ pub fn path(steps: &[(Stage, Phase)], next: Option<(Stage, Phase)>) -> Path {
     Path {
         request: Request { trace: 7, ..Request::default() },
         spans: passed.iter().map(span).collect(),
-        steps: Steps { pipeline: Pipeline::Read, passed, next, finished: next.is_none(), failure: None },
+        steps: Steps { pipeline: Pipeline::Read, passed, next, finished: next.is_none(), ..Steps::default() },
         ..Path::default()
     }
 }

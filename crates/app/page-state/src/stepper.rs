@@ -3,7 +3,7 @@
 //! The position is a cursor into the steps that the engine has recorded. The engine has to run only when the cursor
 //! passes the last of them, so stepping through a finished request does not move the cluster.
 
-use protocol::query::{Path, RequestStep, StageSpan, Stride};
+use protocol::query::{Path, Pipeline, RequestStep, StageSpan, Stride};
 use protocol::{SpanId, TraceId};
 use trace::{Phase, Stage};
 
@@ -159,14 +159,18 @@ impl Stepper {
         };
         match self.position(path) {
             Position::Latest => at(steps.failure.or(newest)),
-            // A lesson's phase stays selected while the learner makes another kind of request.
-            Position::Phase(phase) if steps.pipeline.position(phase).is_none() => {
-                at(steps.failure.or(newest))
-            }
             Position::Move(index, Stride::Stage) => at(newest.map(|newest| newest.min(index))),
             Position::Move(index, Stride::Phase) => landing(index),
             Position::Phase(phase) => {
-                match steps.passed.iter().position(|s| screen(s) == Screen::Phase(phase)) {
+                // A lesson's phase stays selected while the learner makes another kind of request.
+                let Some(phase) = steps.pipeline.counterpart(phase) else {
+                    return at(steps.failure.or(newest));
+                };
+                // An update can pass a phase several times. The visit that failed is shown, or else its last attempt.
+                let is_own = |step: &usize| screen(&steps.passed[*step]) == Screen::Phase(phase);
+                let attempt =
+                    (0..steps.passed.len()).rfind(is_own).map(|last| steps.attempt(last).start..=last);
+                match steps.failure.filter(is_own).or_else(|| attempt?.find(is_own)) {
                     Some(index) => landing(index),
                     None if newest.is_none() => at(None),
                     None => {
@@ -222,6 +226,7 @@ fn featured(path: &Path, last: usize) -> &RequestStep {
         |step: &&RequestStep| path.span(step.span).map_or(0, |span: &StageSpan| span.changed_fields);
     let found = match landing.phase {
         Phase::Request => phase.find(|step| step.stage == Stage::Http),
+        Phase::Read => phase.rfind(|step| matches!(step.stage, Stage::CacheRead | Stage::Deserialize)),
         Phase::Admission => phase.max_by_key(changed),
         Phase::Store => phase.rfind(|step| step.stage != Stage::TxnResponse),
         _ => None,
@@ -236,7 +241,11 @@ pub fn stages(path: &Path, phase: Phase) -> Vec<Stage> {
     let direct = steps.pipeline.is_direct();
     let usual: &[Stage] = match phase {
         Phase::Request if direct => &[Etcdctl],
-        Phase::Request if steps.pipeline.is_write() => &[Kubectl, Http, Authn, Authz, Decode, Default],
+        Phase::Client => &[],
+        Phase::Read => &[Route, CacheRead],
+        Phase::Request if steps.pipeline == Pipeline::Write => {
+            &[Kubectl, Http, Authn, Authz, Decode, Default]
+        }
         Phase::Request => &[Kubectl, Http, Authn, Authz],
         Phase::Route => &[Route],
         Phase::Cache => &[CacheRead],
@@ -247,6 +256,7 @@ pub fn stages(path: &Path, phase: Phase) -> Vec<Stage> {
         Phase::Respond => &[Response],
         Phase::Admission => &[Mutate, Strategy, Validate, Admit],
         Phase::Key => &[Storage],
+        Phase::Encode if steps.pipeline == Pipeline::Update => &[Storage, Convert, Codec],
         Phase::Encode => &[Convert, Codec],
         Phase::Encrypt => &[Transformer],
         Phase::Replicate if direct => &[Propose, Append, Quorum, Commit],

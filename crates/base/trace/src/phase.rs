@@ -21,9 +21,9 @@ pub enum Phase {
     Decrypt,
     /// The API server decodes the values that it read.
     Decode,
-    /// The API server reads the current object if it needs it, then patches, mutates and validates the new one.
+    /// The API server patches, mutates and validates the object.
     Admission,
-    /// The API server builds the key of a write.
+    /// The API server builds the key of a new object.
     Key,
     /// The API server converts and serializes the object.
     Encode,
@@ -37,6 +37,11 @@ pub enum Phase {
     Respond,
     /// The watchers learn of the write.
     Notify,
+    // Links and saved inputs have the position of a variant, so new ones go here.
+    /// The API server reads the stored object that an update, a patch or a deletion starts from.
+    Read,
+    /// The client decides which requests to send. It has no stages, and is in no pipeline.
+    Client,
 }
 
 impl Phase {
@@ -58,6 +63,8 @@ impl Phase {
             Phase::Store => "store",
             Phase::Respond => "respond",
             Phase::Notify => "notify",
+            Phase::Read => "read",
+            Phase::Client => "client",
         }
     }
 }

@@ -1,9 +1,10 @@
 //! The steps run forwards and finish, and each phase's state is backed by the trace.
 
 use crate::{Case, Verdict};
-use protocol::explanation::{Outcome, PhaseReport, PhaseState};
-use sim::Duration;
-use trace::{Attribute, MvccResult, Phase, Stage, find};
+use protocol::explanation::{Failure, Outcome, PhaseReport, PhaseState};
+use protocol::query::{Pipeline, RequestStep};
+use sim::{Duration, SpanId};
+use trace::{AdmissionResult, Attribute, MvccResult, Phase, Stage, find};
 
 /// A request has ended when nothing has happened in it for this long, and no span is open.
 const QUIET: Duration = Duration::from_millis(200);
@@ -14,7 +15,14 @@ pub fn check(case: &Case) -> Verdict {
     ensure!(phases == steps.pipeline.phases(), "the phases are not those of {:?}", steps.pipeline);
     let walk = steps.passed.iter().filter(|step| step.stage != Stage::DbPage);
     let positions: Vec<_> = walk.map(|step| steps.pipeline.position(step.phase)).collect();
-    ensure!(positions.is_sorted() && !positions.contains(&None), "the steps go backwards: {positions:?}");
+    // An update returns to Read, or to Admission with the object that it has just read.
+    let returns = [Phase::Read, Phase::Admission].map(|phase| steps.pipeline.position(phase));
+    let is_ordered =
+        |pair: &[_]| pair[0] <= pair[1] || steps.pipeline == Pipeline::Update && returns.contains(&pair[1]);
+    ensure!(
+        positions.windows(2).all(is_ordered) && !positions.contains(&None),
+        "the steps go backwards: {positions:?}"
+    );
 
     let ended = case.t.end().is_some_and(|end| end + QUIET < case.context.sim.now());
     ensure!(steps.finished || !ended, "the request has ended, but stepping waits for {:?}", steps.next);
@@ -24,10 +32,51 @@ pub fn check(case: &Case) -> Verdict {
         |state| e.phases.iter().filter(move |report| report.state == state).map(|report| report.phase);
     let failed: Vec<_> = in_state(PhaseState::Failed).collect();
     ensure!(failed.len() == usize::from(e.outcome.is_failure()), "the failing phases are {failed:?}");
-    let pending: Vec<_> = in_state(PhaseState::Pending).collect();
+    let pending: Vec<_> = in_state(PhaseState::Pending).chain(in_state(PhaseState::Undecided)).collect();
     let undecided = !steps.finished || matches!(e.outcome, Outcome::Unknown { .. });
     ensure!(undecided || pending.is_empty(), "finished, but {pending:?} is pending");
+    failed.iter().try_for_each(|phase| blame(case, *phase))?;
     e.phases.iter().try_for_each(|report| state(case, report))
+}
+
+/// Checks that the failing phase is where the error arose, by the stage that has recorded it or by its status.
+fn blame(case: &Case, phase: Phase) -> Verdict {
+    let Some(Failure::Status { code, message, .. }) =
+        case.e.phase(phase).and_then(|report| report.failure.as_ref())
+    else {
+        return Ok(());
+    };
+    let raised = |step: &&RequestStep| {
+        let error = case.t.span(SpanId(step.span)).and_then(|span| span.attributes.error());
+        step.failed && error.is_some_and(|error| message.contains(error))
+    };
+    let raising: Vec<_> = case.steps.passed.iter().filter(raised).map(|step| step.phase).collect();
+    let is_stored = case.e.outcome.stored_at().is_some();
+    ensure!(
+        is_stored || raising.is_empty() || raising.contains(&phase),
+        "{phase:?} is blamed for an error of {raising:?}"
+    );
+    let is_denial = |span: &sim::SpanRecord| {
+        let denial = find!(span.attributes, Attribute::Admission { result: AdmissionResult::Denied(why), .. } => why);
+        denial.is_some_and(|why| message.contains(why))
+    };
+    let is_denied = !is_stored && case.t.spans.iter().any(is_denial);
+    ensure!(!is_denied || phase == Phase::Admission, "{phase:?} is blamed for a plugin's denial");
+    if (case.steps.pipeline, phase) == (Pipeline::Update, Phase::Admission) {
+        let is_outdated = *code == 409 && message.contains("the object has been modified");
+        let is_missing = *code == 404 && case.t.spans_of(Stage::Storage).count() == 0 && raising.is_empty();
+        let waited = *code == 504
+            && case.t.spans_of(Stage::Admit).chain(case.t.spans_of(Stage::Mutate)).all(|s| s.passed);
+        let has_plugin = case.t.spans.iter().any(|span| {
+            find!(span.attributes, Attribute::Admission { result: AdmissionResult::Denied(_), .. } => ())
+                .is_some()
+        });
+        ensure!(
+            has_plugin || !(is_outdated || is_missing || waited),
+            "Admission is blamed for an error of Read"
+        );
+    }
+    Ok(())
 }
 
 fn state(case: &Case, report: &PhaseReport) -> Verdict {
@@ -39,7 +88,12 @@ fn state(case: &Case, report: &PhaseReport) -> Verdict {
     };
     let shown = match phase {
         Phase::Request => succeeded(&[Stage::Http, Stage::Etcdctl]),
-        Phase::Admission => succeeded(&[Stage::Mutate, Stage::Admit, Stage::Route, Stage::Strategy]),
+        Phase::Client => false,
+        Phase::Read => succeeded(&[Stage::Route]),
+        Phase::Admission => {
+            let stages = [Stage::Decode, Stage::Mutate, Stage::Admit, Stage::Route, Stage::Strategy];
+            stages.iter().flat_map(|stage| case.t.spans_of(*stage)).any(|span| span.passed)
+        }
         Phase::Key => case.t.spans_of(Stage::Storage).any(|span| span.passed),
         Phase::Encode => succeeded(&[Stage::Codec]),
         Phase::Encrypt => succeeded(&[Stage::Transformer]),
@@ -63,12 +117,12 @@ fn state(case: &Case, report: &PhaseReport) -> Verdict {
         Phase::Request => true,
         Phase::Replicate | Phase::Store => stored,
         Phase::Respond => case.status().is_some() && case.steps.finished && case.is_delivered(),
-        _ => false,
+        _ => case.steps.passed.iter().any(|step| step.phase == *phase && !step.failed),
     };
     ensure!(!needed || *state != PhaseState::Unused, "{phase:?} is unused, but it ran");
     if (*phase, *state) == (Phase::Request, PhaseState::Failed) {
         let call = case.t.spans_of(Stage::Etcdctl).next_back().map(|call| call.id);
-        let later = [Stage::Mutate, Stage::Route, Stage::Propose, Stage::ReadIndex, Stage::Range];
+        let later = [Stage::Strategy, Stage::Route, Stage::Propose, Stage::ReadIndex, Stage::Range];
         // A member that was paused reads the request after its client has given up.
         let in_time = |span: &&sim::SpanRecord| case.response().is_none_or(|response| span.id < response.id);
         let mut spans = later.iter().flat_map(|stage| case.t.spans_of(*stage)).filter(in_time);

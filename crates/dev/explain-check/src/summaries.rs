@@ -91,7 +91,23 @@ fn written(case: &Case, summary: &Summary, write: &Write) -> Verdict {
             let is_comparable = shown.is_some() && previous.is_some_and(|n| n > 0);
             ensure!(!is_comparable || shown == previous, "the key's previous revision is {previous:?}");
         }
+        Summary::Read(read) => {
+            ensure!(
+                read.key.as_ref().is_some_and(|key| row.kv.key == key.key),
+                "Read has the key {:?}",
+                read.key
+            );
+            let previous = case.history.previous(write, &row.kv.key).filter(|row| !row.tombstone);
+            let both = read
+                .found()
+                .zip(previous)
+                .filter(|_| case.context.sim.has_safeguard(trace::Safeguard::ModRevisionComparison));
+            let agrees = both.is_none_or(|((_, found), previous)| found == previous.kv.mod_revision);
+            ensure!(agrees, "Read found {:?}, but the write replaced another revision", read.found());
+        }
         Summary::Key(key) => ensure!(row.kv.key == key.key, "the row is not at {}", key.key),
+        // These are of the request's earlier write, which has marked the object.
+        Summary::Encode(_) | Summary::Encrypt(_) if row.tombstone && case.writes.len() > 1 => {}
         Summary::Encode(codec) => {
             ensure!(!codec.unchanged, "the bytes are said to be unchanged");
             ensure!(encrypted || codec.bytes == Some(value.len()), "the row has {} bytes", value.len());

@@ -44,9 +44,9 @@ fn texts(t: T, case: &Case) -> Vec<String> {
     let mut texts = vec![i18n::outcome::sentence(t, e)];
     for report in &e.phases {
         texts.extend([conclusion::label(t, report), conclusion::phase(t, e, report).text(t)]);
-        if let Some(Summary::Admission(admission)) = &report.summary {
-            texts.extend(Some(conclusion::earlier(t, &admission.earlier)).filter(|text| !text.is_empty()));
-        }
+    }
+    for attempt in &e.earlier {
+        texts.extend(attempt.phases.iter().map(|report| conclusion::phase(t, attempt, report).text(t)));
     }
     texts.extend(e.disk.iter().map(|disk| conclusion::disk(t, disk).text(t)));
     texts

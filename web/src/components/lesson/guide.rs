@@ -175,8 +175,7 @@ fn use_selections(props: &Props, step: Option<&Step>) {
         step.filter(|_| props.is_current()).and_then(Step::current).map(|(_, action)| action.kind.clone());
     let step = props.index as u16 + 1;
     let send = move |selection: Selection| {
-        let is_wanted =
-            matches!(&kind, Some(ActionKind::Step(phase)) if selection == Selection::Phase(*phase));
+        let is_wanted = matches!(&kind, Some(ActionKind::Step(phase)) if selection.is_phase(*phase));
         if is_wanted || recorder::is_active() {
             lesson::act(LessonAction::Select { step, selection });
         }

@@ -54,7 +54,9 @@ pub fn diagram_view(props: &Props) -> Html {
     let wire = |(wire, travelled): &(Wire, bool)| {
         let kind = match wire {
             Wire::Event(_) | Wire::ToCache | Wire::ToWatchers => Some("watch"),
-            Wire::Forward(..) => Some("forward"),
+            Wire::Forward(..) | Wire::FromCache | Wire::Fetched(_) => Some("forward"),
+            Wire::Fetching(_) => Some("unanswered"),
+            Wire::Retry => Some("retry"),
             _ => None,
         };
         arrow(&layout.wire(*wire), classes!(kind, travelled.then_some("travelled")))

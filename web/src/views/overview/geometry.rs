@@ -63,6 +63,11 @@ impl Layout {
         Layout { pipeline: diagram.pipeline, members: diagram.rows.len(), has_cache: diagram.has_cache() }
     }
 
+    /// Reports whether Respond is beside etcd, and not below Request.
+    fn responds_in_middle(self) -> bool {
+        self.pipeline.is_write() && !self.pipeline.is_direct()
+    }
+
     pub fn client(self) -> Rect {
         if self.pipeline.is_direct() { Rect(10.0, 8.0, 206.0, 160.0) } else { Rect(10.0, 44.0, 80.0, 117.0) }
     }
@@ -71,8 +76,10 @@ impl Layout {
         let cell = |column: f64, row: usize| Rect(114.0 + 97.0 * column, ROWS[row], 86.0, 44.0);
         let heading = |left| Rect(left, ROWS[0], 92.0, 44.0);
         match phase {
+            Phase::Client => self.client(),
             Phase::Request => cell(0.0, 0),
-            Phase::Admission | Phase::Route => cell(1.0, 0),
+            Phase::Admission if self.pipeline == Pipeline::Update => cell(2.0, 0),
+            Phase::Admission | Phase::Read | Phase::Route => cell(1.0, 0),
             Phase::Key => cell(2.0, 0),
             Phase::Encode => cell(3.0, 0),
             Phase::Encrypt => cell(4.0, 0),
@@ -80,7 +87,7 @@ impl Layout {
             Phase::Store | Phase::Range => heading(838.0),
             Phase::Notify if self.pipeline == Pipeline::EtcdWatch => heading(838.0),
             Phase::Notify => cell(3.5, 2),
-            Phase::Respond if self.pipeline == Pipeline::Write => cell(3.5, 1),
+            Phase::Respond if self.responds_in_middle() => cell(3.5, 1),
             Phase::Respond => cell(0.0, 1),
             Phase::Decrypt => cell(3.75, 1),
             Phase::Decode => cell(2.5, 1),
@@ -109,7 +116,7 @@ impl Layout {
     pub fn rest(self, phase: Phase, after: Option<Wire>) -> Point {
         let (x, y) = self.phase(phase).bottom();
         match after {
-            Some(Wire::Leave) if self.pipeline == Pipeline::Write => (170.0, ROWS[1] + 22.0),
+            Some(Wire::Leave) if self.responds_in_middle() => (170.0, ROWS[1] + 22.0),
             Some(Wire::Leave) => (80.0, y + 12.0),
             Some(Wire::ToWatchers) => (164.0, WATCHERS.right().1),
             Some(_) => (WATCH_CACHE.top().0, WATCH_CACHE.1 - 10.0),
@@ -178,7 +185,7 @@ impl Layout {
             Wire::ToEtcd(from, None) => vec![self.phase(from).right(), (ETCD.0, ROWS[0] + 22.0)],
             Wire::FromEtcd(row, to) => from_etcd(row, 0.0, 586.0, self.phase(to).right()),
             Wire::Return(from) => {
-                let (start, between) = (self.phase(from).bottom(), ROWS[1] - 13.0);
+                let (start, between) = (self.phase(from).bottom(), ROWS[1] - 11.0);
                 vec![start, (start.0, between), (respond.top().0, between), respond.top()]
             }
             Wire::Forward(from, to) => {
@@ -193,6 +200,20 @@ impl Layout {
             Wire::ToCache => vec![notify.left(), WATCH_CACHE.right()],
             Wire::ToWatchers if !self.has_cache => vec![notify.left(), WATCHERS.right()],
             Wire::ToWatchers => vec![WATCH_CACHE.left(), WATCHERS.right()],
+            Wire::FromCache => {
+                let (x, y) = self.phase(Phase::Read).bottom();
+                vec![(x - 16.0, WATCH_CACHE.1), (x - 16.0, y)]
+            }
+            Wire::Fetching(row) => self.wire(Wire::Fetched(row)).into_iter().rev().collect(),
+            Wire::Fetched(row) => {
+                let (x, y) = self.phase(Phase::Read).bottom();
+                let start = from_etcd(row, -1.0, 618.0, (x + 24.0, y + 11.0));
+                [start, vec![(x + 24.0, y)]].concat()
+            }
+            Wire::Retry => {
+                let (from, to) = (self.phase(Phase::Store).top(), self.phase(Phase::Read).top());
+                vec![from, (from.0, from.1 - 13.0), (to.0, from.1 - 13.0), to]
+            }
             Wire::Kms(phase @ Phase::Encrypt) => {
                 vec![self.phase(phase).top(), self.kms_plugin(phase).bottom()]
             }

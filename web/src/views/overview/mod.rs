@@ -82,7 +82,9 @@ pub struct Props {
 
 #[component(Overview)]
 pub fn overview(props: &Props) -> Html {
-    let (scene, size) = (&props.scene, props.size);
+    let earlier = props.scene.cursor().step.and_then(|step| props.scene.path.in_earlier_attempt(step));
+    let earlier = earlier.map(|path| Scene { path: Ptr::new(path), ..props.scene.clone() });
+    let (scene, size) = (earlier.as_ref().unwrap_or(&props.scene), props.size);
     let (t, cursor) = (scene.ui.t, scene.cursor());
     let vertical = size.width < MIN_DIAGRAM_WIDTH;
     let top = geometry::HEIGHT + OUTCOME_HEIGHT;
@@ -153,7 +155,7 @@ pub fn overview(props: &Props) -> Html {
         >
             if vertical {
                 <div class="scroll fill">
-                    <OutcomeLine scene={scene.clone()} />
+                    <OutcomeLine scene={props.scene.clone()} />
                     { for holds }
                     if cursor.screen == Screen::Start { { panel.clone() } }
                     <ol class="phases">
@@ -168,7 +170,7 @@ pub fn overview(props: &Props) -> Html {
                 </div>
             } else {
                 if !compact || !*show_panel {
-                    <OutcomeLine scene={scene.clone()} />
+                    <OutcomeLine scene={props.scene.clone()} />
                     <DiagramView scene={scene.clone()} {diagram} {scale} {tokens} />
                 }
                 { for holds }

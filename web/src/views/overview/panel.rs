@@ -2,7 +2,7 @@
 
 use i18n::{msg, terms};
 use protocol::ViewKind;
-use protocol::explanation::{Explanation, Failure, Summary};
+use protocol::explanation::{Explanation, Summary};
 use protocol::query::Stride;
 use trace::Phase;
 use yew::prelude::*;
@@ -66,11 +66,10 @@ pub fn panel(props: &Props) -> Html {
         Screen::Disk => (Some("disk"), None, false),
         Screen::Start => (None, None, false),
     };
-    let rejected = matches!(cursor.screen, Screen::Phase(phase @ (Phase::Request | Phase::Admission))
-        if path.explanation.phase(phase).and_then(|report| report.failure.as_ref()).is_some_and(Failure::is_rejection));
     let heading = match cursor.screen {
-        Screen::Phase(phase) if rejected => Some((terms::phase(phase), msg::QUESTION_REJECTED)),
-        Screen::Phase(phase) => Some((terms::phase(phase), terms::phase_question(phase))),
+        Screen::Phase(phase) => {
+            Some((terms::phase(phase), i18n::conclusion::question(&path.explanation, phase)))
+        }
         Screen::Disk => Some((msg::PHASE_DISK, msg::QUESTION_DISK)),
         Screen::Start => None,
     };
@@ -141,6 +140,7 @@ pub fn panel(props: &Props) -> Html {
 fn key_of(e: &Explanation) -> Option<&str> {
     e.phases.iter().find_map(|report| match report.summary.as_ref()? {
         Summary::Key(key) => Some(key.key.as_str()),
+        Summary::Read(read) => Some(read.key.as_ref().filter(|key| key.name.is_some())?.key.as_str()),
         Summary::Store(store) => Some(store.effect.row()?.key.as_str()),
         Summary::Range(range) if !range.probe => Some(range.row.as_ref()?.key.as_str()),
         _ => None,
@@ -155,10 +155,14 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
     let phase = if let Screen::Phase(phase) = cursor.screen { Some(phase) } else { None };
     let has_bytes = span.before.is_some() || span.after.is_some() || phase.is_none();
     let (name, label, actions): (_, _, Callback<(), Vec<ViewAction>>) = match (phase, key_of(explanation)) {
-        (Some(Phase::Replicate | Phase::ReadIndex), _) if !(stages && has_bytes) => {
+        (Some(phase @ (Phase::Replicate | Phase::ReadIndex | Phase::Read)), _)
+            if (phase != Phase::Read || span.stage == trace::Stage::ReadIndex) && !(stages && has_bytes) =>
+        {
             ("open-raft", msg::PAYLOAD_RAFT, Callback::from(move |()| vec![show(ViewKind::Raft)]))
         }
-        (Some(Phase::Key | Phase::Store | Phase::Range), Some(key)) if !(stages && has_bytes) => {
+        (Some(Phase::Key | Phase::Read | Phase::Store | Phase::Range), Some(key))
+            if !(stages && has_bytes) =>
+        {
             let key: std::rc::Rc<[u8]> = key.as_bytes().into();
             let select =
                 move |()| vec![show(ViewKind::Keys), ViewAction::Keys(KeysAction::Select(Some(key.clone())))];

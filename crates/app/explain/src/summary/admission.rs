@@ -1,7 +1,7 @@
 //! Admission: what changed between the request and the object that is stored, and whether it was accepted.
 
 use crate::request_trace::info;
-use crate::steps::{has_failed, wrote};
+use crate::steps::has_failed;
 use crate::walk::Walk;
 use crate::{diff, ending, subject};
 use apimachinery::catalog::{self, Gvk, Gvr};
@@ -9,11 +9,11 @@ use apimachinery::json::Json;
 use bytes::Bytes;
 use inspect::provenance::{LAST_APPLIED, leaves};
 use protocol::explanation::{
-    Action, Actor, AdmissionStep, AdmissionSummary, Earlier, Failure, FieldError, Verdict, WriteKind,
+    Action, Actor, AdmissionStep, AdmissionSummary, Failure, FieldError, Verdict, WriteKind,
 };
 use sim::SpanRecord;
 use std::collections::BTreeSet;
-use trace::{AdmissionResult, Attribute, Phase, ReadSource, Stage, StorageOp, StrategyStep, find};
+use trace::{AdmissionResult, Attribute, Phase, Stage, StorageOp, StrategyStep, find};
 
 const MAX_ERRORS: usize = 8;
 
@@ -29,7 +29,7 @@ fn last<'a>(walk: &Walk<'a>, stage: Stage) -> Option<&'a SpanRecord> {
 pub(super) fn of(walk: &Walk) -> Option<AdmissionSummary> {
     walk.last_step(Phase::Admission)?;
     let kind = kind(walk);
-    let read = walk.spans(Phase::Admission).rfind(|span| {
+    let read = walk.spans(Phase::Read).rfind(|span| {
         matches!(span.stage, Some(Stage::CacheRead | Stage::Deserialize)) && span.output().is_some()
     });
     let current = read.and_then(|span| parse(span.output()));
@@ -51,13 +51,6 @@ pub(super) fn of(walk: &Walk) -> Option<AdmissionSummary> {
         }
         WriteKind::Delete | WriteKind::Nothing => Some(Vec::new()),
     };
-    let source = |span: &SpanRecord| match span.stage {
-        Some(Stage::CacheRead) => ReadSource::WatchCache,
-        _ => ReadSource::Etcd,
-    };
-    let version = current.and_then(|object| object.str_at("metadata.resourceVersion").parse().ok());
-    let applied = || walk.spans(Phase::Admission).filter(|span| span.stage == Some(Stage::Mvcc));
-    let writes = applied().filter(|span| wrote(span)).count() as u32;
     let mutated = last(walk, Stage::Mutate).into_iter().flat_map(|span| plugin_outputs(walk, span));
     Some(AdmissionSummary {
         sent_fields: if kind == WriteKind::Create { sent_fields(walk) } else { 0 },
@@ -65,18 +58,13 @@ pub(super) fn of(walk: &Walk) -> Option<AdmissionSummary> {
         steps,
         plugins: mutated.map(|span| span.name.to_owned()).collect(),
         verdict: verdict(walk),
-        earlier: Earlier {
-            read: read.map(source).zip(version),
-            conflicts: applied().count() as u32 - writes,
-            writes,
-        },
     })
 }
 
 /// Returns what the write does. The storage operation decides, because removing the last finalizer is a deletion, and
 /// an apply can be a creation.
-fn kind(walk: &Walk) -> WriteKind {
-    let storage = walk.last(Phase::Key, Stage::Storage);
+pub(crate) fn kind(walk: &Walk) -> WriteKind {
+    let storage = walk.storage();
     let operation = storage.and_then(|span| find!(span.attributes, Attribute::Storage(op) => op));
     let strategy =
         last(walk, Stage::Strategy).and_then(|span| find!(span.attributes, Attribute::Strategy(s) => s));
@@ -89,8 +77,9 @@ fn kind(walk: &Walk) -> WriteKind {
             // A Namespace has finalizers in its spec too.
             let object = result(walk).unwrap_or_default();
             let own = object.items_at("spec.finalizers").iter().filter_map(Json::as_str).map(str::to_owned);
-            let finalizers = finalizers.iter().cloned().chain(own).collect();
-            WriteKind::MarkForDeletion { finalizers, grace_seconds: grace_seconds.unwrap_or(0) }
+            let all: Vec<_> = finalizers.iter().cloned().chain(own).collect();
+            let in_spec = all.len() > finalizers.len();
+            WriteKind::MarkForDeletion { finalizers: all, in_spec, grace_seconds: grace_seconds.unwrap_or(0) }
         }
         (Some(_), ..) => WriteKind::Update,
         (_, Some(StrategyStep::Create { .. }), _) | (.., Some(Action::Create)) => WriteKind::Create,
@@ -219,34 +208,35 @@ fn verdict(walk: &Walk) -> Verdict {
             Some(Stage::Decode | Stage::Mutate | Stage::Strategy | Stage::Validate | Stage::Admit)
         )
     });
-    let responding = walk.steps.next.is_none() && ending::response(walk.t).is_none();
     let objected = rejecting.is_some_and(|span| {
         let denied =
             find!(span.attributes, Attribute::Admission { result: AdmissionResult::Denied(_), .. } => ());
         span.attributes.error().is_some() || denied.is_some()
     });
-    if walk.failing_phase() != Some(Phase::Admission) && !(responding && objected) {
-        let valid =
-            validated.and_then(|span| find!(span.attributes, Attribute::Validate { errors: 0 } => ()));
-        return if valid.is_some() { Verdict::Valid } else { Verdict::Unvalidated };
+    let failing = walk.failing_phase().filter(|_| !walk.is_earlier());
+    if failing != Some(Phase::Admission) && !objected {
+        let stopped_after_mutation =
+            failing == Some(Phase::Read) && rejecting.is_some_and(|span| span.stage == Some(Stage::Mutate));
+        return match validated
+            .and_then(|span| find!(span.attributes, Attribute::Validate { errors: 0 } => ()))
+        {
+            Some(()) => Verdict::Valid,
+            None if stopped_after_mutation => Verdict::MutatedOnly,
+            None => Verdict::Unvalidated,
+        };
     }
     let mut errors = field_errors(walk);
     let stated = rejecting.and_then(|span| {
         find!(span.attributes,
             Attribute::Admission { plugin, result: AdmissionResult::Denied(_) } => Verdict::Denied(plugin.to_string()),
-            Attribute::Strategy(StrategyStep::Conflict { given, current }) => {
-                Verdict::Conflict { given: *given, current: *current }
-            },
         )
     });
-    // After a conflict with the cached object, the read from etcd can fail in its own way.
-    let is_conflict = !matches!(ending::failure(walk.t), Some(Failure::Status { code, .. }) if code != 409);
     match stated {
-        Some(Verdict::Conflict { .. }) if !is_conflict && could_not_read(walk) => Verdict::ReadFailed,
-        Some(Verdict::Conflict { .. }) if !is_conflict => Verdict::Rejected,
         Some(verdict) => verdict,
         None if has_field_conflict(walk) => Verdict::FieldConflict,
-        None if errors.is_empty() && could_not_read(walk) => Verdict::ReadFailed,
+        None if errors.is_empty() && failing == Some(Phase::Admission) && could_not_read(walk) => {
+            Verdict::ReadFailed
+        }
         None if errors.is_empty() => Verdict::Rejected,
         None => {
             let count = errors.len();

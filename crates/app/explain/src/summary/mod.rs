@@ -8,11 +8,13 @@ mod request;
 mod respond;
 pub(crate) mod samples;
 mod store;
+mod update;
 mod value;
 
-pub(crate) use admission::field_errors;
+pub(crate) use admission::{field_errors, kind};
 pub(crate) use raft::{entry_index, holders};
 pub(crate) use request::request_body;
+pub(crate) use update::conflicts;
 
 use crate::walk::Walk;
 use protocol::explanation::Summary;
@@ -25,6 +27,8 @@ pub(crate) fn of(walk: &Walk, phase: Phase) -> Option<Summary> {
     Some(match phase {
         Phase::Request if pipeline.is_direct() => Summary::Rpc(request::rpc(walk)?),
         Phase::Request => Summary::Request(request::http(walk)?.into()),
+        Phase::Client => return None,
+        Phase::Read => Summary::Read(update::read(walk)?.into()),
         Phase::Admission => Summary::Admission(admission::of(walk)?.into()),
         Phase::Key => Summary::Key(request::key(walk, walk.last(phase, Stage::Storage)?)?),
         Phase::Encode => Summary::Encode(value::encoded(walk)?.into()),

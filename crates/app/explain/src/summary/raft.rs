@@ -18,7 +18,7 @@ pub(crate) fn entry_index(span: &SpanRecord) -> Option<u64> {
 
 /// Returns the members that have written the described entry to their WAL.
 pub(crate) fn holders(walk: &Walk) -> Vec<String> {
-    let written = walk.caused(Stage::Append).filter(|span| span.passed && entry_index(span).is_some());
+    let written = walk.caused_then(Stage::Append).filter(|span| span.passed && entry_index(span).is_some());
     written.map(|span| span.process.to_string()).collect_tree::<BTreeSet<_>>().into_iter().collect()
 }
 
@@ -82,9 +82,12 @@ impl<'a> Builder<'a> {
 
 pub(super) fn replicate(walk: &Walk) -> Option<ReplicateSummary> {
     let Some(propose) = walk.last(Phase::Replicate, Stage::Propose) else {
-        return walk.last_step(Phase::Replicate).map(|_| ReplicateSummary::default());
+        let has_begun =
+            walk.last_step(Phase::Replicate).is_some() || walk.failing_phase() == Some(Phase::Replicate);
+        return has_begun.then(ReplicateSummary::default);
     };
-    let appends: Vec<_> = walk.caused(Stage::Append).filter(|span| entry_index(span).is_some()).collect();
+    let appends: Vec<_> =
+        walk.caused_then(Stage::Append).filter(|span| entry_index(span).is_some()).collect();
     let ordered = appends
         .iter()
         .find(|span| find!(span.attributes, Attribute::Append { leader: true, .. } => ()).is_some());

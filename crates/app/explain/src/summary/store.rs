@@ -32,7 +32,7 @@ pub(super) fn of(walk: &Walk) -> Option<StoreSummary> {
         find!(span.attributes, Attribute::Mvcc { revision, result } => (*revision, result))?;
     let sent = walk.last(Phase::Replicate, Stage::ClientTxn);
     let kind = sent.and_then(|span| find!(span.attributes, Attribute::ClientTxn(kind) => *kind));
-    let expected = walk.last(Phase::Key, Stage::Storage).and_then(|span| {
+    let expected = walk.storage().and_then(|span| {
         find!(span.attributes,
             Attribute::Storage(
                 StorageOp::GuaranteedUpdate { expected_revision, .. } | StorageOp::Delete { expected_revision, .. }
@@ -55,6 +55,7 @@ pub(super) fn of(walk: &Walk) -> Option<StoreSummary> {
     let row = row(span.output()).map(|row| Row { mod_revision: revision, ..row });
     Some(StoreSummary {
         history: row.as_ref().map(|row| history(row, expected.filter(|n| *n > 0))).unwrap_or_default(),
+        attempts: super::update::attempts(walk),
         more_rows: find!(span.attributes, Attribute::Rows(rows) => rows - 1).unwrap_or(0),
         transaction: Transaction { succeeded, ..transaction(request, kind.is_some()) },
         guard: kind.map(|kind| (kind, expected.unwrap_or(0))),

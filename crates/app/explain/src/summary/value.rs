@@ -39,7 +39,7 @@ pub(super) fn encoded(walk: &Walk) -> Option<CodecSummary> {
     let span = walk.last(Phase::Encode, Stage::Codec)?;
     let (media_type, bytes) =
         find!(span.attributes, Attribute::Codec { media_type, bytes } => (media_type, *bytes))?;
-    let storage = walk.last(Phase::Key, Stage::Storage)?;
+    let storage = walk.storage()?;
     Some(CodecSummary {
         bytes: Some(bytes),
         unchanged: storage.attributes.0.contains(&Attribute::StorageResult(StorageResult::Unchanged)),

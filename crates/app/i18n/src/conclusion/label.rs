@@ -1,7 +1,8 @@
 //! The few words in a phase's box.
 
 use protocol::explanation::{
-    Effect, Failure, PhaseReport, PhaseState, ReadIndexResult, ReadIndexSummary, Summary, WriteKind,
+    Effect, Failure, Found, PhaseReport, PhaseState, ReadIndexResult, ReadIndexSummary, Summary, Verdict,
+    WriteKind,
 };
 use trace::{CachePart, ReadSource};
 
@@ -12,6 +13,7 @@ use crate::{Msg, T, msg, num, say, terms, vars};
 pub fn label(t: T, report: &PhaseReport) -> String {
     let result = match (report.state, &report.failure, &report.summary) {
         (PhaseState::Unused, ..) => Some(t.s(msg::STATE_UNUSED).into()),
+        (PhaseState::Undecided, ..) => Some(t.s(msg::STATE_UNDECIDED).into()),
         (_, Some(Failure::NoSpace(_)), _) => Some("NOSPACE".into()),
         (_, Some(failure), _) if failure.is_interruption() => Some(t.s(msg::LABEL_INTERRUPTED).into()),
         (_, Some(_), Some(Summary::Replicate(replicate))) if replicate.index.is_some() => {
@@ -33,6 +35,19 @@ fn result(t: T, summary: &Summary) -> Option<String> {
     Some(match summary {
         Summary::Request(request) => request.method.clone(),
         Summary::Rpc(rpc) => rpc.method.clone(),
+        Summary::Read(read) => match read.reads.last()?.found {
+            Found::Revision(revision) => number(msg::LABEL_REVISION, &revision),
+            Found::Absent => t.s(msg::LABEL_ABSENT).into(),
+            Found::Unknown => return None,
+        },
+        Summary::Admission(admission) if admission.verdict == Verdict::MutatedOnly => {
+            t.s(msg::LABEL_MUTATED).into()
+        }
+        Summary::Admission(admission)
+            if !matches!(admission.verdict, Verdict::Valid | Verdict::Unvalidated) =>
+        {
+            t.s(msg::LABEL_FAILURE).into()
+        }
         Summary::Admission(admission) => match (&admission.kind, admission.changed_fields()) {
             (WriteKind::Create, Some(n)) => count(msg::LABEL_ADDED, n as usize),
             (WriteKind::Update, Some(0)) if !admission.folded_changes().is_empty() => "metadata".into(),

@@ -4,9 +4,9 @@
 mod etcd;
 mod label;
 mod server;
+pub mod update;
 
 pub use label::label;
-pub use server::earlier;
 
 use protocol::explanation::{DiskSummary, Explanation, Failure, PhaseReport, PhaseState, Subject, Summary};
 use protocol::query::Form;
@@ -44,15 +44,33 @@ pub fn format_name(form: Form) -> &'static str {
     }
 }
 
+/// Returns the question that the panel of one of `e`'s phases answers.
+pub fn question(e: &Explanation, phase: Phase) -> Msg {
+    let is_rejected =
+        e.phase(phase).and_then(|report| report.failure.as_ref()).is_some_and(Failure::is_rejection);
+    match (phase, e.summary(phase)) {
+        (Phase::Request | Phase::Admission, _) if is_rejected => msg::QUESTION_REJECTED,
+        (Phase::Read, _) if update::is_deletion(e) => msg::QUESTION_READ_DELETE,
+        (_, Some(Summary::Store(store)))
+            if update::retried(T::default(), &store.attempts, false).is_some() =>
+        {
+            msg::QUESTION_STORE_COMPARE
+        }
+        _ => crate::terms::phase_question(phase),
+    }
+}
+
 /// Returns the conclusion of one of `e`'s phases.
 pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
     let failure = report.failure.as_ref();
     // These phases can explain their own failure.
     let own = match (&report.summary, failure) {
         (_, Some(failure)) if failure.is_interruption() => None,
+        (Some(Summary::Read(read)), _) => update::read(t, e, read, failure),
         (Some(Summary::Admission(admission)), _) => server::admission(t, e, admission, failure.is_some()),
         (Some(Summary::Replicate(replicate)), _) => etcd::replicate(t, e, report, replicate),
-        (Some(Summary::Store(store)), _) => Some(etcd::store(t, store, failure)),
+        (Some(Summary::Store(store)), _) => update::retried(t, &store.attempts, failure.is_some())
+            .or_else(|| Some(etcd::store(t, store, failure))),
         (Some(Summary::ReadIndex(read)), _) => Some(etcd::read_index(t, read)),
         (Some(Summary::Range(range)), _) => etcd::range(t, range, failure),
         (Some(Summary::Decrypt(cipher)), _) => server::decrypt(t, cipher, failure.is_some()),
@@ -70,7 +88,7 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
             };
             Some(Conclusion::new(say!(t, msg::CONCLUSION_RPC, method = rpc.method), rest))
         }
-        (Some(Summary::Key(key)), None) => Some(server::key(t, e, key)),
+        (Some(Summary::Key(key)), None) => Some(server::key(t, key)),
         (Some(Summary::Encode(codec)), None) => Some(server::encode(t, codec)),
         (Some(Summary::Encrypt(cipher)), None) => Some(server::encrypt(t, cipher)),
         (Some(Summary::Decode(codec)), None) => Some(server::decode(t, codec)),
@@ -113,11 +131,19 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
             return Conclusion::new(outcome::failure(t, failure, false), rest);
         }
         (_, PhaseState::Pending, _) => msg::CONCLUSION_PENDING,
+        (_, PhaseState::Undecided, _) => msg::CONCLUSION_UNDECIDED,
         (_, PhaseState::Done | PhaseState::Failed, _) => msg::CONCLUSION_DONE,
         _ if report.phase == Phase::Cache
             && let Some(key) = bypassed_cache(e) =>
         {
             key
+        }
+        _ if report.phase == Phase::ReadIndex
+            && let Some(Summary::Range(range)) = e.summary(Phase::Range)
+            && range.read.as_ref().is_none_or(|read| read.serializable) =>
+        {
+            let lead = say!(t, msg::CONCLUSION_READ_INDEX_SERIALIZABLE, member = range.member);
+            return Conclusion::new(lead, t.s(msg::CONCLUSION_READ_INDEX_SERIALIZABLE_REST));
         }
         _ if report.phase == Phase::Notify && e.outcome.stored_at().is_some() => msg::CONCLUSION_UNWATCHED,
         // A follower passes the promotion of a learner to the leader in a request of its own.

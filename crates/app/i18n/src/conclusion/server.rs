@@ -1,9 +1,9 @@
 //! The conclusions of the API server's phases.
 
 use protocol::explanation::{
-    Action, AdmissionSummary, CacheSummary, CipherSummary, CodecSummary, Earlier, Explanation, Failure,
-    KeySummary, NoWrite, NotifySummary, Outcome, RequestSummary, RespondSummary, ResponseBody, RouteSummary,
-    Subject, Summary, Verdict, WriteKind,
+    Action, AdmissionSummary, CacheSummary, CipherSummary, CodecSummary, Explanation, Failure, KeySummary,
+    NoWrite, NotifySummary, Outcome, RequestSummary, RespondSummary, ResponseBody, RouteSummary, Subject,
+    Summary, Verdict, WriteKind,
 };
 use protocol::query::Form;
 use trace::{CachePart, Phase, ProviderResult, ReadSource, RouteReason};
@@ -61,11 +61,9 @@ pub(super) fn admission(
             return rejected(say!(t, msg::CONCLUSION_ADMISSION_INVALID, n = count));
         }
         Verdict::Denied(plugin) => return rejected(say!(t, msg::CONCLUSION_ADMISSION_DENIED, plugin)),
-        Verdict::Conflict { .. } => {
-            return Some(Conclusion::new(
-                t.s(msg::CONCLUSION_ADMISSION_CONFLICT),
-                t.s(msg::CONCLUSION_ADMISSION_CONFLICT_REST),
-            ));
+        Verdict::MutatedOnly => {
+            let (lead, rest) = (msg::CONCLUSION_ADMISSION_MUTATED, msg::CONCLUSION_ADMISSION_MUTATED_REST);
+            return Some(Conclusion::new(t.s(lead), t.s(rest)));
         }
         Verdict::FieldConflict => {
             return Some(Conclusion::new(
@@ -135,32 +133,9 @@ pub(super) fn admission(
     })
 }
 
-/// Summarizes the reads and attempts that are folded into Admission; empty if there are none.
-pub fn earlier(t: T, earlier: &Earlier) -> String {
-    let read = earlier.read.map(|(source, revision)| {
-        let key = if source == ReadSource::Etcd {
-            msg::CONCLUSION_EARLIER_ETCD
-        } else {
-            msg::CONCLUSION_EARLIER_CACHE
-        };
-        say!(t, key, revision)
-    });
-    let attempts =
-        (earlier.conflicts > 0).then(|| say!(t, msg::CONCLUSION_EARLIER_ATTEMPTS, n = earlier.conflicts + 1));
-    let writes =
-        (earlier.writes > 0).then(|| say!(t, msg::CONCLUSION_EARLIER_WRITES, n = num(earlier.writes)));
-    [read, attempts, writes].into_iter().flatten().collect::<Vec<_>>().join(" · ")
-}
-
-pub(super) fn key(t: T, e: &Explanation, key: &KeySummary) -> Conclusion {
-    let deletes =
-        matches!(e.summary(Phase::Admission), Some(Summary::Admission(a)) if a.kind == WriteKind::Delete);
+pub(super) fn key(t: T, key: &KeySummary) -> Conclusion {
     Conclusion::new(
-        say!(
-            t,
-            if deletes { msg::CONCLUSION_KEY_DELETE } else { msg::CONCLUSION_KEY },
-            key = outcome::shorten(&key.key)
-        ),
+        say!(t, msg::CONCLUSION_KEY, key = outcome::shorten(&key.key)),
         say!(t, msg::CONCLUSION_KEY_REST, n = key.key.len()),
     )
 }

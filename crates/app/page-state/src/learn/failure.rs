@@ -63,7 +63,7 @@ pub fn answer(explanation: &Explanation, guidance: Guidance) -> Option<&'static 
 
 fn timed_out_awaiting_quorum(report: &PhaseReport) -> bool {
     let message = report.failure.as_ref().and_then(Failure::message).unwrap_or_default();
-    matches!(report.phase, Phase::Replicate | Phase::ReadIndex)
+    matches!(report.phase, Phase::Replicate | Phase::ReadIndex | Phase::Read)
         && message.contains("context deadline exceeded")
 }
 

@@ -234,6 +234,8 @@ pub struct StoreSummary {
     pub history: Vec<Option<i64>>,
     /// The number of rows after the first.
     pub more_rows: usize,
+    /// For an update: its latest transactions, up to this one.
+    pub attempts: Vec<super::Attempt>,
 }
 
 /// A request in the form of a transaction. Its parts are pseudocode, and are limited in number.

@@ -8,6 +8,7 @@ mod diff;
 mod etcd;
 mod outcome;
 mod server;
+mod update;
 mod value;
 
 pub use diff::{Comparison, Diff, DiffLine, LineKind};
@@ -17,10 +18,10 @@ pub use etcd::{
 };
 pub use outcome::{Action, Change, Failure, NoWrite, Object, Outcome, Source, Subject};
 pub use server::{
-    Actor, AdmissionStep, AdmissionSummary, Body, CacheSummary, Earlier, FieldError, KeySummary,
-    NotifySummary, Receiver, Representation, RequestSummary, RespondSummary, ResponseBody, RouteSummary,
-    Verdict, WriteKind,
+    Actor, AdmissionStep, AdmissionSummary, Body, CacheSummary, FieldError, KeySummary, NotifySummary,
+    Receiver, Representation, RequestSummary, RespondSummary, ResponseBody, RouteSummary, Verdict, WriteKind,
 };
+pub use update::{Attempt, AttemptResult, Author, Found, ObjectRead, ReadFrom, ReadSummary, ReadVerdict};
 pub use value::{
     CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind, Sample, SampleValue, Share,
 };
@@ -49,6 +50,9 @@ pub struct Explanation {
     pub messages: Vec<Message>,
     /// The fields of the object as each phase leaves it, if it is small. The one to show by default is first.
     pub samples: Vec<(Phase, Vec<Sample>)>,
+    /// The earlier attempts of an update, one for each of [`crate::query::Steps::retries`]. Their phases, members,
+    /// messages and samples are those of the attempt; the fields above are those of the last.
+    pub earlier: Vec<Explanation>,
 }
 
 impl Explanation {
@@ -86,6 +90,8 @@ pub struct PhaseReport {
 pub enum PhaseState {
     /// It has not finished, and may still.
     Pending,
+    /// The client has given up, and etcd may or may not get this far.
+    Undecided,
     /// It has finished.
     Done,
     /// It made the request fail. At most one phase does.
@@ -98,7 +104,7 @@ impl PhaseState {
     /// Returns the stable identifier used in exports and class names.
     pub fn id(self) -> &'static str {
         match self {
-            PhaseState::Pending => "pending",
+            PhaseState::Pending | PhaseState::Undecided => "pending",
             PhaseState::Done => "done",
             PhaseState::Failed => "failed",
             PhaseState::Unused => "unused",
@@ -113,6 +119,7 @@ pub enum Summary {
     Request(Box<RequestSummary>),
     /// The Request phase of etcdctl.
     Rpc(RpcSummary),
+    Read(Box<ReadSummary>),
     Admission(Box<AdmissionSummary>),
     Key(KeySummary),
     Encode(Box<CodecSummary>),

@@ -1,7 +1,7 @@
 //! Summaries of the phases in which the API server decides.
 
 use serde::{Deserialize, Serialize};
-use trace::{AuthMethod, CachePart, ReadSource, RequestInfo, RouteReason};
+use trace::{AuthMethod, CachePart, RequestInfo, RouteReason};
 
 use super::{Diff, LineKind};
 use crate::query::Form;
@@ -58,8 +58,6 @@ pub struct AdmissionSummary {
     pub plugins: Vec<String>,
     /// The decision.
     pub verdict: Verdict,
-    /// What is folded into this phase.
-    pub earlier: Earlier,
 }
 
 impl AdmissionSummary {
@@ -89,6 +87,8 @@ pub enum WriteKind {
     MarkForDeletion {
         /// The finalizers that remain.
         finalizers: Vec<String>,
+        /// Whether any of them is in `spec.finalizers`, as a Namespace's are.
+        in_spec: bool,
         /// The grace period.
         grace_seconds: i64,
     },
@@ -129,6 +129,8 @@ pub enum Verdict {
     Valid,
     /// Nothing has objected, but the object was not validated.
     Unvalidated,
+    /// Only the mutating plugins ran, because the request then failed in Read.
+    MutatedOnly,
     /// The object failed validation.
     Invalid {
         /// The first errors.
@@ -140,13 +142,6 @@ pub enum Verdict {
     },
     /// The named plugin denied the request.
     Denied(String),
-    /// The request's resourceVersion is not the object's.
-    Conflict {
-        /// The request's.
-        given: u64,
-        /// The object's.
-        current: u64,
-    },
     /// A server-side apply sets a field that another field manager owns.
     FieldConflict,
     /// The server needed an object from etcd, and could not read it.
@@ -162,17 +157,6 @@ pub struct FieldError {
     pub field: String,
     /// The server's message.
     pub message: String,
-}
-
-/// The reads and earlier transactions of a write, which are folded into Admission.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Earlier {
-    /// Where the current object was last read from, and its resourceVersion.
-    pub read: Option<(ReadSource, i64)>,
-    /// The number of transactions that lost to another write.
-    pub conflicts: u32,
-    /// The number of earlier transactions that created a revision.
-    pub writes: u32,
 }
 
 /// A registry key or key prefix. See [`trace::KeyParts`].

@@ -47,6 +47,12 @@ pub enum SelectionKind {
 }
 
 impl Selection {
+    /// Reports whether it is `phase`, or the phase that takes its place in an update.
+    pub fn is_phase(&self, phase: Phase) -> bool {
+        let same = [Some(phase), crate::query::Pipeline::Update.counterpart(phase)];
+        matches!(self, Selection::Phase(selected) if same.contains(&Some(*selected)))
+    }
+
     /// Returns the variant.
     pub fn kind(&self) -> SelectionKind {
         match self {

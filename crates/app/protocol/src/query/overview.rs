@@ -179,6 +179,12 @@ pub struct Path {
 }
 
 impl Path {
+    /// Returns the path with the explanation of the attempt that includes a step, unless that is the last attempt.
+    pub fn in_earlier_attempt(&self, step: usize) -> Option<Path> {
+        let attempt = self.steps.retries.partition_point(|start| *start <= step);
+        Some(Path { explanation: self.explanation.earlier.get(attempt)?.clone(), ..self.clone() })
+    }
+
     /// Returns the span with this ID.
     pub fn span(&self, id: SpanId) -> Option<&StageSpan> {
         self.spans.iter().find(|span| span.span == id)

@@ -8,8 +8,9 @@ use crate::SpanId;
 /// The stages of a request in reading order: up to the response, then one watch event, then the backend commit.
 /// Followers' repetitions of a stage are left out.
 ///
-/// The list grows at its end while the request runs, so an index identifies a step. When a request starts another
-/// attempt, the steps of the earlier ones move into the phase in which it does.
+/// The list grows at its end while the request runs, so an index identifies a step. The steps of an
+/// [update](Pipeline::Update) can return to an earlier phase. In the other pipelines they never do: when a request
+/// starts again, its earlier steps move into the phase in which it does.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Steps {
     /// The phases that the request can pass.
@@ -22,14 +23,18 @@ pub struct Steps {
     pub finished: bool,
     /// The index of the step that made the request fail. A request can also fail for lack of a response.
     pub failure: Option<usize>,
+    /// For an update: the index of each step that returns from Store to begin another *attempt*.
+    pub retries: Vec<usize>,
 }
 
 /// The fixed sequence of phases of a type of request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Pipeline {
-    /// A POST, PUT, PATCH or DELETE to an API server.
+    /// A POST to an API server, which creates an object.
     #[default]
     Write,
+    /// A write that starts from a stored object: a PUT, a PATCH, a DELETE, a binding or an eviction.
+    Update,
     /// A get, list or watch on an API server.
     Read,
     /// A request from etcdctl that becomes a log entry.
@@ -46,6 +51,9 @@ impl Pipeline {
         use Phase::*;
         match self {
             Pipeline::Write => &[Request, Admission, Key, Encode, Encrypt, Replicate, Store, Respond, Notify],
+            Pipeline::Update => {
+                &[Request, Read, Admission, Encode, Encrypt, Replicate, Store, Respond, Notify]
+            }
             Pipeline::Read => &[Request, Route, ReadIndex, Range, Decrypt, Decode, Cache, Respond],
             Pipeline::EtcdWrite => &[Request, Replicate, Store, Respond, Notify],
             Pipeline::EtcdRead => &[Request, ReadIndex, Range, Respond],
@@ -58,14 +66,22 @@ impl Pipeline {
         self.phases().iter().position(|other| *other == phase)
     }
 
+    /// Returns the phase that a lesson or a link means by `phase`. An update shows its key in Read.
+    pub fn counterpart(self, phase: Phase) -> Option<Phase> {
+        match (self, phase) {
+            (Pipeline::Update, Phase::Key) => Some(Phase::Read),
+            _ => self.position(phase).map(|_| phase),
+        }
+    }
+
     /// Reports whether the client talks to etcd without an API server.
     pub fn is_direct(self) -> bool {
-        !matches!(self, Pipeline::Write | Pipeline::Read)
+        !matches!(self, Pipeline::Write | Pipeline::Update | Pipeline::Read)
     }
 
     /// Reports whether the request can create a revision.
     pub fn is_write(self) -> bool {
-        matches!(self, Pipeline::Write | Pipeline::EtcdWrite)
+        matches!(self, Pipeline::Write | Pipeline::Update | Pipeline::EtcdWrite)
     }
 }
 
@@ -96,6 +112,12 @@ pub enum Stride {
 }
 
 impl Steps {
+    /// Returns the indexes of the attempt that includes step `index`. The last attempt has no end.
+    pub fn attempt(&self, index: usize) -> std::ops::Range<usize> {
+        let (before, after) = self.retries.split_at(self.retries.partition_point(|start| *start <= index));
+        before.last().copied().unwrap_or(0)..after.first().copied().unwrap_or(usize::MAX)
+    }
+
     /// Returns the stage and phase of the step at `index`, which may be the next one to be passed.
     pub fn at(&self, index: usize) -> Option<(Stage, Phase)> {
         let passed = self.passed.get(index).map(|step| (step.stage, step.phase));

@@ -99,6 +99,17 @@ fn summarize(t: &TraceRecord) -> RequestSummary {
 }
 
 impl Probe<'_> {
+    /// Returns the phase in which the user's latest write failed, if it did.
+    pub fn last_failed_phase(&self) -> Option<trace::Phase> {
+        let is_write = |t: &&TraceRecord| t.client.is_user() && t.modifies.is_write();
+        let t = self.world.sim().trace().scan(sim::TraceId(0), |all| all.rev().find(is_write).cloned())?;
+        explain::request(self.world, &t)
+            .phases
+            .iter()
+            .find(|report| report.failure.is_some())
+            .map(|r| r.phase)
+    }
+
     /// Lists the requests of the `wanted` clients that are newer than trace `after` or in `open`, oldest first.
     pub fn requests(
         &self,

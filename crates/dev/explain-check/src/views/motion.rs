@@ -81,6 +81,10 @@ fn is_recorded(t: &TraceRecord, path: &Path, frame: &Frame, hop: Hop) -> bool {
             }
             Wire::Broadcast(_, to) => quorums().any(|(_, voters)| voters.contains(name(to))),
             Wire::Event(row) => ran(&[EtcdWatch], row),
+            Wire::FromCache => ran(&[Route], None),
+            Wire::Fetched(row) => ran(&[Range], row),
+            Wire::Fetching(row) => ran(&[Route, ReadIndex, Range], row),
+            Wire::Retry => ran(&[Mvcc], None),
             Wire::ToCache => ran(&[WatchCache], None),
             Wire::ToWatchers => {
                 ran(if path.steps.pipeline.is_direct() { &[EtcdWatch] } else { &[Watcher] }, None)

@@ -3,10 +3,9 @@
 use protocol::explanation::{Actor, AdmissionSummary, Diff, FieldError, Verdict, WriteKind};
 use yew::prelude::*;
 
-use super::parts::{card, error};
+use super::parts::error;
 use crate::components::diff::DiffView;
 use crate::components::glossary::Prose;
-use crate::state::stepper::StepperAction;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 
@@ -46,17 +45,17 @@ pub fn changes(props: &Props) -> Html {
     let (ui, t, summary) = (&props.ui, props.ui.t, &props.summary);
     let steps = summary.steps.as_deref().unwrap_or_default();
     let creates = summary.kind == WriteKind::Create;
-    let has_finalizers =
-        matches!(&summary.kind, WriteKind::MarkForDeletion { finalizers, .. } if !finalizers.is_empty());
+    let finalizer_note = match &summary.kind {
+        WriteKind::MarkForDeletion { in_spec: true, .. } => Some(msg::ADMISSION_FINALIZER_SPEC),
+        WriteKind::MarkForDeletion { finalizers, .. } if !finalizers.is_empty() => {
+            Some(msg::ADMISSION_FINALIZER_TEXT)
+        }
+        _ => None,
+    };
     let rows = props.rows - if creates { ACTOR_ROWS } else { 0 };
     // The first change that can be shown whole is the easiest to understand.
     let chosen = use_state(|| steps.iter().position(|step| step.diff.lines.len() <= rows + 1).unwrap_or(0));
     let shown = steps.get(*chosen).or(steps.first());
-    let earlier = i18n::conclusion::earlier(t, &summary.earlier);
-    let show_stages = {
-        let ui = ui.clone();
-        move |_| ui.stepper(StepperAction::ShowStages(true))
-    };
     let actor = |(index, step): (usize, &protocol::explanation::AdmissionStep)| {
         let chosen = chosen.clone();
         html! {
@@ -98,15 +97,10 @@ pub fn changes(props: &Props) -> Html {
                     if let Some(step) = shown.filter(|_| creates) {
                         <p><Prose ui={ui.clone()} text={describe(t, &step.actor).1} /></p>
                         if step.prunes { <p>{ t.s(msg::ADMISSION_PRUNED_TEXT) }</p> }
-                    } else if has_finalizers {
-                        <p><Prose ui={ui.clone()} text={t.s(msg::ADMISSION_FINALIZER_TEXT)} /></p>
+                    } else if let Some(note) = finalizer_note {
+                        <p><Prose ui={ui.clone()} text={t.s(note)} /></p>
                     } else if !summary.plugins.is_empty() {
                         <p>{ say!(t, msg::ADMISSION_PLUGINS, names = t.list(&summary.plugins)) }</p>
-                    }
-                    if !earlier.is_empty() {
-                        <p>
-                            <button class="link" data-do="earlier" onclick={show_stages}>{ earlier }</button>
-                        </p>
                     }
                 </div>
             </div>
@@ -126,17 +120,6 @@ pub fn invalid(ui: &Ui, excerpt: &Diff, errors: &[FieldError], rows: usize) -> H
                 { for errors.iter().take(MAX_ERRORS).map(|cause| error(&text(cause))) }
                 if errors.len() > MAX_ERRORS { <p>{ ui.t.s(msg::ADMISSION_MORE_ERRORS) }</p> }
             </div>
-        </div>
-    }
-}
-
-/// Renders the two resourceVersions of a conflict.
-pub fn conflict(t: T, given: u64, current: u64) -> Html {
-    let version = |n: u64| html! { <code class="large" lang="en">{ format!("resourceVersion: {n}") }</code> };
-    html! {
-        <div class="cards unequal">
-            { card(t.s(msg::ADMISSION_GIVEN), version(given)) }
-            { card(t.s(msg::ADMISSION_CURRENT), version(current)) }
         </div>
     }
 }

@@ -8,6 +8,7 @@ mod read;
 mod request;
 mod sequence;
 mod store;
+mod update;
 mod value;
 
 use protocol::explanation::{PhaseReport, Summary, Verdict};
@@ -97,9 +98,10 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
     match summary {
         Summary::Request(request) => request::http(t, request, message),
         Summary::Rpc(rpc) => html! { <>{ request::rpc(t, rpc) }{ error }</> },
+        Summary::Read(read) => update::read(ui, highlight, read, error),
         Summary::Admission(admission) => match &admission.verdict {
             Verdict::Invalid { errors, excerpt, .. } => admission::invalid(ui, excerpt, errors, rows),
-            Verdict::Conflict { given, current } => admission::conflict(t, *given, *current),
+            Verdict::MutatedOnly => Html::default(),
             Verdict::Denied(_) | Verdict::FieldConflict | Verdict::ReadFailed | Verdict::Rejected => {
                 error.unwrap_or_default()
             }
@@ -123,6 +125,7 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
             sequence::sequence(t, &replicate.sequence, props.vertical)
         }
         Summary::ReadIndex(read) => sequence::sequence(t, &read.sequence, props.vertical),
+        Summary::Store(store) if update::has_lost(&store.attempts) => update::attempts(t, &store.attempts),
         Summary::Store(store) => store::store(t, store, scene.path.explanation.disk.as_ref(), message),
         Summary::Respond(respond) => html! {
             <>{ request::response(t, respond, message) }{ watch_events(ui, &scene.path.watch_events) }</>

@@ -43,6 +43,13 @@ pub fn card(title: impl Into<String>, content: Html) -> Html {
     html! { <section class="card"><h3>{ title.into() }</h3>{ content }</section> }
 }
 
+/// Renders the headings of a table's columns.
+pub fn head(t: i18n::T, columns: &[i18n::Msg]) -> Html {
+    html! {
+        <thead><tr>{ for columns.iter().map(|key| html! { <th scope="col">{ t.s(*key) }</th> }) }</tr></thead>
+    }
+}
+
 /// Renders upstream's error message.
 pub fn error(message: &str) -> Html {
     html! { <div class="err"><code lang="en" title={message.to_owned()}>{ message.to_owned() }</code></div> }

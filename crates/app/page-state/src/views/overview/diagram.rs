@@ -3,7 +3,7 @@
 //! This selects from the request's [`Explanation`] by step. It adds nothing but the present state of the members.
 
 use protocol::explanation::{
-    Endpoint, Explanation, MemberReport, MessageKind, PhaseReport, PhaseState, Summary,
+    Endpoint, Explanation, Found, MemberReport, MessageKind, PhaseReport, PhaseState, ReadFrom, Summary,
 };
 use protocol::query::{Cluster, Member, Path, Pipeline, RaftRole, Standing};
 use trace::{Phase, Stage};
@@ -15,6 +15,8 @@ use crate::stepper::{Cursor, Screen};
 pub struct Diagram {
     /// Selects the layout.
     pub pipeline: Pipeline,
+    /// The first step of the attempt that it shows.
+    pub attempt: usize,
     /// One for each phase of the pipeline.
     pub boxes: Vec<PhaseBox>,
     /// One for each member of the cluster, in its order.
@@ -84,6 +86,14 @@ pub enum Wire {
     ToWatchers,
     /// From a phase to the KMS plugin.
     Kms(Phase),
+    /// From the watch cache to Read.
+    FromCache,
+    /// From a member to Read, with the object.
+    Fetched(Option<usize>),
+    /// From Read to a member that has not responded.
+    Fetching(Option<usize>),
+    /// From Store back to Read, for another attempt.
+    Retry,
 }
 
 struct Builder<'a> {
@@ -91,6 +101,8 @@ struct Builder<'a> {
     e: &'a Explanation,
     /// The number of steps up to and including the current one.
     count: usize,
+    /// The indexes of the steps of the current attempt.
+    attempt: std::ops::Range<usize>,
 }
 
 impl Diagram {
@@ -101,7 +113,11 @@ impl Diagram {
 
     /// Returns the diagram of `path` at `cursor`. `kms` is whether the cluster has a KMS provider configured.
     pub fn of(path: &Path, cluster: &Cluster, cursor: Cursor, kms: bool) -> Diagram {
-        let b = Builder { path, e: &path.explanation, count: cursor.step.map_or(0, |step| step + 1) };
+        let count = cursor.step.map_or(0, |step| step + 1);
+        let attempt = path.steps.attempt(cursor.step.unwrap_or(0));
+        let earlier = path.steps.retries.iter().position(|start| *start == attempt.end);
+        let e = earlier.and_then(|index| path.explanation.earlier.get(index)).unwrap_or(&path.explanation);
+        let b = Builder { path, e, count, attempt };
         let pipeline = match cursor.screen {
             Screen::Start if cluster.apiservers.is_empty() && !cluster.members.is_empty() => {
                 Pipeline::EtcdWrite
@@ -112,7 +128,8 @@ impl Diagram {
             let idle =
                 PhaseReport { phase: *phase, state: PhaseState::Pending, summary: None, failure: None };
             let report = b.e.phase(*phase).cloned().unwrap_or(idle);
-            let ahead = report.state == PhaseState::Done && !b.reached(*phase);
+            let ahead =
+                report.state == PhaseState::Done && !b.reached(*phase) && !b.is_of_earlier_attempt(*phase);
             let state = if ahead { PhaseState::Pending } else { report.state };
             PhaseBox { report, state, current: cursor.screen == Screen::Phase(*phase) }
         };
@@ -123,6 +140,7 @@ impl Diagram {
         let wires = b.wires(pipeline, &rows, kms);
         Diagram {
             pipeline,
+            attempt: b.attempt.start,
             boxes: pipeline.phases().iter().map(phase_box).collect(),
             replies: b.replies(&rows),
             lost: b.lost(&rows),
@@ -135,7 +153,32 @@ impl Diagram {
 
 impl Builder<'_> {
     fn reached(&self, phase: Phase) -> bool {
-        self.path.steps.passed[..self.count].iter().any(|step| step.phase == phase)
+        let start = if phase == Phase::Request { 0 } else { self.attempt.start };
+        self.path.steps.passed[start..self.count].iter().any(|step| step.phase == phase)
+    }
+
+    /// Reports whether an earlier attempt has passed a phase, and the last one ends without it.
+    fn is_of_earlier_attempt(&self, phase: Phase) -> bool {
+        let (earlier, rest) = self.path.steps.passed.split_at(self.attempt.start);
+        earlier.iter().any(|step| step.phase == phase) && rest.iter().all(|step| step.phase != phase)
+    }
+
+    /// Returns the arrows by which an update's object has reached Read.
+    fn read_wires(&self, rows: &[MemberRow]) -> Vec<(Wire, bool)> {
+        let Some(Summary::Read(read)) = self.e.summary(Phase::Read) else { return Vec::new() };
+        let mut wires = Vec::from_iter((self.attempt.start > 0).then_some((Wire::Retry, true)));
+        for read in read.reads.iter().filter(|read| read.step < self.count) {
+            let wire = match &read.from {
+                ReadFrom::Response => continue,
+                ReadFrom::WatchCache => Wire::FromCache,
+                ReadFrom::Etcd(member) => {
+                    let row = rows.iter().position(|row| Some(&row.name) == member.as_ref());
+                    if read.found == Found::Unknown { Wire::Fetching(row) } else { Wire::Fetched(row) }
+                }
+            };
+            wires.extend(Some((wire, true)).filter(|wire| !wires.contains(wire)));
+        }
+        wires
     }
 
     /// Returns the members that took part, if `cluster` has none of them.
@@ -216,6 +259,7 @@ impl Builder<'_> {
         // The phases on the way to etcd. One that is skipped is still passed if a later one is reached.
         let outward: &[Phase] = match pipeline {
             Pipeline::Write => &[Request, Admission, Key, Encode, Encrypt],
+            Pipeline::Update => &[Request, Read, Admission, Encode, Encrypt],
             Pipeline::Read => &[Request, Route],
             _ => &[Request],
         };
@@ -228,7 +272,7 @@ impl Builder<'_> {
         wires.extend((1..outward.len()).map(|i| (Wire::Next(outward[i - 1], outward[i]), passed(i))));
         wires.push((Wire::ToEtcd(outward[outward.len() - 1], entrance), in_etcd));
         match pipeline {
-            Pipeline::Write | Pipeline::EtcdWrite => {
+            Pipeline::Write | Pipeline::Update | Pipeline::EtcdWrite => {
                 wires.push((Wire::Next(Replicate, Store), self.reached(Store)))
             }
             Pipeline::Read | Pipeline::EtcdRead => {
@@ -253,7 +297,12 @@ impl Builder<'_> {
             wires.push((Wire::FromEtcd(exit, Respond), returned));
         }
         if !pipeline.is_direct() {
-            let last = outward.iter().rfind(|phase| self.reached(**phase));
+            let has_failed =
+                |phase: &&Phase| self.e.phase(**phase).is_some_and(|report| report.failure.is_some());
+            let last = outward
+                .iter()
+                .find(has_failed)
+                .or_else(|| outward.iter().rfind(|phase| self.reached(**phase)));
             wires.extend(
                 last.filter(|_| responded && !in_etcd && !cached).map(|last| (Wire::Return(*last), true)),
             );
@@ -270,11 +319,10 @@ impl Builder<'_> {
             Some(Summary::Notify(notify)) if notify.caches == 0 && !notify.receivers.is_empty()
             );
             wires.extend(
-                (pipeline == Pipeline::Write && !is_uncached)
-                    .then_some((Wire::ToCache, stage(Stage::WatchCache))),
+                (!pipeline.is_direct() && !is_uncached).then_some((Wire::ToCache, stage(Stage::WatchCache))),
             );
         }
-        let cipher = if pipeline == Pipeline::Write { Encrypt } else { Decrypt };
+        let cipher = if pipeline.is_write() { Encrypt } else { Decrypt };
         let enveloped = match self.e.summary(cipher) {
             Some(Summary::Encrypt(value) | Summary::Decrypt(value)) => value.keys.is_some(),
             _ => false,
@@ -283,6 +331,7 @@ impl Builder<'_> {
             let (_, called) = self.message(rows, MessageKind::Request, |_, to| *to == Endpoint::KmsPlugin);
             wires.push((Wire::Kms(cipher), called));
         }
+        wires.extend(self.read_wires(rows));
         wires.extend(self.raft_wires(rows));
         wires
     }

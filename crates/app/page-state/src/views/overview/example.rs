@@ -10,7 +10,8 @@ pub fn phase(example: Example) -> Phase {
     match example {
         Example::Deployment => Phase::Request,
         Example::EncryptedSecret => Phase::Encrypt,
-        Example::Conflict | Example::Finalizer => Phase::Admission,
+        Example::Conflict => Phase::Read,
+        Example::Finalizer => Phase::Admission,
         Example::LeaderCrash | Example::Outage => Phase::Replicate,
     }
 }

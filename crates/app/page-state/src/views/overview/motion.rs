@@ -38,7 +38,7 @@ pub struct Frame {
 
 impl Hop {
     /// Orders hops by cause. Those of equal rank are concurrent.
-    fn rank(self) -> u8 {
+    fn rank(self) -> i8 {
         use Phase::*;
         let wire = match self {
             Hop::Along(wire) | Hop::Lost(wire) => wire,
@@ -47,8 +47,11 @@ impl Hop {
             Hop::Apply(_) => return 11,
         };
         match wire {
-            Wire::Enter => 0,
-            Wire::Next(_, Admission | Route) => 1,
+            Wire::Enter => -4,
+            Wire::Next(_, Read | Route) | Wire::Retry => -3,
+            Wire::Fetched(_) | Wire::Fetching(_) => -2,
+            Wire::FromCache => -1,
+            Wire::Next(_, Admission) => 1,
             Wire::Next(_, Key) => 2,
             Wire::Next(_, Encode) => 3,
             Wire::Next(_, Encrypt) => 4,
@@ -74,6 +77,7 @@ impl Hop {
             Hop::Along(Wire::Enter) => vec![Phase::Request],
             Hop::Along(Wire::Next(_, phase) | Wire::FromEtcd(_, phase)) => vec![phase],
             Hop::Along(Wire::ToEtcd(..)) => vec![Phase::Replicate, Phase::ReadIndex],
+            Hop::Along(Wire::Retry) => vec![Phase::Read],
             Hop::Along(Wire::Return(_)) => vec![Phase::Respond],
             Hop::Along(Wire::Event(_)) => vec![Phase::Notify],
             _ => Vec::new(),
@@ -132,7 +136,11 @@ pub fn frames(before: &Diagram, after: &Diagram) -> Vec<Frame> {
     {
         return Vec::new();
     }
-    let (old, mut new) = (hops(before), hops(after));
+    let (mut old, mut new) = (hops(before), hops(after));
+    // Another attempt travels every arrow after Read again.
+    if before.attempt != after.attempt {
+        old.retain(|hop| matches!(hop, Hop::Along(Wire::Enter | Wire::Next(Phase::Request, _))));
+    }
     new.retain(|hop| !old.contains(hop));
     new.sort_by_key(|hop| hop.rank());
 

@@ -117,7 +117,8 @@ impl Tokens<'_> {
             {
                 failure()
             }
-            Wire::ToEtcd(Phase::Route, _) => plain("Range"),
+            Wire::ToEtcd(Phase::Route, _) | Wire::Fetching(_) => plain("Range"),
+            Wire::FromCache | Wire::Fetched(_) | Wire::Retry => self.leaving(Phase::Read),
             Wire::Next(from, _) | Wire::ToEtcd(from, _) => self.leaving(from),
             Wire::FromEtcd(_, Phase::Decrypt) => self.leaving(Phase::Range),
             Wire::FromEtcd(..) => {
@@ -141,6 +142,7 @@ impl Tokens<'_> {
         use Phase::*;
         let found = match (phase, self.explanation.summary(phase)) {
             (Respond, _) => Some(self.response()),
+            (Read, Some(Summary::Read(read))) => read.found().map(|(_, n)| plain(format!("revision {n}"))),
             (Admission | Key, _) => self.sample(&[Admission, Request]),
             (Replicate, Some(Summary::Replicate(raft))) if let Some(index) = raft.index => {
                 Some(self.carrying(index.to_string()))

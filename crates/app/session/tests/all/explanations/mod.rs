@@ -141,10 +141,10 @@ impl Scene {
             let label =
                 if report.state == PhaseState::Unused { String::new() } else { conclusion::label(t, report) };
             writeln!(out, "{phase:<9} {state:<7} {label:<13} {text}").unwrap();
-            if let Some(Summary::Admission(admission)) = &report.summary
-                && admission.earlier != Default::default()
-            {
-                writeln!(out, "{:31} ({})", "", conclusion::earlier(t, &admission.earlier)).unwrap();
+            if let Some(Summary::Store(store)) = &report.summary {
+                for attempt in store.attempts.iter().filter(|_| store.attempts.len() > 1) {
+                    writeln!(out, "{:31} {attempt:?}", "").unwrap();
+                }
             }
             for t in Lang::ALL.map(T) {
                 let text = conclusion::phase(t, &e, report).text(t);

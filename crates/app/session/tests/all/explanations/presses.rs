@@ -2,7 +2,7 @@
 
 use super::{FINALIZER, OUTDATED, Scene};
 use explain_check::Scope;
-use protocol::explanation::{Explanation, Outcome, PhaseState, Summary, Verdict};
+use protocol::explanation::{Explanation, Outcome, PhaseState, ReadVerdict, Summary, Verdict};
 use protocol::query::Stride;
 use protocol::{Fault, Input, Run};
 use sim::TraceId;
@@ -50,7 +50,8 @@ fn phases(stops: &[(Phase, Explanation)]) -> Vec<Phase> {
 fn no_write_takes_more_presses_than_a_create() {
     use Phase::*;
     let stored = [Request, Admission, Key, Encode, Encrypt, Replicate, Store, Respond, Notify, Store];
-    let expected: [&[Phase]; 4] = [&stored, &stored, &stored, &[Request, Admission, Respond]];
+    let updated = [Request, Read, Admission, Encode, Encrypt, Replicate, Store, Respond, Notify, Store];
+    let expected: [&[Phase]; 4] = [&stored, &updated, &updated, &[Request, Read, Admission, Read, Respond]];
     for ((setup, command), expected) in WRITES.into_iter().zip(expected) {
         let stops = Scene::with_configmap().after(setup).presses(command, |_, _| {});
         assert_eq!(phases(&stops), expected, "{command}");
@@ -143,11 +144,12 @@ fn a_request_that_is_paused_at_a_rejection_has_its_errors() {
     let Verdict::Invalid { errors, excerpt, .. } = invalid else { panic!("{invalid:?}") };
     assert_eq!(errors[0].field, "spec.replicas");
     assert_eq!(excerpt.lines.last().unwrap().text.trim(), "replicas: -1");
-    assert!(
-        matches!(verdict("kubectl replace -f old.yaml"), Verdict::Conflict { given, current } if given < current)
-    );
     assert_eq!(
         verdict("kubectl create configmap a -n missing"),
         Verdict::Denied("NamespaceLifecycle".into())
     );
+    let stops = scene.presses("kubectl replace -f old.yaml", |_, _| {});
+    assert_eq!(phases(&stops), [Phase::Request, Phase::Read, Phase::Admission, Phase::Read, Phase::Respond]);
+    let Some(Summary::Read(read)) = stops[4].1.summary(Phase::Read) else { panic!("no summary") };
+    assert!(matches!(read.verdict, ReadVerdict::Stale { given: 203, current: 204, .. }), "{read:?}");
 }

@@ -1,0 +1,103 @@
+//! The conclusions of an update's Read phase, and the words of its attempts in Store.
+
+use protocol::explanation::{
+    Action, Attempt, AttemptResult, Author, Explanation, Failure, Found, NoWrite, Outcome, ReadFrom,
+    ReadSummary, ReadVerdict, Subject,
+};
+
+use super::Conclusion;
+use crate::{T, msg, say};
+
+/// Names where an object was read from.
+pub fn source(t: T, from: &ReadFrom) -> String {
+    match from {
+        ReadFrom::WatchCache => t.s(msg::OUTCOME_CACHE).into(),
+        ReadFrom::Etcd(Some(member)) => say!(t, msg::OUTCOME_MEMBER, member),
+        ReadFrom::Etcd(None) => "etcd".into(),
+        ReadFrom::Response => t.s(msg::UPDATE_RESPONSE).into(),
+    }
+}
+
+/// Names a writer, with its terminal.
+pub fn author(t: T, Author { name, terminal }: &Author) -> String {
+    terminal.map_or_else(|| name.clone(), |n| say!(t, msg::UPDATE_AUTHOR, name, n))
+}
+
+/// Reports whether a request is about removing objects.
+pub fn is_deletion(e: &Explanation) -> bool {
+    matches!(e.subject, Subject::Object(Action::Delete | Action::DeleteCollection | Action::Evict, _))
+}
+
+pub(super) fn read(
+    t: T,
+    e: &Explanation,
+    read: &ReadSummary,
+    failure: Option<&Failure>,
+) -> Option<Conclusion> {
+    let last = read.reads.last();
+    Some(match (&read.verdict, last.map(|last| last.found), failure) {
+        (ReadVerdict::Stale { given, current, .. }, ..) => Conclusion::new(
+            say!(t, msg::CONCLUSION_READ_STALE, given, current),
+            t.s(msg::CONCLUSION_READ_STALE_REST),
+        ),
+        (ReadVerdict::Unreadable, ..) => {
+            Conclusion::new(t.s(msg::CONCLUSION_READ_UNREADABLE), t.s(msg::CONCLUSION_READ_UNREADABLE_REST))
+        }
+        (ReadVerdict::Unconfirmed { member, quorum }, ..) => Conclusion::new(
+            say!(t, msg::CONCLUSION_READ_UNCONFIRMED, member, n = quorum),
+            t.s(msg::CONCLUSION_READ_UNSENT),
+        ),
+        (_, Some(Found::Absent), Some(Failure::Status { code: 404, .. })) => {
+            Conclusion::new(t.s(msg::CONCLUSION_READ_ABSENT), t.s(msg::CONCLUSION_READ_UNSENT))
+        }
+        (_, Some(Found::Unknown), Some(Failure::Status { code: 500.., .. })) => {
+            Conclusion::new(t.s(msg::CONCLUSION_READ_SILENT), t.s(msg::CONCLUSION_READ_UNSENT))
+        }
+        (.., Some(_)) => return None,
+        (_, Some(Found::Absent), None) if e.outcome.is_failure() || is_deletion(e) => {
+            Conclusion::new(t.s(msg::CONCLUSION_READ_ABSENT), "")
+        }
+        (_, Some(Found::Absent), None) => {
+            Conclusion::new(t.s(msg::CONCLUSION_READ_ABSENT), t.s(msg::CONCLUSION_READ_CREATES))
+        }
+        (_, Some(Found::Revision(revision)), None) => {
+            let rest = match &e.outcome {
+                Outcome::NotWritten(NoWrite::AlreadyTerminating) => msg::CONCLUSION_READ_TERMINATING,
+                _ if last?.confirms => msg::CONCLUSION_READ_CONFIRMED,
+                _ if read.follows_write => msg::CONCLUSION_READ_FOLLOWS,
+                _ if is_deletion(e) => msg::CONCLUSION_READ_DELETES,
+                _ => msg::CONCLUSION_READ_CHANGES,
+            };
+            Conclusion::new(
+                say!(t, msg::CONCLUSION_READ, revision, source = source(t, &last?.from)),
+                t.s(rest),
+            )
+        }
+        (_, None, None) if read.key.as_ref().is_some_and(|key| key.name.is_none()) => {
+            Conclusion::new(t.s(msg::CONCLUSION_READ_LISTS), "")
+        }
+        (_, Some(Found::Unknown), None)
+            if last?.from == ReadFrom::WatchCache && e.outcome != Outcome::InProgress =>
+        {
+            Conclusion::new(t.s(msg::CONCLUSION_EVICTED), "")
+        }
+        (_, Some(Found::Unknown) | None, None) => return None,
+    })
+}
+
+/// Concludes Store for an update whose comparison has failed, in this attempt or before.
+pub(super) fn retried(t: T, attempts: &[Attempt], failed: bool) -> Option<Conclusion> {
+    let has_lost = |attempt: &Attempt| matches!(attempt.result, AttemptResult::Lost { .. });
+    let last = attempts.last().filter(|_| attempts.iter().any(has_lost))?;
+    Some(match last.result {
+        AttemptResult::Stored(revision) => Conclusion::new(
+            say!(t, msg::CONCLUSION_STORE_RETRIED, revision),
+            t.s(msg::CONCLUSION_STORE_RETRIED_REST),
+        ),
+        AttemptResult::Lost { current: Some(0), .. } => Conclusion::new(t.s(msg::CONCLUSION_STORE_GONE), ""),
+        AttemptResult::Lost { .. } => Conclusion::new(
+            t.s(msg::CONCLUSION_STORE_LOST),
+            if failed { "" } else { t.s(msg::CONCLUSION_STORE_LOST_REST) },
+        ),
+    })
+}
