@@ -49,6 +49,15 @@ pub fn open(ui: &Ui, path: &str) {
     ui.view.dispatch(ViewAction::Panel(None));
 }
 
+/// Opens a file in the editor, with the cursor on a line.
+pub fn open_at(ui: &Ui, path: &str, line: u32) {
+    open(ui, path);
+    ui.view.dispatch(ViewAction::Editor(crate::state::view::DocumentAction::ShowLine(Some((
+        path.into(),
+        line,
+    )))));
+}
+
 /// Writes a file, replacing any other at that path, and opens it in the editor.
 pub fn create(ui: &Ui, path: &str, text: &str) {
     host::input(Input::WriteFile { path: path.into(), data: text.into() });

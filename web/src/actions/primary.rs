@@ -19,6 +19,10 @@ pub fn press(ui: &Ui, s: &Session, v: &View) {
             s.held().into_iter().for_each(hold::pause_and_release);
             step::next(ui, s, v);
         }
+        Primary::NextObject => {
+            let next = crate::state::frame::transport::next_object(s);
+            next.into_iter().for_each(|next| step::next_object(ui, next, v.stepper.stride));
+        }
         Primary::Follow(term) => apply::follow_command(ui, term, v.stepper.stride),
         Primary::ReturnToNow => step::return_to_now(ui, s),
         Primary::ReadBack(command) => apply::run_and_follow(ui, s, v, &command),
@@ -33,7 +37,7 @@ pub fn press(ui: &Ui, s: &Session, v: &View) {
 pub fn press_in_editor(ui: &Ui, s: &Session, v: &View) {
     let stepping = s.trace().is_some() && !s.path.steps.finished && s.paused();
     match Primary::of(s, v) {
-        Primary::Next(_) | Primary::ReadBack(_) | Primary::Resume if !stepping => {
+        Primary::Next(_) | Primary::NextObject | Primary::ReadBack(_) | Primary::Resume if !stepping => {
             apply::apply_and_follow(ui, s, v)
         }
         Primary::NextMessage

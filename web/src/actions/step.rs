@@ -3,10 +3,11 @@
 use protocol::query::Stride;
 use protocol::view::Follow;
 use protocol::{Run, TraceId, View as ViewCommand};
-use trace::Stage;
+use trace::{Phase, Stage};
 
 use super::{changes, message_step};
 use crate::host::{self, messages::Request};
+use crate::state::frame::transport::NextObject;
 use crate::state::frame::{FrameAction, transport};
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
@@ -62,6 +63,8 @@ pub fn back(ui: &Ui, session: &Session, view: &View) {
         message_step::back(ui, session, view);
     } else if let Some(index) = transport::previous_step(session, view) {
         back_to(ui, session, index, view.stepper.stride);
+    } else if transport::returns_to_client(session, view) {
+        show(ui, session, Position::Phase(Phase::Client));
     }
 }
 
@@ -195,6 +198,20 @@ fn rewind(ui: &Ui, event: u64) {
 /// Follows a request from its first step, without pausing the cluster.
 pub fn follow(ui: &Ui, trace: TraceId) {
     ui.session.dispatch(SessionAction::Follow(Some(trace)));
+}
+
+/// Draws another request of the command on screen, and stays in the command's phase.
+pub fn select_request(ui: &Ui, trace: TraceId) {
+    follow(ui, trace);
+    ui.stepper(StepperAction::Go(Some(trace), Position::Phase(Phase::Client)));
+}
+
+/// Skips the rest of the followed request, and starts on the one for the command's next object.
+pub fn next_object(ui: &Ui, next: NextObject, stride: Stride) {
+    match next {
+        NextObject::Sent(trace) => follow(ui, trace),
+        NextObject::Pending(term) => host::run(follow_next_command(ui, term, stride)),
+    }
 }
 
 /// Stops following a request.

@@ -37,6 +37,8 @@ pub fn deliver(event: &Event) {
 pub struct Props {
     pub ui: Ui,
     pub doc: Doc,
+    /// The line to move the cursor to.
+    pub line: Option<u32>,
     pub text: Option<Ptr<Value>>,
     pub diagnostics: Ptr<Vec<Diagnostic>>,
     pub label: AttrValue,
@@ -139,6 +141,15 @@ pub fn manifest_editor(props: &Props) -> Html {
         move |_| {
             if let Some(editor) = &*editor {
                 editor.set(&text);
+            }
+        }
+    });
+    use_effect_with((props.line, (*editor).is_some()), {
+        let (editor, view) = (editor.clone(), props.ui.view.clone());
+        move |(line, _)| {
+            if let (Some(editor), Some(line)) = (&*editor, line) {
+                editor.go_to_line(*line);
+                view.dispatch(ViewAction::Editor(DocumentAction::ShowLine(None)));
             }
         }
     });

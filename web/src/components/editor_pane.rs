@@ -19,6 +19,8 @@ const LISTED: usize = 3;
 pub struct Props {
     pub ui: Ui,
     pub doc: Doc,
+    /// The line to move the cursor to.
+    pub line: Option<u32>,
     /// The parsed text.
     pub text: Option<Ptr<Value>>,
     /// The same object as it is sent or stored, or else the parsed text.
@@ -44,6 +46,7 @@ pub fn editor_pane(props: &Props) -> Html {
                 <div class="editor-head"><b class="cut" lang="en">{ &name }</b>{ buttons.clone() }</div>
             }
             <ManifestEditor
+                line={props.line}
                 ui={ui.clone()}
                 doc={doc.clone()}
                 text={props.text.clone()}

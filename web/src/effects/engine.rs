@@ -3,8 +3,8 @@
 use protocol::ViewKind;
 use protocol::lesson::Lang;
 use protocol::query::{
-    ClusterQuery, LessonQuery, MessagesQuery, NowQuery, PathQuery, Query, ReplicationQuery, ScenarioQuery,
-    Source, ValueQuery,
+    ClusterQuery, CommandQuery, LessonQuery, MessagesQuery, NowQuery, PathQuery, Query, ReplicationQuery,
+    ScenarioQuery, Source, ValueQuery,
 };
 use protocol::scenario::State;
 use yew::prelude::*;
@@ -29,6 +29,8 @@ pub fn use_session_queries(ui: &Ui, session: &Session, view: &View, lang: Lang) 
     let named = view.view_kind == ViewKind::Bytes || session.now.trace.is_none();
     let path = inspected::request(session, view).map(|trace| PathQuery { trace: named.then_some(trace) });
     use_in_session(ui, path, SessionAction::Path);
+    let command = session.run().map(|run| CommandQuery { run, rows: crate::query::COMMAND_ROWS });
+    use_in_session(ui, command, SessionAction::Command);
     let raft = view.view_kind == ViewKind::Raft;
     use_in_session(ui, raft.then_some(ReplicationQuery {}), SessionAction::Replication);
     let messages =

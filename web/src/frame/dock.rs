@@ -161,6 +161,7 @@ pub fn dock(props: &Props) -> Html {
                 <EditorPane
                     ui={ui.clone()}
                     doc={view.editor.doc.clone()}
+                    line={view.editor.line_to_show()}
                     text={inspected.text.clone()}
                     value={editor_value}
                     diagnostics={session.diagnostics.clone()}

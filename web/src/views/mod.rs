@@ -59,6 +59,8 @@ pub fn main(
             let scene = Scene {
                 ui,
                 path: session.path.clone(),
+                command: session.shown_command().cloned(),
+                next_object: crate::state::frame::transport::next_object(session),
                 cluster: session.cluster.clone(),
                 stepper: view.stepper.clone(),
                 live,

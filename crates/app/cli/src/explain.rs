@@ -3,17 +3,30 @@
 use cluster::World;
 use i18n::{Lang, T};
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 #[derive(Serialize)]
 struct Line {
     /// The command line that sent the request, after expansion.
     command: String,
+    /// The same for all requests of one run of that command.
+    run: Option<Run>,
     /// The method and target, or etcdctl's command and operands.
     request: String,
     outcome: String,
     /// The revision that holds the request's write.
     revision: Option<i64>,
     phases: Vec<Phase>,
+}
+
+#[derive(Clone, Serialize)]
+struct Run {
+    /// From 1.
+    id: u64,
+    /// `success`, `failure`, `negative`, `interrupted`, `unknown` or `running`.
+    mark: &'static str,
+    /// The headline.
+    result: String,
 }
 
 #[derive(Serialize)]
@@ -32,7 +45,8 @@ struct Phase {
 pub fn lines(world: &World) -> String {
     let t = T(Lang::En);
     explain::settle(world);
-    let mut out = String::new();
+    let (mut out, briefs, mut runs) =
+        (String::new(), explain::command::BriefCache::default(), BTreeMap::new());
     for trace in explain::user_requests(world) {
         let e = explain::request(world, &trace);
         let phases = e.phases.iter().map(|report| Phase {
@@ -42,7 +56,15 @@ pub fn lines(world: &World) -> String {
             summary: i18n::conclusion::phase(t, &e, report).text(t),
             error: report.failure.as_ref().and_then(|failure| failure.message()).map(str::to_owned),
         });
+        let run = trace.run.as_ref().map(|run| {
+            let describe = || {
+                let e = explain::command::explain(world, run, 0, &briefs);
+                Run { id: e.run, mark: e.mark.id(), result: i18n::command::headline(t, &e) }
+            };
+            runs.entry(run.id()).or_insert_with(describe).clone()
+        });
         let line = Line {
+            run,
             command: trace.run.as_ref().map_or(e.client.clone(), |run| shell::command_line(&run.args)),
             request: format!("{} {}", trace.request.verb(), explain::request_trace::full_target(&trace)),
             outcome: i18n::outcome::sentence(t, &e),

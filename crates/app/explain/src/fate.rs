@@ -9,7 +9,7 @@ use crate::{Context, source};
 use cluster::{Slot, World};
 use mvcc::Revision;
 use sim::history::{Position, Relation};
-use sim::{Sim, SpanRecord, TraceRecord};
+use sim::{Sim, SpanRecord, TraceId, TraceRecord};
 use trace::{Attribute, Phase, Stage, find};
 use wire::Message;
 use wire::mvccpb::KeyValue;
@@ -192,10 +192,10 @@ impl<'a> Write<'a> {
 }
 
 /// Returns the ID of the change that a request made at `revision`, if the journal has it.
-pub(crate) fn change_id(sim: &Sim, t: &TraceRecord, revision: i64) -> Option<u64> {
+pub(crate) fn change_id(sim: &Sim, trace: TraceId, revision: i64) -> Option<u64> {
     let journal = sim.journal().records();
     journal
         .at(revision)
-        .find(|change| change.ctx().is_some_and(|ctx| ctx.trace == t.id))
+        .find(|change| change.ctx().is_some_and(|ctx| ctx.trace == trace))
         .map(|change| change.id)
 }

@@ -6,6 +6,7 @@
 //!                                 └─▶ messages
 //! ```
 //!
+//! [`command`] explains the command that sent it, and [`merge`] what apply did with each field.
 //! [`views`] has a module for each view, which reads what it shows from these and from the cluster.
 //!
 //! Nothing here changes the cluster. The replay of the recorded scripts checks every [`Explanation`] against the
@@ -16,6 +17,7 @@
 
 #![warn(missing_docs)]
 
+pub mod command;
 pub mod compare;
 mod context;
 mod diff;
@@ -84,8 +86,10 @@ fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
         ..Explanation::default()
     };
     explanation.outcome = last.map_or_else(|| outcome::of(walk, &explanation), |last| last.outcome.clone());
-    explanation.change =
-        explanation.outcome.stored_at().and_then(|revision| fate::change_id(walk.context.sim, t, revision));
+    explanation.change = explanation
+        .outcome
+        .stored_at()
+        .and_then(|revision| fate::change_id(walk.context.sim, t.id, revision));
     let undecided = matches!(explanation.outcome, Outcome::Unknown { .. });
     for report in explanation.phases.iter_mut().filter(|report| Some(report.phase) != failing) {
         match last.and_then(|last| last.phase(report.phase)) {
@@ -101,7 +105,35 @@ fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
     explanation
 }
 
-fn client_name(t: &TraceRecord) -> &str {
+/// Explains a request only as far as its outcome needs, which takes a small part of the time. It does not use the
+/// recorder.
+fn brief(walk: &Walk) -> Explanation {
+    let (t, failing) = (walk.t, walk.failing_phase());
+    let report = |phase: &Phase| {
+        let is_needed = match phase {
+            Phase::Route | Phase::Range | Phase::Cache => true,
+            Phase::Read => failing == Some(Phase::Read),
+            Phase::Admission => t.request.verb() == "DELETE",
+            Phase::Request | Phase::Replicate | Phase::Store => t.request.is_direct(),
+            _ => false,
+        };
+        let failure =
+            (failing == Some(*phase)).then(|| ending::failure(t).or_else(|| ending::watch_failure(t)));
+        let summary = is_needed.then(|| summary::of(walk, *phase)).flatten();
+        let state = if failure.is_some() { PhaseState::Failed } else { PhaseState::Pending };
+        PhaseReport { phase: *phase, state, summary, failure: failure.flatten() }
+    };
+    let mut explanation = Explanation {
+        client: client_name(t).to_owned(),
+        subject: subject::of(walk),
+        phases: walk.steps.pipeline.phases().iter().map(report).collect(),
+        ..Explanation::default()
+    };
+    explanation.outcome = outcome::of(walk, &explanation);
+    explanation
+}
+
+pub(crate) fn client_name(t: &TraceRecord) -> &str {
     match (&t.client, &t.writer) {
         (Client::Terminal(_), _) => "curl",
         (Client::Component(_), Some(writer)) => &writer.name,

@@ -96,8 +96,9 @@ fn rejected(failure: Failure, e: &Explanation, walk: &Walk) -> Outcome {
     {
         return Outcome::Conflict { given, current };
     }
+    // A patch whose result cannot be decoded is reported as the field `patch`, and only the message says more.
     let mut fields: Vec<String> = Vec::new();
-    for error in summary::field_errors(walk).into_iter().filter(|error| !error.field.is_empty()) {
+    for error in summary::field_errors(walk).into_iter().filter(|error| !["", "patch"].contains(&&*error.field)) {
         if !fields.contains(&error.field) {
             fields.push(error.field);
         }
@@ -116,7 +117,7 @@ fn change(walk: &Walk, e: &Explanation, admission: Option<&AdmissionSummary>) ->
         (Action::Bind, _) if let Some(node) = node() => Change::Bound(node),
         (_, WriteKind::Create) => Change::Created,
         (_, WriteKind::Delete) => Change::Deleted,
-        (_, WriteKind::MarkForDeletion { finalizers, grace_seconds, .. }) if admission.is_some_and(marks) => {
+        (_, WriteKind::MarkForDeletion { finalizers, grace_seconds, .. }) if admission.is_none_or(marks) => {
             Change::Terminating { finalizers: finalizers.clone(), grace_seconds: *grace_seconds }
         }
         (_, WriteKind::Update | WriteKind::MarkForDeletion { .. }) => {
@@ -179,10 +180,9 @@ fn without_revision(walk: &Walk, e: &Explanation) -> Outcome {
     if let Some(Failure::Status { code, .. }) = ending::watch_failure(walk.t) {
         return Outcome::WatchFailed(code);
     }
-    let code = match e.summary(Phase::Respond) {
-        Some(Summary::Respond(respond)) => respond.code,
-        _ => 0,
-    };
+    let sent = ending::response(walk.t)
+        .and_then(|span| find!(span.attributes, Attribute::Response { code, .. } => *code));
+    let code = sent.or_else(|| ending::handled(walk.t)).unwrap_or(0);
     let outcome = match &e.subject {
         Subject::Object(Action::Watch, _) => Some(Outcome::WatchOpened),
         Subject::Object(Action::Get | Action::List, _) => read(walk, e),

@@ -19,11 +19,6 @@ pub fn full_target(t: &TraceRecord) -> String {
     }
 }
 
-/// Reports whether the request is for a later page of a list.
-pub fn is_continuation(t: &TraceRecord) -> bool {
-    info(t).is_some_and(|info| info.query.split('&').any(|pair| pair.starts_with("continue=")))
-}
-
 /// Reports whether the request is the lease renewal of a component or an external controller.
 pub fn renews_lease(t: &TraceRecord) -> bool {
     is_lease_renewal(&t.client, &t.request)

@@ -90,7 +90,10 @@ fn object(walk: &Walk, info: &RequestInfo, action: Action) -> Object {
         let phases = [Phase::Request, Phase::Read, Phase::Admission, Phase::Decode, Phase::Cache];
         let span =
             stages.iter().filter(usable).flat_map(|stage| phases.map(|phase| walk.last(phase, *stage)));
-        span.flatten().find_map(|span| Json::parse(span.output()?).ok())
+        // A body that could not be decoded may still have a name.
+        let sent =
+            || Json::parse(&crate::summary::request_body(walk.t)?).ok().filter(|_| usable(&&Stage::Decode));
+        span.flatten().find_map(|span| Json::parse(span.output()?).ok()).or_else(sent)
     };
     let unnamed = info.name.is_empty() && matches!(action, Action::Create | Action::Bind);
     let payload = (known.is_none() || unnamed).then(payload).flatten().unwrap_or_default();

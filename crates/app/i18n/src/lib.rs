@@ -17,6 +17,7 @@ pub mod breakpoints;
 pub mod cache;
 pub mod changes;
 pub mod cluster_events;
+pub mod command;
 pub mod conclusion;
 pub mod explain;
 pub mod headline;

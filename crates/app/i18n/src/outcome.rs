@@ -75,6 +75,8 @@ pub fn failure(t: T, failure: &Failure, with_message: bool) -> String {
 
 /// Joins the lines of a message, and drops a reason at its start that `name` already ends with.
 fn one_line(message: &str, name: &str) -> String {
+    // What precedes this can be the whole object.
+    let message = message.rfind("strict decoding error: ").map_or(message, |start| &message[start..]);
     let (first, rest) = message.split_once(": ").unwrap_or((message, ""));
     let message = if name.rsplit(' ').next() == Some(first) { rest } else { message };
     message.lines().map(str::trim).collect::<Vec<_>>().join(" ")
@@ -236,12 +238,12 @@ fn stored(t: T, object: &str, change: &Change, revision: i64, conflicts: u32) ->
         Change::Deleted => say!(t, msg::OUTCOME_DELETED, object, revision),
         Change::Terminating { finalizers, grace_seconds } => {
             let reason = match (finalizers.len(), grace_seconds) {
-                (0, 0) => t.s(msg::OUTCOME_TERMINATING).into(),
+                (0, 0) => String::new(),
                 (0, _) => say!(t, msg::OUTCOME_GRACE, n = grace_seconds),
                 (1, _) => say!(t, msg::OUTCOME_FINALIZER, names = t.list(finalizers)),
                 _ => say!(t, msg::OUTCOME_FINALIZERS, names = t.list(finalizers)),
             };
-            t.join(&[&reason, &say!(t, msg::OUTCOME_MARKED, revision)])
+            t.join(&[&say!(t, msg::OUTCOME_MARKED, object, revision), &reason])
         }
         Change::CollectionDeleted { deleted, marked } => match (deleted, marked) {
             (_, 0) => say!(t, msg::OUTCOME_COLLECTION_ALL, n = num(*deleted as u64), object, revision),

@@ -218,7 +218,8 @@ impl<'a> Node<'a> {
     /// Reads an optional phase identifier.
     pub fn phase(&self) -> Option<Phase> {
         let mut phases =
-            [Pipeline::Write.phases(), Pipeline::Read.phases(), Pipeline::Update.phases()].concat();
+            [Pipeline::Write.phases(), Pipeline::Read.phases(), Pipeline::Update.phases(), &[Phase::Client]]
+                .concat();
         phases.sort();
         phases.dedup();
         phases.iter().copied().find(|phase| self.json.as_str() == Some(phase.id())).or_else(|| {

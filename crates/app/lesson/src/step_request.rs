@@ -22,7 +22,8 @@ impl StepRequests {
         StepRequests { after: session.probe().newest_trace(), all: Vec::new() }
     }
 
-    /// Records the request of the command that has met an action, and the last write, since one line can have both.
+    /// Records the request of the command that has met an action, the last write and the last request, since one line
+    /// can have all three.
     pub fn action_met(&mut self, action: &Action, session: &Session) {
         let after = core::mem::replace(&mut self.after, session.probe().newest_trace());
         if !matches!(action.kind, Kind::Run(_) | Kind::Goal(_)) {
@@ -32,7 +33,9 @@ impl StepRequests {
         let writes = sent.iter().filter(|request| request.modifies.is_write());
         let (write, last) = (writes.max_by_key(|request| request.command_id), session.last_request());
         let last = sent.iter().find(|request| Some(request.trace) == last);
-        self.all.extend(write.into_iter().chain(last).map(|request| (request.trace, request.pipeline)));
+        self.all.extend(
+            sent.last().into_iter().chain(write).chain(last).map(|request| (request.trace, request.pipeline)),
+        );
     }
 
     /// Returns the latest request that has the phases that a step asks for, or `None` if it asks for none.

@@ -45,7 +45,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     let stage = match v.stepper.position(&s.path) {
         Position::Stage(stage) => Some(stage),
         Position::Span(span) => s.path.span(span).map(|span| span.stage),
-        Position::Latest | Position::Move(..) | Position::Phase(_) => None,
+        Position::Latest | Position::Opening | Position::Move(..) | Position::Phase(_) => None,
     };
     if let Some(stage) = stage.filter(|_| v.view_kind == ViewKind::Overview) {
         out.push(("stage", stage.id().to_owned()));

@@ -2,16 +2,17 @@
 //!
 //! | After | The page shows | Decided by |
 //! |---|---|---|
-//! | A typed command | Its request, unless the user is occupied with another | [`Candidate`] |
+//! | A line that runs a command | That command, unless the user is occupied with another request | [`Candidate`] |
+//! | A later command or request of that line | That, until the user steps or selects | [`Candidate`] |
 //! | The same, in a step about a request's phases | That request | [`lesson_request`] |
 //! | A command under "Step commands" | Its request, paused at the start | [`protocol::Run::StepCommand`] |
 //! | A button that steps through a command | The same | [`awaited`] |
 //! | A breakpoint | The request that reached it | [`breakpoint`] |
 //! | Selecting an API server | The user's latest request to it | [`for_server`] |
 
-use protocol::TraceId;
-use protocol::query::{Pipeline, Request};
-use trace::Stage;
+use protocol::query::{Pipeline, Request, ShownCommand};
+use protocol::{RunId, TraceId};
+use trace::{Phase, Stage};
 
 use crate::components::api_server;
 use crate::components::lesson::step;
@@ -53,7 +54,18 @@ impl Attention {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Candidate {
     trace: Option<TraceId>,
+    /// `None` if a lesson decides the request.
+    command: Option<ShownCommand>,
     attention: Attention,
+}
+
+/// What is on screen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Shown {
+    /// The followed request.
+    pub trace: Option<TraceId>,
+    /// Whether the user has neither stepped nor selected since its command was opened.
+    pub is_untouched: bool,
 }
 
 /// What to do with a [`Candidate`].
@@ -61,6 +73,8 @@ pub struct Candidate {
 pub enum Decision {
     /// Show this request. The candidate then counts as handled.
     Follow(TraceId),
+    /// Likewise for this command, and its selection.
+    FollowCommand(RunId, Option<TraceId>),
     /// Keep what is shown, and count the candidate as handled, so that it does not take over later.
     Dismiss,
     /// Do nothing.
@@ -70,25 +84,34 @@ pub enum Decision {
 impl Candidate {
     /// Returns the current candidate.
     pub fn of(session: &Session, view: &View) -> Candidate {
-        let trace = if let Some(trace) = lesson_request(session, view) {
-            Some(trace)
+        let (trace, command) = if let Some(trace) = lesson_request(session, view) {
+            (Some(trace), None)
         } else if is_about_write(session, view) {
-            session.now.written
+            (session.now.written, None)
         } else {
-            session.now.typed
+            (session.now.typed, session.now.command)
         };
-        Candidate { trace, attention: Attention::of(session, view) }
+        Candidate { trace, command, attention: Attention::of(session, view) }
     }
 
     /// Decides whether to replace the request that is `shown`. `handled` is the last candidate that was followed or
     /// dismissed: its request is not offered again, so the user can pick another.
-    pub fn decide(self, shown: Option<TraceId>, handled: Option<Candidate>) -> Decision {
-        let is_new = handled.is_none_or(|last| last.trace != self.trace);
-        match (self.attention, self.trace) {
-            _ if self.trace == shown => Decision::Dismiss,
-            (Attention::Occupied, _) => Decision::Dismiss,
-            (Attention::Free, Some(trace)) if is_new => Decision::Follow(trace),
-            (Attention::Free | Attention::Stepping, _) => Decision::Wait,
+    pub fn decide(self, shown: Shown, handled: Option<Candidate>) -> Decision {
+        let is_new = handled.is_none_or(|last| (last.trace, last.command) != (self.trace, self.command));
+        let line = |candidate: Candidate| candidate.command.map(|command| command.line);
+        // A loop, or a command with several objects, goes on while the user looks at one of its requests.
+        let is_left = handled.is_some_and(|last| {
+            line(last).is_some()
+                && line(last) == line(self)
+                && (last.trace != shown.trace || !shown.is_untouched)
+        });
+        let is_shown = self.trace == shown.trace && (self.trace.is_some() || self.command.is_none());
+        match (self.attention, self.command, self.trace) {
+            _ if is_shown || is_left => Decision::Dismiss,
+            (Attention::Occupied, ..) => Decision::Dismiss,
+            (Attention::Free, Some(command), trace) if is_new => Decision::FollowCommand(command.run, trace),
+            (Attention::Free, None, Some(trace)) if is_new => Decision::Follow(trace),
+            (Attention::Free | Attention::Stepping, ..) => Decision::Wait,
         }
     }
 }
@@ -105,6 +128,7 @@ fn is_about_write(session: &Session, view: &View) -> bool {
     session.lesson.is_some()
         && match view.stepper.preselected() {
             Some(Position::Stage(stage)) => !is_read_stage(stage),
+            Some(Position::Phase(Phase::Client)) => false,
             Some(Position::Phase(phase)) => Pipeline::Read.position(phase).is_none(),
             _ => false,
         }

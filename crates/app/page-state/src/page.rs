@@ -147,9 +147,20 @@ impl Page {
     fn change_session(&mut self, action: SessionAction) {
         let before = self.session.clone();
         let cause = if let SessionAction::Response(response) = &action { Some(response.cause) } else { None };
-        if let SessionAction::Follow(Some(trace)) = action {
-            self.change_view(ViewAction::Stepper(StepperAction::Begin(Some(trace))));
-            self.send(protocol::View::Follow(Follow::Trace(trace)));
+        let begins = match action {
+            SessionAction::Follow(Some(trace)) => {
+                Some((StepperAction::Begin(Some(trace)), Follow::Trace(trace)))
+            }
+            SessionAction::FollowCommand(_, Some(trace)) => {
+                Some((StepperAction::Open(trace), Follow::Trace(trace)))
+            }
+            // An empty path is that of request 0.
+            SessionAction::FollowCommand(_, None) => Some((StepperAction::Open(0), Follow::Nothing)),
+            _ => None,
+        };
+        if let Some((position, follow)) = begins {
+            self.change_view(ViewAction::Stepper(position));
+            self.send(protocol::View::Follow(follow));
         }
         self.session = before.clone().reduce(action);
         match cause {

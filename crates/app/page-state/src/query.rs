@@ -71,6 +71,9 @@ pub fn stage(trace: TraceId, span: SpanId) -> StageQuery {
     StageQuery { trace: Some(trace), span, at: 0, len: EXCERPT }
 }
 
+/// The number of a command's objects that are listed at first.
+pub const COMMAND_ROWS: u32 = 30;
+
 /// Requests the latest requests from the terminals.
 pub fn user_requests() -> RequestsQuery {
     RequestsQuery { count: 12, writes: false, by: ClientFilter::Users }

@@ -7,6 +7,7 @@ use std::mem;
 use std::rc::Rc;
 
 use i18n::{Msg, msg};
+use protocol::explanation::command::CommandExplanation;
 use protocol::lesson::{Evidence, Lesson};
 use protocol::query::network::Network;
 use protocol::query::raft::{Messages, Replication};
@@ -15,7 +16,7 @@ use protocol::scenario::Turn;
 use protocol::socket::RelayInfo;
 use protocol::view::Focus;
 use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Saving, Start};
-use protocol::{Diagnostic, Event, Mode, RunProgress, TermId, TraceId};
+use protocol::{Diagnostic, Event, Mode, RunId, RunProgress, TermId, TraceId};
 
 use crate::Ptr;
 use crate::components::lesson::course::{Course, CourseAction};
@@ -103,6 +104,8 @@ pub struct Timeline {
 pub struct Following {
     /// It stays set after the engine has stopped following a finished request.
     pub trace: Option<TraceId>,
+    /// The command that was chosen last, and its selection. It counts while that is the followed request.
+    pub command: Option<(RunId, Option<TraceId>)>,
     /// The terminal for whose command the cluster was paused, and whether the command has been entered.
     pub awaited: Option<(TermId, bool)>,
     /// What the link that opened this cluster shows, until the user enters a command.
@@ -161,6 +164,8 @@ pub struct Session {
     pub cluster: Ptr<Cluster>,
     /// The stages of the followed request.
     pub path: Ptr<Path>,
+    /// The explanation of [`Session::run`], or of the previous one until that arrives.
+    pub command: Option<Ptr<CommandExplanation>>,
     /// The running lesson.
     pub lesson: Option<Ptr<Lesson>>,
     /// The Raft logs. They are updated only in the Raft view.
@@ -232,6 +237,10 @@ pub enum SessionAction {
     Course(CourseAction),
     /// Follows a request from its first step, or follows none.
     Follow(Option<TraceId>),
+    /// Shows a command, with this request of it selected.
+    FollowCommand(RunId, Option<TraceId>),
+    /// Updates [`Session::command`].
+    Command(Option<Ptr<CommandExplanation>>),
     /// Sets [`Following::awaited`].
     Await(Option<(TermId, bool)>),
     /// Updates [`Session::now`].
@@ -313,6 +322,17 @@ impl Session {
     /// Returns the request that `path` describes.
     pub fn trace(&self) -> Option<TraceId> {
         Some(self.path.request.trace).filter(|trace| *trace != 0)
+    }
+
+    /// Returns the command on screen: the chosen one, or else the sender of the followed request.
+    pub fn run(&self) -> Option<RunId> {
+        let chosen = self.following.command.filter(|(_, selection)| *selection == self.following.trace);
+        chosen.map(|(run, _)| run).or(self.path.request.run)
+    }
+
+    /// Returns the explanation of the command on screen, once it has arrived.
+    pub fn shown_command(&self) -> Option<&Ptr<CommandExplanation>> {
+        self.command.as_ref().filter(|command| Some(command.run) == self.run())
     }
 
     /// Returns the hold on the followed request.
@@ -504,7 +524,16 @@ impl Session {
             SessionAction::DismissNotModelled => s.notices.not_modelled_dismissed = true,
             SessionAction::DismissOutages => s.notices.outages_dismissed = true,
             SessionAction::Course(action) => s.course.apply(action),
-            SessionAction::Follow(None) => (s.following.trace, s.path) = (None, Ptr::default()),
+            SessionAction::Follow(None) => {
+                (s.following.trace, s.following.command, s.path) = (None, None, Ptr::default());
+            }
+            SessionAction::FollowCommand(run, selection) => {
+                (s.following.trace, s.following.command) = (selection, Some((run, selection)));
+                if selection.is_none() {
+                    s.path = Ptr::default();
+                }
+            }
+            SessionAction::Command(command) => s.command = command,
             SessionAction::Follow(trace) => s.following.trace = trace,
             SessionAction::Await(awaited) => s.following.awaited = awaited,
             SessionAction::Now(now) => {

@@ -41,6 +41,7 @@ pub fn focus(session: &Session, stepper: &Stepper) -> Focus {
     let stage = cursor.missing.or(cursor.step.map(|step| path.steps.passed[step].stage));
     let (phase, stage) = match cursor.screen {
         Screen::Start => (None, None),
+        Screen::Client => (Some(trace::Phase::Client), None),
         Screen::Phase(phase) => (Some(phase), stage.filter(|_| by_stage)),
         Screen::Disk => (None, Some(Stage::DbPage)),
     };

@@ -13,6 +13,8 @@ pub enum Position {
     /// The step that failed, or else the newest.
     #[default]
     Latest,
+    /// Where its command opens: at the client, or at the phase that made it fail. It is left by any step or selection.
+    Opening,
     /// The end of a move that includes this step; see [`protocol::query::Steps::landing`].
     Move(usize, Stride),
     /// The end of this phase, or its place in the pipeline if it has no step.
@@ -48,7 +50,9 @@ pub enum StepperAction {
     Go(Option<TraceId>, Position),
     /// Starts at the first step of a request, unless a lesson or link has selected a phase or a stage.
     Begin(Option<TraceId>),
-    /// Makes the next [`StepperAction::Begin`] start at this phase.
+    /// Like [`StepperAction::Begin`], for the request of a command, which starts at its [opening](Position::Opening).
+    Open(TraceId),
+    /// Makes the next [`StepperAction::Begin`] or [`StepperAction::Open`] start at this phase.
     BeginAt(Phase),
     /// Moves by phase or by stage from now on.
     Stride(Stride),
@@ -66,6 +70,8 @@ pub enum Screen {
     /// No request has passed a step.
     #[default]
     Start,
+    /// The command that sent the request.
+    Client,
     /// One phase.
     Phase(Phase),
     /// The backend commit, which belongs to Store but follows Notify.
@@ -91,18 +97,26 @@ impl Stepper {
         match action {
             StepperAction::Go(trace, position) => (self.trace, self.position) = (trace, position),
             StepperAction::BeginAt(phase) => self.opening = Some(phase),
-            StepperAction::Begin(_) if self.preselected().is_some() => self.opening = None,
-            StepperAction::Begin(trace) => {
-                let opening = self.opening.take().filter(|_| trace.is_some());
-                (self.trace, self.position) =
-                    (trace, opening.map_or(Position::Move(0, self.stride), Position::Phase));
-                (self.playing, self.stages) = (false, self.stride == Stride::Stage);
-            }
+            StepperAction::Begin(trace) => self.begin(trace, Position::Move(0, self.stride)),
+            StepperAction::Open(trace) => self.begin(Some(trace), Position::Opening),
             StepperAction::Stride(stride) => (self.stride, self.stages) = (stride, stride == Stride::Stage),
             StepperAction::Play(playing) => self.playing = playing,
             StepperAction::StepCommands(on) => self.step_commands = on,
             StepperAction::ShowStages(stages) => self.stages = stages,
         }
+    }
+
+    fn begin(&mut self, trace: Option<TraceId>, start: Position) {
+        let opening = self.opening.take().filter(|_| trace.is_some());
+        if self.preselected().is_none() {
+            (self.trace, self.position) = (trace, opening.map_or(start, Position::Phase));
+            (self.playing, self.stages) = (false, self.stride == Stride::Stage);
+        }
+    }
+
+    /// Reports whether the user has neither stepped nor selected since a command was opened.
+    pub fn is_at_opening(&self) -> bool {
+        self.position == Position::Opening
     }
 
     /// Keeps only the options.
@@ -157,13 +171,22 @@ impl Stepper {
             let step = steps.landing(index, Stride::Phase).or(newest);
             Cursor { span: step.map(|i| featured(path, i).span), ..at(step) }
         };
-        match self.position(path) {
-            Position::Latest => at(steps.failure.or(newest)),
+        let position = match self.position(path) {
+            Position::Opening => path.opening.map_or(Position::Move(0, self.stride), Position::Phase),
+            position => position,
+        };
+        match position {
+            // The diagram has the whole of the selected request.
+            Position::Phase(Phase::Client) if path.opening.is_some() => {
+                Cursor { span: None, screen: Screen::Client, ..at(newest) }
+            }
+            Position::Latest | Position::Opening => at(steps.failure.or(newest)),
             Position::Move(index, Stride::Stage) => at(newest.map(|newest| newest.min(index))),
             Position::Move(index, Stride::Phase) => landing(index),
             Position::Phase(phase) => {
                 // A lesson's phase stays selected while the learner makes another kind of request.
-                let Some(phase) = steps.pipeline.counterpart(phase) else {
+                let Some(phase) = steps.pipeline.counterpart(phase).filter(|phase| *phase != Phase::Client)
+                else {
                     return at(steps.failure.or(newest));
                 };
                 // An update can pass a phase several times. The visit that failed is shown, or else its last attempt.
@@ -208,7 +231,11 @@ impl Stepper {
     /// Returns the first step that Next passes. From a stage in the middle of a completed phase, it is in the next
     /// phase.
     pub fn next_step(&self, path: &Path) -> Option<usize> {
-        let step = self.cursor(path).step?;
+        let cursor = self.cursor(path);
+        let step = cursor.step?;
+        if cursor.screen == Screen::Client {
+            return Some(0);
+        }
         Some(path.steps.landing(step, self.stride).unwrap_or(step) + 1)
     }
 }

@@ -412,12 +412,13 @@ impl View {
             }
             ViewAction::Sizing(action) => v.sizing.apply(action),
             ViewAction::Stepper(action) => {
-                if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_)) {
+                if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_) | StepperAction::Open(_))
+                {
                     v.bytes.request.span = None;
                 }
-                v.cluster
-                    .picked
-                    .take_if(|pick| **pick == Pick::Move && matches!(action, StepperAction::Begin(_)));
+                v.cluster.picked.take_if(|pick| {
+                    **pick == Pick::Move && matches!(action, StepperAction::Begin(_) | StepperAction::Open(_))
+                });
                 v.stepper.apply(action);
             }
             ViewAction::Speed(speed) => v.cluster.speed = speed,

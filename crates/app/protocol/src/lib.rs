@@ -158,6 +158,8 @@ pub type TermId = u32;
 
 /// Identifies a request and the work it caused.
 pub type TraceId = u64;
+/// Identifies one run of a client, such as kubectl.
+pub type RunId = u64;
 
 /// Identifies one execution of a stage.
 pub type SpanId = u64;

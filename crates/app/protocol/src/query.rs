@@ -34,17 +34,18 @@ pub use data_source::{DataSource, Staleness, StoreCopy};
 pub use entry_state::EntryState;
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use overview::{
-    Held, Now, Path, Request, ResponseStatus, StageDetail, StageSpan, Strip, StripSpan, WatchEvent,
+    Held, Now, Path, Request, ResponseStatus, ShownCommand, StageDetail, StageSpan, Strip, StripSpan,
+    WatchEvent,
 };
 pub use result::{Missing, Query, QueryResult};
 pub use steps::{Pipeline, RequestStep, Steps, Stride};
 
 use serde::{Deserialize, Serialize};
 
-use crate::explanation::{Comparison, changes};
+use crate::explanation::{Comparison, changes, command};
 use crate::lesson::{Lang, Lesson};
 use crate::scenario::{Position, Turn};
-use crate::{SpanId, TermId, TraceId};
+use crate::{RunId, SpanId, TermId, TraceId};
 
 /// Identifies a subscription. Assigned by the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -90,6 +91,10 @@ queries! {
     Strip(StripQuery { span: u64 }) -> Strip;
     /// The latest `count` requests, newest first, excluding lease renewals; only writes if `writes` is set.
     Requests(RequestsQuery { count: u16, writes: bool, by: ClientFilter }) -> Vec<Request>;
+    /// A command, with at most `rows` of its objects. It is not found once it has been forgotten.
+    Command(CommandQuery { run: RunId, rows: u32 }) -> command::CommandExplanation;
+    /// The latest lines that have run commands, newest first.
+    Commands(CommandsQuery {}) -> Vec<command::CommandLine>;
     /// The stages of a request.
     Path(PathQuery { trace: Option<TraceId> }) -> Path;
     /// The attributes of one stage, and `len` bytes of its input and output from offset `at`.

@@ -16,7 +16,7 @@ use crate::trace_eviction::TraceEvictor;
 use cluster::{SavedCluster, World};
 use encryption::EncryptionConfiguration;
 use explain::views::encryption::CensusCache;
-use explain::views::overview::{RequestCache, RequestQueries, main_request};
+use explain::views::overview::{RequestCache, RequestQueries};
 use explain::views::{metrics, storage};
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
@@ -118,7 +118,7 @@ impl Session {
 
     /// Returns the ID of the request that stands for the last command, which the page follows.
     pub fn last_request(&self) -> Option<u64> {
-        main_request(&self.world, self.terminals.newest.borrow().as_ref()?).map(|trace| trace.0)
+        self.request_cache.selection(&self.world, self.terminals.newest.borrow().as_ref()?)
     }
 
     /// Forgets the finished requests of the terminals, so that the page does not present them as the user's.
@@ -126,6 +126,7 @@ impl Session {
         self.terminals.newest.take();
         self.terminals.lines_since_command = None;
         self.world.sim().journal().forget_commands();
+        self.world.sim().forget_client_commands();
         self.world.sim().trace().evict(&|t| t.client.is_user() && !t.is_open());
     }
 

@@ -116,9 +116,14 @@ impl ProgramRun {
         self.notes.borrow().len() >= MAX_NOTES
     }
 
-    fn has_failed(&self) -> bool {
-        let is_error = |note: &Note| matches!(note, Note::HttpStatus(400..));
-        matches!(self.status.get(), RunStatus::Exited(1..)) || self.notes().last().is_some_and(is_error)
+    /// Reports whether it has exited with an error, or with an error response as curl does. A negative answer is no
+    /// failure.
+    pub fn has_failed(&self) -> bool {
+        match (self.status.get(), self.notes().last()) {
+            (_, Some(Note::Negative(_))) => false,
+            (RunStatus::Exited(1..), _) | (RunStatus::Exited(0), Some(Note::HttpStatus(400..))) => true,
+            _ => false,
+        }
     }
 }
 

@@ -24,6 +24,7 @@ macro_rules! ensure {
 
 mod case;
 mod causes;
+mod commands;
 mod history;
 mod outcome;
 mod phases;
@@ -67,6 +68,10 @@ impl Scope {
 pub struct Checker {
     scope: Scope,
     after: TraceId,
+    /// The newest run of a client that has been checked.
+    last_run: u64,
+    /// What those checks have found.
+    command_violations: Vec<String>,
     history: History,
     was_restored: bool,
 }
@@ -78,6 +83,8 @@ impl Checker {
         Checker {
             scope,
             after: context.sim.trace().newest(),
+            last_run: context.world().map_or(0, commands::newest),
+            command_violations: Vec::new(),
             history: History::start(context),
             was_restored: false,
         }
@@ -106,6 +113,15 @@ impl Checker {
         };
         let checks = [outcome::check, phases::check, raft::check, summaries::check, wording::check];
         checks.iter().filter_map(|check| check(&case).err()).map(describe).collect()
+    }
+
+    /// Checks the commands that have started since the last call, and that have printed `output`. Returns the
+    /// violations, which [`Checker::finish`] reports too.
+    pub fn check_commands(&mut self, world: &World, output: &str) -> Vec<String> {
+        let violations = commands::check(world, self.last_run, output);
+        self.last_run = self.last_run.max(commands::newest(world));
+        self.command_violations.extend(violations.clone());
+        violations
     }
 
     /// Accepts a gap that arbitrary faults leave in the evidence: the trace of a write ends in etcd if a watch
@@ -148,6 +164,7 @@ impl Checker {
         self.history.copy(context);
         let causes = causes::check(context, &self.history);
         violations.extend(causes.violations);
+        violations.append(&mut self.command_violations);
         Report {
             requests: traces.len(),
             revisions: causes.revisions,

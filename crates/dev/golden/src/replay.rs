@@ -202,6 +202,7 @@ impl Runner {
             events += 1;
         };
         let text = String::from_utf8_lossy(&self.printed.take()).into_owned();
+        self.checker.borrow_mut().check_commands(&self.world, &text);
         (text, status)
     }
 }

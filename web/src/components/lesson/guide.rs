@@ -185,6 +185,7 @@ fn use_selections(props: &Props, step: Option<&Step>) {
         match (pick, props.view.stepper.cursor(&props.session.path).screen) {
             (Pick::Item(selection), _) => Some(selection.clone()),
             (Pick::Move, Screen::Phase(phase)) => Some(Selection::Phase(phase)),
+            (Pick::Move, Screen::Client) => Some(Selection::Phase(trace::Phase::Client)),
             (Pick::Move, _) => None,
         }
     });

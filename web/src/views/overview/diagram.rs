@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::Scene;
 use super::geometry::{self, HEIGHT, Layout, Point, Rect, WIDTH, arrow_data};
 use crate::components::motion::travel;
-use crate::state::stepper::Position;
+use crate::state::stepper::{Position, Screen};
 use crate::state::views::overview::diagram::{Diagram, MemberRow, PhaseBox, Wire};
 use crate::state::views::overview::motion::Hop;
 
@@ -73,14 +73,13 @@ pub fn diagram_view(props: &Props) -> Html {
             role="group"
             aria-label={t.s(msg::OVERVIEW_DIAGRAM)}
         >
-            <div
-                class={classes!("process", "client", direct.then_some("direct"), (client.len() > 9).then_some("long"))}
-                style={layout.client().style()}
-            >
-                <b lang="en">
-                    { for client.split_inclusive(['@', '-']).map(|part| html! { <>{ part }<wbr /></> }) }
-                </b>
-            </div>
+            if scene.command.is_some() {
+                { client_button(scene, Some((layout.client(), direct))) }
+            } else {
+                <div class={client_class(client, direct)} style={layout.client().style()}>
+                    { client_name(client) }
+                </div>
+            }
             if !direct {
                 <div
                     class={classes!("process", "api-server", down.map(|_| "inactive"))}
@@ -91,10 +90,7 @@ pub fn diagram_view(props: &Props) -> Html {
                     { host(scene, server, *show_hosts) }
                 </div>
             }
-            <div
-                class="process etcd"
-                style={geometry::ETCD.style()}
-            >
+            <div class="process etcd" style={geometry::ETCD.style()}>
                 <b lang="en">{ "etcd" }</b>
                 if !cluster.hosts.is_empty() && !diagram.is_elsewhere {
                     <button
@@ -153,6 +149,37 @@ pub fn diagram_view(props: &Props) -> Html {
             }
             { props.tokens.clone() }
         </div>
+    }
+}
+
+fn client_class(name: &str, direct: bool) -> Classes {
+    classes!("process", "client", direct.then_some("direct"), (name.len() > 9).then_some("long"))
+}
+
+fn client_name(name: &str) -> Html {
+    html! {
+        <b lang="en">{ for name.split_inclusive(['@', '-']).map(|part| html! { <>{ part }<wbr /></> }) }</b>
+    }
+}
+
+/// Renders the client as the phase of its command. `at` positions it in the diagram, and says if it calls etcd itself.
+pub fn client_button(scene: &Scene, at: Option<(Rect, bool)>) -> Html {
+    let Some(command) = &scene.command else { return Html::default() };
+    let is_current = scene.cursor().screen == Screen::Client;
+    let shape = at.map_or_else(|| classes!("phase"), |(_, direct)| client_class(&command.program, direct));
+    html! {
+        <button
+            class={classes!(shape, is_current.then_some("current"))}
+            data-phase={trace::Phase::Client.id()}
+            style={at.map(|(at, _)| at.style())}
+            aria-current={is_current.then_some("step")}
+            onclick={scene.go(Position::Phase(trace::Phase::Client))}
+        >
+            { client_name(&command.program) }
+            <span class="result">
+                { say!(scene.ui.t, msg::CLIENT_REQUESTS, n = i18n::num(command.requests as u64)) }
+            </span>
+        </button>
     }
 }
 

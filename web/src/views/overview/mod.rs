@@ -1,10 +1,11 @@
 //! Overview: the outcome of the followed request, a diagram of its path, and a panel for the current phase.
 
 pub mod changes;
+mod client;
 mod cluster_events;
+mod commands;
 mod diagram;
 mod envelope;
-mod following;
 mod geometry;
 mod outcome;
 mod panel;
@@ -16,10 +17,12 @@ mod token;
 use i18n::explain::provider;
 use i18n::{msg, say};
 use protocol::TraceId;
+use protocol::explanation::command::CommandExplanation;
 use protocol::query::{Cluster, Held, Path};
 use yew::prelude::*;
 
-use self::diagram::{DiagramView, phase_button};
+use self::client::ClientPanel;
+use self::diagram::{DiagramView, client_button, phase_button};
 use self::outcome::OutcomeLine;
 use self::panel::Panel;
 use self::start::Start;
@@ -28,6 +31,7 @@ use crate::actions::hold;
 use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::state::Ptr;
+use crate::state::frame::transport::NextObject;
 use crate::state::stepper::{Cursor, Position, Screen, Stepper, StepperAction};
 use crate::state::views::overview::diagram::Diagram;
 use crate::state::views::overview::{motion, token::is_shown};
@@ -48,6 +52,9 @@ const PHASE_TOP: i32 = 84;
 pub struct Scene {
     pub ui: Ui,
     pub path: Ptr<Path>,
+    /// The command that sent the request, or that has sent none.
+    pub command: Option<Ptr<CommandExplanation>>,
+    pub next_object: Option<NextObject>,
     pub cluster: Ptr<Cluster>,
     pub stepper: Stepper,
     /// The followed request can be held or interrupted: it is in progress and the cluster is not in the past.
@@ -61,7 +68,12 @@ pub struct Scene {
 
 impl Scene {
     fn cursor(&self) -> Cursor {
-        self.stepper.cursor(&self.path)
+        match self.stepper.cursor(&self.path) {
+            cursor @ Cursor { screen: Screen::Start, missing: None, .. } if self.command.is_some() => {
+                Cursor { screen: Screen::Client, ..cursor }
+            }
+            cursor => cursor,
+        }
     }
 
     /// Returns a click handler that selects a position in this request.
@@ -95,7 +107,8 @@ pub fn overview(props: &Props) -> Html {
     // With space for only one of them, selecting a stage or a phase shows the panel. Stepping keeps what is shown.
     let position = Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, Position::Move(..)));
     let has_panel = cursor.screen != Screen::Start || cursor.missing.is_some();
-    let selected = has_panel && position.is_some_and(|at| at != Position::Latest);
+    let selected =
+        has_panel && position.is_some_and(|at| !matches!(at, Position::Latest | Position::Opening));
     let (show_panel, shown) = (use_state_eq(|| selected), use_mut_ref(|| 0));
     use_effect_with((scene.path.request.trace, position, selected), {
         let show_panel = show_panel.setter();
@@ -113,7 +126,8 @@ pub fn overview(props: &Props) -> Html {
 
     let kms = scene.cluster.encryption.iter().any(|(_, prefix)| matches!(provider(prefix), Some(("kms", _))));
     let diagram = Diagram::of(&scene.path, &scene.cluster, cursor, kms);
-    let has_token = is_shown(&scene.path, &scene.stepper, props.is_stopped);
+    let has_token =
+        cursor.screen != Screen::Client && is_shown(&scene.path, &scene.stepper, props.is_stopped);
     let diagram = if has_token { motion::without_later_failures(diagram) } else { diagram };
     let at = (scene.path.request.trace, cursor.step, has_token);
     let moving = use_motion(at, (at, diagram.clone()), |((trace, step, had_token), before), _| {
@@ -140,11 +154,14 @@ pub fn overview(props: &Props) -> Html {
     let height = if vertical || compact { size.height } else { size.height - top_height };
     let panel = if cursor.screen == Screen::Start && cursor.missing.is_none() {
         html! { <Start ui={scene.ui.clone()} /> }
+    } else if cursor.screen == Screen::Client {
+        html! { <ClientPanel scene={scene.clone()} zoom={if vertical { 1.0 } else { scale }} /> }
     } else {
         html! { <Panel scene={scene.clone()} size={Size { height, ..size }} {vertical} {scale} /> }
     };
     let holds = props.holds.iter().map(|held| hold_bar(&scene.ui, held));
-    let step = cursor.step.map(|step| scene.path.steps.passed[step]);
+    let step =
+        cursor.step.filter(|_| cursor.screen != Screen::Client).map(|step| scene.path.steps.passed[step]);
     let switch = show_panel.setter();
     html! {
         <div
@@ -159,6 +176,12 @@ pub fn overview(props: &Props) -> Html {
                     { for holds }
                     if cursor.screen == Screen::Start { { panel.clone() } }
                     <ol class="phases">
+                        if scene.command.is_some() {
+                            <li>
+                                { client_button(scene, None) }
+                                if cursor.screen == Screen::Client { { panel.clone() } }
+                            </li>
+                        }
                         for (index, phase) in diagram.boxes.iter().enumerate() {
                             <li>
                                 { phase_button(scene, phase, index, None) }

@@ -1,16 +1,19 @@
-//! The line above the diagram: what came of the request, or what it is doing.
+//! The line above the diagram: what came of the command or of a component's request, or what it is doing.
 
 use i18n::msg;
-use protocol::explanation::{Change, Outcome};
+use protocol::explanation::Outcome;
+use protocol::explanation::command::Mark;
 use protocol::lesson::Part;
-use protocol::query::{ClientFilter, PathQuery};
+use protocol::query::PathQuery;
 use yew::prelude::*;
 
 use super::Scene;
-use super::following::Following;
+use super::commands::{self, Commands};
+use crate::actions::step;
 use crate::components::learn_link;
-use crate::query::{self, QueryState, use_query};
+use crate::query::{QueryState, use_query};
 use crate::state::learn::failure;
+use crate::state::stepper::Screen;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -21,9 +24,6 @@ pub struct Props {
 pub fn outcome_line(props: &Props) -> Html {
     let scene = &props.scene;
     let (t, explanation) = (scene.ui.t, &scene.path.explanation);
-    let user_requests = use_query(Some(query::user_requests())).found().unwrap_or_default();
-    let component_writes =
-        use_query(Some(query::writes(8, ClientFilter::Components))).found().unwrap_or_default();
     let lost = use_query(scene.lost.map(|trace| PathQuery { trace: Some(trace) }));
     let evicted = matches!(lost, QueryState::NotFound(_));
     let clock =
@@ -46,27 +46,75 @@ pub fn outcome_line(props: &Props) -> Html {
         | Outcome::PartlyLost { .. }
         | Outcome::Untraceable { .. }
         | Outcome::StoredDespiteFailure { .. } => (Some("uncertain"), "? "),
-        Outcome::Stored { change: Change::Terminating { .. }, .. } => (None, ""),
         Outcome::Discarded { .. } => (Some("failed"), "✕ "),
         outcome if outcome.is_failure() => (Some("failed"), "✕ "),
         _ if explanation.other_errors() > 0 => (Some("uncertain"), ""),
         _ => (Some("succeeded"), "✓ "),
     };
+    let (tone, said, text) = match &scene.command {
+        Some(command) => {
+            let tone = match command.mark {
+                Mark::Running => None,
+                Mark::Success => Some("succeeded"),
+                Mark::Failure => Some("failed"),
+                Mark::Negative | Mark::Interrupted | Mark::Unknown => Some("uncertain"),
+            };
+            let said = html! {
+                <>
+                    if command.mark == Mark::Running {
+                        <b class={clock.0}>{ t.s(clock.1) }</b>
+                    } else {
+                        { commands::sign(t, command) }
+                    }
+                    { " " }
+                    <code
+                        lang="en"
+                        title={command.line.clone()}
+                    >
+                        { &command.line }
+                    </code>
+                    { " " }
+                </>
+            };
+            (tone, said, i18n::command::headline(t, command))
+        }
+        None => {
+            let said = html! {
+                <>
+                    if let Some((class, key)) = state { <b {class}>{ t.s(key) }</b>{ " " } }
+                    <b class="sign" aria-hidden="true">{ mark }</b>
+                </>
+            };
+            (tone, said, text)
+        }
+    };
+    let request = &scene.path.request;
+    let answer = failure::answer(explanation, scene.ui.guidance).filter(|_| tone != Some("succeeded"));
+    let skip = scene.next_object.filter(|_| scene.cursor().screen != Screen::Client).map(|next| {
+        let (ui, stride) = (scene.ui.clone(), scene.stepper.stride);
+        move |_| step::next_object(&ui, next, stride)
+    });
     html! {
-        <div class={classes!("outcome-line", tone)}>
+        <div
+            class={classes!("outcome-line", tone)}
+            data-request={(request.trace != 0).then(|| commands::title(request))}
+        >
             <p data-cell="outcome" data-part={Part::Outcome.name()} title={text.clone()} aria-live="polite">
-                if let Some((class, key)) = state { <b {class}>{ t.s(key) }</b>{ " " } }
-                <b class="sign" aria-hidden="true">{ mark }</b>
+                { said }
                 <span>{ text }</span>
             </p>
-            if let Some(answer) = failure::answer(explanation, scene.ui.guidance) {
+            if let Some(answer) = answer {
                 { learn_link::to_answer(&scene.ui, answer, t.s(msg::LEARN_ABOUT_ERROR).into()) }
             }
-            <Following
+            if let Some(onclick) = skip {
+                <button class="btn sm" data-do="next-object" {onclick}>
+                    { t.s(msg::COMMAND_NEXT_OBJECT) }
+                </button>
+            }
+            <Commands
                 ui={scene.ui.clone()}
-                shown={scene.path.request.clone()}
-                {user_requests}
-                {component_writes}
+                run={scene.command.as_ref().map(|command| command.run)}
+                trace={request.trace}
             />
         </div>
     }

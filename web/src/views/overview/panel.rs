@@ -64,14 +64,14 @@ pub fn panel(props: &Props) -> Html {
             (Some(phase.id()), if failed { Some("✕ ".into()) } else { number }, failed)
         }
         Screen::Disk => (Some("disk"), None, false),
-        Screen::Start => (None, None, false),
+        Screen::Start | Screen::Client => (None, None, false),
     };
     let heading = match cursor.screen {
         Screen::Phase(phase) => {
             Some((terms::phase(phase), i18n::conclusion::question(&path.explanation, phase)))
         }
         Screen::Disk => Some((msg::PHASE_DISK, msg::QUESTION_DISK)),
-        Screen::Start => None,
+        Screen::Start | Screen::Client => None,
     };
     let choose = {
         let (ui, trace, selected) =

@@ -2,7 +2,7 @@
 
 use crate::diff::shorten;
 use crate::payload::Format;
-use crate::request_trace::{info, is_auxiliary};
+use crate::request_trace::info;
 use crate::subject;
 use crate::walk::Walk;
 use apimachinery::codec;
@@ -13,7 +13,7 @@ use inspect::provenance::{LAST_APPLIED, leaves};
 use inspect::{etcd_message, layers};
 use protocol::explanation::{Action, Body, KeySummary, RequestSummary, RpcSummary};
 use protocol::query::Form;
-use sim::{SpanRecord, TraceId, TraceRecord};
+use sim::{SpanRecord, TraceRecord};
 use trace::{Attribute, Phase, Stage, find};
 
 const MAX_RPC_FIELDS: usize = 6;
@@ -46,7 +46,6 @@ pub(super) fn http(walk: &Walk) -> Option<RequestSummary> {
             .and_then(|all| find!(all, Attribute::Authz { allowed, reason } => (*allowed, reason.clone()))),
         body: request_body(t).map(|bytes| body(&bytes)),
         generate_name: generate_name(t),
-        found_first: found_first(walk),
     })
 }
 
@@ -77,29 +76,6 @@ fn body(bytes: &[u8]) -> Body {
     };
     let head = String::from_utf8_lossy(&text[..text.len().min(4 * MAX_BODY_CHARS)]);
     Body { form, bytes: bytes.len(), annotation_bytes, head: shorten(head.trim_end(), MAX_BODY_CHARS) }
-}
-
-/// Returns whether kubectl found the object, if the same command's previous request was a GET of it.
-fn found_first(walk: &Walk) -> Option<bool> {
-    let t = walk.t;
-    let (run, own) = (t.run.as_ref().filter(|_| t.modifies.is_write())?, info(t)?);
-    let same_run = |other: &&TraceRecord| other.run.as_ref().is_some_and(|own| std::rc::Rc::ptr_eq(own, run));
-    let found = |get: &TraceRecord| {
-        let read = info(get).filter(|read| read.verb == "get" && is_auxiliary(get))?;
-        let same = (&read.resource, &read.namespace) == (&own.resource, &own.namespace)
-            && (own.name.is_empty() || own.name == read.name);
-        match crate::ending::handled(get).filter(|_| same)? {
-            200 => Some(true),
-            404 => Some(false),
-            _ => None,
-        }
-    };
-    // Other clients' requests can lie in between, but not many: kubectl sends both within milliseconds.
-    let recent = TraceId(t.id.0.saturating_sub(64));
-    walk.context.sim.trace().scan(recent, |all| {
-        let earlier: Vec<_> = all.take_while(|other| other.id < t.id).filter(same_run).collect();
-        earlier.into_iter().rev().take_while(|other| !other.modifies.is_write()).find_map(found)
-    })
 }
 
 pub(super) fn rpc(walk: &Walk) -> Option<RpcSummary> {

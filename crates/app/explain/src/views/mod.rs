@@ -12,6 +12,7 @@
 //! |---|---|---|
 //! | Who is a voter, a learner or removed | `cluster/src/roster.rs` | `Member::standing` |
 //! | Which command sent a request | `sim/src/command.rs` | The followed request |
+//! | What came of a command, and which request stands for it | `command/` | `CommandExplanation` |
 //! | What a request can change | `wire/src/grpc/methods.rs` | `trace::Modifies` |
 //! | Which history a store or a cache is in | `sim/src/history` | `Fate`, `Outlook::Split` and `Cluster::outages` |
 //! | Whose store is read, and whether it is the latest | `source.rs` | `Cluster::source` |

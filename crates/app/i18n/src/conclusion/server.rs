@@ -41,12 +41,7 @@ pub(super) fn request(t: T, e: &Explanation, request: &RequestSummary) -> Conclu
             say!(t, msg::CONCLUSION_REQUEST_OTHER, method = request.method, path = request.path)
         }
     };
-    let rest = match request.found_first {
-        Some(true) => t.s(msg::CONCLUSION_REQUEST_PRESENT),
-        Some(false) => t.s(msg::CONCLUSION_REQUEST_ABSENT),
-        None => "",
-    };
-    Conclusion::new(lead, rest)
+    Conclusion::new(lead, "")
 }
 
 pub(super) fn admission(

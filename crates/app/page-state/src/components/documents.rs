@@ -51,6 +51,8 @@ pub struct Documents {
     pub drafts: Drafts,
     /// The path of a file that has been requested from the engine.
     pub opening: Option<String>,
+    /// The file and the line to move the cursor to, once that file is open.
+    pub line: Option<(String, u32)>,
     /// The file that was open when a command took over the editor.
     pub aside: Option<Doc>,
     /// The documents of other waiting commands.
@@ -61,6 +63,8 @@ pub struct Documents {
 
 /// A change to the [`Documents`].
 pub enum DocumentAction {
+    /// Sets [`Documents::line`].
+    ShowLine(Option<(String, u32)>),
     /// The user has typed.
     Text(Rc<str>),
     /// The text was saved to its file.
@@ -87,10 +91,24 @@ pub enum DocumentAction {
 }
 
 impl Documents {
+    /// Returns the line to move the cursor to, if its file is the open one.
+    pub fn line_to_show(&self) -> Option<u32> {
+        let (path, line) = self.line.as_ref()?;
+        (self.opening.is_none() && self.doc.is_file(path)).then_some(*line)
+    }
+
     /// Opens the first file.
     pub fn new(path: &str, text: &str) -> Documents {
         let doc = Doc { path: path.into(), text: text.into(), version: 0, effect: None, edited: false };
-        Documents { doc, drafts: Drafts::new(), opening: None, aside: None, queued: Vec::new(), parked: None }
+        Documents {
+            doc,
+            drafts: Drafts::new(),
+            opening: None,
+            line: None,
+            aside: None,
+            queued: Vec::new(),
+            parked: None,
+        }
     }
 
     /// Returns the effects of all commands that are waiting for a document.
@@ -126,6 +144,7 @@ impl Documents {
                 let edited = draft.is_some();
                 self.switch_to(Doc { path, text: draft.unwrap_or(text), version: 0, effect, edited });
             }
+            DocumentAction::ShowLine(line) => self.line = line,
             DocumentAction::EffectDone => self.close_effect(),
             DocumentAction::Idle(terminals) => {
                 let ended = |doc: &Doc| doc.terminal().is_some_and(|id| terminals.contains(&id));

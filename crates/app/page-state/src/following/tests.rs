@@ -30,12 +30,16 @@ fn view() -> View {
     View::new("~/a.yaml", "")
 }
 
+fn shown(trace: Option<TraceId>) -> Shown {
+    Shown { trace, is_untouched: true }
+}
+
 fn candidate(session: &Session) -> Candidate {
     Candidate::of(session, &view())
 }
 
 fn decide(session: &Session) -> Decision {
-    candidate(session).decide(session.following.trace, None)
+    candidate(session).decide(shown(session.following.trace), None)
 }
 
 #[test]
@@ -54,14 +58,14 @@ fn a_command_without_a_request_changes_nothing() {
 #[test]
 fn the_request_on_screen_does_not_start_over() {
     for mode in [RUNNING, Mode::Fast] {
-        assert_eq!(candidate(&finished(mode)).decide(Some(8), None), Dismiss);
+        assert_eq!(candidate(&finished(mode)).decide(shown(Some(8)), None), Dismiss);
     }
 }
 
 #[test]
 fn a_request_is_offered_once() {
     let handled = Some(candidate(&unfinished(Mode::Paused)));
-    let decide = |session| candidate(&session).decide(Some(7), handled);
+    let decide = |session| candidate(&session).decide(shown(Some(7)), handled);
     assert_eq!(decide(finished(RUNNING)), Wait);
     let now = Ptr::new(Now { typed: Some(9), ..Now::default() });
     assert_eq!(decide(Session { now, ..finished(RUNNING) }), Follow(9));
@@ -113,7 +117,7 @@ fn a_command_that_prepares_an_example_is_not_followed() {
     let mut view = view();
     let start = scenario::Position::start(ScenarioId::Example(Example::Deployment), 1, "");
     ScenarioAction::Start(start).apply(&mut view.cluster.scenario);
-    assert_eq!(Candidate::of(&finished(RUNNING), &view).decide(Some(7), None), Dismiss);
+    assert_eq!(Candidate::of(&finished(RUNNING), &view).decide(shown(Some(7)), None), Dismiss);
 }
 
 #[test]
@@ -141,7 +145,7 @@ fn a_lesson_step_about_a_write_shows_the_users_last_write() {
     let decide = |session: &Session, trace, position| {
         let mut view = view();
         view.stepper.apply(StepperAction::Go(trace, position));
-        Candidate::of(session, &view).decide(Some(7), None)
+        Candidate::of(session, &view).decide(shown(Some(7)), None)
     };
     let lesson = Session { lesson: Some(Ptr::default()), ..finished(RUNNING) };
     let encode = Position::Phase(Phase::Encode);
@@ -183,4 +187,20 @@ fn selecting_a_server_shows_the_latest_request_to_it() {
     assert_eq!(select(ViewKind::Overview, "b"), ServerRequest::Follow(6));
     assert_eq!(select(ViewKind::Overview, "c"), ServerRequest::Unfollow);
     assert_eq!(select(ViewKind::Keys, "b"), ServerRequest::Keep);
+}
+
+#[test]
+fn a_line_is_followed_until_the_user_steps_or_selects_and_the_next_line_again() {
+    let of = |line, run, typed| {
+        let now = Now { typed, command: Some(ShownCommand { line, run }), ..Now::default() };
+        candidate(&Session { now: Ptr::new(now), ..finished(RUNNING) })
+    };
+    let (first, touched) = (Some(of(1, 1, Some(7))), Shown { trace: Some(7), is_untouched: false });
+    assert_eq!(of(1, 2, Some(8)).decide(shown(Some(7)), first), Decision::FollowCommand(2, Some(8)));
+    assert_eq!(of(1, 2, Some(8)).decide(touched, first), Dismiss);
+    assert_eq!(of(1, 2, Some(8)).decide(shown(Some(3)), first), Dismiss);
+    assert_eq!(of(2, 3, Some(9)).decide(touched, first), Decision::FollowCommand(3, Some(9)));
+    // A command that sends no request replaces the headline too.
+    assert_eq!(of(2, 3, None).decide(touched, first), Decision::FollowCommand(3, None));
+    assert_eq!(of(3, 4, None).decide(shown(None), Some(of(2, 3, None))), Decision::FollowCommand(4, None));
 }

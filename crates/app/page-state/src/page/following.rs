@@ -4,7 +4,7 @@ use protocol::{Command, Run, TraceId};
 
 use super::{Effect, Latest, Page};
 use crate::components::api_server;
-use crate::following::{self, Awaited, Candidate, Decision};
+use crate::following::{self, Awaited, Candidate, Decision, Shown};
 use crate::session::{Session, SessionAction};
 use crate::stepper::{Position, StepperAction};
 use crate::view::{KeysAction, ViewAction};
@@ -60,7 +60,13 @@ impl Page {
         if !self.seen.candidate.set(&candidate) {
             return;
         }
-        match candidate.decide(self.session.following.trace, self.seen.handled) {
+        // A lesson's phase stays selected in whichever request is followed.
+        let is_untouched = self.view.stepper.is_at_opening() || self.view.stepper.preselected().is_some();
+        match candidate.decide(Shown { trace: self.session.following.trace, is_untouched }, self.seen.handled)
+        {
+            Decision::FollowCommand(run, trace) => {
+                self.change_session(SessionAction::FollowCommand(run, trace))
+            }
             Decision::Follow(trace) => self.change_session(SessionAction::Follow(Some(trace))),
             Decision::Dismiss => {}
             Decision::Wait => return,

@@ -4,6 +4,7 @@
 //! Sizes are in bytes and durations in virtual nanoseconds. A `step` is an index into [`crate::query::Steps::passed`].
 
 pub mod changes;
+pub mod command;
 mod diff;
 mod etcd;
 mod outcome;

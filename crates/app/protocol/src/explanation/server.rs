@@ -27,8 +27,6 @@ pub struct RequestSummary {
     pub body: Option<Body>,
     /// The `generateName` of a new object that has no name yet.
     pub generate_name: Option<String>,
-    /// Whether kubectl found the object with the GET that it sent first, if it sent one.
-    pub found_first: Option<bool>,
 }
 
 /// A request's body.

@@ -1,12 +1,12 @@
 //! Results of queries about requests and their stages. Times are virtual nanoseconds.
 
 use serde::{Deserialize, Serialize};
-use trace::{Attributes, Client, ClusterEvent, Stage};
+use trace::{Attributes, Client, ClusterEvent, Phase, Stage};
 
 use super::Steps;
 use super::bytes::{Change, Encoding, Field, Layer, Origin};
 use crate::explanation::Explanation;
-use crate::{SpanId, TraceId};
+use crate::{RunId, SpanId, TermId, TraceId};
 
 /// The previous, current and next stage of the followed request.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -23,8 +23,10 @@ pub struct Now {
     pub back: Option<u64>,
     /// The response, once all stages have ended.
     pub ended: Option<ResponseStatus>,
-    /// The main request of the command that was entered last, once it has been sent.
+    /// The [selection](crate::explanation::command::CommandExplanation::selection) of `command`.
     pub typed: Option<TraceId>,
+    /// The command that stands for the line that was entered last, once that has started one.
+    pub command: Option<ShownCommand>,
     /// The last write of the newest command that has sent one.
     pub written: Option<TraceId>,
     /// The request at which [`crate::Run::StepCommand`] last paused the cluster.
@@ -33,6 +35,15 @@ pub struct Now {
     pub open: u32,
     /// The active holds.
     pub holds: Vec<Held>,
+}
+
+/// The command that stands for a line.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ShownCommand {
+    /// Identifies the line. Later lines have higher numbers.
+    pub line: u64,
+    /// The command.
+    pub run: RunId,
 }
 
 /// An active hold, which blocks requests while the simulation continues.
@@ -131,6 +142,12 @@ pub struct Request {
     pub trace: TraceId,
     /// The sender.
     pub client: Client,
+    /// The command that sent it; `None` for a component.
+    pub run: Option<RunId>,
+    /// The terminal of that command.
+    pub terminal: Option<TermId>,
+    /// The controller or program that sent it.
+    pub sender: String,
     /// The process of the API server that received it, if one has.
     pub server: Option<String>,
     /// See [`trace::Request::verb`].
@@ -162,6 +179,8 @@ pub struct Path {
     pub steps: Steps,
     /// The outcome, and what each phase did.
     pub explanation: Explanation,
+    /// The phase at which its command opens; `None` for a component's request.
+    pub opening: Option<Phase>,
     /// The sender and receiver of each lost Raft message with its entry or its read, while the network log keeps that.
     pub lost: Vec<(String, String)>,
     /// For a watch: the latest events that it received, oldest first.

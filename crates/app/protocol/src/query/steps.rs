@@ -70,6 +70,7 @@ impl Pipeline {
     pub fn counterpart(self, phase: Phase) -> Option<Phase> {
         match (self, phase) {
             (Pipeline::Update, Phase::Key) => Some(Phase::Read),
+            (_, Phase::Client) => Some(Phase::Client),
             _ => self.position(phase).map(|_| phase),
         }
     }

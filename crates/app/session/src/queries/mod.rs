@@ -27,7 +27,7 @@ use protocol::query::{
     Source, StageQuery, Value, ValueQuery,
 };
 use protocol::scenario::{Position, Turn};
-use sim::{Time, TraceId};
+use sim::{RunStatus, Time, TraceId};
 use std::rc::Rc;
 
 /// Everything that queries can read. Each query is given only the part it needs.
@@ -122,23 +122,27 @@ impl QueryContext<'_> {
                 );
                 Some(Fingerprint::StoredValue { kv, compacted, error, placement })
             }
-            AnyQuery::Changes(_) | AnyQuery::Compare(_) | AnyQuery::CommandWrites(_) => {
-                Some(Fingerprint::Journal {
-                    version: world.sim().journal().records().version(),
-                    command: if let AnyQuery::CommandWrites(CommandWritesQuery { term }) = query {
-                        self.terminals.last_command(*term).map(|command| command.id)
-                    } else {
-                        None
-                    },
-                    unread: if let AnyQuery::Changes(_) = query {
-                        world.sim().net().unread().len()
-                    } else {
-                        0
-                    },
-                    store: store::Version::of(world),
-                    second: world.sim().now().0 / 1_000_000_000,
-                })
+            AnyQuery::Command(q)
+                if self.requests.find_run(q.run).is_none_or(|run| {
+                    matches!(run.status.get(), RunStatus::Running | RunStatus::External)
+                }) =>
+            {
+                None
             }
+            AnyQuery::Command(_)
+            | AnyQuery::Changes(_)
+            | AnyQuery::Compare(_)
+            | AnyQuery::CommandWrites(_) => Some(Fingerprint::Journal {
+                version: world.sim().journal().records().version(),
+                command: if let AnyQuery::CommandWrites(CommandWritesQuery { term }) = query {
+                    self.terminals.last_command(*term).map(|command| command.id)
+                } else {
+                    None
+                },
+                unread: if let AnyQuery::Changes(_) = query { world.sim().net().unread().len() } else { 0 },
+                store: store::Version::of(world),
+                second: world.sim().now().0 / 1_000_000_000,
+            }),
             AnyQuery::Metrics(_) => Some(Fingerprint::Metrics {
                 next_sample: self.metrics.next(),
                 paused_at: (self.requests.mode == Mode::Paused).then(|| world.sim().event()),
@@ -154,6 +158,8 @@ impl QueryContext<'_> {
             AnyQuery::Now(q) => q.found(requests.now()),
             AnyQuery::Strip(q) => q.found(requests.strip(q.span)),
             AnyQuery::Requests(q) => q.found(requests.requests(q.count, q.writes, q.by)),
+            AnyQuery::Command(q) => q.found_if_some(requests.command(q.run, q.rows)),
+            AnyQuery::Commands(q) => q.found(requests.commands()),
             AnyQuery::Path(q) => q.found_if_some(requests.path(q.trace)),
             AnyQuery::Stage(q) => q.found_if_some(requests.stage(q.trace, q.span, q.at, q.len)),
             AnyQuery::Keys(q) => {

@@ -151,7 +151,8 @@ fn only_a_row_is_called_stored() {
 fn reads_that_time_out_are_told_apart() {
     let page = &mut Page::bare(1, 1);
     page.input(Input::Hold { trace: None, stage: Stage::Reflector, process: None });
-    let fallback = request(page, "kubectl create configmap a; kubectl get configmaps");
+    page.enter(1, "kubectl create configmap a");
+    let fallback = request(page, "kubectl get configmaps");
     let e: Explanation = page.path(fallback).explanation;
     let cache = e.phases.iter().find(|report| report.phase == Phase::Cache).unwrap();
     assert!(i18n::conclusion::phase(EN, &e, cache).lead.starts_with("The read waited for the cache"));

@@ -91,7 +91,7 @@ fn a_loop_does_not_take_over_a_step() {
 }
 
 #[test]
-fn a_command_is_shown_by_its_first_request_until_it_ends() {
+fn a_line_that_only_reads_is_shown_by_its_latest_command() {
     let mut page = etcd(1);
     page.type_line(1, "etcdctl get a; etcdctl get b; sleep 1.5; etcdctl get c");
     let shown = [1, 1].map(|seconds| {
@@ -99,7 +99,7 @@ fn a_command_is_shown_by_its_first_request_until_it_ends() {
         let typed = page.query(NowQuery {}).typed;
         page.path(typed).request.target
     });
-    assert_eq!(shown, ["a", "c"]);
+    assert_eq!(shown, ["b", "c"]);
 }
 
 #[test]

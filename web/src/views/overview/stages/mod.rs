@@ -53,7 +53,7 @@ pub fn stages(props: &Props) -> Html {
     let phase = match cursor.screen {
         Screen::Phase(phase) => Some(phase),
         Screen::Disk => Some(Phase::Store),
-        Screen::Start => None,
+        Screen::Start | Screen::Client => None,
     };
     let span = cursor.span.and_then(|span| scene.path.span(span));
     html! {

@@ -4,7 +4,7 @@ use protocol::query::WatchEvent;
 use trace::{KeyHistory, ProviderAttempt, ProviderResult};
 use yew::prelude::*;
 
-use super::super::following::title;
+use super::super::commands::title;
 use crate::actions::step;
 use crate::state::stepper::{Position, StepperAction};
 use crate::ui::Ui;

@@ -3,7 +3,7 @@
 mod admission;
 mod key;
 mod notify;
-mod parts;
+pub mod parts;
 mod read;
 mod request;
 mod sequence;

@@ -37,7 +37,7 @@ pub fn read(ui: &Ui, highlight: &FieldHighlight, read: &ReadSummary, error: Opti
                 <p class="label">{ say!(t, msg::UPDATE_CACHED, revision) }</p>
             }
             <details
-                class="key-details"
+                class="fold"
             >
                 <summary>{ t.s(msg::UPDATE_KEY) }</summary>
                 { super::key::key(ui, highlight, key) }

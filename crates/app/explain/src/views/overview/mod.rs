@@ -5,23 +5,24 @@ mod trace_strip;
 
 use crate::payload::{self, Format};
 use crate::request_trace::{
-    full_target, is_auxiliary, is_continuation, is_discovery, outcome, read_back, renews_lease, server,
-    written_row,
+    full_target, is_discovery, outcome, read_back, renews_lease, server, written_row,
 };
-use crate::{provenance, stage_source, steps};
+use crate::{command, provenance, stage_source, steps};
 use cluster::World;
 use indexmap::IndexMap;
 use inspect::layers::{self, Fields};
 use inspect::provenance::Provenance;
 use inspect::{encodings, indent};
 use protocol::explanation::Explanation;
+use protocol::explanation::command::{CommandExplanation, CommandLine, Mark};
 use protocol::query::{
-    ClientFilter, Held, Now, Path, Request, RequestStep, StageDetail, StageSpan, Steps, Strip, WatchEvent,
+    ClientFilter, Held, Now, Path, Request, RequestStep, ShownCommand, StageDetail, StageSpan, Steps, Strip,
+    WatchEvent,
 };
-use sim::{Command, Duration, SpanId, SpanRecord, TraceId, TraceRecord};
+use sim::{Command, Duration, ProgramRun, RunStatus, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::{LazyCell, RefCell};
 use std::rc::Rc;
-use trace::{Attribute, Stage, StorageOp, find};
+use trace::{Attribute, Phase, Stage, StorageOp, find};
 
 const MAX_CACHED_SPANS: usize = 2000;
 /// The followed request is not the only one that a view can explain.
@@ -37,27 +38,32 @@ pub struct RequestCache {
     /// The number of fields that each finished span changed.
     changed_fields: RefCell<IndexMap<SpanId, u32>>,
     explanations: RefCell<IndexMap<TraceId, (crate::Progress, Explanation)>>,
+    briefs: command::BriefCache,
+    headlines: RefCell<Vec<(CommandVersion, Rc<CommandExplanation>)>>,
 }
 
-/// Returns the request that stands for a command. A paginated list is represented by its first page.
-///
-/// While the command runs, that is its first main request, so that a loop does not keep replacing it. Afterwards it is
-/// the last main request, or else the last auxiliary one. An external program does not mark its auxiliary requests and
-/// may never end, so it is represented by its first write, or else its first read.
-pub fn main_request(world: &World, command: &Command) -> Option<TraceId> {
-    world.sim().trace().scan(TraceId(0), |all| {
-        let has_begun = |t: &&TraceRecord| t.spans.first().is_some_and(|span| span.passed);
-        let sent: Vec<_> = all.filter(|t| t.is_from(command) && !is_discovery(t)).filter(has_begun).collect();
-        let is_main = |t: &&&TraceRecord| !is_auxiliary(t) && !is_continuation(t);
-        let finished = || sent.iter().filter(|t| command.end.get().is_some_and(|end| t.start <= end));
-        let chosen = match command.terminal {
-            None => sent.iter().min_by_key(|t| !t.modifies.is_write()),
-            Some(_) => (finished().rfind(is_main))
-                .or_else(|| sent.iter().find(is_main))
-                .or_else(|| finished().rfind(|t| outcome(t).is_some())),
-        };
-        chosen.map(|t| t.id)
-    })
+/// A run's ID, the number of its notes, its status and the store.
+type CommandVersion = (Option<u64>, usize, RunStatus, Option<crate::store::Version>);
+
+impl RequestCache {
+    /// Explains a command without its rows. Once it has ended, the result is kept until the store changes.
+    fn headline(&self, world: &World, run: &ProgramRun) -> Rc<CommandExplanation> {
+        let version = (run.id(), run.notes().len(), run.status.get(), crate::store::Version::of(world));
+        let mut cached = self.headlines.borrow_mut();
+        if let Some((_, e)) = cached.iter().find(|(at, e)| *at == version && e.mark != Mark::Running) {
+            return e.clone();
+        }
+        let e = Rc::new(command::explain(world, run, 0, &self.briefs));
+        cached.retain(|((id, ..), _)| *id != run.id());
+        cached.insert(0, (version, e.clone()));
+        cached.truncate(MAX_CACHED_EXPLANATIONS);
+        e
+    }
+
+    /// Returns the request that the page selects for a line.
+    pub fn selection(&self, world: &World, line: &Command) -> Option<u64> {
+        self.headline(world, &*command::shown_run(line)?).selection
+    }
 }
 
 /// The state that queries about requests read.
@@ -99,6 +105,22 @@ impl RequestQueries<'_> {
         })
     }
 
+    /// Explains a command, with at most `rows` of its rows.
+    pub fn command(&self, run: protocol::RunId, rows: u32) -> Option<CommandExplanation> {
+        Some(command::explain(self.world, &*self.find_run(run)?, rows as usize, &self.cache.briefs))
+    }
+
+    /// Returns a run that is listed, or that the followed request has outlasted.
+    pub fn find_run(&self, id: protocol::RunId) -> Option<Rc<ProgramRun>> {
+        let followed = || self.world.sim().trace().inspect(self.followed?, |t| t.run.clone())?;
+        followed().filter(|run| run.id() == Some(id)).or_else(|| command::find(self.world, id))
+    }
+
+    /// Lists the latest lines that have run commands, newest first.
+    pub fn commands(&self) -> Vec<CommandLine> {
+        command::lines(self.world, &self.cache.briefs)
+    }
+
     /// Returns the stages of a request, by default the followed one, or `None` if its trace is gone.
     pub fn path(&self, trace: Option<u64>) -> Option<Path> {
         let t = self.trace_or_followed(trace)?;
@@ -109,10 +131,17 @@ impl RequestQueries<'_> {
             if cluster_events.is_empty() { (0, 0) } else { cluster_events::count_writes(self.world) };
         let request = request_row(&t, &self.world.sim().trace().waiting());
         let written = written_row(&t).map(|row| String::from_utf8_lossy(&row.key).into_owned());
+        let explanation = self.explanation(&t, &steps);
+        let opening = t.run.as_ref().map(|run| {
+            let failing = explanation.phases.iter().find(|report| report.failure.is_some());
+            let is_cause = |_: &_| command::fails_only_by(&self.cache.headline(self.world, run), t.id.0);
+            failing.filter(is_cause).map_or(Phase::Client, |report| report.phase)
+        });
         Some(Path {
             request,
             spans,
-            explanation: self.explanation(&t, &steps),
+            explanation,
+            opening,
             steps,
             lost: crate::views::raft::lost(self.world, &t),
             watch_events: self.watch_events(&t),
@@ -142,8 +171,12 @@ impl RequestQueries<'_> {
             written = written.max(command.map(|command| (command.id, t.id.0)));
         });
         now.written = written.map(|(_, trace)| trace);
-        now.typed =
-            self.last_command.as_ref().and_then(|command| main_request(self.world, command)).map(|t| t.0);
+        if let Some(line) = &self.last_command {
+            now.typed = self.cache.selection(self.world, line);
+            now.command = command::shown_run(line)
+                .and_then(|run| run.id())
+                .map(|run| ShownCommand { line: line.id, run });
+        }
         now.stepped = self.stepped.map(|trace| trace.0);
         let Some(t) = self.still_followed() else { return now };
         let steps = steps::of(&t, self.world.sim().now());
@@ -292,6 +325,9 @@ fn request_row(t: &TraceRecord, waiting: &[(TraceId, Stage)]) -> Request {
     Request {
         trace: t.id.0,
         client: t.client.clone(),
+        run: t.run.as_ref().and_then(|run| run.id()),
+        terminal: t.command.as_ref().and_then(|command| command.terminal),
+        sender: crate::client_name(t).to_owned(),
         server: server(t).map(str::to_owned),
         verb: t.request.verb().to_owned(),
         target: full_target(t),

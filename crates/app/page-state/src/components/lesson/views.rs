@@ -41,6 +41,7 @@ impl View {
             }
             (_, Some(Pick::Item(selection)), _) => selection.clone(),
             (_, Some(Pick::Move), Screen::Phase(phase)) => Selection::Phase(phase),
+            (_, Some(Pick::Move), Screen::Client) => Selection::Phase(trace::Phase::Client),
             _ => return None,
         };
         (selection.kind() == kind).then_some(selection)

@@ -3,13 +3,14 @@
 pub mod primary;
 pub mod status;
 
-use protocol::ViewKind;
 use protocol::explanation::changes::Cursor;
+use protocol::explanation::command::{Mark, ObjectRow, RowKind, RowResult};
 use protocol::query::Steps;
+use protocol::{TermId, TraceId, ViewKind};
 use trace::{Phase, Stage};
 
 use crate::session::Session;
-use crate::stepper::Position;
+use crate::stepper::{Position, Screen};
 use crate::view::View;
 
 /// Reports whether Back, Play and Next are shown: in the views that they move through, and elsewhere while something is
@@ -64,13 +65,53 @@ pub fn can_go_back(session: &Session, view: &View) -> bool {
     } else if steps_by_message(session, view) {
         previous_message(session, view).is_some()
     } else {
-        previous_step(session, view).is_some()
+        previous_step(session, view).is_some() || returns_to_client(session, view)
     }
 }
 
 /// Returns the step that Back moves to.
 pub fn previous_step(session: &Session, view: &View) -> Option<usize> {
-    session.path.steps.previous(view.stepper.cursor(&session.path).step?, view.stepper.stride)
+    let cursor = view.stepper.cursor(&session.path);
+    session.path.steps.previous(cursor.step.filter(|_| cursor.screen != Screen::Client)?, view.stepper.stride)
+}
+
+/// Reports whether Back leaves the first step of a request for the command that sent it.
+pub fn returns_to_client(session: &Session, view: &View) -> bool {
+    let is_in_request = matches!(view.stepper.cursor(&session.path).screen, Screen::Phase(_));
+    is_in_request && session.path.opening.is_some() && previous_step(session, view).is_none()
+}
+
+/// Where the user can go on with the next object of a command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NextObject {
+    /// Its request has been sent.
+    Sent(TraceId),
+    /// The command in this terminal is paused, and has yet to get to it.
+    Pending(TermId),
+}
+
+/// Returns the object after that of the followed request, if its command has one.
+pub fn next_object(session: &Session) -> Option<NextObject> {
+    let (command, request) = (session.shown_command()?, &session.path.request);
+    let own = command.row_of(request.trace)?;
+    let later = command.rows.iter().skip_while(|row| *row != own).skip(1);
+    // The read that prepares a write is no place to start.
+    let is_ready = |row: &&ObjectRow| row.result != RowResult::NotSent;
+    match later
+        .clone()
+        .filter(|row| row.kind != RowKind::Supporting)
+        .filter(is_ready)
+        .find_map(|row| row.main)
+    {
+        Some(trace) => Some(NextObject::Sent(trace)),
+        None => {
+            let is_paused = command.mark == Mark::Running && session.paused();
+            request
+                .terminal
+                .filter(|_| is_paused && later.clone().any(|row| !is_ready(&row)))
+                .map(NextObject::Pending)
+        }
+    }
 }
 
 /// Returns the next stage if holding the request there blocks no other. Raft and the watch cache serve all requests.

@@ -6,7 +6,7 @@ use protocol::scenario::{State, Translated};
 use protocol::{TermId, ViewKind};
 use trace::{Phase, Stage};
 
-use super::{steps_by_message, write_cursor};
+use super::{next_object, steps_by_message, write_cursor};
 use crate::scenario::translate;
 use crate::session::{Lifecycle, Session};
 use crate::view::View;
@@ -16,6 +16,8 @@ use crate::view::View;
 pub enum Primary {
     /// Moves to the next step, which is unknown while a response is in transit.
     Next(Option<(Stage, Phase)>),
+    /// Goes on with the next object of the command, once the request for one has ended.
+    NextObject,
     /// Selects the next write in Changes.
     NextWrite,
     /// Runs until the next Raft message is sent.
@@ -82,6 +84,7 @@ impl Primary {
             (Some((term, _)), _) => Primary::Follow(term),
             _ if s.is_rewound() => Primary::ReturnToNow,
             (_, Some(step)) => Primary::Next(Some(step)),
+            _ if next_object(s).is_some() => Primary::NextObject,
             _ if v.editor.doc.edited => apply,
             _ if let Some(command) = s.path.read_back.clone() => Primary::ReadBack(command),
             _ if s.paused() && next.is_some() => Primary::Resume,
@@ -130,6 +133,7 @@ impl Primary {
                 };
                 return say!(t, msg::DO_NEXT_NAMED, name);
             }
+            Primary::NextObject => msg::COMMAND_NEXT_OBJECT,
             Primary::Next(None) => msg::DO_NEXT,
             Primary::NextWrite | Primary::LastWrite => msg::CHANGES_NEXT,
             Primary::NextMessage => msg::RAFT_NEXT_MESSAGE,

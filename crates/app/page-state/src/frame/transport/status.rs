@@ -110,6 +110,15 @@ fn step(t: T, s: &Session, v: &View) -> Option<Status> {
     let (path, cursor) = (&s.path, v.stepper.cursor(&s.path));
     let (label, failed) = match cursor.screen {
         Screen::Start => return None,
+        // This is what Next steps through.
+        Screen::Client => {
+            let text = i18n::outcome::subject(&path.explanation.subject);
+            return (v.view_kind == ViewKind::Overview).then(|| Status {
+                label: String::new(),
+                text,
+                tone: Tone::Present,
+            });
+        }
         Screen::Disk => (t.s(msg::NOW_LATER).into(), false),
         Screen::Phase(phase) => {
             let pipeline = path.steps.pipeline;

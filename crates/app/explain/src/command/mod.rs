@@ -1,0 +1,187 @@
+//! Explains a command from the [notes](trace::Note) of its run and the traces of its requests.
+//!
+//! ```text
+//!   notes ─▶ groups: the requests for each object ─▶ rows: what came of each ─▶ the mark, the result, the selection
+//! ```
+//!
+//! Nothing here reads what the client printed. The replay of the recorded scripts compares the two.
+
+mod brief;
+mod groups;
+mod line;
+mod row;
+mod since;
+
+pub use brief::BriefCache;
+
+use cluster::World;
+use protocol::explanation::Outcome;
+use protocol::explanation::command::{
+    Awaited, CommandExplanation, CommandLine, CommandResult, Mark, ObjectRow, RowKind, RowResult,
+};
+use protocol::explanation::{Change, NoWrite};
+use protocol::{RunId, TraceId};
+use row::Row;
+use sim::{Command, ProgramRun, RunStatus};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use trace::Note;
+
+/// The number of lines in the list of commands, and of commands in each.
+const MAX_LINES: usize = 12;
+const MAX_RUNS: usize = 8;
+const MAX_DISCOVERY: usize = 6;
+/// The number of characters of a command that are shown.
+const MAX_LINE: usize = 200;
+/// The exit status of a program whose output has been closed.
+const BROKEN_PIPE: i32 = 141;
+
+/// Returns a run that has not been forgotten.
+pub fn find(world: &World, id: RunId) -> Option<Rc<ProgramRun>> {
+    let all = world.sim().client_commands();
+    all.iter().rev().flat_map(|command| command.runs()).find(|run| run.id() == Some(id))
+}
+
+/// Returns the run that stands for a line: the last that failed, or else the last that wrote, or else the last.
+pub fn shown_run(command: &Command) -> Option<Rc<ProgramRun>> {
+    let runs = command.runs();
+    let failed = runs.iter().rfind(|run| run.has_failed());
+    failed.or_else(|| runs.iter().rfind(|run| run.tried_to_write.get())).or(runs.last()).cloned()
+}
+
+/// Lists the latest lines that have run commands, newest first.
+pub fn lines(world: &World, cache: &BriefCache) -> Vec<CommandLine> {
+    let mut commands = world.sim().client_commands();
+    commands.sort_by_key(|command| command.id);
+    let line = |command: &Rc<Command>| {
+        let (runs, count) = (command.runs(), command.run_count.get());
+        let listed = runs.iter().rev().take(if count > 1 { MAX_RUNS } else { 0 });
+        Some(CommandLine {
+            text: command.line.clone(),
+            terminal: command.terminal,
+            count,
+            shown: explain(world, &*shown_run(command)?, 0, cache),
+            runs: listed.map(|run| explain(world, run, 0, cache)).collect(),
+        })
+    };
+    commands.iter().rev().take(MAX_LINES).filter_map(line).collect()
+}
+
+/// Explains a run as far as it has got, with at most `limit` of its rows.
+pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache) -> CommandExplanation {
+    let notes = run.notes();
+    let mut e = CommandExplanation {
+        run: run.id().unwrap_or_default(),
+        program: run.args.first().cloned().unwrap_or_default(),
+        line: crate::diff::shorten(&shell::command_line(&run.args), MAX_LINE),
+        is_external: run.status.get() == RunStatus::External,
+        is_truncated: run.is_truncated(),
+        ..CommandExplanation::default()
+    };
+    let (mut negative, mut http_status) = (None, None);
+    for note in notes.iter() {
+        match note {
+            Note::Request { .. } => e.requests += 1,
+            Note::DryRun(dry_run) => e.dry_run = e.dry_run.or(Some(*dry_run)),
+            Note::Category(word) => e.category = Some(word.clone()),
+            Note::Negative(answer) => negative = Some(*answer),
+            Note::HttpStatus(code) => http_status = Some(*code),
+            Note::Error(message) => e.error = Some(message.clone()),
+            _ => {}
+        }
+    }
+    let (groups, discovery) = groups::of(world, run, cache);
+    e.discovery = discovery.iter().take(MAX_DISCOVERY).map(|sent| sent.describe(false)).collect();
+    let mut rows: Vec<_> = groups.into_iter().map(|group| Row::of(group, run, e.dry_run)).collect();
+    // A command such as `kubectl rollout status` sends nothing but reads that would otherwise support a write.
+    if rows.iter().all(|row| row.kind == RowKind::Supporting) {
+        rows.iter_mut().for_each(Row::promote);
+    }
+    let mut counts = BTreeMap::new();
+    rows.iter().for_each(|row| *counts.entry(row.kind).or_default() += 1);
+    e.counts = counts.into_iter().collect();
+    e.objects_read = rows.iter().filter(|row| row.kind == RowKind::Read).map(Row::objects_read).sum();
+    e.selection = selection(&rows);
+    e.mark = mark(run, &rows, negative.is_some());
+    e.error.take_if(|_| rows.iter().any(|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown)));
+
+    let subjects: Vec<_> = rows.iter().filter(|row| row.kind != RowKind::Supporting).collect();
+    let describe = |rows: &[&Row]| -> Vec<ObjectRow> {
+        let mut described: Vec<_> = rows.iter().map(|row| row.describe(world)).collect();
+        since::add(world, rows, &mut described);
+        described
+    };
+    e.result = match (&subjects[..], negative, http_status) {
+        _ if let Some(awaited) = awaited(&rows).filter(|_| e.mark == Mark::Running) => {
+            CommandResult::Waiting(awaited)
+        }
+        (_, Some(answer), _) => CommandResult::Negative(answer),
+        ([], _, Some(code)) => CommandResult::HttpStatus(code),
+        ([], ..) => CommandResult::NoRequest,
+        ([one], ..) => CommandResult::One(describe(&[one]).remove(0).into()),
+        _ => CommandResult::Several,
+    };
+    let mut listed: Vec<_> = rows.iter().collect();
+    if listed.len() > limit {
+        listed.sort_by_key(|row| {
+            (row.kind > RowKind::Unknown, matches!(row.kind, RowKind::Empty | RowKind::Supporting))
+        });
+        listed.truncate(limit);
+    }
+    e.rows = describe(&listed);
+    e
+}
+
+fn selection(rows: &[Row]) -> Option<TraceId> {
+    let first =
+        |accepts: &dyn Fn(&Row) -> bool| rows.iter().filter(|row| accepts(row)).filter_map(Row::drawn).min();
+    first(&|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown))
+        .or_else(|| first(&|row| row.main().is_some_and(|main| main.is_write)))
+        .or_else(|| first(&|row| row.kind == RowKind::Read))
+        .or_else(|| first(&|row| row.kind != RowKind::Supporting))
+}
+
+fn mark(run: &ProgramRun, rows: &[Row], is_negative: bool) -> Mark {
+    let has = |kind| rows.iter().any(|row| row.kind == kind);
+    let any_outcome = |test: fn(&Outcome) -> bool| rows.iter().filter_map(Row::outcome).any(test);
+    let is_false = |outcome: &Outcome| {
+        matches!(
+            outcome,
+            Outcome::Stored { change: Change::Txn(false), .. } | Outcome::NotWritten(NoWrite::Txn(false))
+        )
+    };
+    let is_txn = |row: &Row| row.main().is_some_and(|main| main.request.verb().eq_ignore_ascii_case("txn"));
+    match run.status.get() {
+        RunStatus::Running => Mark::Running,
+        RunStatus::External if any_outcome(|outcome| *outcome == Outcome::InProgress) => Mark::Running,
+        RunStatus::Killed | RunStatus::Exited(BROKEN_PIPE) => Mark::Interrupted,
+        _ if is_negative => Mark::Negative,
+        _ if has(RowKind::Failed) || any_outcome(|outcome| matches!(outcome, Outcome::Discarded { .. })) => {
+            Mark::Failure
+        }
+        _ if has(RowKind::Unknown) => Mark::Unknown,
+        _ if run.has_failed() => Mark::Failure,
+        _ if rows.iter().any(is_txn) && any_outcome(is_false) => Mark::Negative,
+        _ => Mark::Success,
+    }
+}
+
+/// Returns what a running command waits for, unless that is a response.
+fn awaited(rows: &[Row]) -> Option<Awaited> {
+    let latest =
+        rows.iter().filter_map(|row| Some((row, row.last_request()?))).max_by_key(|(_, sent)| sent.trace);
+    let (row, last) = latest?;
+    let is_marked = rows.iter().any(|row| row.kind == RowKind::Marked);
+    match last.outcome() {
+        _ if is_marked && last.is_auxiliary => Some(Awaited::Removal),
+        Some(Outcome::WatchOpened) if last.is_auxiliary => Some(Awaited::Condition(row.title())),
+        Some(Outcome::WatchOpened) => Some(Awaited::Changes(row.title())),
+        _ => None,
+    }
+}
+
+/// Reports whether a command is about one object, whose request `trace` has made it fail.
+pub fn fails_only_by(e: &CommandExplanation, trace: TraceId) -> bool {
+    matches!(&e.result, CommandResult::One(row)
+        if row.main == Some(trace) && matches!(row.result, RowResult::Request(_)) && row.kind <= RowKind::Unknown)
+}

@@ -1,0 +1,230 @@
+//! Decides what came of one object of a command, and which request stands for it.
+
+use super::groups::{Group, Sent};
+use cluster::World;
+use protocol::explanation::command::{ObjectRow, RowKind, RowResult};
+use protocol::explanation::{Action, Change, Failure, NoWrite, Object, Outcome, Subject};
+use sim::{ProgramRun, RunStatus};
+use trace::{DryRun, ObjectResult};
+
+/// The number of a row's first requests, and of its last, that are listed.
+const SHOWN_AT_EACH_END: usize = 3;
+
+pub(super) struct Row {
+    group: Group,
+    pub kind: RowKind,
+    /// An index into the group's requests.
+    main: Option<usize>,
+    basis: Basis,
+}
+
+/// What a row's result is taken from.
+#[derive(Clone, Copy, PartialEq)]
+enum Basis {
+    Request,
+    Report,
+    Absence,
+    Nothing,
+}
+
+impl Row {
+    pub fn of(mut group: Group, run: &ProgramRun, dry_run: Option<DryRun>) -> Row {
+        let status = run.status.get();
+        // Another client does not say which requests only prepare its write.
+        if status == RunStatus::External && group.requests.iter().any(|sent| sent.is_write) {
+            group.requests.iter_mut().for_each(|sent| sent.is_auxiliary = !sent.is_write);
+        }
+        let all = &group.requests;
+        let last_own = all.iter().rposition(|sent| !sent.is_auxiliary);
+        let accepts_absence = |sent: &Sent| {
+            let is_absent =
+                matches!(sent.outcome(), Some(Outcome::Failed(Failure::Status { code: 404, .. })));
+            is_absent && status == RunStatus::Exited(0) && !run.has_failed()
+        };
+        let failure = match last_own {
+            _ if group.reported.is_some() => None,
+            Some(last) => Some(last).filter(|last| all[*last].has_failed()),
+            // A read that fails is expected, unless the command ends with it.
+            None => all.iter().rposition(Sent::has_failed).filter(|_| matches!(status, RunStatus::Exited(_))),
+        };
+        let (main, basis) = match (failure, main_write(all)) {
+            (Some(failure), _) if accepts_absence(&all[failure]) => (Some(failure), Basis::Absence),
+            (Some(failure), _) => (Some(failure), Basis::Request),
+            (None, Some(write)) if dry_run.is_none() || group.reported.is_none() => {
+                (Some(write), Basis::Request)
+            }
+            (None, write) => {
+                let read = all.iter().position(|sent| !sent.is_auxiliary);
+                let read =
+                    read.or_else(|| all.iter().position(|sent| !sent.has_failed()).filter(|i| *i == 0));
+                match (group.reported, write.or(read)) {
+                    (Some(_), main) => (main, Basis::Report),
+                    (None, main) if last_own.is_some() || group.document.is_none() => (main, Basis::Request),
+                    (None, main) => (main, Basis::Nothing),
+                }
+            }
+        };
+        let mut row = Row { group, kind: RowKind::Supporting, main, basis };
+        if failure.is_some() || last_own.is_some() || row.basis != Basis::Request {
+            row.promote();
+        }
+        row
+    }
+
+    /// Makes the row count for what came of it.
+    pub fn promote(&mut self) {
+        self.kind = match (self.basis, self.group.reported, self.outcome()) {
+            _ if self.group.invalid.is_some() => RowKind::Failed,
+            (Basis::Absence, ..) => RowKind::Unchanged,
+            (Basis::Request, _, Some(outcome)) => self.kind_of(outcome),
+            (_, Some(ObjectResult::Created), _) => RowKind::Created,
+            (_, Some(ObjectResult::Updated), _) => RowKind::Updated,
+            (_, Some(ObjectResult::Deleted), _) => RowKind::Deleted,
+            (_, Some(ObjectResult::Unchanged), _) => RowKind::Unchanged,
+            (_, Some(ObjectResult::ConditionMet), _) => RowKind::Read,
+            (Basis::Request, ..) if self.main.is_some() => RowKind::Other,
+            _ => RowKind::Unfinished,
+        };
+    }
+
+    fn kind_of(&self, outcome: &Outcome) -> RowKind {
+        match outcome {
+            Outcome::InProgress | Outcome::Failed(Failure::Cancelled) => RowKind::Unfinished,
+            Outcome::Stored { change: Change::Created, .. } => RowKind::Created,
+            Outcome::Stored { change: Change::Terminating { .. }, .. } => RowKind::Marked,
+            Outcome::Stored {
+                change: Change::Deleted | Change::KeysDeleted(_) | Change::CollectionDeleted { .. },
+                ..
+            } => RowKind::Deleted,
+            Outcome::Stored { .. } => RowKind::Updated,
+            Outcome::NotWritten(NoWrite::AlreadyTerminating) => RowKind::Marked,
+            Outcome::NotWritten(NoWrite::Unchanged | NoWrite::NoMatch) => RowKind::Unchanged,
+            Outcome::NotWritten(_) | Outcome::Responded(_) | Outcome::WatchOpened => RowKind::Other,
+            Outcome::Read { .. } if self.objects_read() == 0 => RowKind::Empty,
+            Outcome::Read { .. } => RowKind::Read,
+            Outcome::Unknown { .. }
+            | Outcome::StoredDespiteFailure { .. }
+            | Outcome::PartlyLost { .. }
+            | Outcome::Untraceable { .. } => RowKind::Unknown,
+            Outcome::Discarded { .. }
+            | Outcome::Overwritten(_)
+            | Outcome::Superseded(_)
+            | Outcome::Conflict { .. }
+            | Outcome::Invalid(_)
+            | Outcome::Failed(_)
+            | Outcome::WatchFailed(_) => RowKind::Failed,
+        }
+    }
+
+    pub fn main(&self) -> Option<&Sent> {
+        Some(&self.group.requests[self.main?])
+    }
+
+    pub fn last_request(&self) -> Option<&Sent> {
+        self.group.requests.last()
+    }
+
+    pub fn outcome(&self) -> Option<&Outcome> {
+        self.main()?.outcome()
+    }
+
+    /// Returns the main request, if it has steps.
+    pub fn drawn(&self) -> Option<u64> {
+        self.main().filter(|main| main.outcome().is_some()).map(|main| main.trace)
+    }
+
+    /// Returns the number of objects in each page of a list: its requests that are like the main one.
+    fn pages(&self) -> impl Iterator<Item = usize> {
+        let is_page =
+            |sent: &&Sent| self.main().is_some_and(|main| main.trace == sent.trace || !sent.is_auxiliary);
+        self.group.requests.iter().filter(is_page).filter_map(|sent| match sent.outcome()? {
+            Outcome::Read { count, .. } => *count,
+            _ => None,
+        })
+    }
+
+    pub fn objects_read(&self) -> usize {
+        if matches!(self.outcome(), Some(Outcome::Read { count: Some(_), .. })) {
+            self.pages().sum()
+        } else {
+            1
+        }
+    }
+
+    pub fn title(&self) -> String {
+        let first = self.main().or(self.group.requests.first());
+        match (&self.group.invalid, &self.group.object, first.and_then(Sent::subject)) {
+            (Some((.., name)), ..) => name.clone(),
+            (
+                _,
+                Some(object),
+                Some(Subject::Object(Action::List | Action::Watch | Action::DeleteCollection, named)),
+            ) if object.name.is_empty() => named.plural.clone(),
+            (_, Some(object), _) => {
+                let (kind, namespace, name) =
+                    (object.kind.clone(), object.namespace.clone(), object.name.clone());
+                Object { kind, namespace, name, ..Object::default() }.title()
+            }
+            (.., Some(Subject::Etcd { command, key })) => if key.is_empty() { command } else { key }.clone(),
+            _ => first.map(|sent| crate::diff::shorten(sent.request.path(), 90)).unwrap_or_default(),
+        }
+    }
+
+    fn result(&self) -> RowResult {
+        let brief = self.main().map(|main| main.brief.as_ref());
+        match (self.basis, brief, self.group.reported) {
+            _ if let Some((fault, message, _)) = &self.group.invalid => {
+                RowResult::Invalid(*fault, message.clone())
+            }
+            (Basis::Absence, ..) => RowResult::Absent,
+            (Basis::Report, _, Some(result)) => RowResult::Reported(result),
+            (Basis::Request, Some(None), _) => RowResult::Evicted,
+            (Basis::Request, Some(Some(brief)), _) => match &brief.explanation.outcome {
+                _ if !brief.has_steps && self.main().is_some_and(|main| main.request.is_direct()) => {
+                    RowResult::Untraced
+                }
+                Outcome::Read { source, .. } if self.pages().count() > 1 => {
+                    RowResult::Listed(self.objects_read(), source.clone())
+                }
+                _ => RowResult::Request(brief.explanation.clone().into()),
+            },
+            _ => RowResult::NotSent,
+        }
+    }
+
+    /// Describes the row as it was when its requests ended.
+    pub fn describe(&self, world: &World) -> ObjectRow {
+        let all = &self.group.requests;
+        let is_shown = |i: &usize| {
+            *i < SHOWN_AT_EACH_END || *i + SHOWN_AT_EACH_END >= all.len() || Some(*i) == self.main
+        };
+        let has_failed = self.kind == RowKind::Failed;
+        let shown =
+            (0..all.len()).filter(is_shown).map(|i| all[i].describe(has_failed && Some(i) == self.main));
+        let requests: Vec<_> = shown.collect();
+        let document = self.group.document.as_ref().filter(|_| has_failed);
+        ObjectRow {
+            title: self.title(),
+            kind: self.kind,
+            result: self.result(),
+            omitted: all.len() - requests.len(),
+            requests,
+            main: self.drawn(),
+            line: document.map(|document| super::line::of(world, document, self.main())),
+            merge: all
+                .iter()
+                .rfind(|sent| sent.brief.as_ref().is_some_and(|b| b.has_merge))
+                .map(|sent| sent.trace),
+            effects: None,
+            removed_at: None,
+        }
+    }
+}
+
+/// Returns the write that stands for an object: the create of one that is replaced, or else the first that was stored.
+fn main_write(all: &[Sent]) -> Option<usize> {
+    let is_stored = |sent: &Sent| sent.outcome().is_some_and(|outcome| outcome.stored_at().is_some());
+    (all.iter().rposition(|sent| sent.request.verb() == "POST" && !sent.has_failed()))
+        .or_else(|| all.iter().position(is_stored))
+        .or_else(|| all.iter().rposition(|sent| sent.is_write))
+}

@@ -1,0 +1,240 @@
+//! Words a command: its headline, the conclusion of its phase, and the result of each object.
+
+use protocol::explanation::command::{
+    Awaited, CommandExplanation, CommandResult, Mark, ObjectRow, RowKind, RowResult,
+};
+use protocol::explanation::{Change, Explanation, Outcome, Source};
+use trace::{DryRun, InputFault, Negative, ObjectResult};
+
+use crate::conclusion::Conclusion;
+use crate::outcome::{self, shorten};
+use crate::{Msg, T, msg, num, say, vars};
+
+/// The number of characters of an error that a headline includes.
+const MAX_ERROR: usize = 160;
+
+fn count(n: usize) -> String {
+    num(n as u64)
+}
+
+/// Returns the symbol of a mark, and its name for a screen reader.
+pub fn mark(mark: Mark) -> (&'static str, Msg) {
+    match mark {
+        Mark::Running => ("…", msg::COMMAND_MARK_RUNNING),
+        Mark::Success => ("✓", msg::COMMAND_MARK_SUCCESS),
+        Mark::Failure => ("✕", msg::COMMAND_MARK_FAILURE),
+        Mark::Negative => ("−", msg::COMMAND_MARK_NEGATIVE),
+        Mark::Interrupted => ("■", msg::COMMAND_MARK_INTERRUPTED),
+        Mark::Unknown => ("?", msg::COMMAND_MARK_UNKNOWN),
+    }
+}
+
+/// Returns what came of a command, or what it waits for.
+pub fn headline(t: T, e: &CommandExplanation) -> String {
+    let program = &e.program;
+    let result = match &e.result {
+        CommandResult::NoRequest if e.mark == Mark::Running => return say!(t, msg::COMMAND_RUNNING, program),
+        CommandResult::NoRequest => say!(t, msg::COMMAND_NO_REQUEST, program),
+        CommandResult::HttpStatus(code) => say!(t, msg::COMMAND_HTTP, code),
+        CommandResult::Negative(Negative::Differences) => t.s(msg::COMMAND_DIFFERENCES).into(),
+        CommandResult::Negative(Negative::NotAllowed) => t.s(msg::COMMAND_NOT_ALLOWED).into(),
+        CommandResult::Waiting(Awaited::Changes(object)) => {
+            say!(t, msg::COMMAND_WATCHES, object = shorten(object))
+        }
+        CommandResult::Waiting(Awaited::Condition(object)) => {
+            say!(t, msg::COMMAND_AWAITS, object = shorten(object))
+        }
+        CommandResult::Waiting(Awaited::Removal) => say!(t, msg::COMMAND_AWAITS_REMOVAL, program),
+        CommandResult::One(row) => one(t, e, row),
+        CommandResult::Several => several(t, e),
+    };
+    let has_written =
+        [RowKind::Created, RowKind::Updated, RowKind::Deleted, RowKind::Marked].map(|kind| e.count(kind));
+    let has_written = has_written != [0; 4] && e.dry_run.is_none();
+    let is_explained =
+        e.count(RowKind::Failed) > 0 || matches!(e.result, CommandResult::HttpStatus(400..));
+    match e.mark {
+        Mark::Interrupted => t.join(&[t.s(msg::COMMAND_INTERRUPTED), &result]),
+        // Its requests succeeded, so their result alone would read as a success.
+        Mark::Failure if !is_explained => {
+            let failed = match &e.error {
+                Some(error) => say!(t, msg::COMMAND_ERROR, program, error = first_line(error)),
+                None => say!(t, msg::COMMAND_FAILED, program),
+            };
+            t.join(&[if has_written { &result } else { "" }, &failed])
+        }
+        _ => result,
+    }
+}
+
+fn first_line(error: &str) -> String {
+    let line = error.lines().next().unwrap_or_default();
+    let line = line.strip_prefix("error: ").unwrap_or(line);
+    line.char_indices()
+        .nth(MAX_ERROR)
+        .map_or_else(|| line.to_owned(), |(end, _)| format!("{}…", &line[..end]))
+}
+
+fn one(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
+    let (object, program) = (shorten(&row.title), &e.program);
+    match &row.result {
+        RowResult::Request(request) => match (request.outcome.stored_at(), row.removed_at) {
+            (Some(marked), Some(revision)) => say!(t, msg::COMMAND_REMOVED, object, marked, revision),
+            _ => outcome::sentence(t, request),
+        },
+        RowResult::Invalid(..) => say!(t, msg::COMMAND_STOPPED, program),
+        RowResult::Untraced if e.mark == Mark::Running => say!(t, msg::COMMAND_RUNNING, program),
+        RowResult::Untraced => t.s(msg::COMMAND_UNTRACED).into(),
+        RowResult::NotSent if e.mark == Mark::Running => say!(t, msg::COMMAND_RUNNING, program),
+        _ => say!(t, msg::COMMAND_OBJECT, object, result = result(t, e, row)),
+    }
+}
+
+fn several(t: T, e: &CommandExplanation) -> String {
+    let (all, failed) = (e.subject_count(), e.count(RowKind::Failed));
+    let reads = e.count(RowKind::Read) + e.count(RowKind::Empty);
+    if reads == all {
+        return say!(
+            t,
+            msg::COMMAND_READ,
+            n = count(e.objects_read),
+            requests = count(e.requests - e.discovery.len())
+        );
+    }
+    let part = |(kind, n): &(RowKind, usize)| {
+        let key: Msg<vars::N> = match kind {
+            RowKind::Failed | RowKind::Supporting => return None,
+            RowKind::Unknown => msg::COMMAND_COUNT_UNKNOWN,
+            RowKind::Created => msg::COMMAND_COUNT_CREATED,
+            RowKind::Updated => msg::COMMAND_COUNT_UPDATED,
+            RowKind::Deleted => msg::COMMAND_COUNT_DELETED,
+            RowKind::Marked => msg::COMMAND_COUNT_MARKED,
+            RowKind::Unchanged => msg::COMMAND_COUNT_UNCHANGED,
+            RowKind::Read => msg::COMMAND_COUNT_READ,
+            RowKind::Empty => msg::COMMAND_COUNT_EMPTY,
+            RowKind::Unfinished if e.mark == Mark::Running => msg::COMMAND_COUNT_PENDING,
+            RowKind::Unfinished => msg::COMMAND_COUNT_UNFINISHED,
+            RowKind::Other => msg::COMMAND_COUNT_OTHER,
+        };
+        Some(say!(t, key, n = count(*n)))
+    };
+    let parts: Vec<_> = e.counts.iter().filter_map(part).collect();
+    let text = parts.join(if t.0 == crate::Lang::Ja { "、" } else { ", " });
+    let counts = match (text.is_empty(), e.dry_run) {
+        (true, _) => String::new(),
+        (false, Some(_)) => say!(t, msg::COMMAND_DRY_COUNTS, text),
+        (false, None) => say!(t, msg::SENTENCE, text),
+    };
+    let failures = if failed > 0 {
+        say!(t, msg::COMMAND_SOME_FAILED, n = count(failed), all = count(all))
+    } else {
+        String::new()
+    };
+    t.join(&[&failures, &counts])
+}
+
+fn source(t: T, source: &Source) -> String {
+    match source {
+        Source::Etcd(member) => say!(t, msg::OUTCOME_MEMBER, member),
+        Source::WatchCache => t.s(msg::OUTCOME_CACHE).into(),
+    }
+}
+
+/// Returns what came of one object, for a row that already names it.
+pub fn result(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
+    let key = match &row.result {
+        RowResult::Request(request) => return of_request(t, request),
+        RowResult::Listed(n, from) => {
+            return say!(t, msg::ROW_LISTED, n = count(*n), source = source(t, from));
+        }
+        RowResult::Invalid(_, message) => return first_line(message),
+        RowResult::Reported(ObjectResult::Unchanged) if e.dry_run == Some(DryRun::Server) => {
+            msg::ROW_WOULD_STAY
+        }
+        RowResult::Reported(ObjectResult::Unchanged) => msg::ROW_UNCHANGED,
+        RowResult::Reported(ObjectResult::Created) => msg::ROW_WOULD_CREATE,
+        RowResult::Reported(ObjectResult::Updated) if e.dry_run.is_none() => msg::ROW_UNCHANGED,
+        RowResult::Reported(ObjectResult::Updated) => msg::ROW_WOULD_UPDATE,
+        RowResult::Reported(ObjectResult::Deleted) => msg::ROW_WOULD_DELETE,
+        RowResult::Reported(ObjectResult::ConditionMet) => msg::ROW_MET,
+        RowResult::Absent => msg::ROW_ABSENT,
+        RowResult::NotSent if e.mark == Mark::Running => msg::ROW_PENDING,
+        RowResult::NotSent => msg::ROW_NOT_SENT,
+        RowResult::Untraced => msg::ROW_UNTRACED,
+        RowResult::Evicted => msg::ROW_EVICTED,
+    };
+    t.s(key).into()
+}
+
+fn of_request(t: T, e: &Explanation) -> String {
+    let at = |key: Msg<vars::Revision>, revision: &i64| say!(t, key, revision);
+    match &e.outcome {
+        Outcome::InProgress => t.s(msg::ROW_WAITING).into(),
+        Outcome::Stored { change: Change::Created, revision, .. } => at(msg::ROW_CREATED, revision),
+        Outcome::Stored { change: Change::Updated(_), revision, conflicts: 0 } => {
+            at(msg::ROW_UPDATED, revision)
+        }
+        Outcome::Stored { change: Change::Deleted, revision, .. } => at(msg::ROW_DELETED, revision),
+        Outcome::Stored { change: Change::Terminating { .. }, revision, .. } => at(msg::ROW_MARKED, revision),
+        Outcome::Read { count: Some(n), source: from, .. } => {
+            say!(t, msg::ROW_LISTED, n = count(*n), source = source(t, from))
+        }
+        Outcome::Read { source: from, revision, .. } => {
+            say!(t, msg::ROW_READ, revision, source = source(t, from))
+        }
+        _ => outcome::sentence(t, e),
+    }
+}
+
+/// Returns the conclusion of the client's phase: how the command went about its work.
+pub fn conclusion(t: T, e: &CommandExplanation) -> Conclusion {
+    let (program, several) = (&e.program, e.subject_count() > 1);
+    let own = |row: &&ObjectRow| row.kind != RowKind::Supporting;
+    let any = |test: fn(&ObjectRow) -> bool| e.rows.iter().filter(own).any(test);
+    let has_write = e.counts.iter().any(|(kind, _)| (RowKind::Unknown..=RowKind::Marked).contains(kind));
+    let independent = if several { t.s(msg::CLIENT_INDEPENDENT) } else { "" };
+    let (lead, rest) = match (&e.result, e.dry_run) {
+        _ if e.is_external => {
+            (say!(t, msg::CLIENT_SENT, program, n = count(e.requests)), t.s(msg::CLIENT_EXTERNAL))
+        }
+        (CommandResult::One(row), _) if let RowResult::Invalid(fault, _) = row.result => {
+            let key = if fault == InputFault::Syntax { msg::CLIENT_SYNTAX } else { msg::CLIENT_UNUSABLE };
+            (t.s(key).into(), t.s(msg::CLIENT_NO_CHANGE))
+        }
+        (CommandResult::HttpStatus(_), _) => (t.s(msg::CLIENT_UNTRACED).into(), ""),
+        (CommandResult::NoRequest, _) if e.mark == Mark::Running => (t.s(msg::CLIENT_NOTHING_YET).into(), ""),
+        (CommandResult::NoRequest, _) if e.requests > 0 => {
+            (t.s(msg::CLIENT_DISCOVERY).into(), t.s(msg::CLIENT_NO_CHANGE))
+        }
+        (CommandResult::NoRequest, _) => (t.s(msg::CLIENT_NOTHING).into(), ""),
+        (_, Some(DryRun::Client)) => (say!(t, msg::CLIENT_DRY_RUN, program), t.s(msg::CLIENT_DRY_RUN_REST)),
+        (_, Some(DryRun::Server)) => {
+            (t.s(msg::CLIENT_DRY_RUN_SERVER).into(), t.s(msg::CLIENT_DRY_RUN_SERVER_REST))
+        }
+        _ if program == "etcdctl" => (t.s(msg::CLIENT_ETCDCTL).into(), t.s(msg::CLIENT_ETCDCTL_REST)),
+        _ if e.count(RowKind::Marked) == e.subject_count() => {
+            let waits = any(|row| row.requests.last().is_some_and(|last| last.is_auxiliary));
+            (
+                t.s(msg::CLIENT_MARKED).into(),
+                t.s(if waits { msg::CLIENT_MARKED_WAITS } else { msg::CLIENT_MARKED_REST }),
+            )
+        }
+        _ if let Some(word) = e.category.as_ref().filter(|_| !has_write) => {
+            (say!(t, msg::CLIENT_CATEGORY, word), t.s(msg::CLIENT_CATEGORY_REST))
+        }
+        _ if e.count(RowKind::Unchanged) == e.subject_count()
+            && !any(|row| row.requests.iter().any(|r| !r.is_auxiliary)) =>
+        {
+            (t.s(msg::CLIENT_SAME).into(), t.s(msg::CLIENT_SAME_REST))
+        }
+        _ if any(|row| {
+            row.requests.len() > 1 && row.requests[0].is_auxiliary && row.kind <= RowKind::Marked
+        }) =>
+        {
+            (t.s(if several { msg::CLIENT_READS_EACH } else { msg::CLIENT_READS_FIRST }).into(), independent)
+        }
+        _ if has_write && several => (t.s(msg::CLIENT_EACH).into(), independent),
+        _ => (say!(t, msg::CLIENT_SENT, program, n = count(e.requests)), ""),
+    };
+    Conclusion { lead, rest: rest.into() }
+}

@@ -1,0 +1,190 @@
+//! What Overview says about a command as a whole.
+
+use super::{FINALIZER, OUTDATED, Scene, assert_explains, bare};
+use i18n::{Lang, T, command};
+use protocol::explanation::command::{CommandExplanation, Mark, RowKind};
+use protocol::query::{CommandQuery, CommandsQuery, NowQuery};
+use protocol::{Config, Input};
+use std::fmt::Write;
+use trace::Phase;
+
+const SHOP: &str = "\
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: default
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: one
+dta:
+  mode: fast
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: two
+";
+
+impl Scene {
+    pub(super) fn with_file(mut self, name: &str, text: &str) -> Scene {
+        self.page.input(Input::WriteFile { path: format!("~/{name}"), data: text.into() });
+        self
+    }
+
+    /// Returns the command that the page shows, with at most `rows` rows.
+    pub(super) fn shown(&mut self, rows: u32) -> CommandExplanation {
+        let run = self.page.query(NowQuery {}).command.expect("a command").run;
+        self.page.query(CommandQuery { run, rows })
+    }
+
+    /// Runs each line, checks its commands, and prints the one that the page shows.
+    fn commands(&mut self, lines: &[&str]) -> String {
+        let mut out = String::new();
+        for line in lines {
+            let output = self.page.enter(1, line);
+            self.page.pass(1);
+            assert_eq!(self.checker.check_commands(self.page.session.world(), &output), [""; 0]);
+            out += &self.describe_command();
+        }
+        out
+    }
+
+    fn describe_command(&mut self) -> String {
+        let (e, t) = (self.shown(30), T(Lang::En));
+        let opening =
+            e.selection.and_then(|trace| self.page.path(Some(trace)).opening).unwrap_or(Phase::Client);
+        let mut out = format!("{} {}\n  {}\n", command::mark(e.mark).0, e.line, command::headline(t, &e));
+        writeln!(out, "  opens at {opening:?}: {}", command::conclusion(t, &e).text(t)).unwrap();
+        for row in &e.rows {
+            let requests = row.requests.iter().map(|request| {
+                let star = if Some(request.trace) == e.selection { "*" } else { "" };
+                let text = format!("{star}{} {}", request.verb, request.status);
+                if request.is_auxiliary { format!("({text})") } else { text }
+            });
+            let (requests, result) = (requests.collect::<Vec<_>>().join(" "), command::result(t, &e, row));
+            let line =
+                row.line.as_ref().map(|at| format!(" [{}:{}]", at.path.as_deref().unwrap_or("-"), at.line));
+            writeln!(out, "    {:<26} {requests:<24} {result}{}", row.title, line.unwrap_or_default())
+                .unwrap();
+        }
+        out + "\n"
+    }
+}
+
+#[test]
+fn a_file_with_several_objects_names_the_one_that_failed() {
+    let mut scene = Scene::new(bare()).with_file("shop.yaml", SHOP);
+    let out = scene.commands(&["kubectl apply -f shop.yaml"; 2]);
+    let e = scene.shown(30);
+    assert_eq!((e.mark, e.rows[1].kind, e.selection), (Mark::Failure, RowKind::Failed, e.rows[1].main));
+    assert_eq!(e.rows[1].line.as_ref().map(|at| at.line), Some(10));
+    assert_explains!(out);
+}
+
+#[test]
+fn commands_that_write_nothing() {
+    let two = &SHOP[SHOP.rfind("apiVersion").unwrap()..];
+    let mut scene = Scene::new(bare()).with_file("two.yaml", two).with_file("broken.yaml", "a: b\nc: d: e\n");
+    assert_explains!(scene.commands(&[
+        "kubectl apply --dry-run=client -f two.yaml",
+        "kubectl apply --dry-run=server -f two.yaml",
+        "kubectl diff -f two.yaml",
+        "kubectl apply -f two.yaml; kubectl apply -f two.yaml",
+        "kubectl apply -f two.yaml",
+        "kubectl apply -f broken.yaml",
+        "sed s/ConfigMap/Configmop/ two.yaml | kubectl apply -f -",
+        "kubectl get podz",
+        "kubectl get all",
+        "kubectl get configmaps -A --chunk-size=1",
+        "kubectl get configmap missing -n kube-system",
+        "kubectl describe configmap two",
+        "kubectl delete configmap missing --ignore-not-found",
+        "kubectl auth can-i get secrets --as=nobody",
+        "kubectl config current-context",
+        "kubectl api-resources",
+        "kubectl version",
+        "kubectl label configmap two a=1; kubectl label configmap two a=2",
+        "etcdctl snapshot save backup.db",
+        "etcdctl put --nonsense",
+        "printf 'value(\"a\") = \"1\"\\n\\n\\nput b 1\\n\\n' | etcdctl txn",
+        "curl -sk https://localhost:6443/api/v1/secrets",
+        "curl -s localhost:2379/health",
+    ]));
+}
+
+#[test]
+fn a_failure_opens_at_the_phase_in_which_it_arose() {
+    let mut scene =
+        Scene::with_configmap().after(OUTDATED).after("etcdctl put /registry/configmaps/default/junk x");
+    let mut opening = |line: &str| {
+        let typed = scene.run(line);
+        scene.explanation(typed);
+        scene.page.path(Some(typed.0)).opening
+    };
+    for line in
+        ["kubectl delete configmap missing", "kubectl replace -f old.yaml", "kubectl delete configmap junk"]
+    {
+        assert_eq!(opening(line), Some(Phase::Read), "{line}");
+    }
+    assert_eq!(opening("kubectl patch configmap a -p 'data: {in/valid: x}'"), Some(Phase::Admission));
+    assert_eq!(opening("kubectl delete namespace default"), Some(Phase::Admission));
+}
+
+#[test]
+fn a_deletion_says_what_it_did_then_and_what_has_happened_since() {
+    let mut scene = Scene::new(Config::default()).after("kubectl run p --image=nginx; sleep 5");
+    let mut out = scene.commands(&["kubectl delete pod p"]);
+    let (trace, row) = (scene.shown(1).selection.unwrap(), scene.shown(1).rows.remove(0));
+    assert!(row.removed_at > scene.page.path(Some(trace)).explanation.outcome.stored_at(), "{row:?}");
+    let sentence = i18n::outcome::sentence(T(Lang::En), &scene.page.path(Some(trace)).explanation);
+    assert!(sentence.starts_with("Marked Pod default/p for deletion at revision"), "{sentence}");
+
+    scene = scene.after("kubectl create configmap a").after(FINALIZER);
+    for line in ["kubectl delete configmap a", "kubectl get configmaps -w"] {
+        scene.page.type_line(1, line);
+        scene.page.pass(2);
+        out += &scene.describe_command();
+        scene.page.input(Input::TermInterrupt { term: 1 });
+        scene.page.pass(1);
+        out += &scene.describe_command();
+    }
+    assert_explains!(out);
+}
+
+#[test]
+fn a_line_shows_its_last_failure_and_a_loop_elsewhere_does_not_replace_it() {
+    let mut scene = Scene::new(bare());
+    scene.page.type_line(2, "while true; do kubectl get pods; sleep 2; done");
+    scene.page.type_line(1, "for n in a a b; do kubectl create configmap $n; done");
+    scene.page.pass(9);
+    assert_eq!(
+        (scene.shown(0).line, scene.shown(0).mark),
+        ("kubectl create configmap a".into(), Mark::Failure)
+    );
+    let lines = scene.page.query(CommandsQuery {});
+    let listed: Vec<_> = lines.iter().map(|line| (line.terminal, line.count, line.runs.len())).collect();
+    assert_eq!(listed, [(Some(1), 3, 3), (Some(2), 5, 5)]);
+}
+
+#[test]
+fn many_objects_are_listed_with_the_failures_first() {
+    let document = |n| {
+        format!(
+            "{{apiVersion: v1, kind: ConfigMap, metadata: {{name: {}{n}}}}}\n",
+            if n == 77 { "_" } else { "c" }
+        )
+    };
+    let text = format!("---\n{}", (0..100).map(document).collect::<Vec<_>>().join("---\n"));
+    let mut scene = Scene::new(bare()).with_file("many.yaml", &text).after("kubectl apply -f many.yaml");
+    let e = scene.shown(3);
+    let titles: Vec<_> = e.rows.iter().map(|row| row.title.as_str()).collect();
+    assert_eq!(titles, ["ConfigMap default/_77", "ConfigMap default/c0", "ConfigMap default/c1"]);
+    assert_eq!(command::headline(T(Lang::En), &e), "1 of 100 failed. 99 created.");
+
+    scene.page.session.world().sim().trace().evict(&|t| t.client.is_user());
+    let e = scene.shown(1);
+    assert_eq!((e.mark, e.row_count(), e.selection), (Mark::Failure, 100, None));
+    assert_eq!(command::result(T(Lang::En), &e, &e.rows[0]), "Its trace has been evicted to save memory");
+}

@@ -1,0 +1,195 @@
+//! A command's explanation agrees with its exit status, with what it printed, and with the traces and the journal.
+
+use crate::Verdict;
+use cluster::World;
+use explain::command::{self, BriefCache};
+use i18n::{Lang, T};
+use protocol::explanation::command::{CommandExplanation, Mark, ObjectRow, RowKind, RowResult};
+use protocol::explanation::{Change, NoWrite, Outcome};
+use sim::{ProgramRun, RunStatus, TraceId};
+use std::rc::Rc;
+use trace::Note;
+
+/// What kubectl prints after an object's name, and what the object's row can count as then.
+const PRINTED: &[(&str, &[RowKind])] = {
+    use RowKind::*;
+    &[
+        ("created", &[Created, Other]),
+        ("exposed", &[Created]),
+        ("autoscaled", &[Created]),
+        ("unchanged", &[Unchanged]),
+        ("not labeled", &[Unchanged]),
+        // The server can find that a patch changes nothing, and one that removes the last finalizer deletes the object.
+        ("configured", &[Updated, Unchanged, Deleted, Created]),
+        ("serverside-applied", &[Created, Updated, Unchanged, Deleted]),
+        ("replaced", &[Updated, Unchanged, Created, Deleted]),
+        ("patched", &[Updated, Unchanged, Deleted]),
+        ("labeled", &[Updated, Unchanged]),
+        ("annotated", &[Updated, Unchanged]),
+        ("edited", &[Updated, Unchanged, Deleted]),
+        ("scaled", &[Updated, Unchanged]),
+        ("deleted", &[Deleted, Marked]),
+        ("force deleted", &[Deleted, Marked]),
+        ("pruned", &[Deleted, Marked]),
+    ]
+};
+
+/// Checks the runs of clients that are numbered above `after`, which have printed `output` among other things.
+/// Returns the violations.
+pub fn check(world: &World, after: u64, output: &str) -> Vec<String> {
+    let commands = world.sim().client_commands();
+    let runs: Vec<_> =
+        commands.iter().flat_map(|line| line.runs()).filter(|run| run.id() > Some(after)).collect();
+    let cache = BriefCache::default();
+    let explained: Vec<_> = runs.iter().map(|run| command::explain(world, run, usize::MAX, &cache)).collect();
+    let describe = |(run, e): (&Rc<ProgramRun>, &CommandExplanation)| {
+        let violation = mark(run, e).and(requests(world, run, e)).and(wording(e)).err()?;
+        Some(format!(
+            "{violation:.300} | {:.100} | {:.150}",
+            e.line,
+            i18n::command::headline(T::default(), e)
+        ))
+    };
+    let mut violations: Vec<_> = runs.iter().zip(&explained).filter_map(describe).collect();
+    // A long loop has forgotten its first runs.
+    if runs.len() as u64 == newest(world).saturating_sub(after) {
+        violations.extend(output.lines().filter_map(|line| printed(line, &explained).err()));
+    }
+    violations
+}
+
+/// Returns the ID of the newest run of a client, or 0.
+pub fn newest(world: &World) -> u64 {
+    world
+        .sim()
+        .client_commands()
+        .iter()
+        .flat_map(|line| line.runs())
+        .filter_map(|run| run.id())
+        .max()
+        .unwrap_or(0)
+}
+
+fn outcomes(e: &CommandExplanation) -> impl Iterator<Item = &Outcome> {
+    e.rows
+        .iter()
+        .filter_map(|row| if let RowResult::Request(e) = &row.result { Some(&e.outcome) } else { None })
+}
+
+/// Compares the mark with the exit status. The arms after the first four are the exceptions.
+fn mark(run: &ProgramRun, e: &CommandExplanation) -> Verdict {
+    let has_word = |word: &str| run.args.iter().any(|arg| arg == word);
+    let any = |test: fn(&Outcome) -> bool| outcomes(e).any(test);
+    let agrees = match (run.status.get(), e.mark) {
+        (RunStatus::Running, Mark::Running) | (RunStatus::External, _) => true,
+        (RunStatus::Exited(0), Mark::Success) => true,
+        (RunStatus::Exited(1..), Mark::Failure) => true,
+        (RunStatus::Killed | RunStatus::Exited(141), Mark::Interrupted) => true,
+        // An answer is no failure.
+        (RunStatus::Exited(1), Mark::Negative) => has_word("diff") || has_word("can-i"),
+        (RunStatus::Exited(0), Mark::Negative) => any(|outcome| {
+            matches!(
+                outcome,
+                Outcome::Stored { change: Change::Txn(false), .. } | Outcome::NotWritten(NoWrite::Txn(false))
+            )
+        }),
+        // A timeout does not say whether the write is stored, and a restore can undo one.
+        (RunStatus::Exited(_), Mark::Unknown) => {
+            any(|outcome| outcome.is_failure() || outcome.stored_at().is_some())
+        }
+        // curl exits with 0 after any response. The others report some errors of the server, and exit with 0 too.
+        (RunStatus::Exited(0), Mark::Failure) => {
+            let has_error = |note: &Note| matches!(note, Note::HttpStatus(400..));
+            let reports = ["cordon", "uncordon", "watch", "-w", "--watch", "--watch-only", "--raw", "proxy"]
+                .map(has_word)
+                .contains(&true);
+            run.notes().iter().any(has_error)
+                || reports && any(Outcome::is_failure)
+                || any(|outcome| matches!(outcome, Outcome::WatchFailed(_) | Outcome::Discarded { .. }))
+        }
+        _ => false,
+    };
+    ensure!(agrees, "the mark is {:?}, but the status is {:?}", e.mark, run.status.get());
+    let is_failing = |row: &ObjectRow| row.kind <= RowKind::Unknown && row.main.is_some();
+    let first = e.rows.iter().filter(|row| is_failing(row)).filter_map(|row| row.main).min();
+    ensure!(
+        first.is_none() || first == e.selection,
+        "the selection is {:?}, and not the failure {first:?}",
+        e.selection
+    );
+    Ok(())
+}
+
+/// Checks that the command has each of its requests once, and each revision that they wrote.
+fn requests(world: &World, run: &Rc<ProgramRun>, e: &CommandExplanation) -> Verdict {
+    let noted = |note: &Note| if let Note::Request { trace, .. } = note { Some(*trace) } else { None };
+    let noted: Vec<_> = run.notes().iter().filter_map(noted).collect();
+    let since = TraceId(noted.first().map_or(u64::MAX, |first| first - 1));
+    let is_own = |t: &&sim::TraceRecord| t.run.as_ref().is_some_and(|own| Rc::ptr_eq(own, run));
+    let traced: Vec<_> = world.sim().trace().scan(since, |all| all.filter(is_own).map(|t| t.id.0).collect());
+    ensure!(
+        traced.iter().all(|trace| noted.contains(trace)),
+        "it has noted {noted:?} of its requests {traced:?}"
+    );
+    let listed = e.rows.iter().map(|row| row.requests.len() + row.omitted).sum::<usize>();
+    let is_complete =
+        listed + e.discovery.len() == noted.len() || e.discovery.len() > 5 && listed < noted.len();
+    ensure!(is_complete && e.requests == noted.len(), "its rows have {listed} of {} requests", noted.len());
+    let journal = world.sim().journal().records();
+    for change in journal.changes().iter().rev().take(5000).filter(|change| change.is_write()) {
+        let Some(trace) = change.ctx().map(|ctx| ctx.trace.0).filter(|trace| traced.contains(trace)) else {
+            continue;
+        };
+        let is_listed = e.row_of(trace).is_some() || e.rows.iter().any(|row| row.omitted > 0);
+        ensure!(is_listed, "revision {} is in none of its rows", change.revision);
+    }
+    Ok(())
+}
+
+/// Compares a line such as `configmap/a created` or `pod "p" deleted` with the row of that object.
+fn printed(line: &str, commands: &[CommandExplanation]) -> Verdict {
+    let Some((kind, name, rest)) =
+        (line.split_once(" \"").and_then(|(kind, rest)| Some((kind, rest.split_once("\" ")?))))
+            .or_else(|| line.split_once('/').and_then(|(kind, rest)| Some((kind, rest.split_once(' ')?))))
+            .map(|(kind, (name, rest))| (kind.split('.').next().unwrap_or(kind), name, rest))
+    else {
+        return Ok(());
+    };
+    let verb = rest.split(" (").next().unwrap_or(rest).split(" from ").next().unwrap_or(rest);
+    let is_kind = kind.bytes().all(|b| b.is_ascii_lowercase());
+    let Some((_, kinds)) = PRINTED.iter().find(|(word, _)| *word == verb).filter(|_| is_kind) else {
+        return Ok(());
+    };
+    let is_named = |row: &&ObjectRow| {
+        let (own, qualified) = row.title.split_once(' ').unwrap_or((&row.title, ""));
+        own.eq_ignore_ascii_case(kind) && (qualified == name || qualified.ends_with(&format!("/{name}")))
+    };
+    // `replace --force` prints the deletion, and then the creation that its row stands for.
+    let kind_of = |row: &ObjectRow| match row.requests.iter().any(|request| request.verb == "DELETE") {
+        true if verb == "deleted" && row.kind == RowKind::Created => RowKind::Deleted,
+        _ => row.kind,
+    };
+    let found: Vec<_> = commands.iter().flat_map(|e| &e.rows).filter(is_named).map(kind_of).collect();
+    // The line can be from a file, or have been rewritten by sed.
+    ensure!(
+        found.is_empty() || found.iter().any(|kind| kinds.contains(kind)),
+        "kubectl printed {line:?}, but the row is {found:?}"
+    );
+    Ok(())
+}
+
+/// Checks that the sentences have the same numbers and names in each language.
+fn wording(e: &CommandExplanation) -> Verdict {
+    let texts = Lang::ALL.map(T).map(|t| {
+        let rows = e.rows.iter().take(5).map(|row| i18n::command::result(t, e, row));
+        rows.chain([i18n::command::headline(t, e), i18n::command::conclusion(t, e).text(t)])
+            .collect::<Vec<_>>()
+    });
+    for other in &texts {
+        for (en, text) in texts[0].iter().zip(other) {
+            let agrees = crate::wording::facts(en) == crate::wording::facts(text);
+            ensure!(!text.is_empty() && agrees, "{text:?} has other numbers or names than {en:?}");
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,199 @@
+//! The client's phase: the requests of a command, in a row for each object.
+
+use i18n::{command, msg, num, say};
+use protocol::TraceId;
+use protocol::explanation::command::{CommandExplanation, Mark, ObjectRow, RowKind, RowResult, SentRequest};
+use protocol::query::CommandQuery;
+use trace::{FileLine, Phase};
+use yew::prelude::*;
+
+use super::Scene;
+use super::summary::parts::{error, head};
+use crate::actions::{changes, files, step};
+use crate::evidence::Item;
+use crate::query::{COMMAND_ROWS, use_query};
+use crate::state::views::changes::ChangesAction;
+use crate::ui::Ui;
+
+/// The number of rows that the button below the table adds.
+const MORE_ROWS: u32 = 200;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub scene: Scene,
+    pub zoom: f64,
+}
+
+#[component(ClientPanel)]
+pub fn client_panel(props: &Props) -> Html {
+    let (scene, t) = (&props.scene, props.scene.ui.t);
+    // The command for which more rows have been requested, and their number.
+    let more = use_state(|| (0, COMMAND_ROWS));
+    let run = scene.command.as_ref().map_or(0, |command| command.run);
+    let longer = use_query((more.0 == run && run != 0).then(|| CommandQuery { run, rows: more.1 })).found();
+    let Some(e) = longer.filter(|e| e.run == run).or(scene.command.clone()) else {
+        return html! { <section class="phase-panel" /> };
+    };
+    let (ui, selected, conclusion) = (&scene.ui, scene.path.request.trace, command::conclusion(t, &e));
+    let (hidden, shown) = (e.row_count() - e.rows.len(), e.rows.len() as u32);
+    let show_more = move |_| more.set((run, shown + MORE_ROWS));
+    html! {
+        <section
+            class={classes!("phase-panel", (e.mark == Mark::Failure).then_some("failed"))}
+            aria-labelledby="panel-title"
+            data-screen={Phase::Client.id()}
+        >
+            <header>
+                <h2 id="panel-title">
+                    <span class="phase-name" lang="en">{ &e.program }</span>
+                    { " " }
+                    { t.s(msg::QUESTION_CLIENT) }
+                </h2>
+            </header>
+            <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s(msg::PANEL_SUMMARY)}>
+                <div class="summary-content" style={format!("--zoom:{:.3}", props.zoom)}>
+                    <p
+                        class="conclusion"
+                        aria-live="polite"
+                        data-cell="conclusion"
+                        data-part={Item::Phase(Phase::Client).name()}
+                    >
+                        <b>{ conclusion.lead }</b>
+                        { " " }
+                        <span>{ conclusion.rest }</span>
+                    </p>
+                    { e.error.as_deref().map(error) }
+                    { objects(ui, &e, selected) }
+                    if hidden > 0 {
+                        <p>
+                            <button class="btn sm" data-do="more-objects" onclick={show_more}>
+                                { say!(t, msg::ROW_MORE, n = num(hidden.min(MORE_ROWS as usize) as u64)) }
+                            </button>
+                        </p>
+                    }
+                    if e.is_truncated {
+                        <p class="warn">{ t.s(msg::CLIENT_TRUNCATED) }</p>
+                    }
+                    if e.rows.iter().flat_map(|row| &row.requests).any(|request| request.is_auxiliary) {
+                        <p class="label">{ t.s(msg::CLIENT_LEGEND) }</p>
+                    }
+                    if !e.discovery.is_empty() {
+                        <details class="fold">
+                            <summary>{ t.s(msg::CLIENT_DISCOVERY_FOLD) }</summary>
+                            <span class="requests">
+                                for request in &e.discovery {
+                                    { chip(ui, request, &request.target, selected) }
+                                }
+                            </span>
+                        </details>
+                    }
+                </div>
+            </div>
+        </section>
+    }
+}
+
+fn objects(ui: &Ui, e: &CommandExplanation, selected: TraceId) -> Html {
+    let t = ui.t;
+    if let [ObjectRow { result: RowResult::Invalid(_, message), line, .. }] = &e.rows[..] {
+        return html! { <>{ error(message) }<p>{ line.as_ref().map(|at| line_link(ui, at, "btn sm")) }</p></> };
+    }
+    let folds = e.count(RowKind::Empty) > 1 && e.count(RowKind::Empty) < e.row_count();
+    let (empty, rows): (Vec<_>, Vec<_>) = e.rows.iter().partition(|row| folds && row.kind == RowKind::Empty);
+    let table = |rows: &[&ObjectRow]| {
+        html! {
+            <table class="summary-table objects" data-cell="objects">
+                { head(t, &[msg::CLIENT_OBJECT, msg::CLIENT_TAB_REQUESTS, msg::UPDATE_RESULT]) }
+                <tbody>{ for rows.iter().map(|own| row(ui, e, own, selected)) }</tbody>
+            </table>
+        }
+    };
+    html! {
+        <>
+            if !rows.is_empty() { { table(&rows) } }
+            if !empty.is_empty() {
+                <details class="fold">
+                    <summary>{ say!(t, msg::COMMAND_COUNT_EMPTY, n = num(empty.len() as u64)) }</summary>
+                    { table(&empty) }
+                </details>
+            }
+        </>
+    }
+}
+
+fn row(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, selected: TraceId) -> Html {
+    let t = ui.t;
+    let is_selected = row.requests.iter().any(|request| request.trace == selected);
+    let tone = match row.kind {
+        RowKind::Failed => Some("bad"),
+        RowKind::Unknown => Some("warn"),
+        RowKind::Supporting | RowKind::Unfinished => Some("label"),
+        _ => None,
+    };
+    html! {
+        <tr class={is_selected.then_some("selected-row")}>
+            <th scope="row" lang="en">
+                if row.title.is_empty() { { t.s(msg::ROW_DOCUMENT) } } else { { &row.title } }
+            </th>
+            <td>
+                <span class="requests">
+                    for request in &row.requests { { chip(ui, request, &request.status, selected) } }
+                    if row.omitted > 0 {
+                        <span class="label">{ format!("+{}", num(row.omitted as u64)) }</span>
+                    }
+                </span>
+            </td>
+            <td>
+                <span class="row-result">
+                    <span class={tone}>{ command::result(t, e, row) }</span>
+                    if let Some(revision) = row.removed_at {
+                        <span>{ say!(t, msg::ROW_REMOVED, revision) }</span>
+                    }
+                    { row.line.as_ref().map(|at| line_link(ui, at, "link")) }
+                    if let Some((id, n)) = row.effects {
+                        <button
+                            class="link"
+                            data-do="open-changes"
+                            onclick={changes::open(ui, ChangesAction::Reveal(id))}
+                        >
+                            { say!(t, msg::ROW_EFFECTS, n = num(n as u64)) }
+                        </button>
+                    }
+                </span>
+            </td>
+        </tr>
+    }
+}
+
+/// Renders a request as a button that draws it.
+fn chip(ui: &Ui, request: &SentRequest, detail: &str, selected: TraceId) -> Html {
+    let (ui, trace, role) = (ui.clone(), request.trace, request.is_auxiliary.then_some("auxiliary"));
+    html! {
+        <button
+            class={classes!("request", role, request.is_failure.then_some("bad"))}
+            lang="en"
+            title={format!("{} {}", request.verb, request.target)}
+            aria-pressed={(trace == selected).to_string()}
+            disabled={!request.has_steps}
+            onclick={move |_| step::select_request(&ui, trace)}
+        >
+            { format!("{} {detail}", request.verb) }
+        </button>
+    }
+}
+
+/// Renders the number of a line, which opens it unless its text was not a file.
+fn line_link(ui: &Ui, at: &FileLine, class: &'static str) -> Html {
+    let (ui, line, text) = (ui.clone(), at.line, say!(ui.t, msg::ROW_LINE, n = at.line));
+    let Some(path) = at.path.clone() else { return html! { <span class="label">{ text }</span> } };
+    html! {
+        <button
+            {class}
+            data-do="show-line"
+            title={path.clone()}
+            onclick={move |_| files::open_at(&ui, &path, line)}
+        >
+            { text }
+        </button>
+    }
+}

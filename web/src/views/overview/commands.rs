@@ -1,0 +1,138 @@
+//! *Commands*: the user's latest commands, and below them the components' latest writes.
+
+use i18n::{T, command, msg, num, say};
+use protocol::explanation::command::{CommandExplanation, CommandLine};
+use protocol::query::{ClientFilter, CommandsQuery, Request};
+use protocol::{RunId, TraceId};
+use yew::prelude::*;
+
+use crate::actions::step;
+use crate::components::popover::use_popover;
+use crate::query::{self, use_query};
+use crate::state::session::SessionAction;
+use crate::state::views::overview::following::resource_and_name;
+use crate::ui::{Ui, icon};
+
+const BUTTON: &str = "[data-do=commands]";
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    /// The command on screen.
+    pub run: Option<RunId>,
+    /// The request on screen.
+    pub trace: TraceId,
+}
+
+#[component(Commands)]
+pub fn commands(props: &Props) -> Html {
+    let root = use_node_ref();
+    let open = use_popover(&root);
+    let (toggle, close) = (open.clone(), open.setter());
+    let close = Callback::from(move |()| {
+        close.set(false);
+        crate::dom::focus(BUTTON);
+    });
+    html! {
+        <div class="commands" ref={root}>
+            <button
+                class="btn sm"
+                data-do="commands"
+                aria-expanded={open.to_string()}
+                onclick={move |_| toggle.set(!*toggle)}
+            >
+                { props.ui.t.s(msg::FOLLOWING_LABEL) }
+                { icon("down") }
+            </button>
+            if *open { <List ui={props.ui.clone()} run={props.run} trace={props.trace} {close} /> }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ListProps {
+    ui: Ui,
+    run: Option<RunId>,
+    trace: TraceId,
+    close: Callback<()>,
+}
+
+#[component(List)]
+fn list(props: &ListProps) -> Html {
+    let t = props.ui.t;
+    // The list stays as it was when it was opened, so that a click selects what was under the pointer.
+    let kept = use_state(|| None);
+    let lines = use_query(kept.is_none().then_some(CommandsQuery {})).found();
+    let writes = use_query(kept.is_none().then(|| query::writes(8, ClientFilter::Components))).found();
+    if let Some(both) = lines.zip(writes).filter(|_| kept.is_none()) {
+        kept.set(Some(both));
+    }
+    let Some((lines, writes)) = &*kept else { return Html::default() };
+    let entry = |e: &CommandExplanation, text: &str, note: String| {
+        let (session, close, run, selection) =
+            (props.ui.session.clone(), props.close.clone(), e.run, e.selection);
+        let onclick = move |_| {
+            session.dispatch(SessionAction::FollowCommand(run, selection));
+            close.emit(());
+        };
+        html! {
+            <button class={e.mark.id()} aria-current={(props.run == Some(run)).then_some("true")} {onclick}>
+                { sign(t, e) }
+                <code lang="en">{ text.to_owned() }</code>
+                <span class="label">{ note }</span>
+                <span class="said">{ command::headline(t, e) }</span>
+            </button>
+        }
+    };
+    let line = |line: &CommandLine| {
+        let terminal = line.terminal.map(|n| say!(t, msg::COMMAND_TERMINAL, n)).unwrap_or_default();
+        html! {
+            <li>
+                { entry(&line.shown, &line.text, terminal) }
+                if !line.runs.is_empty() {
+                    <details>
+                        <summary>{ say!(t, msg::COMMAND_RUNS, n = num(line.count)) }</summary>
+                        <ul>for run in &line.runs { <li>{ entry(run, &run.line, String::new()) }</li> }</ul>
+                    </details>
+                }
+            </li>
+        }
+    };
+    let write = |request: &Request| {
+        let (ui, close, trace) = (props.ui.clone(), props.close.clone(), request.trace);
+        let onclick = move |_| {
+            step::follow(&ui, trace);
+            close.emit(());
+        };
+        html! {
+            <li>
+                <button aria-current={(props.trace == trace).then_some("true")} {onclick}>
+                    <code lang="en">{ title(request) }</code>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <div class="command-list scroll" role="group" aria-label={t.s(msg::FOLLOWING_LABEL)}>
+            if lines.is_empty() { <p class="label">{ t.s(msg::COMMAND_NONE) }</p> }
+            <ul>{ for lines.iter().map(line) }</ul>
+            if !writes.is_empty() {
+                <h3 class="label">{ t.s(msg::FOLLOWING_COMPONENTS) }</h3>
+                <ul>{ for writes.iter().map(write) }</ul>
+            }
+        </div>
+    }
+}
+
+/// Renders the symbol of a command's mark.
+pub fn sign(t: T, e: &CommandExplanation) -> Html {
+    let (symbol, name) = command::mark(e.mark);
+    html! { <b class="sign" role="img" aria-label={t.s(name)}>{ symbol }</b> }
+}
+
+/// Names a request, such as `POST pods · replicaset-controller · 201`.
+pub fn title(r: &Request) -> String {
+    let status = r.outcome.as_ref().map(|o| if o.code == 0 { o.reason.clone() } else { o.code.to_string() });
+    let status = status.filter(|status| !status.is_empty()).map(|status| format!(" · {status}"));
+    format!("{} {} · {}{}", r.verb, resource_and_name(&r.target), r.sender, status.unwrap_or_default())
+}
