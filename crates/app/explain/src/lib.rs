@@ -23,6 +23,7 @@ mod context;
 mod diff;
 mod ending;
 pub mod fate;
+pub mod merge;
 mod messages;
 mod outcome;
 pub mod payload;

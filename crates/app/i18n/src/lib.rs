@@ -23,6 +23,7 @@ pub mod explain;
 pub mod headline;
 mod key;
 pub mod lesson;
+pub mod merge;
 mod message;
 pub mod metrics;
 pub mod outcome;

@@ -42,7 +42,7 @@ pub use steps::{Pipeline, RequestStep, Steps, Stride};
 
 use serde::{Deserialize, Serialize};
 
-use crate::explanation::{Comparison, changes, command};
+use crate::explanation::{Comparison, changes, command, merge};
 use crate::lesson::{Lang, Lesson};
 use crate::scenario::{Position, Turn};
 use crate::{RunId, SpanId, TermId, TraceId};
@@ -93,6 +93,8 @@ queries! {
     Requests(RequestsQuery { count: u16, writes: bool, by: ClientFilter }) -> Vec<Request>;
     /// A command, with at most `rows` of its objects. It is not found once it has been forgotten.
     Command(CommandQuery { run: RunId, rows: u32 }) -> command::CommandExplanation;
+    /// The merge of a client-side apply, given [`command::ObjectRow::merge`]. It is not found after an eviction.
+    Merge(MergeQuery { trace: TraceId }) -> merge::Merge;
     /// The latest lines that have run commands, newest first.
     Commands(CommandsQuery {}) -> Vec<command::CommandLine>;
     /// The stages of a request.

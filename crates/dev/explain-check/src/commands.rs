@@ -1,10 +1,12 @@
 //! A command's explanation agrees with its exit status, with what it printed, and with the traces and the journal.
 
 use crate::Verdict;
+use apimachinery::json::{Json, PathElem, append_path};
 use cluster::World;
 use explain::command::{self, BriefCache};
 use i18n::{Lang, T};
 use protocol::explanation::command::{CommandExplanation, Mark, ObjectRow, RowKind, RowResult};
+use protocol::explanation::merge::{MergeAction, MergeRow};
 use protocol::explanation::{Change, NoWrite, Outcome};
 use sim::{ProgramRun, RunStatus, TraceId};
 use std::rc::Rc;
@@ -43,7 +45,8 @@ pub fn check(world: &World, after: u64, output: &str) -> Vec<String> {
     let cache = BriefCache::default();
     let explained: Vec<_> = runs.iter().map(|run| command::explain(world, run, usize::MAX, &cache)).collect();
     let describe = |(run, e): (&Rc<ProgramRun>, &CommandExplanation)| {
-        let violation = mark(run, e).and(requests(world, run, e)).and(wording(e)).err()?;
+        let violation =
+            mark(run, e).and(requests(world, run, e)).and(merges(world, e)).and(wording(e)).err()?;
         Some(format!(
             "{violation:.300} | {:.100} | {:.150}",
             e.line,
@@ -144,6 +147,77 @@ fn requests(world: &World, run: &Rc<ProgramRun>, e: &CommandExplanation) -> Verd
         ensure!(is_listed, "revision {} is in none of its rows", change.revision);
     }
     Ok(())
+}
+
+/// Checks that the fields which each merge sets or deletes are those of the patch that kubectl then sent.
+fn merges(world: &World, e: &CommandExplanation) -> Verdict {
+    let recorder = world.sim().trace();
+    for (row, get) in e.rows.iter().take(20).filter_map(|row| Some((row, row.merge?))) {
+        let Some(merge) = recorder.inspect(TraceId(get), explain::merge::three_way).flatten() else {
+            continue;
+        };
+        let sent = row.requests.iter().find(|request| request.trace > get && request.verb == "PATCH");
+        let sent = sent.and_then(|sent| recorder.get(TraceId(sent.trace)));
+        let message = sent.as_ref().and_then(|t| t.spans.first()?.output());
+        let body =
+            message.and_then(|message| Json::parse(&message[inspect::layers::find_head(message)?.1..]).ok());
+        let Some(patch) = body.filter(|_| merge.omitted == 0) else { continue };
+        let mut changes: Vec<_> = merge.rows.iter().filter(|row| row.action.is_change()).collect();
+        changes.retain(|row| row.action != MergeAction::Drops);
+        take_rows(&patch, String::new(), &mut changes)?;
+        ensure!(changes.is_empty(), "the patch {} lacks {changes:?}", patch.to_text());
+    }
+    Ok(())
+}
+
+/// Removes the rows of a patch's fields below `path` from `rows`. Fails if a field has none.
+fn take_rows(patch: &Json, path: String, rows: &mut Vec<&MergeRow>) -> Verdict {
+    let mut take = |path: &str, deletes: bool| {
+        let is_deletion = |row: &MergeRow| matches!(row.action, MergeAction::Deletes | MergeAction::Clears);
+        rows.iter()
+            .position(|row| row.field.keyed == path && is_deletion(row) == deletes)
+            .map(|i| rows.remove(i))
+    };
+    if path == inspect::provenance::LAST_APPLIED
+        || take(&path, patch.is_null() || patch.get("$patch") == Some(&"delete".into())).is_some()
+    {
+        return Ok(());
+    }
+    let bare = |value: &Json| value.to_text().trim_matches('"').to_owned();
+    let below = |key: &str| {
+        let mut path = path.clone();
+        append_path(&mut path, &PathElem::Key(key.to_owned()));
+        path
+    };
+    match patch {
+        Json::Obj(map) => map.iter().try_for_each(|(key, value)| match key.split_once('/') {
+            Some(("$deleteFromPrimitiveList", list)) => {
+                value.as_arr().into_iter().flatten().try_for_each(|item| {
+                    take_rows(&Json::Null, format!("{}[{}]", below(list), bare(item)), rows)
+                })
+            }
+            _ if key.starts_with('$') => Ok(()),
+            // An item's merge key names it, and has a row only if the item is new.
+            _ if path.ends_with(&format!("[{}]", bare(value))) => {
+                take_rows(value, below(key), rows).or(Ok(()))
+            }
+            _ => take_rows(value, below(key), rows),
+        }),
+        // The patch does not say which field of an item is the merge key, so each is tried.
+        Json::Arr(items) => items.iter().try_for_each(|item| {
+            let keys = item.as_obj().map_or_else(|| vec![item], |map| map.values().collect());
+            let left_by = |key: &Json| {
+                let mut left = rows.clone();
+                take_rows(item, format!("{path}[{}]", bare(key)), &mut left).ok().map(|()| left)
+            };
+            let left = keys.into_iter().filter_map(left_by).min_by_key(Vec::len);
+            *rows = left.ok_or_else(|| {
+                format!("the patch has {} in {path}, but the merge does not", item.to_text())
+            })?;
+            Ok(())
+        }),
+        _ => Err(format!("the patch has {path}, but the merge does not")),
+    }
 }
 
 /// Compares a line such as `configmap/a created` or `pod "p" deleted` with the row of that object.

@@ -112,7 +112,9 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
     };
     match (before.to_lowercase().as_str(), after) {
         ("attempt", _) => spans().any(|span| u64::from(span.attributes.attempt()) == n),
-        (_, "other") => n < case.t.spans_of(trace::Stage::Etcdctl).count() as u64,
+        (_, "other") if case.t.request.is_direct() => {
+            n < case.t.spans_of(trace::Stage::Etcdctl).count() as u64
+        }
         ("revision" | "mod_revision" | "resourceversion", _) => {
             has(revisions) || is_stored(case, n) || in_message() || is_compaction_to(case, word)
         }

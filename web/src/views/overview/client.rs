@@ -3,17 +3,19 @@
 use i18n::{command, msg, num, say};
 use protocol::TraceId;
 use protocol::explanation::command::{CommandExplanation, Mark, ObjectRow, RowKind, RowResult, SentRequest};
-use protocol::query::CommandQuery;
+use protocol::query::{CommandQuery, MergeQuery};
 use trace::{FileLine, Phase};
 use yew::prelude::*;
 
 use super::Scene;
+use super::summary::merge::three_way;
 use super::summary::parts::{error, head};
 use crate::actions::{changes, files, step};
 use crate::evidence::Item;
+use crate::highlight::use_highlight;
 use crate::query::{COMMAND_ROWS, use_query};
 use crate::state::views::changes::ChangesAction;
-use crate::ui::Ui;
+use crate::ui::{Seg, Ui};
 
 /// The number of rows that the button below the table adds.
 const MORE_ROWS: u32 = 200;
@@ -31,12 +33,30 @@ pub fn client_panel(props: &Props) -> Html {
     let more = use_state(|| (0, COMMAND_ROWS));
     let run = scene.command.as_ref().map_or(0, |command| command.run);
     let longer = use_query((more.0 == run && run != 0).then(|| CommandQuery { run, rows: more.1 })).found();
-    let Some(e) = longer.filter(|e| e.run == run).or(scene.command.clone()) else {
+    let e = longer.filter(|e| e.run == run).or(scene.command.clone());
+    // The command for which a tab has been chosen, and whether that is Merge.
+    let tab = use_state(|| None::<(protocol::RunId, bool)>);
+    let of_merge = e.as_ref().and_then(|e| e.row_of(scene.path.request.trace)?.merge);
+    let (merge, highlight) = (use_query(of_merge.map(|trace| MergeQuery { trace })).found(), use_highlight());
+    let Some(e) = e else {
         return html! { <section class="phase-panel" /> };
     };
-    let (ui, selected, conclusion) = (&scene.ui, scene.path.request.trace, command::conclusion(t, &e));
-    let (hidden, shown) = (e.row_count() - e.rows.len(), e.rows.len() as u32);
-    let show_more = move |_| more.set((run, shown + MORE_ROWS));
+    let (ui, selected) = (&scene.ui, scene.path.request.trace);
+    // The merge is the point of an apply that changes one object.
+    let changes_one = e.subject_count() == 1 && e.count(RowKind::Updated) == 1;
+    let merge = merge.filter(|_| of_merge.is_some());
+    let shown_merge =
+        merge.as_ref().filter(|_| tab.filter(|(of, _)| *of == run).map_or(changes_one, |(_, merge)| merge));
+    let (question, conclusion, picture) = match shown_merge {
+        Some(merge) => {
+            (msg::QUESTION_MERGE, i18n::merge::conclusion(t, merge), three_way(ui, &highlight, merge))
+        }
+        None => {
+            let shown = e.rows.len() as u32;
+            let show_more = Callback::from(move |_| more.set((run, shown + MORE_ROWS)));
+            (msg::QUESTION_CLIENT, command::conclusion(t, &e), requests(ui, &e, selected, show_more))
+        }
+    };
     html! {
         <section
             class={classes!("phase-panel", (e.mark == Mark::Failure).then_some("failed"))}
@@ -47,8 +67,17 @@ pub fn client_panel(props: &Props) -> Html {
                 <h2 id="panel-title">
                     <span class="phase-name" lang="en">{ &e.program }</span>
                     { " " }
-                    { t.s(msg::QUESTION_CLIENT) }
+                    { t.s(question) }
                 </h2>
+                <span class="spacer" />
+                if merge.is_some() {
+                    <Seg
+                        label={t.s(msg::PANEL_LABEL)}
+                        options={vec![AttrValue::from(t.s(msg::MERGE_TAB)), t.s(msg::CLIENT_TAB_REQUESTS).into()]}
+                        chosen={usize::from(shown_merge.is_none())}
+                        choose={move |chosen| tab.set(Some((run, chosen == 0)))}
+                    />
+                }
             </header>
             <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s(msg::PANEL_SUMMARY)}>
                 <div class="summary-content" style={format!("--zoom:{:.3}", props.zoom)}>
@@ -62,34 +91,41 @@ pub fn client_panel(props: &Props) -> Html {
                         { " " }
                         <span>{ conclusion.rest }</span>
                     </p>
-                    { e.error.as_deref().map(error) }
-                    { objects(ui, &e, selected) }
-                    if hidden > 0 {
-                        <p>
-                            <button class="btn sm" data-do="more-objects" onclick={show_more}>
-                                { say!(t, msg::ROW_MORE, n = num(hidden.min(MORE_ROWS as usize) as u64)) }
-                            </button>
-                        </p>
-                    }
-                    if e.is_truncated {
-                        <p class="warn">{ t.s(msg::CLIENT_TRUNCATED) }</p>
-                    }
-                    if e.rows.iter().flat_map(|row| &row.requests).any(|request| request.is_auxiliary) {
-                        <p class="label">{ t.s(msg::CLIENT_LEGEND) }</p>
-                    }
-                    if !e.discovery.is_empty() {
-                        <details class="fold">
-                            <summary>{ t.s(msg::CLIENT_DISCOVERY_FOLD) }</summary>
-                            <span class="requests">
-                                for request in &e.discovery {
-                                    { chip(ui, request, &request.target, selected) }
-                                }
-                            </span>
-                        </details>
-                    }
+                    { picture }
                 </div>
             </div>
         </section>
+    }
+}
+
+fn requests(ui: &Ui, e: &CommandExplanation, selected: TraceId, show_more: Callback<MouseEvent>) -> Html {
+    let (t, hidden) = (ui.t, e.row_count() - e.rows.len());
+    html! {
+        <>
+            { e.error.as_deref().map(error) }
+            { objects(ui, e, selected) }
+            if hidden > 0 {
+                <p>
+                    <button class="btn sm" data-do="more-objects" onclick={show_more}>
+                        { say!(t, msg::ROW_MORE, n = num(hidden.min(MORE_ROWS as usize) as u64)) }
+                    </button>
+                </p>
+            }
+            if e.is_truncated {
+                <p class="warn">{ t.s(msg::CLIENT_TRUNCATED) }</p>
+            }
+            if e.rows.iter().flat_map(|row| &row.requests).any(|request| request.is_auxiliary) {
+                <p class="label">{ t.s(msg::CLIENT_LEGEND) }</p>
+            }
+            if !e.discovery.is_empty() {
+                <details class="fold">
+                    <summary>{ t.s(msg::CLIENT_DISCOVERY_FOLD) }</summary>
+                    <span class="requests">
+                        for request in &e.discovery { { chip(ui, request, &request.target, selected) } }
+                    </span>
+                </details>
+            }
+        </>
     }
 }
 

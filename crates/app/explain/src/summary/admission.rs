@@ -58,6 +58,7 @@ pub(super) fn of(walk: &Walk) -> Option<AdmissionSummary> {
         steps,
         plugins: mutated.map(|span| span.name.to_owned()).collect(),
         verdict: verdict(walk),
+        ownership: crate::merge::ownership(walk),
     })
 }
 

@@ -49,6 +49,9 @@ pub fn question(e: &Explanation, phase: Phase) -> Msg {
     let is_rejected =
         e.phase(phase).and_then(|report| report.failure.as_ref()).is_some_and(Failure::is_rejection);
     match (phase, e.summary(phase)) {
+        (_, Some(Summary::Admission(admission))) if admission.shown_ownership().is_some() => {
+            msg::QUESTION_OWNERS
+        }
         (Phase::Request | Phase::Admission, _) if is_rejected => msg::QUESTION_REJECTED,
         (Phase::Read, _) if update::is_deletion(e) => msg::QUESTION_READ_DELETE,
         (_, Some(Summary::Store(store)))

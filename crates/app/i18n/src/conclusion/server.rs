@@ -122,6 +122,10 @@ pub(super) fn admission(
             Conclusion::new(say!(t, msg::CONCLUSION_ADMISSION_FOLDED, names = t.list(names)), valid)
         }
         (WriteKind::Update, Some(0)) => Conclusion::new(t.s(msg::CONCLUSION_ADMISSION_SAME), valid),
+        (WriteKind::Update, Some(n)) if admission.ownership.is_some() => Conclusion::new(
+            say!(t, msg::CONCLUSION_ADMISSION_UPDATE, n = num(n)),
+            t.s(msg::CONCLUSION_ADMISSION_OWNERS),
+        ),
         (WriteKind::Update, Some(n)) => {
             Conclusion::new(say!(t, msg::CONCLUSION_ADMISSION_UPDATE, n = num(n)), valid)
         }

@@ -7,6 +7,7 @@ pub mod changes;
 pub mod command;
 mod diff;
 mod etcd;
+pub mod merge;
 mod outcome;
 mod server;
 mod update;

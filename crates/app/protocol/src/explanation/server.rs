@@ -56,9 +56,17 @@ pub struct AdmissionSummary {
     pub plugins: Vec<String>,
     /// The decision.
     pub verdict: Verdict,
+    /// For a server-side apply to an existing object: who owns its fields.
+    pub ownership: Option<super::merge::Ownership>,
 }
 
 impl AdmissionSummary {
+    /// Returns the owners, unless the request was rejected for something other than a conflict between them.
+    pub fn shown_ownership(&self) -> Option<&super::merge::Ownership> {
+        let decides = matches!(self.verdict, Verdict::Valid | Verdict::Unvalidated | Verdict::FieldConflict);
+        self.ownership.as_ref().filter(|_| decides)
+    }
+
     /// Returns the number of fields that were set or changed; `None` if the trace does not show the new object.
     pub fn changed_fields(&self) -> Option<u32> {
         Some(self.steps.as_ref().filter(|steps| !steps.is_empty())?.iter().map(|step| step.fields).sum())

@@ -92,6 +92,7 @@ impl QueryContext<'_> {
             AnyQuery::Value(ValueQuery {
                 source: Source::Text { .. } | Source::DecoderInput { .. }, ..
             })
+            | AnyQuery::Merge(_)
             | AnyQuery::SnapshotFile(_) => Some(Fingerprint::Constant),
             AnyQuery::Database(DatabaseQuery { member })
             | AnyQuery::PageMap(PageMapQuery { member, .. })
@@ -159,6 +160,9 @@ impl QueryContext<'_> {
             AnyQuery::Strip(q) => q.found(requests.strip(q.span)),
             AnyQuery::Requests(q) => q.found(requests.requests(q.count, q.writes, q.by)),
             AnyQuery::Command(q) => q.found_if_some(requests.command(q.run, q.rows)),
+            AnyQuery::Merge(q) => q.found_if_some(
+                world.sim().trace().inspect(TraceId(q.trace), explain::merge::three_way).flatten(),
+            ),
             AnyQuery::Commands(q) => q.found(requests.commands()),
             AnyQuery::Path(q) => q.found_if_some(requests.path(q.trace)),
             AnyQuery::Stage(q) => q.found_if_some(requests.stage(q.trace, q.span, q.at, q.len)),

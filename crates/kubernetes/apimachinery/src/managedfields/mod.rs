@@ -107,6 +107,11 @@ static NEVER_TRACKED: LazyLock<Set> = LazyLock::new(|| {
     ])
 });
 
+/// Returns the fields that each manager of an object owns, or `None` if an entry of its `managedFields` is invalid.
+pub fn managers(object: &Json) -> Option<Managers> {
+    decode(object)
+}
+
 /// Decodes `metadata.managedFields`, or returns `None` if an entry is invalid.
 fn decode(object: &dyn Tracked) -> Option<Managers> {
     let mut out = Managers::new();

@@ -2,6 +2,7 @@
 
 mod admission;
 mod key;
+pub mod merge;
 mod notify;
 pub mod parts;
 mod read;
@@ -99,6 +100,9 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
         Summary::Request(request) => request::http(t, request, message),
         Summary::Rpc(rpc) => html! { <>{ request::rpc(t, rpc) }{ error }</> },
         Summary::Read(read) => update::read(ui, highlight, read, error),
+        Summary::Admission(admission) if let Some(ownership) = admission.shown_ownership() => {
+            merge::owners(ui, highlight, ownership, !scene.path.explanation.outcome.is_failure())
+        }
         Summary::Admission(admission) => match &admission.verdict {
             Verdict::Invalid { errors, excerpt, .. } => admission::invalid(ui, excerpt, errors, rows),
             Verdict::MutatedOnly => Html::default(),

@@ -181,7 +181,7 @@ fn many_objects_are_listed_with_the_failures_first() {
     let e = scene.shown(3);
     let titles: Vec<_> = e.rows.iter().map(|row| row.title.as_str()).collect();
     assert_eq!(titles, ["ConfigMap default/_77", "ConfigMap default/c0", "ConfigMap default/c1"]);
-    assert_eq!(command::headline(T(Lang::En), &e), "1 of 100 failed. 99 created.");
+    assert_eq!(command::headline(T(Lang::En), &e), "1 of 100 objects failed. 99 created.");
 
     scene.page.session.world().sim().trace().evict(&|t| t.client.is_user());
     let e = scene.shown(1);

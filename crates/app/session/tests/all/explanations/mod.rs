@@ -5,6 +5,7 @@
 mod commands;
 mod etcdctl;
 mod faults;
+mod merge;
 mod motion;
 mod presses;
 mod reads;
