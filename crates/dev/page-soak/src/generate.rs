@@ -40,14 +40,44 @@ const KUBECTL_COMMANDS: [&str; 16] = [
     "kubectl get --raw '/api/v1/configmaps?resourceVersion=9&resourceVersionMatch=Exact'",
 ];
 
+/// Everyday commands. `OBJECTS` prints a manifest of three, and `SLIP` is a `sed` script that may spoil the second.
+const ORDINARY_WORK: [&str; 10] = [
+    "OBJECTS | sed SLIP | kubectl apply -f -",
+    "OBJECTS > all.yaml; kubectl apply -f all.yaml; kubectl apply -f all.yaml",
+    "OBJECTS | sed SLIP | kubectl apply --server-side -f -",
+    "OBJECTS | kubectl apply --dry-run=client -f -",
+    "OBJECTS | kubectl diff -f -",
+    "OBJECTS | kubectl delete --ignore-not-found -f -",
+    "KUBE_EDITOR='sed -i s/n:.*/n:\\ vNUMBER/' kubectl edit configmap work-NAME",
+    "kubectl scale deployment work --replicas=1; kubectl rollout status deployment work --timeout=3s",
+    "kubectl rollout restart deployment work",
+    "kubectl describe deployment,configmap",
+];
+const OBJECTS: &str = "{ for n in a b; do kubectl create configmap work-$n --from-literal=n=vNUMBER --dry-run=client -o yaml; \
+    echo ---; done; kubectl create deployment work --image=nginx:NUMBER --dry-run=client -o yaml; }";
+const SLIPS: [&str; 5] =
+    ["s/none/none/", "s/work-b/Work_b/", "s/^data/dta/", "s/^spec:/spec:\\ a:/", "s/Deployment/Deploy/"];
+
+/// What runs in another terminal for a while.
+const ELSEWHERE: [&str; 2] =
+    ["for n in $(seq 8); do kubectl get pods; sleep 1; done", "timeout 8 kubectl get configmaps --watch"];
+
 impl Plan {
     /// Draws a cluster and at least 40 steps.
     pub fn from_seed(seed: u64) -> Plan {
         let config = Config { seed, profile: Profile::Kubeadm, ..Config::default() };
         let mut g = Generator { rng: Rng::new(seed, "page walk"), config, steps: Vec::new() };
         g.cluster();
+        let mut starts = Vec::new();
         while g.steps.len() < STEPS {
+            starts.push(g.steps.len());
             g.episode();
+        }
+        // Another generator draws these, so that adding to them leaves the episodes of a seed as they are.
+        let work =
+            Generator { rng: Rng::new(seed, "ordinary work"), config: g.config.clone(), steps: Vec::new() };
+        for start in starts.into_iter().rev().filter(|_| work.config.kube && work.percent(35)) {
+            g.steps.splice(start..start, work.ordinary_work(start));
         }
         Plan { config: g.config, steps: g.steps }
     }
@@ -102,6 +132,23 @@ impl Generator {
         if self.config.kube {
             self.run("kubectl create configmap a; kubectl create secret generic a");
         }
+    }
+
+    /// Draws everyday commands, whose objects have `number` as a value.
+    fn ordinary_work(&self, number: usize) -> Vec<Step> {
+        let elsewhere = self.percent(30).then(|| Step::Elsewhere(self.pick(&ELSEWHERE).into()));
+        let command = |i: usize| {
+            let line =
+                self.pick(&ORDINARY_WORK).replace("OBJECTS", OBJECTS).replace("SLIP", self.pick(&SLIPS));
+            let line =
+                line.replace("NAME", self.pick(&["a", "b"])).replace("NUMBER", &(number + i).to_string());
+            if self.percent(15) {
+                Step::StepThrough(line, 1 + self.rng.below(24))
+            } else {
+                Step::Command(line, 12)
+            }
+        };
+        elsewhere.into_iter().chain((0..3).map(command)).collect()
     }
 
     fn command(&self) -> String {

@@ -11,6 +11,7 @@ use session::Session;
 use std::collections::BTreeMap;
 
 const TERMINAL: TermId = 1;
+const OTHER_TERMINAL: TermId = 2;
 /// The keys whose values are looked at.
 const KEYS: [&str; 3] = ["/a", "/registry/configmaps/default/a", "/registry/secrets/default/a"];
 
@@ -71,12 +72,19 @@ impl Page {
 
     /// Types a line, after interrupting the command that is running.
     fn type_line(&mut self, line: &str) {
-        if self.session.progress().command_running {
+        if self.session.last_command(TERMINAL).is_some_and(|command| command.end.get().is_none()) {
             self.input(Input::TermInterrupt { term: TERMINAL });
             self.run(Run::UntilIdle { limit: 1_000_000_000 }, 1000);
         }
         self.session.handle(Command::View(View::Follow(Follow::NextCommand(TERMINAL))));
         self.input(Input::TermLine { term: TERMINAL, line: line.to_owned() });
+    }
+
+    /// Starts a command in a second terminal, after interrupting the one that runs there.
+    pub fn start_elsewhere(&mut self, line: &str) {
+        self.input(Input::TermClose { term: OTHER_TERMINAL });
+        self.input(Input::TermOpen { term: OTHER_TERMINAL, cols: 80, rows: 24 });
+        self.input(Input::TermLine { term: OTHER_TERMINAL, line: line.to_owned() });
     }
 
     pub fn command(&mut self, line: &str, seconds: u64) {
@@ -108,7 +116,7 @@ impl Page {
     fn receive(&mut self) {
         for event in self.session.take_events() {
             match event {
-                Event::Term { data, .. } => self.output += &String::from_utf8_lossy(&data),
+                Event::Term { data, term: TERMINAL } => self.output += &String::from_utf8_lossy(&data),
                 Event::QueryResult { id, result } => {
                     self.subscriptions.get_mut(&id).expect("it is open").result = Some(result)
                 }

@@ -21,6 +21,8 @@ pub struct Plan {
 pub enum Step {
     /// Types a command, and waits for it for at most this many seconds. The next command interrupts it.
     Command(String, u64),
+    /// Types a command into another terminal, and does not wait for it.
+    Elsewhere(String),
     /// Types a command, and presses Next this many times, by stage.
     StepThrough(String, u64),
     /// Runs commands that start etcd from other data, and so may discard acknowledged writes.
@@ -153,6 +155,7 @@ impl fmt::Display for Step {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Step::Command(line, seconds) => write!(f, "Run for up to {seconds} s: {line}"),
+            Step::Elsewhere(line) => write!(f, "Start in another terminal: {line}"),
             Step::StepThrough(line, stages) => write!(f, "Pause, type this and step {stages} stages: {line}"),
             Step::Restore(line) => write!(f, "Run: {line}"),
             Step::Fault(Fault::Crash { process }) => write!(f, "Crash {process}"),

@@ -70,6 +70,8 @@ fn check(page: &mut Page, screens: &Screens) -> Option<Violation> {
         let of_overview = page.checker.check(world, &t, &path.explanation);
         violations.extend(of_overview.into_iter().map(|message| (ViewKind::Overview, message)));
     }
+    let of_commands = page.checker.check_commands(world, "");
+    violations.extend(of_commands.into_iter().map(|message| (ViewKind::Overview, message)));
     let (view, message) = violations.into_iter().next()?;
     Some(violation(view, message))
 }
@@ -83,6 +85,7 @@ fn take(page: &mut Page, screens: &Screens, step: &Step) -> Option<Result<(), St
     match step {
         Step::Follow(advice) => return advice::follow(page, screens, advice),
         Step::Command(line, seconds) => page.command(line, *seconds),
+        Step::Elsewhere(line) => page.start_elsewhere(line),
         Step::StepThrough(line, stages) => page.step_through(line, *stages),
         Step::Restore(line) => {
             page.command(line, 30);
