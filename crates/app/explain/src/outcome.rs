@@ -98,7 +98,9 @@ fn rejected(failure: Failure, e: &Explanation, walk: &Walk) -> Outcome {
     }
     // A patch whose result cannot be decoded is reported as the field `patch`, and only the message says more.
     let mut fields: Vec<String> = Vec::new();
-    for error in summary::field_errors(walk).into_iter().filter(|error| !["", "patch"].contains(&&*error.field)) {
+    for error in
+        summary::field_errors(walk).into_iter().filter(|error| !["", "patch"].contains(&&*error.field))
+    {
         if !fields.contains(&error.field) {
             fields.push(error.field);
         }

@@ -51,8 +51,7 @@ pub fn headline(t: T, e: &CommandExplanation) -> String {
     let has_written =
         [RowKind::Created, RowKind::Updated, RowKind::Deleted, RowKind::Marked].map(|kind| e.count(kind));
     let has_written = has_written != [0; 4] && e.dry_run.is_none();
-    let is_explained =
-        e.count(RowKind::Failed) > 0 || matches!(e.result, CommandResult::HttpStatus(400..));
+    let is_explained = e.count(RowKind::Failed) > 0 || matches!(e.result, CommandResult::HttpStatus(400..));
     match e.mark {
         Mark::Interrupted => t.join(&[t.s(msg::COMMAND_INTERRUPTED), &result]),
         // Its requests succeeded, so their result alone would read as a success.

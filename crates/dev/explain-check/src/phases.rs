@@ -57,7 +57,8 @@ fn blame(case: &Case, phase: Phase) -> Verdict {
         "{phase:?} is blamed for an error of {raising:?}"
     );
     let is_denial = |span: &sim::SpanRecord| {
-        let denial = find!(span.attributes, Attribute::Admission { result: AdmissionResult::Denied(why), .. } => why);
+        let denial =
+            find!(span.attributes, Attribute::Admission { result: AdmissionResult::Denied(why), .. } => why);
         denial.is_some_and(|why| message.contains(why))
     };
     let is_denied = !is_stored && case.t.spans.iter().any(is_denial);

@@ -70,6 +70,9 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
         WriteState::Committed if write.rejected => {
             return with_outcome("rejected", "warn", msg::RAFT_OUTCOME_REJECTED);
         }
+        WriteState::Committed if write.took_failure_branch => {
+            return with_outcome("failure_branch", "warn", msg::RAFT_OUTCOME_FAILURE_BRANCH);
+        }
         WriteState::Committed => (
             ("committed", "good", "✓ "),
             say!(t, msg::RAFT_OUTCOME_COMMITTED, all, n),

@@ -19,7 +19,6 @@ use protocol::explanation::Outcome;
 use protocol::explanation::command::{
     Awaited, CommandExplanation, CommandLine, CommandResult, Mark, ObjectRow, RowKind, RowResult,
 };
-use protocol::explanation::{Change, NoWrite};
 use protocol::{RunId, TraceId};
 use row::Row;
 use sim::{Command, ProgramRun, RunStatus};
@@ -144,12 +143,6 @@ fn selection(rows: &[Row]) -> Option<TraceId> {
 fn mark(run: &ProgramRun, rows: &[Row], is_negative: bool) -> Mark {
     let has = |kind| rows.iter().any(|row| row.kind == kind);
     let any_outcome = |test: fn(&Outcome) -> bool| rows.iter().filter_map(Row::outcome).any(test);
-    let is_false = |outcome: &Outcome| {
-        matches!(
-            outcome,
-            Outcome::Stored { change: Change::Txn(false), .. } | Outcome::NotWritten(NoWrite::Txn(false))
-        )
-    };
     let is_txn = |row: &Row| row.main().is_some_and(|main| main.request.verb().eq_ignore_ascii_case("txn"));
     match run.status.get() {
         RunStatus::Running => Mark::Running,
@@ -161,7 +154,7 @@ fn mark(run: &ProgramRun, rows: &[Row], is_negative: bool) -> Mark {
         }
         _ if has(RowKind::Unknown) => Mark::Unknown,
         _ if run.has_failed() => Mark::Failure,
-        _ if rows.iter().any(is_txn) && any_outcome(is_false) => Mark::Negative,
+        _ if rows.iter().any(is_txn) && any_outcome(Outcome::took_failure_branch) => Mark::Negative,
         _ => Mark::Success,
     }
 }

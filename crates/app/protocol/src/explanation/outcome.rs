@@ -177,6 +177,14 @@ impl Outcome {
         )
     }
 
+    /// Reports whether a client's own transaction has run its failure branch.
+    pub fn took_failure_branch(&self) -> bool {
+        matches!(
+            self,
+            Outcome::Stored { change: Change::Txn(false), .. } | Outcome::NotWritten(NoWrite::Txn(false))
+        )
+    }
+
     /// Returns the revision that the request's write created, even if it has been discarded since.
     pub fn stored_at(&self) -> Option<i64> {
         match self {

@@ -155,5 +155,10 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Vec<Position
     let has_run = t.spans_of(Stage::Mvcc).any(|span| span.passed && span.id > proposal.id);
     let rejected =
         has_run && applied.is_none() && request.outcome.as_ref().is_some_and(|status| status.failed);
-    Some((UserWrite { proposer, leader, rejected, entry, state, holders, ..request }, positions))
+    let took_failure_branch = t.request.is_direct()
+        && crate::brief(&crate::walk::Walk::new(world.into(), t)).outcome.took_failure_branch();
+    Some((
+        UserWrite { proposer, leader, rejected, took_failure_branch, entry, state, holders, ..request },
+        positions,
+    ))
 }

@@ -73,6 +73,8 @@ pub struct UserWrite {
     pub state: WriteState,
     /// Whether it was applied without changing a key, and the client got an error.
     pub rejected: bool,
+    /// Whether it is the user's own transaction, and its comparison failed.
+    pub took_failure_branch: bool,
     /// The voters and learners that have the entry, or have compacted their log after applying it.
     pub holders: Vec<String>,
     /// The response, or the error with which the client gave up.

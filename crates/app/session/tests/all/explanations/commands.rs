@@ -188,3 +188,14 @@ fn many_objects_are_listed_with_the_failures_first() {
     assert_eq!((e.mark, e.row_count(), e.selection), (Mark::Failure, 100, None));
     assert_eq!(command::result(T(Lang::En), &e, &e.rows[0]), "Its trace has been evicted to save memory");
 }
+
+#[test]
+fn raft_knows_that_a_transaction_took_its_failure_branch() {
+    let mut scene = Scene::new(bare());
+    for (value, has_failed) in [("1", true), ("2", false)] {
+        scene = scene
+            .after(&format!(r#"printf 'value("a") = "{value}"\n\nput x 1\n\nput a 2\n\n' | etcdctl txn"#));
+        let write = scene.page.query(protocol::query::ReplicationQuery {}).write.expect("a write");
+        assert_eq!(write.took_failure_branch, has_failed);
+    }
+}
