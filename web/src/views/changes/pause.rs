@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::actions::cluster;
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::Ptr;
+use crate::state::views::raft::consequences::of_process;
 use crate::ui::{Ui, icon};
 use i18n::{T, msg, say};
 
@@ -89,13 +90,14 @@ pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
             </p>
         }
     };
+    let kubelets = idle.iter().filter(|process| changes.kubelets.contains(&process.name));
+    let mut notes: Vec<_> = kubelets.map(|process| of_process(t, cluster, &process.name)).collect();
+    notes.dedup();
     html! {
         if !idle.is_empty() {
             <div class="stopped" role="status">
                 { for idle.iter().map(line) }
-                if idle.iter().any(|process| changes.kubelets.contains(&process.name)) {
-                    <p class="label">{ t.s(msg::RAFT_DOWN_KUBELET) }</p>
-                }
+                for note in notes { <p class="label">{ note }</p> }
             </div>
         }
     }

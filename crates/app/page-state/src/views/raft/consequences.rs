@@ -105,6 +105,9 @@ pub fn of_process(t: T, cluster: &Cluster, name: &str) -> &'static str {
         }
         "kube-controller-manager" => t.s(msg::RAFT_DOWN_CONTROLLERS),
         "kube-scheduler" => t.s(msg::RAFT_DOWN_SCHEDULER),
+        "kubelet" if cluster.host_of(name).is_some_and(|host| !host.running) => {
+            t.s(msg::RAFT_DOWN_KUBELET_HOST)
+        }
         "kubelet" => t.s(msg::RAFT_DOWN_KUBELET),
         _ => "",
     }
