@@ -1,6 +1,6 @@
 //! Shows the request that [`following`] decides on.
 
-use protocol::{Command, Run, TraceId};
+use protocol::{Command, Run, TraceId, ViewKind};
 
 use super::{Effect, Latest, Page};
 use crate::components::api_server;
@@ -9,6 +9,7 @@ use crate::session::{Session, SessionAction};
 use crate::stepper::{Position, StepperAction};
 use crate::view::{KeysAction, ViewAction};
 use crate::views::keys::list::KeyListAction;
+use crate::views::watch_cache::CacheAction;
 
 /// What has been acted on in this cluster. Acting on it again would undo what the user has selected since.
 #[derive(Default)]
@@ -21,6 +22,8 @@ pub(super) struct Seen {
     stepped: Latest<Option<TraceId>>,
     /// The request on screen, and the key that the user has written with it.
     written: Latest<(TraceId, Option<String>)>,
+    /// The user's request on screen, and its resource.
+    resource: Latest<(TraceId, Option<String>)>,
 }
 
 impl Page {
@@ -28,6 +31,7 @@ impl Page {
     pub(super) fn follow_requests(&mut self) {
         let (session, view) = (self.session.clone(), self.view.clone());
         self.report_written_key(&session);
+        self.report_resource(&session);
         self.follow_candidate(Candidate::of(&session, &view));
         self.show_breakpoint(&session);
         if let Some(index) = api_server::correction(&session, &view) {
@@ -53,6 +57,18 @@ impl Page {
             && let Some(key) = key
         {
             self.change_view(ViewAction::Keys(KeysAction::List(KeyListAction::Written(key.into_bytes()))));
+        }
+    }
+
+    /// Lets Watch cache open on the resource of the user's request. It stays as it is while open, and in a lesson.
+    fn report_resource(&mut self, Session { path, lesson, .. }: &Session) {
+        let resource = path.cached_resource.clone().filter(|_| path.request.client.is_user());
+        if self.seen.resource.set(&(path.request.trace, resource.clone()))
+            && let Some(resource) = resource.filter(|resource| *resource != self.view.cluster.cache.resource)
+            && self.view.view_kind != ViewKind::Cache
+            && lesson.is_none()
+        {
+            self.change_view(ViewAction::Cache(CacheAction::Resource(resource)));
         }
     }
 

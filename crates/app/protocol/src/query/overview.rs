@@ -187,6 +187,8 @@ pub struct Path {
     pub watch_events: Vec<WatchEvent>,
     /// The key that the request wrote or deleted.
     pub written: Option<String>,
+    /// The resource that it is about, such as `deployments.apps`, if the server that received it caches that.
+    pub cached_resource: Option<String>,
     /// A command that reads back what the request wrote.
     pub read_back: Option<String>,
     /// The faults and elections during the request, oldest first.

@@ -146,11 +146,23 @@ impl RequestQueries<'_> {
             lost: crate::views::raft::lost(self.world, &t),
             watch_events: self.watch_events(&t),
             written,
+            cached_resource: self.cached_resource(&t),
             read_back: read_back(&t),
             cluster_events,
             acknowledged_writes,
             retained_writes,
         })
+    }
+
+    fn cached_resource(&self, t: &TraceRecord) -> Option<String> {
+        let info = crate::request_trace::info(t)?;
+        let name = apimachinery::errors::qualified(&info.group, &info.resource);
+        let supervisor =
+            self.world.apiservers().iter().find(|other| Some(other.process().name()) == server(t))?;
+        let registries = supervisor.with_server(apiserver::ApiServer::registries)?;
+        let is_own = |registry: &&Rc<apiserver::registry::Registry>| registry.info.resource == info.resource;
+        let mut own = registries.iter().filter(is_own);
+        own.any(|registry| registry.storage.cacher.is_some() && registry.qualified() == name).then_some(name)
     }
 
     fn explanation(&self, t: &TraceRecord, steps: &Steps) -> Explanation {

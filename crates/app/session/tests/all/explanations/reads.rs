@@ -84,3 +84,17 @@ fn filtered_list_that_takes_several_ranges() {
     let url = "/api/v1/namespaces/default/events?limit=1&fieldSelector=metadata.name!=e1,metadata.name!=e2";
     assert_explains!(scene.show(&format!("kubectl get --raw '{url}'")));
 }
+
+#[test]
+fn a_request_names_the_watch_cache_of_its_resource() {
+    let mut scene = Scene::new(bare());
+    for (command, resource) in [
+        ("kubectl get deployments", Some("deployments.apps")),
+        ("kubectl create configmap a", Some("configmaps")),
+        ("kubectl get events", None),
+        ("etcdctl get a", None),
+    ] {
+        let id = scene.run(command);
+        assert_eq!(scene.page.path(Some(id.0)).cached_resource.as_deref(), resource, "{command}");
+    }
+}
