@@ -212,7 +212,7 @@ impl Layout {
             }
             Wire::Retry => {
                 let (from, to) = (self.phase(Phase::Store).top(), self.phase(Phase::Read).top());
-                vec![from, (from.0, from.1 - 13.0), (to.0, from.1 - 13.0), to]
+                vec![from, (from.0, from.1 - 9.0), (to.0, from.1 - 9.0), to]
             }
             Wire::Kms(phase @ Phase::Encrypt) => {
                 vec![self.phase(phase).top(), self.kms_plugin(phase).bottom()]

@@ -5,7 +5,7 @@ use crate::walk::Walk;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::ObjectMeta;
 use protocol::explanation::{
-    Attempt, AttemptResult, Author, Found, ObjectRead, ReadFrom, ReadSummary, ReadVerdict,
+    Attempt, AttemptResult, Author, Found, ObjectRead, ReadFrom, ReadSummary, ReadVerdict, Winner,
 };
 use sim::journal::Change;
 use sim::{SpanRecord, Time};
@@ -157,9 +157,13 @@ fn attempt(walk: &Walk, wanted: &str) -> Option<Attempt> {
         let current = walk.last(Phase::Store, Stage::TxnResponse).and_then(returned_revision);
         let journal = walk.context.sim.journal().records();
         let is_winner = |change: &&Change| is_earlier_write(change, key, applied.start);
+        let winner = |change: &Change| match change.ctx() {
+            Some(ctx) if ctx.trace == walk.t.id => Winner::SameRequest,
+            _ => Winner::Other(author(change)),
+        };
         AttemptResult::Lost {
             current,
-            author: current.and_then(|n| journal.at(n).find(is_winner)).map(author),
+            winner: current.and_then(|n| journal.at(n).find(is_winner)).map(winner),
         }
     } else {
         return None;

@@ -23,7 +23,9 @@ pub use server::{
     Actor, AdmissionStep, AdmissionSummary, Body, CacheSummary, FieldError, KeySummary, NotifySummary,
     Receiver, Representation, RequestSummary, RespondSummary, ResponseBody, RouteSummary, Verdict, WriteKind,
 };
-pub use update::{Attempt, AttemptResult, Author, Found, ObjectRead, ReadFrom, ReadSummary, ReadVerdict};
+pub use update::{
+    Attempt, AttemptResult, Author, Found, ObjectRead, ReadFrom, ReadSummary, ReadVerdict, Winner,
+};
 pub use value::{
     CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind, Sample, SampleValue, Share,
 };

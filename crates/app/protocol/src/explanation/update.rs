@@ -126,7 +126,16 @@ pub enum AttemptResult {
     Lost {
         /// The key's mod_revision, or 0 if it has been deleted; `None` until etcd has responded.
         current: Option<i64>,
-        /// Who wrote that.
-        author: Option<Author>,
+        /// Who wrote that, while the journal has the write.
+        winner: Option<Winner>,
     },
+}
+
+/// The source of the write that made a comparison fail.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Winner {
+    /// The same request, in an earlier transaction that the watch cache had not yet received.
+    SameRequest,
+    /// Another request.
+    Other(Author),
 }

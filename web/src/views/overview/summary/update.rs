@@ -2,7 +2,9 @@
 
 use i18n::conclusion::update::{author, source};
 use i18n::{T, msg, num, say};
-use protocol::explanation::{Attempt, AttemptResult, Author, KeySummary, ReadFrom, ReadSummary, ReadVerdict};
+use protocol::explanation::{
+    Attempt, AttemptResult, Author, KeySummary, ReadFrom, ReadSummary, ReadVerdict, Winner,
+};
 use protocol::query::CompareQuery;
 use yew::prelude::*;
 
@@ -102,6 +104,13 @@ pub fn has_lost(attempts: &[Attempt]) -> bool {
     attempts.iter().any(|attempt| matches!(attempt.result, AttemptResult::Lost { .. }))
 }
 
+fn who_wrote(t: T, winner: &Winner) -> String {
+    match winner {
+        Winner::SameRequest => t.s(msg::UPDATE_OWN_WRITE).into(),
+        Winner::Other(other) => say!(t, msg::UPDATE_WINNER, name = author(t, other)),
+    }
+}
+
 /// Renders what each transaction compared.
 pub fn attempts(t: T, attempts: &[Attempt]) -> Html {
     let row = |attempt: &Attempt| {
@@ -111,7 +120,7 @@ pub fn attempts(t: T, attempts: &[Attempt]) -> Html {
                 t.s(msg::UPDATE_HOLDS).into(),
                 html! { <b class="good">{ say!(t, msg::UPDATE_STORED, revision) }</b> },
             ),
-            AttemptResult::Lost { current, author: winner } => (
+            AttemptResult::Lost { current, winner } => (
                 match current {
                     Some(0) => t.s(msg::UPDATE_DELETED).into(),
                     Some(revision) => say!(t, msg::UPDATE_IS, revision),
@@ -121,7 +130,7 @@ pub fn attempts(t: T, attempts: &[Attempt]) -> Html {
                     <>
                         <span class="warn">{ t.s(msg::UPDATE_LOST) }</span>
                         { " " }
-                        { winner.as_ref().map(|winner| say!(t, msg::UPDATE_WINNER, name = author(t, winner))) }
+                        { winner.as_ref().map(|winner| who_wrote(t, winner)) }
                     </>
                 },
             ),

@@ -109,6 +109,21 @@ fn conflict_that_is_retried() {
 }
 
 #[test]
+fn forced_deletion_that_loses_to_its_own_write() {
+    use protocol::explanation::{AttemptResult, Summary, Winner};
+    let mut scene = Scene::new(Config::default()).after("kubectl run p --image=nginx; sleep 5");
+    scene.page.enter(1, "kubectl delete pod p --force");
+    let id = scene.newest(|t| t.client.is_user() && t.request.verb() == "DELETE");
+    let e = scene.explanation(id);
+    let Some(Summary::Store(store)) = e.summary(trace::Phase::Store) else { panic!("no summary") };
+    let winners = store.attempts.iter().filter_map(|attempt| match &attempt.result {
+        AttemptResult::Lost { winner, .. } => winner.as_ref(),
+        AttemptResult::Stored(_) => None,
+    });
+    assert_eq!(winners.collect::<Vec<_>>(), [&Winner::SameRequest]);
+}
+
+#[test]
 fn conflict_that_is_returned() {
     assert_explains!(Scene::with_configmap().after(OUTDATED).show("kubectl replace -f old.yaml"));
 }
