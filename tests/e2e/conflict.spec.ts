@@ -3,7 +3,17 @@
 
 import { type App, PRIMARY, STATUS } from "./support/app";
 import { expect, test } from "./support/fixtures";
-import { OUTCOME, expectStage, follow, repeatUntil, selectPhase, showStages, step, stepTo } from "./support/stepping";
+import {
+  expectRequest,
+  OUTCOME,
+  expectStage,
+  follow,
+  repeatUntil,
+  selectPhase,
+  showStages,
+  step,
+  stepTo,
+} from "./support/stepping";
 
 const CONFLICT =
   'Error from server (Conflict): error when replacing "q.yaml": Operation cannot be fulfilled on configmaps "cm": ' +
@@ -43,13 +53,13 @@ test("a replace conflicts and a patch is retried", async ({ app }) => {
   await stepUntil(".status.bad");
   await app.expectVisible('.phase.failed[data-phase="read"]');
   await step(app);
-  await app.expectText(`.failed > ${OUTCOME}`, "409");
+  await app.expectText(OUTCOME, "409");
   await app.click(`${PRIMARY}:has-text("Resume")`);
   expect(await app.finish()).toBe(CONFLICT);
 
   // The finished request can still be inspected later.
   await app.advance(120_000);
-  for (const [phase, stage] of Object.entries({ request: "decode", admission: "strategy" })) {
+  for (const [phase, stage] of Object.entries({ request: "decode", read: "strategy" })) {
     await selectPhase(app, phase);
     await app.click(`.stages [data-stage=${stage}]`);
     await app.expectVisible(`.payload-body[data-stage=${stage}]`);
@@ -59,8 +69,10 @@ test("a replace conflicts and a patch is retried", async ({ app }) => {
   await hold(app, "kubectl annotate cm cm note=mine");
   expect(await app.run("kubectl label cm cm tier=two --overwrite", 2)).toBe("configmap/cm labeled");
   await stepUntil('.overview[data-phase="notify"]');
-  await selectPhase(app, "admission");
+  await selectPhase(app, "encode");
   await app.click('.stages [data-stage="storage"]');
+  await app.expectText(".payload-body .result", "Attempt 2: GuaranteedUpdate retries");
+  await app.click(app.locator(".phase-panel button", "Attempt 1"));
   await app.expectText(".payload-body .result", "Attempt 1 failed");
   await app.resume();
   expect(await app.finish()).toBe("configmap/cm annotated");
@@ -90,7 +102,7 @@ test("kubectl edit opens the page's editor", async ({ app }) => {
   await appendToColor(app, "dish");
   await app.do("save-follow");
   await expectStage(app, "kubectl");
-  await expect(app.locator(".following option:checked")).toContainText("PATCH configmaps/cm");
+  await expectRequest(app, /PATCH configmaps\/cm/);
   await app.resume();
   expect(await app.finish()).toContain("configmap/cm edited");
   expect(await app.run("kubectl get cm cm -o jsonpath='{.data.color}'")).toBe("reddish");

@@ -4,6 +4,7 @@ import { finished } from "node:stream/promises";
 import { PRIMARY } from "./support/app";
 import { expect } from "./support/fixtures";
 import { test } from "./support/relay";
+import { expectRequest } from "./support/stepping";
 
 const CONFIGMAPS = "/api/v1/namespaces/default/configmaps";
 const GREETING = { metadata: { name: "greeting" } };
@@ -18,7 +19,7 @@ test("a real request appears in Overview and Changes, and stepping does not dist
   expect(copied).toContain(`export KUBECONFIG='${relay.kubeconfig}'`);
 
   expect((await relay.send("POST", CONFIGMAPS, GREETING)).statusCode).toBe(201);
-  await expect(app.locator(".following select")).toHaveAttribute("title", "POST configmaps · my-operator · 201");
+  await expectRequest(app, /^POST configmaps · my-operator · 201$/);
   await app.click(PRIMARY);
   await app.do("back");
   expect((await relay.send("GET", `${CONFIGMAPS}?watch=1`)).statusCode).toBe(200);
@@ -30,7 +31,7 @@ test("a real request appears in Overview and Changes, and stepping does not dist
 
   await app.showView("overview");
   await app.enter("kubectl create cm late");
-  await expect(app.locator(".following select")).toHaveAttribute("title", "POST configmaps · kubectl · 201");
+  await expectRequest(app, /^POST configmaps · kubectl · 201$/);
   await app.click(app.locator(".phase", "Notify"));
   await app.expectText(".fan-out li", /my-operator: ADDED\s+While its watches are delayed/);
 

@@ -1,6 +1,7 @@
 // The editor: diagnostics, schema completion, and commands that open it.
 
 import { JOURNEY, PHONE, expect, test } from "./support/fixtures";
+import { expectRequest } from "./support/stepping";
 
 test("diagnostics appear at their line and fields are completed", JOURNEY, async ({ app }) => {
   await app.click(app.locator(".cm-content .cm-line", "namespace: default"));
@@ -45,7 +46,7 @@ test("the simulation keeps running after invalid YAML and after a plain apply", 
   await app.do("apply");
   expect(await app.finish()).toBe("configmap/color created");
   await app.expectVisible('.clock[data-do="pause"]');
-  await expect(app.locator(".following option:checked")).toContainText("POST configmaps");
+  await expectRequest(app, /POST configmaps/);
 });
 
 for (const size of [{ width: 1440 }, PHONE]) {

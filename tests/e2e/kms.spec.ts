@@ -2,7 +2,7 @@
 
 import { PRIMARY } from "./support/app";
 import { expect, test } from "./support/fixtures";
-import { expectStage, showStages, stepTo } from "./support/stepping";
+import { expectRequest, expectStage, showStages, stepTo } from "./support/stepping";
 
 const SEED = '[data-cell="kms-seed"]';
 
@@ -38,11 +38,11 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
   await app.expectText(SEED, "has expired");
   expect(await app.run("kubectl get secret db -o jsonpath={.data.password}")).toBe("cGl5bw==");
   await app.showView("overview");
-  await expect(app.locator(".following option:checked")).toContainText("GET secrets/db");
+  await expectRequest(app, /GET secrets\/db/);
   expect(await app.run("kubectl create secret generic late")).toContain("encryptedDEKSource");
 
   // The error contains a hash that is wider than its column.
-  await expect(app.locator(".following option:checked")).toContainText("POST secrets");
+  await expectRequest(app, /POST secrets/);
   await stepTo(app, "transformer");
   const overflow = (selector: string) => app.element(selector).evaluate((e) => e.scrollWidth - e.clientWidth);
   await app.expectText(".summary-body .err", "sha256");

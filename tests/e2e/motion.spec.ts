@@ -53,7 +53,7 @@ test("any input ends the motion, no step is lost, and Back does not move", async
   await app.run("kubectl create configmap a");
   await app.expectAbsent(".token");
   await app.locator(PRIMARY).focus();
-  for (let repeats = 0; repeats < 4; repeats++) await app.page.keyboard.down("ArrowRight");
+  for (let repeats = 0; repeats < 5; repeats++) await app.page.keyboard.down("ArrowRight");
   await app.act(app.page.keyboard.up("ArrowRight"));
   expect(await currentScreen(app)).toBe("encrypt");
   await expect(app.locator(MOVING)).toHaveCount(1);

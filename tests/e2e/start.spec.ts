@@ -3,10 +3,7 @@
 import { type App, PRIMARY } from "./support/app";
 import { LAPTOP, expect, test } from "./support/fixtures";
 import { Learner, expectStep } from "./support/lessons";
-import { currentScreen } from "./support/stepping";
-
-/** The request that Overview follows. */
-const followed = (app: App) => app.locator(".following option:checked");
+import { expectRequest, currentScreen } from "./support/stepping";
 
 /** Returns to the start screen and runs an example to its end. Returns the output of its last command. */
 async function runExample(app: App, name: string, terminal = 1) {
@@ -20,23 +17,23 @@ test("each example ends on its request, also a second time and after another", a
   const app = await open(LAPTOP);
   for (const suffix of ["", "-2"]) {
     expect(await runExample(app, "crash")).toBe(`OK\n/demo/message${suffix}\nbefore`);
-    await expect(followed(app)).toContainText(`/demo/message${suffix}`);
+    await expectRequest(app, new RegExp(`/demo/message${suffix}`));
     expect(await app.run("etcdctl endpoint health --cluster")).toMatch(/is unhealthy|context deadline exceeded/);
 
     expect(await runExample(app, "deployment")).toBe(`deployment.apps/nginx${suffix} created`);
-    await expect(followed(app)).toContainText(/POST.*deployments/);
+    await expectRequest(app, /POST.*deployments/);
 
     expect(await runExample(app, "secret")).toBe(`secret/login${suffix} created`);
-    await expect(followed(app)).toContainText(/POST.*secrets/);
+    await expectRequest(app, /POST.*secrets/);
     expect(await currentScreen(app)).toBe("encrypt");
     const stored = `etcdctl get /registry/secrets/default/login${suffix} --print-value-only | head -c 23`;
     expect(await app.run(stored)).toBe("k8s:enc:aescbc:v1:key1:");
 
     expect(await runExample(app, "conflict")).toContain("Error from server (Conflict)");
-    await expect(followed(app)).toContainText(new RegExp(`PUT.*settings${suffix}`));
+    await expectRequest(app, new RegExp(`PUT.*settings${suffix}`));
 
     expect(await runExample(app, "finalizer")).toContain(`configmap "protected${suffix}" deleted`);
-    await expect(followed(app)).toContainText(new RegExp(`DELETE.*protected${suffix}`));
+    await expectRequest(app, new RegExp(`DELETE.*protected${suffix}`));
     expect(await app.run(`kubectl get configmap protected${suffix} -o yaml`)).toContain("deletionTimestamp:");
   }
 });

@@ -2,7 +2,16 @@
 
 import type { App } from "./support/app";
 import { LAPTOP, expect, test } from "./support/fixtures";
-import { CONCLUSION, OUTCOME, currentScreen, panelTab, selectPhase, step, stepTo } from "./support/stepping";
+import {
+  expectRequest,
+  CONCLUSION,
+  OUTCOME,
+  currentScreen,
+  panelTab,
+  selectPhase,
+  step,
+  stepTo,
+} from "./support/stepping";
 
 const CREATE = "kubectl create configmap settings --from-literal=color=teal";
 
@@ -101,8 +110,8 @@ const SITUATIONS: Record<string, Situation> = {
 /** Describes everything in Overview that scrolls, is cut off or reaches out of its box. */
 function misfits(app: App) {
   return app.element(".overview").evaluate((overview) => {
-    // These abbreviate a value of any length on purpose: the bytes of a key's part, and the grid of a whole row.
-    const abbreviated = ".key-parts .bytes, .hex-box, .hex-box *";
+    // These abbreviate a value of any length on purpose: a command, the bytes of a key's part, and a row's grid.
+    const abbreviated = ".outcome-line code, .key-parts .bytes, .hex-box, .hex-box *";
     const boxes =
       ".phase, .member, .member .wal, .member .database, .process, .cache-box, .card, .node, .phase-panel > header";
     const frame = overview.getBoundingClientRect();
@@ -133,7 +142,7 @@ for (const [name, situation] of Object.entries(SITUATIONS)) {
   test(`the summaries of ${name} fit a laptop`, async ({ open }) => {
     const app = await open(LAPTOP);
     await situation.run(app);
-    await expect(app.locator(".following option:checked")).toHaveText(situation.request);
+    await expectRequest(app, situation.request);
     // Each problem, with the screens on which it occurs.
     const problems: Record<string, string[]> = {};
     for (const language of ["en", "ko", "ja"]) {

@@ -9,6 +9,10 @@ type Action = () => Promise<void>;
 export const OUTCOME = '[data-cell="outcome"]';
 export const CONCLUSION = '[data-cell="conclusion"]';
 
+/** Asserts which request Overview draws. It is named like `POST configmaps · kubectl · 201`. */
+export const expectRequest = (app: App, name: RegExp) =>
+  expect(app.locator(".outcome-line")).toHaveAttribute("data-request", name);
+
 /** A tab of Overview's panel. */
 export const panelTab = (name: "summary" | "stages") =>
   `.phase-panel > header .segmented button:nth-child(${name === "summary" ? 1 : 2})`;

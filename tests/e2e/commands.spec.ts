@@ -1,0 +1,52 @@
+// A command as a whole: its headline, its phase and the list of commands. Native tests check what they say.
+
+import { PRIMARY } from "./support/app";
+import { expect, test } from "./support/fixtures";
+import { currentScreen, expectRequest, OUTCOME, step } from "./support/stepping";
+
+const configMap = (name: string, data: string) =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n${data}\n`;
+
+test("a file with a slip opens on its objects, and the error leads to its line", async ({ app }) => {
+  await app.writeFile("shop.yaml", `${configMap("one", "data: {a: b}")}---\n${configMap("two", "dta: {a: b}")}`);
+  await app.run("kubectl apply -f shop.yaml");
+  await app.expectText(OUTCOME, /kubectl apply -f shop.yaml\s+1 of 2 objects failed\. 1 created\./);
+  expect(await currentScreen(app)).toBe("client");
+  await expectRequest(app, /^POST configmaps .* 400$/);
+
+  await app.press("Enter", app.locator("button.request", "POST 201"));
+  await expectRequest(app, /^POST configmaps .* 201$/);
+  expect(await currentScreen(app)).toBe("client");
+  await step(app);
+  expect(await currentScreen(app)).toBe("request");
+  await app.do("back");
+
+  await app.do("show-line");
+  await expect(app.locator(".cm-content")).toBeFocused();
+  await app.page.keyboard.type("#");
+  await app.expectText(".cm-line", "#dta: {a: b}");
+});
+
+test("stepping through a file can skip to its next object", async ({ app }) => {
+  await app.writeFile("two.yaml", `${configMap("one", "")}---\n${configMap("two", "")}`);
+  await app.openFile("two.yaml");
+  await step(app, () => app.click(PRIMARY));
+  await app.expectText(".conclusion", /ConfigMap default\/one/);
+  await step(app, () => app.do("next-object"));
+  await app.expectText(".conclusion", /ConfigMap default\/two/);
+  await expect(app.locator('[data-do="next-object"]')).toHaveCount(0);
+});
+
+test("a second apply opens on its merge, and Commands leads back to the first", async ({ app }) => {
+  await app.writeFile("color.yaml", configMap("color", "data: {color: teal, size: large}"));
+  await app.run("kubectl apply -f color.yaml");
+  await app.run("sed -i 's/, size: large//' color.yaml; kubectl apply -f color.yaml");
+  await app.expectText('[data-cell="merge"] tbody tr', /data\.size\s*large\s*absent\s*large\s*deletes it/);
+
+  await app.run("kubectl get podz");
+  await app.expectText(OUTCOME, /doesn't have a resource type "podz"/);
+  await app.do("commands");
+  await app.press("Enter", app.locator(".command-list button", "Created ConfigMap default/color"));
+  await app.expectText(OUTCOME, /Created ConfigMap default\/color/);
+  await expect(app.locator('[data-do="commands"]')).toBeFocused();
+});
