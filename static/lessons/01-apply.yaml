@@ -140,7 +140,7 @@ steps:
     en: The Pod exists now, and `pod.yaml` is the same as before.
     ko: 이제 파드가 있고, `pod.yaml` 파일은 그대로입니다.
     ja: Podはすでに存在し、`pod.yaml`は先ほどのままです。
-  stage: {view: overview}
+  stage: {view: overview, phase: client}
   predict:
     question:
       en: Will etcd get a new revision of the Pod?
@@ -176,7 +176,7 @@ steps:
       ja: ターミナルで↑キーを押すと、以前のコマンドが出ます。
     solution: [kubectl apply -f pod.yaml]
   keep: [*stored, *applied]
-  evidence: {view: overview, output: web}
+  evidence: {phase: client}
   after:
     en: It found nothing to change, so the Pod stays at revision {key("/registry/pods/default/web").mod_revision}. etcd's counter can be higher, because other keys are written too.
     ko: 바꿀 것이 없어서 파드는 리비전 {key("/registry/pods/default/web").mod_revision} 그대로입니다. 다른 키에도 쓰기가 일어나므로 etcd의 카운터는 더 클 수 있습니다.
@@ -215,7 +215,7 @@ steps:
     en: The Pod has the labels `app`, `tier` and `owner`. You now leave only `app` in the file.
     ko: 파드에는 `app`, `tier`, `owner` 레이블이 있습니다. 이제 파일에는 `app` 레이블만 남깁니다.
     ja: Podには`app`、`tier`、`owner`のラベルがあります。今度は、ファイルに`app`だけを残します。
-  stage: {view: keys, key: /registry/pods/default/web, open: ~/pod.yaml}
+  stage: {view: overview, phase: client, open: ~/pod.yaml}
   remember:
     revision: key("/registry/pods/default/web").mod_revision
   predict:
@@ -247,12 +247,6 @@ steps:
       ko: 저장하면 파일만 바뀝니다. `kubectl apply -f pod.yaml` 명령으로 클러스터에 보내세요.
       ja: 保存で変わるのはファイルだけです。`kubectl apply -f pod.yaml`でクラスターに送ってください。
     solution: [sed -i /tier/d pod.yaml, kubectl apply -f pod.yaml]
-  - run: kubectl get pod web --show-labels
-    text:
-      en: Print the labels that the Pod has now
-      ko: 지금 파드에 있는 레이블을 출력하세요
-      ja: 現在のPodのラベルを出力してください
-    cel: <<read>> && new_commands.exists(c, c.output.contains("owner"))
   keep:
   - *stored
   - text:
@@ -271,7 +265,7 @@ steps:
       ja: ラベルが別の方法で変更されたため、applyが何を削除するかを確認できません。
   claims:
   - '"app" in <<labels>> && "owner" in <<labels>> && !("tier" in <<labels>>)'
-  evidence: {output: owner}
+  evidence: {phase: client}
   after:
     en: "`owner` is still there. Apply leaves alone the fields that were never in your file."
     ko: "`owner` 레이블은 그대로 있습니다. 파일에 쓴 적이 없는 필드는 적용해도 남습니다."
