@@ -71,7 +71,7 @@ fn verdict_row(t: T, capability: Capability, verdict: &Verdict) -> Html {
     row(
         t.s(availability::capability(capability)),
         verdict.works,
-        t.s(availability::works(verdict.works)),
+        t.s(availability::works(verdict)),
         why(t, verdict),
     )
 }

@@ -17,9 +17,10 @@ pub fn capability(capability: Capability) -> Msg {
     }
 }
 
-/// Returns a verdict in one word.
-pub fn works(works: Works) -> Msg {
-    match works {
+/// Returns a verdict in a word or two.
+pub fn works(verdict: &Verdict) -> Msg {
+    match verdict.works {
+        Works::No if verdict.reason == Reason::NoSpace => msg::WORKS_DELETIONS,
         Works::Yes => msg::WORKS_YES,
         Works::Uncertain => msg::WORKS_UNCERTAIN,
         Works::No => msg::WORKS_NO,
@@ -61,6 +62,7 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::FromMemory => t.s(msg::WORKS_WHY_FROM_MEMORY).into(),
         Reason::StaleCache => t.s(msg::WORKS_WHY_STALE_CACHE).into(),
         Reason::CacheNotReady(resource) => say!(t, msg::WORKS_WHY_CACHE_NOT_READY, resource),
+        Reason::Undecodable(resource) => say!(t, msg::WORKS_WHY_UNDECODABLE, resource),
         Reason::CachesLost => t.s(msg::WORKS_WHY_CACHES_LOST).into(),
         Reason::Off => t.s(msg::WORKS_WHY_OFF).into(),
         Reason::Running(process) => say!(t, msg::WORKS_WHY_RUNNING, process),

@@ -71,6 +71,8 @@ struct State {
     ready: bool,
     since: Time,
     last_error: String,
+    /// The revision of the last event that could not be decoded; 0 if there has been none.
+    undecodable_revision: u64,
     objects: Objects,
     resource_version: u64,
     list_resource_version: u64,
@@ -150,6 +152,7 @@ impl Cacher {
                 ready: false,
                 since: env.sim.now(),
                 last_error: String::new(),
+                undecodable_revision: 0,
                 objects: Objects::new(trigger_field),
                 resource_version: 0,
                 list_resource_version: 0,
@@ -199,6 +202,12 @@ impl Cacher {
     /// Returns whether the cache is initialized.
     pub fn ready(&self) -> bool {
         self.state.borrow().ready
+    }
+
+    /// Returns whether the cache is stopped at an event that it cannot decode. It stays ready while it retries that.
+    pub fn is_stalled(&self) -> bool {
+        let state = self.state.borrow();
+        state.ready && state.undecodable_revision > state.resource_version
     }
 
     /// Returns whether the cache has ever been initialized, even if it is reinitializing now.

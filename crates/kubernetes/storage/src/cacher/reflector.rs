@@ -121,6 +121,7 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
         // (`watchCache.Replace`).
         state.ring.reset();
         state.compact_revision = 0;
+        state.undecodable_revision = 0;
         state.list_resource_version = revision.unsigned_abs();
         state.resource_version = revision.unsigned_abs();
         state.seen = store.client.source().up_to(revision);
@@ -192,6 +193,7 @@ async fn process_events(
                         if revision.unsigned_abs() > cacher.resource_version()
                             && retries.allows(sim.now()) =>
                     {
+                        cacher.state.borrow_mut().undecodable_revision = revision.unsigned_abs();
                         *watch = watch_again(cacher, revision - 1).await;
                         continue;
                     }

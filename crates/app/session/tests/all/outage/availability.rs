@@ -134,3 +134,37 @@ fn a_leader_that_waits_for_its_disk_warns_of_late_heartbeats() {
     let late = r#""heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"2"#;
     assert_eq!((logs.matches(late).count(), logs.contains("fdatasync")), (2, false), "{logs}");
 }
+
+#[test]
+fn an_undecodable_value_is_reported_until_it_is_removed() {
+    let page = &mut Page::new(Config { nodes: 0, controllers: false, ..Config::default() }, 0);
+    run(page, "etcdctl put /registry/configmaps/default/bad garbage; sleep 1");
+    fail(page, "kubectl get configmaps");
+    assert_eq!(
+        row(page, ConsistentReads),
+        "Maybe: A stored value of configmaps cannot be decoded, so reads that include it fail."
+    );
+    page.pass(40);
+    assert_eq!(
+        row(page, ConsistentReads),
+        "Maybe: Some watch caches are not ready, such as that of configmaps."
+    );
+    run(page, "etcdctl del /registry/configmaps/default/bad; sleep 3; kubectl get configmaps");
+    assert!(!cluster(page).availability.is_degraded());
+}
+
+#[test]
+fn a_full_database_accepts_only_deletions() {
+    let config = Config {
+        nodes: 0,
+        controllers: false,
+        etcd_flags: "--quota-backend-bytes=2000000".into(),
+        ..Config::default()
+    };
+    let page = &mut Page::new(config, 0);
+    run(page, "kubectl create configmap a");
+    run(page, "for i in $(seq 20); do seq 30000 | etcdctl put big || true; sleep 1; done");
+    assert_eq!(row(page, Writes), "Deletions only: The database has reached its quota (NOSPACE).");
+    fail(page, "kubectl create configmap b");
+    run(page, "kubectl delete configmap a");
+}

@@ -25,7 +25,7 @@ fn row(page: &mut Page, capability: Capability) -> String {
     let wait = verdict.wait.as_ref().map(|(wait, n)| format!(" {}", words::wait(t, wait, *n)));
     format!(
         "{}: {}{}",
-        t.s(words::works(verdict.works)),
+        t.s(words::works(verdict)),
         words::reason(t, &verdict.reason),
         wait.unwrap_or_default()
     )

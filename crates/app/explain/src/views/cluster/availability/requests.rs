@@ -36,6 +36,12 @@ impl Situation<'_> {
                 Reason::MissedRestore(server.instance().name()),
             )?;
             caches(server).map_err(|verdict| uncertain(verdict.reason))?;
+            let registries = server.with_server(ApiServer::registries).unwrap_or_default();
+            let stalled =
+                registries.iter().find(|r| r.storage.cacher.as_ref().is_some_and(|cache| cache.is_stalled()));
+            if let Some(registry) = stalled {
+                return Err(uncertain(Reason::Undecodable(registry.qualified())));
+            }
         }
         Ok(reason)
     }
