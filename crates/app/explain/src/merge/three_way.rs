@@ -13,6 +13,8 @@ use sim::TraceRecord;
 use trace::{Attribute, PatchType, find};
 
 const ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
+/// The number of fields that were never applied, and can be shown beside the changes.
+const MAX_PROMINENT_LEFT: usize = 3;
 
 /// One place in each of the four documents.
 #[derive(Clone, Copy)]
@@ -51,9 +53,23 @@ pub fn three_way(t: &TraceRecord) -> Option<Merge> {
     let mut rows = Vec::new();
     let values = Values { last: last.as_ref(), file: Some(&file), live: Some(&live), patch: Some(&patch) };
     walk_map(&mut rows, &root(), values, schema, "");
-    rows.sort_by_key(|row| (!row.action.is_change()).then_some(row.action));
+    rows.sort_by_key(|row| (!row.action.is_change()).then(|| (row.action, !is_metadata(row))));
     let omitted = rows.drain(MAX_ROWS.min(rows.len())..).count();
-    Some(Merge { has_last_applied: last.is_some(), is_unchanged: patch == Json::obj(), rows, omitted })
+    let (is_unchanged, prominent) = (patch == Json::obj(), prominent(&rows));
+    Some(Merge { has_last_applied: last.is_some(), is_unchanged, rows, prominent, omitted })
+}
+
+fn is_metadata(row: &MergeRow) -> bool {
+    row.field.keyed.starts_with("metadata.")
+}
+
+/// Counts the changes, and the fields that were never applied. If those are many, they are mostly defaults, so only the
+/// labels and other metadata count.
+fn prominent(rows: &[MergeRow]) -> usize {
+    let left = rows.iter().filter(|row| row.action == MergeAction::Leaves);
+    let are_few = left.clone().count() <= MAX_PROMINENT_LEFT;
+    let left = left.filter(|row| are_few || is_metadata(row)).take(MAX_PROMINENT_LEFT);
+    rows.iter().filter(|row| row.action.is_change()).count() + left.count()
 }
 
 fn add(rows: &mut Vec<MergeRow>, field: FieldName, values: Values, action: MergeAction) {

@@ -20,7 +20,9 @@ pub struct Merge {
     pub is_unchanged: bool,
     /// The first fields, those that change first. The fields that the server owns are left out.
     pub rows: Vec<MergeRow>,
-    /// The number of the others.
+    /// The number of rows at the start that matter most: the changes, and a few fields that were never applied.
+    pub prominent: usize,
+    /// The number of fields that `rows` has no room for.
     pub omitted: usize,
 }
 

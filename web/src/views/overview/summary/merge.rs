@@ -10,9 +10,6 @@ use super::parts::head;
 use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 
-/// More fields than this that were never applied are folded. They are then mostly defaults.
-const MAX_UNFOLDED: usize = 3;
-
 /// Renders the three versions of each field, and what the patch does with it.
 pub fn three_way(ui: &Ui, highlight: &FieldHighlight, merge: &Merge) -> Html {
     let t = ui.t;
@@ -38,15 +35,12 @@ pub fn three_way(ui: &Ui, highlight: &FieldHighlight, merge: &Merge) -> Html {
     };
     let columns = [msg::MERGE_FIELD, msg::MERGE_LAST, msg::MERGE_FILE, msg::MERGE_LIVE, msg::MERGE_PATCH];
     let draw = |rows: &[&MergeRow]| table(t, &columns, rows.iter().map(row).collect());
-    let of = |action| merge.rows.iter().filter(|row| row.action == action).collect::<Vec<_>>();
-    let (mut others, equal) = (of(MergeAction::Leaves), of(MergeAction::Equal));
-    let mut shown: Vec<_> = merge.rows.iter().filter(|row| row.action.is_change()).collect();
-    if others.len() <= MAX_UNFOLDED {
-        shown.append(&mut others);
-    }
+    let (shown, folded) = merge.rows.split_at(merge.prominent);
+    let of = |action| folded.iter().filter(|row| row.action == action).collect::<Vec<_>>();
+    let (others, equal) = (of(MergeAction::Leaves), of(MergeAction::Equal));
     html! {
         <div data-cell="merge">
-            { draw(&shown) }
+            { draw(&shown.iter().collect::<Vec<_>>()) }
             { fold(t, msg::MERGE_FOLD_OTHERS, others.len(), draw(&others)) }
             { fold(t, msg::MERGE_FOLD_EQUAL, equal.len(), draw(&equal)) }
             { omitted(t, merge.omitted) }

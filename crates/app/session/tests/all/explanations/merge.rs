@@ -35,7 +35,10 @@ fn client_side_apply_compares_three_versions() {
     assert_eq!(scene.checker.check_commands(scene.page.session.world(), ""), [""; 0]);
     let trace = scene.shown(1).rows[0].merge.expect("a merge");
     let mut out = String::new();
-    for row in scene.page.query(MergeQuery { trace }).rows {
+    let merge = scene.page.query(MergeQuery { trace });
+    // The label is not folded away with the defaults.
+    assert_eq!(merge.rows[merge.prominent - 1].field.keyed, "metadata.labels.team");
+    for row in merge.rows {
         let (values, path) =
             ([&row.last_applied, &row.file, &row.live].map(cell).join(" | "), cell(&row.field.in_file));
         writeln!(out, "{:?} {}: {values} ({path})", row.action, row.field.keyed).unwrap();
