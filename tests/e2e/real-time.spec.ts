@@ -38,6 +38,7 @@ test("the speed can be set, and a breakpoint stops only matching requests", asyn
 
 test("Play stops at the stage that fails, and in the Raft view moves on from an earlier message", async ({ app }) => {
   await app.run("etcdctl get /none --rev=99999");
+  await app.click(".phase[data-phase=request]");
   await app.expectText(PRIMARY, "Next: ReadIndex");
   await app.do("play");
   await app.expectText('.phase-panel.failed[data-screen="range"] .err', "future revision");
