@@ -116,7 +116,7 @@ impl Kubelet {
         };
         let runtime =
             PodRuntime { host: self.node_address(), address: self.node_address(), ..wanted.runtime.clone() };
-        self.patch_status(&mirror, &runtime).await
+        self.patch_status(&mirror, &runtime).await.map(drop)
     }
 
     async fn create_mirror_pod(&self, wanted: &StaticPodStatus) -> Result<Pod, RequestError> {

@@ -54,6 +54,8 @@ pub struct Settings {
 pub(crate) struct Worker {
     pod: RefCell<Pod>,
     gone: Cell<bool>,
+    /// The latest resourceVersion at which the Pod is known to have had the kubelet's status.
+    synced: Cell<u64>,
     signal: Signal,
     /// The latest event that changed the Pod's spec or began its deletion. The worker ignores all others.
     instruction: RefCell<Cause>,
@@ -171,6 +173,10 @@ impl Kubelet {
         let known = self.workers.borrow().get(&uid).cloned();
         if let Some(w) = known {
             let old = w.pod.replace(pod.clone());
+            // After a restore, the Pod is older than the kubelet's last write.
+            if self::pod::version(pod) < self::pod::version(&old) {
+                w.synced.set(0);
+            }
             let (old, new) = (old.metadata(), pod.metadata());
             if old.generation() != new.generation() || old.deletion_timestamp() != new.deletion_timestamp() {
                 w.instruction.replace(self.api.sim().cause());
@@ -181,6 +187,7 @@ impl Kubelet {
         let w = Rc::new(Worker {
             pod: RefCell::new(pod.clone()),
             gone: Cell::new(false),
+            synced: Cell::new(0),
             signal: Signal::default(),
             instruction: RefCell::new(self.api.sim().cause()),
         });

@@ -32,18 +32,13 @@ const RETRY: Duration = Duration::from_secs(10);
 /// The Pod is terminating or deleted.
 pub(super) struct Interrupted;
 
+pub(super) fn version(pod: &Pod) -> u64 {
+    pod.resource_version().parse().unwrap_or(0)
+}
+
 impl Worker {
     pub(super) fn pod(&self) -> Pod {
         self.pod.borrow().clone()
-    }
-
-    /// Reports whether the node controller has overwritten the Ready condition. The kubelet always gives a reason.
-    fn is_marked_not_ready(&self) -> bool {
-        self.pod()
-            .status()
-            .conditions()
-            .iter()
-            .any(|c| (c.r#type(), c.status(), c.reason()) == ("Ready", "False", ""))
     }
 
     fn ending(&self) -> bool {
@@ -102,11 +97,19 @@ impl Kubelet {
         self.runtime.retain(|uid| self.workers.borrow().contains_key(uid));
     }
 
-    /// Handles spec changes, and keeps the Ready condition true to `rt`, until the Pod terminates.
+    /// Reports whether something else, such as the node controller or a restore, has replaced the status of `rt` since
+    /// the kubelet wrote it (upstream's `needsReconcile`).
+    fn needs_reconcile(&self, w: &Worker, rt: &PodRuntime) -> bool {
+        let pod = w.pod();
+        version(&pod) > w.synced.get()
+            && *pod.status() != pod_status(&pod, rt, self.settings.profile, now(self.api.sim()))
+    }
+
+    /// Handles spec changes, and keeps the stored status true to `rt`, until the Pod terminates.
     async fn live(&self, w: &Worker, rt: &mut PodRuntime) {
         let mut generation = w.pod().metadata().generation();
         while !w.ending() {
-            if w.is_marked_not_ready() {
+            if self.needs_reconcile(w, rt) {
                 set_timer_cause(self.api.sim(), &w.pod());
                 self.push(w, rt).await;
             }
@@ -368,19 +371,20 @@ impl Kubelet {
         if pod.uid() != seen.uid() {
             return Ok(());
         }
-        self.patch_status(&pod, rt).await
+        w.synced.set(version(&self.patch_status(&pod, rt).await?));
+        Ok(())
     }
 
-    /// Writes the status for `rt`, unless `pod` has it already.
-    pub(super) async fn patch_status(&self, pod: &Pod, rt: &PodRuntime) -> Result<(), RequestError> {
+    /// Writes the status for `rt`, unless `pod` has it already. Returns the Pod as it is stored then.
+    pub(super) async fn patch_status(&self, pod: &Pod, rt: &PodRuntime) -> Result<Pod, RequestError> {
         let new = pod_status(pod, rt, self.settings.profile, now(self.api.sim()));
         if *pod.status() == new {
-            return Ok(());
+            return Ok(pod.clone());
         }
         let before = json!({"status": (pod.status().to_json())});
         let after = json!({"metadata": {"uid": (pod.uid())}, "status": (new.to_json())});
         let patch =
             create_two_way(&Pod::registered_gvk(), &before, &after).map_err(RequestError::client_side)?;
-        self.api.patch(pod, "status", &patch).await.map(drop)
+        self.api.patch(pod, "status", &patch).await
     }
 }
