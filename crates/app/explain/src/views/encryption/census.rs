@@ -29,8 +29,8 @@ pub(super) struct Census {
 #[derive(PartialEq)]
 struct Inputs {
     store: store::Version,
-    /// The configuration and the number of resources of each running server.
-    servers: Vec<Option<(String, usize)>>,
+    /// The configuration of each running server, and the numbers of its resources and of its usable KMS providers.
+    servers: Vec<Option<(String, usize, usize)>>,
     /// Whether the KMS plugin runs, and its key IDs.
     plugin: Option<(bool, Vec<String>)>,
     /// The keys that a server has cached change with time.
@@ -53,7 +53,11 @@ impl CensusCache {
         supervisor: &ApiServerSupervisor,
         draft: Option<(&str, &TransformerMap)>,
     ) -> Option<Census> {
-        let describe = |server: &ApiServer| (server.encryption_config(), server.registries().len());
+        let describe = |server: &ApiServer| {
+            let transformers = server.transformers();
+            let usable = transformers.kms_providers().iter().filter(|kms| kms.write_key().is_some()).count();
+            (server.encryption_config(), server.registries().len(), usable)
+        };
         let inputs = Some(Inputs {
             store: store::Version::of(world)?,
             servers: world.apiservers().iter().map(|server| server.with_server(describe)).collect(),
