@@ -80,11 +80,11 @@ fn causes(
         ensure!(cause.time <= change.time, "revision {} is later", cause.revision);
         let sent_to = |stage, t: &sim::TraceRecord| {
             // A watch that catches up gets several revisions in one response, which continues only the last trace.
-            let is_cut_short = history.allows_gaps
-                && t.spans_of(Stage::EtcdWatch).next().is_some()
-                && t.spans
-                    .iter()
-                    .all(|span| find!(span.attributes, Attribute::EtcdWatchReceived { .. } => ()).is_none());
+            let is_received = |span: &&sim::SpanRecord| {
+                find!(span.attributes, Attribute::EtcdWatchReceived { .. } => ()).is_some()
+            };
+            let (received, sent): (Vec<_>, Vec<_>) = t.spans_of(Stage::EtcdWatch).partition(is_received);
+            let is_cut_short = history.allows_gaps && received.len() < sent.len();
             is_cut_short
                 || t.spans_of(stage).filter(|span| span.start <= change.time).any(|span| {
                     let client = find!(span.attributes, Attribute::Watcher { client, .. } => client.as_str());
