@@ -6,9 +6,7 @@
 use super::set::{PathElement, Set};
 use super::shape::Shape;
 use super::typed::{field_set, merge, with_parents, without};
-use super::{
-    Entry, ManagerId, Managers, NEVER_TRACKED, Update, VersionedSet, apply_update, compare, decode, encode,
-};
+use super::{Entry, ManagerId, Managers, NEVER_TRACKED, Update, VersionedSet, apply_update, compare, encode};
 use crate::catalog::Gvk;
 use crate::json::Json;
 use collect::CollectTree;
@@ -83,7 +81,7 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
     let r = &a.request;
     let mut live = r.live.clone();
     live.remove_at("metadata.managedFields");
-    let mut managers = decode(r.live).unwrap_or_default();
+    let mut managers = super::managers(r.live).unwrap_or_default();
     if managers.is_empty() {
         // Fields present in an empty object, such as `selector: null`, have no owner.
         let empty = match r.shape {

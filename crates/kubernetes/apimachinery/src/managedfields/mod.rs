@@ -108,12 +108,7 @@ static NEVER_TRACKED: LazyLock<Set> = LazyLock::new(|| {
 });
 
 /// Returns the fields that each manager of an object owns, or `None` if an entry of its `managedFields` is invalid.
-pub fn managers(object: &Json) -> Option<Managers> {
-    decode(object)
-}
-
-/// Decodes `metadata.managedFields`, or returns `None` if an entry is invalid.
-fn decode(object: &dyn Tracked) -> Option<Managers> {
+pub fn managers(object: &dyn Tracked) -> Option<Managers> {
     let mut out = Managers::new();
     for e in object.entries()? {
         let (operation, api_version) = (e.operation(), e.api_version().to_owned());
@@ -224,8 +219,8 @@ pub fn update<T: Tracked>(update: &Update<'_, T>) -> Option<Vec<Entry>> {
     let managers = if update.subresource.is_empty() && new.requests_reset() {
         Managers::new()
     } else {
-        let own = if update.subresource.is_empty() { decode(new) } else { None };
-        own.filter(|m| !m.is_empty()).or_else(|| decode(live)).unwrap_or_default()
+        let own = if update.subresource.is_empty() { managers(new) } else { None };
+        own.filter(|m| !m.is_empty()).or_else(|| managers(live)).unwrap_or_default()
     };
     if managers.is_empty() && live.has_uid() {
         return None;
