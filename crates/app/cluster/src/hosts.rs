@@ -32,7 +32,7 @@ impl World {
                 Some(host) => host.processes.push(process),
                 None => {
                     let running = !self.stopped_hosts.borrow().contains(&name);
-                    hosts.push(Host { name, running, processes: vec![process] });
+                    hosts.push(Host { kubelet: kubelet_of(&name), name, running, processes: vec![process] });
                 }
             }
         }
@@ -68,7 +68,7 @@ impl World {
             self.stopped_hosts.borrow_mut().insert(host.name);
         }
         if let Some(controllers) = self.controllers() {
-            let kubelet = format!("kubelet@{name}");
+            let kubelet = kubelet_of(name);
             if running {
                 controllers.restart(&kubelet)
             } else {
@@ -91,4 +91,8 @@ impl World {
         self.move_daemons();
         Ok(host.processes)
     }
+}
+
+fn kubelet_of(host: &str) -> String {
+    format!("kubelet@{host}")
 }

@@ -76,7 +76,10 @@ pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
         |p: &&Process| is_waiting(p) || (p.paused || !p.alive) && changes.components.contains(&p.name);
     let idle: Vec<_> = cluster.processes.iter().filter(is_idle).collect();
     let line = |process: &&Process| {
-        let (fault, label) = toggle(t, process);
+        let (fault, label) = match cluster.host_of(&process.name).filter(|host| !host.running) {
+            Some(host) => (Fault::StartHost { host: host.name.clone() }, t.s(msg::HOST_START).into()),
+            None => toggle(t, process),
+        };
         let onclick = move |_| {
             crate::dom::focus("[data-do=pause-menu]");
             cluster::inject(fault.clone());

@@ -98,7 +98,9 @@ impl Cluster {
 
     /// Returns the host that a process runs on.
     pub fn host_of(&self, process: &str) -> Option<&Host> {
-        self.hosts.iter().find(|host| host.processes.iter().any(|name| name == process))
+        self.hosts
+            .iter()
+            .find(|host| host.processes.iter().chain([&host.kubelet]).any(|name| name == process))
     }
 }
 
@@ -111,6 +113,8 @@ pub struct Host {
     pub running: bool,
     /// The names of its API server, its etcd member and its other static Pods.
     pub processes: Vec<String>,
+    /// The name of its kubelet's process.
+    pub kubelet: String,
 }
 
 /// A process that is down, or that cannot serve the cluster's data. It can have several causes.

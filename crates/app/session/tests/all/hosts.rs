@@ -65,3 +65,14 @@ fn external_etcd_fails_apart_from_the_api_server() {
 fn a_basic_cluster_has_no_hosts() {
     assert_eq!(hosts(&mut page(Profile::Basic, None)), [""; 0]);
 }
+
+#[test]
+fn the_containers_of_a_stopped_host_are_not_said_to_keep_running() {
+    let page = &mut Page::new(Config::page(), 0);
+    let note = |page: &mut Page| {
+        page_state::views::raft::consequences::of_process(i18n::T::default(), &cluster(page), "kubelet@cp1")
+    };
+    assert!(note(page).starts_with("While it is down, its containers keep running."));
+    page.fault(Fault::StopHost { host: "cp1".into() });
+    assert!(note(page).starts_with("Its host is stopped, and so are its containers."));
+}
