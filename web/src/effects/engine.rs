@@ -32,7 +32,9 @@ pub fn use_session_queries(ui: &Ui, session: &Session, view: &View, lang: Lang) 
     let command = session.run().map(|run| CommandQuery { run, rows: crate::query::COMMAND_ROWS });
     use_in_session(ui, command, SessionAction::Command);
     let raft = view.view_kind == ViewKind::Raft;
-    use_in_session(ui, raft.then_some(ReplicationQuery {}), SessionAction::Replication);
+    // A scenario is about its latest write, even while an earlier one waits.
+    let selected = session.trace().filter(|_| view.raft_scenario().is_none());
+    use_in_session(ui, raft.then_some(ReplicationQuery { selected }), SessionAction::Replication);
     let messages =
         raft.then_some(MessagesQuery { count: MESSAGES, heartbeats: view.cluster.raft.heartbeats });
     use_in_session(ui, messages, SessionAction::Messages);

@@ -154,8 +154,9 @@ queries! {
     Lesson(LessonQuery { lang: Lang }) -> Lesson;
     /// The next turn of a scenario. It is not found while the scenario waits.
     Scenario(ScenarioQuery { position: Position }) -> Turn;
-    /// The terms in each Raft log, and the entry of the user's latest write.
-    Replication(ReplicationQuery {}) -> raft::Replication;
+    /// The terms in each Raft log, and the entry of the `selected` request if it is a write of the user's, or else of
+    /// their latest.
+    Replication(ReplicationQuery { selected: Option<TraceId> }) -> raft::Replication;
     /// The summary of the database file of the member with this index. A stopped member's is unavailable.
     Database(DatabaseQuery { member: usize }) -> storage::Database;
     /// A range of the pages of that file.

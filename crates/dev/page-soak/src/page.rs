@@ -179,7 +179,7 @@ impl Page {
                 .filter_map(|folder| Some((folder.clone(), self.query(versions(folder)).ok()?)))
                 .collect(),
             holds: self.get(MessagesQuery { count: 0, heartbeats: false }).rules,
-            replication: self.get(ReplicationQuery {}),
+            replication: self.get(ReplicationQuery { selected: None }),
             keys: self.query(protocol::query::KeysQuery { count: 1000, ..key_suggestions("", None) }),
             values: KEYS.map(|key| (key.into(), self.query(stored(key)))).into(),
             caches: ["configmaps", "secrets"]

@@ -135,6 +135,7 @@ mod tests {
                 index: *index,
                 term: *term,
                 bytes: 0,
+                is_lease_request: false,
                 summary: String::new(),
                 key: None,
                 value: None,

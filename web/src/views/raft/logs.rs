@@ -81,8 +81,7 @@ fn cell(
 pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) -> Html {
     let t = ui.t;
     let pinned = replication.write.as_ref().map(|write| write.entry.index).filter(|index| *index > 0);
-    let newest = network.cluster.members.iter().map(|m| m.last_index).max().unwrap_or(0);
-    let columns = columns(newest, pinned, limit);
+    let columns = columns(&network.cluster.members, pinned, limit);
     // Entries have the colour of their term, so the legend takes that of the newest.
     let newest_term = replication.members.iter().filter_map(|replica| Some(replica.terms.last()?.term)).max();
     let is_pinned = |column: &Column| Some(column.0) == pinned;

@@ -1,4 +1,4 @@
-//! What has become of the user's latest write.
+//! What has become of the user's selected or latest write.
 
 use protocol::TraceId;
 use protocol::lesson::Part;

@@ -93,7 +93,7 @@ impl Page {
     /// Returns the state of the latest write, and the number of members that have its entry.
     fn write(&self) -> (WriteState, usize) {
         let write =
-            explain::views::raft::replication(self.session.world(), &Default::default()).write.unwrap();
+            explain::views::raft::replication(self.session.world(), &Default::default(), None).write.unwrap();
         (write.state, write.holders.len())
     }
 }

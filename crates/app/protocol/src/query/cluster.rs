@@ -260,7 +260,9 @@ pub struct Entry {
     pub term: u64,
     /// `txn /registry/pods/default/dnsutils`, `lease grant`, `empty`, …
     pub summary: String,
-    /// The first key that the entry changes, if any.
+    /// Whether it is about a lease, of etcd's or of Kubernetes'. An idle cluster appends little else.
+    pub is_lease: bool,
+    /// The first key that the entry changes, unless that depends on a comparison.
     pub key: Option<String>,
     /// The value that it puts there, if that is short text.
     pub value: Option<String>,

@@ -50,7 +50,7 @@ fn stored(key: &str) -> ValueQuery {
 }
 
 fn write_state(page: &mut Page) -> WriteState {
-    page.query(ReplicationQuery {}).write.unwrap().state
+    page.query(ReplicationQuery { selected: None }).write.unwrap().state
 }
 
 #[test]
@@ -230,13 +230,13 @@ fn a_member_that_is_started_by_hand_takes_its_own_place() {
         raft_answer(page),
         "3 voters; a quorum is 2. 2 are running, so the next failure stops writes."
     );
-    assert_eq!(page.query(ReplicationQuery {}).write.unwrap().holders, ["m1", "m3@1"]);
+    assert_eq!(page.query(ReplicationQuery { selected: None }).write.unwrap().holders, ["m1", "m3@1"]);
     assert_eq!((doubt(page), page.query(ClusterQuery {}).outages), (None, vec![]));
 
     page.fault(Fault::Restart { process: "m2".into() });
     page.fault(Fault::Lead { process: "m3@1".into() });
     page.enter(1, "sleep 5; etcdctl put a 2; kill %1; sleep 5");
-    let write = page.query(ReplicationQuery {}).write.unwrap();
+    let write = page.query(ReplicationQuery { selected: None }).write.unwrap();
     assert_eq!((write.leader.as_deref(), write.state), (Some("m3@1"), WriteState::Committed));
     assert_eq!(write.holders[..2], ["m1", "m2"]);
 }

@@ -6,7 +6,7 @@ use protocol::{Config, Fault};
 
 fn rows(page: &mut Page) -> Vec<(String, RaftRole)> {
     let cluster = page.query(ClusterQuery {});
-    let replication = page.query(ReplicationQuery {});
+    let replication = page.query(ReplicationQuery { selected: None });
     assert!(cluster.members.iter().map(|m| &m.name).eq(replication.members.iter().map(|m| &m.name)));
     cluster.members.into_iter().map(|member| (member.name, member.role)).collect()
 }

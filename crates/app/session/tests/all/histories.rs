@@ -99,7 +99,7 @@ fn a_write_is_lost_once_only_the_restored_member_runs() {
     assert_eq!(outcomes(page, [write]), ["stored"]);
     ["m2", "m3"].into_iter().for_each(|name| page.fault(Fault::Crash { process: name.into() }));
     assert_eq!(outcomes(page, [write]), ["lost"]);
-    let pinned = page.query(ReplicationQuery {}).write.unwrap();
+    let pinned = page.query(ReplicationQuery { selected: None }).write.unwrap();
     assert_eq!((pinned.state, pinned.holders), (WriteState::Discarded, Vec::new()));
 }
 
@@ -125,7 +125,7 @@ fn members_that_were_restored_from_different_snapshots_have_different_writes() {
     let later = put(page, "c");
     page.pass(1);
     assert_eq!(outcomes(page, [in_both, later]), ["stored", "stored"]);
-    let pinned = page.query(ReplicationQuery {}).write.unwrap();
+    let pinned = page.query(ReplicationQuery { selected: None }).write.unwrap();
     assert_eq!((pinned.state, pinned.holders.len()), (WriteState::Committed, 3));
 }
 
@@ -150,7 +150,10 @@ fn the_members_of_a_saved_cluster_share_its_new_history() {
         page.pass(1);
         page.fault(Fault::Crash { process: name.into() });
         assert_eq!(outcomes(page, [write]), ["stored"]);
-        assert_eq!(page.query(ReplicationQuery {}).write.unwrap().state, WriteState::Committed);
+        assert_eq!(
+            page.query(ReplicationQuery { selected: None }).write.unwrap().state,
+            WriteState::Committed
+        );
     }
 }
 

@@ -101,7 +101,7 @@ fn an_acknowledged_entry_stays_committed_when_every_member_crashes() {
         for n in 1..=members {
             page.fault(Fault::Crash { process: format!("m{n}") });
         }
-        let replication = page.query(ReplicationQuery {});
+        let replication = page.query(ReplicationQuery { selected: None });
         let highest = replication.members.iter().map(|replica| replica.highest_commit).max();
         assert_eq!(highest, Some(replication.write.unwrap().entry.index), "{members} members");
     }

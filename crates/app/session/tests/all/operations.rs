@@ -153,7 +153,7 @@ fn a_partial_restore_is_reported_until_it_is_undone() {
     );
     // The other cluster has an entry with the same index and term, which is not a copy of this write.
     let has_write = |page: &mut Page| {
-        let logs = page.query(ReplicationQuery {});
+        let logs = page.query(ReplicationQuery { selected: None });
         logs.write.is_some_and(|write| !write.holders.is_empty())
     };
     assert_eq!(run(page, "etcdctl put only-m1 x"), "OK\n");

@@ -86,7 +86,7 @@ fn a_loop_does_not_take_over_a_step() {
         page.pass(1);
         let written = page.query(NowQuery {}).written;
         assert_eq!(page.path(written).request.target, "/mine 1");
-        assert_eq!(page.query(ReplicationQuery {}).write.map(|write| write.trace), written);
+        assert_eq!(page.query(ReplicationQuery { selected: None }).write.map(|write| write.trace), written);
     }
 }
 

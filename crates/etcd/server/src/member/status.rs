@@ -83,7 +83,9 @@ pub struct EntryView {
     pub bytes: u64,
     /// A short description for display.
     pub summary: String,
-    /// The first key that the entry changes, if any.
+    /// Whether it grants or revokes a lease.
+    pub is_lease_request: bool,
+    /// The first key that the entry changes, unless that depends on a comparison.
     pub key: Option<String>,
     /// The value of a plain put, if it is short printable text.
     pub value: Option<String>,
@@ -146,7 +148,7 @@ impl Member {
 impl EntryView {
     /// Summarizes an entry.
     pub fn new(e: &Entry) -> EntryView {
-        let (mut key, mut value) = (None, None);
+        let (mut key, mut value, mut is_lease_request) = (None, None, false);
         let summary = if e.r#type == ENTRY_CONF_CHANGE {
             match ConfChange::decode(e.payload()) {
                 Ok(c) => format!("conf change: member {:x}", c.node_id),
@@ -160,11 +162,20 @@ impl EntryView {
                 |r| {
                     key = first_key(&r).map(|key| String::from_utf8_lossy(key).into_owned());
                     value = r.put.as_ref().and_then(|put| short_text(&put.value));
+                    is_lease_request = r.lease_grant.is_some() || r.lease_revoke.is_some();
                     summary(&r)
                 },
             )
         };
-        EntryView { index: e.index, term: e.term, bytes: e.payload().len() as u64, summary, key, value }
+        EntryView {
+            index: e.index,
+            term: e.term,
+            bytes: e.payload().len() as u64,
+            summary,
+            is_lease_request,
+            key,
+            value,
+        }
     }
 }
 
@@ -175,13 +186,21 @@ fn short_text(value: &[u8]) -> Option<String> {
 }
 
 fn first_key(r: &InternalRaftRequest) -> Option<&[u8]> {
-    let in_txn = || match r.txn.as_ref()?.success.first()?.request.as_ref()? {
+    let in_txn = || written_key(r.txn.as_ref().filter(|txn| !writes_on_failure(txn))?.success.first()?);
+    let key = r.put.as_ref().map(|put| &put.key).or(r.delete_range.as_ref().map(|delete| &delete.key));
+    key.map(|key| &key[..]).or_else(in_txn)
+}
+
+fn written_key(op: &RequestOp) -> Option<&[u8]> {
+    match op.request.as_ref()? {
         request_op::Request::RequestPut(put) => Some(&put.key),
         request_op::Request::RequestDeleteRange(delete) => Some(&delete.key),
         _ => None,
-    };
-    let key = r.put.as_ref().map(|put| &put.key).or(r.delete_range.as_ref().map(|delete| &delete.key));
-    key.or_else(in_txn).map(|key| &key[..])
+    }
+}
+
+fn writes_on_failure(txn: &TxnRequest) -> bool {
+    txn.failure.iter().any(|op| written_key(op).is_some())
 }
 
 fn summary(r: &InternalRaftRequest) -> String {
@@ -225,9 +244,12 @@ fn txn_summary(t: &TxnRequest) -> String {
         Some(request_op::Request::RequestRange(r)) => format!("range {}", String::from_utf8_lossy(&r.key)),
         _ => "txn".into(),
     };
-    match t.success.as_slice() {
-        [] => "txn".into(),
-        [one] => format!("txn {}", op(one)),
-        [one, rest @ ..] => format!("txn {} and {} more", op(one), rest.len()),
-    }
+    let branch = |ops: &[RequestOp]| match ops {
+        [] => String::new(),
+        [one] => format!(" {}", op(one)),
+        [one, rest @ ..] => format!(" {} and {} more", op(one), rest.len()),
+    };
+    let otherwise =
+        if writes_on_failure(t) { format!(", else{}", branch(&t.failure)) } else { String::new() };
+    format!("txn{}{otherwise}", branch(&t.success))
 }

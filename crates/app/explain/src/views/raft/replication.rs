@@ -1,4 +1,4 @@
-//! The terms in each member's log, and the log entry of the user's latest write.
+//! The terms in each member's log, and the log entry of the user's write.
 
 use super::messages;
 use super::state::{self, StoppedMembers, term_ranges};
@@ -18,12 +18,13 @@ use wire::raftpb::{ENTRY_CONF_CHANGE, ENTRY_NORMAL};
 /// The number of the user's writes that are checked for having been overwritten.
 const RECENT_WRITES: usize = 4;
 
-/// Returns the terms in each member's log, and where the entry of the user's latest write is.
-pub fn replication(world: &World, stopped: &StoppedMembers) -> Replication {
+/// Returns the terms in each member's log, and where the entry of one of the user's writes is: the `selected` request,
+/// if that is one, or else the latest.
+pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64>) -> Replication {
     let latest = world.sim().trace().scan(TraceId(0), |all| {
         // The command that began last decides, so that a loop in another terminal does not replace its write.
         let mut writes: Vec<_> = all.filter(|t| t.client.is_user() && t.modifies.is_write()).collect();
-        writes.sort_by_key(|t| t.command.as_ref().map(|command| command.id));
+        writes.sort_by_key(|t| (Some(t.id.0) == selected, t.command.as_ref().map(|command| command.id)));
         writes.into_iter().rev().find_map(|t| user_write(world, t))
     });
     let (mut write, positions) =

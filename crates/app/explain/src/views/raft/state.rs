@@ -8,6 +8,9 @@ use protocol::query::{Entry, Member};
 /// How many entries of a member's log are reported.
 pub const MAX_LOG_ENTRIES: u64 = 40;
 
+/// The keys that nodes, controllers and API servers renew every few seconds.
+const LEASE_PREFIXES: [&str; 2] = ["/registry/leases/", "/registry/masterleases/"];
+
 /// Identifies a log entry in all members.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct EntryId {
@@ -30,7 +33,9 @@ pub struct StoppedMembers {
 
 /// Converts a log entry for the page.
 pub fn entry(e: &etcd_server::EntryView) -> Entry {
+    let renews = |key: &String| LEASE_PREFIXES.iter().any(|prefix| key.starts_with(prefix));
     Entry {
+        is_lease: e.is_lease_request || e.key.as_ref().is_some_and(renews),
         index: e.index,
         term: e.term,
         summary: e.summary.clone(),

@@ -195,7 +195,9 @@ fn raft_knows_that_a_transaction_took_its_failure_branch() {
     for (value, has_failed) in [("1", true), ("2", false)] {
         scene = scene
             .after(&format!(r#"printf 'value("a") = "{value}"\n\nput x 1\n\nput a 2\n\n' | etcdctl txn"#));
-        let write = scene.page.query(protocol::query::ReplicationQuery {}).write.expect("a write");
+        let write =
+            scene.page.query(protocol::query::ReplicationQuery { selected: None }).write.expect("a write");
         assert_eq!(write.took_failure_branch, has_failed);
+        assert_eq!((write.entry.summary.as_str(), write.entry.key), ("txn put x, else put a", None));
     }
 }
