@@ -97,7 +97,7 @@ pub fn inspector(props: &Props) -> Html {
                 if let Some(error) = &value.error { <p class="err"><code lang="en">{ error }</code></p> }
                 { match (format, text) {
                         (Some(ValueFormat::Text), Some(text)) => html! {
-                            <Text<Value> ui={ui.clone()} at={at(text)} label={value.title.clone()} numbers=true />
+                            <Text<Value> ui={ui.clone()} at={at(text)} label={value.title.clone()} is_listing=true />
                         },
                         (Some(ValueFormat::Tree), _) => html! {
                             <Tree ui={ui.clone()} rows={(size.height / 20) as usize} value={value.clone()} />

@@ -1,6 +1,9 @@
 //! Shows a text layer (YAML, JSON or an HTTP message) line by line, with its fields underlined.
 
+use std::rc::Rc;
+
 use i18n::{msg, say};
+use protocol::query::Origin;
 use yew::prelude::*;
 
 use super::hex::LayerRef;
@@ -19,7 +22,8 @@ pub struct Props<W: 'static> {
     pub ui: Ui,
     pub at: LayerRef<W>,
     pub label: AttrValue,
-    pub numbers: bool,
+    /// Whether it is an object for reading: its lines are numbered, and kubectl's annotation is shortened to one.
+    pub is_listing: bool,
 }
 
 impl<W> PartialEq for Props<W> {
@@ -27,7 +31,7 @@ impl<W> PartialEq for Props<W> {
         self.ui == other.ui
             && self.at == other.at
             && self.label == other.label
-            && self.numbers == other.numbers
+            && self.is_listing == other.is_listing
     }
 }
 
@@ -61,7 +65,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     html! {
         <div
             ref={node}
-            class={classes!("yaml", "scroll", props.numbers.then_some("numbered"))}
+            class={classes!("yaml", "scroll", props.is_listing.then_some("numbered"))}
             role="region"
             tabindex="0"
             aria-label={props.label.clone()}
@@ -74,7 +78,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
                         ui={props.ui.clone()}
                         pieces={pieces.clone()}
                         {highlight}
-                        number={props.numbers.then_some(n + 1)}
+                        number={props.is_listing.then_some(n + 1)}
                         only_line={lines.len() == 1}
                     />
                 }
@@ -104,9 +108,16 @@ fn line(props: &LineProps) -> Html {
     let hue = highlighted.map_or(0, |(path, _)| highlight.style(path).0);
     let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
     // A token would take twenty lines, and hide the headers after it.
-    let cut = pieces
+    let is_token = pieces
         .first()
         .is_some_and(|piece| piece.text.to_ascii_lowercase().starts_with("authorization: bearer "));
+    // Likewise the annotation, which repeats the manifest. Selecting it shows all of it.
+    let is_copy = |(path, origin): &(Rc<str>, Origin)| {
+        *origin == Origin::Annotation && highlight.state.pinned.as_ref() != Some(path)
+    };
+    let is_in_listing = props.number.is_some() && !props.only_line;
+    let cut =
+        is_token || is_in_listing && pieces.iter().filter(|p| !p.tag).flat_map(|p| &p.field).any(is_copy);
     html! {
         <div
             class={classes!("yaml-line", highlighted.is_some().then_some("highlighted"), cut.then_some("cut"))}

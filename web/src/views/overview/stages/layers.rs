@@ -86,7 +86,7 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
                     }
                 </div>
                 if is_text(layer) {
-                    <Text<StageDetail> ui={ui.clone()} {at} {label} numbers=false />
+                    <Text<StageDetail> ui={ui.clone()} {at} {label} is_listing=false />
                 } else {
                     <Hex<StageDetail>
                         ui={ui.clone()}
