@@ -62,7 +62,10 @@ pub fn use_inspected(session: &Session, view: &View) -> Inspected {
     let outline = view.view_kind == ViewKind::Bytes;
     let len = if outline && view.bytes.is_hex() { WHOLE } else { EXCERPT };
     let value = use_query(inspected::source(session, view).map(|source| ValueQuery { source, len, outline }));
-    let text =
-        use_query(Some(query::value(Source::Text { text: view.editor.doc.text.to_string() }, EXCERPT)));
+    let text = &view.editor.doc.text;
+    // With one document there is nothing to choose, and the text is not parsed again for each request.
+    let object =
+        value.found().filter(|_| text.contains("\n---")).and_then(|value| inspected::identity(&value));
+    let text = use_query(Some(query::value(Source::Text { text: text.to_string(), object }, EXCERPT)));
     Inspected { value, text: text.found() }
 }

@@ -4,8 +4,10 @@ use crate::input_format::{self, ParsedInput};
 use crate::layers::{self, Fields, ValueBytes};
 use crate::provenance::Provenance;
 use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
+use apimachinery::catalog::Gvk;
 use apimachinery::codec;
 use apimachinery::json::Json;
+use apimachinery::types::metav1::ObjectMeta;
 use bytes::Bytes;
 use encryption::{EncryptionConfiguration, PartKind, Transformer, TransformerMap};
 use protocol::query::{DecodeStage, DecryptHint, Form, Layer, Step, Value};
@@ -280,8 +282,14 @@ pub fn is_object_prefix(prefix: &str) -> bool {
 }
 
 /// Maps the fields of a manifest to its text. A script, which starts with `#!`, has no fields.
-pub fn decode_manifest(text: &str) -> Value {
-    let bytes = Bytes::copy_from_slice(text.as_bytes());
+///
+/// Of several documents, it maps the one whose kind and name are `object`, or else the first.
+pub fn decode_manifest(text: &str, object: Option<&(String, String)>) -> Value {
+    let (starts, objects): (Vec<_>, Vec<_>) = documents(text).into_iter().unzip();
+    let start = objects.iter().position(|own| Some(own) == object).map_or(0, |index| starts[index]);
+    // Blanking the earlier documents keeps the offsets of the fields.
+    let blank = text[..start].bytes().map(|byte| if byte == b'\n' { byte } else { b' ' });
+    let bytes: Bytes = blank.chain(text[start..].bytes()).collect();
     let (mut fields, mut from) = (Fields::default(), Provenance::default());
     let layer = if text.starts_with("#!") {
         let layer =
@@ -292,9 +300,26 @@ pub fn decode_manifest(text: &str) -> Value {
             Ok(json) => from.mark_sent(&json, true),
             Err(e) => return Value { error: Some(e.converting()), ..Value::default() },
         }
-        layers::text_layer(&bytes, &mut fields, &from)
+        let mut layer = layers::text_layer(&bytes, &mut fields, &from);
+        layer.data = text.as_bytes()[..layer.data.len()].to_vec();
+        layer
     };
-    Value { layers: vec![layer], fields: fields.into_list(), ..Value::default() }
+    Value { layers: vec![layer], fields: fields.into_list(), objects, ..Value::default() }
+}
+
+/// Returns the offset of each document, with its kind and name; none if there is only one.
+fn documents(text: &str) -> Vec<(usize, (String, String))> {
+    let mut end = 0;
+    let describe = |document: &str| {
+        end += document.len();
+        let object = apimachinery::yaml::to_json(document.as_bytes()).ok()?;
+        let name = ObjectMeta::from_json(object.get("metadata")?).ok()?.name().to_owned();
+        Some((end - document.len(), (Gvk::of_json(&object).kind, name)))
+    };
+    text.split_inclusive("\n---")
+        .filter(|document| document.len() < text.len())
+        .filter_map(describe)
+        .collect()
 }
 
 #[cfg(test)]

@@ -24,17 +24,23 @@ impl Inspected {
         self.value.found().or(self.text.clone())
     }
 
-    /// Whether the value and the text are different objects, judging by kind and name.
+    /// Whether the value is none of the objects in the text, judging by kind and name.
     pub fn is_other_object(&self) -> bool {
         let (Some(value), Some(text)) = (self.value.found(), &self.text) else { return false };
         let differs = |path| field(&value, path).zip(field(text, path)).is_some_and(|(a, b)| a != b);
-        differs("kind") || differs("metadata.name")
+        let is_in_text = identity(&value).is_some_and(|object| text.objects.contains(&object));
+        !is_in_text && (differs("kind") || differs("metadata.name"))
     }
 }
 
 /// Returns the value of a field, without quotes.
 pub fn field<'a>(value: &'a Value, path: &str) -> Option<&'a str> {
     value.fields.iter().find(|field| field.path == path).map(|field| field.value.trim_matches('"'))
+}
+
+/// Returns the kind and the name of an object.
+pub fn identity(value: &Value) -> Option<(String, String)> {
+    Some((field(value, "kind")?.to_owned(), field(value, "metadata.name")?.to_owned()))
 }
 
 /// Returns the request that is shown: the followed one, unless Bytes has selected another.

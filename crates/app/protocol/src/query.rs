@@ -188,8 +188,8 @@ pub enum Source {
     Stored { key: Vec<u8>, revision: Option<i64> },
     /// The payload of a request at a stage. The defaults are the followed request and its latest stage.
     Request { trace: Option<TraceId>, span: Option<SpanId> },
-    /// The text in the editor.
-    Text { text: String },
+    /// The text in the editor. Its fields are those of the document with this kind and name, or else of the first.
+    Text { text: String, object: Option<(String, String)> },
     /// The input set by [`crate::View::SetDecoderInput`].
     DecoderInput {
         /// Changed by the page along with the input, so that the query is evaluated again.

@@ -69,7 +69,7 @@ fn hexadecimal_keys_are_printed_as_yaml() {
 #[test]
 fn field_paths_are_short_and_distinct() {
     let text = format!(r#"{{"{}": [1, 2]}}"#, "k".repeat(1000));
-    let value = inspect::decode::decode_manifest(&text);
+    let value = inspect::decode::decode_manifest(&text, None);
     let [_, first, second] = &value.fields[..] else { panic!("{:?}", value.fields) };
     assert!(first.path.len() < 300 && first.path != second.path, "{}", first.path);
     // The text and the JSON agree on the paths: the key, the list and its two items are marked.

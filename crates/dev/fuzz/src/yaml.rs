@@ -25,7 +25,7 @@ folded: >- # comment
 pub fn run(data: &[u8]) {
     yaml::decode_stream(&yaml::transcoded(data));
     if let Ok(text) = str::from_utf8(data) {
-        value::assert_ranges(&inspect::decode::decode_manifest(text));
+        value::assert_ranges(&inspect::decode::decode_manifest(text, None));
         for position in yaml::positions(data).unwrap_or_default() {
             assert!(text.get(position.key).and(text.get(position.value)).is_some(), "{}", position.path);
         }

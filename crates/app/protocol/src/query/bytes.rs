@@ -182,6 +182,8 @@ pub struct Value {
     pub fields: Vec<Field>,
     /// Those that exist of: YAML, protobuf or JSON, ciphertext, enclosing message.
     pub layers: Vec<Layer>,
+    /// For a manifest with several documents: the kind and the name of each.
+    pub objects: Vec<(String, String)>,
     /// The decryption or decoding error.
     pub error: Option<String>,
     /// For a stored value: the stages that decode it, up to the one that failed.

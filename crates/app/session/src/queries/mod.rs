@@ -255,7 +255,7 @@ impl QueryContext<'_> {
                     None => QueryResult::UNAVAILABLE,
                 }
             }
-            Source::Text { text } => query.found(decode_manifest(text)),
+            Source::Text { text, object } => query.found(decode_manifest(text, object.as_ref())),
             Source::DecoderInput { key, config, .. } => {
                 let transformers =
                     self.server.and_then(|server| server.with_server(|s| s.transformers().clone()));
