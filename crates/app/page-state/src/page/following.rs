@@ -78,8 +78,10 @@ impl Page {
         }
         // A lesson's phase stays selected in whichever request is followed.
         let is_untouched = self.view.stepper.is_at_opening() || self.view.stepper.preselected().is_some();
-        match candidate.decide(Shown { trace: self.session.following.trace, is_untouched }, self.seen.handled)
-        {
+        // In a fast loop, the engine can still report the request of an earlier command.
+        let chosen = self.session.following.command.filter(|_| self.view.stepper.is_at_opening());
+        let trace = chosen.map_or(self.session.following.trace, |(_, selection)| selection);
+        match candidate.decide(Shown { trace, is_untouched }, self.seen.handled) {
             Decision::FollowCommand(run, trace) => {
                 self.change_session(SessionAction::FollowCommand(run, trace))
             }

@@ -1,7 +1,7 @@
 mod scenarios;
 
 use protocol::lesson::{Evidence, Lesson};
-use protocol::query::{Now, Path, RaftRole};
+use protocol::query::{Now, Path, RaftRole, ShownCommand};
 use protocol::view::Focus;
 use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Start};
 use protocol::{Event, Run, RunProgress, ViewKind};
@@ -381,6 +381,17 @@ fn a_breakpoint_shows_its_request_once() {
     page.report_now(Now { trace: Some(7), ..Now::default() });
     assert_eq!((page.render(), page.view.stepper.playing), (vec![follow(7)], false));
     assert_eq!(page.render(), []);
+}
+
+#[test]
+fn a_fast_loop_is_followed_although_the_engine_lags_behind_the_page() {
+    let mut page = running(ClusterKind::Own);
+    page.respond(response(Cause::Update, 9));
+    for run in 3..8 {
+        let command = Some(ShownCommand { line: 1, run });
+        page.report_now(Now { command, typed: Some(run), trace: Some(run - 2), ..Now::default() });
+        assert_eq!(page.render(), [follow(run)]);
+    }
 }
 
 #[test]
