@@ -49,4 +49,5 @@ test("a second apply opens on its merge, and Commands leads back to the first", 
   await app.press("Enter", app.locator(".command-list button", "Created ConfigMap default/color"));
   await app.expectText(OUTCOME, /Created ConfigMap default\/color/);
   await expect(app.locator('[data-do="commands"]')).toBeFocused();
+  await expect(app.locator(".command-list")).toHaveCount(0);
 });

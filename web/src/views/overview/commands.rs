@@ -7,13 +7,11 @@ use protocol::{RunId, TraceId};
 use yew::prelude::*;
 
 use crate::actions::step;
-use crate::components::popover::use_popover;
+use crate::components::popover::{MenuHandle, use_menu};
 use crate::query::{self, use_query};
 use crate::state::session::SessionAction;
 use crate::state::views::overview::following::resource_and_name;
 use crate::ui::{Ui, icon};
-
-const BUTTON: &str = "[data-do=commands]";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -26,16 +24,14 @@ pub struct Props {
 
 #[component(Commands)]
 pub fn commands(props: &Props) -> Html {
-    let root = use_node_ref();
-    let open = use_popover(&root);
-    let (toggle, close) = (open.clone(), open.setter());
-    let close = Callback::from(move |()| {
-        close.set(false);
-        crate::dom::focus(BUTTON);
-    });
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(
+        ".commands > button, .command-list > ul > li > button, .command-list summary, .command-list [open] button",
+    );
+    let toggle = open.clone();
     html! {
-        <div class="commands" ref={root}>
+        <div class="commands" ref={root} {onkeydown}>
             <button
+                ref={button}
                 class="btn sm"
                 data-do="commands"
                 aria-expanded={open.to_string()}
