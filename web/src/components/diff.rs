@@ -8,6 +8,9 @@ use crate::highlight::use_highlight;
 use crate::state::highlight::HighlightAction;
 use crate::ui::Ui;
 
+/// The number of lines, from the first change on, that a shortened difference tries to show.
+const MIN_CHANGED: usize = 4;
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
@@ -36,9 +39,15 @@ pub fn diff_view(props: &Props) -> Html {
     // The button takes the place of one line.
     let pinned = |line: &DiffLine| highlight.state.pinned.is_some() && highlight.is(&line.path);
     let hides_pinned = lines.iter().position(pinned).is_some_and(|index| index >= props.rows);
-    let shown =
-        if *expanded || hides_pinned || lines.len() <= props.rows + 1 { lines.len() } else { props.rows };
     let first = lines.iter().position(|line| line.kind != LineKind::Context);
+    let shown = if *expanded || hides_pinned || lines.len() <= props.rows + 1 {
+        0..lines.len()
+    } else {
+        // The parents of a deep field must not leave room for only its old value.
+        let start =
+            first.filter(|first| first + MIN_CHANGED > props.rows).map_or(0, |first| first.saturating_sub(1));
+        start..lines.len().min(start + props.rows)
+    };
     let line = |(index, line): (usize, &DiffLine)| {
         let (class, mark, name) = match line.kind {
             LineKind::Context => ("context", "", None),
@@ -94,10 +103,12 @@ pub fn diff_view(props: &Props) -> Html {
             data-part={props.part}
             onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}
         >
-            <ol ref={list} tabindex="-1" {onkeydown}>{ for lines[..shown].iter().enumerate().map(line) }</ol>
-            if shown < lines.len() {
+            <ol ref={list} tabindex="-1" {onkeydown}>
+                { for shown.clone().zip(&lines[shown.clone()]).map(line) }
+            </ol>
+            if shown.len() < lines.len() {
                 <button class="link" data-do="expand-diff" onclick={expand}>
-                    { more(lines.len() - shown + props.diff.omitted) }
+                    { more(lines.len() - shown.len() + props.diff.omitted) }
                 </button>
             } else if props.diff.omitted > 0 {
                 <p class="label">{ more(props.diff.omitted) }</p>
