@@ -19,8 +19,9 @@ import {
 /** Presses the primary button until it no longer says Next, and returns the phases that it named. */
 async function walk(app: App) {
   const names = [];
-  for (let label = await app.text(PRIMARY); label.startsWith("Next"); label = await app.text(PRIMARY)) {
-    names.push(label.replace("Next: ", ""));
+  const lead = /^(Next|Afterwards): /;
+  for (let label = await app.text(PRIMARY); lead.test(label); label = await app.text(PRIMARY)) {
+    names.push(label.replace(lead, ""));
     await step(app);
     await app.expectText(".phase-name", new RegExp(`${names.at(-1)}$`));
   }
@@ -104,6 +105,6 @@ test("Step commands pauses a typed command, and Ctrl-C ends its walk", async ({ 
   expect(await app.text(PRIMARY)).toBe("Next: Replicate");
   await app.expectVisible('.clock[data-do="run"]');
   await app.press("Control+c");
-  for (let i = 0; i < 10 && (await app.text(PRIMARY)).startsWith("Next"); i++) await app.click(PRIMARY);
-  expect(await app.text(PRIMARY)).not.toMatch(/^Next|Stepping/);
+  for (let i = 0; i < 10 && /^(Next|Afterwards)/.test(await app.text(PRIMARY)); i++) await app.click(PRIMARY);
+  expect(await app.text(PRIMARY)).not.toMatch(/^Next|^Afterwards|Stepping/);
 });

@@ -131,7 +131,9 @@ impl Primary {
                     Stride::Stage => stage.name().to_owned(),
                     Stride::Phase => explain::phase_name(t, stage, phase),
                 };
-                return say!(t, msg::DO_NEXT_NAMED, name);
+                // The backend commit is not one of the numbered phases.
+                let key = if stage == Stage::DbPage { msg::DO_AFTERWARDS } else { msg::DO_NEXT_NAMED };
+                return say!(t, key, name);
             }
             Primary::NextObject => msg::COMMAND_NEXT_OBJECT,
             Primary::Next(None) => msg::DO_NEXT,

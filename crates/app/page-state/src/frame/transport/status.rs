@@ -119,7 +119,7 @@ fn step(t: T, s: &Session, v: &View) -> Option<Status> {
                 tone: Tone::Present,
             });
         }
-        Screen::Disk => (t.s(msg::NOW_LATER).into(), false),
+        Screen::Disk => (say!(t, msg::NOW_LATER, n = path.steps.pipeline.phases().len()), false),
         Screen::Phase(phase) => {
             let pipeline = path.steps.pipeline;
             let place =
