@@ -162,9 +162,14 @@ fn a_full_database_accepts_only_deletions() {
         ..Config::default()
     };
     let page = &mut Page::new(config, 0);
-    run(page, "kubectl create configmap a");
+    run(page, "kubectl create configmap a; kubectl create namespace other");
     run(page, "for i in $(seq 20); do seq 30000 | etcdctl put big || true; sleep 1; done");
-    assert_eq!(row(page, Writes), "Deletions only: The database has reached its quota (NOSPACE).");
+    assert_eq!(
+        row(page, Writes),
+        "Only immediate deletions: The database has reached its quota (NOSPACE). \
+         Setting deletionTimestamp is a write too."
+    );
+    fail(page, "kubectl delete namespace other --wait=false");
     fail(page, "kubectl create configmap b");
     run(page, "kubectl delete configmap a");
 }
