@@ -372,3 +372,17 @@ fn hidden_solutions_reveal_no_value_and_no_selection() {
         assert_eq!(Lesson::parse(&text).unwrap().digest, Lesson::parse(&hidden).unwrap().digest);
     }
 }
+
+#[test]
+fn an_exercise_that_predates_read_accepts_it_for_key_and_for_a_failed_admission() {
+    let accepts_read = |phase: &str, line: &str| {
+        let text = exercise(&format!("actions: [{{find: {{phase: {phase}}}, text: C}}]"));
+        let mut player = Player::new(&text.replace("world: {kube: false}, ", "")).unwrap();
+        run(&mut player, &format!("kubectl create configmap a; {line} || true"));
+        player.select(Selection::Phase(trace::Phase::Read));
+        shown(&player).actions[0].status == ActionStatus::Met
+    };
+    assert!(accepts_read("key", "kubectl label configmap a x=1"));
+    assert!(accepts_read("admission", "kubectl delete configmap missing"));
+    assert!(!accepts_read("admission", "kubectl label configmap a x=1"));
+}
