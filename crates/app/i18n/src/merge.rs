@@ -1,9 +1,9 @@
 //! Words apply's decision for each field.
 
-use protocol::explanation::merge::{Merge, MergeAction, OwnerResult};
+use protocol::explanation::merge::{Merge, MergeAction, MergeRow, Owner, OwnerResult};
 
 use crate::conclusion::Conclusion;
-use crate::{Msg, T, msg};
+use crate::{Msg, T, msg, say};
 
 /// Returns the conclusion of a client-side apply's merge.
 pub fn conclusion(t: T, merge: &Merge) -> Conclusion {
@@ -15,12 +15,19 @@ pub fn conclusion(t: T, merge: &Merge) -> Conclusion {
         }
         _ => (msg::MERGE_LEAD, msg::MERGE_REST),
     };
+    let rest = if merge.has_string_data { msg::MERGE_STRING_DATA } else { rest };
     Conclusion { lead: t.s(lead).into(), rest: t.s(rest).into() }
 }
 
 /// Returns what a patch does with a field, and the reason if the values do not show it at a glance.
-pub fn action(action: MergeAction) -> (Msg, Option<Msg>) {
-    match action {
+pub fn action(merge: &Merge, row: &MergeRow) -> (Msg, Option<Msg>) {
+    match row.action {
+        MergeAction::Deletes if row.live.is_none() => (msg::MERGE_DELETES, Some(msg::MERGE_WHY_MOOT)),
+        MergeAction::Restores if row.live.is_none() => (msg::MERGE_SETS, Some(msg::MERGE_WHY_MISSING)),
+        MergeAction::Leaves if !merge.has_last_applied || merge.has_string_data => {
+            (msg::MERGE_LEAVES, Some(msg::MERGE_WHY_UNNAMED))
+        }
+        MergeAction::Reorders => (msg::MERGE_REORDERS, None),
         MergeAction::Deletes => (msg::MERGE_DELETES, Some(msg::MERGE_WHY_REMOVED)),
         MergeAction::Clears => (msg::MERGE_DELETES, Some(msg::MERGE_WHY_NULL)),
         MergeAction::Drops => (msg::MERGE_DELETES, Some(msg::MERGE_WHY_RETAIN)),
@@ -31,7 +38,18 @@ pub fn action(action: MergeAction) -> (Msg, Option<Msg>) {
     }
 }
 
-/// Returns what a server-side apply does with a field. `is_applied` is false if the request has failed.
+/// Names the owner of a field for `manager`, who applies.
+pub fn owner(t: T, owner: &Owner, manager: &str) -> String {
+    let name = &owner.manager;
+    match owner.subresource.as_str() {
+        "" if name != manager => name.clone(),
+        "" if owner.has_applied => say!(t, msg::OWNER_YOU, name),
+        "" => say!(t, msg::OWNER_UPDATE, name),
+        subresource => format!("{name} ({subresource})"),
+    }
+}
+
+/// Returns what a server-side apply does with a field. `is_applied` is false if one of the fields conflicts.
 pub fn result(result: OwnerResult, is_applied: bool) -> Msg {
     match result {
         OwnerResult::Conflict => msg::OWNER_CONFLICT,

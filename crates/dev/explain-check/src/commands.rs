@@ -163,7 +163,8 @@ fn merges(world: &World, e: &CommandExplanation) -> Verdict {
             message.and_then(|message| Json::parse(&message[inspect::layers::find_head(message)?.1..]).ok());
         let Some(patch) = body.filter(|_| merge.omitted == 0) else { continue };
         let mut changes: Vec<_> = merge.rows.iter().filter(|row| row.action.is_change()).collect();
-        changes.retain(|row| row.action != MergeAction::Drops);
+        // These follow from directives.
+        changes.retain(|row| !matches!(row.action, MergeAction::Drops | MergeAction::Reorders));
         take_rows(&patch, String::new(), &mut changes)?;
         ensure!(changes.is_empty(), "the patch {} lacks {changes:?}", patch.to_text());
     }

@@ -6,7 +6,7 @@ use crate::walk::Walk;
 use apimachinery::json::Json;
 use apimachinery::managedfields::{self, ManagerId, PathElement, Set, path_text};
 use collect::CollectTree;
-use protocol::explanation::merge::{FieldName, OwnerResult, OwnerRow, Ownership};
+use protocol::explanation::merge::{FieldName, Owner, OwnerResult, OwnerRow, Ownership};
 use std::collections::BTreeSet;
 use trace::{Attribute, Phase, Stage, find};
 
@@ -32,7 +32,8 @@ pub(crate) fn ownership(walk: &Walk) -> Option<Ownership> {
     let file = apimachinery::yaml::to_json(&crate::summary::request_body(walk.t)?).ok()?;
     let entries = managedfields::managers(&stored)?;
     let entries: Vec<_> = entries.iter().map(|(id, owned)| (id, paths(&owned.set))).collect();
-    let is_own = |id: &ManagerId| id.manager == *manager && id.operation == "Apply";
+    let is_own =
+        |id: &ManagerId| id.manager == *manager && id.operation == "Apply" && id.subresource.is_empty();
     let applied = paths(&Set::from_json(&parse(span.input())?)?);
     let before = entries.iter().filter(|(entry, _)| is_own(entry)).flat_map(|(_, paths)| paths);
     let all: Vec<_> = applied.iter().chain(before).collect_tree::<BTreeSet<_>>().into_iter().collect();
@@ -54,7 +55,12 @@ pub(crate) fn ownership(walk: &Walk) -> Option<Ownership> {
             (true, _) if is_shared => OwnerResult::Takes,
             (true, _) => OwnerResult::Sets,
         };
-        let mut owners: Vec<_> = owners.map(|(entry, _)| entry.manager.clone()).collect();
+        let owner = |id: &ManagerId| Owner {
+            manager: id.manager.clone(),
+            has_applied: id.operation == "Apply",
+            subresource: id.subresource.clone(),
+        };
+        let mut owners: Vec<_> = owners.map(|(entry, _)| owner(entry)).collect();
         owners.dedup();
         Some(OwnerRow { field, file: in_file.map(text), stored: old.map(text), owners, result })
     };
@@ -74,7 +80,7 @@ fn is_neutral(in_file: Option<&Json>, stored: Option<&Json>) -> bool {
 }
 
 /// Returns the name of a path, with its indexes in `object`, and its value there.
-fn locate<'a>(object: &'a Json, path: &[PathElement]) -> (FieldName, Option<&'a Json>) {
+pub(super) fn locate<'a>(object: &'a Json, path: &[PathElement]) -> (FieldName, Option<&'a Json>) {
     path.iter().fold((root(), Some(object)), |(name, value), element| {
         let items = value.and_then(Json::as_arr).map_or(&[][..], |items| items);
         let (key, index) = match element {

@@ -1,9 +1,11 @@
 //! Client-side apply. The last applied manifest, the new one, the live object and the patch that kubectl made of them
 //! are walked together. What is set or deleted is read from the patch, and the other three only give the reason.
 
+use super::owners::locate;
 use super::{IMPLICIT, MAX_ROWS, item, member, root, text};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
+use apimachinery::managedfields;
 use apimachinery::patch::MergeSchema;
 use apimachinery::types::metav1::ObjectMeta;
 use indexmap::IndexSet;
@@ -53,23 +55,37 @@ pub fn three_way(t: &TraceRecord) -> Option<Merge> {
     let mut rows = Vec::new();
     let values = Values { last: last.as_ref(), file: Some(&file), live: Some(&live), patch: Some(&patch) };
     walk_map(&mut rows, &root(), values, schema, "");
-    rows.sort_by_key(|row| (!row.action.is_change()).then(|| (row.action, !is_metadata(row))));
+    let notable = notable(&rows, &live);
+    rows.sort_by_key(|MergeRow { action, field, .. }| {
+        (!action.is_deletion(), (!action.is_change()).then(|| (*action, !notable.contains(&field.keyed))))
+    });
+    let prominent = rows.iter().filter(|row| row.action.is_change()).count() + notable.len();
     let omitted = rows.drain(MAX_ROWS.min(rows.len())..).count();
-    let (is_unchanged, prominent) = (patch == Json::obj(), prominent(&rows));
-    Some(Merge { has_last_applied: last.is_some(), is_unchanged, rows, prominent, omitted })
+    let (is_unchanged, prominent) = (patch == Json::obj(), prominent.min(rows.len()));
+    let has_string_data = Gvk::of_json(&file).kind == "Secret"
+        && last.iter().chain([&file]).any(|manifest| manifest.get("stringData").is_some());
+    Some(Merge { has_last_applied: last.is_some(), has_string_data, is_unchanged, rows, prominent, omitted })
 }
 
-fn is_metadata(row: &MergeRow) -> bool {
-    row.field.keyed.starts_with("metadata.")
-}
-
-/// Counts the changes, and the fields that were never applied. If those are many, they are mostly defaults, so only the
-/// labels and other metadata count.
-fn prominent(rows: &[MergeRow]) -> usize {
-    let left = rows.iter().filter(|row| row.action == MergeAction::Leaves);
-    let are_few = left.clone().count() <= MAX_PROMINENT_LEFT;
-    let left = left.filter(|row| are_few || is_metadata(row)).take(MAX_PROMINENT_LEFT);
-    rows.iter().filter(|row| row.action.is_change()).count() + left.count()
+/// Picks the fields that were never applied, and are shown beside the changes. If there are many, most are defaults, so
+/// only those count whose manager has set few, as `kubectl label` and `kubectl scale` do.
+fn notable(rows: &[MergeRow], live: &Json) -> Vec<String> {
+    let left: Vec<_> = rows
+        .iter()
+        .filter(|row| row.action == MergeAction::Leaves)
+        .map(|row| row.field.keyed.clone())
+        .collect();
+    if left.len() <= MAX_PROMINENT_LEFT {
+        return left;
+    }
+    let managers = managedfields::managers(live).unwrap_or_default();
+    // A controller's bookkeeping is written with the status.
+    let by_manager = managers.iter().filter(|(id, _)| id.subresource != "status").map(|(_, owned)| {
+        let names = owned.set.paths().into_iter().map(|path| locate(live, &path).0.keyed);
+        names.filter(|name| left.contains(name)).collect::<Vec<_>>()
+    });
+    let few: IndexSet<_> = by_manager.filter(|names| names.len() <= MAX_PROMINENT_LEFT).flatten().collect();
+    few.into_iter().take(MAX_PROMINENT_LEFT).collect()
 }
 
 fn add(rows: &mut Vec<MergeRow>, field: FieldName, values: Values, action: MergeAction) {
@@ -112,10 +128,29 @@ fn walk_map(rows: &mut Vec<MergeRow>, at: &FieldName, values: Values, schema: Me
             _ if let Some(list) = list => {
                 let deleted =
                     directive(&format!("$deleteFromPrimitiveList/{key}")).map_or(&[][..], |all| all);
+                if directive(&format!("$setElementOrder/{key}")).is_some() {
+                    add_order(rows, &field, own, list.1);
+                }
                 walk_list(rows, &field, own, list, deleted);
             }
             _ => add_leaf(rows, field, own),
         }
+    }
+}
+
+fn key_of<'a>(item: &'a Json, merge_key: &str) -> &'a Json {
+    item.get(merge_key).unwrap_or(item)
+}
+
+/// Adds a row for a list if the manifest has its items in another order than the cluster.
+fn add_order(rows: &mut Vec<MergeRow>, at: &FieldName, values: Values, merge_key: &str) {
+    let keys = |list: Option<&Json>| -> Option<Vec<String>> {
+        Some(list?.as_arr()?.iter().map(|item| text(key_of(item, merge_key))).collect())
+    };
+    let [last, Some(file), Some(live)] = [values.last, values.file, values.live].map(keys) else { return };
+    if file.iter().filter(|key| live.contains(key)).ne(live.iter().filter(|key| file.contains(key))) {
+        let [last_applied, file, live] = [last, Some(file), Some(live)].map(|keys| Some(keys?.join(", ")));
+        rows.push(MergeRow { field: at.clone(), last_applied, file, live, action: MergeAction::Reorders });
     }
 }
 
@@ -127,9 +162,6 @@ fn walk_list(
     (schema, merge_key): (MergeSchema, &str),
     deleted: &[Json],
 ) {
-    fn key_of<'a>(item: &'a Json, merge_key: &str) -> &'a Json {
-        item.get(merge_key).unwrap_or(item)
-    }
     let items = values.all().filter_map(Json::as_arr).flatten();
     let keys: IndexSet<_> = items.map(|item| key_of(item, merge_key).to_text()).collect();
     for key in keys {

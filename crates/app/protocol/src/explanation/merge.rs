@@ -16,6 +16,8 @@ pub struct FieldName {
 pub struct Merge {
     /// Whether the object has kubectl's last-applied annotation.
     pub has_last_applied: bool,
+    /// Whether it is a Secret with `stringData`, which the server moves into `data`.
+    pub has_string_data: bool,
     /// Whether the patch is empty.
     pub is_unchanged: bool,
     /// The first fields, those that change first. The fields that the server owns are left out.
@@ -54,13 +56,20 @@ pub enum MergeAction {
     Sets,
     /// Sets it, because the cluster no longer has the value that was applied.
     Restores,
-    /// Leaves it, because it has never been applied.
+    /// Puts the items of this list in the manifest's order. The values are their merge keys.
+    Reorders,
+    /// Leaves it, because neither the manifest nor the last applied one has it.
     Leaves,
     /// Leaves it, because the manifest and the cluster agree.
     Equal,
 }
 
 impl MergeAction {
+    /// Reports whether the patch removes the field.
+    pub fn is_deletion(self) -> bool {
+        self < MergeAction::Sets
+    }
+
     /// Reports whether the field is in the patch.
     pub fn is_change(self) -> bool {
         self < MergeAction::Leaves
@@ -88,9 +97,20 @@ pub struct OwnerRow {
     /// Its value before the request.
     pub stored: Option<String>,
     /// The managers that owned it then.
-    pub owners: Vec<String>,
+    pub owners: Vec<Owner>,
     /// What the apply does with it, unless another field conflicts.
     pub result: OwnerResult,
+}
+
+/// One entry of `managedFields`. Two with the same manager are different owners if they wrote in different ways.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Owner {
+    /// The field manager.
+    pub manager: String,
+    /// Whether it used server-side apply, and not an update or a patch.
+    pub has_applied: bool,
+    /// The subresource that it wrote through, such as `scale`; usually empty.
+    pub subresource: String,
 }
 
 /// What a server-side apply does with a field.

@@ -2,7 +2,7 @@
 
 use i18n::{Msg, T, msg, num, say, vars};
 use protocol::explanation::merge::{
-    FieldName, Merge, MergeAction, MergeRow, OwnerResult, OwnerRow, Ownership,
+    FieldName, Merge, MergeAction, MergeRow, Owner, OwnerResult, OwnerRow, Ownership,
 };
 use yew::prelude::*;
 
@@ -14,10 +14,10 @@ use crate::ui::Ui;
 pub fn three_way(ui: &Ui, highlight: &FieldHighlight, merge: &Merge) -> Html {
     let t = ui.t;
     let row = |row: &&MergeRow| {
-        let (action, reason) = i18n::merge::action(row.action);
+        let (action, reason) = i18n::merge::action(merge, row);
         let tone = match row.action {
             MergeAction::Deletes | MergeAction::Clears | MergeAction::Drops => Some("removes"),
-            MergeAction::Sets | MergeAction::Restores => Some("sets"),
+            MergeAction::Sets | MergeAction::Restores | MergeAction::Reorders => Some("sets"),
             MergeAction::Leaves | MergeAction::Equal => None,
         };
         html! {
@@ -48,11 +48,10 @@ pub fn three_way(ui: &Ui, highlight: &FieldHighlight, merge: &Merge) -> Html {
     }
 }
 
-/// Renders each field with its owners. `is_applied` is false if the request has failed.
+/// Renders each field with its owners. `is_applied` is false if one of them conflicts.
 pub fn owners(ui: &Ui, highlight: &FieldHighlight, ownership: &Ownership, is_applied: bool) -> Html {
     let t = ui.t;
-    let owner =
-        |name: &String| if *name == ownership.manager { say!(t, msg::OWNER_YOU, name) } else { name.clone() };
+    let owner = |owner: &Owner| i18n::merge::owner(t, owner, &ownership.manager);
     let row = |row: &&OwnerRow| {
         let owners: Vec<_> = row.owners.iter().map(owner).collect();
         let tone = match row.result {

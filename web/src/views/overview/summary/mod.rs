@@ -101,7 +101,7 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
         Summary::Rpc(rpc) => html! { <>{ request::rpc(t, rpc) }{ error }</> },
         Summary::Read(read) => update::read(ui, highlight, read, error),
         Summary::Admission(admission) if let Some(ownership) = admission.shown_ownership() => {
-            merge::owners(ui, highlight, ownership, !scene.path.explanation.outcome.is_failure())
+            merge::owners(ui, highlight, ownership, admission.verdict != Verdict::FieldConflict)
         }
         Summary::Admission(admission) => match &admission.verdict {
             Verdict::Invalid { errors, excerpt, .. } => admission::invalid(ui, excerpt, errors, rows),

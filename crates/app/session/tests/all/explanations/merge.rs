@@ -2,7 +2,7 @@
 
 use super::{Scene, assert_explains, bare};
 use protocol::explanation::Summary;
-use protocol::query::MergeQuery;
+use protocol::query::{MergeQuery, Role, Source, ValueQuery};
 use std::fmt::Write;
 use trace::Phase;
 
@@ -68,8 +68,42 @@ fn server_side_apply_compares_with_the_owners() {
         writeln!(out, "{:?}", admission.verdict).unwrap();
         for row in &admission.ownership.as_ref().expect("owners").rows {
             let values = [&row.file, &row.stored].map(cell).join(" | ");
-            writeln!(out, "  {:?} {}: {values} {:?}", row.result, row.field.keyed, row.owners).unwrap();
+            let owners: Vec<_> =
+                row.owners.iter().map(|o| i18n::merge::owner(i18n::T::default(), o, "kubectl")).collect();
+            writeln!(out, "  {:?} {}: {values} {owners:?}", row.result, row.field.keyed).unwrap();
         }
     }
     assert_explains!(out);
+}
+
+#[test]
+fn a_new_order_and_a_scaled_field_are_prominent() {
+    let first = deployment("paused: true", "{name: a, image: a}, {name: b, image: b}");
+    let second = deployment("paused: true", "{name: b, image: b}, {name: a, image: a}");
+    let scene = Scene::new(bare()).with_file("1.yaml", &first).with_file("2.yaml", &second);
+    let mut scene = scene
+        .after("kubectl apply -f 1.yaml; kubectl scale deployment web --replicas=5")
+        .after("kubectl apply -f 2.yaml");
+    let trace = scene.shown(1).rows[0].merge.expect("a merge");
+    let merge = scene.page.query(MergeQuery { trace });
+    let shown = merge.rows[..merge.prominent].iter();
+    let shown: Vec<_> =
+        shown.map(|row| format!("{:?} {}: {}", row.action, row.field.keyed, cell(&row.live))).collect();
+    assert_eq!(shown, ["Reorders spec.template.spec.containers: a, b", "Leaves spec.replicas: 5"]);
+}
+
+#[test]
+fn the_editor_links_the_fields_of_the_document_that_has_the_object() {
+    let text = "kind: A\nmetadata: {name: é}\n---\nkind: A\nmetadata: {name: b}\nk: v\n---\nkind: B\n";
+    let mut scene = Scene::new(bare());
+    let mut marked = |object: (&str, &str)| {
+        let source = Source::Text { text: text.into(), object: Some((object.0.into(), object.1.into())) };
+        let value = scene.page.query(ValueQuery { source, len: u32::MAX, outline: false });
+        assert_eq!(value.layers[0].data, text.as_bytes());
+        let marks = value.layers[0].marks.iter().filter(|mark| mark.role == Role::Value);
+        let leaves = marks.filter(|mark| value.fields[mark.field as usize].leaf);
+        leaves.map(|mark| &text[mark.start as usize..mark.end as usize]).collect::<Vec<_>>()
+    };
+    assert_eq!(marked(("A", "b")), ["A", "b", "v"]);
+    assert_eq!(marked(("A", "other")), ["A", "é"]);
 }
