@@ -17,6 +17,7 @@ test("a file with a slip opens on its objects, and the error leads to its line",
   await app.press("Enter", app.locator("button.request", "POST 201"));
   await expectRequest(app, /^POST configmaps .* 201$/);
   expect(await currentScreen(app)).toBe("client");
+  await expect(app.locator("button.request", "POST 201")).toBeFocused();
   await step(app);
   expect(await currentScreen(app)).toBe("request");
   await app.do("back");

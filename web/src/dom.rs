@@ -34,8 +34,9 @@ pub fn press(selector: &str) -> bool {
     })
 }
 
-/// Scrolls an element to `margin` px below the top of its pane. A page that embeds this one does not scroll.
-pub fn scroll_to_top(selector: &str, margin: i32) {
+/// Scrolls an element to the top of its pane, below any sticky `header`. A page that embeds this one does not scroll.
+pub fn scroll_to_top(selector: &str, header: Option<&str>) {
+    let margin = header.and_then(find).map_or(0, |header| header.offset_height());
     if let Some(element) = find(selector)
         && let Ok(Some(pane)) = element.closest(".scroll")
     {

@@ -200,10 +200,10 @@ pub fn follow(ui: &Ui, trace: TraceId) {
     ui.session.dispatch(SessionAction::Follow(Some(trace)));
 }
 
-/// Draws another request of the command on screen, and stays in the command's phase.
-pub fn select_request(ui: &Ui, trace: TraceId) {
+/// Draws another request of the command on screen, and shows one of its phases.
+pub fn select_request(ui: &Ui, trace: TraceId, phase: Phase) {
     follow(ui, trace);
-    ui.stepper(StepperAction::Go(Some(trace), Position::Phase(Phase::Client)));
+    ui.stepper(StepperAction::Go(Some(trace), Position::Phase(phase)));
 }
 
 /// Skips the rest of the followed request, and starts on the one for the command's next object.

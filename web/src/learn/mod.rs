@@ -82,7 +82,7 @@ fn use_position(page: &LearnPage, query: &AttrValue, is_loaded: bool) {
         let start = if *page == LearnPage::Answers { "#answers" } else { ".learn-content" };
         if !has_returned {
             _ = is_typing || dom::focus(start);
-            dom::scroll_to_top(start, 0);
+            dom::scroll_to_top(start, None);
         }
     });
 }

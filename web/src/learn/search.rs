@@ -45,7 +45,7 @@ pub fn answers_link(t: T) -> Html {
     let onclick = |click: MouseEvent| {
         click.prevent_default();
         dom::focus("#answers");
-        dom::scroll_to_top("#answers", 0);
+        dom::scroll_to_top("#answers", None);
     };
     html! { <a href="#learn=answers" {onclick}>{ t.s(msg::LEARN_ALL) }</a> }
 }

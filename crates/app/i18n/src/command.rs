@@ -1,13 +1,13 @@
 //! Words a command: its headline, the conclusion of its phase, and the result of each object.
 
 use protocol::explanation::command::{
-    Awaited, CommandExplanation, CommandResult, Mark, ObjectRow, RowKind, RowResult,
+    Approach, Awaited, CommandExplanation, CommandResult, Mark, ObjectRow, RowKind, RowResult,
 };
-use protocol::explanation::{Change, Explanation, Outcome, Source};
+use protocol::explanation::{Change, Explanation, Outcome, Subject};
 use trace::{DryRun, InputFault, Negative, ObjectResult};
 
 use crate::conclusion::Conclusion;
-use crate::outcome::{self, shorten};
+use crate::outcome::{self, shorten, source};
 use crate::{Msg, T, msg, num, say, vars};
 
 /// The number of characters of an error that a headline includes.
@@ -36,6 +36,8 @@ pub fn headline(t: T, e: &CommandExplanation) -> String {
         CommandResult::NoRequest if e.mark == Mark::Running => return say!(t, msg::COMMAND_RUNNING, program),
         CommandResult::NoRequest => say!(t, msg::COMMAND_NO_REQUEST, program),
         CommandResult::HttpStatus(code) => say!(t, msg::COMMAND_HTTP, code),
+        CommandResult::NoMatch => t.s(msg::COMMAND_NO_MATCH).into(),
+        CommandResult::Allowed => t.s(msg::COMMAND_ALLOWED).into(),
         CommandResult::Negative(Negative::Differences) => t.s(msg::COMMAND_DIFFERENCES).into(),
         CommandResult::Negative(Negative::NotAllowed) => t.s(msg::COMMAND_NOT_ALLOWED).into(),
         CommandResult::Waiting(Awaited::Changes(object)) => {
@@ -48,9 +50,8 @@ pub fn headline(t: T, e: &CommandExplanation) -> String {
         CommandResult::One(row) => one(t, e, row),
         CommandResult::Several => several(t, e),
     };
-    let has_written =
-        [RowKind::Created, RowKind::Updated, RowKind::Deleted, RowKind::Marked].map(|kind| e.count(kind));
-    let has_written = has_written != [0; 4] && e.dry_run.is_none();
+    let writes = RowKind::Created..=RowKind::Marked;
+    let has_written = e.counts.iter().any(|(kind, _)| writes.contains(kind)) && e.dry_run.is_none();
     let is_explained = e.count(RowKind::Failed) > 0 || matches!(e.result, CommandResult::HttpStatus(400..));
     match e.mark {
         Mark::Interrupted => t.join(&[t.s(msg::COMMAND_INTERRUPTED), &result]),
@@ -61,6 +62,9 @@ pub fn headline(t: T, e: &CommandExplanation) -> String {
                 None => say!(t, msg::COMMAND_FAILED, program),
             };
             t.join(&[if has_written { &result } else { "" }, &failed])
+        }
+        Mark::Success if let Some(warning) = e.warnings.first() => {
+            t.join(&[&result, &say!(t, msg::COMMAND_WARNING, text = shorten(warning))])
         }
         _ => result,
     }
@@ -77,10 +81,13 @@ fn first_line(error: &str) -> String {
 fn one(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
     let (object, program) = (shorten(&row.title), &e.program);
     match &row.result {
-        RowResult::Request(request) => match (request.outcome.stored_at(), row.removed_at) {
-            (Some(marked), Some(revision)) => say!(t, msg::COMMAND_REMOVED, object, marked, revision),
-            _ => outcome::sentence(t, request),
-        },
+        RowResult::Request(request) => {
+            let result = match (request.outcome.stored_at(), row.since.removed_at) {
+                (Some(marked), Some(revision)) => say!(t, msg::COMMAND_REMOVED, object, marked, revision),
+                _ => outcome::sentence(t, request),
+            };
+            t.join(&[&result, &recreation(t, row)])
+        }
         RowResult::Invalid(..) => say!(t, msg::COMMAND_STOPPED, program),
         RowResult::Untraced if e.mark == Mark::Running => say!(t, msg::COMMAND_RUNNING, program),
         RowResult::Untraced => t.s(msg::COMMAND_UNTRACED).into(),
@@ -97,7 +104,7 @@ fn several(t: T, e: &CommandExplanation) -> String {
             t,
             msg::COMMAND_READ,
             n = count(e.objects_read),
-            requests = count(e.requests - e.discovery.len())
+            requests = count(e.requests - e.discovery_count)
         );
     }
     let part = |(kind, n): &(RowKind, usize)| {
@@ -106,6 +113,7 @@ fn several(t: T, e: &CommandExplanation) -> String {
             RowKind::Unknown => msg::COMMAND_COUNT_UNKNOWN,
             RowKind::Created => msg::COMMAND_COUNT_CREATED,
             RowKind::Updated => msg::COMMAND_COUNT_UPDATED,
+            RowKind::Replaced => msg::COMMAND_COUNT_REPLACED,
             RowKind::Deleted => msg::COMMAND_COUNT_DELETED,
             RowKind::Marked => msg::COMMAND_COUNT_MARKED,
             RowKind::Unchanged => msg::COMMAND_COUNT_UNCHANGED,
@@ -132,19 +140,26 @@ fn several(t: T, e: &CommandExplanation) -> String {
     t.join(&[&failures, &counts])
 }
 
-fn source(t: T, source: &Source) -> String {
-    match source {
-        Source::Etcd(member) => say!(t, msg::OUTCOME_MEMBER, member),
-        Source::WatchCache => t.s(msg::OUTCOME_CACHE).into(),
-    }
+/// Says that a deleted object's name has been used again; empty if it has not.
+pub fn recreation(t: T, row: &ObjectRow) -> String {
+    row.since.recreated_at.map(|revision| say!(t, msg::ROW_RECREATED, revision)).unwrap_or_default()
 }
 
 /// Returns what came of one object, for a row that already names it.
 pub fn result(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
     let key = match &row.result {
-        RowResult::Request(request) => return of_request(t, request),
+        RowResult::Request(request) => {
+            return match (request.outcome.stored_at(), row.since.removed_at) {
+                (Some(marked), Some(revision)) => say!(t, msg::ROW_REMOVED, marked, revision),
+                _ => of_request(t, request),
+            };
+        }
+        RowResult::Replaced(deleted, created) => return say!(t, msg::ROW_REPLACED, created, deleted),
         RowResult::Listed(n, from) => {
             return say!(t, msg::ROW_LISTED, n = count(*n), source = source(t, from));
+        }
+        RowResult::Invalid(InputFault::Syntax, message) => {
+            return say!(t, msg::ROW_SYNTAX, error = first_line(message));
         }
         RowResult::Invalid(_, message) => return first_line(message),
         RowResult::Reported(ObjectResult::Unchanged) if e.dry_run == Some(DryRun::Server) => {
@@ -154,11 +169,12 @@ pub fn result(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
         RowResult::Reported(ObjectResult::Created) => msg::ROW_WOULD_CREATE,
         RowResult::Reported(ObjectResult::Updated) if e.dry_run.is_none() => msg::ROW_UNCHANGED,
         RowResult::Reported(ObjectResult::Updated) => msg::ROW_WOULD_UPDATE,
-        RowResult::Reported(ObjectResult::Deleted) => msg::ROW_WOULD_DELETE,
+        RowResult::Reported(ObjectResult::Deleted | ObjectResult::Pruned) => msg::ROW_WOULD_DELETE,
         RowResult::Reported(ObjectResult::ConditionMet) => msg::ROW_MET,
         RowResult::Absent => msg::ROW_ABSENT,
         RowResult::NotSent if e.mark == Mark::Running => msg::ROW_PENDING,
         RowResult::NotSent => msg::ROW_NOT_SENT,
+        RowResult::Untraced if e.mark == Mark::Running => msg::ROW_UNTRACED_YET,
         RowResult::Untraced => msg::ROW_UNTRACED,
         RowResult::Evicted => msg::ROW_EVICTED,
     };
@@ -175,6 +191,8 @@ fn of_request(t: T, e: &Explanation) -> String {
         }
         Outcome::Stored { change: Change::Deleted, revision, .. } => at(msg::ROW_DELETED, revision),
         Outcome::Stored { change: Change::Terminating { .. }, revision, .. } => at(msg::ROW_MARKED, revision),
+        // etcd counts the keys that it does not return, too.
+        Outcome::Read { .. } if matches!(e.subject, Subject::Etcd { .. }) => outcome::sentence(t, e),
         Outcome::Read { count: Some(n), source: from, .. } => {
             say!(t, msg::ROW_LISTED, n = count(*n), source = source(t, from))
         }
@@ -188,52 +206,38 @@ fn of_request(t: T, e: &Explanation) -> String {
 /// Returns the conclusion of the client's phase: how the command went about its work.
 pub fn conclusion(t: T, e: &CommandExplanation) -> Conclusion {
     let (program, several) = (&e.program, e.subject_count() > 1);
-    let own = |row: &&ObjectRow| row.kind != RowKind::Supporting;
-    let any = |test: fn(&ObjectRow) -> bool| e.rows.iter().filter(own).any(test);
-    let has_write = e.counts.iter().any(|(kind, _)| (RowKind::Unknown..=RowKind::Marked).contains(kind));
     let independent = if several { t.s(msg::CLIENT_INDEPENDENT) } else { "" };
-    let (lead, rest) = match (&e.result, e.dry_run) {
-        _ if e.is_external => {
-            (say!(t, msg::CLIENT_SENT, program, n = count(e.requests)), t.s(msg::CLIENT_EXTERNAL))
+    let sent = || say!(t, msg::CLIENT_SENT, program, n = count(e.requests));
+    let both = |lead, rest| Conclusion::new(t.s(lead), t.s(rest));
+    match &e.approach {
+        Approach::NothingYet => Conclusion::new(t.s(msg::CLIENT_NOTHING_YET), ""),
+        Approach::Nothing => Conclusion::new(t.s(msg::CLIENT_NOTHING), ""),
+        Approach::Discovery => both(msg::CLIENT_DISCOVERY, msg::CLIENT_NO_CHANGE),
+        Approach::Unusable(InputFault::Syntax) => both(msg::CLIENT_SYNTAX, msg::CLIENT_NO_CHANGE),
+        Approach::Unusable(InputFault::Object) => both(msg::CLIENT_UNUSABLE, msg::CLIENT_NO_CHANGE),
+        Approach::Untraced => Conclusion::new(t.s(msg::CLIENT_UNTRACED), ""),
+        Approach::External => Conclusion::new(sent(), t.s(msg::CLIENT_EXTERNAL)),
+        Approach::DryRun(DryRun::Client) => {
+            Conclusion::new(say!(t, msg::CLIENT_DRY_RUN, program), t.s(msg::CLIENT_DRY_RUN_REST))
         }
-        (CommandResult::One(row), _) if let RowResult::Invalid(fault, _) = row.result => {
-            let key = if fault == InputFault::Syntax { msg::CLIENT_SYNTAX } else { msg::CLIENT_UNUSABLE };
-            (t.s(key).into(), t.s(msg::CLIENT_NO_CHANGE))
+        Approach::DryRun(DryRun::Server) => both(msg::CLIENT_DRY_RUN_SERVER, msg::CLIENT_DRY_RUN_SERVER_REST),
+        Approach::Direct => both(msg::CLIENT_ETCDCTL, msg::CLIENT_ETCDCTL_REST),
+        Approach::Marks { waits: true } => both(msg::CLIENT_MARKED, msg::CLIENT_MARKED_WAITS),
+        Approach::Marks { waits: false } => both(msg::CLIENT_MARKED, msg::CLIENT_MARKED_REST),
+        Approach::Category(word) => {
+            Conclusion::new(say!(t, msg::CLIENT_CATEGORY, word), t.s(msg::CLIENT_CATEGORY_REST))
         }
-        (CommandResult::HttpStatus(_), _) => (t.s(msg::CLIENT_UNTRACED).into(), ""),
-        (CommandResult::NoRequest, _) if e.mark == Mark::Running => (t.s(msg::CLIENT_NOTHING_YET).into(), ""),
-        (CommandResult::NoRequest, _) if e.requests > 0 => {
-            (t.s(msg::CLIENT_DISCOVERY).into(), t.s(msg::CLIENT_NO_CHANGE))
+        Approach::FindsNoChange => both(msg::CLIENT_SAME, msg::CLIENT_SAME_REST),
+        Approach::StopsAfterReads => both(msg::CLIENT_STOPPED, msg::CLIENT_NO_CHANGE),
+        Approach::Pages(n) => {
+            Conclusion::new(say!(t, msg::CLIENT_PAGES, n = count(*n)), t.s(msg::CLIENT_PAGES_REST))
         }
-        (CommandResult::NoRequest, _) => (t.s(msg::CLIENT_NOTHING).into(), ""),
-        (_, Some(DryRun::Client)) => (say!(t, msg::CLIENT_DRY_RUN, program), t.s(msg::CLIENT_DRY_RUN_REST)),
-        (_, Some(DryRun::Server)) => {
-            (t.s(msg::CLIENT_DRY_RUN_SERVER).into(), t.s(msg::CLIENT_DRY_RUN_SERVER_REST))
+        Approach::Retries(n) => {
+            Conclusion::new(say!(t, msg::CLIENT_RETRIES, program, n), t.s(msg::CLIENT_RETRIES_REST))
         }
-        _ if program == "etcdctl" => (t.s(msg::CLIENT_ETCDCTL).into(), t.s(msg::CLIENT_ETCDCTL_REST)),
-        _ if e.count(RowKind::Marked) == e.subject_count() => {
-            let waits = any(|row| row.requests.last().is_some_and(|last| last.is_auxiliary));
-            (
-                t.s(msg::CLIENT_MARKED).into(),
-                t.s(if waits { msg::CLIENT_MARKED_WAITS } else { msg::CLIENT_MARKED_REST }),
-            )
-        }
-        _ if let Some(word) = e.category.as_ref().filter(|_| !has_write) => {
-            (say!(t, msg::CLIENT_CATEGORY, word), t.s(msg::CLIENT_CATEGORY_REST))
-        }
-        _ if e.count(RowKind::Unchanged) == e.subject_count()
-            && !any(|row| row.requests.iter().any(|r| !r.is_auxiliary)) =>
-        {
-            (t.s(msg::CLIENT_SAME).into(), t.s(msg::CLIENT_SAME_REST))
-        }
-        _ if any(|row| {
-            row.requests.len() > 1 && row.requests[0].is_auxiliary && row.kind <= RowKind::Marked
-        }) =>
-        {
-            (t.s(if several { msg::CLIENT_READS_EACH } else { msg::CLIENT_READS_FIRST }).into(), independent)
-        }
-        _ if has_write && several => (t.s(msg::CLIENT_EACH).into(), independent),
-        _ => (say!(t, msg::CLIENT_SENT, program, n = count(e.requests)), ""),
-    };
-    Conclusion { lead, rest: rest.into() }
+        Approach::ReadsFirst if several => Conclusion::new(t.s(msg::CLIENT_READS_EACH), independent),
+        Approach::ReadsFirst => Conclusion::new(t.s(msg::CLIENT_READS_FIRST), ""),
+        Approach::WritesEach => Conclusion::new(t.s(msg::CLIENT_EACH), independent),
+        Approach::Plain => Conclusion::new(sent(), ""),
+    }
 }

@@ -237,6 +237,7 @@ impl Sentences<'_> {
             | A::Failed(_)
             | A::SafeguardDisabled(_)
             | A::Warning(_)
+            | A::PatchRefused(_)
             | A::WatchFailed { .. }
             | A::ThreeWayMerge(_)
             | A::FieldManager { .. }

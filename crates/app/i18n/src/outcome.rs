@@ -40,6 +40,14 @@ fn full_subject(subject: &Subject) -> String {
     }
 }
 
+/// Names what served a read.
+pub(crate) fn source(t: T, source: &Source) -> String {
+    match source {
+        Source::Etcd(member) => say!(t, msg::OUTCOME_MEMBER, member),
+        Source::WatchCache => t.s(msg::OUTCOME_CACHE).into(),
+    }
+}
+
 /// Formats a status, such as `404 NotFound`, or `Unavailable` for gRPC.
 pub fn status(code: u16, reason: &str) -> String {
     if code == 0 { reason.to_owned() } else { format!("{code} {reason}").trim_end().to_owned() }
@@ -86,8 +94,11 @@ fn one_line(message: &str, name: &str) -> String {
 pub(crate) fn not_stored(t: T, e: &Explanation) -> &'static str {
     match (&e.subject, &e.outcome) {
         (_, Outcome::Failed(Failure::NoSpace(_) | Failure::Unhandled)) => "",
-        (Subject::Object(Action::Create | Action::Update, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
+        (Subject::Object(Action::Create, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
             t.s(msg::OUTCOME_NOT_STORED)
+        }
+        (Subject::Object(Action::Update, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
+            t.s(msg::OUTCOME_NOT_CHANGED)
         }
         _ => "",
     }
@@ -158,14 +169,15 @@ fn of_last_call(t: T, e: &Explanation) -> String {
             t.s(msg::OUTCOME_ALARM).into()
         }
         Outcome::Failed(Failure::Connection(_)) if matches!(e.subject, Subject::Etcd { .. }) => {
-            t.s(msg::OUTCOME_UNSENT).into()
+            let has_others = match e.summary(Phase::Request) {
+                Some(Summary::Rpc(rpc)) => rpc.calls > rpc.other_errors + 1,
+                _ => false,
+            };
+            t.s(if has_others { msg::OUTCOME_UNSENT_ONE } else { msg::OUTCOME_UNSENT }).into()
         }
         Outcome::Failed(cause) => t.join(&[&failure(t, cause, true), not_stored(t, e)]),
         Outcome::Read { count, source, revision } => {
-            let source = match source {
-                Source::Etcd(member) => say!(t, msg::OUTCOME_MEMBER, member),
-                Source::WatchCache => t.s(msg::OUTCOME_CACHE).into(),
-            };
+            let source = self::source(t, source);
             let n = num(count.unwrap_or(1) as u64);
             let listed = |object: &str| say!(t, msg::OUTCOME_LISTED, n, object, revision, source);
             let read = match (&e.subject, count) {
@@ -183,6 +195,10 @@ fn of_last_call(t: T, e: &Explanation) -> String {
         Outcome::WatchFailed(0) => t.s(msg::OUTCOME_WATCH_COMPACTED).into(),
         Outcome::WatchFailed(code) => say!(t, msg::OUTCOME_WATCH_FAILED, code),
         Outcome::Responded(0) => say!(t, msg::OUTCOME_RESPONDED, object, status = "OK"),
+        // The response is all that a review or a token request creates.
+        Outcome::Responded(201) => {
+            t.join(&[&say!(t, msg::OUTCOME_RESPONDED, object, status = 201), t.s(msg::OUTCOME_ONLY_RESPONSE)])
+        }
         Outcome::Responded(code) => say!(t, msg::OUTCOME_RESPONDED, object, status = code),
     }
 }

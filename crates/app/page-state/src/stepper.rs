@@ -127,7 +127,9 @@ impl Stepper {
 
     /// Returns the position in a request. A breakpoint can switch to a request that has none.
     pub fn position(&self, path: &Path) -> Position {
-        if self.trace.is_none_or(|trace| trace == path.request.trace) {
+        // The client's phase is about all requests of a command, and stays while the path of another one loads.
+        let is_client = self.position == Position::Phase(Phase::Client);
+        if is_client || self.trace.is_none_or(|trace| trace == path.request.trace) {
             self.position
         } else {
             Position::Latest

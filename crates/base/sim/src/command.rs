@@ -13,7 +13,7 @@
 //! Memory is bounded: only the latest commands are listed, and each keeps only its latest runs.
 
 use crate::{Cause, Sim, Time};
-use std::cell::{Cell, Ref, RefCell};
+use std::cell::{Cell, OnceCell, Ref, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use trace::{Note, Origin};
@@ -46,7 +46,7 @@ pub struct Command {
     /// The latest runs of clients, oldest first.
     runs: RefCell<Vec<Rc<ProgramRun>>>,
     /// The number of clients that it has started, including those that it has forgotten.
-    pub run_count: Cell<u64>,
+    pub run_count: Rc<Cell<u64>>,
 }
 
 impl PartialEq for Command {
@@ -68,6 +68,8 @@ pub struct ProgramRun {
     pub tried_to_write: Cell<bool>,
     pub(crate) has_sent_request: Cell<bool>,
     id: Cell<Option<u64>>,
+    /// For a client: [`Command::run_count`] when it began, and now.
+    position: OnceCell<(u64, Rc<Cell<u64>>)>,
     notes: RefCell<Vec<Note>>,
 }
 
@@ -96,14 +98,19 @@ pub enum RunStatus {
 impl ProgramRun {
     /// Describes a program that has just started.
     pub fn new(args: Vec<String>) -> Rc<ProgramRun> {
-        let (tried_to_write, has_sent_request, id, notes) = Default::default();
+        let (tried_to_write, has_sent_request, id, position, notes) = Default::default();
         let status = RunStatus::Running.into();
-        Rc::new(ProgramRun { args, status, tried_to_write, has_sent_request, id, notes })
+        Rc::new(ProgramRun { args, status, tried_to_write, has_sent_request, id, position, notes })
     }
 
     /// Returns its number among the runs of clients, from 1; `None` for another program.
     pub fn id(&self) -> Option<u64> {
         self.id.get()
+    }
+
+    /// Returns the number of clients that its line has started after it.
+    pub fn later_runs(&self) -> u64 {
+        self.position.get().map_or(0, |(own, count)| count.get() - own)
     }
 
     /// Borrows its notes, oldest first. The simulation must not run until they are returned.
@@ -183,8 +190,9 @@ impl Sim {
                 all.list.pop_front();
             }
         }
-        command.runs.borrow_mut().push(run);
         command.run_count.update(|count| count + 1);
+        run.position.get_or_init(|| (command.run_count.get(), command.run_count.clone()));
+        command.runs.borrow_mut().push(run);
         if !all.list.iter().rev().any(|listed| listed.id == command.id) {
             all.list.push_back(command.clone());
         }

@@ -80,6 +80,8 @@ pub enum Attribute {
         errors: usize,
     },
     Warning(String),
+    /// Why a JSON patch could not be applied. The response does not say that.
+    PatchRefused(String),
 
     Storage(StorageOp),
     /// The lengths in bytes of the first two parts of the key; see [`Attributes::key_parts`].

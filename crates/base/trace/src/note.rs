@@ -35,6 +35,10 @@ pub enum Note {
     Category(String),
     /// Its exit status is a negative answer, and no failure.
     Negative(Negative),
+    /// `kubectl auth can-i` found that the action is allowed.
+    Allowed,
+    /// It passed on this warning of the server.
+    Warning(String),
     /// curl received a response with this status code.
     HttpStatus(u16),
     /// It reported this error as it exited.
@@ -83,9 +87,11 @@ pub enum ObjectResult {
     Updated,
     /// Its deletion was accepted.
     Deleted,
+    /// Likewise, because `kubectl apply --prune` did not find it in the manifests.
+    Pruned,
     /// It is already as requested.
     Unchanged,
-    /// The condition of `kubectl wait` holds.
+    /// The condition of `kubectl wait` or `kubectl rollout status` holds.
     ConditionMet,
 }
 

@@ -118,6 +118,7 @@ impl Rows {
             A::Strategy(step) => self.strategy(step),
             A::Validate { errors } => self.export("errors", errors),
             A::Warning(warning) => self.add("warning", warning),
+            A::PatchRefused(reason) => self.add("patch_error", reason),
             A::Storage(op) => self.storage(op),
             A::KeyLayout { .. } => self,
             A::Route(reason) => self.add("route", &reason.source()).export("reason", reason),

@@ -22,16 +22,16 @@ const PRINTED: &[(&str, &[RowKind])] = {
         ("unchanged", &[Unchanged]),
         ("not labeled", &[Unchanged]),
         // The server can find that a patch changes nothing, and one that removes the last finalizer deletes the object.
-        ("configured", &[Updated, Unchanged, Deleted, Created]),
+        ("configured", &[Updated, Unchanged, Deleted, Created, Replaced]),
         ("serverside-applied", &[Created, Updated, Unchanged, Deleted]),
-        ("replaced", &[Updated, Unchanged, Created, Deleted]),
+        ("replaced", &[Updated, Unchanged, Created, Deleted, Replaced]),
         ("patched", &[Updated, Unchanged, Deleted]),
         ("labeled", &[Updated, Unchanged]),
         ("annotated", &[Updated, Unchanged]),
         ("edited", &[Updated, Unchanged, Deleted]),
         ("scaled", &[Updated, Unchanged]),
-        ("deleted", &[Deleted, Marked]),
-        ("force deleted", &[Deleted, Marked]),
+        ("deleted", &[Deleted, Marked, Replaced]),
+        ("force deleted", &[Deleted, Marked, Replaced]),
         ("pruned", &[Deleted, Marked]),
     ]
 };
@@ -55,7 +55,7 @@ pub fn check(world: &World, after: u64, output: &str) -> Vec<String> {
     };
     let mut violations: Vec<_> = runs.iter().zip(&explained).filter_map(describe).collect();
     // A long loop has forgotten its first runs.
-    if runs.len() as u64 == newest(world).saturating_sub(after) {
+    if !runs.is_empty() && runs.len() as u64 == newest(world).saturating_sub(after) {
         violations.extend(output.lines().filter_map(|line| printed(line, &explained).err()));
     }
     violations
@@ -135,8 +135,7 @@ fn requests(world: &World, run: &Rc<ProgramRun>, e: &CommandExplanation) -> Verd
         "it has noted {noted:?} of its requests {traced:?}"
     );
     let listed = e.rows.iter().map(|row| row.requests.len() + row.omitted).sum::<usize>();
-    let is_complete =
-        listed + e.discovery.len() == noted.len() || e.discovery.len() > 5 && listed < noted.len();
+    let is_complete = listed + e.discovery_count == noted.len();
     ensure!(is_complete && e.requests == noted.len(), "its rows have {listed} of {} requests", noted.len());
     let journal = world.sim().journal().records();
     for change in journal.changes().iter().rev().take(5000).filter(|change| change.is_write()) {
@@ -239,15 +238,12 @@ fn printed(line: &str, commands: &[CommandExplanation]) -> Verdict {
         let (own, qualified) = row.title.split_once(' ').unwrap_or((&row.title, ""));
         own.eq_ignore_ascii_case(kind) && (qualified == name || qualified.ends_with(&format!("/{name}")))
     };
-    // `replace --force` prints the deletion, and then the creation that its row stands for.
-    let kind_of = |row: &ObjectRow| match row.requests.iter().any(|request| request.verb == "DELETE") {
-        true if verb == "deleted" && row.kind == RowKind::Created => RowKind::Deleted,
-        _ => row.kind,
-    };
-    let found: Vec<_> = commands.iter().flat_map(|e| &e.rows).filter(is_named).map(kind_of).collect();
-    // The line can be from a file, or have been rewritten by sed.
+    // A script can have masked a generated name, and a subresource is printed with its own kind.
+    let rows = || commands.iter().flat_map(|e| &e.rows);
+    let has_name = rows().any(|row| is_named(&row));
+    let found: Vec<_> = rows().filter(|row| !has_name || is_named(row)).map(|row| row.kind).collect();
     ensure!(
-        found.is_empty() || found.iter().any(|kind| kinds.contains(kind)),
+        found.iter().any(|kind| kinds.contains(kind)),
         "kubectl printed {line:?}, but the row is {found:?}"
     );
     Ok(())

@@ -54,6 +54,8 @@ pub(crate) enum Purpose {
     Read,
     Watch,
     Write,
+    /// The user has given the URL.
+    Any,
 }
 
 impl Purpose {
@@ -65,6 +67,7 @@ impl Purpose {
             Purpose::Read => !discovery,
             Purpose::Watch => req.query().split('&').any(|parameter| parameter == "watch=true"),
             Purpose::Write => req.method != "GET",
+            Purpose::Any => true,
         }
     }
 }
@@ -308,6 +311,7 @@ impl Http {
                 }
             }
             if self.warned.borrow_mut().insert(out.clone()) {
+                self.sim.note(Note::Warning(crate::notes::excerpt(&out)));
                 self.log.line(&format!("Warning: {out}")).await?;
             }
         }

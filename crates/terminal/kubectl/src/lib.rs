@@ -156,6 +156,7 @@ async fn run(mut cmd: Cmd) -> RunResult {
     };
     cmd.args = args;
     let purpose = match command.word() {
+        _ if flags.get("raw").is_some_and(|url| url.starts_with('/')) => http::Purpose::Any,
         "get" | "events" if flags.on("watch") || flags.on("watch-only") => http::Purpose::Watch,
         "get" | "events" | "describe" => http::Purpose::Read,
         _ => http::Purpose::Write,

@@ -47,6 +47,7 @@ pub fn client_panel(props: &Props) -> Html {
     let merge = merge.filter(|_| of_merge.is_some());
     let shown_merge =
         merge.as_ref().filter(|_| tab.filter(|(of, _)| *of == run).map_or(changes_one, |(_, merge)| merge));
+    let named = e.row_of(selected).filter(|_| shown_merge.is_some() && e.subject_count() > 1);
     let (question, conclusion, picture) = match shown_merge {
         Some(merge) => {
             (msg::QUESTION_MERGE, i18n::merge::conclusion(t, merge), three_way(ui, &highlight, merge))
@@ -68,6 +69,7 @@ pub fn client_panel(props: &Props) -> Html {
                     <span class="phase-name" lang="en">{ &e.program }</span>
                     { " " }
                     { t.s(question) }
+                    if let Some(row) = named { { " " }<span class="label" lang="en">{ &row.title }</span> }
                 </h2>
                 <span class="spacer" />
                 if merge.is_some() {
@@ -100,9 +102,13 @@ pub fn client_panel(props: &Props) -> Html {
 
 fn requests(ui: &Ui, e: &CommandExplanation, selected: TraceId, show_more: Callback<MouseEvent>) -> Html {
     let (t, hidden) = (ui.t, e.row_count() - e.rows.len());
+    let auxiliary = || e.rows.iter().flat_map(|row| &row.requests).filter(|request| request.is_auxiliary);
+    let has_expected = auxiliary().any(|request| request.status == "404" && !request.is_failure);
+    let expected = if has_expected { t.s(msg::CLIENT_LEGEND_ABSENT) } else { "" };
     html! {
         <>
             { e.error.as_deref().map(error) }
+            for text in &e.warnings { <p class="warn">{ say!(t, msg::COMMAND_WARNING, text) }</p> }
             { objects(ui, e, selected) }
             if hidden > 0 {
                 <p>
@@ -114,12 +120,14 @@ fn requests(ui: &Ui, e: &CommandExplanation, selected: TraceId, show_more: Callb
             if e.is_truncated {
                 <p class="warn">{ t.s(msg::CLIENT_TRUNCATED) }</p>
             }
-            if e.rows.iter().flat_map(|row| &row.requests).any(|request| request.is_auxiliary) {
-                <p class="label">{ t.s(msg::CLIENT_LEGEND) }</p>
+            if auxiliary().next().is_some() {
+                <p class="label">{ t.join(&[t.s(msg::CLIENT_LEGEND), expected]) }</p>
             }
             if !e.discovery.is_empty() {
                 <details class="fold">
-                    <summary>{ t.s(msg::CLIENT_DISCOVERY_FOLD) }</summary>
+                    <summary>
+                        { say!(t, msg::CLIENT_DISCOVERY_FOLD, n = num(e.discovery_count as u64)) }
+                    </summary>
                     <span class="requests">
                         for request in &e.discovery { { chip(ui, request, &request.target, selected) } }
                     </span>
@@ -173,7 +181,9 @@ fn row(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, selected: TraceId) -> H
             </th>
             <td>
                 <span class="requests">
-                    for request in &row.requests { { chip(ui, request, &request.status, selected) } }
+                    for request in row.requests.iter().filter(|_| row.result != RowResult::Untraced) {
+                        { chip(ui, request, &request.status, selected) }
+                    }
                     if row.omitted > 0 {
                         <span class="label">{ format!("+{}", num(row.omitted as u64)) }</span>
                     }
@@ -182,11 +192,11 @@ fn row(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, selected: TraceId) -> H
             <td>
                 <span class="row-result">
                     <span class={tone}>{ command::result(t, e, row) }</span>
-                    if let Some(revision) = row.removed_at {
-                        <span>{ say!(t, msg::ROW_REMOVED, revision) }</span>
-                    }
+                    if row.is_pruned { <span>{ t.s(msg::ROW_PRUNED) }</span> }
+                    if row.since.recreated_at.is_some() { <span>{ command::recreation(t, row) }</span> }
                     { row.line.as_ref().map(|at| line_link(ui, at, "link")) }
-                    if let Some((id, n)) = row.effects {
+                    { reason_link(ui, row) }
+                    if let Some((id, n)) = row.since.effects {
                         <button
                             class="link"
                             data-do="open-changes"
@@ -201,6 +211,20 @@ fn row(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, selected: TraceId) -> H
     }
 }
 
+/// Renders a link to the phase that explains a row's result.
+fn reason_link(ui: &Ui, row: &ObjectRow) -> Option<Html> {
+    let (ui, trace, phase) = (ui.clone(), row.main?, row.reason?);
+    let text = ui.t.s(match phase {
+        Phase::Admission if row.kind == RowKind::Updated => msg::ROW_CHANGES,
+        _ => msg::ROW_WHY,
+    });
+    let onclick = move |_| {
+        step::select_request(&ui, trace, phase);
+        crate::dom::focus("#primary");
+    };
+    Some(html! { <button class="link" data-do="show-reason" {onclick}>{ text }</button> })
+}
+
 /// Renders a request as a button that draws it.
 fn chip(ui: &Ui, request: &SentRequest, detail: &str, selected: TraceId) -> Html {
     let (ui, trace, role) = (ui.clone(), request.trace, request.is_auxiliary.then_some("auxiliary"));
@@ -211,7 +235,7 @@ fn chip(ui: &Ui, request: &SentRequest, detail: &str, selected: TraceId) -> Html
             title={format!("{} {}", request.verb, request.target)}
             aria-pressed={(trace == selected).to_string()}
             disabled={!request.has_steps}
-            onclick={move |_| step::select_request(&ui, trace)}
+            onclick={move |_| step::select_request(&ui, trace, Phase::Client)}
         >
             { format!("{} {detail}", request.verb) }
         </button>
@@ -222,6 +246,7 @@ fn chip(ui: &Ui, request: &SentRequest, detail: &str, selected: TraceId) -> Html
 fn line_link(ui: &Ui, at: &FileLine, class: &'static str) -> Html {
     let (ui, line, text) = (ui.clone(), at.line, say!(ui.t, msg::ROW_LINE, n = at.line));
     let Some(path) = at.path.clone() else { return html! { <span class="label">{ text }</span> } };
+    let text = say!(ui.t, msg::ROW_FILE_LINE, file = path.rsplit('/').next().unwrap_or_default(), n = line);
     html! {
         <button
             {class}

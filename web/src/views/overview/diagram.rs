@@ -176,9 +176,11 @@ pub fn client_button(scene: &Scene, at: Option<(Rect, bool)>) -> Html {
             onclick={scene.go(Position::Phase(trace::Phase::Client))}
         >
             { client_name(&command.program) }
-            <span class="result">
-                { say!(scene.ui.t, msg::CLIENT_REQUESTS, n = i18n::num(command.requests as u64)) }
-            </span>
+            if command.is_traced() {
+                <span class="result">
+                    { say!(scene.ui.t, msg::CLIENT_REQUESTS, n = i18n::num(command.requests as u64)) }
+                </span>
+            }
         </button>
     }
 }

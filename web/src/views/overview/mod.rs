@@ -17,7 +17,7 @@ mod token;
 use i18n::explain::provider;
 use i18n::{msg, say};
 use protocol::TraceId;
-use protocol::explanation::command::CommandExplanation;
+use protocol::explanation::command::{CommandExplanation, Mark};
 use protocol::query::{Cluster, Held, Path};
 use yew::prelude::*;
 
@@ -44,8 +44,6 @@ const OUTCOME_HEIGHT: f64 = 36.0;
 /// The panel needs this height to be shown together with the diagram, in px.
 const MIN_PANEL_HEIGHT: i32 = 160;
 const MAX_SCALE: f64 = 1.45;
-/// Where the vertical layout puts the current phase, in px: below the outcome, which leaves the rest to its panel.
-const PHASE_TOP: i32 = 84;
 
 /// The state that the parts of Overview draw.
 #[derive(Clone, PartialEq)]
@@ -120,12 +118,22 @@ pub fn overview(props: &Props) -> Html {
     });
     use_effect_with((vertical, cursor.screen), |(vertical, _)| {
         if *vertical {
-            crate::dom::scroll_to_top(".phase.current, .phases > li:last-child > .phase-panel", PHASE_TOP);
+            crate::dom::scroll_to_top(
+                ".phase.current, .phases > li:last-child > .phase-panel",
+                Some(".outcome-line"),
+            );
         }
     });
 
     let kms = scene.cluster.encryption.iter().any(|(_, prefix)| matches!(provider(prefix), Some(("kms", _))));
-    let diagram = Diagram::of(&scene.path, &scene.cluster, cursor, kms);
+    let diagram = match &scene.command {
+        Some(command)
+            if command.mark != Mark::Running && command.selection.is_none() && cursor.step.is_none() =>
+        {
+            Diagram::without_request(command, &scene.cluster, kms)
+        }
+        _ => Diagram::of(&scene.path, &scene.cluster, cursor, kms),
+    };
     let has_token =
         cursor.screen != Screen::Client && is_shown(&scene.path, &scene.stepper, props.is_stopped);
     let diagram = if has_token { motion::without_later_failures(diagram) } else { diagram };

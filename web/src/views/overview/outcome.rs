@@ -1,6 +1,6 @@
 //! The line above the diagram: what came of the command or of a component's request, or what it is doing.
 
-use i18n::msg;
+use i18n::{msg, num, say};
 use protocol::explanation::Outcome;
 use protocol::explanation::command::Mark;
 use protocol::lesson::Part;
@@ -76,7 +76,10 @@ pub fn outcome_line(props: &Props) -> Html {
                     { " " }
                 </>
             };
-            (tone, said, i18n::command::headline(t, command))
+            // A line shows its last failure, although it may have gone on.
+            let later = (command.mark == Mark::Failure && command.later > 0)
+                .then(|| say!(t, msg::COMMAND_LATER, n = num(command.later)));
+            (tone, said, t.join(&[&i18n::command::headline(t, command), &later.unwrap_or_default()]))
         }
         None => {
             let said = html! {

@@ -4,7 +4,7 @@ use super::brief::{Brief, BriefCache};
 use cluster::World;
 use indexmap::IndexMap;
 use protocol::explanation::command::SentRequest;
-use protocol::explanation::{Action, Object, Outcome, Subject};
+use protocol::explanation::{Action, Failure, Object, Outcome, Subject};
 use sim::{ProgramRun, RunStatus};
 use std::rc::Rc;
 use trace::{FileLine, InputFault, Modifies, Note, ObjectRef, ObjectResult, Request};
@@ -44,6 +44,18 @@ impl Sent {
 
     pub fn has_failed(&self) -> bool {
         self.outcome().is_some_and(Outcome::is_failure)
+    }
+
+    pub fn is_absent(&self) -> bool {
+        matches!(self.outcome(), Some(Outcome::Failed(Failure::Status { code: 404, .. })))
+    }
+
+    pub fn is_outdated(&self) -> bool {
+        matches!(self.outcome(), Some(Outcome::Conflict { .. }))
+    }
+
+    pub fn stored_at(&self) -> Option<i64> {
+        self.outcome()?.stored_at()
     }
 
     pub fn describe(&self, is_failure: bool) -> SentRequest {
@@ -146,9 +158,9 @@ pub(super) fn of(world: &World, run: &ProgramRun, cache: &BriefCache) -> (Vec<Gr
                 );
             }
             Note::Concerns { trace, object } if let Some(Some(sent)) = requests.get_mut(trace) => {
-                // kubectl asks for the namespace to word its error, if the object is missing.
-                sent.is_auxiliary |=
-                    sent.named_object().is_some_and(|named| named.resource != object.resource);
+                // If an object is missing, kubectl asks for its namespace. That is the error if it is missing too.
+                sent.is_auxiliary |= !sent.is_absent()
+                    && sent.named_object().is_some_and(|named| named.resource != object.resource);
                 sent.concerns = Some(object.clone());
             }
             Note::Auxiliary { trace } if let Some(Some(sent)) = requests.get_mut(trace) => {

@@ -6,6 +6,7 @@
 //!
 //! Nothing here reads what the client printed. The replay of the recorded scripts compares the two.
 
+mod approach;
 mod brief;
 mod groups;
 mod line;
@@ -17,7 +18,7 @@ pub use brief::BriefCache;
 use cluster::World;
 use protocol::explanation::Outcome;
 use protocol::explanation::command::{
-    Awaited, CommandExplanation, CommandLine, CommandResult, Mark, ObjectRow, RowKind, RowResult,
+    Approach, Awaited, CommandExplanation, CommandLine, CommandResult, Mark, RowKind, RowResult,
 };
 use protocol::{RunId, TraceId};
 use row::Row;
@@ -30,6 +31,7 @@ use trace::Note;
 const MAX_LINES: usize = 12;
 const MAX_RUNS: usize = 8;
 const MAX_DISCOVERY: usize = 6;
+const MAX_WARNINGS: usize = 3;
 /// The number of characters of a command that are shown.
 const MAX_LINE: usize = 200;
 /// The exit status of a program whose output has been closed.
@@ -54,12 +56,15 @@ pub fn lines(world: &World, cache: &BriefCache) -> Vec<CommandLine> {
     commands.sort_by_key(|command| command.id);
     let line = |command: &Rc<Command>| {
         let (runs, count) = (command.runs(), command.run_count.get());
-        let listed = runs.iter().rev().take(if count > 1 { MAX_RUNS } else { 0 });
+        let shown = shown_run(command)?;
+        let is_listed =
+            |(i, run): &(usize, &Rc<ProgramRun>)| count > 1 && (*i < MAX_RUNS || Rc::ptr_eq(run, &shown));
+        let listed = runs.iter().rev().enumerate().filter(is_listed).map(|(_, run)| run);
         Some(CommandLine {
             text: command.line.clone(),
             terminal: command.terminal,
             count,
-            shown: explain(world, &*shown_run(command)?, 0, cache),
+            shown: explain(world, &shown, 0, cache),
             runs: listed.map(|run| explain(world, run, 0, cache)).collect(),
         })
     };
@@ -74,50 +79,55 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
         program: run.args.first().cloned().unwrap_or_default(),
         line: crate::diff::shorten(&shell::command_line(&run.args), MAX_LINE),
         is_external: run.status.get() == RunStatus::External,
+        later: run.later_runs(),
         is_truncated: run.is_truncated(),
         ..CommandExplanation::default()
     };
-    let (mut negative, mut http_status) = (None, None);
+    let (mut answer, mut http_status, mut category) = (None, None, None);
     for note in notes.iter() {
         match note {
             Note::Request { .. } => e.requests += 1,
             Note::DryRun(dry_run) => e.dry_run = e.dry_run.or(Some(*dry_run)),
-            Note::Category(word) => e.category = Some(word.clone()),
-            Note::Negative(answer) => negative = Some(*answer),
+            Note::Category(word) => category = Some(word),
+            Note::Allowed => answer = Some(CommandResult::Allowed),
+            Note::Negative(negative) => answer = Some(CommandResult::Negative(*negative)),
+            Note::Warning(text) if e.warnings.len() < MAX_WARNINGS => e.warnings.push(text.clone()),
             Note::HttpStatus(code) => http_status = Some(*code),
             Note::Error(message) => e.error = Some(message.clone()),
             _ => {}
         }
     }
     let (groups, discovery) = groups::of(world, run, cache);
+    e.discovery_count = discovery.len();
     e.discovery = discovery.iter().take(MAX_DISCOVERY).map(|sent| sent.describe(false)).collect();
     let mut rows: Vec<_> = groups.into_iter().map(|group| Row::of(group, run, e.dry_run)).collect();
-    // A command such as `kubectl rollout status` sends nothing but reads that would otherwise support a write.
-    if rows.iter().all(|row| row.kind == RowKind::Supporting) {
+    // A command such as `kubectl rollout history` sends nothing but reads that would otherwise support a write.
+    let only_prepares = rows.iter().all(|row| row.kind == RowKind::Supporting);
+    if only_prepares {
         rows.iter_mut().for_each(Row::promote);
     }
+    e.objects_read = rows.iter().filter(|row| row.kind == RowKind::Read).map(Row::objects_read).sum();
+    e.selection = selection(&rows);
+    e.mark = mark(run, &rows, matches!(answer, Some(CommandResult::Negative(_))));
+    e.error.take_if(|_| rows.iter().any(|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown)));
+    e.approach = match http_status {
+        Some(_) if rows.is_empty() => Approach::Untraced,
+        _ => approach::of(&e, &subjects(&rows), category, only_prepares),
+    };
+    let awaited = awaited(&rows).filter(|_| e.mark == Mark::Running);
+
+    since::add(world, &mut rows);
     let mut counts = BTreeMap::new();
     rows.iter().for_each(|row| *counts.entry(row.kind).or_default() += 1);
     e.counts = counts.into_iter().collect();
-    e.objects_read = rows.iter().filter(|row| row.kind == RowKind::Read).map(Row::objects_read).sum();
-    e.selection = selection(&rows);
-    e.mark = mark(run, &rows, negative.is_some());
-    e.error.take_if(|_| rows.iter().any(|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown)));
-
-    let subjects: Vec<_> = rows.iter().filter(|row| row.kind != RowKind::Supporting).collect();
-    let describe = |rows: &[&Row]| -> Vec<ObjectRow> {
-        let mut described: Vec<_> = rows.iter().map(|row| row.describe(world)).collect();
-        since::add(world, rows, &mut described);
-        described
-    };
-    e.result = match (&subjects[..], negative, http_status) {
-        _ if let Some(awaited) = awaited(&rows).filter(|_| e.mark == Mark::Running) => {
-            CommandResult::Waiting(awaited)
-        }
-        (_, Some(answer), _) => CommandResult::Negative(answer),
+    e.result = match (&subjects(&rows)[..], awaited.map(CommandResult::Waiting).or(answer), http_status) {
+        (_, Some(result), _) => result,
         ([], _, Some(code)) => CommandResult::HttpStatus(code),
         ([], ..) => CommandResult::NoRequest,
-        ([one], ..) => CommandResult::One(describe(&[one]).remove(0).into()),
+        (all, ..) if only_prepares && e.count(RowKind::Empty) == all.len() && e.mark == Mark::Success => {
+            CommandResult::NoMatch
+        }
+        ([one], ..) => CommandResult::One(one.describe(world).into()),
         _ => CommandResult::Several,
     };
     let mut listed: Vec<_> = rows.iter().collect();
@@ -127,8 +137,13 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
         });
         listed.truncate(limit);
     }
-    e.rows = describe(&listed);
+    e.rows = listed.iter().map(|row| row.describe(world)).collect();
     e
+}
+
+/// Returns the rows that the command is about.
+fn subjects(rows: &[Row]) -> Vec<&Row> {
+    rows.iter().filter(|row| row.kind != RowKind::Supporting).collect()
 }
 
 fn selection(rows: &[Row]) -> Option<TraceId> {
@@ -162,7 +177,7 @@ fn mark(run: &ProgramRun, rows: &[Row], is_negative: bool) -> Mark {
 /// Returns what a running command waits for, unless that is a response.
 fn awaited(rows: &[Row]) -> Option<Awaited> {
     let latest =
-        rows.iter().filter_map(|row| Some((row, row.last_request()?))).max_by_key(|(_, sent)| sent.trace);
+        rows.iter().filter_map(|row| Some((row, row.requests().last()?))).max_by_key(|(_, sent)| sent.trace);
     let (row, last) = latest?;
     let is_marked = rows.iter().any(|row| row.kind == RowKind::Marked);
     match last.outcome() {

@@ -2,10 +2,10 @@
 
 use super::groups::{Group, Sent};
 use cluster::World;
-use protocol::explanation::command::{ObjectRow, RowKind, RowResult};
+use protocol::explanation::command::{ObjectRow, RowKind, RowResult, Since};
 use protocol::explanation::{Action, Change, Failure, NoWrite, Object, Outcome, Subject};
 use sim::{ProgramRun, RunStatus};
-use trace::{DryRun, ObjectResult};
+use trace::{DryRun, InputFault, ObjectResult, Phase};
 
 /// The number of a row's first requests, and of its last, that are listed.
 const SHOWN_AT_EACH_END: usize = 3;
@@ -16,12 +16,15 @@ pub(super) struct Row {
     /// An index into the group's requests.
     main: Option<usize>,
     basis: Basis,
+    pub since: Since,
 }
 
 /// What a row's result is taken from.
 #[derive(Clone, Copy, PartialEq)]
 enum Basis {
     Request,
+    /// The revisions of a deletion, and of the creation after it.
+    Replacement(i64, i64),
     Report,
     Absence,
     Nothing,
@@ -36,11 +39,8 @@ impl Row {
         }
         let all = &group.requests;
         let last_own = all.iter().rposition(|sent| !sent.is_auxiliary);
-        let accepts_absence = |sent: &Sent| {
-            let is_absent =
-                matches!(sent.outcome(), Some(Outcome::Failed(Failure::Status { code: 404, .. })));
-            is_absent && status == RunStatus::Exited(0) && !run.has_failed()
-        };
+        let accepts_absence =
+            |sent: &Sent| sent.is_absent() && status == RunStatus::Exited(0) && !run.has_failed();
         let failure = match last_own {
             _ if group.reported.is_some() => None,
             Some(last) => Some(last).filter(|last| all[*last].has_failed()),
@@ -50,6 +50,7 @@ impl Row {
         let (main, basis) = match (failure, main_write(all)) {
             (Some(failure), _) if accepts_absence(&all[failure]) => (Some(failure), Basis::Absence),
             (Some(failure), _) => (Some(failure), Basis::Request),
+            (None, Some(_)) if let Some(replaced) = replacement(all) => replaced,
             (None, Some(write)) if dry_run.is_none() || group.reported.is_none() => {
                 (Some(write), Basis::Request)
             }
@@ -64,7 +65,7 @@ impl Row {
                 }
             }
         };
-        let mut row = Row { group, kind: RowKind::Supporting, main, basis };
+        let mut row = Row { group, kind: RowKind::Supporting, main, basis, since: Since::default() };
         if failure.is_some() || last_own.is_some() || row.basis != Basis::Request {
             row.promote();
         }
@@ -76,10 +77,11 @@ impl Row {
         self.kind = match (self.basis, self.group.reported, self.outcome()) {
             _ if self.group.invalid.is_some() => RowKind::Failed,
             (Basis::Absence, ..) => RowKind::Unchanged,
+            (Basis::Replacement(..), ..) => RowKind::Replaced,
             (Basis::Request, _, Some(outcome)) => self.kind_of(outcome),
             (_, Some(ObjectResult::Created), _) => RowKind::Created,
             (_, Some(ObjectResult::Updated), _) => RowKind::Updated,
-            (_, Some(ObjectResult::Deleted), _) => RowKind::Deleted,
+            (_, Some(ObjectResult::Deleted | ObjectResult::Pruned), _) => RowKind::Deleted,
             (_, Some(ObjectResult::Unchanged), _) => RowKind::Unchanged,
             (_, Some(ObjectResult::ConditionMet), _) => RowKind::Read,
             (Basis::Request, ..) if self.main.is_some() => RowKind::Other,
@@ -120,8 +122,12 @@ impl Row {
         Some(&self.group.requests[self.main?])
     }
 
-    pub fn last_request(&self) -> Option<&Sent> {
-        self.group.requests.last()
+    pub fn requests(&self) -> &[Sent] {
+        &self.group.requests
+    }
+
+    pub fn input_fault(&self) -> Option<InputFault> {
+        self.group.invalid.as_ref().map(|(fault, ..)| *fault)
     }
 
     pub fn outcome(&self) -> Option<&Outcome> {
@@ -134,7 +140,7 @@ impl Row {
     }
 
     /// Returns the number of objects in each page of a list: its requests that are like the main one.
-    fn pages(&self) -> impl Iterator<Item = usize> {
+    pub fn pages(&self) -> impl Iterator<Item = usize> {
         let is_page =
             |sent: &&Sent| self.main().is_some_and(|main| main.trace == sent.trace || !sent.is_auxiliary);
         self.group.requests.iter().filter(is_page).filter_map(|sent| match sent.outcome()? {
@@ -177,6 +183,7 @@ impl Row {
                 RowResult::Invalid(*fault, message.clone())
             }
             (Basis::Absence, ..) => RowResult::Absent,
+            (Basis::Replacement(deleted, created), ..) => RowResult::Replaced(deleted, created),
             (Basis::Report, _, Some(result)) => RowResult::Reported(result),
             (Basis::Request, Some(None), _) => RowResult::Evicted,
             (Basis::Request, Some(Some(brief)), _) => match &brief.explanation.outcome {
@@ -192,7 +199,22 @@ impl Row {
         }
     }
 
-    /// Describes the row as it was when its requests ended.
+    fn reason(&self) -> Option<Phase> {
+        let e = &self.main()?.brief.as_ref()?.explanation;
+        match e.outcome {
+            _ if self.kind <= RowKind::Unknown => Some(e.phases.iter().find(|p| p.failure.is_some())?.phase),
+            Outcome::Stored { change: Change::Updated(_), conflicts: 1.., .. } => Some(Phase::Store),
+            Outcome::Stored { change: Change::Updated(_), .. } => Some(Phase::Admission),
+            // It has removed the last finalizer.
+            Outcome::Stored { change: Change::Deleted, .. }
+                if matches!(e.subject, Subject::Object(Action::Update, _)) =>
+            {
+                Some(Phase::Admission)
+            }
+            _ => None,
+        }
+    }
+
     pub fn describe(&self, world: &World) -> ObjectRow {
         let all = &self.group.requests;
         let is_shown = |i: &usize| {
@@ -202,28 +224,45 @@ impl Row {
         let shown =
             (0..all.len()).filter(is_shown).map(|i| all[i].describe(has_failed && Some(i) == self.main));
         let requests: Vec<_> = shown.collect();
-        let document = self.group.document.as_ref().filter(|_| has_failed);
+        let blames_document = match self.outcome() {
+            Some(Outcome::Failed(failure)) => failure.is_rejection(),
+            Some(Outcome::Invalid(_) | Outcome::Conflict { .. }) => true,
+            _ => self.group.invalid.is_some(),
+        };
+        let document = self.group.document.as_ref().filter(|_| has_failed && blames_document);
         ObjectRow {
             title: self.title(),
             kind: self.kind,
             result: self.result(),
+            is_pruned: self.group.reported == Some(ObjectResult::Pruned),
             omitted: all.len() - requests.len(),
             requests,
             main: self.drawn(),
             line: document.map(|document| super::line::of(world, document, self.main())),
+            reason: self.reason(),
             merge: all
                 .iter()
                 .rfind(|sent| sent.brief.as_ref().is_some_and(|b| b.has_merge))
                 .map(|sent| sent.trace),
-            effects: None,
-            removed_at: None,
+            since: self.since,
         }
     }
 }
 
-/// Returns the write that stands for an object: the create of one that is replaced, or else the first that was stored.
+/// Finds a deletion that is followed by a creation, as in `kubectl replace --force`.
+fn replacement(all: &[Sent]) -> Option<(Option<usize>, Basis)> {
+    let stored = |verb: &str| {
+        let is_done = |sent: &Sent| matches!(sent.outcome(), Some(Outcome::Stored { .. }));
+        let index = all.iter().position(|sent| sent.request.verb() == verb && is_done(sent))?;
+        Some((index, all[index].stored_at()?))
+    };
+    let ((delete, deleted), (create, created)) = (stored("DELETE")?, stored("POST")?);
+    (delete < create).then_some((Some(delete), Basis::Replacement(deleted, created)))
+}
+
+/// Returns the write that stands for an object: its create, or else the first that was stored.
 fn main_write(all: &[Sent]) -> Option<usize> {
-    let is_stored = |sent: &Sent| sent.outcome().is_some_and(|outcome| outcome.stored_at().is_some());
+    let is_stored = |sent: &Sent| sent.stored_at().is_some();
     (all.iter().rposition(|sent| sent.request.verb() == "POST" && !sent.has_failed()))
         .or_else(|| all.iter().position(is_stored))
         .or_else(|| all.iter().rposition(|sent| sent.is_write))

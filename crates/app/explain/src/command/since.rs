@@ -3,40 +3,52 @@
 use super::row::Row;
 use cluster::World;
 use indexmap::IndexMap;
-use protocol::explanation::command::{ObjectRow, RowKind};
+use protocol::explanation::command::RowKind;
 use sim::TraceId;
 use sim::journal::Effect;
 
-/// Fills in [`ObjectRow::effects`] and [`ObjectRow::removed_at`] of the descriptions of `rows`.
-pub(super) fn add(world: &World, rows: &[&Row], described: &mut [ObjectRow]) {
+/// Fills in [`Row::since`]. An object that was marked for deletion counts as deleted once its key is.
+pub(super) fn add(world: &World, rows: &mut [Row]) {
+    let mut writers = IndexMap::new();
+    for (i, row) in rows.iter().enumerate() {
+        writers.extend(
+            row.requests().iter().filter(|sent| sent.stored_at().is_some()).map(|sent| (sent.trace, i)),
+        );
+    }
+    let start = |trace: &u64| world.sim().trace().inspect(TraceId(*trace), |t| t.start);
+    let Some(start) = writers.keys().min().and_then(start) else { return };
     let journal = world.sim().journal().records();
-    let own_write = |row: &&Row| {
-        journal.get(crate::fate::change_id(world.sim(), TraceId(row.drawn()?), row.outcome()?.stored_at()?)?)
-    };
-    let writes: Vec<_> =
-        rows.iter().map(own_write).enumerate().filter_map(|(i, write)| Some((i, write?))).collect();
-    // The row that each revision leads back to, and the rows whose keys await their deletion.
-    let mut origins: IndexMap<_, _> = writes.iter().map(|(row, write)| (write.revision, *row)).collect();
-    let marked = writes.iter().filter(|(row, _)| rows[*row].kind == RowKind::Marked);
-    let mut marked: IndexMap<_, _> =
-        marked.map(|(row, write)| (&write.subject.key, (*row, write.id))).collect();
-    let Some(first) = writes.iter().map(|(_, write)| write.id).min() else { return };
-    let mut counts = vec![0; rows.len()];
-    let later = journal.changes().range(journal.changes().partition_point(|change| change.id <= first)..);
+    let later = journal.changes().range(journal.changes().partition_point(|change| change.time < start)..);
+    // The row that each revision leads back to, and the row that has deleted or marked each key.
+    let (mut origins, mut leaving) = (IndexMap::new(), IndexMap::<_, usize>::new());
+    let (mut main_writes, mut others) = (vec![None; rows.len()], vec![0; rows.len()]);
     for change in later.filter(|change| change.is_write()) {
-        if change.effect == Effect::Delete
-            && let Some((row, _)) = marked.get(&change.subject.key).copied().filter(|(_, id)| *id < change.id)
-        {
-            marked.swap_remove(&change.subject.key);
-            described[row].removed_at = Some(change.revision);
+        match (change.effect, leaving.get(&change.subject.key).copied()) {
+            (Effect::Delete, Some(row)) if rows[row].kind == RowKind::Marked => {
+                (rows[row].kind, rows[row].since.removed_at) = (RowKind::Deleted, Some(change.revision));
+            }
+            (Effect::Put { version: 1, .. }, Some(row)) => {
+                rows[row].since.recreated_at = Some(change.revision);
+                leaving.swap_remove(&change.subject.key);
+            }
+            _ => {}
         }
+        let own = change.ctx().and_then(|ctx| writers.get(&ctx.trace.0));
         let mut triggers = change.cause.triggers().iter().rev();
-        if let Some(row) = triggers.find_map(|trigger| origins.get(&trigger.revision).copied()) {
-            origins.insert(change.revision, row);
-            counts[row] += 1;
+        let Some(&row) = own.or_else(|| triggers.find_map(|trigger| origins.get(&trigger.revision))) else {
+            continue;
+        };
+        origins.insert(change.revision, row);
+        if own.is_none() || rows[row].main().and_then(|main| main.stored_at()) != Some(change.revision) {
+            others[row] += 1;
+            continue;
+        }
+        main_writes[row] = Some(change.id);
+        if matches!(rows[row].kind, RowKind::Marked | RowKind::Deleted) {
+            leaving.insert(&change.subject.key, row);
         }
     }
-    for (row, write) in writes {
-        described[row].effects = Some((write.id, counts[row])).filter(|(_, count)| *count > 0);
+    for ((row, write), count) in rows.iter_mut().zip(main_writes).zip(others) {
+        row.since.effects = write.zip(Some(count).filter(|count| *count > 0));
     }
 }

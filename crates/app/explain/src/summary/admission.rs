@@ -186,9 +186,9 @@ pub(crate) fn field_errors(walk: &Walk) -> Vec<FieldError> {
     status.items_at("details.causes").iter().map(error).collect()
 }
 
-fn has_field_conflict(walk: &Walk) -> bool {
-    let status = error_status(walk, 409);
-    status.items_at("details.causes").iter().any(|cause| cause.str_at("reason") == "FieldManagerConflict")
+/// Reports whether the response has the status `code`, and a cause with this reason.
+pub(super) fn has_cause(walk: &Walk, code: u16, reason: &str) -> bool {
+    error_status(walk, code).items_at("details.causes").iter().any(|cause| cause.str_at("reason") == reason)
 }
 
 /// Reports whether the server's error follows from a failed read, of the object or of one that a plugin needs.
@@ -230,11 +230,12 @@ fn verdict(walk: &Walk) -> Verdict {
     let stated = rejecting.and_then(|span| {
         find!(span.attributes,
             Attribute::Admission { plugin, result: AdmissionResult::Denied(_) } => Verdict::Denied(plugin.to_string()),
+            Attribute::PatchRefused(reason) => Verdict::PatchRefused(reason.clone()),
         )
     });
     match stated {
         Some(verdict) => verdict,
-        None if has_field_conflict(walk) => Verdict::FieldConflict,
+        None if has_cause(walk, 409, "FieldManagerConflict") => Verdict::FieldConflict,
         None if errors.is_empty() && failing == Some(Phase::Admission) && could_not_read(walk) => {
             Verdict::ReadFailed
         }

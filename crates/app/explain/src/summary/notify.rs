@@ -8,11 +8,15 @@ pub(super) fn of(walk: &Walk) -> Option<NotifySummary> {
     let sent = walk.last(Phase::Notify, Stage::EtcdWatch)?;
     let row = super::store::row(walk.last(Phase::Store, Stage::Mvcc)?.output());
     let txn = walk.last(Phase::Replicate, Stage::ClientTxn);
+    let failed = walk.spans(Phase::Notify).find(|span| span.attributes.error().is_some());
     let mut notify = NotifySummary {
         revision: find!(sent.attributes, Attribute::EtcdWatchSent { revision, .. } => *revision)?,
         deleted: row.is_some_and(|row| row.version == 0)
             || txn.is_some_and(|span| span.attributes.0.contains(&Attribute::ClientTxn(TxnKind::Delete))),
-        unreadable: walk.spans(Phase::Notify).any(|span| span.attributes.error().is_some()),
+        unreadable: failed.is_some(),
+        unreadable_revision: failed.and_then(
+            |span| find!(span.attributes, Attribute::Deserialize { mod_revision, .. } => *mod_revision),
+        ),
         ..NotifySummary::default()
     };
     let stages = [Stage::EtcdWatch, Stage::WatchCache, Stage::Watcher].into_iter();

@@ -94,6 +94,7 @@ fn verdict(walk: &Walk, key: &str) -> ReadVerdict {
         },
     );
     match stated {
+        _ if super::admission::has_cause(walk, 429, "DisruptionBudget") => ReadVerdict::DisruptionBudget,
         _ if !has_failed(span) => ReadVerdict::Plain,
         Some(verdict) => verdict,
         None if span.passed && matches!(span.stage, Some(Stage::Decrypt | Stage::Deserialize)) => {

@@ -8,7 +8,9 @@ pub mod update;
 
 pub use label::label;
 
-use protocol::explanation::{DiskSummary, Explanation, Failure, PhaseReport, PhaseState, Subject, Summary};
+use protocol::explanation::{
+    Attempt, DiskSummary, Explanation, Failure, PhaseReport, PhaseState, Subject, Summary,
+};
 use protocol::query::Form;
 use trace::{Phase, RouteReason};
 
@@ -24,7 +26,7 @@ pub struct Conclusion {
 }
 
 impl Conclusion {
-    fn new(lead: impl Into<String>, rest: impl Into<String>) -> Conclusion {
+    pub(crate) fn new(lead: impl Into<String>, rest: impl Into<String>) -> Conclusion {
         Conclusion { lead: lead.into(), rest: rest.into() }
     }
 
@@ -54,9 +56,7 @@ pub fn question(e: &Explanation, phase: Phase) -> Msg {
         }
         (Phase::Request | Phase::Admission, _) if is_rejected => msg::QUESTION_REJECTED,
         (Phase::Read, _) if update::is_deletion(e) => msg::QUESTION_READ_DELETE,
-        (_, Some(Summary::Store(store)))
-            if update::retried(T::default(), &store.attempts, false).is_some() =>
-        {
+        (_, Some(Summary::Store(store))) if store.attempts.iter().any(Attempt::has_lost) => {
             msg::QUESTION_STORE_COMPARE
         }
         _ => crate::terms::phase_question(phase),
@@ -73,13 +73,19 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
         (Some(Summary::Admission(admission)), _) => server::admission(t, e, admission, failure.is_some()),
         (Some(Summary::Replicate(replicate)), _) => etcd::replicate(t, e, report, replicate),
         (Some(Summary::Store(store)), _) => update::retried(t, &store.attempts, failure.is_some())
-            .or_else(|| Some(etcd::store(t, store, failure))),
+            .or_else(|| Some(update::repeated(t, &store.attempts, etcd::store(t, store, failure)))),
         (Some(Summary::ReadIndex(read)), _) => Some(etcd::read_index(t, read)),
         (Some(Summary::Range(range)), _) => etcd::range(t, range, failure),
         (Some(Summary::Decrypt(cipher)), _) => server::decrypt(t, cipher, failure.is_some()),
         (Some(Summary::Respond(respond)), _) => server::respond(t, e, respond, failure),
         (Some(Summary::Cache(cache)), _) if cache.read.is_some() || cache.wait.is_some() => {
             server::cache(t, e, cache, failure.is_some())
+        }
+        (Some(Summary::Decode(codec)), Some(_)) if let Some(revision) = codec.mod_revision => {
+            Some(Conclusion::new(
+                say!(t, msg::CONCLUSION_DECODE_FAILED, revision),
+                t.s(msg::CONCLUSION_DECODE_FAILED_REST),
+            ))
         }
         (None, _) | (_, Some(_)) => None,
         (Some(Summary::Request(request)), None) => Some(server::request(t, e, request)),
@@ -105,7 +111,8 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
 
 /// Concludes a phase whose summary says nothing.
 fn general(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
-    use protocol::explanation::Outcome::{Responded, WatchFailed};
+    use protocol::explanation::NoWrite;
+    use protocol::explanation::Outcome::{NotWritten, Responded, WatchFailed};
     let mut earlier = e.phases.iter().take_while(|other| other.phase != report.phase);
     let key = match (&report.failure, report.state, &e.outcome) {
         (Some(_), _, WatchFailed(code)) if report.phase == Phase::Cache => {
@@ -153,6 +160,7 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
         (.., Responded(0)) if matches!(report.phase, Phase::Replicate | Phase::Store) => {
             msg::CONCLUSION_UNTRACED
         }
+        (.., NotWritten(NoWrite::DryRun)) => msg::OUTCOME_DRY_RUN,
         _ if earlier.any(|other| other.state == PhaseState::Failed) => msg::CONCLUSION_UNREACHED,
         _ => msg::CONCLUSION_UNUSED,
     };

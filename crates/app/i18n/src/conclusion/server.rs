@@ -56,6 +56,7 @@ pub(super) fn admission(
             return rejected(say!(t, msg::CONCLUSION_ADMISSION_INVALID, n = count));
         }
         Verdict::Denied(plugin) => return rejected(say!(t, msg::CONCLUSION_ADMISSION_DENIED, plugin)),
+        Verdict::PatchRefused(_) => return rejected(t.s(msg::CONCLUSION_ADMISSION_PATCH).into()),
         Verdict::MutatedOnly => {
             let (lead, rest) = (msg::CONCLUSION_ADMISSION_MUTATED, msg::CONCLUSION_ADMISSION_MUTATED_REST);
             return Some(Conclusion::new(t.s(lead), t.s(rest)));
@@ -269,7 +270,11 @@ pub(super) fn notify(t: T, notify: &NotifySummary) -> Conclusion {
     match (notify.clients().as_slice(), notify.caches, notify.direct) {
         ([], 0, 0) => Conclusion::new(
             say!(t, msg::CONCLUSION_NOTIFY_SENT, revision = notify.revision),
-            if notify.unreadable { t.s(msg::CONCLUSION_NOTIFY_UNREADABLE) } else { "" },
+            match notify.unreadable_revision {
+                Some(revision) => say!(t, msg::CONCLUSION_NOTIFY_UNDECODABLE, revision),
+                None if notify.unreadable => t.s(msg::CONCLUSION_NOTIFY_UNREADABLE).into(),
+                None => String::new(),
+            },
         ),
         ([], _, 0) => {
             Conclusion::new(t.s(msg::CONCLUSION_NOTIFY_CACHE), t.s(msg::CONCLUSION_NOTIFY_CACHE_REST))

@@ -43,11 +43,22 @@ pub(super) fn read(
         (ReadVerdict::Unreadable, ..) => {
             Conclusion::new(t.s(msg::CONCLUSION_READ_UNREADABLE), t.s(msg::CONCLUSION_READ_UNREADABLE_REST))
         }
+        (ReadVerdict::DisruptionBudget, ..) => {
+            Conclusion::new(t.s(msg::CONCLUSION_READ_BUDGET), t.s(msg::CONCLUSION_READ_UNSENT))
+        }
         (ReadVerdict::Unconfirmed { member, quorum }, ..) => Conclusion::new(
             say!(t, msg::CONCLUSION_READ_UNCONFIRMED, member, n = quorum),
             t.s(msg::CONCLUSION_READ_UNSENT),
         ),
-        (_, Some(Found::Absent), Some(Failure::Status { code: 404, .. })) => {
+        (_, Some(Found::Revision(_)), Some(Failure::Status { code: 409, .. }))
+            if !matches!(e.subject, Subject::Object(Action::Bind, _)) =>
+        {
+            Conclusion::new(
+                t.s(msg::CONCLUSION_READ_PRECONDITION),
+                t.s(msg::CONCLUSION_READ_PRECONDITION_REST),
+            )
+        }
+        (_, Some(Found::Absent), Some(Failure::Status { code: 404 | 409, .. })) => {
             Conclusion::new(t.s(msg::CONCLUSION_READ_ABSENT), t.s(msg::CONCLUSION_READ_UNSENT))
         }
         (_, Some(Found::Unknown), Some(Failure::Status { code: 500.., .. })) => {
@@ -60,11 +71,24 @@ pub(super) fn read(
         (_, Some(Found::Absent), None) => {
             Conclusion::new(t.s(msg::CONCLUSION_READ_ABSENT), t.s(msg::CONCLUSION_READ_CREATES))
         }
+        // The diagram has only the first of these reads when the phase is first shown.
+        (_, Some(Found::Revision(revision)), None)
+            if let [.., cached, check] = &read.reads[..]
+                && check.confirms
+                && cached.found == check.found =>
+        {
+            Conclusion::new(
+                say!(t, msg::CONCLUSION_READ, revision, source = source(t, &cached.from)),
+                say!(t, msg::CONCLUSION_READ_CHECKED, source = source(t, &check.from)),
+            )
+        }
         (_, Some(Found::Revision(revision)), None) => {
             let rest = match &e.outcome {
                 Outcome::NotWritten(NoWrite::AlreadyTerminating) => msg::CONCLUSION_READ_TERMINATING,
+                Outcome::NotWritten(NoWrite::DryRun) => msg::CONCLUSION_READ_DRY_RUN,
                 _ if last?.confirms => msg::CONCLUSION_READ_CONFIRMED,
                 _ if read.follows_write => msg::CONCLUSION_READ_FOLLOWS,
+                _ if is_deletion(e) && read.reads.len() > 1 => msg::CONCLUSION_READ_DELETES_TWICE,
                 _ if is_deletion(e) => msg::CONCLUSION_READ_DELETES,
                 _ => msg::CONCLUSION_READ_CHANGES,
             };
@@ -87,8 +111,7 @@ pub(super) fn read(
 
 /// Concludes Store for an update whose comparison has failed, in this attempt or before.
 pub(super) fn retried(t: T, attempts: &[Attempt], failed: bool) -> Option<Conclusion> {
-    let has_lost = |attempt: &Attempt| matches!(attempt.result, AttemptResult::Lost { .. });
-    let last = attempts.last().filter(|_| attempts.iter().any(has_lost))?;
+    let last = attempts.last().filter(|_| attempts.iter().any(Attempt::has_lost))?;
     Some(match last.result {
         AttemptResult::Stored(revision) => Conclusion::new(
             say!(t, msg::CONCLUSION_STORE_RETRIED, revision),
@@ -100,4 +123,14 @@ pub(super) fn retried(t: T, attempts: &[Attempt], failed: bool) -> Option<Conclu
             if failed { "" } else { t.s(msg::CONCLUSION_STORE_LOST_REST) },
         ),
     })
+}
+
+/// Explains the way back to Read of a request that writes its key twice, as a forced deletion does.
+pub(super) fn repeated(t: T, attempts: &[Attempt], conclusion: Conclusion) -> Conclusion {
+    match attempts {
+        [.., Attempt { result: AttemptResult::Stored(revision), .. }, _] => {
+            Conclusion::new(conclusion.lead, say!(t, msg::CONCLUSION_STORE_SECOND, revision))
+        }
+        _ => conclusion,
+    }
 }

@@ -10,7 +10,7 @@
 //! ```
 
 use serde::{Deserialize, Serialize};
-use trace::{DryRun, FileLine, InputFault, Negative, ObjectResult};
+use trace::{DryRun, FileLine, InputFault, Negative, ObjectResult, Phase};
 
 use super::{Explanation, Source};
 use crate::{RunId, TermId, TraceId};
@@ -30,15 +30,21 @@ pub struct CommandExplanation {
     pub mark: Mark,
     /// What the headline says.
     pub result: CommandResult,
+    /// How it went about its work.
+    pub approach: Approach,
+    /// The first warnings of the server.
+    pub warnings: Vec<String>,
     /// The error that it reported, unless a row has the failure.
     pub error: Option<String>,
     /// How far its writes go, if it is a dry run.
     pub dry_run: Option<DryRun>,
-    /// The argument, such as `all`, that it expanded to several resources.
-    pub category: Option<String>,
+    /// The number of commands that its line has started after it.
+    pub later: u64,
     /// The number of requests that it has sent.
     pub requests: usize,
-    /// Those for discovery and OpenAPI documents.
+    /// The number of those for discovery and OpenAPI documents.
+    pub discovery_count: usize,
+    /// The first of them.
     pub discovery: Vec<SentRequest>,
     /// Its first rows. They are in the command's order if all fit, and otherwise the failures come first.
     pub rows: Vec<ObjectRow>,
@@ -66,6 +72,11 @@ impl CommandExplanation {
     /// Returns the number of objects and collections that the command is about.
     pub fn subject_count(&self) -> usize {
         self.row_count() - self.count(RowKind::Supporting)
+    }
+
+    /// Reports whether [`CommandExplanation::requests`] is known. It is not for calls that have no stages.
+    pub fn is_traced(&self) -> bool {
+        self.approach != Approach::Untraced && self.rows.iter().all(|row| row.result != RowResult::Untraced)
     }
 
     /// Returns the row of a request.
@@ -118,10 +129,57 @@ pub enum CommandResult {
     One(Box<ObjectRow>),
     /// The counts say it.
     Several,
+    /// It looked for objects to work on, and found none.
+    NoMatch,
+    /// Its answer is that the action is allowed.
+    Allowed,
     /// Its answer is no.
     Negative(Negative),
     /// It has its responses, and waits for this.
     Waiting(Awaited),
+}
+
+/// How a command went about its work, which is the conclusion of the client's phase.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Approach {
+    /// It is running, and has sent nothing.
+    #[default]
+    NothingYet,
+    /// It has ended without a request.
+    Nothing,
+    /// It has only asked for the server's resources.
+    Discovery,
+    /// It could not use its only document.
+    Unusable(InputFault),
+    /// Its request went to a server that is not traced.
+    Untraced,
+    /// It is a connected client.
+    External,
+    /// It is a dry run.
+    DryRun(DryRun),
+    /// It calls etcd, and not an API server.
+    Direct,
+    /// Each of its deletions only marked the object.
+    Marks {
+        /// Whether it then waited for their removal.
+        waits: bool,
+    },
+    /// It listed each resource of this category, such as `all`.
+    Category(String),
+    /// Its reads showed that there was nothing to write.
+    FindsNoChange,
+    /// It read in order to write, and then failed on its own.
+    StopsAfterReads,
+    /// It read one list in this many pages.
+    Pages(usize),
+    /// It sent a write this many times, because each got 409 Conflict.
+    Retries(usize),
+    /// It read an object before it wrote that.
+    ReadsFirst,
+    /// It sent a write for each of several objects that needed one.
+    WritesEach,
+    /// There is no more to say than the number of its requests.
+    Plain,
 }
 
 /// What a running command waits for.
@@ -144,6 +202,8 @@ pub struct ObjectRow {
     pub kind: RowKind,
     /// What came of it.
     pub result: RowResult,
+    /// Whether it was deleted because the manifests lack it.
+    pub is_pruned: bool,
     /// Its first and last requests, in order.
     pub requests: Vec<SentRequest>,
     /// The number of the others.
@@ -152,12 +212,23 @@ pub struct ObjectRow {
     pub main: Option<TraceId>,
     /// For a failure: the line that caused it, or else the first of its document. `~` is the home directory.
     pub line: Option<FileLine>,
+    /// The phase of `main` that says most about its result: the failing one, Store after a retry, or Admission.
+    pub reason: Option<Phase>,
     /// The request whose trace has the merge of a client-side apply.
     pub merge: Option<TraceId>,
-    /// The ID of its write in the journal, and the number of writes that have followed from that.
+    /// What has followed from its writes.
+    pub since: Since,
+}
+
+/// What has followed from the writes for one object.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Since {
+    /// The ID of its main write in the journal, and the number of other writes that its requests have made or caused.
     pub effects: Option<(u64, usize)>,
-    /// For an object that it marked for deletion: the revision that has deleted its key since.
+    /// For an object that was marked for deletion: the revision that has deleted its key.
     pub removed_at: Option<i64>,
+    /// For a deleted object: the revision that has created another with the same name.
+    pub recreated_at: Option<i64>,
 }
 
 /// What a row counts as.
@@ -171,9 +242,11 @@ pub enum RowKind {
     Created,
     /// It was changed, or would be.
     Updated,
-    /// It was deleted, or would be.
+    /// It was deleted and created again.
+    Replaced,
+    /// It was deleted, or would be. If it was only marked for deletion, it has been removed since.
     Deleted,
-    /// It was marked for deletion.
+    /// It was marked for deletion, and still exists.
     Marked,
     /// Nothing had to be written.
     Unchanged,
@@ -194,6 +267,8 @@ pub enum RowKind {
 pub enum RowResult {
     /// The outcome of its main request. The explanation has only the summaries that the outcome depends on.
     Request(Box<Explanation>),
+    /// The revisions of its deletion and of its creation.
+    Replaced(i64, i64),
     /// Its pages have returned this many objects.
     Listed(usize, Source),
     /// The client reports this, and has sent no write that is stored.
@@ -240,6 +315,6 @@ pub struct CommandLine {
     pub count: u64,
     /// The last one that failed, or else the last one that wrote, or else the last. It has no rows.
     pub shown: CommandExplanation,
-    /// If it has run several: the latest, newest first, without rows.
+    /// If it has run several: the latest and the shown one, newest first, without rows.
     pub runs: Vec<CommandExplanation>,
 }

@@ -148,6 +148,8 @@ pub enum Verdict {
     },
     /// The named plugin denied the request.
     Denied(String),
+    /// A JSON patch could not be applied, for this reason.
+    PatchRefused(String),
     /// A server-side apply sets a field that another field manager owns.
     FieldConflict,
     /// The server needed an object from etcd, and could not read it.
@@ -279,8 +281,10 @@ pub struct NotifySummary {
     pub filtered: usize,
     /// The number of watchers that got it directly from etcd, such as `etcdctl watch`.
     pub direct: usize,
-    /// Whether the API server could not decrypt or decode the value.
+    /// Whether the API server could not decrypt or decode a value that came with it.
     pub unreadable: bool,
+    /// The revision of that value, if it is known. etcd can send the events of several revisions together.
+    pub unreadable_revision: Option<i64>,
 }
 
 impl NotifySummary {

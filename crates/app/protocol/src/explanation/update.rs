@@ -86,6 +86,8 @@ pub enum ReadVerdict {
     },
     /// The stored value cannot be decrypted or decoded.
     Unreadable,
+    /// The Pod to be evicted is covered by a PodDisruptionBudget that allows no disruption.
+    DisruptionBudget,
     /// No leader confirmed the member's read.
     Unconfirmed {
         /// The member.
@@ -115,6 +117,13 @@ pub struct Attempt {
     pub expected: i64,
     /// What etcd did.
     pub result: AttemptResult,
+}
+
+impl Attempt {
+    /// Reports whether its comparison has failed.
+    pub fn has_lost(&self) -> bool {
+        matches!(self.result, AttemptResult::Lost { .. })
+    }
 }
 
 /// The result of an [`Attempt`].

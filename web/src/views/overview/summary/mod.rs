@@ -12,7 +12,7 @@ mod store;
 mod update;
 mod value;
 
-use protocol::explanation::{PhaseReport, Summary, Verdict};
+use protocol::explanation::{Attempt, PhaseReport, Summary, Verdict};
 use protocol::query::StageDetail;
 use yew::prelude::*;
 
@@ -105,6 +105,7 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
         }
         Summary::Admission(admission) => match &admission.verdict {
             Verdict::Invalid { errors, excerpt, .. } => admission::invalid(ui, excerpt, errors, rows),
+            Verdict::PatchRefused(reason) => parts::error(reason),
             Verdict::MutatedOnly => Html::default(),
             Verdict::Denied(_) | Verdict::FieldConflict | Verdict::ReadFailed | Verdict::Rejected => {
                 error.unwrap_or_default()
@@ -129,7 +130,9 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
             sequence::sequence(t, &replicate.sequence, props.vertical)
         }
         Summary::ReadIndex(read) => sequence::sequence(t, &read.sequence, props.vertical),
-        Summary::Store(store) if update::has_lost(&store.attempts) => update::attempts(t, &store.attempts),
+        Summary::Store(store) if store.attempts.iter().any(Attempt::has_lost) => {
+            update::attempts(t, &store.attempts)
+        }
         Summary::Store(store) => store::store(t, store, scene.path.explanation.disk.as_ref(), message),
         Summary::Respond(respond) => html! {
             <>{ request::response(t, respond, message) }{ watch_events(ui, &scene.path.watch_events) }</>

@@ -126,7 +126,10 @@ pub fn response(t: T, respond: &RespondSummary, failure: Option<&str>) -> Html {
         ResponseBody::Object { sent, resource_version, stored, .. } => html! {
             <div class={classes!("cards", "flow", stored.is_none().then_some("single"))}>
                 { stored.as_ref().map(|stored| form(msg::RESPOND_STORED, stored, t.s(msg::RESPOND_ABSENT).into())) }
-                { form(msg::RESPOND_SENT, sent, html! { <mark>{ resource_version }</mark> }) }
+                { form(msg::RESPOND_SENT, sent, match resource_version.as_str() {
+                    "" => t.s(msg::MERGE_ABSENT).into(),
+                    version => html! { <mark>{ version }</mark> },
+                }) }
             </div>
         },
         ResponseBody::Error(text) => error(text),

@@ -99,11 +99,6 @@ fn difference(props: &DifferenceProps) -> Html {
     found.map(|found| comparison(&props.ui, &found, MISSED_ROWS, None)).unwrap_or_default()
 }
 
-/// Reports whether a comparison has failed.
-pub fn has_lost(attempts: &[Attempt]) -> bool {
-    attempts.iter().any(|attempt| matches!(attempt.result, AttemptResult::Lost { .. }))
-}
-
 fn who_wrote(t: T, winner: &Winner) -> String {
     match winner {
         Winner::SameRequest => t.s(msg::UPDATE_OWN_WRITE).into(),

@@ -131,6 +131,9 @@ fn step(t: T, s: &Session, v: &View) -> Option<Status> {
     let text = match span {
         Some(_) if failed => i18n::outcome::sentence(t, &path.explanation),
         Some(span) => explain::sentence(t, path, span),
+        None if s.shown_command().is_some_and(|command| command.subject_count() > 1) => {
+            i18n::outcome::subject(&path.explanation.subject)
+        }
         None => String::new(),
     };
     Some(Status { label, text, tone: if failed { Tone::Failure } else { Tone::Present } })

@@ -2,10 +2,11 @@
 //!
 //! This selects from the request's [`Explanation`] by step. It adds nothing but the present state of the members.
 
+use protocol::explanation::command::{CommandExplanation, RowResult};
 use protocol::explanation::{
     Endpoint, Explanation, Found, MemberReport, MessageKind, PhaseReport, PhaseState, ReadFrom, Summary,
 };
-use protocol::query::{Cluster, Member, Path, Pipeline, RaftRole, Standing};
+use protocol::query::{Cluster, Member, Path, Pipeline, RaftRole, Standing, Steps};
 use trace::{Phase, Stage};
 
 use crate::stepper::{Cursor, Screen};
@@ -111,6 +112,18 @@ impl Diagram {
         self.wires.iter().any(|(wire, _)| *wire == Wire::ToCache)
     }
 
+    /// Returns the diagram of a command that has ended, and has no request to draw.
+    pub fn without_request(command: &CommandExplanation, cluster: &Cluster, kms: bool) -> Diagram {
+        let pipeline = if command.program == "etcdctl" { Pipeline::EtcdWrite } else { Pipeline::Write };
+        let path = Path { steps: Steps { pipeline, ..Steps::default() }, ..Path::default() };
+        let mut diagram = Diagram::of(&path, cluster, Cursor::default(), kms);
+        let is_unknown =
+            command.rows.iter().any(|row| matches!(row.result, RowResult::Evicted | RowResult::Untraced));
+        let state = if is_unknown { PhaseState::Undecided } else { PhaseState::Unused };
+        diagram.boxes.iter_mut().for_each(|phase| (phase.state, phase.report.state) = (state, state));
+        diagram
+    }
+
     /// Returns the diagram of `path` at `cursor`. `kms` is whether the cluster has a KMS provider configured.
     pub fn of(path: &Path, cluster: &Cluster, cursor: Cursor, kms: bool) -> Diagram {
         let count = cursor.step.map_or(0, |step| step + 1);
@@ -154,7 +167,12 @@ impl Diagram {
 impl Builder<'_> {
     fn reached(&self, phase: Phase) -> bool {
         let start = if phase == Phase::Request { 0 } else { self.attempt.start };
-        self.path.steps.passed[start..self.count].iter().any(|step| step.phase == phase)
+        let steps = &self.path.steps;
+        // An endpoint that stores nothing, such as a review, responds without a step of its own.
+        let has_responded = phase == Phase::Respond
+            && self.count == steps.passed.len()
+            && self.e.phase(phase).is_some_and(|report| report.state == PhaseState::Done);
+        has_responded || steps.passed[start..self.count].iter().any(|step| step.phase == phase)
     }
 
     /// Reports whether an earlier attempt has passed a phase, and the last one ends without it.

@@ -3,6 +3,7 @@
 use super::{FINALIZER, OUTDATED, Scene, assert_explains, bare};
 use i18n::{Lang, T, command};
 use protocol::explanation::command::{CommandExplanation, Mark, RowKind};
+use protocol::explanation::{Summary, Verdict};
 use protocol::query::{CommandQuery, CommandsQuery, NowQuery};
 use protocol::{Config, Input};
 use std::fmt::Write;
@@ -137,7 +138,7 @@ fn a_deletion_says_what_it_did_then_and_what_has_happened_since() {
     let mut scene = Scene::new(Config::default()).after("kubectl run p --image=nginx; sleep 5");
     let mut out = scene.commands(&["kubectl delete pod p"]);
     let (trace, row) = (scene.shown(1).selection.unwrap(), scene.shown(1).rows.remove(0));
-    assert!(row.removed_at > scene.page.path(Some(trace)).explanation.outcome.stored_at(), "{row:?}");
+    assert!(row.since.removed_at > scene.page.path(Some(trace)).explanation.outcome.stored_at(), "{row:?}");
     let sentence = i18n::outcome::sentence(T(Lang::En), &scene.page.path(Some(trace)).explanation);
     assert!(sentence.starts_with("Marked Pod default/p for deletion at revision"), "{sentence}");
 
@@ -200,4 +201,82 @@ fn raft_knows_that_a_transaction_took_its_failure_branch() {
         assert_eq!(write.took_failure_branch, has_failed);
         assert_eq!((write.entry.summary.as_str(), write.entry.key), ("txn put x, else put a", None));
     }
+}
+
+#[test]
+fn raft_shows_the_selected_write() {
+    let mut scene = Scene::new(bare()).after("etcdctl put a 1");
+    let first = scene.shown(1).selection;
+    scene = scene.after("etcdctl put b 2").after("etcdctl get a");
+    let read = scene.shown(1).selection;
+    let key = |selected| scene.page.query(protocol::query::ReplicationQuery { selected }).write?.entry.key;
+    assert_eq!([first, read, None].map(key), ["a", "b", "b"].map(|key| Some(key.to_owned())));
+}
+
+#[test]
+fn everyday_work_and_its_slips() {
+    let mut scene = Scene::new(Config::default())
+        .after("kubectl create deployment web --image=nginx:1; kubectl create configmap a; sleep 5")
+        .after("kubectl create configmap a --dry-run=client -o yaml > a.yaml");
+    assert_explains!(scene.commands(&[
+        "kubectl set image deployment/web ngnix=nginx:2",
+        "kubectl set image deployment/web nginx=nginx:2; kubectl rollout status deployment/web",
+        "kubectl rollout status deployment/web",
+        "kubectl rollout history deployment/web",
+        "kubectl patch deployment web -p 'spec: {replica: 4}'",
+        "kubectl expose deployment web --port=80 --type=NodePort",
+        "kubectl get deployment web -n defualt",
+        "kubectl get --raw /readyz",
+        "kubectl delete pods -l app=wbe",
+        "kubectl replace --force -f a.yaml",
+        "kubectl delete configmap kube-root-ca.crt",
+        "kubectl auth can-i get secrets",
+        "kubectl create token default > token",
+        "kubectl run p --image=nginx -l a=b; kubectl run q --image=nginx -l a=b; sleep 5",
+        "kubectl delete pods -l a=b",
+    ]));
+}
+
+#[test]
+fn a_json_patch_that_does_not_fit_has_the_reason_that_the_response_lacks() {
+    let mut scene = Scene::with_configmap();
+    scene.commands(&[r#"kubectl patch configmap a --type=json -p '[{"op":"remove","path":"/data/none"}]'"#]);
+    let trace = scene.shown(1).selection;
+    let e = scene.page.path(trace).explanation;
+    let Some(Summary::Admission(admission)) = e.summary(Phase::Admission) else { panic!("no summary") };
+    assert!(
+        matches!(&admission.verdict, Verdict::PatchRefused(why) if why.contains("none")),
+        "{admission:?}"
+    );
+}
+
+#[test]
+fn a_disruption_budget_is_named_as_the_reason_for_a_failed_eviction() {
+    let mut scene = Scene::new(Config::default()).after(
+        "kubectl run p --image=nginx -l a=b; kubectl create pdb p --selector=a=b --min-available=1; sleep 5",
+    );
+    scene.commands(&["kubectl drain node-1 --force --timeout=3s"]);
+    let e = scene.shown(1);
+    let e = scene.page.path(e.selection).explanation;
+    let read = i18n::conclusion::phase(T(Lang::En), &e, e.phase(Phase::Read).unwrap());
+    assert_eq!(read.lead, "The Pod was read, but its PodDisruptionBudget allows no eviction now.");
+}
+
+#[test]
+fn a_member_that_catches_up_does_not_change_a_finished_write() {
+    let mut scene = Scene::led_by("m1");
+    scene.crash("m3");
+    let write = scene.run("etcdctl put a 1");
+    let then = scene.explanation(write);
+    scene.fault(protocol::Fault::Restart { process: "m3".into() });
+    scene.page.pass(5);
+    let now = scene.explanation(write);
+    assert_eq!((now.phase(Phase::Replicate), &now.members), (then.phase(Phase::Replicate), &then.members));
+    assert!(now.members.iter().all(|member| member.name != "m3" || member.appended.is_none()));
+}
+
+#[test]
+fn a_serializable_read_does_not_know_whether_its_member_is_up_to_date() {
+    let out = Scene::led_by("m1").show("etcdctl get a --consistency=s");
+    assert!(out.contains("Unknown: m1 does not check that for a serializable read."), "{out}");
 }

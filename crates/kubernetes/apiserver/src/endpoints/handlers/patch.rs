@@ -71,6 +71,9 @@ impl UpdatedObjectInfo for Patch<'_> {
         let current = self.scope.registry.convert(old, &self.scope.gvk)?;
         span.record_input_object(&current);
         let patched = apimachinery::patch::apply(self.kind, &self.scope.gvk, &current.to_json(), self.body);
+        if let Err(PatchError::Refused(reason)) = &patched {
+            span.record(|| Attribute::PatchRefused(reason.clone()));
+        }
         let patched = patched.map_err(patch_error).and_then(|mut json| {
             if self.kind == PatchType::Strategic {
                 // Upstream converts the result to the request's type, ignoring its apiVersion and kind.

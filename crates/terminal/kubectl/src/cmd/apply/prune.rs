@@ -123,7 +123,7 @@ impl Apply<'_> {
                     }
                     call.http.put("DELETE", &one.target(&[]), "application/json", &options, "", &one).await?;
                 }
-                self.print_result(&one, (ObjectResult::Deleted, "pruned")).await?;
+                self.print_result(&one, (ObjectResult::Pruned, "pruned")).await?;
             }
         }
         Ok(())

@@ -141,9 +141,11 @@ pub(crate) async fn can_i(call: &Call) -> RunResult {
         }
         call.line(text).await?;
     }
-    if !allowed {
-        call.add_note(trace::Note::Negative(trace::Negative::NotAllowed));
-    }
+    call.add_note(if allowed {
+        trace::Note::Allowed
+    } else {
+        trace::Note::Negative(trace::Negative::NotAllowed)
+    });
     Ok(i32::from(!allowed))
 }
 

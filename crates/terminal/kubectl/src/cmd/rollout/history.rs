@@ -62,7 +62,7 @@ impl History {
         let selector = apimachinery::selector::labels::Selector::from_json(info.object.at("spec.selector"))
             .map_err(KubectlError::Text)?;
         let mut list = info.clone();
-        (list.list, list.resource) = (true, r.clone());
+        (list.list, list.resource, list.name) = (true, r.clone(), String::new());
         list.query = vec![("labelSelector", selector.to_string())];
         let uid = info.object.str_at("metadata.uid");
         let mut revisions = BTreeMap::new();

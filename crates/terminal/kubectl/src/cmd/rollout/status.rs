@@ -60,6 +60,7 @@ async fn follow(call: &Call, info: &Info) -> Result<(), KubectlError> {
     loop {
         let q = [("allowWatchBookmarks", "true"), ("fieldSelector", &only), ("watch", "true")];
         let req = Request::new("GET", of.target(&q)).with_header("Accept", "application/json");
+        call.http.concern(info);
         let mut events = call.events(req).await?;
         while let Some(event) = events.next(call).await? {
             let object = event.get("object").cloned().unwrap_or_default();
@@ -67,6 +68,9 @@ async fn follow(call: &Call, info: &Info) -> Result<(), KubectlError> {
                 "ADDED" | "MODIFIED" => {
                     let (text, ready) = view(&object, revision).map_err(KubectlError::Text)?;
                     call.cmd.out(text).await?;
+                    if ready {
+                        call.note_result(&info.resource, &object, trace::ObjectResult::ConditionMet);
+                    }
                     if ready || !call.flags.bool_or("watch", true) {
                         return Ok(());
                     }

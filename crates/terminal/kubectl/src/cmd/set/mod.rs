@@ -110,7 +110,7 @@ impl<'a> Setting<'a> {
         mut change: impl FnMut(&mut Json, &mut Vec<KubectlError>) -> Changed,
     ) -> RunResult {
         for mut info in self.infos {
-            let mut new = info.object.clone();
+            let (mut new, earlier_errors) = (info.object.clone(), errors.len());
             match change(&mut new, &mut errors) {
                 Ok(true) => drop(self.call.record(&mut new)),
                 Ok(false) => continue,
@@ -128,7 +128,9 @@ impl<'a> Setting<'a> {
                 }
             };
             if patch.as_obj().is_some_and(|p| p.is_empty()) && !self.unchanged_too {
-                self.call.note_result(&info.resource, &info.object, ObjectResult::Unchanged);
+                if errors.len() == earlier_errors {
+                    self.call.note_result(&info.resource, &info.object, ObjectResult::Unchanged);
+                }
                 continue;
             }
             if self.local || self.dry == DryRun::Client {
