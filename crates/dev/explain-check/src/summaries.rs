@@ -106,8 +106,8 @@ fn written(case: &Case, summary: &Summary, write: &Write) -> Verdict {
             ensure!(agrees, "Read found {:?}, but the write replaced another revision", read.found());
         }
         Summary::Key(key) => ensure!(row.kv.key == key.key, "the row is not at {}", key.key),
-        // These are of the request's earlier write, which has marked the object.
-        Summary::Encode(_) | Summary::Encrypt(_) if row.tombstone && case.writes.len() > 1 => {}
+        // These are of an earlier attempt, which has marked the object, or has lost to the write that did.
+        Summary::Encode(_) | Summary::Encrypt(_) if row.tombstone && !case.steps.retries.is_empty() => {}
         Summary::Encode(codec) => {
             ensure!(!codec.unchanged, "the bytes are said to be unchanged");
             ensure!(encrypted || codec.bytes == Some(value.len()), "the row has {} bytes", value.len());
