@@ -58,6 +58,7 @@ pub fn result(result: OwnerResult, is_applied: bool) -> Msg {
         OwnerResult::Releases if !is_applied => msg::OWNER_EQUAL,
         _ if !is_applied => msg::OWNER_WOULD_CHANGE,
         OwnerResult::Removes => msg::OWNER_REMOVES,
+        OwnerResult::Resets => msg::OWNER_RESETS,
         OwnerResult::Takes => msg::OWNER_TAKES,
         OwnerResult::Sets => msg::OWNER_SETS,
         OwnerResult::Releases => msg::OWNER_RELEASES,

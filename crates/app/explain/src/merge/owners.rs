@@ -29,6 +29,7 @@ pub(crate) fn ownership(walk: &Walk) -> Option<Ownership> {
     if merged.is_none() && conflicts.is_empty() {
         return None;
     }
+    let defaulted = walk.last(Phase::Admission, Stage::Default).and_then(|span| parse(span.output()));
     let file = apimachinery::yaml::to_json(&crate::summary::request_body(walk.t)?).ok()?;
     let entries = managedfields::managers(&stored)?;
     let entries: Vec<_> = entries.iter().map(|(id, owned)| (id, paths(&owned.set))).collect();
@@ -48,6 +49,9 @@ pub(crate) fn ownership(walk: &Walk) -> Option<Ownership> {
             // A map or a list item is shown by its fields.
             _ if all.get(i + 1).is_some_and(|next| next.starts_with(path)) => return None,
             _ if IMPLICIT.contains(&field.keyed.as_str()) => return None,
+            (false, Some(None)) if defaulted.iter().any(|object| locate(object, path).1.is_some()) => {
+                OwnerResult::Resets
+            }
             (false, Some(None)) => OwnerResult::Removes,
             (false, None) if !is_shared => OwnerResult::Removes,
             (false, _) => OwnerResult::Releases,

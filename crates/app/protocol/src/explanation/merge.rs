@@ -124,6 +124,8 @@ pub enum OwnerResult {
     Takes,
     /// Sets it.
     Sets,
+    /// Would remove it, but it has a default, which the server sets in its place.
+    Resets,
     /// No longer owns it, but leaves it to its other owners.
     Releases,
     /// Owns it with the value that it has.

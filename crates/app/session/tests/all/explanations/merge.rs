@@ -107,3 +107,17 @@ fn the_editor_links_the_fields_of_the_document_that_has_the_object() {
     assert_eq!(marked(("A", "b")), ["A", "b", "v"]);
     assert_eq!(marked(("A", "other")), ["A", "é"]);
 }
+
+#[test]
+fn a_field_with_a_default_is_not_said_to_be_removed() {
+    let [first, second] =
+        ["replicas: 3\n  paused: true", ""].map(|fields| deployment(fields, "{name: a, image: a}"));
+    let scene = Scene::new(bare()).with_file("1.yaml", &first).with_file("2.yaml", &second);
+    let mut scene = scene.after("kubectl apply --server-side -f 1.yaml");
+    let apply = scene.run("kubectl apply --server-side -f 2.yaml");
+    let e = scene.explanation(apply);
+    let Some(Summary::Admission(admission)) = e.summary(Phase::Admission) else { panic!("no summary") };
+    let rows = admission.ownership.iter().flat_map(|ownership| &ownership.rows).take(2);
+    let rows: Vec<_> = rows.map(|row| format!("{:?} {}", row.result, row.field.keyed)).collect();
+    assert_eq!(rows, ["Removes spec.paused", "Resets spec.replicas"]);
+}
