@@ -48,13 +48,12 @@ pub(super) fn encoded(walk: &Walk) -> Option<CodecSummary> {
 }
 
 pub(super) fn decoded(walk: &Walk) -> Option<CodecSummary> {
-    let span =
-        walk.last(Phase::Decode, Stage::Deserialize).filter(|span| span.attributes.error().is_none())?;
+    let span = walk.last(Phase::Decode, Stage::Deserialize)?;
     let all = [Phase::Route, Phase::Decode].into_iter().flat_map(|phase| walk.spans(phase));
     let values =
         all.filter_map(|span| find!(span.attributes, Attribute::Deserialize { values, .. } => *values)).sum();
     find!(span.attributes, Attribute::Deserialize { media_type, mod_revision, .. } => {
-        let first = codec(walk, form(media_type), span.input());
+        let first = codec(walk, form(media_type), span.input().filter(|_| span.attributes.error().is_none()));
         CodecSummary { values, mod_revision: Some(*mod_revision), ..first }
     })
 }

@@ -100,7 +100,7 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
         (Some(Summary::Key(key)), None) => Some(server::key(t, key)),
         (Some(Summary::Encode(codec)), None) => Some(server::encode(t, codec)),
         (Some(Summary::Encrypt(cipher)), None) => Some(server::encrypt(t, cipher)),
-        (Some(Summary::Decode(codec)), None) => Some(server::decode(t, codec)),
+        (Some(Summary::Decode(codec)), None) => Some(server::decode(t, e, codec)),
         (Some(Summary::Notify(notify)), None) => Some(server::notify(t, notify)),
         (Some(Summary::WatchCreated(watch)), None) => Some(etcd::watch(t, watch)),
         (Some(Summary::Route(route)), None) => Some(server::route(t, route)),

@@ -155,7 +155,15 @@ pub(super) fn encode(t: T, codec: &CodecSummary) -> Conclusion {
     Conclusion::new(lead, t.join(&[names, &json.unwrap_or_default()]))
 }
 
-pub(super) fn decode(t: T, codec: &CodecSummary) -> Conclusion {
+pub(super) fn decode(t: T, e: &Explanation, codec: &CodecSummary) -> Conclusion {
+    // A page can end before the last value that was decoded for it.
+    if let Outcome::Read { count: Some(kept), .. } = e.outcome
+        && kept < codec.values
+        && outcome::more_pages(t, e).is_empty()
+    {
+        let lead = say!(t, msg::CONCLUSION_DECODE_FILTERED, all = count(codec.values), n = count(kept));
+        return Conclusion::new(lead, t.s(msg::CONCLUSION_DECODE_FILTERED_REST));
+    }
     let format = format_name(codec.form);
     let lead = match codec.bytes {
         None => t.s(msg::CONCLUSION_EVICTED).into(),

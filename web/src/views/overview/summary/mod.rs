@@ -120,6 +120,7 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
             },
         },
         Summary::Key(key) => html! { <>{ key::key(ui, highlight, key) }{ error }</> },
+        Summary::Decode(_) if error.is_some() => error.unwrap_or_default(),
         Summary::Encode(codec) | Summary::Decode(codec) => {
             html! { <>{ value::codec(scene, highlight, codec) }{ error }</> }
         }

@@ -280,3 +280,15 @@ fn a_serializable_read_does_not_know_whether_its_member_is_up_to_date() {
     let out = Scene::led_by("m1").show("etcdctl get a --consistency=s");
     assert!(out.contains("Unknown: m1 does not check that for a serializable read."), "{out}");
 }
+
+#[test]
+fn decode_says_which_objects_it_drops_and_which_value_it_cannot_read() {
+    let mut scene = Scene::new(Config { apiserver_flags: "--watch-cache=false".into(), ..bare() })
+        .after("kubectl create configmap a; kubectl create configmap b; kubectl label configmap b x=1");
+    let out = scene.show("kubectl get configmaps -l x=1");
+    assert!(out.contains("2 objects, of which the server keeps the 1 that matches"), "{out}");
+    let junk = scene.run("etcdctl put /registry/configmaps/default/junk x");
+    let revision = scene.explanation(junk).outcome.stored_at().unwrap();
+    let out = scene.show("kubectl get configmaps");
+    assert!(out.contains(&format!("written at revision {revision} cannot be decoded")), "{out}");
+}
