@@ -40,13 +40,18 @@ pub fn diff_view(props: &Props) -> Html {
     let pinned = |line: &DiffLine| highlight.state.pinned.is_some() && highlight.is(&line.path);
     let hides_pinned = lines.iter().position(pinned).is_some_and(|index| index >= props.rows);
     let first = lines.iter().position(|line| line.kind != LineKind::Context);
+    let is_added = |line: &DiffLine| line.kind == LineKind::Added;
     let shown = if *expanded || hides_pinned || lines.len() <= props.rows + 1 {
         0..lines.len()
     } else {
         // The parents of a deep field must not leave room for only its old value.
         let start =
             first.filter(|first| first + MIN_CHANGED > props.rows).map_or(0, |first| first.saturating_sub(1));
-        start..lines.len().min(start + props.rows)
+        // Without its new value, an old one reads as a removal.
+        let splits =
+            |end: usize| lines[end - 1].kind == LineKind::Removed && lines.get(end).is_some_and(is_added);
+        let end = lines.len().min(start + props.rows.max(1));
+        start..end + usize::from(splits(end))
     };
     let line = |(index, line): (usize, &DiffLine)| {
         let (class, mark, name) = match line.kind {
