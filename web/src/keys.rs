@@ -104,9 +104,10 @@ impl Keys {
         if self.view.teach.is_some() || typing(e) || command || e.alt_key() || e.key() == " " && pressing(e) {
             return;
         }
-        // In Learn, the other keys scroll the text.
+        // In Learn, the other keys scroll the text, and likewise in the list of commands.
         let navigates = VIEW_KEYS.iter().chain(&["l", "L", "?"]).any(|key| *key == e.key());
-        if (self.view.learn.is_none() || navigates) && self.press(&e.key(), e.shift_key()) {
+        let scrolls = self.view.learn.is_some() || within(e, ".commands:has(.command-list)");
+        if (!scrolls || navigates) && self.press(&e.key(), e.shift_key()) {
             e.prevent_default();
         }
     }
