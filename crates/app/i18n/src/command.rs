@@ -86,7 +86,9 @@ fn one(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
                 (Some(marked), Some(revision)) => say!(t, msg::COMMAND_REMOVED, object, marked, revision),
                 _ => outcome::sentence(t, request),
             };
-            t.join(&[&result, &recreation(t, row)])
+            // The diagram of a failed request does not show its other writes.
+            let others = if row.kind == RowKind::Failed { other_writes(t, row) } else { String::new() };
+            t.join(&[&result, &recreation(t, row), &others])
         }
         RowResult::Invalid(..) => say!(t, msg::COMMAND_STOPPED, program),
         RowResult::Untraced if e.mark == Mark::Running => say!(t, msg::COMMAND_RUNNING, program),
@@ -138,6 +140,22 @@ fn several(t: T, e: &CommandExplanation) -> String {
         String::new()
     };
     t.join(&[&failures, &counts])
+}
+
+/// Names the revisions of a row that its result does not; empty if there are none.
+pub fn other_writes(t: T, row: &ObjectRow) -> String {
+    match &row.since.other_revisions[..] {
+        [] => String::new(),
+        [first, _, _, _, .., last] => {
+            say!(t, msg::ROW_OTHER_RANGE, n = count(row.since.other_revisions.len()), first, last)
+        }
+        [revision] => say!(t, msg::ROW_OTHER_ONE, revision),
+        all => say!(
+            t,
+            msg::ROW_OTHER_MANY,
+            revisions = t.list(&all.iter().map(i64::to_string).collect::<Vec<_>>())
+        ),
+    }
 }
 
 /// Says that a deleted object's name has been used again; empty if it has not.

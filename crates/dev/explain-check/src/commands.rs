@@ -142,8 +142,17 @@ fn requests(world: &World, run: &Rc<ProgramRun>, e: &CommandExplanation) -> Verd
         let Some(trace) = change.ctx().map(|ctx| ctx.trace.0).filter(|trace| traced.contains(trace)) else {
             continue;
         };
-        let is_listed = e.row_of(trace).is_some() || e.rows.iter().any(|row| row.omitted > 0);
-        ensure!(is_listed, "revision {} is in none of its rows", change.revision);
+        let has_revision = |row: &ObjectRow| match &row.result {
+            _ if row.since.other_revisions.contains(&change.revision) => true,
+            RowResult::Request(e) => e.outcome.stored_at() == Some(change.revision),
+            RowResult::Replaced(deleted, created) => [deleted, created].contains(&&change.revision),
+            _ => false,
+        };
+        ensure!(
+            e.rows.iter().any(has_revision),
+            "revision {} of request {trace} is in no row",
+            change.revision
+        );
     }
     Ok(())
 }

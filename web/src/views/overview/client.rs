@@ -193,6 +193,7 @@ fn row(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, selected: TraceId) -> H
                 <span class="row-result">
                     <span class={tone}>{ command::result(t, e, row) }</span>
                     if row.is_pruned { <span>{ t.s(msg::ROW_PRUNED) }</span> }
+                    if !row.since.other_revisions.is_empty() { <span>{ command::other_writes(t, row) }</span> }
                     if row.since.recreated_at.is_some() { <span>{ command::recreation(t, row) }</span> }
                     { row.line.as_ref().map(|at| line_link(ui, at, "link")) }
                     { reason_link(ui, row) }

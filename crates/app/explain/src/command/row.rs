@@ -134,6 +134,12 @@ impl Row {
         self.main()?.outcome()
     }
 
+    /// Reports whether its result names a revision.
+    pub fn names(&self, revision: i64) -> bool {
+        matches!(self.basis, Basis::Replacement(_, created) if created == revision)
+            || self.main().and_then(Sent::stored_at) == Some(revision)
+    }
+
     /// Returns the main request, if it has steps.
     pub fn drawn(&self) -> Option<u64> {
         self.main().filter(|main| main.outcome().is_some()).map(|main| main.trace)
@@ -244,7 +250,7 @@ impl Row {
                 .iter()
                 .rfind(|sent| sent.brief.as_ref().is_some_and(|b| b.has_merge))
                 .map(|sent| sent.trace),
-            since: self.since,
+            since: self.since.clone(),
         }
     }
 }

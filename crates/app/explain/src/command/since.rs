@@ -11,12 +11,10 @@ use sim::journal::Effect;
 pub(super) fn add(world: &World, rows: &mut [Row]) {
     let mut writers = IndexMap::new();
     for (i, row) in rows.iter().enumerate() {
-        writers.extend(
-            row.requests().iter().filter(|sent| sent.stored_at().is_some()).map(|sent| (sent.trace, i)),
-        );
+        writers.extend(row.requests().iter().filter(|sent| sent.is_write).map(|sent| (sent.trace, i)));
     }
     let start = |trace: &u64| world.sim().trace().inspect(TraceId(*trace), |t| t.start);
-    let Some(start) = writers.keys().min().and_then(start) else { return };
+    let Some(start) = writers.keys().filter_map(start).min() else { return };
     let journal = world.sim().journal().records();
     let later = journal.changes().range(journal.changes().partition_point(|change| change.time < start)..);
     // The row that each revision leads back to, and the row that has deleted or marked each key.
@@ -41,6 +39,12 @@ pub(super) fn add(world: &World, rows: &mut [Row]) {
         origins.insert(change.revision, row);
         if own.is_none() || rows[row].main().and_then(|main| main.stored_at()) != Some(change.revision) {
             others[row] += 1;
+            let is_new = !rows[row].names(change.revision)
+                && rows[row].since.other_revisions.last() != Some(&change.revision);
+            if own.is_some() && is_new {
+                rows[row].since.other_revisions.push(change.revision);
+                main_writes[row].get_or_insert(change.id);
+            }
             continue;
         }
         main_writes[row] = Some(change.id);

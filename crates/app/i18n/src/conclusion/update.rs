@@ -88,7 +88,9 @@ pub(super) fn read(
                 Outcome::NotWritten(NoWrite::DryRun) => msg::CONCLUSION_READ_DRY_RUN,
                 _ if last?.confirms => msg::CONCLUSION_READ_CONFIRMED,
                 _ if read.follows_write => msg::CONCLUSION_READ_FOLLOWS,
-                _ if is_deletion(e) && read.reads.len() > 1 => msg::CONCLUSION_READ_DELETES_TWICE,
+                _ if is_deletion(e) && read.reads.len() > 1 && last?.from == ReadFrom::WatchCache => {
+                    msg::CONCLUSION_READ_DELETES_TWICE
+                }
                 _ if is_deletion(e) => msg::CONCLUSION_READ_DELETES,
                 _ => msg::CONCLUSION_READ_CHANGES,
             };

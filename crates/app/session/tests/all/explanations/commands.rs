@@ -226,6 +226,7 @@ fn everyday_work_and_its_slips() {
         "kubectl patch deployment web -p 'spec: {replica: 4}'",
         "kubectl expose deployment web --port=80 --type=NodePort",
         "kubectl get deployment web -n defualt",
+        "kubectl create service nodeport low --tcp=80 --node-port=8080",
         "kubectl get --raw /readyz",
         "kubectl delete pods -l app=wbe",
         "kubectl replace --force -f a.yaml",
