@@ -185,6 +185,30 @@ test("large subjects", async ({ open }) => {
   await app.expectText(".cache-path", /1,0\d\d watches/);
 });
 
+test("commands", async ({ app, page }) => {
+  const times = [];
+  for (let n = 0; n < 7; n++) {
+    await app.paste(`kubectl create configmap c${n}`, 1);
+    await page.waitForTimeout(500);
+    const wanted = [`[data-cell="outcome"][title^="Created ConfigMap default/c${n}"]`, '[data-cell="conclusion"]'];
+    times.push(await shown(page, "keydown", wanted, () => page.keyboard.press("Enter")));
+  }
+  row("a command's summary follows Enter, median, ms", median(times));
+
+  const manifest = "---\\n{apiVersion: v1, kind: ConfigMap, metadata: {name: m%s}}\\n";
+  await run(app, `printf -- '${manifest}' $(seq 1000) | sed s/m777/_invalid/ >many.yaml`);
+  await run(app, "kubectl apply -f many.yaml >/dev/null");
+  await run(app, "kubectl get namespaces");
+  await page.click('[data-do="commands"]');
+  const place = await middle(page.locator(".command-list button", { hasText: "apply -f many.yaml" }));
+  const wanted = ['[data-cell="objects"] tbody tr:first-child .bad'];
+  row(
+    "a command with 1,000 objects opens, ms",
+    await shown(page, "click", wanted, () => page.mouse.click(...place)),
+    300,
+  );
+});
+
 // Opens Changes on the writes of a large rollout.
 test("changes", async ({ open }) => {
   const app = await open();
