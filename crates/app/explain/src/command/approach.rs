@@ -18,6 +18,7 @@ pub(super) fn of(
         let mut requests = row.requests().iter();
         requests.next().is_some_and(|first| first.is_auxiliary) && requests.any(|sent| sent.is_write)
     };
+    let conflicts = |row: &Row| row.requests().iter().filter(|sent| sent.is_outdated()).count();
     match (rows, e.dry_run) {
         _ if e.is_external => Approach::External,
         ([row], _) if let Some(fault) = row.input_fault() => Approach::Unusable(fault),
@@ -32,9 +33,7 @@ pub(super) fn of(
         _ if let Some(word) = category.filter(|_| !has_write) => Approach::Category(word.clone()),
         _ if only_prepares && e.error.is_some() => Approach::StopsAfterReads,
         _ if !has_write && e.mark == Mark::Success && all(RowKind::Unchanged) => Approach::FindsNoChange,
-        ([row], _) if let tries @ 2.. = row.requests().iter().filter(|sent| sent.is_outdated()).count() => {
-            Approach::Retries(tries)
-        }
+        ([row], _) if all(RowKind::Failed) && conflicts(row) > 1 => Approach::Retries(conflicts(row)),
         ([row], _) if let pages @ 2.. = row.pages().count() => Approach::Pages(pages),
         _ if rows.iter().any(reads_first) => Approach::ReadsFirst,
         _ if has_write && rows.len() > 1 => Approach::WritesEach,

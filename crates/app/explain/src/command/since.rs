@@ -4,6 +4,7 @@ use super::row::Row;
 use cluster::World;
 use indexmap::IndexMap;
 use protocol::explanation::command::RowKind;
+use protocol::explanation::{Change, Outcome};
 use sim::TraceId;
 use sim::journal::Effect;
 
@@ -48,7 +49,10 @@ pub(super) fn add(world: &World, rows: &mut [Row]) {
             continue;
         }
         main_writes[row] = Some(change.id);
-        if matches!(rows[row].kind, RowKind::Marked | RowKind::Deleted) {
+        // The deletion of a collection or a range is not about one name.
+        if let Some(Outcome::Stored { change: Change::Deleted | Change::Terminating { .. }, .. }) =
+            rows[row].outcome()
+        {
             leaving.insert(&change.subject.key, row);
         }
     }

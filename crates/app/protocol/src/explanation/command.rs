@@ -226,7 +226,8 @@ pub struct Since {
     /// The revisions that its requests have written and that its result does not name, in order. Even a rejected
     /// Service has some, for its IP address.
     pub other_revisions: Vec<i64>,
-    /// The ID of its main or else its first write in the journal, and the number of other writes that its requests have made or caused.
+    /// The ID of its main or else its first write in the journal, and the number of other writes that its requests
+    /// have made or caused.
     pub effects: Option<(u64, usize)>,
     /// For an object that was marked for deletion: the revision that has deleted its key.
     pub removed_at: Option<i64>,
