@@ -36,7 +36,9 @@ fn has_leader(world: &World, member: &Slot, term: u64) -> bool {
     let mut configurations = leaders.filter_map(|leader| leader.etcd.conf_state(leader.index));
     configurations.any(|conf| {
         let in_term = conf.voters.iter().filter(|id| peers.iter().any(|peer| peer.ids().1 == **id));
-        let has_member = conf.voters.iter().chain(&conf.learners).any(|id| *id == member.ids().1);
+        // A leader that has been removed leads until it exits.
+        let has_member = member.etcd.is_leader(member.index)
+            || conf.voters.iter().chain(&conf.learners).any(|id| *id == member.ids().1);
         has_member && in_term.count() > conf.voters.len() / 2
     })
 }

@@ -48,6 +48,17 @@ fn a_new_cluster_never_warns() {
 }
 
 #[test]
+fn a_removed_leader_still_confirms_reads_until_it_exits() {
+    let page = &mut Page::new(Config { members: 2, kube: false, ..Config::default() }, 0);
+    page.pass(6);
+    let leader = cluster(page).leader().unwrap().clone();
+    run(page, &format!("etcdctl member remove {:x}", leader.id));
+    assert_eq!(row(page, ConsistentReads), "Maybe: etcd is electing a leader. Requests wait for it.");
+    assert!(cluster(page).source.is_current());
+    run(page, &format!("etcdctl get a --endpoints {} --command-timeout 100ms", leader.client_url));
+}
+
+#[test]
 fn writes_return_when_the_connection_has_waited_for_its_back_off() {
     let page = &mut Page::new(Config { members: 1, nodes: 0, controllers: false, ..Config::default() }, 0);
     crash(page, &["m1"]);

@@ -110,6 +110,10 @@ impl Situation<'_> {
             Outlook::Commits { reached, .. } => Ok(Reason::Quorum { reached, voters }),
             Outlook::Split => Err(uncertain(Reason::SeparateClusters)),
             Outlook::Held { .. } => Ok(Reason::Held),
+            // A leader that has been removed confirms reads until it exits, a second later.
+            Outlook::Election if cluster.members.iter().any(is_removed_leader) => {
+                Err(uncertain(Reason::Election))
+            }
             Outlook::Election | Outlook::Starting => Err(no(Reason::Election)),
             Outlook::NoQuorum => {
                 let wait =
@@ -153,6 +157,10 @@ impl Situation<'_> {
         let name = server.instance().name();
         doubt(self.state_of(&name) != Some(ProcessState::Ready), Reason::NotReady(name))
     }
+}
+
+fn is_removed_leader(member: &Member) -> bool {
+    (member.role, member.standing) == (RaftRole::Leader, Standing::Removed)
 }
 
 /// Fails unless every watch cache of a running server is ready.
