@@ -139,7 +139,7 @@ pub fn prediction(t: T, cache: &Cache, request: CacheRequest) -> (String, String
         Prediction::Snapshot(revision) => (say!(t, msg::TRY_EXACT, revision), t.s(msg::TRY_SNAPSHOT).into()),
         Prediction::History(revision) => (say!(t, msg::TRY_EXACT, revision), t.s(msg::TRY_HISTORY).into()),
         Prediction::Compacted => plain(msg::TRY_GONE, msg::REFUSED_COMPACTED),
-        Prediction::NotReached(revision) => {
+        Prediction::NotReached(revision) | Prediction::Behind(revision) => {
             (t.s(msg::TRY_TIMEOUT).into(), say!(t, msg::TRY_TIMEOUT_REST, revision))
         }
         Prediction::Replay(n) => (say!(t, msg::TRY_REPLAY, n = num(n)), t.s(msg::TRY_REPLAY_REST).into()),

@@ -85,7 +85,7 @@ pub fn request(page: &mut Page, screens: &Screens, row: usize) -> Verdict {
             read.source == Some(ReadSource::Etcd) && (read.revision == Some(at) || read.code == 500)
         }
         Prediction::Compacted => read.refusal == Some(Refusal::Compacted),
-        Prediction::NotReached(_) => read.code == 504,
+        Prediction::NotReached(_) | Prediction::Behind(_) => read.code == 504,
         Prediction::TooOld => read.refusal == Some(Refusal::TooOld),
     };
     expect(holds, format!("predicted {predicted:?}, but got {:?} and {read:?}", page.output))

@@ -48,8 +48,10 @@ pub enum Prediction {
     History(u64),
     /// With 410, because etcd has compacted the revision.
     Compacted,
-    /// With 504, because the cache does not reach this revision.
+    /// With 504, because the cache does not reach the revision that the request names.
     NotReached(u64),
+    /// With 504, because the cache does not reach this revision, which etcd reports as its own.
+    Behind(u64),
     /// A watch gets this many buffered events.
     Replay(u32),
     /// A watch gets an ERROR event with 410.
@@ -61,10 +63,8 @@ pub enum Prediction {
 impl Prediction {
     /// Reports whether the request reaches an etcd member, so that a fault of that member can make it fail.
     pub fn needs_etcd(self) -> bool {
-        matches!(
-            self,
-            Prediction::Latest(_) | Prediction::Fallback | Prediction::History(_) | Prediction::Compacted
-        )
+        use Prediction::*;
+        matches!(self, Latest(_) | Fallback | History(_) | Compacted | Behind(_))
     }
 }
 
@@ -145,7 +145,7 @@ impl CacheRequest {
             (Version::Exact, _, Some(etcd)) if revision < etcd.compacted => Prediction::Compacted,
             (Version::Exact, ..) => Prediction::History(revision),
             (Version::Unset, _, Some(etcd)) if !cache.is_blocked() => Prediction::Latest(etcd.objects),
-            (Version::Unset, true, Some(etcd)) => Prediction::NotReached(etcd.revision),
+            (Version::Unset, true, Some(etcd)) => Prediction::Behind(etcd.revision),
             (Version::Unset, false, _) => Prediction::Fallback,
         }
     }

@@ -41,7 +41,7 @@ fn a_paused_reflector_makes_only_some_requests_stale() {
         (false, Version::Exact, Prediction::Snapshot(cache.loaded), r#"["a"]"#),
         (true, Version::Recent, Prediction::Replay(1), r#"["ADDED","b"]"#),
         (true, Version::Old, Prediction::TooOld, r#"["ERROR","too old resource version"#),
-        (true, Version::Unset, Prediction::NotReached(newest), r#"["ERROR","Timeout: Too large"#),
+        (true, Version::Unset, Prediction::Behind(newest), r#"["ERROR","Timeout: Too large"#),
     ] {
         let request = CacheRequest { is_watch, version };
         let output = page.enter(1, &request.command(&cache));
