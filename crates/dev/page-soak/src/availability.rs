@@ -32,9 +32,15 @@ pub fn attempt(page: &mut Page, capability: Capability) -> Verdict {
     let urls: Vec<_> =
         cluster.members.iter().map(|m| m.client_url.as_str()).filter(|url| !url.is_empty()).collect();
     let name = format!("probe-{}", page.session.progress().event);
-    let line = probe(capability, !cluster.apiservers.is_empty())
+    let mut line = probe(capability, !cluster.apiservers.is_empty())
         .replace("NAME", &name)
         .replace("URLS", &urls.join(","));
+    // The components use any API server that listens, so their probes must too.
+    if let (Capability::Scheduling | Capability::Controllers, Some(server)) =
+        (capability, cluster.apiservers.iter().find(|server| server.process.alive))
+    {
+        line = line.replace("kubectl ", &format!("kubectl --server {} ", server.url));
+    }
     let succeeded = page.succeeds(&line);
     // A verdict holds if nothing changes.
     model(page)
