@@ -76,3 +76,31 @@ fn a_restart_reloads_the_caches_that_have_missed_a_restore() {
     ];
     assert_predicted(1, 1, true, steps, "a cache that differs from etcd");
 }
+
+#[test]
+fn a_restore_does_not_leave_a_running_pod_with_an_older_status() {
+    let steps = vec![
+        Step::Command(format!("kubectl run a --image=nginx; sleep 0.2; {}; sleep 5", scripts::BACK_UP), 12),
+        Step::Restore(scripts::restore(1, "restored", true)),
+        Step::Wait(20_000),
+        Step::Follow(Advice::RunningPods),
+    ];
+    let config = Config { members: 1, profile: Profile::Kubeadm, ..Config::default() };
+    let report = run(&Plan { config, steps }).unwrap();
+    assert_eq!((report.violation, report.predictions[Advice::RunningPods.kind()]), (None, 1));
+}
+
+#[test]
+fn a_kms_value_is_readable_as_soon_as_its_api_server_has_reached_the_plugin() {
+    let mut steps = vec![
+        Step::EnableKms,
+        Step::Command(
+            "kubectl create secret generic a; kms-plugin stop; pkill kube-apiserver; sleep 5".into(),
+            12,
+        ),
+        Step::Command("kms-plugin start".into(), 1),
+    ];
+    steps.extend(std::iter::repeat_n(Step::Wait(250), 60));
+    let config = Config { members: 1, nodes: 0, controllers: false, ..Config::default() };
+    assert_eq!(run(&Plan { config, steps }).unwrap().violation, None);
+}
