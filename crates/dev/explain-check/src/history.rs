@@ -5,7 +5,7 @@ use bytes::Bytes;
 use explain::Context;
 use mvcc::{Revision, Row};
 use sim::Ctx;
-use sim::history::HistoryId;
+use sim::history::{HistoryId, Position};
 use std::collections::BTreeMap;
 
 /// One revision in one member's store.
@@ -32,8 +32,8 @@ impl Write {
 pub struct History {
     /// In the order in which they appeared. After a restore, a revision can appear again with other rows.
     pub writes: Vec<Write>,
-    /// The data of the entries that members have applied, by index, each with its cluster's ID.
-    pub entries: BTreeMap<u64, Vec<(u64, Bytes)>>,
+    /// The data of the entries that members have applied, by index, each with its member's position.
+    pub entries: BTreeMap<u64, Vec<(Position, Bytes)>>,
     /// The number of revisions that were looked up in the journal, and the rows that it lacked.
     pub revisions: usize,
     pub unattributed: Vec<String>,
@@ -75,7 +75,7 @@ impl History {
             }
             for entry in (*index + 1..=applied).filter_map(|index| etcd.log_entry(slot, index)) {
                 let copies = self.entries.entry(entry.index).or_default();
-                copies.push((etcd.cluster_id(slot), entry.data.unwrap_or_default()));
+                copies.push((etcd.position(slot), entry.data.unwrap_or_default()));
             }
             *index = applied;
             if *revision == 0 && !is_first {

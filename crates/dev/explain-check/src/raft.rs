@@ -4,6 +4,7 @@ use crate::{Case, Verdict};
 use protocol::explanation::{
     Endpoint, Message, MessageKind, NodeKind, Outcome, ReplicateSummary, Sequence, Summary,
 };
+use sim::history::Relation;
 use trace::{ClusterEventKind, Stage};
 
 /// The winner of each election, and its term.
@@ -121,11 +122,15 @@ fn entry(case: &Case, replicate: &ReplicateSummary) -> Verdict {
     let applied = case.history.entries.get(&index).map_or(&[][..], Vec::as_slice);
     let is_own = applied.iter().any(|(_, data)| proposals.contains(&data));
     let stored = case.e.outcome.stored_at().is_some();
-    // An entry is committed before it is applied, and the cluster before a restore can have applied another.
+    // An entry is committed before it is applied, and a cluster with another history can have applied another.
     let etcd = case.context.etcd;
     let receiver =
         (0..etcd.len()).find(|slot| replicate.receiver.as_deref() == Some(etcd.process(*slot).name()));
-    let is_taken = applied.iter().any(|(id, _)| receiver.is_none_or(|slot| etcd.cluster_id(slot) == *id));
+    let shares_log = |slot, other| {
+        let relation = case.context.sim.histories().relation(etcd.position(slot), other);
+        matches!(relation, Relation::Continues | Relation::Behind)
+    };
+    let is_taken = applied.iter().any(|(other, _)| receiver.is_none_or(|slot| shares_log(slot, *other)));
     ensure!(is_own || !stored && (!is_taken || replicate.commit.is_none()), "entry {index} is another");
     match &case.e.outcome {
         Outcome::Overwritten(_) => {
