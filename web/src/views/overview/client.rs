@@ -103,7 +103,7 @@ pub fn client_panel(props: &Props) -> Html {
 fn requests(ui: &Ui, e: &CommandExplanation, selected: TraceId, show_more: Callback<MouseEvent>) -> Html {
     let (t, hidden) = (ui.t, e.row_count() - e.rows.len());
     let auxiliary = || e.rows.iter().flat_map(|row| &row.requests).filter(|request| request.is_auxiliary);
-    let has_expected = auxiliary().any(|request| request.status == "404" && !request.is_failure);
+    let has_expected = auxiliary().any(|request| request.is_absent && !request.is_failure);
     let expected = if has_expected { t.s(msg::CLIENT_LEGEND_ABSENT) } else { "" };
     html! {
         <>

@@ -66,6 +66,7 @@ impl Sent {
             target: crate::diff::shorten(self.request.target(), 200),
             status: self.brief.as_ref().map(|brief| brief.status.clone()).unwrap_or_default(),
             is_auxiliary: self.is_auxiliary,
+            is_absent: self.is_absent(),
             is_failure,
             has_steps: self.outcome().is_some(),
         }

@@ -59,6 +59,11 @@ pub struct CommandExplanation {
 }
 
 impl CommandExplanation {
+    /// Reports whether its program calls etcd itself, instead of an API server.
+    pub fn is_direct(&self) -> bool {
+        self.program == "etcdctl"
+    }
+
     /// Returns the number of rows of one kind.
     pub fn count(&self, kind: RowKind) -> usize {
         self.counts.iter().find(|(other, _)| *other == kind).map_or(0, |(_, count)| *count)
@@ -302,6 +307,8 @@ pub struct SentRequest {
     pub status: String,
     /// Whether it only prepares or waits.
     pub is_auxiliary: bool,
+    /// Whether the response says that its object does not exist.
+    pub is_absent: bool,
     /// Whether it made its row fail.
     pub is_failure: bool,
     /// Whether its trace has stages to draw. An evicted one has none.

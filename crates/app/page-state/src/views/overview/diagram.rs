@@ -114,7 +114,7 @@ impl Diagram {
 
     /// Returns the diagram of a command that has ended, and has no request to draw.
     pub fn without_request(command: &CommandExplanation, cluster: &Cluster, kms: bool) -> Diagram {
-        let pipeline = if command.program == "etcdctl" { Pipeline::EtcdWrite } else { Pipeline::Write };
+        let pipeline = if command.is_direct() { Pipeline::EtcdWrite } else { Pipeline::Write };
         let path = Path { steps: Steps { pipeline, ..Steps::default() }, ..Path::default() };
         let mut diagram = Diagram::of(&path, cluster, Cursor::default(), kms);
         let is_unknown =
