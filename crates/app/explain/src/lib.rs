@@ -60,7 +60,7 @@ pub fn request<'a>(cluster: impl Into<Context<'a>>, t: &TraceRecord) -> Explanat
     for report in explanation.phases.iter_mut().filter(|report| report.state == PhaseState::Unused) {
         let earlier = explanation.earlier.iter().filter_map(|attempt| attempt.phase(report.phase));
         if let Some(earlier) = earlier.rev().find(|earlier| earlier.state == PhaseState::Done) {
-            report.clone_from(earlier);
+            *report = PhaseReport { is_earlier: true, ..earlier.clone() };
         }
     }
     explanation
@@ -73,7 +73,8 @@ fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
     let report = |phase: &Phase| {
         let failure =
             ending::failure(t).or_else(|| ending::watch_failure(t)).filter(|_| failing == Some(*phase));
-        PhaseReport { phase: *phase, state: PhaseState::Failed, summary: summary::of(walk, *phase), failure }
+        let summary = summary::of(walk, *phase);
+        PhaseReport { phase: *phase, state: PhaseState::Failed, summary, failure, is_earlier: false }
     };
     let disk = walk.last(Phase::Store, Stage::DbPage).and_then(|span| {
         let row = find!(span.attributes, Attribute::DbRow(row) => trace::RowLocation::clone(row))?;
@@ -122,7 +123,7 @@ fn brief(walk: &Walk) -> Explanation {
             (failing == Some(*phase)).then(|| ending::failure(t).or_else(|| ending::watch_failure(t)));
         let summary = is_needed.then(|| summary::of(walk, *phase)).flatten();
         let state = if failure.is_some() { PhaseState::Failed } else { PhaseState::Pending };
-        PhaseReport { phase: *phase, state, summary, failure: failure.flatten() }
+        PhaseReport { phase: *phase, state, summary, failure: failure.flatten(), is_earlier: false }
     };
     let mut explanation = Explanation {
         client: client_name(t).to_owned(),

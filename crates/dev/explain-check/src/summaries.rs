@@ -11,9 +11,10 @@ use trace::Stage;
 pub fn check(case: &Case) -> Verdict {
     // While a request runs, its summaries can be of a later transaction than its last write.
     let write = case.last_write().filter(|_| case.e.outcome.stored_at().is_some());
-    for summary in case.summaries() {
+    for report in &case.e.phases {
+        let Some(summary) = &report.summary else { continue };
         consistent(case, summary)?;
-        write.map_or(Ok(()), |write| written(case, summary, write))?;
+        write.filter(|_| !report.is_earlier).map_or(Ok(()), |write| written(case, summary, write))?;
     }
     Ok(())
 }
@@ -106,8 +107,6 @@ fn written(case: &Case, summary: &Summary, write: &Write) -> Verdict {
             ensure!(agrees, "Read found {:?}, but the write replaced another revision", read.found());
         }
         Summary::Key(key) => ensure!(row.kv.key == key.key, "the row is not at {}", key.key),
-        // These are of an earlier attempt, which has marked the object, or has lost to the write that did.
-        Summary::Encode(_) | Summary::Encrypt(_) if row.tombstone && !case.steps.retries.is_empty() => {}
         Summary::Encode(codec) => {
             ensure!(!codec.unchanged, "the bytes are said to be unchanged");
             ensure!(encrypted || codec.bytes == Some(value.len()), "the row has {} bytes", value.len());

@@ -106,7 +106,11 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
         (Some(Summary::Route(route)), None) => Some(server::route(t, route)),
         (Some(Summary::Cache(_)), None) => None,
     };
-    own.unwrap_or_else(|| general(t, e, report))
+    let conclusion = own.unwrap_or_else(|| general(t, e, report));
+    if !report.is_earlier {
+        return conclusion;
+    }
+    Conclusion::new(conclusion.lead, t.s(msg::CONCLUSION_EARLIER))
 }
 
 /// Concludes a phase whose summary says nothing.

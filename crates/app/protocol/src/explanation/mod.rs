@@ -87,6 +87,8 @@ pub struct PhaseReport {
     pub summary: Option<Summary>,
     /// Why the request failed; set only in the failing phase.
     pub failure: Option<Failure>,
+    /// Whether only an earlier attempt of an update has reached it, and it is shown as it was then.
+    pub is_earlier: bool,
 }
 
 /// How far a request got through a phase.

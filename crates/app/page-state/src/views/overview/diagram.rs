@@ -138,8 +138,13 @@ impl Diagram {
             _ => path.steps.pipeline,
         };
         let phase_box = |phase: &Phase| {
-            let idle =
-                PhaseReport { phase: *phase, state: PhaseState::Pending, summary: None, failure: None };
+            let idle = PhaseReport {
+                phase: *phase,
+                state: PhaseState::Pending,
+                summary: None,
+                failure: None,
+                is_earlier: false,
+            };
             let report = b.e.phase(*phase).cloned().unwrap_or(idle);
             let ahead =
                 report.state == PhaseState::Done && !b.reached(*phase) && !b.is_of_earlier_attempt(*phase);

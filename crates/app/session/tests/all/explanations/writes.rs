@@ -121,6 +121,9 @@ fn forced_deletion_that_loses_to_its_own_write() {
         AttemptResult::Stored(_) => None,
     });
     assert_eq!(winners.collect::<Vec<_>>(), [&Winner::SameRequest]);
+    // Only the write that marked the Pod had a value.
+    let earlier = e.phases.iter().filter(|report| report.is_earlier).map(|report| report.phase);
+    assert_eq!(earlier.collect::<Vec<_>>(), [trace::Phase::Encode, trace::Phase::Encrypt]);
 }
 
 #[test]

@@ -94,8 +94,13 @@ fn in_a_running_request_the_label_moves_and_the_old_leaders_arrows_go() {
 fn a_rejected_request_returns_without_reaching_etcd() {
     let mut path = path(&[WRITE[0], (Stage::Validate, Phase::Admission), WRITE[5]], None);
     path.steps.pipeline = Pipeline::Write;
-    let failed =
-        PhaseReport { phase: Phase::Admission, state: PhaseState::Failed, summary: None, failure: None };
+    let failed = PhaseReport {
+        phase: Phase::Admission,
+        state: PhaseState::Failed,
+        summary: None,
+        failure: None,
+        is_earlier: false,
+    };
     path.explanation.phases = vec![failed];
     assert_eq!(at(&path, &cluster(STEADY), Phase::Request).boxes[1].state, PhaseState::Failed);
     let wires = at(&path, &cluster(STEADY), Phase::Respond).wires;
