@@ -293,3 +293,13 @@ fn decode_says_which_objects_it_drops_and_which_value_it_cannot_read() {
     let out = scene.show("kubectl get configmaps");
     assert!(out.contains(&format!("written at revision {revision} cannot be decoded")), "{out}");
 }
+
+#[test]
+fn the_read_of_a_command_that_only_reads_is_not_a_preparation() {
+    let mut scene = Scene::new(bare())
+        .after("kubectl create deployment a --image=a --dry-run=client -o yaml | kubectl apply -f -");
+    for line in ["kubectl apply view-last-applied deployment a", "kubectl rollout history deployment a"] {
+        scene.commands(&[line]);
+        assert!(!scene.shown(1).rows[0].requests[0].is_auxiliary, "{line}");
+    }
+}
