@@ -58,9 +58,10 @@ pub fn request<'a>(cluster: impl Into<Context<'a>>, t: &TraceRecord) -> Explanat
     explanation.earlier = earlier.collect();
     // A phase that only an earlier attempt has reached is shown as it was then.
     for report in explanation.phases.iter_mut().filter(|report| report.state == PhaseState::Unused) {
-        let earlier = explanation.earlier.iter().filter_map(|attempt| attempt.phase(report.phase));
-        if let Some(earlier) = earlier.rev().find(|earlier| earlier.state == PhaseState::Done) {
-            *report = PhaseReport { is_earlier: true, ..earlier.clone() };
+        let (phase, earlier) = (report.phase, explanation.earlier.iter_mut().flat_map(|e| &mut e.phases));
+        for earlier in earlier.filter(|earlier| (earlier.phase, earlier.state) == (phase, PhaseState::Done)) {
+            earlier.is_earlier = true;
+            report.clone_from(earlier);
         }
     }
     explanation

@@ -87,7 +87,7 @@ pub struct PhaseReport {
     pub summary: Option<Summary>,
     /// Why the request failed; set only in the failing phase.
     pub failure: Option<Failure>,
-    /// Whether only an earlier attempt of an update has reached it, and it is shown as it was then.
+    /// Whether it belongs to an earlier attempt of an update, whose last attempt has not needed it.
     pub is_earlier: bool,
 }
 

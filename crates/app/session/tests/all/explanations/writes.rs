@@ -124,6 +124,7 @@ fn forced_deletion_that_loses_to_its_own_write() {
     // Only the write that marked the Pod had a value.
     let earlier = e.phases.iter().filter(|report| report.is_earlier).map(|report| report.phase);
     assert_eq!(earlier.collect::<Vec<_>>(), [trace::Phase::Encode, trace::Phase::Encrypt]);
+    assert!(e.earlier[0].phase(trace::Phase::Encode).unwrap().is_earlier);
 }
 
 #[test]
