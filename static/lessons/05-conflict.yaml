@@ -165,9 +165,9 @@ steps:
     ja: Aの`blue`は、警告もなく失われました。kubectlが現在の`resourceVersion`を補ったため、Bの古いコピーが検査を通りました。
 - title: {en: "How do you keep both changes?", ko: "두 변경을 모두 남기려면?", ja: 両方の変更を残すには}
   text:
-    en: "You are A now. Your file `a.yaml` is outdated too, and still says `size: small`. `kubectl get -o yaml` and `kubectl edit` give you a new copy."
-    ko: "이번에는 A의 차례입니다. `a.yaml` 파일도 오래된 사본이어서 아직 `size: small` 상태입니다. 새 사본은 `kubectl get -o yaml` 또는 `kubectl edit` 명령으로 받습니다."
-    ja: "今度はAの番です。`a.yaml`も古いコピーで、`size: small`のままです。新しいコピーは、`kubectl get -o yaml`や`kubectl edit`で取得できます。"
+    en: "You are A now. Your file `a.yaml` is outdated too, and still says `size: small`. You get a new copy of the ConfigMap with `kubectl edit`, or by printing it as YAML."
+    ko: "이번에는 A의 차례입니다. `a.yaml` 파일도 오래된 사본이어서 아직 `size: small` 상태입니다. 컨피그맵의 새 사본은 `kubectl edit` 명령을 쓰거나 YAML로 출력해서 받습니다."
+    ja: "今度はAの番です。`a.yaml`も古いコピーで、`size: small`のままです。ConfigMapの新しいコピーは、`kubectl edit`を使うか、YAMLで出力すると取得できます。"
   stage: {view: keys, key: /registry/configmaps/default/shirt}
   actions:
   - goal: <<shirt>>.color == "blue" && <<shirt>>.size == "large"
