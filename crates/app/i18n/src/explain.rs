@@ -165,7 +165,7 @@ impl Sentences<'_> {
                     (None, None) => t.s(msg::SAY_DECRYPT_UNKNOWN).into(),
                 }
             }
-            A::Deserialize { values: 1, media_type, mod_revision } => {
+            A::Deserialize { values: 1, media_type, mod_revision, .. } => {
                 say!(t, msg::SAY_DESERIALIZE, media = media_name(media_type), revision = mod_revision)
             }
             A::Deserialize { values, media_type, .. } => {

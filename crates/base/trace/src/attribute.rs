@@ -136,6 +136,7 @@ pub enum Attribute {
     /// `values` were decoded. The other fields describe the sample: the value that failed, or else the first.
     Deserialize {
         values: usize,
+        key: String,
         media_type: Name,
         mod_revision: i64,
     },

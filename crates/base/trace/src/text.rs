@@ -156,9 +156,11 @@ impl Rows {
                 let used = used.map(|p| if p.prefix.is_empty() { "identity" } else { &p.prefix });
                 self.add("key", key).optional("transformer", used).add("values", values).add("stale", stale)
             }
-            A::Deserialize { values, media_type, mod_revision } => {
-                self.add("mediaType", media_type).add("mod_revision", mod_revision).add("values", values)
-            }
+            A::Deserialize { values, key, media_type, mod_revision } => self
+                .add("mediaType", media_type)
+                .add("mod_revision", mod_revision)
+                .add("values", values)
+                .add("key", key),
             A::WatchFailed { code, message } => {
                 self.optional("status", (*code != 0).then_some(code)).export("error", message)
             }

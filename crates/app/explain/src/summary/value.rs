@@ -52,9 +52,9 @@ pub(super) fn decoded(walk: &Walk) -> Option<CodecSummary> {
     let all = [Phase::Route, Phase::Decode].into_iter().flat_map(|phase| walk.spans(phase));
     let values =
         all.filter_map(|span| find!(span.attributes, Attribute::Deserialize { values, .. } => *values)).sum();
-    find!(span.attributes, Attribute::Deserialize { media_type, mod_revision, .. } => {
+    find!(span.attributes, Attribute::Deserialize { key, media_type, mod_revision, .. } => {
         let first = codec(walk, form(media_type), span.input().filter(|_| span.attributes.error().is_none()));
-        CodecSummary { values, mod_revision: Some(*mod_revision), ..first }
+        CodecSummary { values, key: key.clone(), mod_revision: Some(*mod_revision), ..first }
     })
 }
 

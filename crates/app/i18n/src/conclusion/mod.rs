@@ -83,7 +83,7 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
         }
         (Some(Summary::Decode(codec)), Some(_)) if let Some(revision) = codec.mod_revision => {
             Some(Conclusion::new(
-                say!(t, msg::CONCLUSION_DECODE_FAILED, revision),
+                say!(t, msg::CONCLUSION_DECODE_FAILED, key = codec.key, revision),
                 t.s(msg::CONCLUSION_DECODE_FAILED_REST),
             ))
         }

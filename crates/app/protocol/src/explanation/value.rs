@@ -22,6 +22,8 @@ pub struct CodecSummary {
     pub fields: Vec<EncodedField>,
     /// Encode: the bytes equal the stored ones, so nothing is sent to etcd.
     pub unchanged: bool,
+    /// Decode: the key of the value that is described.
+    pub key: String,
     /// Decode: the key's mod_revision, which becomes the resourceVersion.
     pub mod_revision: Option<i64>,
     /// The number of objects.

@@ -70,23 +70,24 @@ impl Store {
             let object = match self.decode(&data, kv.mod_revision) {
                 Ok(object) => object,
                 Err(error) => {
-                    (sample, result) = (Some((kv.mod_revision, data, None)), Err((kv, error)));
+                    (sample, result) = (Some((kv, data, None)), Err((kv, error)));
                     break;
                 }
             };
             values += 1;
-            sample.get_or_insert_with(|| (kv.mod_revision, data.clone(), Some(object.clone())));
+            sample.get_or_insert_with(|| (kv, data.clone(), Some(object.clone())));
             if consume(kv, ObjectState { object: Some(object), revision: kv.mod_revision, data, stale })
                 .is_break()
             {
                 break;
             }
         }
-        if let Some((mod_revision, data, object)) = sample {
+        if let Some((kv, data, object)) = sample {
             span.record(|| Attribute::Deserialize {
                 values,
+                key: String::from_utf8_lossy(&kv.key).into_owned(),
                 media_type: media_type(&data).into(),
-                mod_revision,
+                mod_revision: kv.mod_revision,
             });
             span.record_input(|| Bytes::copy_from_slice(&data));
             if let Some(object) = object {

@@ -291,7 +291,10 @@ fn decode_says_which_objects_it_drops_and_which_value_it_cannot_read() {
     let junk = scene.run("etcdctl put /registry/configmaps/default/junk x");
     let revision = scene.explanation(junk).outcome.stored_at().unwrap();
     let out = scene.show("kubectl get configmaps");
-    assert!(out.contains(&format!("written at revision {revision} cannot be decoded")), "{out}");
+    assert!(
+        out.contains(&format!("default/junk, written at revision {revision}, cannot be decoded")),
+        "{out}"
+    );
 }
 
 #[test]
