@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { Eta } from "eta";
 import MarkdownIt from "markdown-it";
+import { ETCD, KUBERNETES } from "../js/generated/protocol";
 import type { Lang, Lesson } from "../js/learn/catalog";
 import { type AnswerFile, type LessonFile, type Sources, readLocale } from "./sources";
 
@@ -16,6 +17,7 @@ export const plain = (text: string) => text.replace(/\[([^\]]*)\]\([^)]*\)/g, "$
 
 export class Renderer {
   readonly t: ReturnType<typeof readLocale>;
+  readonly versions = { kubernetes: KUBERNETES, etcd: ETCD };
   private readonly markdown = new MarkdownIt();
 
   constructor(

@@ -1,6 +1,7 @@
 //! The Help panel: the keyboard shortcuts.
 
-use i18n::{Msg, msg};
+use i18n::{Msg, msg, say};
+use protocol::{ETCD, KUBERNETES};
 use yew::prelude::*;
 
 use crate::components::glossary::Prose;
@@ -47,7 +48,12 @@ pub fn help(ui: &Ui) -> Html {
     let words = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Glossary))));
     html! {
         <>
-            <p><Prose ui={ui.clone()} text={t.s(msg::HELP_TEXT)} /></p>
+            <p>
+                <Prose
+                    ui={ui.clone()}
+                    text={say!(t, msg::HELP_TEXT, kubernetes = KUBERNETES.series(), etcd = ETCD.series())}
+                />
+            </p>
             <p><button class="link" onclick={words}>{ t.s(msg::GLOSSARY_TITLE) }</button></p>
             <dl class="keys">
                 { for KEYS.iter().map(|(key, description_key)| html! {

@@ -1,5 +1,6 @@
 //! The top bar's menu.
 
+use protocol::{ETCD, KUBERNETES};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -96,6 +97,12 @@ pub fn menu(props: &Props) -> Html {
                     if let Some(revision) = props.saved {
                         <li class="label">{ say!(t, msg::SAVED, revision = num(revision)) }</li>
                     }
+                    <li
+                        class="label"
+                        data-cell="versions"
+                    >
+                        { say!(t, msg::MENU_VERSIONS, kubernetes = KUBERNETES.series(), etcd = ETCD.series()) }
+                    </li>
                 </ul>
             }
         </div>

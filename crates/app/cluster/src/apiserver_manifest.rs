@@ -4,6 +4,7 @@ use crate::apiserver_instance::{ApiServerInstance, PORT};
 use crate::static_pod::{add_volume, command_items, control_plane_pod};
 use apimachinery::json::Json;
 use protocol::{Config, Profile};
+use upstream::KUBERNETES;
 
 const PKI: &str = "/etc/kubernetes/pki";
 pub(crate) const TOKEN_FILE: &str = "/etc/kubernetes/pki/tokens.csv";
@@ -64,7 +65,7 @@ metadata:
 spec:
   containers:
   - name: kube-apiserver
-    image: registry.k8s.io/kube-apiserver:v1.36.2
+    image: registry.k8s.io/kube-apiserver:v{KUBERNETES}
     command:
     - kube-apiserver
 {flags}  hostNetwork: true

@@ -32,6 +32,7 @@ pub mod worker;
 pub use deployment::{Profile, Topology};
 pub use query::{AnyQuery, Query, QueryResult, SubscriptionId};
 pub use size::format_size;
+pub use upstream::{ETCD, KUBERNETES};
 pub use view::{Diagnostic, Suggestion, View};
 pub use view_kind::ViewKind;
 

@@ -3,6 +3,7 @@
 
 use protocol::sizing::Resource;
 use sim::Duration;
+use upstream::KUBERNETES;
 use wire::http::Request;
 
 /// The namespace of ConfigMaps, Secrets and custom resources.
@@ -65,6 +66,7 @@ pub fn create_service_account(namespace: &str) -> Request {
 
 pub fn create_node(node: u32) -> Request {
     let body = include_str!("../data/node.json").replace("NAME", &node_name(node));
+    let body = body.replace("VERSION", &KUBERNETES.to_string());
     post("/api/v1/nodes", body)
 }
 

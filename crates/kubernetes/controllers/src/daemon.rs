@@ -18,6 +18,7 @@ use kube_client::{Client, CoreRecorder, Identity, Informer};
 use sim::{Duration, Process, Rng, Time};
 use std::cell::OnceCell;
 use std::rc::Rc;
+use upstream::KUBERNETES;
 
 /// The file on the process's disk that has the identity with which it last acquired its Lease.
 const IDENTITY_FILE: &str = "identity";
@@ -44,7 +45,7 @@ impl Daemon {
     }
 
     fn client(self, process: &Process, addr: &str, purpose: &str) -> Client {
-        let agent = format!("{}/v1.36.2 (linux/amd64) kubernetes/{purpose}", self.name());
+        let agent = format!("{}/v{KUBERNETES} (linux/amd64) kubernetes/{purpose}", self.name());
         Client::new(process, addr, &agent, Identity::Certificate(format!("CN=system:{}", self.name())))
     }
 }

@@ -26,6 +26,7 @@ use kubelet::{Host, Kubelet, Profile, Runtime, Settings};
 use sim::{Duration, Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;
+use upstream::KUBERNETES;
 
 /// Selects and configures the components.
 #[derive(Clone, Debug)]
@@ -251,7 +252,7 @@ impl Controllers {
                 };
                 let agent = match profile {
                     Profile::Hollow => "hollow-kubelet",
-                    Profile::Full => "kubelet/v1.36.2 (linux/amd64) kubernetes",
+                    Profile::Full => &format!("kubelet/v{KUBERNETES} (linux/amd64) kubernetes"),
                 };
                 let identity = Identity::Certificate(format!("CN=system:node:{name},O=system:nodes"));
                 let api = Client::new(process, &self.addr, agent, identity);

@@ -16,9 +16,8 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use trace::{Attribute, Note, ObjectRef, PatchType, Stage};
+use upstream::KUBERNETES;
 use wire::http::{Request, Response};
-
-const AGENT: &str = "kubectl/v1.36.2 (linux/amd64) kubernetes/$Format";
 
 /// The Accept header for server-side printing.
 pub(crate) const TABLE: &str = "application/json;as=Table;v=v1;g=meta.k8s.io,\
@@ -205,7 +204,8 @@ impl Http {
 
     /// Runs the kubectl stage. Its span stays open while the caller waits for the response.
     async fn begin(&self, req: Request, manifest: &str) -> (Span, Request) {
-        let mut req = req.with_header("User-Agent", AGENT);
+        let mut req =
+            req.with_header("User-Agent", format!("kubectl/v{KUBERNETES} (linux/amd64) kubernetes/$Format"));
         req.version = self.client.version();
         if let Some(t) = self.timeout {
             req.target = with_timeout(&req.target, t);

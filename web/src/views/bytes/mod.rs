@@ -329,7 +329,7 @@ fn steps(props: &Props, value: &Value) -> Html {
             (DecryptHint::BothKeys, true) => Some(t.s(msg::HINT_BOTH_KEYS).into()),
             _ => Some(t.s(msg::HINT_TRANSFORMER).into()),
         },
-        DecodeStage::Codec => Some(t.s(msg::HINT_CODEC).into()),
+        DecodeStage::Codec => Some(say!(t, msg::HINT_CODEC, kubernetes = protocol::KUBERNETES.series())),
         DecodeStage::Input => Some(t.s(msg::HINT_INPUT).into()),
         DecodeStage::Decode => None,
     });

@@ -13,6 +13,7 @@ use shell::Fs;
 use sim::{Duration, Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;
+use upstream::KUBERNETES;
 
 const MAX_WAIT: Duration = Duration::from_secs(10);
 const READINESS_INTERVAL: Duration = Duration::from_millis(50);
@@ -93,7 +94,7 @@ impl Program for DaemonProgram {
             'I',
             self.process.sim().unix_nanos(),
             place,
-            &format!(r#"{text:?} version="v1.36.2""#),
+            &format!(r#"{text:?} version="v{KUBERNETES}""#),
         ));
 
         let (logging, exiting) = (Rc::downgrade(pod), pod.clone());

@@ -7,6 +7,7 @@ use collect::CollectTree;
 use kube_client::object;
 use shell::Fs;
 use std::collections::BTreeMap;
+use upstream::KUBERNETES;
 
 /// The first container of a static Pod.
 #[derive(Clone, Debug, Default)]
@@ -172,7 +173,7 @@ pub(crate) fn control_plane_pod(program: &str, cpu: &str, flags: Vec<String>) ->
         },
         "spec": {
             "containers": [{
-                "image": (format!("registry.k8s.io/{program}:v1.36.2")),
+                "image": (format!("registry.k8s.io/{program}:v{KUBERNETES}")),
                 "imagePullPolicy": "IfNotPresent",
                 "name": program,
                 "resources": {"requests": {"cpu": cpu}}

@@ -47,6 +47,8 @@ fn generate() -> String {
     let close_all = crate::encode(&Command::Input(Input::External(0, external::Message::CloseAll)));
     let constants = [
         ("REPLAY_VERSION", crate::REPLAY_VERSION.to_string()),
+        ("KUBERNETES", format!("{:?}", crate::KUBERNETES.series())),
+        ("ETCD", format!("{:?}", crate::ETCD.series())),
         ("DEFAULT_CONFIG: Config", json(crate::Config::default())),
         ("HEAD", host::HEAD.to_string()),
         ("PASS_STOPS", host::PASS_STOPS.to_string()),

@@ -22,7 +22,7 @@ const RESTRICTED: [(&str, &[&str]); 6] = [
 
 /// The page, its state, its text, and the crates of plain types that it shares with the engine. They depend only on
 /// each other.
-const PAGE: [&str; 5] = ["web", "app/page-state", "app/i18n", "app/protocol", "base/trace"];
+const PAGE: [&str; 6] = ["web", "app/page-state", "app/i18n", "app/protocol", "base/trace", "base/upstream"];
 
 /// Third-party crates that need a browser. Only `web` may use them.
 const BROWSER: [&str; 7] =

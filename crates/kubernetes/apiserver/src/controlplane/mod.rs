@@ -32,9 +32,6 @@ use std::rc::Rc;
 use std::time::Duration;
 use storage::etcd3::{Compactor, HealthCheck};
 
-/// The User-Agent of the server's requests to itself.
-pub(crate) const USER_AGENT: &str = "kube-apiserver/v1.36.2 (linux/amd64)";
-
 /// How often Services are compared with their allocations (`repairLoopInterval`).
 const REPAIR_INTERVAL: Duration = Duration::from_secs(180);
 /// How often the watch caches drop the snapshots of compacted revisions.

@@ -5,6 +5,7 @@ use crate::endpoints::{APPLY, Call, HandlerDeps};
 use metrics::Kind::{Counter, Gauge, Histogram};
 use metrics::{Family, Labels, Registry};
 use std::time::Duration;
+use upstream::KUBERNETES;
 use wire::etcdserverpb::StatusRequest;
 
 const INFLIGHT: &str = "apiserver_current_inflight_requests";
@@ -97,10 +98,10 @@ fn build_info() -> Labels {
         ("compiler", "gc"),
         ("git_commit", ""),
         ("git_tree_state", "clean"),
-        ("git_version", "v1.36.2"),
+        ("git_version", &format!("v{KUBERNETES}")),
         ("go_version", ""),
-        ("major", "1"),
-        ("minor", "36"),
+        ("major", &KUBERNETES.major.to_string()),
+        ("minor", &KUBERNETES.minor.to_string()),
         ("platform", "linux/amd64"),
     ];
     labels.map(|(name, value)| (name, value.to_owned())).into()

@@ -27,6 +27,7 @@ use sim::{Process, Sim};
 use std::rc::Rc;
 use storage::Env;
 use storage::cacher::CacheView;
+use upstream::KUBERNETES;
 
 /// A running kube-apiserver. It stops when its process does.
 pub struct ApiServer {
@@ -63,7 +64,8 @@ impl ApiServer {
         let token = format!("{:016x}", env.rng("loopback token").next_u64());
         authenticator.add_loopback_token(&token);
         let identity = kube_client::Identity::Token(token);
-        let event_sink = kube_client::Client::new(&process, &address, controlplane::USER_AGENT, identity);
+        let agent = format!("kube-apiserver/v{KUBERNETES} (linux/amd64)");
+        let event_sink = kube_client::Client::new(&process, &address, &agent, identity);
         let flags = Rc::new(flags);
         let etcd = connect_to_etcd(&process, &flags, &files)?;
 

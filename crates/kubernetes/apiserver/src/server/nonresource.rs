@@ -7,9 +7,8 @@ use crate::healthz::{Endpoint, Health};
 use apimachinery::errors::{ApiError, StatusReason};
 use apimachinery::json::Json;
 use std::rc::Rc;
+use upstream::{KUBERNETES, Release};
 use wire::http::Response;
-
-pub const VERSION: &str = "{\n  \"major\": \"1\",\n  \"minor\": \"36\",\n  \"emulationMajor\": \"1\",\n  \"emulationMinor\": \"36\",\n  \"minCompatibilityMajor\": \"1\",\n  \"minCompatibilityMinor\": \"35\",\n  \"gitVersion\": \"v1.36.2\",\n  \"gitCommit\": \"\",\n  \"gitTreeState\": \"clean\",\n  \"buildDate\": \"1970-01-01T00:00:00Z\",\n  \"goVersion\": \"\",\n  \"compiler\": \"gc\",\n  \"platform\": \"linux/amd64\"\n}";
 
 const NOT_MODELLED: [&str; 3] = ["/flagz", "/metrics/slis", "/statusz"];
 
@@ -27,7 +26,7 @@ pub(super) async fn handle(health: &Health, call: &Call) -> Result<Option<Respon
         }
     }
     Ok(Some(match path {
-        "/version" | "/version/" => raw_response(200, "application/json", VERSION),
+        "/version" | "/version/" => raw_response(200, "application/json", version()),
         "/metrics" => {
             let body = super::metrics::scrape(&call.deps).await;
             raw_response(200, "text/plain; version=0.0.4; charset=utf-8; escaping=underscores", body)
@@ -132,4 +131,27 @@ fn paths(health: &Health, crds: &[Rc<Crd>]) -> Vec<u8> {
     list.sort();
     let quoted: Vec<String> = list.iter().map(|p| format!("    {p:?}")).collect();
     format!("{{\n  \"paths\": [\n{}\n  ]\n}}", quoted.join(",\n")).into_bytes()
+}
+
+/// Returns the body of `/version`.
+fn version() -> String {
+    let Release { major, minor, .. } = KUBERNETES;
+    let previous = minor - 1;
+    format!(
+        r#"{{
+  "major": "{major}",
+  "minor": "{minor}",
+  "emulationMajor": "{major}",
+  "emulationMinor": "{minor}",
+  "minCompatibilityMajor": "{major}",
+  "minCompatibilityMinor": "{previous}",
+  "gitVersion": "v{KUBERNETES}",
+  "gitCommit": "",
+  "gitTreeState": "clean",
+  "buildDate": "1970-01-01T00:00:00Z",
+  "goVersion": "",
+  "compiler": "gc",
+  "platform": "linux/amd64"
+}}"#
+    )
 }

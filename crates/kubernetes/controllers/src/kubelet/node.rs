@@ -11,6 +11,7 @@ use apimachinery::types::storagev1::CSINode;
 use kube_client::{Body, Informer, RequestError, Resource, now};
 use sim::{Cause, Duration, Origin};
 use std::rc::Rc;
+use upstream::KUBERNETES;
 
 /// `nodeStatusUpdateFrequency`.
 const TICK: Duration = Duration::from_secs(10);
@@ -149,7 +150,7 @@ impl Kubelet {
             .with_kernel_version("3.16.0-0.bpo.4-amd64")
             .with_os_image("Debian GNU/Linux 7 (wheezy)")
             .with_container_runtime_version("fakeRuntime://0.1.0")
-            .with_kubelet_version("v1.36.2")
+            .with_kubelet_version(format!("v{KUBERNETES}"))
             .with_operating_system("linux")
             .with_architecture("amd64");
         let mut status = NodeStatus::new()

@@ -40,6 +40,7 @@ use kube_client::{Client, Identity, Informer, RateLimit, Resource};
 use sim::{Duration, Process};
 use std::cell::RefCell;
 use std::rc::Rc;
+use upstream::KUBERNETES;
 
 /// Dependencies shared by the controllers.
 pub(crate) struct Context {
@@ -71,7 +72,7 @@ fn rate_limit(account: &str) -> Option<RateLimit> {
 }
 
 fn agent(client: &str) -> String {
-    format!("kube-controller-manager/v1.36.2 (linux/amd64) kubernetes/{client}")
+    format!("kube-controller-manager/v{KUBERNETES} (linux/amd64) kubernetes/{client}")
 }
 
 impl Context {

@@ -4,10 +4,10 @@ use crate::http::status_text;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
+use upstream::KUBERNETES;
 
 pub(crate) const FLAGS: &[Flag] = &[("client", ' ', FlagType::Bool), ("output", 'o', FlagType::String)];
 
-const CLIENT: &str = "v1.36.2";
 const KUSTOMIZE: &str = "v5.8.1";
 
 pub(crate) async fn version(call: &Call) -> RunResult {
@@ -26,16 +26,16 @@ pub(crate) async fn version(call: &Call) -> RunResult {
         Some(Err(f)) => (None, Some(f)),
     };
     if output.is_empty() {
-        call.line(format!("Client Version: {CLIENT}\nKustomize Version: {KUSTOMIZE}")).await?;
+        call.line(format!("Client Version: v{KUBERNETES}\nKustomize Version: {KUSTOMIZE}")).await?;
         if let Some(v) = &server {
             call.line(format!("Server Version: {}", v.str_at("gitVersion"))).await?;
         }
     } else {
         let mut client = Json::obj();
         for (field, value) in [
-            ("major", "1"),
-            ("minor", "36"),
-            ("gitVersion", CLIENT),
+            ("major", KUBERNETES.major.to_string().as_str()),
+            ("minor", &KUBERNETES.minor.to_string()),
+            ("gitVersion", &format!("v{KUBERNETES}")),
             ("gitCommit", ""),
             ("gitTreeState", ""),
             ("buildDate", ""),

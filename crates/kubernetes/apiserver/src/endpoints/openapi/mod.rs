@@ -19,6 +19,7 @@ use sha2::{Digest, Sha512};
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use upstream::KUBERNETES;
 use wire::http::{Request, Response};
 
 const JSON: &str = "application/json";
@@ -153,7 +154,7 @@ impl Document {
                 }
             }
         }
-        let mut out = obj([("info", info("Kubernetes", "1.36")), ("paths", paths)]);
+        let mut out = obj([("info", info("Kubernetes", &KUBERNETES.series())), ("paths", paths)]);
         match self {
             Document::V2 { protobuf } => {
                 put(&mut out, "swagger", text("2.0"));
