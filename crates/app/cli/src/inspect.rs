@@ -100,7 +100,11 @@ fn output(options: &Options) -> Result<(String, Checksum), Failure> {
     let failed = |error: &dyn std::fmt::Display| Failure::Data(format!("{key}: {error}"));
     let (history, row) = snapshot.find(key.as_bytes(), options.revision).map_err(|e| failed(&e))?;
     let data = file.read(snapshot.range_of(row)).map_err(unreadable)?;
-    let object = decode_row(row, data.into()).and_then(|kv| decrypter.object(&kv)).map_err(|e| failed(&e))?;
+    let kv = decode_row(row, data.into()).map_err(|e| failed(&e))?;
+    let object = decrypter.object(&kv).map_err(|e| failed(&e))?;
+    if let Some(warning) = decrypter.warning(&kv) {
+        eprintln!("etcdscope: {key}: warning: {warning}");
+    }
     let text = match options.format {
         Some(Format::Json) => object.pretty("    ") + "\n",
         Some(Format::Yaml) | None => apimachinery::yaml::from_json(&object),

@@ -3,7 +3,7 @@
 use crate::input_format::{self, ParsedInput};
 use crate::layers::{self, Fields, ValueBytes};
 use crate::provenance::Provenance;
-use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
+use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX, later};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec;
 use apimachinery::json::Json;
@@ -58,6 +58,10 @@ pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
         }
     };
     out.push(step(DecodeStage::Transformer, encryption_prefix(stored), plain.len()));
+    if let Err(error) = later::require_uncompressed(plain) {
+        out.push(Step { is_compressed: true, ..failed(DecodeStage::Codec, "\\0k8s", error) });
+        return out;
+    }
     if plain.starts_with(PROTOBUF_PREFIX) {
         match codec::proto::decode(plain) {
             Ok((gvk, object)) => {
@@ -230,6 +234,7 @@ pub fn add_layers(
     let json =
         known.plain.as_ref().and_then(|b| object_json(b).map_err(|e| value.error = Some(e)).ok().flatten());
     let from = from.unwrap_or_else(|| json.as_ref().map(Provenance::of_object).unwrap_or_default());
+    value.unknown_fields = known.plain.as_deref().map(later::unknown_fields).unwrap_or_default();
     let mut fields = Fields::default();
     let mut lower = Vec::new();
     if let Some(plain) = &known.plain {
@@ -248,8 +253,10 @@ pub fn add_layers(
     value.fields = fields.into_list();
 }
 
-/// Decodes a protobuf, JSON or CBOR object. Returns `None` for other data, and an error for invalid protobuf or CBOR.
+/// Decodes a protobuf, JSON or CBOR object. Returns `None` for other data, and an error for invalid protobuf or CBOR,
+/// and for a compressed value.
 pub fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
+    later::require_uncompressed(b)?;
     if b.starts_with(PROTOBUF_PREFIX) {
         let (_, object) = codec::proto::decode(b).map_err(|e| e.to_string())?;
         return Ok(Some(codec::json::encode(&object)));

@@ -17,6 +17,7 @@ pub mod encodings;
 pub mod etcd_message;
 pub mod indent;
 mod input_format;
+pub mod later;
 pub mod layers;
 pub mod outline;
 pub mod provenance;

@@ -118,7 +118,8 @@ impl OpenFile {
         let key = String::from_utf8_lossy(&kv.key);
         let name = key.rsplit('/').find(|segment| !segment.is_empty()).unwrap_or("value");
         let yaml = apimachinery::yaml::from_json(&self.decrypter.object(kv)?);
-        Ok((format!("{name}-{}.yaml", kv.mod_revision), yaml))
+        let warning = self.decrypter.warning(kv).map(|warning| format!("# etcdscope {warning}\n"));
+        Ok((format!("{name}-{}.yaml", kv.mod_revision), warning.unwrap_or_default() + &yaml))
     }
 
     fn evaluate(&self, query: &AnyQuery) -> Result<QueryResult, Missing> {

@@ -188,6 +188,13 @@ pub fn bytes_view(props: &Props) -> Html {
             if props.subject == Subject::Pasted {
                 <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} />
             }
+            if let Some(value) = props.value.as_ref().filter(|value| !value.unknown_fields.is_empty()) {
+                <p class="pad-sides warn" data-cell="unknown-fields">
+                    { say!(props.ui.t, msg::BYTES_UNKNOWN_FIELDS, kubernetes = protocol::KUBERNETES.series()) }
+                    { " " }
+                    <code lang="en">{ value.unknown_fields.join(", ") }</code>
+                </p>
+            }
             if let Some(value) = props.value.as_ref().filter(|_| !props.hex) {
                 if needs_steps {
                     { steps(props, value) }
@@ -323,6 +330,7 @@ fn steps(props: &Props, value: &Value) -> Html {
     let failed = value.steps.iter().find(|s| s.error.is_some());
     let hint = failed.and_then(|s| match s.stage {
         _ if value.tampered.is_some() => None,
+        _ if s.is_compressed => Some(t.s(msg::HINT_COMPRESSED).into()),
         _ if s.missing > 0 => Some(say!(t, msg::HINT_CUT, n = num(s.missing))),
         DecodeStage::Transformer => match (s.hint, props.subject == Subject::Pasted) {
             (DecryptHint::Malformed, is_pasted) => is_pasted.then(|| t.s(msg::HINT_MALFORMED).into()),

@@ -278,3 +278,24 @@ fn a_damaged_freelist_page_is_only_a_warning() {
         assert_eq!(json(&data, &[])["keys"], json(&intact, &[])["keys"], "byte {offset}");
     }
 }
+
+#[test]
+fn what_a_later_kubernetes_has_stored_is_named() {
+    // The ConfigMap has a name, and a field 99 in its metadata.
+    let script = r"printf 'k8s\0\n\x0f\n\x02v1\x12\x09ConfigMap\x12\x08\n\x06\n\x01a\x98\x06\x01' | etcdctl put /new > /dev/null
+        printf '\0k8s\x01crc!deflated' | etcdctl put /packed > /dev/null
+        etcdctl snapshot save db > /dev/null 2>&1; base64 -w0 db";
+    let program = || Command::new(env!("CARGO_BIN_EXE_etcdscope"));
+    let encoded =
+        outcome(program().args(["run", "--world", "etcd", "-c", script]).output().unwrap()).unwrap();
+    let data = apimachinery::codec::base64_decode(encoded.trim().as_bytes()).unwrap();
+    let frame = "not modelled here: the compression frame of Kubernetes 1.38 (DEFLATE)";
+    assert_fails(&data, &["--key", "/packed"], frame);
+    assert!(inspect(&data, &[]).unwrap().contains("/packed"));
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("later.db");
+    std::fs::write(&path, data).unwrap();
+    let output = program().arg("inspect").arg(path).args(["--key", "/new"]).output().unwrap();
+    let warning = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert!(warning.ends_with("does not have: metadata #99\n"), "{warning}");
+    assert!(outcome(output).unwrap().contains("name: a\n"));
+}

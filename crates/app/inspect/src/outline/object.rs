@@ -71,8 +71,9 @@ pub(super) fn drafts(data: &[u8], form: Form, fields: &[Field]) -> Vec<Draft> {
 fn parse(data: &[u8]) -> (Vec<FieldSpan>, Option<Draft>) {
     let repaired = truncated::repair(data);
     let (mut spans, damage) = readable_spans(repaired.as_ref().map_or(data, |(short, _)| short));
-    let has_wrong_wire_type =
-        |span: &FieldSpan| !matches!(span.content, Content::Bool | Content::Other) && span.wire != 2;
+    let has_wrong_wire_type = |span: &FieldSpan| {
+        !matches!(span.content, Content::Bool | Content::Other | Content::Unknown) && span.wire != 2
+    };
     let mistyped = spans.iter().position(has_wrong_wire_type).map(|index| Damage {
         offset: spans.split_off(index)[0].tag.start,
         message: crate::decode::object_json(data).err().unwrap_or_default(),
@@ -167,7 +168,7 @@ impl Object<'_> {
                 Some((NodeKind::Bytes { base64 }, text(bytes).unwrap_or_default()))
             }
             (_, Content::Message | Content::MapEntry) => None,
-            (_, Content::Other) => decoded(),
+            (_, Content::Other | Content::Unknown) => decoded(),
         };
         found.unwrap_or_default()
     }

@@ -50,6 +50,11 @@ impl Decrypter {
         }
     }
 
+    /// Returns a warning if [`Decrypter::object`] lacks something that the value has.
+    pub fn warning(&self, kv: &KeyValue) -> Option<String> {
+        crate::later::export_warning(&self.decrypt(kv).ok()?)
+    }
+
     /// Returns a Kubernetes object in its stored version, with the `resourceVersion` that kube-apiserver would add.
     /// Another application's JSON object is returned as it is, and any other value as an object with the fields
     /// `key`, `revision`, and `value` or `valueBase64`.

@@ -186,6 +186,8 @@ pub struct Value {
     pub objects: Vec<(String, String)>,
     /// The decryption or decoding error.
     pub error: Option<String>,
+    /// The first protobuf fields that the schema lacks, as in `spec #99`. The YAML does not have them.
+    pub unknown_fields: Vec<String>,
     /// For a stored value: the stages that decode it, up to the one that failed.
     pub steps: Vec<Step>,
     /// For a completed write that has since been overwritten: the key and the newer revision.
@@ -257,6 +259,8 @@ pub struct Step {
     pub after: u32,
     /// Bytes missing from a truncated object.
     pub missing: u32,
+    /// Whether it failed because the value has the compression frame of a later Kubernetes.
+    pub is_compressed: bool,
     /// What to check if decryption failed.
     pub hint: DecryptHint,
     /// Upstream's error message, if the stage failed.

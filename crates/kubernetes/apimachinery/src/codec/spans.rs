@@ -44,6 +44,8 @@ pub enum Content {
     Bytes,
     /// A varint of 0 or 1.
     Bool,
+    /// The schema has no field with this number, so decoding skips it.
+    Unknown,
     /// Anything else, and everything in JSON and CBOR.
     Other,
 }
@@ -205,7 +207,7 @@ impl SpanCollector<'_> {
                 2 => ("raw", Content::Message),
                 3 => ("contentEncoding", Content::Text),
                 4 => ("contentType", Content::Text),
-                _ => ("unknown", Content::Other),
+                _ => ("unknown", Content::Unknown),
             };
             let (a, b) = self.content(&mut r, wire)?;
             self.push("", field, n, wire, [start, tag_end, a, b], 0);
@@ -293,7 +295,7 @@ impl SpanCollector<'_> {
                 ProtoStep::Wrapper { number, .. } => *number == n,
             });
             match step {
-                None => self.push(path, ("unknown", Content::Other), n, wire, at, depth),
+                None => self.push(path, ("unknown", Content::Unknown), n, wire, at, depth),
                 Some(ProtoStep::Wrapper { go_name, steps, .. }) => {
                     self.push(path, (go_name, Content::Message), n, wire, at, depth);
                     self.message(ty, steps, a, b, path, depth + 1)?;
