@@ -90,5 +90,5 @@ lesson: registry-keys
 recaps: [custom-resource, corrupt-value]
 related: [garbled-value, etcdctl-certificates, what-is-etcd]
 upstream:
-- {title: Interacting with etcd, url: "https://etcd.io/docs/v3.6/dev-guide/interacting_v3/"}
+- {title: Interacting with etcd, url: "https://etcd.io/docs/v3.7/dev-guide/interacting_v3/"}
 - {title: kube-apiserver, url: "https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/"}

@@ -64,6 +64,6 @@ advice:
 lesson: revisions
 related: [what-is-etcd, list-and-watch, leader-failure]
 upstream:
-- {title: etcd versus other key-value stores, url: "https://etcd.io/docs/v3.6/learning/why/"}
+- {title: etcd versus other key-value stores, url: "https://etcd.io/docs/v3.7/learning/why/"}
 - {title: K3s cluster datastore, url: "https://docs.k3s.io/datastore"}
 - {title: Kine, url: "https://github.com/k3s-io/kine"}

@@ -101,6 +101,6 @@ advice:
 lesson: apply
 related: [apply-create-replace, apply-conflict, database-space-exceeded]
 upstream:
-- {title: etcd system limits, url: "https://etcd.io/docs/v3.6/dev-guide/limit/"}
+- {title: etcd system limits, url: "https://etcd.io/docs/v3.7/dev-guide/limit/"}
 - {title: ConfigMaps, url: "https://kubernetes.io/docs/concepts/configuration/configmap/"}
 - {title: Server-Side Apply, url: "https://kubernetes.io/docs/reference/using-api/server-side-apply/"}

@@ -64,5 +64,5 @@ advice:
 lesson: revisions
 related: [resource-version, too-old-resource-version, database-space-exceeded]
 upstream:
-- {title: etcd API, url: "https://etcd.io/docs/v3.6/learning/api/"}
-- {title: Data model, url: "https://etcd.io/docs/v3.6/learning/data_model/"}
+- {title: etcd API, url: "https://etcd.io/docs/v3.7/learning/api/"}
+- {title: Data model, url: "https://etcd.io/docs/v3.7/learning/data_model/"}

@@ -85,5 +85,5 @@ advice:
 lesson: quorum
 related: [split-brain, members-across-regions, quorum-lost]
 upstream:
-- {title: etcd FAQ, url: "https://etcd.io/docs/v3.6/faq/"}
+- {title: etcd FAQ, url: "https://etcd.io/docs/v3.7/faq/"}
 - {title: Operating etcd clusters for Kubernetes, url: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/"}

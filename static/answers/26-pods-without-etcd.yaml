@@ -84,4 +84,4 @@ lesson: without-etcd
 related: [quorum-lost, leader-election-lost, odd-number-of-members]
 upstream:
 - {title: Operating etcd clusters for Kubernetes, url: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/"}
-- {title: Failure modes, url: "https://etcd.io/docs/v3.6/op-guide/failures/"}
+- {title: Failure modes, url: "https://etcd.io/docs/v3.7/op-guide/failures/"}

@@ -70,5 +70,5 @@ advice:
 lesson: leader
 related: [split-brain, pods-without-etcd, leader-election-lost]
 upstream:
-- {title: Failure modes, url: "https://etcd.io/docs/v3.6/op-guide/failures/"}
-- {title: Tuning, url: "https://etcd.io/docs/v3.6/tuning/"}
+- {title: Failure modes, url: "https://etcd.io/docs/v3.7/op-guide/failures/"}
+- {title: Tuning, url: "https://etcd.io/docs/v3.7/tuning/"}

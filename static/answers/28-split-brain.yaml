@@ -69,5 +69,5 @@ advice:
 lesson: partitioned-leader
 related: [follower-reads, leader-failure, odd-number-of-members]
 upstream:
-- {title: Failure modes, url: "https://etcd.io/docs/v3.6/op-guide/failures/"}
-- {title: etcd API guarantees, url: "https://etcd.io/docs/v3.6/learning/api_guarantees/"}
+- {title: Failure modes, url: "https://etcd.io/docs/v3.7/op-guide/failures/"}
+- {title: etcd API guarantees, url: "https://etcd.io/docs/v3.7/learning/api_guarantees/"}

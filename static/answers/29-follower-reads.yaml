@@ -75,5 +75,5 @@ lesson: linearizable-reads
 recaps: [stale-read]
 related: [does-get-reach-etcd, split-brain]
 upstream:
-- {title: etcd API guarantees, url: "https://etcd.io/docs/v3.6/learning/api_guarantees/"}
-- {title: etcd FAQ, url: "https://etcd.io/docs/v3.6/faq/"}
+- {title: etcd API guarantees, url: "https://etcd.io/docs/v3.7/learning/api_guarantees/"}
+- {title: etcd FAQ, url: "https://etcd.io/docs/v3.7/faq/"}

@@ -75,5 +75,5 @@ advice:
 lesson: quorum
 related: [odd-number-of-members, split-brain, took-too-long]
 upstream:
-- {title: Tuning, url: "https://etcd.io/docs/v3.6/tuning/"}
-- {title: etcd FAQ, url: "https://etcd.io/docs/v3.6/faq/"}
+- {title: Tuning, url: "https://etcd.io/docs/v3.7/tuning/"}
+- {title: etcd FAQ, url: "https://etcd.io/docs/v3.7/faq/"}

@@ -85,4 +85,4 @@ lesson: backup
 related: [etcdctl-certificates, quorum-lost, wal-and-snap]
 upstream:
 - {title: Operating etcd clusters for Kubernetes, url: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/"}
-- {title: Disaster recovery, url: "https://etcd.io/docs/v3.6/op-guide/recovery/"}
+- {title: Disaster recovery, url: "https://etcd.io/docs/v3.7/op-guide/recovery/"}

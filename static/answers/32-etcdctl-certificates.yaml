@@ -86,4 +86,4 @@ lesson: backup
 related: [expired-certificates, backup-and-restore, find-object-key]
 upstream:
 - {title: PKI certificates and requirements, url: "https://kubernetes.io/docs/setup/best-practices/certificates/"}
-- {title: Transport security model, url: "https://etcd.io/docs/v3.6/op-guide/security/"}
+- {title: Transport security model, url: "https://etcd.io/docs/v3.7/op-guide/security/"}

@@ -78,5 +78,5 @@ lesson: compaction
 recaps: [pages, sizing, no-space]
 related: [etcd-revisions, events-expire, too-old-resource-version]
 upstream:
-- {title: Maintenance, url: "https://etcd.io/docs/v3.6/op-guide/maintenance/"}
-- {title: etcd FAQ, url: "https://etcd.io/docs/v3.6/faq/"}
+- {title: Maintenance, url: "https://etcd.io/docs/v3.7/op-guide/maintenance/"}
+- {title: etcd FAQ, url: "https://etcd.io/docs/v3.7/faq/"}

@@ -81,6 +81,6 @@ advice:
 lesson: dead-member
 related: [quorum-lost, odd-number-of-members, cluster-id-mismatch]
 upstream:
-- {title: Runtime reconfiguration, url: "https://etcd.io/docs/v3.6/op-guide/runtime-configuration/"}
-- {title: etcd FAQ, url: "https://etcd.io/docs/v3.6/faq/"}
+- {title: Runtime reconfiguration, url: "https://etcd.io/docs/v3.7/op-guide/runtime-configuration/"}
+- {title: etcd FAQ, url: "https://etcd.io/docs/v3.7/faq/"}
 - {title: Operating etcd clusters for Kubernetes, url: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/"}

@@ -86,5 +86,5 @@ advice:
 lesson: quorum
 related: [backup-and-restore, replace-member, pods-without-etcd]
 upstream:
-- {title: Disaster recovery, url: "https://etcd.io/docs/v3.6/op-guide/recovery/"}
+- {title: Disaster recovery, url: "https://etcd.io/docs/v3.7/op-guide/recovery/"}
 - {title: Operating etcd clusters for Kubernetes, url: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/"}

@@ -67,19 +67,19 @@ figure:
       |---|---|
       | `wal/*.wal` | Write-ahead log: changes go here first |
       | `snap/db` | All keys and values |
-      | `snap/*.snap` | A log position and the member list; not a backup |
+      | `snap/*.snap` | A log position; not a backup, and not read since etcd 3.7 |
     ko: |
       | 파일 | 내용 |
       |---|---|
       | `wal/*.wal` | 미리 쓰기 로그: 변경을 먼저 기록하는 곳 |
       | `snap/db` | 모든 키와 값 |
-      | `snap/*.snap` | 로그 위치와 멤버 목록(백업이 아님) |
+      | `snap/*.snap` | 로그 위치(백업이 아니며, etcd 3.7부터는 읽지 않음) |
     ja: |
       | ファイル | 内容 |
       |---|---|
       | `wal/*.wal` | 先行書き込みログ: 変更を最初に記録する場所 |
       | `snap/db` | すべてのキーと値 |
-      | `snap/*.snap` | ログの位置とメンバー一覧(バックアップではない) |
+      | `snap/*.snap` | ログの位置(バックアップではなく、etcd 3.7以降は読まれない) |
 advice:
   en: |
     First stop the failing member, and copy its whole data directory. If its error message points to damaged files, rather than permissions or a full disk:
@@ -109,5 +109,5 @@ lesson: dead-member
 recaps: [pages]
 related: [replace-member, backup-and-restore, quorum-lost]
 upstream:
-- {title: etcd persistent storage files, url: "https://etcd.io/docs/v3.6/learning/persistent-storage-files/"}
-- {title: Disaster recovery, url: "https://etcd.io/docs/v3.6/op-guide/recovery/"}
+- {title: etcd persistent storage files, url: "https://etcd.io/docs/v3.7/learning/persistent-storage-files/"}
+- {title: Disaster recovery, url: "https://etcd.io/docs/v3.7/op-guide/recovery/"}

@@ -84,5 +84,5 @@ advice:
 lesson: dead-member
 related: [replace-member, backup-and-restore, split-brain]
 upstream:
-- {title: etcd FAQ, url: "https://etcd.io/docs/v3.6/faq/"}
-- {title: Runtime reconfiguration, url: "https://etcd.io/docs/v3.6/op-guide/runtime-configuration/"}
+- {title: etcd FAQ, url: "https://etcd.io/docs/v3.7/faq/"}
+- {title: Runtime reconfiguration, url: "https://etcd.io/docs/v3.7/op-guide/runtime-configuration/"}

@@ -88,5 +88,5 @@ advice:
 lesson: slow-disk
 related: [leader-failure, leader-election-lost, members-across-regions]
 upstream:
-- {title: etcd FAQ, url: "https://etcd.io/docs/v3.6/faq/"}
-- {title: Hardware recommendations, url: "https://etcd.io/docs/v3.6/op-guide/hardware/"}
+- {title: etcd FAQ, url: "https://etcd.io/docs/v3.7/faq/"}
+- {title: Hardware recommendations, url: "https://etcd.io/docs/v3.7/op-guide/hardware/"}

@@ -25,6 +25,7 @@ import (
 	"go.etcd.io/etcd/server/v3/embed"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/protobuf/proto"
 )
 
 type line struct {
@@ -38,10 +39,8 @@ type line struct {
 	ID     int64 `json:"id,omitempty"`
 }
 
-type message interface{ Marshal() ([]byte, error) }
-
-func encode(m message) string {
-	b, err := m.Marshal()
+func encode(m proto.Message) string {
+	b, err := proto.Marshal(m)
 	if err != nil {
 		log.Fatal(err)
 	}

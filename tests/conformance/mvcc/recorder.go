@@ -10,6 +10,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
 )
 
 type recorder struct {
@@ -47,7 +48,7 @@ func clear(h *pb.ResponseHeader) {
 }
 
 // add records a line and reports whether the request succeeded.
-func (r *recorder) add(op string, req, resp message, h *pb.ResponseHeader, err error) bool {
+func (r *recorder) add(op string, req, resp proto.Message, h *pb.ResponseHeader, err error) bool {
 	l := line{Op: op, Req: encode(req)}
 	if err != nil {
 		s := status.Convert(err)

@@ -53,7 +53,7 @@ func handle(t *testing.T, env *rafttest.InteractionEnv, d *datadriven.TestData) 
 	case "duplicate-msgs":
 		to, n := uint64(arg(0)), len(env.Messages)
 		for _, m := range env.Messages[:n] {
-			if m.To == to {
+			if m.GetTo() == to {
 				env.Messages = append(env.Messages, m)
 			}
 		}

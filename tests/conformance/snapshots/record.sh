@@ -2,7 +2,7 @@
 # Records a database file of upstream etcd as DIR/NAME.db.gz, and what etcd reports about it as DIR/NAME.json.
 #
 #     record.sh kubernetes DIR [KEYS]    a cluster with KEYS live keys, 400 by default
-#     record.sh etcd-3.5 DIR PROGRAM     that etcd program alone, with 10,000 keys; likewise etcd-3.4
+#     record.sh etcd-3.5 DIR PROGRAM     that etcd program alone, with 10,000 keys; likewise any other version
 set -euo pipefail
 name=$1 out=$(realpath "$2")
 cd "$(dirname "$0")/.."

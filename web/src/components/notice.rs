@@ -225,7 +225,10 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
     html! {
         <div class={classes!("notice", topic.class())} role="alert" key={format!("{topic:?}")}>
             <span>{ ui.t.s(topic.key()) }</span>
-            <code lang="en" class={classes!((topic == Topic::InvalidExercise).then_some("lines"))}>
+            <code
+                lang="en"
+                class={classes!(matches!(topic, Topic::InvalidExercise | Topic::Upgraded).then_some("lines"))}
+            >
                 { detail }
             </code>
             <span class="spacer" />

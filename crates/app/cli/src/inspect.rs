@@ -12,7 +12,7 @@ use std::io::{ErrorKind, Write};
 
 #[derive(clap::Args)]
 pub struct Options {
-    /// A snapshot of etcd 3.4 to 3.6, or a copy of member/snap/db: plain, gzip or zip. Use - for standard input
+    /// A snapshot of etcd 3.4 to 3.7, or a copy of member/snap/db: plain, gzip or zip. Use - for standard input
     file: String,
     /// Print the decoded value of this key instead of a summary
     #[arg(long, value_name = "KEY", allow_hyphen_values = true)]

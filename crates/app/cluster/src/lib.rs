@@ -24,6 +24,7 @@ mod roster;
 mod save;
 mod slot;
 mod static_pod;
+pub mod upgrade;
 mod world;
 
 pub use apiserver::UnmodelledSetting;

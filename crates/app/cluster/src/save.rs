@@ -7,6 +7,7 @@
 //! Integers are little-endian. A file's name is `disk/PROCESS/FILE` or `files/PATH`. Only the current
 //! version is read: raise it when the layout, or the meaning of a saved file, changes.
 
+use crate::upgrade::Releases;
 use bytes::Bytes;
 use protocol::Config;
 use serde::{Deserialize, Serialize};
@@ -22,6 +23,8 @@ type FileParts = (String, Vec<Bytes>);
 pub struct SavedCluster {
     /// The configuration that the cluster was started with.
     pub config: Config,
+    /// The releases that it ran.
+    pub releases: Releases,
     /// Virtual time of the save.
     pub now: sim::Time,
     /// Disks by process, with their files.
@@ -49,6 +52,8 @@ pub enum LoadError {
 #[derive(Serialize, Deserialize)]
 struct Header {
     config: Config,
+    #[serde(default = "Releases::first")]
+    releases: Releases,
     now_nanos: u64,
     files: u32,
 }
@@ -67,7 +72,12 @@ impl SavedCluster {
             .flat_map(|(p, files)| files.into_iter().map(move |(f, d)| (format!("disk/{p}/{f}"), d)));
         let files: Vec<FileParts> =
             disks.chain(self.files.into_iter().map(|(f, d)| (format!("files{f}"), d))).collect();
-        let head = Header { config: self.config, now_nanos: self.now.0, files: files.len() as u32 };
+        let head = Header {
+            config: self.config,
+            releases: self.releases,
+            now_nanos: self.now.0,
+            files: files.len() as u32,
+        };
         let head = serde_json::to_vec(&head).expect("plain data is always JSON");
         let mut out: Vec<Bytes> =
             Vec::with_capacity(2 + files.iter().map(|(_, parts)| 1 + parts.len()).sum::<usize>());
@@ -105,6 +115,7 @@ impl SavedCluster {
         }
         let mut saved = SavedCluster {
             config: head.config,
+            releases: head.releases,
             now: sim::Time(head.now_nanos),
             disks: Vec::new(),
             files: Vec::new(),

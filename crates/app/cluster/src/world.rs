@@ -444,6 +444,12 @@ impl World {
             .filter(|n| !self.fs.is_mounted(n))
             .map(|n| (n.clone(), self.sim.disk(&n).export()))
             .collect();
-        SavedCluster { config: self.config.clone(), now: self.sim.now(), disks, files: self.fs.export() }
+        SavedCluster {
+            config: self.config.clone(),
+            releases: crate::upgrade::Releases::default(),
+            now: self.sim.now(),
+            disks,
+            files: self.fs.export(),
+        }
     }
 }

@@ -328,7 +328,7 @@ fn first_etcd_stage(etcdctl: &SpanRecord) -> Option<Stage> {
     let request = etcdctl.output().cloned().unwrap_or_default();
     let read = |serializable| if serializable { Stage::Range } else { Stage::ReadIndex };
     Some(match method {
-        "Range" => read(RangeRequest::decode(request).ok()?.serializable),
+        "Range" | "RangeStream" => read(RangeRequest::decode(request).ok()?.serializable),
         "Txn" => match TxnRequest::decode(request).ok()? {
             txn if mvcc::txn::is_readonly(&txn) => read(mvcc::txn::is_serializable(&txn)),
             _ => Stage::Propose,

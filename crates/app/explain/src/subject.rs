@@ -28,7 +28,13 @@ pub(crate) fn of(walk: &Walk) -> Subject {
         };
     }
     if let Request::Grpc { method, .. } = request {
-        let commands = [("Put", "put"), ("Range", "get"), ("DeleteRange", "del"), ("Watch", "watch")];
+        let commands = [
+            ("Put", "put"),
+            ("Range", "get"),
+            ("RangeStream", "get"),
+            ("DeleteRange", "del"),
+            ("Watch", "watch"),
+        ];
         return match commands.iter().find(|(name, _)| name == method).zip(sent_key(walk)) {
             Some(((_, command), key)) => {
                 Subject::Etcd { command: (*command).to_owned(), key: crate::diff::shorten(&key, MAX_KEY) }
@@ -54,7 +60,7 @@ fn sent_key(walk: &Walk) -> Option<String> {
 pub fn request_key(method: &str, message: bytes::Bytes) -> Option<String> {
     let key = match method {
         "Put" => PutRequest::decode(message).ok()?.key,
-        "Range" => RangeRequest::decode(message).ok()?.key,
+        "Range" | "RangeStream" => RangeRequest::decode(message).ok()?.key,
         "DeleteRange" => DeleteRangeRequest::decode(message).ok()?.key,
         "Watch" => WatchCreateRequest::decode(message).ok()?.key,
         _ => return None,

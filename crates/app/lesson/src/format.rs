@@ -435,7 +435,8 @@ pub(crate) fn config(node: &Node) -> Config {
         kube: node.get("kube").boolean(default.kube),
         encryption: (!node.get("encryption").is_missing()).then(|| node.get("encryption").string()),
         apiserver_flags: node.get("apiserver_flags").string(),
-        etcd_flags: node.get("etcd_flags").string(),
+        // A file does not say which release of etcd it was written for.
+        etcd_flags: session::upgrade::etcd_flags(&node.get("etcd_flags").string(), &mut Vec::new()),
         leader_elect: node.get("leader_elect").boolean(false),
         ..default
     };

@@ -7,6 +7,7 @@ use std::mem;
 use std::rc::Rc;
 
 use i18n::{Msg, msg};
+use protocol::Replacement;
 use protocol::explanation::command::CommandExplanation;
 use protocol::lesson::{Evidence, Lesson};
 use protocol::query::network::Network;
@@ -472,6 +473,12 @@ impl Session {
             Event::Diagnostics { list, .. } => self.diagnostics = Ptr::new(list),
             Event::Rejected { subject, reason } => {
                 self.notices.push(Topic::Worker(NoticeKind::Rejected), format!("{subject}: {reason}"))
+            }
+            Event::Upgraded(changes) => {
+                let line = |Replacement { old, new }: &Replacement| {
+                    format!("{old} → {}", if new.is_empty() { "∅" } else { new })
+                };
+                self.notices.push(Topic::Upgraded, changes.iter().map(line).collect::<Vec<_>>().join("\n"))
             }
             Event::LeaderTransferFailed { process } => {
                 self.notices.push(Topic::LeaderTransferFailed, process)

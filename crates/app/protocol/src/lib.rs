@@ -45,7 +45,7 @@ pub const VERSION: u32 = 1;
 /// Identifies the behaviour of the simulation. Inputs replay exactly only under the version that recorded them.
 ///
 /// Raise it whenever the same inputs can give other events, bytes or grades, or an [`Input`] is encoded differently.
-pub const REPLAY_VERSION: u32 = 11;
+pub const REPLAY_VERSION: u32 = 12;
 
 /// A message from the page to the engine.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -371,6 +371,17 @@ pub enum Event {
     Lesson { request_id: u32, about: Result<lesson::LessonSummary, String> },
     /// The response to a [`lesson::LessonAction::Select`].
     Selected(lesson::Selected),
+    /// The cluster was saved with earlier releases of Kubernetes or etcd, and this has been changed to open it.
+    Upgraded(Vec<Replacement>),
+}
+
+/// A version, an image or a flag that an upgrade has replaced.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Replacement {
+    /// What the cluster had.
+    pub old: String,
+    /// What it has now; empty if that has been removed.
+    pub new: String,
 }
 
 /// The state of the simulation after a call. The worker uses it to schedule the next one.

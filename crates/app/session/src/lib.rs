@@ -31,6 +31,7 @@ mod tamper;
 mod terminals;
 mod trace_eviction;
 
+pub use cluster::upgrade;
 pub use command_log::{CommandLog, CommandRecord};
 pub use otlp::traces_data;
 pub use probe::{

@@ -57,12 +57,17 @@ impl Session {
     /// # Errors
     /// Returns a message for the user if the configuration is invalid or the saved cluster is unreadable.
     pub fn boot(boot: Boot) -> Result<Session, String> {
-        let saved =
+        let mut saved =
             boot.saved.map(|b| SavedCluster::from_bytes(&b)).transpose().map_err(|e| e.to_string())?;
+        let outbox = Rc::<Outbox>::default();
+        if let Some(changes) = saved.as_mut().map(SavedCluster::upgrade).filter(|changes| !changes.is_empty())
+        {
+            outbox.push(Event::Upgraded(changes));
+        }
         let config = saved.as_ref().map_or(boot.config, |s| s.config.clone());
         Ok(Session {
             world: World::start(config, saved)?,
-            outbox: Rc::default(),
+            outbox,
             stepper: Stepper::new(),
             terminals: Terminals::default(),
             gateway: Gateway::default(),

@@ -78,6 +78,8 @@ pub struct RangeRead {
     pub serializable: bool,
     /// Whether the response leaves out the values.
     pub keys_only: bool,
+    /// Whether it was served from the index alone, without reading a row.
+    pub only_index: bool,
     /// The revision that was read: the requested one, or else the store's.
     pub read_revision: i64,
     /// The store's current revision.
@@ -86,6 +88,8 @@ pub struct RangeRead {
     pub count: i64,
     /// The number of keys returned, which a limit can make less than `count`.
     pub returned: usize,
+    /// The number of messages in which RangeStream returned them; 0 for Range.
+    pub chunks: usize,
     /// The index entry of the first key returned or, if there is none, of the requested key.
     pub index: Option<KeyHistory>,
 }

@@ -9,7 +9,7 @@ use core::fmt;
 /// The release of kube-apiserver, the other components and kubectl.
 pub const KUBERNETES: Release = Release { major: 1, minor: 36, patch: 2 };
 /// The release of etcd, etcdctl and etcdutl.
-pub const ETCD: Release = Release { major: 3, minor: 6, patch: 14 };
+pub const ETCD: Release = Release { major: 3, minor: 7, patch: 5 };
 
 /// A version number. It is displayed as `3.7.5`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

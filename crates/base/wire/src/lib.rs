@@ -1,7 +1,7 @@
 //! Wire formats: etcd's protobuf messages, gRPC and HTTP framing, and the byte range of each field
 //! ([`spans`]).
 //!
-//! The `*pb` modules mirror etcd 3.6's .proto files, and document only the fields whose names are not
+//! The `*pb` modules mirror etcd's .proto files, and document only the fields whose names are not
 //! self-explanatory. Their `bytes` fields are [`bytes::Bytes`], so decoding shares the payload instead of
 //! copying it. This crate performs no I/O.
 

@@ -1,7 +1,7 @@
 //! Raft messages and log entries (go.etcd.io/raft/v3 `raftpb`).
 //!
-//! gogoprotobuf encodes non-nullable proto2 fields even when they are zero. They are declared `required` here
-//! to produce the same bytes.
+//! These are proto2 messages, in which upstream encodes the fields that it has set. Those that it always sets are
+//! declared `required` here, so that a zero is encoded too. The others are left out if they are zero.
 
 use bytes::Bytes;
 
@@ -14,13 +14,13 @@ pub const ENTRY_CONF_CHANGE: i32 = 1;
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Entry {
     /// One of `ENTRY_*`.
-    #[prost(int32, required, tag = "1")]
+    #[prost(int32, tag = "1")]
     pub r#type: i32,
     /// Term of the leader that appended the entry.
-    #[prost(uint64, required, tag = "2")]
+    #[prost(uint64, tag = "2")]
     pub term: u64,
     /// Position in the log, starting at 1.
-    #[prost(uint64, required, tag = "3")]
+    #[prost(uint64, tag = "3")]
     pub index: u64,
     /// The payload. A new leader's first entry has none.
     #[prost(bytes = "bytes", optional, tag = "4")]
@@ -99,7 +99,7 @@ pub enum MessageType {
     MsgSnap = 7,
     /// Asserts leadership and carries the commit index.
     MsgHeartbeat = 8,
-    /// Acknowledges a heartbeat, and the ReadIndex request in its context.
+    /// Acknowledges a heartbeat, and the reads that its context counts.
     MsgHeartbeatResp = 9,
     /// Local: reports an undeliverable message.
     MsgUnreachable = 10,
@@ -165,38 +165,38 @@ impl MessageType {
 pub struct Message {
     #[prost(enumeration = "MessageType", required, tag = "1")]
     pub r#type: i32,
-    #[prost(uint64, required, tag = "2")]
+    #[prost(uint64, tag = "2")]
     pub to: u64,
-    #[prost(uint64, required, tag = "3")]
+    #[prost(uint64, tag = "3")]
     pub from: u64,
     /// Sender's term; 0 in local messages and in proposals.
-    #[prost(uint64, required, tag = "4")]
+    #[prost(uint64, tag = "4")]
     pub term: u64,
     /// MsgApp: term of the entry before the first one sent. MsgVote: term of the candidate's last entry.
-    #[prost(uint64, required, tag = "5")]
+    #[prost(uint64, tag = "5")]
     pub log_term: u64,
     /// MsgApp: index of the entry before the first one sent. MsgAppResp: the accepted or rejected index.
-    #[prost(uint64, required, tag = "6")]
+    #[prost(uint64, tag = "6")]
     pub index: u64,
     /// Entries to append or propose, or the context of a ReadIndex request.
     #[prost(message, repeated, tag = "7")]
     pub entries: Vec<Entry>,
     /// The sender's commit index.
-    #[prost(uint64, required, tag = "8")]
+    #[prost(uint64, tag = "8")]
     pub commit: u64,
     #[prost(message, optional, tag = "9")]
     pub snapshot: Option<Snapshot>,
-    #[prost(bool, required, tag = "10")]
+    #[prost(bool, tag = "10")]
     pub reject: bool,
     /// In a rejecting MsgAppResp, the highest index at which the logs could match.
-    #[prost(uint64, required, tag = "11")]
+    #[prost(uint64, tag = "11")]
     pub reject_hint: u64,
-    /// MsgVote: `CampaignTransfer` during a leadership transfer. Heartbeats: the ReadIndex request to
-    /// confirm.
+    /// MsgVote: `CampaignTransfer` during a leadership transfer. Heartbeats: the number of reads to
+    /// confirm, as 8 little-endian bytes.
     #[prost(bytes = "bytes", optional, tag = "12")]
     pub context: Option<Bytes>,
     /// Used only by storage messages.
-    #[prost(uint64, required, tag = "13")]
+    #[prost(uint64, tag = "13")]
     pub vote: u64,
     /// Messages to deliver after a storage message is processed.
     #[prost(message, repeated, tag = "14")]
@@ -242,7 +242,7 @@ pub const CONF_CHANGE_ADD_LEARNER_NODE: i32 = 3;
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ConfChange {
     /// Request ID.
-    #[prost(uint64, required, tag = "1")]
+    #[prost(uint64, tag = "1")]
     pub id: u64,
     /// One of `CONF_CHANGE_*`.
     #[prost(int32, required, tag = "2")]

@@ -40,7 +40,13 @@ pub fn sample_file(suffix: &str) -> (String, Bytes) {
 /// Starts a member on a disk.
 pub fn start_member(disk: &sim::Disk) {
     let disks = vec![(MEMBER.to_owned(), disk.export())];
-    start(SavedCluster { config: config(), now: sim::Time(0), disks, files: Vec::new() });
+    start(SavedCluster {
+        config: config(),
+        releases: Default::default(),
+        now: sim::Time(0),
+        disks,
+        files: Vec::new(),
+    });
 }
 
 /// Starts a cluster, writes and reads keys, and saves it again. The members may refuse to start.

@@ -147,8 +147,13 @@ fn impossible_revisions_in_a_database_are_rejected() {
 
 #[test]
 fn a_cluster_saved_at_the_end_of_time_is_rejected() {
-    let saved =
-        SavedCluster { config: etcd::config(), now: sim::Time(u64::MAX), disks: vec![], files: vec![] };
+    let saved = SavedCluster {
+        config: etcd::config(),
+        releases: Default::default(),
+        now: sim::Time(u64::MAX),
+        disks: vec![],
+        files: vec![],
+    };
     let error = SavedCluster::from_bytes(&saved.to_bytes()).unwrap_err();
     assert_eq!(error.to_string(), "the saved cluster is damaged: its time is out of range");
 }

@@ -16,6 +16,7 @@ mod auth;
 mod connection;
 pub mod http2;
 mod lease;
+mod range_stream;
 mod retry;
 mod rpc;
 mod stream;
@@ -123,7 +124,7 @@ impl Client {
     }
 
     /// Returns a client that sends an authentication token with each call.
-    pub(crate) fn with_token(&self, token: String) -> Client {
+    pub fn with_token(&self, token: String) -> Client {
         let mut metadata = self.metadata.to_vec();
         metadata.retain(|(name, _)| name != "token");
         metadata.push(("token".into(), token));

@@ -59,7 +59,7 @@
 //! argument, and buffers [`Write`]s that the server commits to a [`Backend`]. Values are not copied: each is
 //! a slice of the Raft entry that wrote it.
 //!
-//! Upstream (etcd 3.6): `server/storage/mvcc`, `server/etcdserver/txn` and `server/lease`.
+//! Upstream (etcd): `server/storage/mvcc`, `server/etcdserver/txn` and `server/lease`.
 
 #![warn(missing_docs)]
 
@@ -71,6 +71,7 @@ mod key_index;
 pub mod lease;
 mod lease_requests;
 mod range;
+mod range_stream;
 mod revision;
 mod row;
 mod store;

@@ -190,14 +190,16 @@ fn compare_kv(c: &Compare, kv: &KeyValue) -> bool {
     }
 }
 
+/// Reports whether a range is served without the backend. The index has no leases, so the response has none.
+pub fn reads_only_index(r: &RangeRequest) -> bool {
+    r.keys_only && r.sort_target != SortTarget::Value as i32
+}
+
 fn execute_range(
     r: &RangeRequest,
     read: impl FnOnce(&KeyRange, i64, i64, bool) -> Result<RangeResult, Error>,
 ) -> Result<RangeResponse, Error> {
-    let filtered = r.min_mod_revision != 0
-        || r.max_mod_revision != 0
-        || r.min_create_revision != 0
-        || r.max_create_revision != 0;
+    let filtered = crate::validate::has_revision_filters(r);
     // Sorting and filtering need all keys. Otherwise fetch one extra key to compute `more`. As in etcd, a
     // sort target without a sort order only sorts the keys fetched.
     let limit = if r.sort_order != SortOrder::None as i32 || filtered || r.limit <= 0 {
@@ -224,6 +226,7 @@ fn execute_range(
     if r.keys_only {
         for kv in kvs {
             kv.value = Bytes::new();
+            kv.lease = if reads_only_index(r) { 0 } else { kv.lease };
         }
     }
     Ok(RangeResponse { header: header(found.rev), kvs: found.kvs, more, count: found.count })

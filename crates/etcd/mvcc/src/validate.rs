@@ -31,6 +31,26 @@ pub fn range_request(r: &RangeRequest) -> Result<(), Status> {
     Ok(())
 }
 
+pub(crate) fn has_revision_filters(r: &RangeRequest) -> bool {
+    [r.min_mod_revision, r.max_mod_revision, r.min_create_revision, r.max_create_revision] != [0; 4]
+}
+
+/// Validates a RangeStream request (`checkRangeStreamRequest`).
+///
+/// # Errors
+/// As [`range_request`], and `Unimplemented` for what needs all keys at once.
+pub fn range_stream_request(r: &RangeRequest) -> Result<(), Status> {
+    range_request(r)?;
+    let unsupported = match (r.sort_order(), r.sort_target()) {
+        (SortOrder::None, _) | (SortOrder::Ascend, SortTarget::Key) if !has_revision_filters(r) => {
+            return Ok(());
+        }
+        (SortOrder::None, _) | (SortOrder::Ascend, SortTarget::Key) => "revision filters",
+        _ => "custom sort orders",
+    };
+    Err(Status::new(wire::rpc::Code::Unimplemented, format!("RangeStream does not support {unsupported}")))
+}
+
 /// Validates a put request.
 ///
 /// # Errors

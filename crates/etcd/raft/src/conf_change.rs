@@ -65,7 +65,7 @@ impl ConfChangeV2 {
     }
 }
 
-/// Formats the configuration change in `entry` like Go's `%v`.
+/// Formats the configuration change in `entry` for the log (`DescribeConfChange`).
 pub(crate) fn describe(entry: &Entry) -> String {
     let kind = |r#type| match r#type {
         CONF_CHANGE_ADD_NODE => "ConfChangeAddNode",
@@ -73,19 +73,23 @@ pub(crate) fn describe(entry: &Entry) -> String {
         CONF_CHANGE_ADD_LEARNER_NODE => "ConfChangeAddLearnerNode",
         _ => "ConfChangeUpdateNode",
     };
-    let bytes = |b: &Option<Bytes>| b.iter().flatten().map(u8::to_string).collect::<Vec<_>>().join(" ");
-    if entry.r#type == ENTRY_CONF_CHANGE_V2 {
-        let c = ConfChangeV2::decode(entry.payload()).unwrap_or_default();
-        let changes: Vec<_> =
-            c.changes.iter().map(|c| format!("{{{} {}}}", kind(c.r#type), c.node_id)).collect();
-        format!(
-            "{{ConfChangeTransition{:?} [{}] [{}]}}",
-            c.transition(),
-            changes.join(" "),
-            bytes(&c.context)
-        )
+    let change = if entry.r#type == ENTRY_CONF_CHANGE_V2 {
+        ConfChangeV2::decode(entry.payload()).unwrap_or_default()
     } else {
-        let c = ConfChange::decode(entry.payload()).unwrap_or_default();
-        format!("{{{} {} [{}] {}}}", kind(c.r#type), c.node_id, bytes(&c.context), c.id)
+        let ConfChange { r#type, node_id, context, .. } =
+            ConfChange::decode(entry.payload()).unwrap_or_default();
+        ConfChangeV2 {
+            changes: vec![ConfChangeSingle { r#type, node_id }],
+            context,
+            ..ConfChangeV2::default()
+        }
+    };
+    let mut text = format!("transition:ConfChangeTransition{:?}", change.transition());
+    for single in &change.changes {
+        text += &format!(" changes:{{type:{} node_id:{}}}", kind(single.r#type), single.node_id);
     }
+    if let Some(context) = change.context.filter(|context| !context.is_empty()) {
+        text += &format!(" context:{:?}", String::from_utf8_lossy(&context));
+    }
+    text
 }

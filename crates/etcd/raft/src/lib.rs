@@ -1,4 +1,4 @@
-//! The Raft consensus algorithm as a pure state machine, following go.etcd.io/raft/v3 3.6.
+//! The Raft consensus algorithm as a pure state machine, following go.etcd.io/raft/v3.
 //!
 //! Raft keeps the same log on every node. The nodes elect a *leader* for a numbered *term*. The leader appends
 //! each proposal to its log and replicates it to the *followers*. An entry of the current term is *committed*

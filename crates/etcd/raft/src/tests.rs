@@ -308,7 +308,10 @@ fn conf_change_v2_is_accepted_unless_it_needs_joint_consensus() {
     leader.propose_conf_change_v2(&simple).unwrap();
     let [entry] = &leader.ready().entries[..] else { panic!("one entry") };
     assert_eq!((entry.r#type, entry.payload()), (2, &[0x08, 0, 0x12, 4, 0x08, 3, 0x10, 9][..]));
-    assert_eq!(conf_change::describe(entry), "{ConfChangeTransitionAuto [{ConfChangeAddLearnerNode 9}] []}");
+    assert_eq!(
+        conf_change::describe(entry),
+        "transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddLearnerNode node_id:9}"
+    );
     assert_eq!(leader.apply_conf_change(&simple.to_simple().unwrap()).learners, [9]);
 }
 

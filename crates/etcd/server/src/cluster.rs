@@ -167,8 +167,7 @@ impl Cluster {
         })
     }
 
-    /// Returns the configuration of a running member's Raft node. After a restart, it is behind
-    /// [`Cluster::applied_membership`] until the log has been replayed.
+    /// Returns the configuration of a running member's Raft node.
     pub fn conf_state(&self, index: usize) -> Option<ConfState> {
         self.shared.slot(index).running.borrow().as_ref().map(|m| m.node.borrow().conf_state())
     }

@@ -14,12 +14,13 @@ const MIN_PROGRESS_INTERVAL: Duration = Duration::from_millis(100);
 /// The values of `--log-level`, lowest first.
 const LOG_LEVELS: [&str; 7] = ["debug", "info", "warn", "error", "dpanic", "panic", "fatal"];
 /// The feature gates that are off by default and not modelled.
-const UNMODELLED_GATES: [&str; 7] = [
+const UNMODELLED_GATES: [&str; 8] = [
     "AllAlpha",
     "AllBeta",
     "CompactHashCheck",
     "LeaseCheckpoint",
     "LeaseCheckpointPersist",
+    "PriorityRequest",
     "SetMemberLocalAddr",
     "StopGRPCServiceOnDefrag",
 ];
@@ -130,8 +131,6 @@ pub enum ConfigError {
          variable or disable flag)): {0}"
     )]
     ShadowedVariable(String),
-    #[error("cannot set --experimental-{0} and --{0} at the same time, please use --{0} only")]
-    DeprecatedAndCurrent(&'static str),
     #[error("unrecognized level: {0:?}")]
     LogLevel(String),
     #[error("expected IP in URL for binding ({0})")]
@@ -192,7 +191,7 @@ impl MemberConfig {
             advertise_client_urls: flags.list("advertise-client-urls"),
             listen_peer_urls: flags.list("listen-peer-urls"),
             listen_metrics_urls: flags.list("listen-metrics-urls"),
-            initial_corrupt_check: flags.on("experimental-initial-corrupt-check"),
+            initial_corrupt_check: false,
             quota_backend_bytes: match flags.get("quota-backend-bytes").starts_with('-') {
                 true => u64::MAX,
                 false => positive("quota-backend-bytes", QUOTA_BACKEND_BYTES),
@@ -239,7 +238,8 @@ impl MemberConfig {
                 .map_err(|e| invalid(format!("invalid value of {setting}, err: {e}")))?;
             match gate.trim() {
                 "InitialCorruptCheck" => self.initial_corrupt_check = enabled,
-                "TxnModeWriteWithSharedBuffer" => {}
+                // These affect only performance.
+                "FastLeaseKeepAlive" | "TxnModeWriteWithSharedBuffer" => {}
                 gate if UNMODELLED_GATES.contains(&gate) => {
                     self.not_modelled.extend(enabled.then(|| ("feature-gates".to_owned(), setting.clone())));
                 }

@@ -40,6 +40,14 @@ pub enum ExitReason {
     /// The database is missing, or older than the snapshot that the WAL is replayed from.
     #[error("failed to find database snapshot file (snap: snapshot file doesn't exist)")]
     DatabaseMissing,
+    /// `--force-new-cluster` finds that the database has applied entries which the WAL lacks.
+    #[error("adjusted commit index {commit} exceeds the last WAL entry index {last_index}")]
+    CommitBeyondWal {
+        /// The database's consistent index.
+        commit: u64,
+        /// The index of the WAL's last entry.
+        last_index: u64,
+    },
     /// The database has the storage version of a later etcd.
     #[error("version {0:?} is not supported")]
     StorageVersion(String),
@@ -132,7 +140,7 @@ impl ExitReason {
             ExitReason::Backend(_) => ("panic", "failed to open database"),
             ExitReason::DatabaseMissing => ("panic", "failed to recover v3 backend from snapshot"),
             ExitReason::Wal(WalError::NoMetadata) => ("panic", "failed to start Raft"),
-            ExitReason::Wal(WalError::MetadataConflict | WalError::SnapFileMissing) => {
+            ExitReason::Wal(WalError::MetadataConflict) => {
                 ("fatal", "failed to read WAL, cannot be repaired")
             }
             ExitReason::InvalidDowngrade => ("panic", INVALID_DOWNGRADE),

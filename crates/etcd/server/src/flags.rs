@@ -1,6 +1,6 @@
 //! Parses etcd's command line and `ETCD_*` variables (etcd `server/etcdmain/config.go`, `pkg/flags`).
 //!
-//! `data/flags.tsv` lists every flag of etcd 3.6 with its type, its default and one of these kinds of support:
+//! `data/flags.tsv` lists every flag of etcd with its type, its default and one of these kinds of support:
 //!
 //! | Support | Meaning |
 //! |---|---|
@@ -8,7 +8,6 @@
 //! | irrelevant | It has no observable effect in the simulation |
 //! | not modelled | The member starts, and reports a value other than the default |
 //! | rejected | Not modelled, and the member would join the wrong cluster without it |
-//! | alias | The deprecated name of another flag |
 //!
 //! The syntax is that of Go's `flag` package: one dash is the same as two, and a boolean value needs `=`.
 
@@ -19,6 +18,8 @@ use gocompat::time::parse_duration;
 use std::collections::BTreeMap;
 
 const TABLE: &str = include_str!("../data/flags.tsv");
+/// The flags of earlier releases, each with its replacement, if that has an effect here.
+const REMOVED: &str = include_str!("../data/removed-flags.tsv");
 
 /// A row of the flag table.
 #[derive(Clone, Copy)]
@@ -82,6 +83,21 @@ pub fn usage() -> String {
     )
 }
 
+/// Translates an argument of an earlier release's command line, such as `--experimental-corrupt-check-time=1m`. The
+/// result is empty if the flag has no successor that has an effect here, and `None` if the argument needs no change.
+pub fn successor(argument: &str) -> Option<String> {
+    let (name, value) = argument.split_at(argument.find('=').unwrap_or(argument.len()));
+    let name = name.strip_prefix('-')?.trim_start_matches('-');
+    let mut rows = REMOVED.lines().filter_map(|row| row.strip_prefix("--"));
+    let rest =
+        rows.find_map(|row| row.strip_prefix(name).filter(|rest| rest.is_empty() || rest.starts_with('\t')))?;
+    Some(match rest.trim_start() {
+        "" => String::new(),
+        gate if gate.contains('=') && value.is_empty() => format!("{gate}=true"),
+        flag => format!("{flag}{value}"),
+    })
+}
+
 /// The flags that were set, by name without dashes. Their values are valid for their types.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Flags(BTreeMap<&'static str, String>);
@@ -107,14 +123,6 @@ impl Flags {
                     problem,
                 };
                 flags.0.insert(d.name, d.canonical(value).map_err(invalid)?);
-            }
-        }
-        for alias in definitions().filter(|d| d.support == "alias") {
-            let name = &alias.effect[2..];
-            if let Some(value) = flags.0.remove(alias.name)
-                && flags.0.insert(name, value).is_some()
-            {
-                return Err(ConfigError::DeprecatedAndCurrent(name));
             }
         }
         match flags.changed("rejected").first() {
@@ -146,7 +154,12 @@ impl Flags {
                 "bool" => ConfigError::InvalidBoolean { flag: d.name, value: value.to_owned() },
                 _ => ConfigError::InvalidValue { flag: d.name, value: value.to_owned(), problem },
             };
-            flags.0.insert(d.name, d.canonical(value).map_err(invalid)?);
+            let value = d.canonical(value).map_err(invalid)?;
+            let earlier = flags.0.get(d.name).filter(|_| d.name == "feature-gates");
+            flags.0.insert(
+                d.name,
+                earlier.map_or_else(|| value.clone(), |earlier| format!("{earlier},{value}")),
+            );
         }
         args.next().map_or(Ok(flags), |arg| Err(ConfigError::Positional(arg.to_owned())))
     }
@@ -215,11 +228,10 @@ mod tests {
     fn table_is_sorted_and_consistent() {
         assert!(definitions().map(|d| d.name).is_sorted());
         for d in definitions() {
-            assert!(["implemented", "irrelevant", "not modelled", "rejected", "alias"].contains(&d.support));
+            assert!(["implemented", "irrelevant", "not modelled", "rejected"].contains(&d.support));
             let types = ["bool", "duration", "ignored", "int", "state", "string", "uint", "urls"];
             assert!(types.contains(&d.value_type), "{}", d.name);
             assert!(d.default.is_empty() || d.canonical(d.default).as_deref() == Ok(d.default), "{}", d.name);
-            assert!(d.support != "alias" || definition(&d.effect[2..]).is_some(), "{}", d.name);
             assert!(!d.effect.is_empty(), "{}", d.name);
         }
     }
@@ -243,14 +255,26 @@ mod tests {
     }
 
     #[test]
-    fn variables_and_aliases() {
+    fn variables() {
         assert_eq!(parse("", &[("ETCD_DATA_DIR", "d"), ("ETCD_VERSION", "3")]).unwrap().get("data-dir"), "d");
         assert!(parse("--name a", &[("ETCD_NAME", "a")]).unwrap_err().starts_with("conflicting environment"));
-        let old = "--experimental-compaction-batch-limit=7";
-        assert_eq!(parse(old, &[]).unwrap().number("compaction-batch-limit"), 7);
-        assert!(
-            parse(&format!("{old} --compaction-batch-limit=8"), &[]).unwrap_err().starts_with("cannot set")
-        );
+    }
+
+    #[test]
+    fn removed_flags_are_unknown_and_have_successors() {
+        for flag in REMOVED.lines().skip(1).filter_map(|row| row.split('\t').next()) {
+            assert_eq!(parse(flag, &[]), Err(format!("flag provided but not defined: {}", &flag[1..])));
+        }
+        for (old, new) in [
+            ("--experimental-compaction-batch-limit=7", Some("--compaction-batch-limit=7")),
+            ("-experimental-initial-corrupt-check", Some("--feature-gates=InitialCorruptCheck=true")),
+            ("--experimental-enable-lease-checkpoint=false", Some("")),
+            ("--discovery-srv=example.com", None),
+        ] {
+            assert_eq!(successor(old).as_deref(), new);
+        }
+        let gates = parse("--feature-gates=A=true --feature-gates=B=false", &[]).unwrap();
+        assert_eq!(gates.get("feature-gates"), "A=true,B=false");
     }
 
     #[test]

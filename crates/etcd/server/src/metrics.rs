@@ -250,7 +250,7 @@ const FAMILIES: &[Family] = &[
 fn call_type(method: &str) -> &'static str {
     match method {
         "Watch" | "LeaseKeepAlive" => "bidi_stream",
-        "Snapshot" | "Observe" => "server_stream",
+        "RangeStream" | "Snapshot" | "Observe" => "server_stream",
         _ => "unary",
     }
 }

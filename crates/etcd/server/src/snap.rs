@@ -1,11 +1,11 @@
-//! Reads and writes the `.snap` files of a data directory (etcd `server/etcdserver/api/snap`).
+//! Writes the `.snap` files of a data directory (etcd `server/etcdserver/api/snap`).
 //!
 //! ```text
 //!   member/snap/TERM-INDEX.snap   snappb.Snapshot { crc: CRC-32C of data, data: raftpb.Snapshot }
 //!   raftpb.Snapshot               { data: the membership as a v2 store in JSON, metadata }
 //! ```
 //!
-//! They hold no keys. A member recovers from the newest snapshot record of its WAL that has a valid file.
+//! They hold no keys. Since etcd 3.7 nothing reads them: a member recovers from the newest snapshot record of its WAL.
 
 use crate::membership::MemberInfo;
 use collect::CollectTree;
@@ -32,29 +32,6 @@ fn files(disk: &Disk) -> Vec<(String, u64)> {
         u64::from_str_radix(index, 16).ok()
     };
     disk.list().into_iter().filter_map(|file| index(&file).map(|index| (file, index))).collect()
-}
-
-/// Reads a file's metadata. Returns `None` if the file is damaged.
-fn read(disk: &Disk, file: &str) -> Option<SnapshotMetadata> {
-    let Checksummed { crc, data } = Checksummed::decode(disk.read(file)).ok()?;
-    let snapshot = Snapshot::decode(&data[..]).ok()?;
-    (crc != 0 && crc == crc32c::crc32c(&data)).then_some(snapshot.metadata)
-}
-
-/// Returns the term and index of each valid file.
-pub(crate) fn available(disk: &Disk) -> Vec<(u64, u64)> {
-    files(disk).iter().filter_map(|(file, _)| read(disk, file)).map(|meta| (meta.term, meta.index)).collect()
-}
-
-/// Appends `.broken` to the names of the damaged files that are newer than any valid one, and returns their old names.
-pub(crate) fn set_aside_broken(disk: &Disk) -> Vec<String> {
-    let newest_first = files(disk).into_iter().rev().map(|(file, _)| file);
-    let broken: Vec<String> = newest_first.take_while(|file| read(disk, file).is_none()).collect();
-    for file in &broken {
-        disk.replace(&format!("{file}.broken"), disk.read(file));
-        disk.remove(file);
-    }
-    broken
 }
 
 /// Returns the index of the newest file, or 0.

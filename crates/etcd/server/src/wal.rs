@@ -11,17 +11,16 @@
 //! number and first index. Large payloads are shared with the Raft log instead of copied.
 //!
 //! Each segment also starts with a snapshot record for the preceding entry, including the Raft configuration,
-//! so that older segments can be deleted. Every `.snap` file has such a record too.
+//! so that older segments can be deleted. Any other snapshot record is of a snapshot, where recovery starts.
 //!
 //! Not modelled here: segment preallocation.
 
-use crate::snap;
 use bytes::{BufMut, Bytes, BytesMut};
 use prost::Message;
 use prost::encoding::encode_varint;
 use sim::Disk;
 use wire::etcdserverpb::Metadata;
-use wire::raftpb::{ConfState, Entry, HardState, SnapshotMetadata};
+use wire::raftpb::{ConfState, ENTRY_NORMAL, Entry, HardState, SnapshotMetadata};
 use wire::walpb::{Record, Snapshot};
 
 /// Type of a record with an `etcdserverpb.Metadata`: the member and cluster IDs.
@@ -41,6 +40,8 @@ pub const SEGMENT_BYTES: u64 = 1 << 20;
 const MIN_SHARED_BYTES: usize = 256;
 /// The highest term or index that is read from a file. It leaves room for later ones.
 const MAX_COUNTER: u64 = u64::MAX / 2;
+/// The records that begin each segment: the checksum, the metadata and the snapshot record for the preceding entry.
+const HEAD_RECORDS: usize = 3;
 const DIR: &str = "member/wal/";
 
 /// An error reading the WAL.
@@ -61,9 +62,6 @@ pub enum WalError {
     /// The segments have no member ID. Upstream only notices when it starts Raft.
     #[error("cannot use none as id")]
     NoMetadata,
-    /// The log starts at a leader's snapshot, and there is no `.snap` file.
-    #[error("wal: slice bounds out of range, snapshot[Index: 0, Term: 0]")]
-    SnapFileMissing,
 }
 
 /// The state recovered from a WAL.
@@ -154,7 +152,9 @@ fn frame(rope: &mut Rope, crc: &mut u32, kind: i64, head: &[u8], payload: Option
 /// Encodes the fields of an entry that precede its payload.
 fn entry_head(e: &Entry) -> BytesMut {
     let mut head = BytesMut::new();
-    varint_field(&mut head, 1, e.r#type as u64);
+    if e.r#type != ENTRY_NORMAL {
+        varint_field(&mut head, 1, e.r#type as u64);
+    }
     varint_field(&mut head, 2, e.term);
     varint_field(&mut head, 3, e.index);
     if let Some(d) = &e.data {
@@ -342,11 +342,11 @@ fn segment_files(disk: &Disk) -> Vec<(String, u64, u64)> {
 
 /// Reads all segments, and returns their contents, the running checksum and the valid length of the last one.
 fn read_segments(disk: &Disk) -> Result<(Contents, u32, u64), WalError> {
-    let (files, snap_files) = (segment_files(disk), snap::available(disk));
+    let files = segment_files(disk);
     let (mut contents, mut crc, mut valid_len) = (Contents::default(), 0, 0);
     for (i, (name, ..)) in files.iter().enumerate() {
         let last = i + 1 == files.len();
-        valid_len = read_file(name, &disk.read(name), i == 0, last, &snap_files, &mut crc, &mut contents)?;
+        valid_len = read_file(name, &disk.read(name), i == 0, last, &mut crc, &mut contents)?;
     }
     Ok((contents, crc, valid_len))
 }
@@ -358,11 +358,10 @@ fn read_file(
     bytes: &Bytes,
     first: bool,
     last: bool,
-    snap_files: &[(u64, u64)],
     crc: &mut u32,
     contents: &mut Contents,
 ) -> Result<u64, WalError> {
-    let mut at = 0usize;
+    let (mut at, mut records) = (0usize, 0);
     while at < bytes.len() {
         let torn = |e: WalError| if last { Ok(at as u64) } else { Err(e) };
         let malformed = || WalError::Malformed(name.to_owned(), at as u64);
@@ -421,16 +420,12 @@ fn read_file(
                     .ok()
                     .filter(|s| in_range(s.term, s.index))
                     .ok_or_else(malformed)?;
-                // A leader's snapshot is recorded twice: as the start of a segment, and for its file.
-                if s.index > 0 && s.index == contents.snapshot.index && snap_files.is_empty() {
-                    return Err(WalError::SnapFileMissing);
-                }
                 let position =
                     s.index.checked_sub(contents.snapshot.index).and_then(|distance| distance.checked_sub(1));
                 let entry = position.and_then(|i| contents.entries.get(usize::try_from(i).ok()?));
-                // The first index comes from the oldest segment, a leader's snapshot or the newest `.snap` file.
+                // The first index comes from the oldest segment, a leader's snapshot or the newest own one.
                 let replaces_log = position.is_some() && entry.is_none_or(|e| e.term != s.term);
-                if replaces_log || position.is_some() && snap_files.contains(&(s.term, s.index)) {
+                if replaces_log || position.is_some() && records >= HEAD_RECORDS {
                     contents.entries.retain(|e| !replaces_log && e.index > s.index);
                     contents.snapshot = s;
                 }
@@ -438,7 +433,7 @@ fn read_file(
             CRC => {}
             _ => return Err(malformed()),
         }
-        at = end;
+        (at, records) = (end, records + 1);
     }
     Ok(at as u64)
 }

@@ -14,6 +14,8 @@ pub(crate) struct Connector {
     options: Options,
     /// User name and password, if given.
     user: Option<(String, String)>,
+    /// The token to send instead of logging in.
+    token: Option<String>,
     dial_timeout: sim::Duration,
 }
 
@@ -28,7 +30,8 @@ impl Connector {
         if let Some(name) = ["cert", "key", "cacert"].into_iter().find(empty) {
             return Err(ExitError(BAD_ARGS, format!("empty string is passed to --{name} option")));
         }
-        Connector::with_prefix(cmd, flags, "", user)
+        let token = Some(flags.get("auth-jwt-token").to_owned()).filter(|token| !token.is_empty());
+        Ok(Connector { token, ..Connector::with_prefix(cmd, flags, "", user)? })
     }
 
     /// Reads the TLS flags whose names start with `prefix`, such as `dest-`.
@@ -51,7 +54,7 @@ impl Connector {
         }
         options.max_send_bytes = send.unwrap_or(options.max_send_bytes);
         options.max_receive_bytes = receive.unwrap_or(options.max_receive_bytes);
-        Ok(Connector { options, user, dial_timeout: flags.duration("dial-timeout") })
+        Ok(Connector { options, user, token: None, dial_timeout: flags.duration("dial-timeout") })
     }
 
     /// Creates a client that logs as `logger`, and authenticates it if there is a user.
@@ -64,6 +67,9 @@ impl Connector {
     ) -> Result<Client, ExitError> {
         let client =
             log.of(&Client::with_options(cmd.sim(), cmd.process(), endpoints, self.options.clone()), logger);
+        if let Some(token) = &self.token {
+            return Ok(client.with_token(token.clone()));
+        }
         let Some((name, password)) = self.user.as_ref().filter(|(_, p)| !p.is_empty()) else {
             return Ok(client);
         };

@@ -2,7 +2,7 @@
 
 use crate::{ExitError, GENERIC};
 use gocompat::pflag::{self, Flag, FlagSet, FlagType};
-use gocompat::strconv::{parse_bool, quote_bytes};
+use gocompat::strconv::parse_bool;
 use gocompat::time::parse_std_duration;
 use sim::Duration;
 use std::collections::BTreeMap;
@@ -45,6 +45,9 @@ impl Spec {
     /// Returns `--name type` and the `(default …)` suffix, for pflag's usage format.
     pub(crate) fn plain(&self) -> (String, String) {
         let (kind, zero) = match self.kind {
+            _ if self.name == "endpoints" => {
+                return ("--endpoints strings".into(), format!(" (default [{}])", self.default));
+            }
             FlagType::Bool => ("", "false"),
             FlagType::Int => (" int", "0"),
             FlagType::Duration => (" duration", "0s"),
@@ -55,22 +58,17 @@ impl Spec {
         let default = if self.default == zero { String::new() } else { format!(" (default {quoted})") };
         (format!("--{}{kind}", self.name), default)
     }
-
-    /// Formats the default value for etcdctl's usage format.
-    pub(crate) fn shown_default(&self) -> String {
-        match self.kind {
-            _ if self.name == "endpoints" => format!("=[{}]", self.default),
-            FlagType::Bool => format!("[={}]", self.default),
-            FlagType::String => format!("={}", quote_bytes(self.default.as_bytes())),
-            _ => format!("={}", self.default),
-        }
-    }
 }
 
 pub(crate) const HELP: Spec = Spec::flag("help", "").short('h');
 
 /// The flags of all commands, sorted by name.
 pub(crate) const GLOBAL: &[Spec] = &[
+    Spec::text(
+        "auth-jwt-token",
+        "",
+        "JWT token used for authentication (if this option is used, --user and --password should not be set)",
+    ),
     Spec::text("cacert", "", "verify certificates of TLS-enabled secure servers using this CA bundle"),
     Spec::text("cert", "", "identify secure client using this TLS certificate file"),
     Spec::time("command-timeout", "5s", "timeout for short running command (excluding dial timeout)"),

@@ -1,4 +1,4 @@
-//! `etcdctl` 3.6: the commands, their flags, outputs, messages and exit codes.
+//! `etcdctl`: the commands, their flags, outputs, messages and exit codes.
 //!
 //! Exit codes (pkg/cobrautl): 0 done, 1 an error of the server or of cobra, 2 connection, 3 invalid input, 4 an
 //! unsupported format or option value, 5 interrupted, 128 bad arguments.
@@ -20,6 +20,7 @@ use printer::Format;
 use shell::{Cmd, CommandResult, Commands};
 use sim::Ctx;
 use std::rc::Rc;
+use upstream::ETCD;
 use usage::Found;
 use wire::rpc::{Code, Status};
 
@@ -139,9 +140,7 @@ async fn run_and_report(cmd: Cmd) -> CommandResult {
 /// Prints the usage text after an invalid flag.
 async fn usage_error(cmd: &Cmd, command: Option<&'static Command>, text: &str) -> RunResult {
     cmd.sim().note(trace::Note::Error(text.to_owned()));
-    cmd.err(format!("Error: {text}\n")).await?;
-    cmd.out(usage::usage(command)).await?;
-    cmd.err("\n").await?;
+    cmd.err(format!("Error: {text}\n{}\n", usage::usage(command))).await?;
     Ok(GENERIC)
 }
 
@@ -157,20 +156,26 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
         Err(ExitError(_, text)) => return usage_error(&cmd, command, &text).await,
     };
     let Some(command) = command.filter(|c| !c.is_group() && !flags.on("help")) else {
-        cmd.out(usage::usage(command)).await?;
+        cmd.out(usage::help(command)).await?;
         return Ok(0);
     };
     let name = command.path;
     if name == "help" {
-        let topic = usage::find(&flags.parsed.args).map(|f| f.command);
-        if topic.is_err() {
-            cmd.err(format!("Unknown help topic [`{}`]\n", flags.parsed.args.join("` `"))).await?;
+        match usage::find(&flags.parsed.args) {
+            Ok(topic) => cmd.out(usage::help(topic.command)).await?,
+            Err(_) => {
+                let topic = flags.parsed.args.join("` `");
+                cmd.err(format!("Unknown help topic [`{topic}`]\n{}", usage::usage(None))).await?
+            }
         }
-        cmd.out(usage::usage(topic.unwrap_or(None))).await?;
+        return Ok(0);
+    }
+    if name == "options" {
+        cmd.out(usage::options()).await?;
         return Ok(0);
     }
     if name == "version" {
-        cmd.out("etcdctl version: 3.6.14\nAPI version: 3.6\n").await?;
+        cmd.out(format!("etcdctl version: {ETCD}\nAPI version: {}\n", ETCD.series())).await?;
         return Ok(0);
     }
     let (unknown, shadowed) = flags.environment(&cmd.env);
@@ -205,7 +210,10 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     if flags.on("debug") {
         cmd.err(flags.as_environment() + "not modelled here: gRPC's debug log\n").await?;
     }
-    let user = cmd::auth::credentials(&cmd, flags.get("user"), flags.get("password"), "Password: ").await?;
+    let user = match flags.get("auth-jwt-token") {
+        "" => cmd::auth::credentials(&cmd, flags.get("user"), flags.get("password"), "Password: ").await?,
+        _ => None,
+    };
     let connector = Connector::new(&cmd, &flags, user)?;
     let mut client = connector.connect(&cmd, &log, log::LIBRARY, endpoints).await?;
     // Upstream gives these commands no deadline.

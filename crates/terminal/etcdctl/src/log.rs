@@ -104,7 +104,7 @@ impl Log {
             ("attempt", Json::from(i64::from(f.attempt))),
             ("error", Json::from(error.as_str())),
         ];
-        let caller = "v3@v3.6.14/retry_interceptor.go:68";
+        let caller = &format!("v3@v{}/retry_interceptor.go:68", upstream::ETCD);
         self.add("warn", logger, caller, "retrying of unary invoker failed", &more);
     }
 }

@@ -134,54 +134,25 @@ pub(crate) fn kv_simple(kv: &KeyValue, hex: bool, value_only: bool) -> Vec<u8> {
     out
 }
 
-/// Draws a table like tablewriter 0.0.5.
+/// Draws a table like tablewriter 1.1, with a centred header and right-aligned cells.
 pub fn table(header: &[&str], rows: &[Vec<String>]) -> String {
-    let cells: Vec<Vec<Vec<String>>> = rows.iter().map(|r| r.iter().map(|c| wrap(c)).collect()).collect();
-    let chars = |s: &str| s.chars().count();
-    let width = |i: usize| {
-        let body = cells.iter().flat_map(|r| r[i].iter().map(|l| chars(l))).max().unwrap_or(0);
-        body.max(chars(header[i]))
-    };
+    let width = |i: usize| rows.iter().map(|row| row[i].chars().count()).fold(header[i].len(), usize::max);
     let widths: Vec<usize> = (0..header.len()).map(width).collect();
-    let rule = widths.iter().map(|w| format!("+{}", "-".repeat(w + 2))).collect::<String>() + "+\n";
-    let mut out = rule.clone();
-    for (h, w) in header.iter().zip(&widths) {
-        let space = w - chars(h);
-        let left = space / 2;
-        out += &format!("| {}{h}{} ", " ".repeat(left), " ".repeat(space - left));
+    let rule = |[left, middle, right]: [&str; 3]| {
+        format!(
+            "{left}{}{right}\n",
+            widths.iter().map(|w| "─".repeat(w + 2)).collect::<Vec<_>>().join(middle)
+        )
+    };
+    let mut out = rule(["┌", "┬", "┐"]);
+    out.extend(header.iter().zip(&widths).map(|(name, width)| format!("│ {name:^width$} ")));
+    out += "│\n";
+    out += &rule(["├", "┼", "┤"]);
+    for row in rows {
+        out.extend(row.iter().zip(&widths).map(|(cell, width)| format!("│ {cell:>width$} ")));
+        out += "│\n";
     }
-    out += "|\n";
-    out += &rule;
-    for r in &cells {
-        for line in 0..r.iter().map(Vec::len).max().unwrap_or(0) {
-            for (c, w) in r.iter().zip(&widths) {
-                let text = c.get(line).map_or("", String::as_str);
-                out += &format!("| {}{text} ", " ".repeat(w - chars(text)));
-            }
-            out += "|\n";
-        }
-    }
-    out + &rule
-}
-
-/// Wraps a cell longer than 30 characters at spaces.
-fn wrap(cell: &str) -> Vec<String> {
-    if cell.chars().count() <= 30 {
-        return vec![cell.to_owned()];
-    }
-    let mut lines = vec![String::new()];
-    for word in cell.split(' ') {
-        let last = lines.last_mut().expect("one at least");
-        if !last.is_empty() && last.chars().count() + 1 + word.chars().count() > 30 {
-            lines.push(word.to_owned());
-        } else {
-            if !last.is_empty() {
-                last.push(' ');
-            }
-            last.push_str(word);
-        }
-    }
-    lines
+    out + &rule(["└", "┴", "┘"])
 }
 
 /// Formats a size in SI units, like go-humanize.

@@ -1,9 +1,8 @@
-//! Command lookup and usage texts (spf13/cobra `command.go`, etcd `pkg/cobrautl/help.go`).
+//! Command lookup and usage texts (spf13/cobra `command.go`, etcd `etcdctl/ctlv3/ctl.go`).
 
 use crate::cmd::{COMMANDS, Command};
 use crate::flags::{GLOBAL, HELP, Spec};
 use gocompat::pflag::FlagSet;
-use gocompat::tabwriter::TabWriter;
 use strsim::levenshtein;
 
 /// A resolved command (`None`: etcdctl itself) and its remaining arguments.
@@ -28,9 +27,14 @@ fn sorted_flags(first: &[Spec], second: &[Spec]) -> Vec<Spec> {
     all
 }
 
-pub(crate) fn inherited(command: &Command) -> Vec<Spec> {
+/// Returns the flags that a subcommand has from its group.
+fn group_flags(command: &Command) -> &'static [Spec] {
     let group = command.path.split_once(' ').and_then(|(g, _)| COMMANDS.iter().find(|c| c.path == g));
-    sorted_flags(group.map_or(&[], |g| g.flags), GLOBAL)
+    group.map_or(&[], |g| g.flags)
+}
+
+pub(crate) fn inherited(command: &Command) -> Vec<Spec> {
+    sorted_flags(group_flags(command), GLOBAL)
 }
 
 /// Resolves a command by exact name, then by unique prefix. Fails with the unknown-command message.
@@ -71,65 +75,96 @@ fn unknown(word: &str) -> String {
     text + "\nRun 'etcdctl --help' for usage."
 }
 
-fn columns(rows: &[Vec<String>]) -> String {
-    TabWriter::new(1, '\t').format_rows(rows)
-}
+/// The headings of etcdctl's own usage text, each with its commands.
+const SECTIONS: [(&str, &[&str]); 5] = [
+    ("Key-value commands", &["compaction", "del", "get", "lease", "put", "txn", "watch"]),
+    (
+        "Cluster maintenance commands",
+        &["alarm", "defrag", "downgrade", "endpoint", "member", "move-leader", "snapshot"],
+    ),
+    ("Concurrency commands", &["elect", "lock"]),
+    ("Authentication commands", &["auth", "role", "user"]),
+    ("Utility commands", &["check", "completion", "help", "make-mirror", "options", "version"]),
+];
 
-fn options(specs: &[Spec], name: &str) -> String {
-    let row = |s: &Spec| {
-        let short = if s.short == ' ' { "      ".to_owned() } else { format!("  -{}, ", s.short) };
-        let about = if s.name == HELP.name { format!("help for {name}") } else { s.usage.to_owned() };
-        vec![format!("{short}--{}{}", s.name, s.shown_default()), about]
-    };
-    columns(&specs.iter().map(row).collect::<Vec<_>>())
-}
-
-/// Returns the default usage text for a request inside a transaction.
-pub(crate) fn request(command: &Command) -> String {
-    let specs = sorted_flags(command.flags, &[HELP]);
-    let rows: Vec<_> = specs.iter().map(|s| (s, s.plain())).collect();
-    let width = rows.iter().map(|r| r.1.0.len()).max().unwrap_or(0) + 3;
-    let mut out = format!("Usage:\n   {} [flags]\n\nFlags:\n", command.usage);
-    for (s, (flag, default)) in rows {
+/// Formats flags as pflag does. `name` is the command that `--help` is for.
+fn flag_lines(specs: &[Spec], name: &str) -> String {
+    let width = specs.iter().map(|s| s.plain().0.len()).max().unwrap_or(0) + 3;
+    let line = |s: &Spec| {
+        let (flag, default) = s.plain();
         let short = if s.short == ' ' { "   ".to_owned() } else { format!("-{},", s.short) };
-        let about =
-            if s.name == HELP.name { format!("help for {}", command.name()) } else { s.usage.to_owned() };
-        out += &format!("  {short} {flag:width$}{about}{default}\n");
-    }
-    out + "\n"
+        let about = if s.name == HELP.name { format!("help for {name}") } else { s.usage.to_owned() };
+        format!("  {short} {flag:width$}{about}{default}\n")
+    };
+    specs.iter().map(line).collect()
 }
 
-/// The usage text of a command; of etcdctl itself for `None`.
+fn own_flags(command: &Command) -> String {
+    format!("\nFlags:\n{}", flag_lines(&sorted_flags(command.flags, &[HELP]), command.name()))
+}
+
+/// Returns the output of `etcdctl options`.
+pub(crate) fn options() -> String {
+    format!("The following options can be passed to any command:\n\n{}", flag_lines(GLOBAL, ""))
+}
+
+/// Returns the usage text for a request inside a transaction.
+pub(crate) fn request(command: &Command) -> String {
+    format!("Usage:\n   {} [flags]\n{}\n", command.usage, own_flags(command))
+}
+
+/// Returns the help of a command; of etcdctl itself for `None`.
+pub(crate) fn help(command: Option<&'static Command>) -> String {
+    let short = command.map_or("A simple command line client for etcd3.", |c| c.short);
+    let long = command.map(|c| c.long.trim_end()).filter(|long| !long.is_empty());
+    format!(
+        "{short}\n\n{}{}Use \"etcdctl options\" for a list of global command-line options (applies to all commands).\n",
+        long.map(|long| format!("{long}\n\n")).unwrap_or_default(),
+        usage(command)
+    )
+}
+
+/// Returns the part of the help that follows an error.
 pub(crate) fn usage(command: Option<&'static Command>) -> String {
-    let (path, line, short) = command
-        .map_or(("etcdctl", "", "A simple command line client for etcd3."), |c| (c.path, c.usage, c.short));
-    let space = if line.is_empty() { "" } else { " " };
-    let tail = if path == "completion" { "" } else { " [flags]" };
-    let mut out = format!("NAME:\n  {path} - {short}\n\nUSAGE:\n  etcdctl{space}{line}{tail}\n");
-    if command.is_none() {
-        out += "\nVERSION:\n  3.6.14\n";
+    let Some(command) = command else {
+        let section = |(title, names): (&str, &[&str])| {
+            format!("\n{title}\n{}", command_lines(below(None).filter(|c| names.contains(&c.path))))
+        };
+        return group_usage("etcdctl", &SECTIONS.map(section).concat());
+    };
+    if command.is_group() {
+        let examples = match command.path {
+            "snapshot" => {
+                "\nExamples:\n  # All keys of one member, as one file\n  etcdctl snapshot save backup.db\n"
+            }
+            _ => "",
+        };
+        let (commands, flags) = (command_lines(below(Some(command))), own_flags(command));
+        let name = format!("etcdctl {}", command.path);
+        return group_usage(&name, &format!("{examples}\nAvailable Commands:\n{commands}{flags}"));
     }
-    if command.is_none_or(Command::is_group) {
-        out += "\nAPI VERSION:\n  3.6\n\n";
-        if path == "snapshot" {
-            out += "Examples:\n  # All keys of one member, as one file\n  etcdctl --endpoints=127.0.0.1:2379 snapshot save backup.db\n\n";
-        }
-        out += "COMMANDS:\n";
-        let group = command.map(|c| format!("{} ", c.path)).unwrap_or_default();
-        let mut all: Vec<_> =
-            COMMANDS.iter().filter(|c| c.path.starts_with(&group) && !c.is_group()).collect();
-        all.sort_by_key(|c| c.path);
-        let row = |c: &&Command| vec![format!("  {}", &c.path[group.len()..]), c.short.to_owned()];
-        out += &columns(&all.iter().map(row).collect::<Vec<_>>());
-    }
-    if let Some(c) = command.filter(|c| !c.long.is_empty()) {
-        out += "\nDESCRIPTION:\n";
-        c.long.lines().for_each(|l| out += &format!("  {l}\n"));
-    }
-    let own = sorted_flags(command.map_or(GLOBAL, |c| c.flags), &[HELP]);
-    out += &format!("\nOPTIONS:\n{}", options(&own, command.map_or("etcdctl", Command::name)));
-    if let Some(c) = command {
-        out += &format!("\nGLOBAL OPTIONS:\n{}", options(&inherited(c), ""));
-    }
-    out + "\n"
+    let tail = if command.path == "completion" { "" } else { " [flags]" };
+    let inherited = match group_flags(command) {
+        [] => String::new(),
+        flags => format!("\nGlobal Flags:\n{}", flag_lines(flags, "")),
+    };
+    format!("Usage:\n  etcdctl {}{tail}\n{}{inherited}", command.usage, own_flags(command))
+}
+
+fn group_usage(name: &str, body: &str) -> String {
+    format!(
+        "Usage:\n  {name} [command]\n{body}\nUse \"{name} [command] --help\" for more information about a command.\n"
+    )
+}
+
+/// Lists commands in alphabetical order.
+fn command_lines(commands: impl Iterator<Item = &'static Command>) -> String {
+    let mut commands: Vec<_> = commands.collect();
+    commands.sort_by_key(|c| c.path);
+    let width = commands.iter().map(|c| c.name().len()).fold(11, usize::max);
+    let line = |c: &&Command| match c.is_group() && c.path != "snapshot" {
+        true => format!("  {0:width$} {1}. Use `etcdctl {0} --help` to see subcommands\n", c.name(), c.short),
+        false => format!("  {:width$} {}\n", c.name(), c.short),
+    };
+    commands.iter().map(line).collect()
 }

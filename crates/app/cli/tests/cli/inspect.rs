@@ -53,9 +53,12 @@ fn assert_fails(data: &[u8], args: &[&str], message: &str) {
 
 #[test]
 fn counts_and_sizes_are_those_of_etcd() {
-    for (name, version, checksum) in
-        [("etcd-3.4", "3.4.0", "absent"), ("etcd-3.5", "3.5.0", "valid"), ("kubernetes", "3.6.0", "valid")]
-    {
+    for (name, version, checksum) in [
+        ("etcd-3.4", "3.4.0", "absent"),
+        ("etcd-3.5", "3.5.0", "valid"),
+        ("kubernetes", "3.6.0", "valid"),
+        ("etcd-3.7", "3.7.0", "valid"),
+    ] {
         let summary = json(&database(name), &[]);
         let expected: Value = serde_json::from_str(&text(&format!("{name}.json"))).unwrap();
         for field in ["revision", "keys", "size"] {

@@ -2,11 +2,12 @@
 
 use crate::etcd_launch::{format_log, launch};
 use crate::guests;
-use etcd_server::{Cluster, ConfigError, ExitReason, MemberConfig, VERSION};
+use etcd_server::{Cluster, ConfigError, ExitReason, MemberConfig};
 use futures::future::{Either, select};
 use futures::{StreamExt, channel::mpsc};
 use shell::{Cmd, CommandResult, Fs};
 use sim::Duration;
+use upstream::ETCD;
 
 /// Interval at which a database that another member has open is tried again.
 pub(super) const LOCK_INTERVAL: Duration = Duration::from_millis(500);
@@ -33,7 +34,7 @@ pub(super) async fn etcd(cmd: Cmd) -> CommandResult {
         Err(ConfigError::VersionRequested) => {
             let build = "Git SHA: Not provided (use ./build instead of go build)\nGo Version: go1.25";
             return cmd
-                .out(format!("etcd Version: {VERSION}\n{build}\nGo OS/Arch: linux/amd64\n"))
+                .out(format!("etcd Version: {ETCD}\n{build}\nGo OS/Arch: linux/amd64\n"))
                 .await
                 .map(|()| 0);
         }

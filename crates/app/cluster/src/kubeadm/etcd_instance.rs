@@ -3,6 +3,7 @@
 use crate::ApiServerInstance;
 use crate::static_pod::command_items;
 use protocol::{Config, Topology};
+use upstream::ETCD;
 
 /// The directory of etcd's certificates.
 pub(super) const PKI: &str = "/etc/kubernetes/pki/etcd";
@@ -100,7 +101,7 @@ spec:
     - --snapshot-count=10000
     - --trusted-ca-file={PKI}/ca.crt
     - --watch-progress-notify-interval=5s
-{extra_flags}    image: registry.k8s.io/etcd:3.6.14-0
+{extra_flags}    image: registry.k8s.io/etcd:{ETCD}-0
     imagePullPolicy: IfNotPresent
     livenessProbe:
       failureThreshold: 8

@@ -153,6 +153,11 @@ pub(super) fn range(t: T, range: &RangeSummary, failure: Option<&Failure>) -> Op
             let rest = say!(t, msg::CONCLUSION_RANGE_PAGES, n = num(keys as u64), calls);
             (at(msg::CONCLUSION_RANGE_MANY, range.revision), rest)
         }
+        _ if read.chunks > 1 => {
+            let rest =
+                say!(t, msg::CONCLUSION_RANGE_CHUNKS, n = num(read.returned as u64), chunks = read.chunks);
+            (at(msg::CONCLUSION_RANGE_MANY, range.revision), rest)
+        }
         Some((history, chosen)) => {
             let newest =
                 history.omitted.1 == 0 && history.revisions.last().is_some_and(|r| r.revision == chosen);

@@ -1,4 +1,4 @@
-//! Reads a snapshot of etcd 3.4 to 3.6, or a member's `member/snap/db`, without keeping its values in memory.
+//! Reads a snapshot of etcd 3.4 to 3.7, or a member's `member/snap/db`, without keeping its values in memory.
 //!
 //! Nothing here does I/O. A [`Scan`] requests the file in slices and yields a [`Snapshot`], which knows the byte
 //! range of every row. The caller reads a range when it needs the value.

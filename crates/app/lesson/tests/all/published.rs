@@ -4,10 +4,11 @@
 //! link contain `~/notes.txt`, the Deployment `web` and the Secret `db`, as [`assert_contents`] expects them.
 
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
+use cluster::SavedCluster;
 use flate2::read::{DeflateDecoder, GzDecoder};
 use lesson::Rules;
-use protocol::Command;
 use protocol::host::Boot;
+use protocol::{Command, ETCD, Event};
 use session::Session;
 use session::share_link::ShareLink;
 use std::io::Read;
@@ -49,6 +50,39 @@ fn a_saved_cluster_keeps_its_files_keys_and_pods() {
         let saved = decompress(GzDecoder::new(&read(version, "cluster.gz")[..]));
         assert_contents(&Session::boot(Boot { saved: Some(saved), ..Boot::default() }).unwrap(), version);
     }
+}
+
+#[test]
+fn a_saved_cluster_is_upgraded_once_and_says_what_has_changed() {
+    let old = decompress(GzDecoder::new(&read("0.2.0", "cluster.gz")[..]));
+    let mut old = SavedCluster::from_bytes(&old).unwrap();
+    for (_, parts) in old.files.iter_mut().filter(|(path, _)| path.ends_with("/etcd.yaml")) {
+        let flags = "    - --experimental-compaction-batch-limit=7\n    - --experimental-enable-lease-checkpoint=false\n";
+        let text = String::from_utf8(parts.concat()).unwrap();
+        *parts = vec![text.replace("    - etcd\n", &format!("    - etcd\n{flags}")).into()];
+    }
+    let open = |saved: SavedCluster| {
+        let mut session = Session::boot(Boot { saved: Some(saved.to_bytes()), ..Boot::default() }).unwrap();
+        let changes = session.take_events().into_iter().flat_map(|event| match event {
+            Event::Upgraded(changes) => changes,
+            _ => Vec::new(),
+        });
+        (changes.map(|change| format!("{} > {}", change.old, change.new)).collect::<Vec<_>>(), session)
+    };
+    let (changes, session) = open(old);
+    for expected in [
+        format!("etcd 3.6.14 > etcd {ETCD}"),
+        format!("registry.k8s.io/etcd:3.6.14-0 > registry.k8s.io/etcd:{ETCD}-0"),
+        "--experimental-compaction-batch-limit=7 > --compaction-batch-limit=7".into(),
+        "--experimental-enable-lease-checkpoint=false > ".into(),
+    ] {
+        assert!(changes.contains(&expected), "{expected}: {changes:?}");
+    }
+    assert_contents(&session, "0.2.0");
+    let status =
+        "etcdctl endpoint status --endpoints https://etcd1:2379 -w json | jq -r '.[0].Status.storageVersion'";
+    assert_eq!(session.world().script_output(status).0, format!("{}.0\n", ETCD.series()));
+    assert_eq!(open(session.world().save()).0, [""; 0]);
 }
 
 #[test]

@@ -15,6 +15,8 @@ pub enum Topic {
     UnsavedCopy,
     /// A member did not become the leader.
     LeaderTransferFailed,
+    /// The saved cluster has been upgraded to the releases that are modelled.
+    Upgraded,
     /// The file to open does not exist.
     FileNotFound,
     /// A link names an unknown lesson.
@@ -73,6 +75,7 @@ impl Topic {
             Topic::OtherTab => msg::NOTICE_OTHER_TAB,
             Topic::UnsavedCopy => msg::NOTICE_UNSAVED_COPY,
             Topic::LeaderTransferFailed => msg::NOTICE_LEADER_TRANSFER_FAILED,
+            Topic::Upgraded => msg::NOTICE_UPGRADED,
             Topic::FileNotFound => msg::NOTICE_FILE_NOT_FOUND,
             Topic::LessonNotFound => msg::NOTICE_LESSON_NOT_FOUND,
             Topic::InvalidExercise => msg::NOTICE_INVALID_EXERCISE,
@@ -90,7 +93,7 @@ impl Topic {
     fn is_persistent(self) -> bool {
         use NoticeKind::*;
         match self {
-            Topic::OtherTab | Topic::UnsavedCopy => true,
+            Topic::OtherTab | Topic::UnsavedCopy | Topic::Upgraded => true,
             Topic::Worker(SaveFailed | ClusterLarge | ProgressUnsaved | GuestReplaced) => true,
             Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => true,
             _ => self.ends_with_cluster(),
@@ -124,7 +127,7 @@ impl Topic {
         use NoticeKind::*;
         match self {
             Topic::Worker(ClusterReplaced | GuestReplaced | CopySaved | NothingToUndo) => "left",
-            Topic::Worker(RelayLeft | RelayPrivate) => "left",
+            Topic::Worker(RelayLeft | RelayPrivate) | Topic::Upgraded => "left",
             Topic::Worker(RelayBusy | RelayStopped | RelayReset) => "warning",
             Topic::OtherTab | Topic::UnsavedCopy | Topic::Worker(ClusterLarge | LinkApproximate) => "warning",
             _ => "err",

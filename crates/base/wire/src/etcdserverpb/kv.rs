@@ -96,6 +96,14 @@ pub struct RangeResponse {
     pub count: i64,
 }
 
+/// One message of the response from `/etcdserverpb.KV/RangeStream`.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct RangeStreamResponse {
+    /// Some of the keys. Only the last message has `header`, `more` and `count`.
+    #[prost(message, optional, tag = "1")]
+    pub range_response: Option<RangeResponse>,
+}
+
 /// Request for `/etcdserverpb.KV/Put`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct PutRequest {

@@ -1,6 +1,6 @@
 //! The payloads of etcd's Raft entries (etcd `api/etcdserverpb/raft_internal.proto`, `etcdserver.proto`).
 //!
-//! Field 2 of [`InternalRaftRequest`] is omitted, because etcd 3.6 has no v2 API.
+//! Field 2 of [`InternalRaftRequest`] is reserved: it held a request of the v2 API.
 
 use super::*;
 

@@ -8,10 +8,11 @@ use crate::etcdserverpb::request_op::Request;
 use crate::etcdserverpb::{AlarmRequest, DowngradeRequest, TxnRequest};
 use trace::Modifies::{self, Keys, Member, Metadata, Nothing};
 
-/// Every method of etcd 3.6, in the order of `rpc.proto`.
+/// Every method of etcd, in the order of `rpc.proto`.
 #[rustfmt::skip]
 pub static METHODS: &[Method] = &[
     Method { service: "KV", name: "Range", modifies: Nothing, path: "/etcdserverpb.KV/Range", request: "etcdserverpb.RangeRequest", response: "etcdserverpb.RangeResponse", client_streaming: false, server_streaming: false },
+    Method { service: "KV", name: "RangeStream", modifies: Nothing, path: "/etcdserverpb.KV/RangeStream", request: "etcdserverpb.RangeRequest", response: "etcdserverpb.RangeStreamResponse", client_streaming: false, server_streaming: true },
     Method { service: "KV", name: "Put", modifies: Keys, path: "/etcdserverpb.KV/Put", request: "etcdserverpb.PutRequest", response: "etcdserverpb.PutResponse", client_streaming: false, server_streaming: false },
     Method { service: "KV", name: "DeleteRange", modifies: Keys, path: "/etcdserverpb.KV/DeleteRange", request: "etcdserverpb.DeleteRangeRequest", response: "etcdserverpb.DeleteRangeResponse", client_streaming: false, server_streaming: false },
     Method { service: "KV", name: "Txn", modifies: Keys, path: "/etcdserverpb.KV/Txn", request: "etcdserverpb.TxnRequest", response: "etcdserverpb.TxnResponse", client_streaming: false, server_streaming: false },

@@ -103,7 +103,7 @@ fn rejects_malformed_frames() {
 
 #[test]
 fn methods_by_path() {
-    assert_eq!(METHODS.len(), 41);
+    assert_eq!(METHODS.len(), 42);
     let m = method("/etcdserverpb.Watch/Watch").unwrap();
     assert!(m.client_streaming && m.server_streaming);
     assert_eq!(m.request, "etcdserverpb.WatchRequest");

@@ -150,7 +150,7 @@ impl Error {
         Status::new(self.code, self.text)
     }
 
-    /// Converts to the status that etcd 3.6 sends. The server maps "too many requests" and "not enough
+    /// Converts to the status that etcd sends. The server maps "too many requests" and "not enough
     /// started members" to client-side error values, so those two arrive with code `Unknown`.
     pub fn as_sent(self) -> Status {
         if self == errors::REQUEST_TOO_MANY_REQUESTS || self == errors::MEMBER_NOT_ENOUGH_STARTED {

@@ -1,4 +1,4 @@
-//! Message descriptors for the .proto files of etcd 3.6 and raft 3.6.
+//! Message descriptors for the .proto files of etcd and Raft.
 
 use super::{Field, Kind, Message};
 
@@ -45,6 +45,8 @@ table! {
             12 "min_create_revision" Int64; 13 "max_create_revision" Int64;
         ETCDSERVERPB_RANGE_RESPONSE "etcdserverpb.RangeResponse": 1 "header" Msg(&ETCDSERVERPB_RESPONSE_HEADER); 2 "kvs" Msg(&MVCCPB_KEY_VALUE); 3 "more" Bool;
             4 "count" Int64;
+        ETCDSERVERPB_RANGE_STREAM_RESPONSE "etcdserverpb.RangeStreamResponse":
+            1 "range_response" Msg(&ETCDSERVERPB_RANGE_RESPONSE);
         ETCDSERVERPB_PUT_REQUEST "etcdserverpb.PutRequest": 1 "key" Bytes; 2 "value" Bytes; 3 "lease" Int64; 4 "prev_kv" Bool; 5 "ignore_value" Bool;
             6 "ignore_lease" Bool;
         ETCDSERVERPB_PUT_RESPONSE "etcdserverpb.PutResponse": 1 "header" Msg(&ETCDSERVERPB_RESPONSE_HEADER); 2 "prev_kv" Msg(&MVCCPB_KEY_VALUE);

@@ -43,10 +43,6 @@ fn membership(evidence: &Evidence, cluster: &Cluster) -> Verdict {
         ensure!(agree, "{} and {} are shown as one cluster, but differ in entry {index}", a.name, b.name);
     }
     let named = cluster.configuration_of.as_ref().and_then(|name| super::slot(evidence.world, name));
-    // A member that has restarted gives its node the configuration as it replays its log.
-    let named = named.filter(|slot| {
-        slot.status().is_some_and(|status| status.applied >= status.consistent_index.min(status.commit))
-    });
     let Some(conf) = named.and_then(|slot| slot.etcd.conf_state(slot.index)) else { return Ok(()) };
     let shown = |standing| {
         let mut ids: Vec<_> =

@@ -1,4 +1,4 @@
-//! Replays the etcd 3.6.14 recordings in `tests/golden/mvcc` (made by `tests/conformance/mvcc`). Responses,
+//! Replays etcd's recordings in `tests/golden/mvcc` (made by `tests/conformance/mvcc`). Responses,
 //! errors, hashes and watch events must match byte for byte.
 
 use base64::Engine;

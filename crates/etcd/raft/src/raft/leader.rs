@@ -18,7 +18,6 @@ use super::Raft;
 use crate::progress::ProgressState;
 use crate::storage::payload_size;
 use crate::{Error, NONE, conf_change};
-use bytes::Bytes;
 use wire::raftpb::{ENTRY_NORMAL, Entry, Message, MessageType};
 
 impl Raft {
@@ -26,9 +25,7 @@ impl Raft {
     pub(super) fn step_leader(&mut self, m: Message) -> Result<(), Error> {
         match m.kind() {
             MessageType::MsgBeat => {
-                // Repeating the newest read's context confirms the reads whose own heartbeats were lost.
-                let ctx = self.read_only.last_context();
-                self.broadcast_heartbeat(ctx);
+                self.broadcast_heartbeat();
                 return Ok(());
             }
             MessageType::MsgCheckQuorum => {
@@ -225,7 +222,9 @@ impl Raft {
         true
     }
 
-    pub(super) fn broadcast_heartbeat(&mut self, context: Option<Bytes>) {
+    pub(super) fn broadcast_heartbeat(&mut self) {
+        // Every heartbeat has it, which confirms the reads whose own heartbeats were lost.
+        let context = self.read_only.heartbeat_context();
         for to in self.peer_ids() {
             // A follower must not commit beyond the index known to match: past it, the follower may hold an old
             // leader's entries, and would apply those (`sendHeartbeat`).

@@ -2,7 +2,7 @@
 //! 6.4).
 //!
 //! 1. The leader records its commit index as the read index.
-//! 2. It sends heartbeats tagged with the request's context.
+//! 2. It sends heartbeats whose context is the number of reads that it has received in its term.
 //! 3. Responses from a quorum prove that no newer leader existed when the request arrived.
 //! 4. The requester gets a [`ReadState`], and serves the read once it has applied that index.
 //!
@@ -10,11 +10,11 @@
 //! wait in step 4, a node would miss writes that are committed but that it has not applied yet.
 
 use super::{Raft, ReadQuorum, ReadState};
-use crate::quorum::{self, VoteResult};
+use crate::quorum;
 use crate::{NONE, ReadOnlyOption};
 use bytes::Bytes;
 use indexmap::IndexMap;
-use std::collections::BTreeSet;
+use std::collections::VecDeque;
 use wire::raftpb::{Message, MessageType};
 
 impl Raft {
@@ -37,10 +37,9 @@ impl Raft {
         let committed = self.log.committed;
         match self.read_only_option {
             ReadOnlyOption::Safe => {
-                let ctx = context(&m);
-                self.read_only.add(committed, m);
-                self.read_only.ack(self.id, &ctx);
-                self.broadcast_heartbeat(Some(ctx));
+                self.read_only.unconfirmed.push_back((m, committed));
+                self.read_only.acknowledge(self.id, self.read_only.received());
+                self.broadcast_heartbeat();
             }
             // Saves the round trip, but returns stale data if this node's clock stalls while the others elect a new
             // leader (thesis, section 6.4.1).
@@ -50,20 +49,18 @@ impl Raft {
 
     /// Counts a heartbeat response, and completes the reads that a quorum has now confirmed.
     pub(super) fn acknowledge_read(&mut self, m: &Message) {
-        // The context shows that the heartbeat was sent after the read arrived. An earlier one proves nothing.
-        let ctx = m.context.clone().unwrap_or_default();
-        if self.read_only_option != ReadOnlyOption::Safe || ctx.is_empty() {
-            return;
-        }
-        let Some(acks) = self.read_only.ack(m.from, &ctx) else { return };
-        let vote = |id| acks.contains(&id).then_some(true);
-        if quorum::vote_result(&self.tracker.voters, vote) != VoteResult::Won {
-            return;
-        }
-        let acks: Vec<u64> = acks.iter().copied().collect();
-        // The heartbeat was also sent after all earlier reads, so it confirms them too (`readOnly.advance`).
-        for read in self.read_only.advance(&ctx) {
-            self.respond_to_read(read.request, read.index, acks.clone());
+        // The context shows which reads had arrived when the heartbeat was sent. It proves nothing about later ones.
+        let count = m.context.as_deref().and_then(|context| context.try_into().ok()).map(u64::from_le_bytes);
+        let Some(count) = count.filter(|_| self.read_only_option == ReadOnlyOption::Safe) else { return };
+        self.read_only.acknowledge(m.from, count);
+        let confirmed = quorum::committed_index(&self.tracker.voters, |id| self.read_only.acknowledged(id));
+        while self.read_only.confirmed < confirmed
+            && let Some((request, index)) = self.read_only.unconfirmed.pop_front()
+        {
+            self.read_only.confirmed += 1;
+            let has_confirmed = |id: &u64| self.read_only.acknowledged(*id) >= self.read_only.confirmed;
+            let acks = self.tracker.voters.iter().copied().filter(has_confirmed).collect();
+            self.respond_to_read(request, index, acks);
         }
     }
 
@@ -98,17 +95,15 @@ impl Raft {
     }
 }
 
-struct ReadIndexStatus {
-    request: Message,
-    /// The commit index when the request arrived.
-    index: u64,
-    acks: BTreeSet<u64>,
-}
-
-/// Read requests waiting for a heartbeat quorum, in arrival order.
+/// A leader's reads in its term, which are numbered from 1 in the order of their arrival.
 #[derive(Default)]
 pub(super) struct ReadOnly {
-    pending: IndexMap<Bytes, ReadIndexStatus>,
+    /// The number of those that a quorum has confirmed.
+    confirmed: u64,
+    /// The others, each with the commit index at its arrival.
+    unconfirmed: VecDeque<(Message, u64)>,
+    /// The highest number that each node has acknowledged.
+    acks: IndexMap<u64, u64>,
 }
 
 /// Returns the context that identifies a read request.
@@ -117,25 +112,20 @@ pub(super) fn context(m: &Message) -> Bytes {
 }
 
 impl ReadOnly {
-    fn add(&mut self, index: u64, request: Message) {
-        let ctx = context(&request);
-        self.pending.entry(ctx).or_insert(ReadIndexStatus { request, index, acks: BTreeSet::new() });
+    fn received(&self) -> u64 {
+        self.confirmed + self.unconfirmed.len() as u64
     }
 
-    /// Records an acknowledgement and returns all nodes that have acknowledged the request.
-    fn ack(&mut self, from: u64, ctx: &Bytes) -> Option<&BTreeSet<u64>> {
-        let s = self.pending.get_mut(ctx)?;
-        s.acks.insert(from);
-        Some(&s.acks)
+    fn acknowledge(&mut self, from: u64, count: u64) {
+        self.acks.insert(from, self.acknowledged(from).max(count));
     }
 
-    /// Removes and returns the request with context `ctx` and all earlier ones.
-    fn advance(&mut self, ctx: &Bytes) -> Vec<ReadIndexStatus> {
-        let Some(at) = self.pending.get_index_of(ctx) else { return Vec::new() };
-        self.pending.drain(..=at).map(|(_, read)| read).collect()
+    fn acknowledged(&self, id: u64) -> u64 {
+        self.acks.get(&id).copied().unwrap_or(0)
     }
 
-    pub(super) fn last_context(&self) -> Option<Bytes> {
-        self.pending.last().map(|(ctx, _)| ctx.clone())
+    /// Returns the context with which a heartbeat confirms every waiting read: 8 little-endian bytes.
+    pub(super) fn heartbeat_context(&self) -> Option<Bytes> {
+        (!self.unconfirmed.is_empty()).then(|| Bytes::copy_from_slice(&self.received().to_le_bytes()))
     }
 }

@@ -2,8 +2,8 @@
 //! `server/etcdserver/api/etcdhttp`, `server/lease/leasehttp`).
 
 use super::{Credentials, Port, cluster, gateway, lease};
+use crate::member::Member;
 use crate::member::corrupt_check::HASH_KV;
-use crate::member::{CLUSTER_VERSION, Member, VERSION};
 use crate::membership::MemberInfo;
 use crate::metrics::{BACKEND_COMMIT, DEFRAG, MetricsSample, SLOW_APPLIES, WAL_FSYNC};
 use crate::transport;
@@ -11,6 +11,7 @@ use bytes::Bytes;
 use prost::Message;
 use sim::Conn;
 use std::rc::Rc;
+use upstream::ETCD;
 use wire::etcdserverpb::*;
 use wire::http::{Limits, Parser, Request, Response};
 use wire::leasepb::{LeaseInternalRequest, LeaseInternalResponse};
@@ -97,10 +98,11 @@ async fn handle_client(m: &Rc<Member>, req: &Request) -> Response {
         "/version" => {
             let cluster = m.membership.borrow().cluster_version.clone();
             let cluster = cluster.unwrap_or_else(|| "not_decided".into());
+            let storage = m.storage_version().unwrap_or_else(|| "unknown".into());
             json(
                 200,
                 format!(
-                    "{{\"etcdserver\":\"{VERSION}\",\"etcdcluster\":\"{cluster}\",\"storage\":\"{CLUSTER_VERSION}\"}}"
+                    "{{\"etcdserver\":\"{ETCD}\",\"etcdcluster\":\"{cluster}\",\"storage\":\"{storage}\"}}"
                 ),
             )
         }
@@ -281,7 +283,7 @@ impl Member {
         let backend = self.backend.borrow();
         let registry = &self.registry;
         registry.set("etcd_server_id", vec![("server_id", format!("{:x}", self.id))], 1.0);
-        registry.set("etcd_server_version", vec![("server_version", VERSION.into())], 1.0);
+        registry.set("etcd_server_version", vec![("server_version", ETCD.to_string())], 1.0);
         registry.reset("etcd_cluster_version");
         if let Some(version) = &self.membership.borrow().cluster_version {
             let version = version.rsplit_once('.').map_or(version.as_str(), |v| v.0);

@@ -1,6 +1,6 @@
 //! The KV service (etcd `server/etcdserver/api/v3rpc/key.go`, `quota.go`, `server/etcdserver/v3_server.go`).
 
-use super::Credentials;
+use super::{Call, Credentials};
 use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, Member, put_cost, txn_cost};
 use sim::Ctx;
@@ -26,9 +26,23 @@ pub(super) async fn range(
 ) -> Result<RangeResponse, Status> {
     mvcc::validate::range_request(&r)?;
     let caller = &m.auth_info(credentials).await?;
-    let mut resp = super::range::range(m, caller, ctx, &r).await?;
+    let mut resp = super::range::range(m, caller, ctx, &r, false).await?.remove(0);
     fill_header(m, &mut resp.header);
     Ok(resp)
+}
+
+pub(super) async fn range_stream(call: &mut Call) -> Result<(), Status> {
+    let m = call.m.clone();
+    let Some((r, ctx)) = call.next::<RangeRequest>().await? else {
+        return Err(Status::new(Code::Internal, "grpc: no message received"));
+    };
+    mvcc::validate::range_stream_request(&r)?;
+    let caller = &m.auth_info(&call.credentials).await?;
+    for mut chunk in super::range::range(&m, caller, ctx, &r, true).await? {
+        chunk.header = chunk.header.map(|header| m.header(header.revision));
+        call.send(&RangeStreamResponse { range_response: Some(chunk) }, ctx);
+    }
+    Ok(())
 }
 
 pub(super) async fn put(

@@ -5,9 +5,10 @@
 use super::Call;
 use super::kv::unexpected_result;
 use crate::auth::AuthInfo;
-use crate::member::{ApplyResponse, CLUSTER_VERSION, Member, VERSION};
+use crate::member::{ApplyResponse, Member};
 use sha2::{Digest, Sha256};
 use std::rc::Rc;
+use upstream::ETCD;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status, errors};
 
@@ -23,14 +24,13 @@ pub(super) async fn status(
     }
     for (id, kind) in m.alarms.borrow().iter() {
         let kind = AlarmType::try_from(*kind).map_or("", AlarmType::as_str_name);
-        problems.push(format!("memberID:{id} alarm:{kind} "));
+        problems.push(format!("memberID:{id}  alarm:{kind}"));
     }
     let backend = m.backend.borrow();
     let rows = backend.rows();
-    let storage = m.membership.borrow().cluster_version.as_ref().map(|_| CLUSTER_VERSION.to_owned());
     Ok(StatusResponse {
         header: Some(m.header(0)),
-        version: VERSION.into(),
+        version: ETCD.to_string(),
         db_size: rows.size() as i64,
         db_size_in_use: rows.size_in_use() as i64,
         leader: m.raft.lead.get(),
@@ -39,7 +39,7 @@ pub(super) async fn status(
         raft_applied_index: m.raft.applied.get(),
         errors: problems,
         is_learner: m.is_learner(),
-        storage_version: storage.unwrap_or_default(),
+        storage_version: m.storage_version().unwrap_or_default(),
         db_size_quota: m.config.quota_backend_bytes as i64,
         downgrade_info: Some(DowngradeInfo::default()),
     })
@@ -162,11 +162,12 @@ pub(super) async fn snapshot(call: &mut Call, caller: &AuthInfo) -> Result<(), S
     let mut file = m.read_snapshot().await;
     let sum = file.split_off(file.len() - Sha256::output_size());
     let chunks = (0..file.len()).step_by(CHUNK).map(|at| file.slice(at..file.len().min(at + CHUNK)));
+    let version = m.storage_version().unwrap_or_default();
     let mut left = (file.len() + sum.len()) as u64;
     for blob in chunks.chain([sum]) {
         left -= blob.len() as u64;
         call.send(
-            &SnapshotResponse { header: None, remaining_bytes: left, blob, version: CLUSTER_VERSION.into() },
+            &SnapshotResponse { header: None, remaining_bytes: left, blob, version: version.clone() },
             None,
         );
     }

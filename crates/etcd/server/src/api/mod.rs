@@ -255,6 +255,7 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
     let credentials = &call.credentials.clone();
     match path.as_str() {
         "/etcdserverpb.KV/Range" => call.unary(|ctx, r| kv::range(&m, credentials, ctx, r)).await,
+        "/etcdserverpb.KV/RangeStream" => kv::range_stream(call).await,
         "/etcdserverpb.KV/Put" => call.unary(|ctx, r| kv::put(&m, credentials, ctx, r)).await,
         "/etcdserverpb.KV/DeleteRange" => {
             call.unary(|ctx, r| kv::delete_range(&m, credentials, ctx, r)).await

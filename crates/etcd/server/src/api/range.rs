@@ -13,7 +13,7 @@ use wire::rpc::Status;
 /// A trace keeps this many of a key's revisions on each side of the one that was read.
 const TRACED_REVISIONS: usize = 6;
 
-/// Reads a key or a range.
+/// Reads a key or a range, as one response or, if it `is_streamed`, as one or more chunks.
 ///
 /// # Errors
 /// ReadIndex fails, permission is denied, or the revision is compacted or in the future.
@@ -22,18 +22,26 @@ pub(super) async fn range(
     caller: &AuthInfo,
     ctx: Option<Ctx>,
     r: &RangeRequest,
-) -> Result<RangeResponse, Status> {
+    is_streamed: bool,
+) -> Result<Vec<RangeResponse>, Status> {
     let start = m.sim.now();
     let span = begin_read(m, ctx, r.serializable).await;
     m.report_if_slow(start, "read-only range ", || format!("key:\"{}\" ", r.key.escape_ascii()));
     let span = span?;
     let current = m.auth.borrow().at_current_revision(caller);
     let permitted = m.auth.borrow().may_read(&current, &r.key, &r.range_end);
-    let result = permitted.and_then(|()| m.store.borrow_mut().range(r));
+    let result = permitted.and_then(|()| match is_streamed {
+        true => m.store.borrow_mut().range_stream(r, m.config.max_request_bytes),
+        false => m.store.borrow_mut().range(r).map(|response| vec![response]),
+    });
     if let Some(span) = span {
+        let responses = result.as_deref().unwrap_or_default();
+        let chunks = if is_streamed { responses.len() } else { 0 };
         span.record_input(|| r.encode_to_vec());
-        span.record(|| Attribute::Range(Box::new(describe(&m.store.borrow(), r, result.as_ref().ok()))));
-        match result.as_ref().map(|response| response.kvs.first()) {
+        span.record(|| {
+            Attribute::Range(Box::new(RangeRead { chunks, ..describe(&m.store.borrow(), r, responses) }))
+        });
+        match result.as_ref().map(|responses| responses[0].kvs.first()) {
             Ok(Some(first)) => span.record_output(|| first.encode_to_vec()),
             Ok(None) => {}
             Err(status) => span.record(|| Attribute::Failed(status.message.clone())),
@@ -98,8 +106,9 @@ pub(super) async fn read_index(m: &Member, ctx: Option<Ctx>) -> Result<(), Statu
     result.map(drop)
 }
 
-/// Describes a request for the trace. `response` is `None` if it failed.
-fn describe(store: &Store, r: &RangeRequest, response: Option<&RangeResponse>) -> RangeRead {
+/// Describes a request for the trace. It has no `responses` if it failed.
+fn describe(store: &Store, r: &RangeRequest, responses: &[RangeResponse]) -> RangeRead {
+    let response = responses.first();
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     let read_revision = if r.revision > 0 { r.revision } else { store.revision() };
     let key = response.and_then(|response| response.kvs.first()).map_or(&r.key, |kv| &kv.key);
@@ -113,10 +122,12 @@ fn describe(store: &Store, r: &RangeRequest, response: Option<&RangeResponse>) -
         range_end: text(&r.range_end),
         serializable: r.serializable,
         keys_only: r.keys_only,
+        only_index: mvcc::txn::reads_only_index(r),
         read_revision,
         store_revision: store.revision(),
-        count: response.map_or(0, |response| response.count),
-        returned: response.map_or(0, |response| response.kvs.len()),
+        count: responses.last().map_or(0, |last| last.count),
+        returned: responses.iter().map(|response| response.kvs.len()).sum(),
+        chunks: 0,
         index,
     }
 }

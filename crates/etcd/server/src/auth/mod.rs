@@ -238,7 +238,6 @@ impl AuthStore {
         let caller = caller.unwrap_or_default();
         let admin_only = r.auth_enable.is_some()
             || r.auth_disable.is_some()
-            || r.auth_status.is_some()
             || r.auth_user_add.is_some()
             || r.auth_user_delete.is_some()
             || r.auth_user_change_password.is_some()

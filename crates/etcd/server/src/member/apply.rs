@@ -6,7 +6,7 @@
 
 use super::bootstrap::meta_number;
 use super::propose::{ApplyResponse, LEASE_COST, put_cost, txn_cost};
-use super::{Apply, CLUSTER_VERSION, Member, MemberEvent, conf_change, stored_alarms};
+use super::{Apply, Member, MemberEvent, conf_change, stored_alarms};
 use crate::ExitReason;
 use crate::auth::AuthStore;
 use crate::membership::Membership;
@@ -326,7 +326,7 @@ fn execute(m: &Member, req: InternalRaftRequest, index: u64, needs_response: boo
     }
     if let Some(r) = req.cluster_version_set {
         s.batch_tx().put(Bucket::Cluster, "clusterVersion", r.ver.clone());
-        s.batch_tx().put(Bucket::Meta, mvcc::backend::meta::STORAGE_VERSION, CLUSTER_VERSION);
+        s.batch_tx().put(Bucket::Meta, mvcc::backend::meta::STORAGE_VERSION, r.ver.clone());
         m.membership.borrow_mut().cluster_version = Some(r.ver);
         return Ok(ApplyResponse::Nothing);
     }

@@ -5,6 +5,8 @@
 //! | none | new | hashes of `--initial-cluster` and its token | one configuration change per member |
 //! | none | existing | from `/members` of a running member | from the leader, or its snapshot |
 //! | present | ignored | from the WAL's metadata | from the WAL |
+//!
+//! After a restart, Raft's configuration is that of the members in the database. `.snap` files are not read.
 
 use super::{CLUSTER_VERSION, Shared, Slot};
 use crate::backend::DiskBackend;
@@ -12,7 +14,7 @@ use crate::initial_cluster::{InitialCluster, compare_urls};
 use crate::membership::{MemberInfo, Membership};
 use crate::transport::{CLUSTER_ID, PeerError, round_trip};
 use crate::wal::{Contents, Wal};
-use crate::{ExitReason, MemberConfig, id, snap};
+use crate::{ExitReason, MemberConfig, id};
 use collect::CollectTree;
 use core::time::Duration;
 use mvcc::Bucket;
@@ -66,13 +68,6 @@ pub(super) async fn bootstrap(
     if threshold > 0 && backend.rows().size() - backend.rows().size_in_use() >= threshold {
         backend.defragment();
     }
-    for file in snap::set_aside_broken(&disk) {
-        slot.log(
-            "warn",
-            "renamed to a broken snap file",
-            vec![("path", format!("{}/{file}", config.data_dir))],
-        );
-    }
     let consistent_index = meta_number(backend.rows(), meta::CONSISTENT_INDEX);
     let mut membership = Membership::restore(backend.rows());
     if let Some((mut wal, mut contents)) = Wal::open(&disk)? {
@@ -82,15 +77,15 @@ pub(super) async fn bootstrap(
         let ids = wal.metadata();
         let mut text = "restarting local member";
         if config.flags.on("force-new-cluster") {
-            force_new_cluster(&mut wal, &mut contents, consistent_index).await;
+            force_new_cluster(&mut wal, &mut contents, consistent_index).await?;
             text = "forcing restart member";
         }
         log_ids(slot, text, ids);
-        if membership.cluster_version.as_deref().and_then(major_minor) > major_minor(CLUSTER_VERSION) {
+        if membership.cluster_version.as_deref().is_some_and(is_later) {
             return Err(ExitReason::InvalidDowngrade);
         }
         check_learners(config, membership.members.values())?;
-        let storage = memory_storage(&contents);
+        let storage = memory_storage(&contents, &membership);
         return Ok(Bootstrapped {
             origin: Origin::Restarted,
             ids,
@@ -125,17 +120,20 @@ pub(super) async fn bootstrap(
     Ok(Bootstrapped { origin, ids, wal, storage: MemoryStorage::new(), backend, membership, initial_members })
 }
 
-fn major_minor(version: &str) -> Option<(u64, u64)> {
-    let mut numbers = version.split('.').map(|part| part.parse().ok());
-    numbers.next()?.zip(numbers.next()?)
+/// Reports whether a version is of a later minor release than this one.
+fn is_later(version: &str) -> bool {
+    let mut numbers = version.split('.').map(|part| part.parse::<u64>().ok());
+    numbers.next().flatten().zip(numbers.next().flatten())
+        > Some((CLUSTER_VERSION.major, CLUSTER_VERSION.minor))
 }
 
 /// Rejects the database of a later version (etcd `schema.Validate`).
 fn check_storage_version(backend: &mvcc::Backend) -> Result<(), ExitReason> {
     let stored =
         backend.get(Bucket::Meta, meta::STORAGE_VERSION).map(|v| String::from_utf8_lossy(v).into_owned());
-    let is_later = |version: &String| major_minor(version) > major_minor(CLUSTER_VERSION);
-    stored.filter(is_later).map_or(Ok(()), |version| Err(ExitReason::StorageVersion(version)))
+    stored
+        .filter(|version| is_later(version))
+        .map_or(Ok(()), |version| Err(ExitReason::StorageVersion(version)))
 }
 
 fn check_learners<'a>(
@@ -160,17 +158,13 @@ pub(crate) fn meta_number(backend: &mvcc::Backend, key: &[u8]) -> u64 {
     backend.get(Bucket::Meta, key).and_then(|value| value[..].try_into().ok()).map_or(0, u64::from_be_bytes)
 }
 
-fn snapshot_conf_state(contents: &Contents) -> ConfState {
-    ConfState::decode(contents.snapshot.conf_state.clone().unwrap_or_default()).unwrap_or_default()
-}
-
-fn memory_storage(contents: &Contents) -> MemoryStorage {
+fn memory_storage(contents: &Contents, membership: &Membership) -> MemoryStorage {
     let storage = MemoryStorage::new();
+    let ids =
+        |learners| membership.members.values().filter(|m| m.is_learner == learners).map(|m| m.id).collect();
+    let conf_state = ConfState { voters: ids(false), learners: ids(true), ..ConfState::default() };
     let (index, term) = (contents.snapshot.index, contents.snapshot.term);
-    if index > 0 {
-        let metadata = SnapshotMetadata { conf_state: snapshot_conf_state(contents), index, term };
-        storage.apply_snapshot(Snapshot { data: None, metadata });
-    }
+    storage.apply_snapshot(Snapshot { data: None, metadata: SnapshotMetadata { conf_state, index, term } });
     storage.set_hard_state(contents.hard_state);
     storage.append(&contents.entries);
     storage
@@ -250,11 +244,20 @@ fn describe(cluster_id: u64, members: &[MemberInfo]) -> String {
 }
 
 /// Discards the uncommitted entries, and appends committed entries that remove every other member.
-async fn force_new_cluster(wal: &mut Wal, contents: &mut Contents, consistent_index: u64) {
+async fn force_new_cluster(
+    wal: &mut Wal,
+    contents: &mut Contents,
+    consistent_index: u64,
+) -> Result<(), ExitReason> {
     let own_id = wal.metadata().node_id;
     let commit = contents.hard_state.commit.max(consistent_index);
+    let last_index = contents.entries.last().map_or(contents.snapshot.index, |entry| entry.index);
+    if commit > last_index {
+        return Err(ExitReason::CommitBeyondWal { commit, last_index });
+    }
     contents.entries.retain(|entry| entry.index <= commit);
-    let conf_state = snapshot_conf_state(contents);
+    let conf_state =
+        ConfState::decode(contents.snapshot.conf_state.clone().unwrap_or_default()).unwrap_or_default();
     let mut ids: BTreeSet<u64> = conf_state.voters.into_iter().chain(conf_state.learners).collect_tree();
     let changes = contents.entries.iter().filter(|entry| entry.r#type == ENTRY_CONF_CHANGE);
     for change in changes.filter_map(|entry| ConfChange::decode(entry.payload()).ok()) {
@@ -273,7 +276,6 @@ async fn force_new_cluster(wal: &mut Wal, contents: &mut Contents, consistent_in
         ConfChange { r#type: CONF_CHANGE_ADD_NODE, node_id: own_id, context: Some(info.to_json()), id: 0 }
     });
     let remove = |node_id| ConfChange { r#type: CONF_CHANGE_REMOVE_NODE, node_id, ..ConfChange::default() };
-    let last_index = contents.entries.last().map_or(contents.snapshot.index, |entry| entry.index);
     let term = contents.hard_state.term;
     let entry = |(change, index): (ConfChange, u64)| Entry {
         r#type: ENTRY_CONF_CHANGE,
@@ -282,9 +284,10 @@ async fn force_new_cluster(wal: &mut Wal, contents: &mut Contents, consistent_in
         data: Some(change.encode_to_vec().into()),
     };
     let forced: Vec<Entry> =
-        add_self.into_iter().chain(ids.into_iter().map(remove)).zip(last_index + 1..).map(entry).collect();
-    contents.hard_state.commit = last_index + forced.len() as u64;
+        add_self.into_iter().chain(ids.into_iter().map(remove)).zip(commit + 1..).map(entry).collect();
+    contents.hard_state.commit = commit + forced.len() as u64;
     wal.save(Some(contents.hard_state), &forced);
     wal.sync().await;
     contents.entries.extend(forced);
+    Ok(())
 }

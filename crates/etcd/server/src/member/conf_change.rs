@@ -3,7 +3,7 @@
 
 use super::{ApplyResponse, ApplyResult, Member};
 use crate::ExitReason;
-use crate::membership::{MemberInfo, Membership};
+use crate::membership::MemberInfo;
 use crate::transport::PeerState;
 use bytes::Bytes;
 use core::time::Duration;
@@ -153,25 +153,18 @@ fn validate(m: &Member, change: &ConfChange, info: Option<&MemberInfo>) -> Resul
     }
 }
 
-/// Infers from the membership in the backend whether a change that it already reflects was valid.
-fn was_valid(members: &Membership, change: &ConfChange) -> Result<(), Status> {
-    let present = change.r#type != CONF_CHANGE_REMOVE_NODE && members.members.contains_key(&change.node_id);
-    if present || members.removed.contains(&change.node_id) {
-        Ok(())
-    } else {
-        Err(errors::MEMBER_NOT_FOUND.into())
-    }
-}
-
-/// Applies a committed change to Raft and, if `should_apply` is set, to the membership and the backend.
+/// Applies a committed change to Raft, the membership and the backend. If `should_apply` is not set, the backend has it
+/// already, and so has Raft, which started with the backend's members.
 pub(super) fn apply(m: &Member, change: &ConfChange, should_apply: bool) -> ApplyResult {
+    let removes_self = change.r#type == CONF_CHANGE_REMOVE_NODE && change.node_id == m.id;
+    if !should_apply {
+        if removes_self {
+            m.stop_later(ExitReason::Removed);
+        }
+        return Ok(ApplyResponse::Nothing);
+    }
     let info = change.context.as_deref().and_then(MemberInfo::from_json);
-    let valid = if should_apply {
-        validate(m, change, info.as_ref())
-    } else {
-        was_valid(&m.membership.borrow(), change)
-    };
-    if let Err(status) = valid {
+    if let Err(status) = validate(m, change, info.as_ref()) {
         // Raft must be notified of every committed change. Node ID 0 makes it a no-op.
         m.node.borrow_mut().apply_conf_change(&ConfChange { node_id: raft::NONE, ..change.clone() });
         return Err(status);
@@ -179,11 +172,8 @@ pub(super) fn apply(m: &Member, change: &ConfChange, should_apply: bool) -> Appl
     let conf = m.node.borrow_mut().apply_conf_change(change);
     let json = conf_state_json(&conf);
     *m.conf_state.borrow_mut() = conf;
-    if change.r#type == CONF_CHANGE_REMOVE_NODE && change.node_id == m.id {
+    if removes_self {
         m.stop_later(ExitReason::Removed);
-    }
-    if !should_apply {
-        return Ok(ApplyResponse::Nothing);
     }
     let mut store = m.store.borrow_mut();
     let tx = store.batch_tx();

@@ -59,13 +59,12 @@ use sim::history::Position;
 use sim::{Process, Sim, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use upstream::{ETCD, Release};
 use wire::etcdserverpb::{AlarmMember, ResponseHeader};
 use wire::raftpb::{ConfState, Entry, Snapshot};
 
-/// The etcd version that members report.
-pub const VERSION: &str = "3.6.14";
 /// The cluster version and storage schema version.
-pub const CLUSTER_VERSION: &str = "3.6.0";
+pub(crate) const CLUSTER_VERSION: Release = Release { patch: 0, ..ETCD };
 /// Delay before a removed member stops, so that the others can learn of the removal.
 const STOP_DELAY: Duration = Duration::from_secs(1);
 
@@ -270,6 +269,11 @@ impl Member {
 
     pub(crate) fn is_learner(&self) -> bool {
         self.membership.borrow().members.get(&self.id).is_some_and(|m| m.is_learner)
+    }
+
+    /// Returns the version of the database's schema, which follows the cluster version.
+    pub(crate) fn storage_version(&self) -> Option<String> {
+        self.membership.borrow().cluster_version.clone()
     }
 
     pub(crate) fn quorum_size(&self) -> usize {

@@ -254,17 +254,24 @@ pub(super) async fn publish(m: Rc<Member>) {
     }
 }
 
-/// Proposes the initial cluster version while this member is the leader.
+/// Proposes the cluster version while this member is the leader: for a new cluster, or to upgrade the data of an
+/// earlier release, which waits until every member is reachable (etcd `Monitor.decideClusterVersion`).
 pub(super) async fn monitor_version(m: Rc<Member>) {
-    let mut soft = 0;
+    let (mut soft, version) = (0, CLUSTER_VERSION.to_string());
+    let is_due = || match &m.membership.borrow().cluster_version {
+        Some(current) => {
+            *current != version && m.peers.borrow().values().all(|peer| peer.active_since.is_some())
+        }
+        None => true,
+    };
     loop {
-        if m.is_leader() && m.membership.borrow().cluster_version.is_none() {
-            let set = ClusterVersionSetRequest { ver: CLUSTER_VERSION.into() };
+        if m.is_leader() && is_due() {
+            let set = ClusterVersionSetRequest { ver: version.clone() };
             let req = InternalRaftRequest { cluster_version_set: Some(set), ..Default::default() };
             // On failure the next leader or the next interval tries again.
             let _ = m.raft_request(None, req).await;
         }
-        if m.membership.borrow().cluster_version.is_some() {
+        if m.membership.borrow().cluster_version.as_ref() == Some(&version) {
             return;
         }
         if let Ok(n) = m.sim.timeout(VERSION_INTERVAL, m.raft.soft.changed_since(soft)).await {

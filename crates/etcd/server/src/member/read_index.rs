@@ -86,9 +86,7 @@ pub(super) async fn read_loop(m: Rc<Member>) {
 
 /// Requests the leader's commit index until it responds (etcd `requestCurrentIndex`).
 ///
-/// Each retry has a new ID, as since etcd 3.6.9. The leader counts heartbeat responses by that ID, and confirms all
-/// earlier reads together with it. If a delayed retry had the ID of a confirmed request, a response from before another
-/// leader's election could confirm it again, and with it a read that began after that election.
+/// Each retry has a new ID, and a response to any of them will do.
 async fn current_index(m: &Member) -> Result<ConfirmedRead, Status> {
     m.read.confirmed.borrow_mut().clear();
     m.shared.read_rounds.borrow_mut().swap_remove(&m.id);

@@ -14,7 +14,7 @@ fn bootstrap_state_matches_etcd() {
         let s = w.block(async move { c.status(None, StatusRequest {}).await }).unwrap();
         assert_eq!((s.raft_index, s.raft_term, s.raft_applied_index), (index, 2, index), "{members} members");
         assert_eq!(s.header.unwrap().revision, 1);
-        assert_eq!((s.version.as_str(), s.storage_version.as_str()), ("3.6.14", "3.6.0"));
+        assert_eq!((s.version.as_str(), s.storage_version.as_str()), ("3.7.5", "3.7.0"));
         let c = w.client.clone();
         let l = w
             .block(async move { c.member_list(None, MemberListRequest { linearizable: true }).await })

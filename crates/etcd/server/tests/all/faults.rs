@@ -376,7 +376,7 @@ fn health_and_metrics_over_http() {
     assert_eq!(http_get("127.0.0.1:2379", "/health"), (200, r#"{"health":"true","reason":""}"#.into()));
     assert_eq!(
         http_get("127.0.0.1:22379", "/version"),
-        (200, r#"{"etcdserver":"3.6.14","etcdcluster":"3.6.0","storage":"3.6.0"}"#.into())
+        (200, r#"{"etcdserver":"3.7.5","etcdcluster":"3.7.0","storage":"3.7.0"}"#.into())
     );
     assert_eq!(http_get("127.0.0.1:2379", "/readyz"), (200, "ok\n".into()));
     assert_eq!(http_get("127.0.0.1:2379", "/nothing").0, 404);

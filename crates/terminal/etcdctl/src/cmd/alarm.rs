@@ -59,7 +59,7 @@ pub(crate) async fn alarm(call: &Call, disarm: bool) -> RunResult {
         _ => r
             .alarms
             .iter()
-            .map(|a| format!("memberID:{} alarm:{} \n", a.member_id, alarm_name(a.alarm)))
+            .map(|a| format!("memberID:{}  alarm:{}\n", a.member_id, alarm_name(a.alarm)))
             .collect(),
     };
     call.print(text).await?;

@@ -133,7 +133,7 @@ pub(crate) async fn status(call: &Call) -> RunResult {
         let hex = call.hex();
         let d = s.downgrade_info.clone().unwrap_or_default();
         format!(
-            "{}\"Version\" : {}\n\"StorageVersion\" : {}\n\"DBSize\" : {}\n\"DBSizeInUse\" : {}\n\"DBSizeQuota\" : {}\n\"Leader\" : {}\n\"IsLearner\" : {}\n\"RaftIndex\" : {}\n\"RaftTerm\" : {}\n\"RaftAppliedIndex\" : {}\n\"Errors\" : [{}]\n\"Endpoint\" : {}\n\"DowngradeTargetVersion\" : {}\n\"DowngradeEnabled\" : {}\n",
+            "{}\"Version\" : {}\n\"StorageVersion\" : {}\n\"DBSize\" : {}\n\"DBSizeInUse\" : {}\n\"DBSizeQuota\" : {}\n\"Leader\" : {}\n\"IsLearner\" : {}\n\"RaftIndex\" : {}\n\"RaftAppliedIndex\" : {}\n\"Errors\" : [{}]\n\"Endpoint\" : {}\n\"DowngradeTargetVersion\" : {}\n\"DowngradeEnabled\" : {}\n",
             printer::header_fields(s.header.as_ref(), hex),
             quote_bytes(s.version.as_bytes()),
             quote_bytes(s.storage_version.as_bytes()),
@@ -143,7 +143,6 @@ pub(crate) async fn status(call: &Call) -> RunResult {
             printer::id(s.leader, hex),
             s.is_learner,
             s.raft_index,
-            s.raft_term,
             s.raft_applied_index,
             s.errors.join(" "),
             quote_bytes(name.as_bytes()),

@@ -122,7 +122,10 @@ pub(crate) async fn get(call: &Call) -> RunResult {
     if value_only && call.format() != Format::Simple {
         return Err(ExitError(BAD_ARGS, "print-value-only is only for `--write-out=simple`".to_owned()));
     }
-    let r = call.client.range(call.ctx, req).await?;
+    let r = match call.flags.on("stream") {
+        true => call.client.range_stream(call.ctx, req).await?,
+        false => call.client.range(call.ctx, req).await?,
+    };
     call.print(get_text(call, &r, value_only)?).await?;
     Ok(0)
 }

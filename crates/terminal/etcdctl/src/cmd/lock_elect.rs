@@ -308,7 +308,11 @@ async fn observe(call: &Call, prefix: &Bytes) -> RunResult {
                 if e.r#type == DELETE {
                     break 'leads;
                 }
-                let proposed = RangeResponse { header: r.header, kvs: e.kv.into_iter().collect(), ..oldest };
+                let proposed = RangeResponse {
+                    header: r.header,
+                    kvs: e.kv.into_iter().collect(),
+                    ..RangeResponse::default()
+                };
                 call.print(get::get_text(call, &proposed, false)?).await?;
             }
         }

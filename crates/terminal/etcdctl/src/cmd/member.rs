@@ -23,12 +23,23 @@ fn peer_urls(call: &Call) -> Result<Vec<String>, ExitError> {
     }
 }
 
-fn member_json(m: &Member) -> String {
-    let urls = |u: &[String]| u.iter().map(|s| printer::json_string(s)).collect::<Vec<_>>();
-    let mut o = Obj::default();
-    o.uint("ID", m.id).text("name", &m.name).list("peerURLs", &urls(&m.peer_urls));
-    o.list("clientURLs", &urls(&m.client_urls)).bool("isLearner", m.is_learner);
-    o.end()
+/// Formats a response as JSON. With `hex`, its IDs are hexadecimal strings.
+fn json(header: Option<&ResponseHeader>, added: Option<&Member>, members: &[Member], hex: bool) -> String {
+    let id = |n: u64| if hex { format!("\"{n:x}\"") } else { n.to_string() };
+    let member = |m: &Member| {
+        let urls = |u: &[String]| u.iter().map(|s| printer::json_string(s)).collect::<Vec<_>>();
+        let mut o = Obj::default();
+        o.raw("ID", &id(m.id)).text("name", &m.name).list("peerURLs", &urls(&m.peer_urls));
+        o.list("clientURLs", &urls(&m.client_urls)).bool("isLearner", m.is_learner);
+        o.end()
+    };
+    let (h, mut head, mut o) = (header.copied().unwrap_or_default(), Obj::default(), Obj::default());
+    head.raw("cluster_id", &id(h.cluster_id)).raw("member_id", &id(h.member_id));
+    o.raw("header", &head.int("revision", h.revision).uint("raft_term", h.raft_term).end());
+    if let Some(added) = added {
+        o.raw("member", &member(added));
+    }
+    o.list("members", &members.iter().map(member).collect::<Vec<_>>()).end() + "\n"
 }
 
 /// Prints the response to a membership change.
@@ -44,15 +55,7 @@ async fn changed(
         Format::Fields => {
             return Err(ExitError(UNSUPPORTED, "fields not supported as output format".to_owned()));
         }
-        Format::Json => {
-            let mut o = Obj::default();
-            o.raw("header", &printer::header_json(header));
-            if let Some(m) = member {
-                o.raw("member", &member_json(m));
-            }
-            o.list("members", &members.iter().map(member_json).collect::<Vec<_>>());
-            (o.end() + "\n").into_bytes()
-        }
+        Format::Json => json(header, member, members, call.hex()).into_bytes(),
         _ => simple.into_bytes(),
     };
     call.print(text).await?;
@@ -140,23 +143,7 @@ pub(crate) async fn list(call: &Call) -> RunResult {
         ]
     };
     let text = match call.format() {
-        Format::Json => {
-            let number = |n: u64| if hex { format!("\"{n:x}\"") } else { n.to_string() };
-            let h = r.header.unwrap_or_default();
-            let mut head = Obj::default();
-            head.raw("cluster_id", &number(h.cluster_id)).raw("member_id", &number(h.member_id));
-            head.uint("raft_term", h.raft_term);
-            let member = |m: &Member| {
-                let urls = |u: &[String]| u.iter().map(|s| printer::json_string(s)).collect::<Vec<_>>();
-                let mut o = Obj::default();
-                o.raw("ID", &number(m.id)).text("name", &m.name).list("peerURLs", &urls(&m.peer_urls));
-                o.list("clientURLs", &urls(&m.client_urls)).bool("isLearner", m.is_learner);
-                o.end()
-            };
-            let mut o = Obj::default();
-            o.raw("header", &head.end()).list("members", &r.members.iter().map(member).collect::<Vec<_>>());
-            o.end() + "\n"
-        }
+        Format::Json => json(r.header.as_ref(), None, &r.members, hex),
         Format::Fields => {
             let mut s = printer::header_fields(r.header.as_ref(), hex);
             for m in &r.members {

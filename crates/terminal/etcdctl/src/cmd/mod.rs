@@ -81,6 +81,7 @@ pub(crate) static COMMANDS: &[Command] = &[
             Spec::flag("print-value-only", "Only write values when using the \"simple\" output format"),
             Spec::int("rev", "0", "Specify the kv revision"),
             Spec::text("sort-by", "", "Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION"),
+            Spec::flag("stream", "Use the RangeStream RPC"),
         ],
     ),
     Command {
@@ -422,6 +423,7 @@ pub(crate) static COMMANDS: &[Command] = &[
         "Validate downgrade capability before starting downgrade",
         &[],
     ),
+    command("options", "options", "Show the global command-line flags", &[]),
     Command {
         long: "Shows what a command is for, and its flags.",
         ..command("help", "help [command]", "Help about any command", &[])

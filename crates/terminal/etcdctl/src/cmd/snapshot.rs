@@ -3,6 +3,7 @@
 use crate::log::COMMAND;
 use crate::{BAD_ARGS, Call, ExitError, INTERRUPTED, RunResult, error_text, printer};
 use apimachinery::json::Json;
+use upstream::ETCD;
 
 /// Saves a snapshot. Unlike other commands, it waits indefinitely unless `--command-timeout` is given.
 pub(crate) async fn save(call: &Call) -> RunResult {
@@ -40,7 +41,7 @@ async fn download(call: &Call, endpoint: &str, file: &str) -> RunResult {
     let part = Json::from(format!("{file}.part"));
     log_info("", "snapshot/v3_snapshot.go:83", "created temporary db file", &[("path", part)]);
     let stream = call.client.snapshot(call.ctx).await.map_err(failed)?;
-    log_info(COMMAND, "v3@v3.6.14/maintenance.go:236", "opened snapshot stream; downloading", &[]);
+    log_info(COMMAND, &format!("v3@v{ETCD}/maintenance.go:236"), "opened snapshot stream; downloading", &[]);
     let endpoint = ("endpoint", Json::from(endpoint));
     log_info("", "snapshot/v3_snapshot.go:96", "fetching snapshot", core::slice::from_ref(&endpoint));
     let (mut all, mut version) = (Vec::new(), String::new());
@@ -48,7 +49,7 @@ async fn download(call: &Call, endpoint: &str, file: &str) -> RunResult {
         all.extend_from_slice(&r.blob);
         version = r.version;
     }
-    log_info(COMMAND, "v3@v3.6.14/maintenance.go:302", "completed snapshot read; closing", &[]);
+    log_info(COMMAND, &format!("v3@v{ETCD}/maintenance.go:302"), "completed snapshot read; closing", &[]);
     let facts = [
         endpoint,
         ("size", Json::from(printer::human(all.len() as i64))),

@@ -236,13 +236,14 @@ fn json(r: &WatchResponse) -> String {
     };
     let events: Vec<String> = r.events.iter().map(event).collect();
     format!(
-        "{{\"Header\":{},\"Events\":{},\"CompactRevision\":{},\"Canceled\":{},\"Created\":{}}}\n",
+        "{{\"Header\":{},\"Events\":{},\"CompactRevision\":{},\"Canceled\":{},\"Created\":{},\"CancelReason\":{}}}\n",
         printer::header_json(r.header.as_ref()),
-        // A response without a header comes from the client, and its slice is nil.
-        if r.header.is_some() { format!("[{}]", events.join(",")) } else { "null".to_owned() },
+        if events.is_empty() { "null".to_owned() } else { format!("[{}]", events.join(",")) },
         r.compact_revision,
         r.canceled,
-        r.created
+        r.created,
+        // A response without a header comes from the client, which keeps its reason elsewhere.
+        printer::json_string(if r.header.is_some() { &r.cancel_reason } else { "" })
     )
 }
 

@@ -109,10 +109,13 @@ pub fn range(t: T, range: &RangeSummary, error: Option<Html>) -> Html {
             ("value", value),
         ];
         let first = read.is_some_and(|read| read.returned > 1);
-        card(
-            say!(t, if first { msg::RANGE_FIRST } else { msg::RANGE_ROW }, revision = row.mod_revision),
-            fields(rows),
-        )
+        let title = match read.is_some_and(|read| read.only_index) {
+            true => t.s(msg::RANGE_ONLY_INDEX).into(),
+            false => {
+                say!(t, if first { msg::RANGE_FIRST } else { msg::RANGE_ROW }, revision = row.mod_revision)
+            }
+        };
+        card(title, fields(rows))
     });
     html! {
         <>

@@ -6,12 +6,16 @@ mod table;
 use super::etcd::LOCK_INTERVAL;
 use crate::etcd_launch::{SNAP_DIR, is_locked};
 use bytes::Bytes;
-use etcd_server::{SnapshotStatus, VERSION};
+use etcd_server::SnapshotStatus;
 use etcdctl::{BAD_ARGS, GENERIC, UNSUPPORTED, printer};
 use serde_json::{Value, json};
 use shell::{Cmd, CommandResult, Exit, FsError};
+use sim::Duration;
 use table::Invocation;
+use upstream::ETCD;
 
+/// The exit status of a Go program that panics.
+const PANIC: i32 = 2;
 const USE_A_COPY: &str = "Use a copy of the file instead.";
 const USE_ETCDCTL: &str = "To defrag a running etcd instance, use `etcdctl defrag` instead.";
 
@@ -63,7 +67,9 @@ async fn run(cmd: &Cmd, path: &'static str, mut args: Vec<String>) -> Result<(),
     match path {
         _ if call.flags.on("help") || table::is_group(path) => Ok(cmd.out(table::usage(path)).await?),
         "help" => Ok(cmd.out(table::usage(table::find_command(&mut args))).await?),
-        "version" => Ok(cmd.out(format!("etcdutl version: {VERSION}\nAPI version: 3.6\n")).await?),
+        "version" => {
+            Ok(cmd.out(format!("etcdutl version: {ETCD}\nAPI version: {}\n", ETCD.series())).await?)
+        }
         "snapshot status" => status(cmd, &call).await,
         "snapshot restore" => restore::restore(cmd, &call).await,
         "hashkv" => hash_kv(cmd, &call).await,
@@ -80,15 +86,24 @@ async fn log(cmd: &Cmd, caller: &str, message: &str, fields: &[(&str, Value)]) -
     cmd.err(format!("{time}\tinfo\t{caller}\t{message}{fields}\n")).await
 }
 
-/// Reads a database file. Like bbolt, it waits while a member has the file open, and then prints `advice`.
-async fn open_database(cmd: &Cmd, file: &str, advice: &str) -> Result<Bytes, Failure> {
-    let (path, mut waited) = (cmd.path(file), 0);
+/// Reads a database file. Like bbolt, it waits while a member has the file open, and panics after the `timeout`.
+/// Upstream waits in silence, so `advice` is printed only on a terminal.
+async fn open_database(
+    cmd: &Cmd,
+    file: &str,
+    timeout: Option<Duration>,
+    advice: &str,
+) -> Result<Bytes, Failure> {
+    let (path, mut waited) = (cmd.path(file), Duration::ZERO);
     while is_locked(cmd.fs(), cmd.sim(), &path) {
+        if timeout.is_some_and(|timeout| waited >= timeout) {
+            cmd.err("panic: failed to open database\n").await?;
+            return Err(Exit(PANIC).into());
+        }
         cmd.sim().sleep(LOCK_INTERVAL).await;
-        waited += 1;
-        if waited == 2 {
-            cmd.err(format!("waiting for etcd to close and release its lock on {file:?}. {advice}\n"))
-                .await?;
+        waited += LOCK_INTERVAL;
+        if waited == 2 * LOCK_INTERVAL && cmd.io.stderr.is_terminal() {
+            cmd.err(format!("etcdscope: a running member has locked {file:?}. {advice}\n")).await?;
         }
     }
     match cmd.fs().read(&path) {
@@ -113,14 +128,15 @@ async fn defragment(cmd: &Cmd, call: &Invocation) -> Result<(), Failure> {
         ]
     };
     let work = async {
-        let mut db = mvcc::Backend::open(&open_database(cmd, &file, USE_ETCDCTL).await?).map_err(error)?;
+        let mut db = mvcc::Backend::open(&open_database(cmd, &file, call.timeout(), USE_ETCDCTL).await?)
+            .map_err(error)?;
         let before = sizes(&db);
         db.defragment();
         cmd.fs()
             .write(&cmd.path(&file), &db.to_bytes())
             .map_err(|cause| error(os_error("open", &file, cause)))?;
-        log(cmd, "backend/backend.go:522", "defragmenting", &before).await?;
-        Ok(log(cmd, "backend/backend.go:592", "finished defragmenting directory", &sizes(&db)).await?)
+        log(cmd, "backend/backend.go:537", "defragmenting", &before).await?;
+        Ok(log(cmd, "backend/backend.go:612", "finished defragmenting directory", &sizes(&db)).await?)
     };
     match work.await {
         Err(Failure::Error(_, cause)) => {
@@ -136,7 +152,7 @@ async fn hash_kv(cmd: &Cmd, call: &Invocation) -> Result<(), Failure> {
         return Err(Failure::Usage(format!("accepts 1 arg(s), received {}", call.flags.args.len())));
     };
     let h = etcd_server::hash_kv(
-        &open_database(cmd, file, USE_A_COPY).await?,
+        &open_database(cmd, file, call.timeout(), USE_A_COPY).await?,
         call.flags.int("rev").unwrap_or(0),
     )
     .map_err(error)?;
@@ -153,7 +169,7 @@ async fn status(cmd: &Cmd, call: &Invocation) -> Result<(), Failure> {
         return Err(Failure::Error(BAD_ARGS, "snapshot status requires exactly one argument".into()));
     };
     let SnapshotStatus { hash, revision, total_keys, total_size, version } =
-        SnapshotStatus::read(&open_database(cmd, file, USE_A_COPY).await?).map_err(error)?;
+        SnapshotStatus::read(&open_database(cmd, file, None, USE_A_COPY).await?).map_err(error)?;
     let json = format!(
         "{{\"hash\":{hash},\"revision\":{revision},\"totalKey\":{total_keys},\"totalSize\":{total_size},\"version\":{}}}\n",
         json!(version)

@@ -42,7 +42,7 @@ pub(super) async fn restore(cmd: &Cmd, call: &Invocation) -> Result<(), Failure>
         ("snap-dir", json!(snap_dir)),
         ("initial-memory-map-size", json!(number("initial-memory-map-size"))),
     ];
-    log(cmd, "snapshot/v3_snapshot.go:305", "restoring snapshot", &fields).await?;
+    log(cmd, "snapshot/v3_snapshot.go:306", "restoring snapshot", &fields).await?;
 
     let content = fs.read(&cmd.path(file));
     let content = content
@@ -70,12 +70,12 @@ pub(super) async fn restore(cmd: &Cmd, call: &Invocation) -> Result<(), Failure>
         write(if dir == WAL_DIR { &wal_dir } else { &snap_dir }, name, &parts.concat())?;
     }
     log_changes(cmd, &target, latest, bump).await?;
-    Ok(log(cmd, "snapshot/v3_snapshot.go:333", "restored snapshot", &fields).await?)
+    Ok(log(cmd, "snapshot/v3_snapshot.go:334", "restored snapshot", &fields).await?)
 }
 
 /// Logs how the restored database differs from the snapshot, whose last revision was `latest`.
 async fn log_changes(cmd: &Cmd, target: &RestoreTarget, latest: i64, bump: u64) -> Result<(), Failure> {
-    log(cmd, "schema/membership.go:138", "Trimming membership information from the backend...", &[]).await?;
+    log(cmd, "schema/membership.go:125", "Trimming membership information from the backend...", &[]).await?;
     if bump > 0 {
         let bumped = json!(latest.saturating_add_unsigned(bump));
         let fields = [
@@ -83,8 +83,8 @@ async fn log_changes(cmd: &Cmd, target: &RestoreTarget, latest: i64, bump: u64) 
             ("bump-amount", json!(bump)),
             ("new-latest-revision", bumped.clone()),
         ];
-        log(cmd, "snapshot/v3_snapshot.go:396", "bumping latest revision", &fields).await?;
-        log(cmd, "snapshot/v3_snapshot.go:413", "marking revision compacted", &[("revision", bumped)])
+        log(cmd, "snapshot/v3_snapshot.go:397", "bumping latest revision", &fields).await?;
+        log(cmd, "snapshot/v3_snapshot.go:414", "marking revision compacted", &[("revision", bumped)])
             .await?;
     }
     for (id, peer_urls) in target.members() {
@@ -95,7 +95,7 @@ async fn log_changes(cmd: &Cmd, target: &RestoreTarget, latest: i64, bump: u64) 
             ("added-peer-peer-urls", json!(peer_urls)),
             ("added-peer-is-learner", json!(false)),
         ];
-        log(cmd, "membership/cluster.go:424", "added member", &fields).await?;
+        log(cmd, "membership/cluster.go:408", "added member", &fields).await?;
     }
     Ok(())
 }

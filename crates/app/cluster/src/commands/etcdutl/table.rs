@@ -37,7 +37,11 @@ fn children(path: &str) -> impl Iterator<Item = (&'static str, Row)> {
     })
 }
 
-const GLOBAL: &[Flag] = &[("write-out", 'w', FlagType::String), ("help", 'h', FlagType::Bool)];
+const GLOBAL: &[Flag] = &[
+    ("timeout", ' ', FlagType::Duration),
+    ("write-out", 'w', FlagType::String),
+    ("help", 'h', FlagType::Bool),
+];
 
 /// Removes the words that name a command from `args` and returns its path. A unique prefix of a name is enough.
 pub(super) fn find_command(args: &mut Vec<String>) -> &'static str {
@@ -83,6 +87,11 @@ impl Invocation {
         Ok(call)
     }
 
+    /// Returns how long to wait for the lock on a database; `None` is for ever.
+    pub fn timeout(&self) -> Option<sim::Duration> {
+        gocompat::time::parse_std_duration(self.get("timeout")).ok().filter(|timeout| !timeout.is_zero())
+    }
+
     /// Returns the value of a flag, or its default.
     pub fn get(&self, flag: &str) -> &str {
         let default =
@@ -120,7 +129,7 @@ pub(super) fn usage(path: &str) -> String {
 fn describe(row: Row) -> (String, String) {
     let shorthand = GLOBAL
         .iter()
-        .find(|flag| flag.0 == row.flag)
+        .find(|flag| flag.0 == row.flag && flag.1 != ' ')
         .map_or("   ".to_owned(), |flag| format!("-{},", flag.1));
     let default = match (row.default, row.syntax) {
         ("", _) => String::new(),
