@@ -223,6 +223,8 @@ impl Injector {
     ///
     /// A joining member believes the first peer that responds, and exits if that peer has missed its addition. If the
     /// quorum needs the new member, there is no leader to update that peer, so etcd stays unavailable too.
+    ///
+    /// If a crash has made every member forget the addition, none is stopped: they can elect a leader without it.
     fn obstacles_to_joining(&self) -> Vec<usize> {
         let members = self.members();
         let is_refused = |slot: &usize| {
@@ -232,10 +234,12 @@ impl Injector {
             return Vec::new();
         }
         let ids: BTreeSet<u64> = members.values().map(|member| member.id).collect_tree();
-        let is_behind = |slot: &usize| {
-            self.cluster.applied_membership(*slot).is_some_and(|known| known.members.keys().ne(&ids))
-        };
-        members.keys().copied().filter(is_behind).collect()
+        let is_current =
+            |slot: &usize| self.cluster.applied_membership(*slot).map(|known| known.members.keys().eq(&ids));
+        if !members.keys().any(|slot| is_current(slot) == Some(true)) {
+            return Vec::new();
+        }
+        members.keys().copied().filter(|slot| is_current(slot) == Some(false)).collect()
     }
 
     /// Starts a member that is down, unless it exited for a reason that no fault explains.

@@ -104,3 +104,19 @@ fn a_learner_that_has_missed_the_addition_of_a_second_voter_is_stopped_until_tha
     let report = run(&plan).unwrap();
     assert!(report.verdicts.values().all(|verdict| *verdict == Verdict::Passed), "{:?}", report.verdicts);
 }
+
+#[test]
+fn members_that_have_all_forgotten_an_addition_are_left_to_elect_a_leader() {
+    let crash = |after_append_us| FaultKind::Crash { target: Target::All, after_append_us };
+    // With 1,500 and 2,000 µs, the leader has applied the addition, and no disk has its commit index.
+    for delay in [1000, 1500, 2000, 2500] {
+        let mut plan = Plan { seed: 1, flags: "--strict-reconfig-check=false".into(), ..plan([]) };
+        (plan.workload.keys, plan.workload.pause_ms) = (5, 150);
+        plan.faults = vec![
+            Fault { at_ms: 500, duration_ms: 0, kind: FaultKind::AddMember { learner: false } },
+            Fault { at_ms: 500, duration_ms: 300, kind: crash(Some(delay)) },
+            Fault { at_ms: 700, duration_ms: 3000, kind: crash(None) },
+        ];
+        assert_eq!(run(&plan).unwrap().verdicts[&Guarantee::Progress], Verdict::Passed, "{delay} µs");
+    }
+}
