@@ -136,7 +136,14 @@ fn request(evidence: &Evidence, screens: &Screens, path: &Path, value: Option<&V
         return Ok(());
     };
     let written = &write.rows[0];
-    if evidence.row(&written.kv.key, write.revision).is_some_and(|row| row.kv == written.kv) {
+    // After a restore, another request can write an equal row at the same revision.
+    let newest = evidence.history.writes.iter().rfind(|other| {
+        other.revision == write.revision
+            && evidence.source.as_ref().is_some_and(|slot| slot.name() == other.member)
+    });
+    let is_replaced =
+        newest.and_then(|other| other.cause).is_some_and(|cause| cause.trace.0 != path.request.trace);
+    if !is_replaced && evidence.row(&written.kv.key, write.revision).is_some_and(|row| row.kv == written.kv) {
         ensure!(!is_discarded, "lost, but the store has it");
         return is_row(evidence, value, written);
     }
