@@ -139,3 +139,11 @@ fn a_tag_that_overflows_gets_no_formula() {
     let data = [&protobuf()[..], b"\xb8\xf0\xdd\xa9\xb9\xce\xb2\x2d\x01"].concat();
     assert_eq!(outline(&data).pop().unwrap().segments[0].kind, SegmentKind::Header);
 }
+
+#[test]
+fn a_map_entry_with_another_wire_type_is_damage() {
+    // The ConfigMap's `data` is field 2. Its tag here has wire type 1, for eight bytes.
+    let data = b"k8s\0\n\x0f\n\x02v1\x12\x09ConfigMap\x12\x09\x11\n\x01k\x12\x03abc";
+    let last = outline(data).pop().unwrap();
+    assert_eq!((last.kind, last.range), (NodeKind::Damaged, 23..32));
+}

@@ -312,7 +312,7 @@ impl SpanCollector<'_> {
                             &**e
                         }
                         Kind::Map(e) => {
-                            self.entry(&p, f.name, n, at, e, depth)?;
+                            self.entry(&p, f.name, (n, wire), at, e, depth)?;
                             continue;
                         }
                         k => k,
@@ -336,7 +336,7 @@ impl SpanCollector<'_> {
         &mut self,
         path: &str,
         label: &'static str,
-        number: u32,
+        (number, wire): (u32, u64),
         at: [usize; 4],
         elem: &Kind,
         depth: u16,
@@ -357,7 +357,7 @@ impl SpanCollector<'_> {
         }
         let mut p = path.to_string();
         append_path(&mut p, &PathElem::Key(key));
-        self.push(&p, (label, Content::MapEntry), number, 2, at, depth);
+        self.push(&p, (label, Content::MapEntry), number, wire, at, depth);
         for (n, wire, at) in parts {
             let field = if n == 1 { ("key", Content::Text) } else { ("value", Content::of(elem)) };
             self.push(&p, field, n, wire, at, depth + 1);
