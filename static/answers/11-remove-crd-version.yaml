@@ -80,6 +80,17 @@ advice:
     2. Rewrite the objects as above, until none fails. If you manage them with `kubectl apply`, pipe into `kubectl patch -f - --type=merge -p '{}'` instead: `replace` breaks the next `apply`.
     3. Patch `storedVersions`, and remove the old version.
 
+    Since Kubernetes 1.37, applying this object rewrites the objects and patches `storedVersions` for you. Remove the version only if its condition `Succeeded` is true: 1.37 shortens the list after a failure too.
+
+    ```
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: toys
+    spec:
+      resource: {group: example.com, resource: toys}
+    ```
+
     The API server trusts that list without checking the objects. If you missed one, reading it fails with `request to convert CR from an invalid group/version`. Add the version back, and rewrite again.
 
     Never delete the CRD to get past the error: that deletes all its objects.
@@ -90,6 +101,17 @@ advice:
     2. 실패하는 것이 없을 때까지 위와 같이 오브젝트를 다시 쓰세요. `kubectl apply` 명령으로 관리하는 오브젝트는 `replace` 후에 `apply` 명령이 실패하므로, 대신 `kubectl patch -f - --type=merge -p '{}'` 명령에 파이프로 넘기세요.
     3. `storedVersions` 필드를 패치하고 이전 버전을 제거하세요.
 
+    쿠버네티스 1.37부터는 다음 오브젝트를 적용하면 다시 쓰기와 `storedVersions` 패치가 자동으로 처리됩니다. 1.37은 실패한 뒤에도 목록을 줄이므로, `Succeeded` 컨디션이 참일 때만 버전을 제거하세요.
+
+    ```
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: toys
+    spec:
+      resource: {group: example.com, resource: toys}
+    ```
+
     API 서버는 오브젝트를 확인하지 않고 이 목록을 믿습니다. 빠뜨린 오브젝트를 읽으면 `request to convert CR from an invalid group/version` 오류가 납니다. 이때는 버전을 되살린 뒤 다시 쓰세요.
 
     오류를 피하려고 CRD를 삭제해서는 안 됩니다. 그 CRD의 오브젝트가 모두 삭제됩니다.
@@ -99,6 +121,17 @@ advice:
     1. すべてのクライアントを新しいバージョンに移し、そのバージョンを`storage: true`にします。バージョン間でフィールドが違う場合、変換Webhookがないと書き直しでデータが失われます。
     2. 失敗するものがなくなるまで、上のようにオブジェクトを書き直します。`kubectl apply`で管理している場合は、`replace`すると次の`apply`が失敗するため、代わりに`kubectl patch -f - --type=merge -p '{}'`にパイプします。
     3. `storedVersions`にパッチを当て、古いバージョンを削除します。
+
+    Kubernetes 1.37以降は、次のオブジェクトを適用すると、書き直しと`storedVersions`の更新が自動で行われます。1.37は失敗した後もリストを縮めるため、条件`Succeeded`が真の場合にだけバージョンを削除してください。
+
+    ```
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: toys
+    spec:
+      resource: {group: example.com, resource: toys}
+    ```
 
     APIサーバーはオブジェクトを調べず、このリストを信用します。書き直しから漏れたものを読むと`request to convert CR from an invalid group/version`で失敗します。その場合は古いバージョンを再び追加して書き直してください。
 

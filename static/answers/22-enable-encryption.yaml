@@ -64,7 +64,7 @@ advice:
     1. [Back up etcd](answer:backup-and-restore). Make your own key with `head -c 32 /dev/urandom | base64`, and keep a copy: losing it loses your Secrets.
     2. Put the same file on every control plane host, readable only by kube-apiserver, and name it in `--encryption-provider-config`. With kubeadm, also mount it into the Pod, or kube-apiserver cannot open it and exits.
     3. With several API servers, restart them all with `identity` first, and then again with it last. Each can then always read the others' writes.
-    4. Rewrite and check as above, retrying any conflicts. If you manage Secrets with `kubectl apply`, pipe into `kubectl patch -f - --type=merge -p '{}'` instead: after `replace`, the next `apply` deletes fields that others added.
+    4. Rewrite and check as above, retrying any conflicts. If you manage Secrets with `kubectl apply`, pipe into `kubectl patch -f - --type=merge -p '{}'` instead: after `replace`, the next `apply` deletes fields that others added. Since Kubernetes 1.37, a [StorageVersionMigration](answer:rotate-encryption-key) can rewrite them for you.
     5. Remove `identity` only when every Secret is encrypted: plaintext becomes unreadable.
 
     Earlier backups keep the plaintext, and etcd's files may too, so change exposed passwords. For production, prefer [KMS v2](answer:kms-key-rotation): its cipher is stronger than `aescbc`, and no key is stored in the file.
@@ -72,7 +72,7 @@ advice:
     1. [etcd를 백업](answer:backup-and-restore)하세요. `head -c 32 /dev/urandom | base64` 명령으로 암호화 키를 직접 만들고 사본을 보관하세요. 이 키를 잃으면 시크릿도 잃습니다.
     2. 모든 컨트롤 플레인 호스트에 같은 파일을 kube-apiserver만 읽을 수 있게 두고 `--encryption-provider-config` 플래그로 지정하세요. kubeadm에서는 파드에 마운트도 해야 합니다. 빠뜨리면 kube-apiserver가 파일을 열지 못하고 종료됩니다.
     3. API 서버가 여러 개이면 `identity` 공급자를 맨 앞에 두고 모두 재시작한 뒤, 맨 뒤로 옮겨 다시 재시작하세요. 그래야 도중에도 서로가 쓴 값을 읽을 수 있습니다.
-    4. 위와 같이 다시 쓰고 확인하세요. 충돌이 나면 재시도합니다. `kubectl apply` 명령으로 관리하는 시크릿은 `replace` 대신 `kubectl patch -f - --type=merge -p '{}'` 명령에 파이프로 넘기세요. 그러지 않으면 다음 `apply` 때 다른 쪽에서 추가한 필드가 지워집니다.
+    4. 위와 같이 다시 쓰고 확인하세요. 충돌이 나면 재시도합니다. `kubectl apply` 명령으로 관리하는 시크릿은 `replace` 대신 `kubectl patch -f - --type=merge -p '{}'` 명령에 파이프로 넘기세요. 그러지 않으면 다음 `apply` 때 다른 쪽에서 추가한 필드가 지워집니다. 쿠버네티스 1.37부터는 [StorageVersionMigration](answer:rotate-encryption-key)에 맡겨도 됩니다.
     5. `identity` 공급자를 빼면 평문을 읽을 수 없으므로 모든 시크릿이 암호화된 뒤에만 제거하세요.
 
     이전 백업에는 평문이 남고 etcd의 파일에도 남을 수 있으므로 노출된 비밀번호는 바꾸세요. 운영 환경에는 [KMS v2](answer:kms-key-rotation)를 권장합니다. 암호 방식이 `aescbc`보다 강하고 파일에 암호화 키를 두지 않습니다.
@@ -80,7 +80,7 @@ advice:
     1. [etcdをバックアップ](answer:backup-and-restore)します。`head -c 32 /dev/urandom | base64`で自分の暗号鍵を作り、コピーを保管してください。鍵を失うとSecretも失います。
     2. すべてのコントロールプレーンのホストに同じファイルをkube-apiserverだけが読める権限で置き、`--encryption-provider-config`で指定します。kubeadmではPodへのマウントも必要です。忘れると、kube-apiserverはファイルを開けずに終了します。
     3. APIサーバーが複数ある場合は、`identity`を先頭にして全台を再起動し、次に末尾へ移してもう一度再起動します。こうすると、途中でも互いの書いた値を読めます。
-    4. 上のように書き直して確認します。競合したら再試行してください。Secretを`kubectl apply`で管理している場合は、`replace`の代わりに`kubectl patch -f - --type=merge -p '{}'`にパイプします。そうしないと、他者が追加したフィールドが次の`apply`で消えます。
+    4. 上のように書き直して確認します。競合したら再試行してください。Secretを`kubectl apply`で管理している場合は、`replace`の代わりに`kubectl patch -f - --type=merge -p '{}'`にパイプします。そうしないと、他者が追加したフィールドが次の`apply`で消えます。Kubernetes 1.37以降は、[StorageVersionMigration](answer:rotate-encryption-key)に任せることもできます。
     5. `identity`を外すと平文を読めなくなるため、すべてのSecretが暗号化されてから削除します。
 
     以前のバックアップには平文が残り、etcdのファイルにも残ることがあるため、漏れたおそれのあるパスワードは変更してください。本番環境には[KMS v2](answer:kms-key-rotation)を推奨します。暗号方式が`aescbc`より強く、ファイルに暗号鍵を置きません。

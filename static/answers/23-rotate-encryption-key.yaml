@@ -18,6 +18,8 @@ keywords:
 errors:
 - no matching key was found for the provided
 - unable to transform key
+- data from the storage is not transformable
+- failed to read one or more secrets from the storage
 - identity transformer tried to read encrypted data
 - no matching prefix found
 - invalid padding on input
@@ -92,6 +94,17 @@ advice:
     3. Rewrite the Secrets, and any other encrypted resources. If you manage Secrets with `kubectl apply`, pipe into `kubectl patch -f - --type=merge -p '{}'` instead: after `replace`, the next `apply` deletes fields that others added.
     4. Remove the old key when no prefix names it. Keep a copy for older backups.
 
+    Since Kubernetes 1.37, applying this object does step 3 for one resource. Wait until its condition `Succeeded` is true.
+
+    ```
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: secrets
+    spec:
+      resource: {group: "", resource: secrets}
+    ```
+
     If decryption fails, restore the provider and key that the prefix names. Another control plane host may still have them. Plaintext needs the provider `identity`. A padding or authentication error means the right name with the wrong `secret`, or damaged data.
 
     If the key is gone for good, so is the data. After a backup, delete each unreadable value with `etcdctl del`, which destroys that object, and create it again.
@@ -103,6 +116,17 @@ advice:
     3. 시크릿과 그 밖의 암호화 대상 리소스를 다시 쓰세요. `kubectl apply` 명령으로 관리하는 시크릿은 `replace` 대신 `kubectl patch -f - --type=merge -p '{}'` 명령에 파이프로 넘기세요. 그러지 않으면 다음 `apply` 때 다른 쪽에서 추가한 필드가 지워집니다.
     4. 어느 접두사에도 이전 키가 없으면 제거하세요. 예전 백업에 필요하므로 사본은 보관합니다.
 
+    쿠버네티스 1.37부터는 다음 오브젝트를 적용하면 리소스 하나에 대해 3번이 처리됩니다. `Succeeded` 컨디션이 참이 될 때까지 기다리세요.
+
+    ```
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: secrets
+    spec:
+      resource: {group: "", resource: secrets}
+    ```
+
     복호화가 실패하면 접두사에 적힌 공급자와 암호화 키를 되돌려 놓으세요. 다른 컨트롤 플레인 호스트에 남아 있을 수 있습니다. 평문에는 `identity` 공급자가 필요합니다. 패딩이나 인증 오류는 이름만 같고 `secret` 값이 다르거나 데이터가 손상되었다는 뜻입니다.
 
     암호화 키를 영영 잃었다면 데이터도 되살릴 수 없습니다. 백업한 뒤 읽을 수 없는 값을 `etcdctl del` 명령으로 하나씩 지우세요. 해당 오브젝트가 사라지므로 새로 만들어야 합니다.
@@ -113,6 +137,17 @@ advice:
     2. その鍵を先頭に移します。
     3. Secretと、ほかの暗号化対象のリソースを書き直します。Secretを`kubectl apply`で管理している場合は、`replace`の代わりに`kubectl patch -f - --type=merge -p '{}'`にパイプします。そうしないと、他者が追加したフィールドが次の`apply`で消えます。
     4. どのプレフィックスにも現れなくなったら、古い鍵を削除します。以前のバックアップ用にコピーは残します。
+
+    Kubernetes 1.37以降は、次のオブジェクトを適用すると、1つのリソースについて手順3が行われます。条件`Succeeded`が真になるまで待ってください。
+
+    ```
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: secrets
+    spec:
+      resource: {group: "", resource: secrets}
+    ```
 
     復号に失敗する場合は、プレフィックスが示すプロバイダーと鍵を戻してください。別のコントロールプレーンのホストに残っていることがあります。平文にはプロバイダー`identity`が必要です。パディングや認証のエラーは、名前が同じで`secret`が違うか、データが壊れていることを示します。
 

@@ -68,6 +68,8 @@ advice:
       kubectl patch -f - --type=merge -p '{}'
     ```
 
+    Since Kubernetes 1.37, a [StorageVersionMigration](answer:rotate-encryption-key) can do that for you.
+
     Destroying the old key makes every value that names it unreadable, also in backups. You may not notice at once: the KMS key encrypts only a seed, from which data encryption keys (DEKs) are derived, and kube-apiserver caches decrypted seeds. After a restart at the latest, reads report `failed to decrypt DEK`.
 
     If the KMS or its plugin is down, the `kms-providers` health check fails. Writes fail within three minutes, when the current seed expires. Fix the plugin before you restart kube-apiserver.
@@ -79,6 +81,8 @@ advice:
       kubectl patch -f - --type=merge -p '{}'
     ```
 
+    쿠버네티스 1.37부터는 [StorageVersionMigration](answer:rotate-encryption-key)에 맡겨도 됩니다.
+
     이전 키를 폐기하면 그 키가 적힌 값은 백업에 있는 것까지 읽을 수 없게 됩니다. 문제가 바로 드러나지 않을 수도 있습니다. KMS 키는 데이터 암호화 키(DEK)를 파생하는 시드만 암호화하고, kube-apiserver는 복호화한 시드를 캐시하기 때문입니다. 늦어도 재시작한 뒤에는 읽을 때 `failed to decrypt DEK` 오류가 납니다.
 
     KMS나 플러그인이 중단되면 `kms-providers` 헬스 체크가 실패하고, 3분 안에 현재 시드가 만료되어 쓰기도 실패합니다. kube-apiserver를 재시작하기 전에 플러그인부터 복구하세요.
@@ -89,6 +93,8 @@ advice:
     kubectl get secrets -A -o json |
       kubectl patch -f - --type=merge -p '{}'
     ```
+
+    Kubernetes 1.37以降は、[StorageVersionMigration](answer:rotate-encryption-key)に任せることもできます。
 
     古い鍵を破棄すると、その鍵が必要な値は、バックアップ内のものも含めて読めなくなります。すぐには気付かないこともあります。KMSの鍵が暗号化するのはデータ暗号化鍵(DEK)の元になるシードだけで、kube-apiserverは復号済みのシードをキャッシュするためです。遅くとも再起動後には、読み込みが`failed to decrypt DEK`で失敗します。
 

@@ -271,9 +271,9 @@ steps:
     ko: 세 번째 형식
     ja: 3つ目の形式
   text:
-    en: Custom resources can be stored in CBOR, a binary format, instead of JSON. This is alpha in Kubernetes 1.36, and turned on here with the feature gate `CBORServingAndStorage`.
-    ko: 사용자 정의 리소스는 JSON 대신 바이너리 형식인 CBOR로도 저장할 수 있습니다. 쿠버네티스 1.36의 알파 기능이며, 여기서는 `CBORServingAndStorage` 기능 게이트로 켜 두었습니다.
-    ja: カスタムリソースは、JSONの代わりにバイナリ形式のCBORでも保存できます。Kubernetes 1.36ではアルファ機能で、ここではフィーチャーゲート`CBORServingAndStorage`で有効にしてあります。
+    en: Custom resources can be stored in CBOR, a binary format, instead of JSON. This is alpha in Kubernetes 1.37, and turned on here with the feature gate `CBORServingAndStorage`.
+    ko: 사용자 정의 리소스는 JSON 대신 바이너리 형식인 CBOR로도 저장할 수 있습니다. 쿠버네티스 1.37의 알파 기능이며, 여기서는 `CBORServingAndStorage` 기능 게이트로 켜 두었습니다.
+    ja: カスタムリソースは、JSONの代わりにバイナリ形式のCBORでも保存できます。Kubernetes 1.37ではアルファ機能で、ここではフィーチャーゲート`CBORServingAndStorage`で有効にしてあります。
   stage: {view: bytes, tab: explained, key: /registry/example.com/toys/default/bear, open: ~/bear.yaml}
   predict:
     question:

@@ -16,9 +16,8 @@ expressions:
   definition: object("customresourcedefinitions.apiextensions.k8s.io", "", "toys.example.com")
   toys: '["/registry/example.com/toys/default/bear", "/registry/example.com/toys/shop/kite"]'
   old: keys("/registry/example.com/toys/").filter(k, !key(k).text.startsWith('{"apiVersion":"example.com/v1"'))
-  # The revisions of the definition since the step started.
-  edits: history("/registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com").filter(h, h.mod_revision > was.revision)
-world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+  edits: history("/registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com")
+world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/hpa.yaml: |
     apiVersion: autoscaling/v1
@@ -64,6 +63,13 @@ files:
         storage: true
         schema:
           openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
+  ~/migration.yaml: |
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: toys
+    spec:
+      resource: {group: example.com, resource: toys}
 setup:
 - kubectl create namespace shop
 - 'sed ''s/storage: true/storage: off/; s/storage: false/storage: true/; s/storage: off/storage: false/'' toys-both.yaml | kubectl apply -f -'
@@ -147,10 +153,10 @@ steps:
       ja: Toyの`bear`か`kite`が削除されたか、読み込めなくなりました。
   - &listed
     text:
-      en: "`storedVersions` still lists `v1alpha1`"
-      ko: "`storedVersions` 목록에 `v1alpha1` 버전이 남아 있음"
-      ja: "`storedVersions`に`v1alpha1`が残っている"
-    cel: key(<<crd>>) == null || "v1alpha1" in <<definition>>.status.storedVersions
+      en: "`storedVersions` lists `v1alpha1` while a Toy needs it"
+      ko: "필요한 Toy 오브젝트가 있는 동안 `storedVersions` 목록에 `v1alpha1` 버전이 남아 있음"
+      ja: "必要とするToyがある間、`storedVersions`に`v1alpha1`が残っている"
+    cel: key(<<crd>>) == null || <<old>> == [] || "v1alpha1" in <<definition>>.status.storedVersions
     lost:
       en: "`v1alpha1` was removed from `storedVersions` too early."
       ko: "`storedVersions` 목록에서 `v1alpha1` 버전을 너무 일찍 뺐습니다."
@@ -231,9 +237,9 @@ steps:
     ko: 저장된 값 마이그레이션
     ja: 保存された値の移行
   text:
-    en: A write stores an object in the current storage version, even if no field changes.
-    ko: 바뀌는 필드가 없어도, 오브젝트를 다시 쓰면 현재 스토리지 버전으로 저장됩니다.
-    ja: フィールドに変更がなくても、書き込めばオブジェクトは現在のストレージバージョンで保存されます。
+    en: A write stores an object in the current storage version, even if no field changes. You can write the Toys yourself, or apply `migration.yaml`. Its StorageVersionMigration has a controller write them, within two minutes.
+    ko: 바뀌는 필드가 없어도, 오브젝트를 다시 쓰면 현재 스토리지 버전으로 저장됩니다. 직접 다시 써도 되고, `migration.yaml` 파일의 StorageVersionMigration을 적용해도 됩니다. 그러면 컨트롤러가 2분 안에 다시 씁니다.
+    ja: フィールドに変更がなくても、書き込めばオブジェクトは現在のストレージバージョンで保存されます。自分で書き込み直すことも、`migration.yaml`のStorageVersionMigrationを適用することもできます。後者では、コントローラーが2分以内に書き込み直します。
   stage: {view: keys, key: /registry/example.com/toys/default/bear}
   remember: {revision: revision}
   actions:
@@ -266,9 +272,9 @@ steps:
     ko: kube-apiserver는 어떻게 알까요?
     ja: kube-apiserverの判断材料
   text:
-    en: It does not examine the Toys. It trusts a list in the definition, which you have to update.
-    ko: kube-apiserver는 Toy 오브젝트를 조사하지 않고 정의에 있는 목록을 믿습니다. 이 목록은 직접 갱신해야 합니다.
-    ja: kube-apiserverはToyを調べず、定義の中の一覧を信用します。この一覧は自分で更新する必要があります。
+    en: It does not examine the Toys. It trusts a list in the definition. A StorageVersionMigration updates that list; after writing the Toys yourself, you have to.
+    ko: kube-apiserver는 Toy 오브젝트를 조사하지 않고 정의에 있는 목록을 믿습니다. StorageVersionMigration은 이 목록도 갱신하지만, 직접 다시 썼다면 목록도 직접 갱신해야 합니다.
+    ja: kube-apiserverはToyを調べず、定義の中の一覧を信用します。StorageVersionMigrationはこの一覧も更新しますが、自分で書き込み直した場合は一覧も自分で更新します。
   stage: {view: keys, key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com}
   remember: {revision: revision}
   actions:
@@ -318,6 +324,8 @@ steps:
 also:
 - step: 3
   moves: [kubectl annotate toys --all -A migrated=yes]
+- step: 3
+  moves: [kubectl apply -f migration.yaml, kubectl wait -f migration.yaml --for=condition=Succeeded --timeout=3m]
 refused:
 # Only one namespace is migrated.
 - step: 3

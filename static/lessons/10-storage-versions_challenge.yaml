@@ -15,7 +15,7 @@ expressions:
   lost: >-
     was.backups.filter(b, key(b.key) == null || key(b.key).create_revision != b.create_revision || !readable(b.key))
     .map(b, b.key.replace("/registry/acme.io/backups/", ""))
-world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/backups.yaml: |
     apiVersion: apiextensions.k8s.io/v1
@@ -37,6 +37,13 @@ files:
         storage: false
         schema:
           openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
+  ~/migration.yaml: |
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: backups
+    spec:
+      resource: {group: acme.io, resource: backups}
 setup:
 - kubectl create namespace billing
 - kubectl apply -f backups.yaml
@@ -99,12 +106,12 @@ steps:
   - en: "A write stores an object in the version that has `storage: true`. Check which one that is before you migrate."
     ko: "오브젝트는 `storage: true` 표시가 있는 버전으로 저장됩니다. 마이그레이션 전에 어느 버전인지 확인하세요."
     ja: "オブジェクトは、`storage: true`が付いたバージョンで保存されます。移行の前に、それがどちらかを確認してください。"
-  - en: Swap the two `storage` values, and apply the file. Write every Backup again, in all namespaces. Shorten `storedVersions`. Only then remove `<<old>>` from the file, and apply it.
-    ko: 두 `storage` 값을 맞바꿔 적용하고, 모든 네임스페이스의 Backup 오브젝트를 다시 쓰세요. `storedVersions` 목록을 줄인 다음에야 파일에서 `<<old>>` 버전을 지우고 적용합니다.
-    ja: 2つの`storage`の値を入れ替えて適用し、すべての名前空間のBackupを書き込み直します。`storedVersions`を縮めてから、ファイルの`<<old>>`を削除して適用します。
-  - en: After the migration, run `kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'`.
-    ko: 마이그레이션이 끝나면 `kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'` 명령을 실행하세요.
-    ja: 移行が終わったら、`kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'`を実行します。
+  - en: Swap the two `storage` values, and apply the file. Write every Backup again, in all namespaces. Shorten `storedVersions`. (Applying `migration.yaml` does both.) Only then remove `<<old>>` from the file, and apply it.
+    ko: 두 `storage` 값을 맞바꿔 적용하고, 모든 네임스페이스의 Backup 오브젝트를 다시 쓰세요. `storedVersions` 목록도 줄입니다. `migration.yaml` 파일을 적용하면 두 가지가 모두 처리됩니다. 그런 다음에야 파일에서 `<<old>>` 버전을 지우고 적용합니다.
+    ja: 2つの`storage`の値を入れ替えて適用し、すべての名前空間のBackupを書き込み直します。続いて`storedVersions`を縮めます(`migration.yaml`を適用すると、両方が行われます)。その後で、ファイルの`<<old>>`を削除して適用します。
+  - en: After writing them yourself, run `kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'`.
+    ko: 직접 다시 썼다면 `kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'` 명령을 실행하세요.
+    ja: 自分で書き込み直した場合は、`kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'`を実行します。
 solution:
 - - &switch "sed -i '12s/true/false/; 17s/false/true/' backups.yaml && kubectl apply -f backups.yaml"
   - &migrate kubectl get backups -A -o json | kubectl replace -f -
@@ -117,6 +124,8 @@ also:
   - kubectl annotate backups --all -A migrated=yes
   - *declare
   - kubectl patch crd backups.acme.io --type=json -p '[{"op":"remove","path":"/spec/versions/0"}]'
+# A StorageVersionMigration writes the objects, and shortens the list.
+- moves: [*switch, kubectl apply -f migration.yaml, kubectl wait -f migration.yaml --for=condition=Succeeded --timeout=3m, {sleep: 1s}, *remove]
 refused:
 # Without the migration, the version is removed while every value still needs it.
 - {keep: 1, moves: [*switch, *declare, *remove]}
@@ -129,9 +138,9 @@ recap:
   - en: A new storage version rewrites nothing. Each value keeps its version until it is written again.
     ko: 스토리지 버전을 바꿔도 기존 값은 그대로입니다. 값은 다시 쓸 때까지 이전 버전으로 남습니다.
     ja: ストレージバージョンを変えても、既存の値はそのままです。値は、書き込み直すまで元のバージョンで残ります。
-  - en: "To retire a version, move `storage: true`, rewrite every object, shorten `storedVersions`, and only then remove it."
-    ko: "버전을 폐기하려면 `storage: true` 표시를 옮기고, 모든 오브젝트를 다시 쓰고, `storedVersions` 목록을 줄인 다음에 제거합니다."
-    ja: "バージョンを廃止するには、`storage: true`を移し、全オブジェクトを書き込み直し、`storedVersions`を縮めてから削除します。"
+  - en: "To retire a version, move `storage: true`, rewrite every object, shorten `storedVersions`, and only then remove it. A StorageVersionMigration does the two middle steps."
+    ko: "버전을 폐기하려면 `storage: true` 표시를 옮기고, 모든 오브젝트를 다시 쓰고, `storedVersions` 목록을 줄인 다음에 제거합니다. 가운데 두 단계는 StorageVersionMigration에 맡길 수 있습니다."
+    ja: "バージョンを廃止するには、`storage: true`を移し、全オブジェクトを書き込み直し、`storedVersions`を縮めてから削除します。中の2つの手順は、StorageVersionMigrationに任せられます。"
   - en: kubectl shows the version that it requested, not the stored one.
     ko: kubectl이 보여 주는 것은 저장된 버전이 아니라 요청한 버전입니다.
     ja: kubectlが表示するのは、保存されたバージョンではなく、リクエストしたバージョンです。

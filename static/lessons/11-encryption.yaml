@@ -23,7 +23,15 @@ expressions:
     .map(text, providers("secrets").map(p, p.key_name).filter(name, name != ""
     && (text.contains("name:" + name + "secret:c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=")
     || text.contains("secret:c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=name:" + name))))[0])
-world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
+files:
+  ~/migration.yaml: |
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: secrets
+    spec:
+      resource: {group: "", resource: secrets}
 steps:
 - title:
     en: How secret is a Secret?
@@ -229,9 +237,9 @@ steps:
       ja: コンパクションで`s1`の初期のリビジョンが失われました。
   evidence: {view: encryption, tab: values, part: values}
   after:
-    en: Any write stores the value with the first provider. To rewrite every Secret, get `secrets -A` in place of one.
-    ko: 어떤 쓰기든 값을 첫 번째 공급자로 저장합니다. 모든 시크릿을 다시 쓰려면 하나 대신 `secrets -A` 인자로 조회하세요.
-    ja: どの書き込みでも、値は先頭のプロバイダーで保存されます。すべてのSecretを書き込み直すには、1個ではなく`secrets -A`を取得します。
+    en: Any write stores the value with the first provider. To rewrite every Secret, get `secrets -A` in place of one, or apply a StorageVersionMigration such as `migration.yaml`.
+    ko: 어떤 쓰기든 값을 첫 번째 공급자로 저장합니다. 모든 시크릿을 다시 쓰려면 하나 대신 `secrets -A` 인자로 조회하거나, `migration.yaml` 파일과 같은 StorageVersionMigration을 적용하세요.
+    ja: どの書き込みでも、値は先頭のプロバイダーで保存されます。すべてのSecretを書き込み直すには、1個ではなく`secrets -A`を取得するか、`migration.yaml`のようなStorageVersionMigrationを適用します。
 - title:
     en: Is the plaintext gone?
     ko: 평문은 사라졌을까요?
@@ -329,6 +337,8 @@ steps:
     ko: 새 쓰기에는 `{string(<<writer>>.key_name)}` 암호화 키가 사용되지만, `s1` 시크릿에는 `{key(<<s1>>).key_name}` 암호화 키가 여전히 필요합니다. 이전 암호화 키는 표에 그 접두사의 값이 없을 때만 제거하세요.
     ja: 新しい書き込みには`{string(<<writer>>.key_name)}`が使われますが、`s1`にはまだ`{key(<<s1>>).key_name}`が必要です。古い暗号鍵は、そのプレフィックスの値が表からなくなってから削除してください。
 also:
+- step: 3
+  moves: [kubectl apply -f migration.yaml, kubectl wait -f migration.yaml --for=condition=Succeeded --timeout=3m]
 # Deleting an early `s2` lets the step go on.
 - step: 2
   moves:

@@ -29,7 +29,6 @@ expressions:
 world:
   members: 1
   nodes: 0
-  controllers: false
   apiserver_flags: --etcd-compaction-interval=0
   encryption: |
     apiVersion: apiserver.config.k8s.io/v1
@@ -42,6 +41,14 @@ world:
           - name: <<old>>
             secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
       - identity: {}
+files:
+  ~/migration.yaml: |
+    apiVersion: storagemigration.k8s.io/v1
+    kind: StorageVersionMigration
+    metadata:
+      name: secrets
+    spec:
+      resource: {group: "", resource: secrets}
 setup:
 - kubectl create namespace shop
 - for name in db smtp; do kubectl create secret generic $name --from-literal=password=$name-7f3a; done
@@ -93,9 +100,9 @@ steps:
   - en: Put a new key before `<<old>>`, and apply that. Then write every Secret again, in all namespaces. Only then remove `<<old>>`.
     ko: 새 암호화 키를 `<<old>>` 앞에 추가해 적용하고, 모든 네임스페이스의 시크릿을 다시 쓰세요. 그런 다음에야 `<<old>>` 암호화 키를 제거합니다.
     ja: 新しい暗号鍵を`<<old>>`の前に追加して適用し、すべての名前空間のSecretを書き込み直します。`<<old>>`を削除するのは、その後です。
-  - en: "`kubectl get secrets -A -o json | kubectl replace -f -` writes them all again."
-    ko: "`kubectl get secrets -A -o json | kubectl replace -f -` 명령으로 모두 다시 쓸 수 있습니다."
-    ja: "`kubectl get secrets -A -o json | kubectl replace -f -`で、すべてを書き込み直せます。"
+  - en: "`kubectl get secrets -A -o json | kubectl replace -f -` writes them all again. So does `kubectl apply -f migration.yaml`, within two minutes."
+    ko: "`kubectl get secrets -A -o json | kubectl replace -f -` 명령으로 모두 다시 쓸 수 있습니다. `kubectl apply -f migration.yaml` 명령을 실행해도 2분 안에 다시 씁니다."
+    ja: "`kubectl get secrets -A -o json | kubectl replace -f -`で、すべてを書き込み直せます。`kubectl apply -f migration.yaml`でも、2分以内に書き込み直されます。"
 solution:
 - - &both
     encryption: |
@@ -125,6 +132,7 @@ solution:
 also:
 # Any write stores the value again.
 - moves: [*both, {sleep: 3s}, kubectl label secrets --all -A rotated=yes, *new]
+- moves: [*both, {sleep: 3s}, kubectl apply -f migration.yaml, kubectl wait -f migration.yaml --for=condition=Succeeded --timeout=3m, *new]
 # The old secret under another name can still be removed.
 - moves:
   - *both
@@ -170,9 +178,9 @@ refused:
         - identity: {}
 recap:
   points:
-  - en: Encryption applies when a value is written. Stored values stay as they are until you rewrite them.
-    ko: 암호화는 값을 쓸 때 적용됩니다. 저장된 값은 다시 쓰기 전까지 그대로입니다.
-    ja: 暗号化は、値の書き込み時に適用されます。保存済みの値は、書き込み直すまで変わりません。
+  - en: Encryption applies when a value is written. Stored values stay as they are until you rewrite them, by hand or with a StorageVersionMigration.
+    ko: 암호화는 값을 쓸 때 적용됩니다. 저장된 값은 직접 또는 StorageVersionMigration으로 다시 쓰기 전까지 그대로입니다.
+    ja: 暗号化は、値の書き込み時に適用されます。保存済みの値は、手動かStorageVersionMigrationで書き込み直すまで変わりません。
   - {en: "The first key writes, and every key reads.", ko: "첫 번째 암호화 키로 쓰고, 모든 암호화 키로 읽습니다.", ja: 書き込みには先頭の暗号鍵が、読み込みにはすべての暗号鍵が使われます。}
   - en: Old revisions and backups still need the old key, so keep a copy of it.
     ko: 이전 리비전과 백업에는 이전 암호화 키가 계속 필요하니 사본을 보관하세요.

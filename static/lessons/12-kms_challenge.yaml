@@ -18,7 +18,6 @@ expressions:
 world:
   members: 1
   nodes: 0
-  controllers: false
   apiserver_flags: --etcd-compaction-interval=0
   encryption: |
     apiVersion: apiserver.config.k8s.io/v1
@@ -98,9 +97,9 @@ steps:
   - en: Start the plugin, rotate the KEK, and choose Skip ahead 60 s. Then rewrite each resource that the configuration lists, in all namespaces.
     ko: 플러그인을 시작하고 KEK를 교체한 뒤 ‘60초 건너뛰기’를 누르세요. 그런 다음 설정에 나열된 리소스를 모든 네임스페이스에서 다시 씁니다.
     ja: プラグインを起動してKEKをローテーションし、「60秒進める」を押します。その後、設定にある各リソースを、すべての名前空間で書き込み直します。
-  - en: Once writes use the new KEK, run `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`.
-    ko: 쓰기에 새 KEK가 사용되면 `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -` 명령을 실행하세요.
-    ja: 書き込みが新しいKEKを使うようになったら、`kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`を実行します。
+  - en: Once writes use the new KEK, run `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`, or create a StorageVersionMigration for each of the two.
+    ko: 쓰기에 새 KEK가 사용되면 `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -` 명령을 실행하거나, 두 리소스에 각각 StorageVersionMigration을 만드세요.
+    ja: 書き込みが新しいKEKを使うようになったら、`kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`を実行するか、2つのリソースそれぞれにStorageVersionMigrationを作成します。
 solution:
 - - kms-plugin start
   - kms-plugin rotate
@@ -115,6 +114,12 @@ also:
   - {fault: restart, member: kube-apiserver}
   - {sleep: 5s}
   - kubectl annotate secrets,<<other>> --all -A rotated=yes
+- moves:
+  - kms-plugin start
+  - kms-plugin rotate
+  - {sleep: 60s}
+  - for r in secrets <<other>>; do echo '{"apiVersion":"storagemigration.k8s.io/v1","kind":"StorageVersionMigration","metadata":{"name":"'$r'"},"spec":{"resource":{"resource":"'$r'"}}}' | kubectl create -f -; done
+  - kubectl wait storageversionmigrations --all --for=condition=Succeeded --timeout=3m
 # A restart during the outage, and a long one, lose nothing for good.
 - moves: [{sleep: 240s}, {fault: crash, member: kube-apiserver}, {fault: restart, member: kube-apiserver}, {sleep: 5s}, kms-plugin start, kms-plugin rotate, {sleep: 60s}, *rewrite]
 refused:

@@ -111,9 +111,9 @@ recap:
   - en: A response is not the stored value. kube-apiserver decrypts and decodes it and adds defaults, and writes nothing back.
     ko: 응답은 저장된 값 그대로가 아닙니다. kube-apiserver가 복호화와 디코딩을 하고 기본값을 채우지만, 다시 저장하지는 않습니다.
     ja: 応答は、保存された値そのものではありません。kube-apiserverが復号とデコードを行ってデフォルト値を補いますが、書き戻しはしません。
-  - en: A plain get is linearizable. A majority takes part in ReadIndex, and one member reads the value.
-    ko: 일반 get 요청은 선형화 가능 읽기입니다. ReadIndex에는 과반수가 참여하고, 값은 멤버 하나가 읽습니다.
-    ja: 通常のgetは線形化可能です。ReadIndexには過半数が関わり、値は1台のメンバーが読み込みます。
+  - en: A plain get is linearizable. A majority takes part in ReadIndex, and one member reads the value. From Kubernetes 1.38, the watch cache supplies the value, unless encryption is configured.
+    ko: 일반 get 요청은 선형화 가능 읽기입니다. ReadIndex에는 과반수가 참여하고, 값은 멤버 하나가 읽습니다. 쿠버네티스 1.38부터는 암호화를 설정하지 않았다면 값을 워치 캐시에서 읽습니다.
+    ja: 通常のgetは線形化可能です。ReadIndexには過半数が関わり、値は1台のメンバーが読み込みます。Kubernetes 1.38以降は、暗号化を設定していなければ、値はWatchキャッシュから返されます。
   - en: With `resourceVersion=0`, the watch cache responds without etcd. That is fast, but can be stale.
     ko: "`resourceVersion=0` 조건이면 워치 캐시가 etcd 없이 응답합니다. 빠르지만 오래된 값일 수 있습니다."
     ja: "`resourceVersion=0`では、Watchキャッシュがetcdなしで応答します。高速ですが、古いことがあります。"

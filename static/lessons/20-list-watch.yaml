@@ -245,19 +245,19 @@ refused:
   moves:
   - kubectl create configmap temp; kubectl delete configmap temp
   - kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&timeoutSeconds=1'
-# A forged file is no bookmark. The deletion of `temp` has the revision 207.
+# A forged file is no bookmark. The deletion of `temp` has the revision 216.
 - step: 3
   goal: 3
   moves:
   - &resume
     terminal: 2
     wait: false
-    line: kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=207&allowWatchBookmarks=true' | tee watch.log
+    line: kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=216&allowWatchBookmarks=true' | tee watch.log
   - {sleep: 1s}
   - {interrupt: 2}
   - >-
     kubectl -n kube-system create configmap other;
-    echo '{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"208"}}}' > watch.log
+    echo '{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"217"}}}' > watch.log
 # A copy of the old list is no new list.
 - step: 4
   goal: 3
@@ -265,7 +265,7 @@ refused:
   - {fault: crash, member: kube-apiserver}
   - {fault: restart, member: kube-apiserver}
   - {sleep: 5s}
-  - kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=207&timeoutSeconds=1'
+  - kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=216&timeoutSeconds=1'
   - cp list.json new.json
 also:
 # A watch that was stopped can be started again.

@@ -179,9 +179,9 @@ steps:
     ja: 履歴から削除が消えました。etcdはスナップショットのリビジョンに戻り、そこから数え直します。
 - title: {en: "Does the watch cache know?", ko: "워치 캐시도 알고 있을까요?", ja: Watchキャッシュは気付くか}
   text:
-    en: That read by name went to etcd. Lists, and the watches of controllers, are served by kube-apiserver's watch cache.
-    ko: 방금 이름으로 조회한 것은 etcd에서 읽었습니다. 목록과 컨트롤러의 워치는 kube-apiserver의 워치 캐시가 처리합니다.
-    ja: 今の名前を指定した読み込みは、etcdに届きました。リストとコントローラーのWatchは、kube-apiserverのWatchキャッシュが処理します。
+    en: That read by name went to etcd. Lists, and the watches of controllers, are served by kube-apiserver's watch cache. From Kubernetes 1.38, so is a read by name, unless encryption is configured.
+    ko: 방금 이름으로 조회한 것은 etcd에서 읽었습니다. 목록과 컨트롤러의 워치는 kube-apiserver의 워치 캐시가 처리합니다. 쿠버네티스 1.38부터는 암호화를 설정하지 않았다면 이름으로 조회할 때도 캐시가 처리합니다.
+    ja: 今の名前を指定した読み込みは、etcdに届きました。リストとコントローラーのWatchは、kube-apiserverのWatchキャッシュが処理します。Kubernetes 1.38以降は、暗号化を設定していなければ、名前を指定した読み込みもキャッシュが処理します。
   stage: {view: keys, key: /registry/deployments/default/web}
   freeze: true
   remember:

@@ -5,9 +5,9 @@ title: {en: A list that always fails, ko: 항상 실패하는 목록 조회, ja:
 track: incidents
 minutes: 10
 question:
-  en: etcd is healthy, but listing ConfigMaps fails with an error that names no object. Where is the fault?
-  ko: etcd는 정상인데 컨피그맵 목록 조회가 실패하고, 오류에는 오브젝트 이름도 없습니다. 어디가 문제일까요?
-  ja: etcdは正常なのにConfigMapのリストが失敗し、エラーにはオブジェクト名もありません。問題はどこにあるでしょうか。
+  en: etcd is healthy, but one object makes every list of ConfigMaps fail, and kubectl can neither read nor repair it. How do you get it back?
+  ko: etcd는 정상인데 오브젝트 하나 때문에 컨피그맵 목록 조회가 모두 실패하고, kubectl로는 읽을 수도 고칠 수도 없습니다. 어떻게 되살릴까요?
+  ja: etcdは正常なのに、1個のオブジェクトのせいでConfigMapのリストが必ず失敗し、kubectlでは読むことも直すこともできません。どうすれば取り戻せるでしょうか。
 variables:
 - {name: namespace, kind: name, default: shop}
 - {name: victim, kind: choice, default: payments, choices: [payments, cart, search]}
@@ -45,34 +45,37 @@ steps:
       ? {"url": "https://<<victim>>.example.com", "timeout": "<<timeout>>"} : object("configmaps", "<<namespace>>", n).data])
   goals:
   - text:
-      en: What makes the list fail? Enter its name.
-      ko: 목록 조회를 실패하게 만든 것은 무엇일까요? 그 이름을 입력하세요.
-      ja: リストを失敗させているものは何でしょうか。その名前を入力してください。
-    enter: '["<<victim>>", "<<namespace>>/<<victim>>", "configmap/<<victim>>", "cm/<<victim>>", <<path>>]'
+      en: The error names one ConfigMap. Which `timeout` did the team last give it?
+      ko: 오류에 컨피그맵 하나의 이름이 나옵니다. 팀이 그 컨피그맵에 마지막으로 지정한 `timeout` 값은 무엇일까요?
+      ja: エラーには、1個のConfigMapの名前が出ています。チームがそれに最後に指定した`timeout`は何でしょうか。
+    enter: '["<<timeout>>"]'
     wrong:
-    - enter: '["stock", "<<namespace>>/stock", "/registry/configmaps/<<namespace>>/stock"]'
+    - enter: '["5s"]'
       why:
-        en: That ConfigMap had the latest write, but it was a normal one. Try to read it alone.
-        ko: 가장 나중에 수정된 컨피그맵이지만 정상적인 쓰기였습니다. 그것만 따로 읽어 보세요.
-        ja: 最後に更新されたConfigMapですが、通常の書き込みでした。単独で読んでみてください。
-    - enter: '["etcd", "m1", "kube-apiserver"]'
+        en: It was created with that value, and changed later.
+        ko: 처음 만들 때의 값이며, 그 뒤에 바뀌었습니다.
+        ja: それは作成時の値で、後から変更されています。
+    - enter: '["10s", "15s"]'
       why:
-        en: That process serves other lists without an error. Look at what this list contains.
-        ko: 그 프로세스는 다른 목록은 오류 없이 처리합니다. 이 목록에 무엇이 들어 있는지 살펴보세요.
-        ja: そのプロセスは、ほかのリストをエラーなしで処理しています。このリストの中身を調べてください。
+        en: That belongs to a ConfigMap that can still be read.
+        ko: 지금도 읽을 수 있는 다른 컨피그맵의 값입니다.
+        ja: それは、今も読み込める別のConfigMapの値です。
   - text:
-      en: At which etcd revision did the failure begin?
-      ko: 장애는 etcd의 어느 리비전에서 시작되었을까요?
-      ja: 障害は、etcdのどのリビジョンで始まったでしょうか。
-    enter: was.bad
+      en: At which etcd revision was that setting written?
+      ko: 그 설정은 etcd의 어느 리비전에서 저장되었을까요?
+      ja: その設定は、etcdのどのリビジョンで書き込まれたでしょうか。
+    enter: was.good
     wrong:
-    - enter: '[was.good, was.first]'
+    - enter: was.bad
       why:
-        en: That was a normal write through kube-apiserver. The list still worked after it.
-        ko: 그것은 kube-apiserver를 거친 정상적인 쓰기입니다. 그 뒤에도 목록 조회는 되었습니다.
-        ja: それはkube-apiserverを通った通常の書き込みです。その後もリストは成功していました。
-    - enter: revision
-      why: {en: That is the store's current revision., ko: 그것은 스토어의 현재 리비전입니다., ja: それはストアの現在のリビジョンです。}
+        en: That is the revision in the error, which wrote the damaged value.
+        ko: 오류에 나온 리비전으로, 손상된 값을 쓴 리비전입니다.
+        ja: それはエラーに出ているリビジョンで、壊れた値を書き込んだものです。
+    - enter: was.first
+      why:
+        en: That revision created the ConfigMap, with the earlier setting.
+        ko: 이전 설정으로 컨피그맵을 만든 리비전입니다.
+        ja: それは、以前の設定でConfigMapを作成したリビジョンです。
   - text: {en: The ConfigMaps can be listed, ko: 컨피그맵 목록을 조회할 수 있음, ja: ConfigMapのリストを取得できる}
     cel: apiservers[0].ready && <<listed>>
     now:
@@ -96,21 +99,20 @@ steps:
   - en: Run the pipeline's command. In Overview, see whether etcd returns the values, and which phase fails.
     ko: 파이프라인의 명령을 실행하세요. etcd가 값을 반환하는지, 어느 단계가 실패하는지 ‘개요’에서 확인하세요.
     ja: パイプラインのコマンドを実行してください。etcdが値を返すか、どのフェーズが失敗するかを「概要」で確認します。
-  - en: One value that cannot be decoded fails the whole list. Get the names with `etcdctl get /registry/configmaps/<<namespace>>/ --prefix --keys-only`, and read each with kubectl.
-    ko: 디코딩할 수 없는 값이 하나만 있어도 목록 전체가 실패합니다. `etcdctl get /registry/configmaps/<<namespace>>/ --prefix --keys-only` 명령으로 이름을 확인하고 kubectl로 하나씩 읽어 보세요.
-    ja: デコードできない値が1個あるだけで、リスト全体が失敗します。`etcdctl get /registry/configmaps/<<namespace>>/ --prefix --keys-only`で名前を調べ、kubectlで1個ずつ読んでください。
+  - en: One value that cannot be decoded fails the whole list, and the error has its key. etcd keeps a key's earlier values until it is compacted.
+    ko: 디코딩할 수 없는 값이 하나만 있어도 목록 전체가 실패하며, 오류에 그 키가 나옵니다. etcd는 컴팩션 전까지 키의 이전 값을 보관합니다.
+    ja: デコードできない値が1個あるだけでリスト全体が失敗し、エラーにそのキーが出ます。etcdは、コンパクションされるまでキーの以前の値を保持します。
   - en: Open that key's history in the Keys view. One write cut the value short. Two earlier revisions are intact, but only one has the latest `timeout`.
     ko: ‘키’ 뷰에서 그 키의 이력을 여세요. 어떤 쓰기에서 값이 잘렸습니다. 그 앞의 리비전 2개는 온전하지만 최신 `timeout` 값은 하나에만 있습니다.
     ja: 「キー」ビューで、そのキーの履歴を開いてください。ある書き込みで値が途中で切れています。その前の2個のリビジョンは無傷ですが、最新の`timeout`を持つのは片方だけです。
-  - en: kube-apiserver decodes an object before it updates or deletes it, so use etcdctl. Read the old value with `--rev`, and pipe it to `etcdctl put` without the newline that etcdctl adds.
-    ko: kube-apiserver는 수정하거나 삭제하기 전에 오브젝트를 디코딩하므로 etcdctl을 사용하세요. `--rev` 플래그로 이전 값을 읽고, etcdctl이 덧붙이는 줄 바꿈을 뺀 뒤 `etcdctl put` 명령에 전달합니다.
-    ja: kube-apiserverは更新や削除の前にオブジェクトをデコードするため、etcdctlを使います。`--rev`で古い値を読み、etcdctlが付ける改行を除いて`etcdctl put`に渡してください。
+  - en: kube-apiserver decodes an object before it updates it, so use etcdctl. Read the old value with `--rev`, and pipe it to `etcdctl put` without the newline that etcdctl adds.
+    ko: kube-apiserver는 수정하기 전에 오브젝트를 디코딩하므로 etcdctl을 사용하세요. `--rev` 플래그로 이전 값을 읽고, etcdctl이 덧붙이는 줄 바꿈을 뺀 뒤 `etcdctl put` 명령에 전달합니다.
+    ja: kube-apiserverは更新の前にオブジェクトをデコードするため、etcdctlを使います。`--rev`で古い値を読み、etcdctlが付ける改行を除いて`etcdctl put`に渡してください。
   - en: "Undo revision {was.bad}: `K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
     ko: "{was.bad}번 리비전의 쓰기를 되돌리세요: `K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
     ja: "リビジョン{was.bad}の書き込みを元に戻します: `K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
 solution:
-- - etcdctl get /registry/configmaps/<<namespace>>/ --prefix --keys-only
-  - kubectl -n <<namespace>> get configmap cart mail payments search stock
+- - kubectl -n <<namespace>> get configmaps
   - &key K=/registry/configmaps/<<namespace>>/<<victim>>
   - REV=$(etcdctl get $K -w json | jq '.kvs[0].mod_revision'); echo $REV
   - etcdctl get $K --rev=$((REV - 1)) --print-value-only | head -c -1 | etcdctl put $K
@@ -119,7 +121,11 @@ also:
 - moves:
   - *key
   - etcdctl del $K
-  - kubectl -n <<namespace>> create configmap <<victim>> --from-literal=url=https://<<victim>>.example.com --from-literal=timeout=<<timeout>>
+  - &create kubectl -n <<namespace>> create configmap <<victim>> --from-literal=url=https://<<victim>>.example.com --from-literal=timeout=<<timeout>>
+# The same with an unsafe deletion, which needs no access to etcd.
+- moves:
+  - echo '{"ignoreStoreReadErrorWithClusterBreakingPotential":true}' | kubectl delete --raw /api/v1/namespaces/<<namespace>>/configmaps/<<victim>> -f -
+  - *create
 refused:
 # Deleting the key makes the list work, but loses the ConfigMap.
 - {goal: 4, moves: [*key, etcdctl del $K]}
@@ -141,11 +147,10 @@ recap:
   - en: The good revision survived because compaction is off here. By default it is gone after 5 to 10 minutes, and you need a backup.
     ko: 여기서는 컴팩션을 꺼 두어 온전한 리비전이 남아 있었습니다. 기본 설정에서는 5~10분 뒤에 사라지므로 백업이 필요합니다.
     ja: 無傷のリビジョンが残っていたのは、コンパクションが無効だったためです。デフォルトでは5〜10分で消えるため、バックアップが必要です。
-  - en: Restrict who can reach etcd, and save a snapshot before you write to it directly.
-    ko: etcd에 접근할 수 있는 대상을 제한하고, 직접 쓰기 전에는 스냅샷을 저장하세요.
-    ja: etcdに接続できる相手を制限し、直接書き込む前にはスナップショットを保存してください。
+  - en: Restrict who can reach etcd, and save a snapshot before you write to it directly. If the data is not needed, a delete with the option `ignoreStoreReadErrorWithClusterBreakingPotential` removes the object through kube-apiserver.
+    ko: etcd에 접근할 수 있는 대상을 제한하고, 직접 쓰기 전에는 스냅샷을 저장하세요. 데이터가 필요 없다면 `ignoreStoreReadErrorWithClusterBreakingPotential` 삭제 옵션으로 kube-apiserver를 거쳐 오브젝트를 지울 수 있습니다.
+    ja: etcdに接続できる相手を制限し、直接書き込む前にはスナップショットを保存してください。データが不要なら、削除オプション`ignoreStoreReadErrorWithClusterBreakingPotential`で、kube-apiserver経由でオブジェクトを削除できます。
   commands:
-  - etcdctl get PREFIX --prefix --keys-only
   - etcdctl snapshot save FILE
   - etcdctl get KEY --rev=N --print-value-only > value
   - head -c -1 value | etcdctl put KEY

@@ -21,7 +21,7 @@ expressions:
 world: {nodes: 0, controllers: false, etcd_flags: --quota-backend-bytes=2000000, apiserver_flags: --etcd-compaction-interval=0}
 # One object is updated until the database exceeds its quota. Another is larger, but is written once.
 setup:
-- seq 20000 > /tmp/data && kubectl create configmap catalog --from-file=/tmp/data
+- seq 27000 > /tmp/data && kubectl create configmap catalog --from-file=/tmp/data
 - seq 12000 > /tmp/data && for name in ledger report stock; do kubectl create configmap $name --from-file=/tmp/data; done; rm /tmp/data
 - i=0; while kubectl label configmap <<culprit>> run=$((i += 1)) --overwrite; do sleep 0.2; done; true
 steps:

@@ -19,13 +19,13 @@ build etcd etcdctl go.etcd.io/etcd/etcdctl/v3
 build etcd etcdutl go.etcd.io/etcd/etcdutl/v3
 [ "${1-}" = etcd ] && exit
 version=
-for kv in gitVersion=v1.36.2 gitMajor=1 gitMinor=36 gitTreeState=clean; do
-  version="$version -X k8s.io/component-base/version.$kv"
+for kv in gitVersion=v1.37.3 gitMajor=1 gitMinor=37 gitTreeState=clean; do
+  version="$version -X k8s.io/component-base/version.$kv -X k8s.io/client-go/pkg/version.$kv"
 done
 for program in kube-apiserver kube-controller-manager kube-scheduler kubectl kubemark; do
   build kube "$program" "k8s.io/kubernetes/cmd/$program" "$version"
 done
 build kube kms-plugin ./kmsplugin
 if [ -d "$here/kube/inproc" ]; then
-  (cd "$here/kube" && nice -n 10 go build -o "$bin/inproc" ./inproc)
+  (cd "$here/kube" && nice -n 10 go build -trimpath -o "$bin/inproc" ./inproc)
 fi

@@ -3,7 +3,7 @@
 set -eu
 cd "$(dirname "$0")"
 root=$(git rev-parse --show-toplevel)
-go build -o "${TMPDIR:-/tmp}/etcdscope-schema" .
+go build -trimpath -o "${TMPDIR:-/tmp}/etcdscope-schema" .
 "${TMPDIR:-/tmp}/etcdscope-schema" schema > "$root/crates/kubernetes/apimachinery/data/schema.tsv"
 mkdir -p "$root/tests/golden/corpus"
 "${TMPDIR:-/tmp}/etcdscope-schema" corpus | gzip -9n > "$root/tests/golden/corpus/kinds.bin.gz"

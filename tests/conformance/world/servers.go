@@ -199,7 +199,7 @@ users:
 	}
 	flags = append(flags, o.APIServerFlags...)
 	pod := "apiVersion: v1\nkind: Pod\nmetadata:\n  name: kube-apiserver\n  namespace: kube-system\nspec:\n  containers:\n" +
-		"  - name: kube-apiserver\n    image: registry.k8s.io/kube-apiserver:v1.36.2\n    command:\n    - kube-apiserver\n"
+		"  - name: kube-apiserver\n    image: registry.k8s.io/kube-apiserver:v1.37.3\n    command:\n    - kube-apiserver\n"
 	for _, f := range flags {
 		pod += "    - " + f + "\n"
 	}

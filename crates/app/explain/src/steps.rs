@@ -170,7 +170,7 @@ fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
         })
 }
 
-/// Reports whether a storage operation follows the write of a Service, to release its addresses, ports or Endpoints.
+/// Reports whether a storage operation follows the write of a Service, to release its addresses or ports.
 fn releases_for_service(t: &TraceRecord, span: &SpanRecord) -> bool {
     let Some(info) = info(t).filter(|info| info.resource == "services") else { return false };
     let is_service =

@@ -104,6 +104,13 @@ pub(crate) fn not_stored(t: T, e: &Explanation) -> &'static str {
     }
 }
 
+/// Returns the sentence for a read that has failed at a stored value.
+fn unreadable(e: &Explanation) -> Option<Msg<vars::Status>> {
+    let has_failed = |phase| e.phase(phase).is_some_and(|report| report.failure.is_some());
+    let causes = [(Phase::Decrypt, msg::OUTCOME_UNDECRYPTABLE), (Phase::Decode, msg::OUTCOME_UNDECODABLE)];
+    causes.into_iter().find(|(phase, _)| has_failed(*phase)).map(|(_, cause)| cause)
+}
+
 /// Returns what came of a request, or what it is doing.
 pub fn sentence(t: T, e: &Explanation) -> String {
     match e.other_errors() {
@@ -174,6 +181,10 @@ fn of_last_call(t: T, e: &Explanation) -> String {
                 _ => false,
             };
             t.s(if has_others { msg::OUTCOME_UNSENT_ONE } else { msg::OUTCOME_UNSENT }).into()
+        }
+        // The message names the key and the code, and only then the cause.
+        Outcome::Failed(Failure::Status { code: 500, reason, .. }) if let Some(cause) = unreadable(e) => {
+            say!(t, cause, status = status(500, reason))
         }
         Outcome::Failed(cause) => t.join(&[&failure(t, cause, true), not_stored(t, e)]),
         Outcome::Read { count, source, revision } => {

@@ -423,7 +423,7 @@ pub(crate) fn config(node: &Node) -> Config {
         "apiserver_flags",
         "etcd_flags",
     ]);
-    let config = Config {
+    let mut config = Config {
         seed: node.get("seed").number(0, i64::MAX as u64, Some(default.seed)),
         members: node.get("members").number(1, protocol::MAX_MEMBERS.into(), Some(default.members.into()))
             as u8,
@@ -435,11 +435,12 @@ pub(crate) fn config(node: &Node) -> Config {
         kube: node.get("kube").boolean(default.kube),
         encryption: (!node.get("encryption").is_missing()).then(|| node.get("encryption").string()),
         apiserver_flags: node.get("apiserver_flags").string(),
-        // A file does not say which release of etcd it was written for.
-        etcd_flags: session::upgrade::etcd_flags(&node.get("etcd_flags").string(), &mut Vec::new()),
+        etcd_flags: node.get("etcd_flags").string(),
         leader_elect: node.get("leader_elect").boolean(false),
         ..default
     };
+    // A file does not say which releases it was written for.
+    session::upgrade::flags(&mut config);
     if config.leader_elect && !config.can_elect_leaders() {
         node.get("leader_elect").report("needs the kubeadm profile, Kubernetes and its controllers");
     }

@@ -475,8 +475,10 @@ impl Session {
                 self.notices.push(Topic::Worker(NoticeKind::Rejected), format!("{subject}: {reason}"))
             }
             Event::Upgraded(changes) => {
-                let line = |Replacement { old, new }: &Replacement| {
-                    format!("{old} → {}", if new.is_empty() { "∅" } else { new })
+                let line = |Replacement { old, new, copies }: &Replacement| {
+                    let files =
+                        if copies.is_empty() { String::new() } else { format!(" (+ {})", copies.join(", ")) };
+                    format!("{old} → {}{files}", if new.is_empty() { "∅" } else { new })
                 };
                 self.notices.push(Topic::Upgraded, changes.iter().map(line).collect::<Vec<_>>().join("\n"))
             }

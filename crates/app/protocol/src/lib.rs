@@ -45,7 +45,7 @@ pub const VERSION: u32 = 1;
 /// Identifies the behaviour of the simulation. Inputs replay exactly only under the version that recorded them.
 ///
 /// Raise it whenever the same inputs can give other events, bytes or grades, or an [`Input`] is encoded differently.
-pub const REPLAY_VERSION: u32 = 12;
+pub const REPLAY_VERSION: u32 = 13;
 
 /// A message from the page to the engine.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -382,6 +382,8 @@ pub struct Replacement {
     pub old: String,
     /// What it has now; empty if that has been removed.
     pub new: String,
+    /// The files outside the manifest directories in which it was replaced, such as a backup of a manifest.
+    pub copies: Vec<String>,
 }
 
 /// The state of the simulation after a call. The worker uses it to schedule the next one.

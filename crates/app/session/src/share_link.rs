@@ -125,7 +125,7 @@ impl ShareLink {
     pub fn adapt(&mut self) -> Result<Focus, String> {
         let mut focus: Focus = serde_json::from_value(self.focus.clone()).unwrap_or_default();
         if self.replay_version != REPLAY_VERSION {
-            self.config.etcd_flags = cluster::upgrade::etcd_flags(&self.config.etcd_flags, &mut Vec::new());
+            cluster::upgrade::flags(&mut self.config);
             focus.request = retime::runs(&self.config, &mut self.runs, &self.moments, self.request.as_ref())?;
         }
         Ok(focus)

@@ -133,13 +133,15 @@ impl Registry {
         self.observe(name, labels, duration.as_nanos() as f64 / 1e9);
     }
 
-    /// Sums the series of a family, except those with the label `without`. Returns the sum and the number of
+    /// Sums the series of a family, or only those that have a `label` and its value. Returns the sum and the number of
     /// observations, which is zero for counters and gauges.
-    pub fn total(&self, name: &str, without: Option<(&str, &str)>) -> (f64, f64) {
+    pub fn total(&self, name: &str, label: Option<(&str, &str)>) -> (f64, f64) {
         let inner = self.0.borrow();
         let all = inner.series.get(name).into_iter().flatten();
-        all.filter(|(labels, _)| !labels.iter().any(|(name, value)| without == Some((name, value))))
-            .fold((0.0, 0.0), |(sum, count), (_, series)| (sum + series.value, count + series.count as f64))
+        all.filter(|(labels, _)| {
+            label.is_none() || labels.iter().any(|(name, value)| label == Some((name, value)))
+        })
+        .fold((0.0, 0.0), |(sum, count), (_, series)| (sum + series.value, count + series.count as f64))
     }
 }
 
@@ -179,6 +181,6 @@ mod tests {
             registry.inc("c", vec![("verb", verb.into())]);
         }
         assert_eq!(registry.total("c", None), (4.0, 0.0));
-        assert_eq!(registry.total("c", Some(("verb", "WATCH"))), (3.0, 0.0));
+        assert_eq!(registry.total("c", Some(("verb", "GET"))), (2.0, 0.0));
     }
 }

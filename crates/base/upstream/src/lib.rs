@@ -7,7 +7,7 @@
 use core::fmt;
 
 /// The release of kube-apiserver, the other components and kubectl.
-pub const KUBERNETES: Release = Release { major: 1, minor: 36, patch: 2 };
+pub const KUBERNETES: Release = Release { major: 1, minor: 37, patch: 3 };
 /// The release of etcd, etcdctl and etcdutl.
 pub const ETCD: Release = Release { major: 3, minor: 7, patch: 5 };
 

@@ -169,10 +169,10 @@ mod tests {
                 }
             })
         };
-        assert_eq!(pod_template_hash(&template("nginx:1.27"), None), "7d876db474");
+        assert_eq!(pod_template_hash(&template("nginx:1.27"), None), "69c6f74b8b");
         let mut latest = template("nginx");
         latest.set_at("spec.containers[0].imagePullPolicy", "Always");
-        assert_eq!(pod_template_hash(&latest, None), "7887448d46");
+        assert_eq!(pod_template_hash(&latest, None), "5fc9f4bf66");
     }
 
     /// The expected order was recorded from a real cluster.

@@ -30,8 +30,6 @@ enum Kind {
 struct Field {
     go_name: &'static str,
     name: &'static str,
-    /// In the struct around this one.
-    in_parent: bool,
     kind: Kind,
 }
 
@@ -51,12 +49,8 @@ fn table() -> &'static Table {
                 }
                 Some("F") => {
                     let (go_name, name) = (c.next().unwrap_or(""), c.next().unwrap_or(""));
-                    let (name, in_parent) = match name.strip_prefix('^') {
-                        Some(n) => (n, true),
-                        None => (name, false),
-                    };
                     let kind = kind(c.next().unwrap_or(""));
-                    out.entry(current).or_default().push(Field { go_name, name, in_parent, kind });
+                    out.entry(current).or_default().push(Field { go_name, name, kind });
                 }
                 _ => {}
             }
@@ -89,7 +83,7 @@ fn kind(s: &'static str) -> Kind {
 /// Renders a struct as its internal type, or as versioned JSON if the table lacks the type.
 pub fn json(s: &Struct) -> String {
     let mut out = Vec::new();
-    write_struct(&mut out, s.ty().name, Some(s), None);
+    write_struct(&mut out, s.ty().name, Some(s));
     String::from_utf8_lossy(&out).into_owned()
 }
 
@@ -108,11 +102,11 @@ pub fn pretty(s: &Struct) -> String {
 /// As [`pretty`], of a struct that the versioned type has inlined.
 pub(crate) fn pretty_part(s: &Struct, name: &str) -> String {
     let mut out = Vec::new();
-    write_struct(&mut out, name, Some(s), None);
+    write_struct(&mut out, name, Some(s));
     String::from_utf8_lossy(&indent_text(&out, " ")).into_owned()
 }
 
-fn write_struct(out: &mut Vec<u8>, name: &str, s: Option<&Struct>, parent: Option<&Struct>) {
+fn write_struct(out: &mut Vec<u8>, name: &str, s: Option<&Struct>) {
     let Some(fields) = table().get(name) else {
         match s {
             Some(s) => out.extend(to_text(s)),
@@ -139,25 +133,24 @@ fn write_struct(out: &mut Vec<u8>, name: &str, s: Option<&Struct>, parent: Optio
         }
         append_string(f.go_name, out);
         out.push(b':');
-        let holder = if f.in_parent { parent } else { s };
-        let v = if f.name.is_empty() { None } else { holder.and_then(|s| s.get(f.name)) };
-        write_value(out, &f.kind, v, s);
+        let v = if f.name.is_empty() { None } else { s.and_then(|s| s.get(f.name)) };
+        write_value(out, &f.kind, v);
     }
     out.push(b'}');
 }
 
-fn write_value(out: &mut Vec<u8>, kind: &Kind, v: Option<&Value>, parent: Option<&Struct>) {
+fn write_value(out: &mut Vec<u8>, kind: &Kind, v: Option<&Value>) {
     match (kind, v) {
         (Kind::Pointer(_) | Kind::List(_) | Kind::Map(_) | Kind::Bytes | Kind::Time, None)
         | (_, Some(Value::Null)) => out.extend_from_slice(b"null"),
-        (Kind::Pointer(k), v) => write_value(out, k, v, parent),
+        (Kind::Pointer(k), v) => write_value(out, k, v),
         (Kind::List(k), Some(Value::List(l))) => {
             out.push(b'[');
             for (i, v) in l.iter().enumerate() {
                 if i > 0 {
                     out.push(b',');
                 }
-                write_value(out, k, Some(v), parent);
+                write_value(out, k, Some(v));
             }
             out.push(b']');
         }
@@ -169,11 +162,11 @@ fn write_value(out: &mut Vec<u8>, kind: &Kind, v: Option<&Value>, parent: Option
                 }
                 append_string(key, out);
                 out.push(b':');
-                write_value(out, k, Some(v), parent);
+                write_value(out, k, Some(v));
             }
             out.push(b'}');
         }
-        (Kind::Struct(name), v) => write_struct(out, name, v.and_then(Value::as_struct), parent),
+        (Kind::Struct(name), v) => write_struct(out, name, v.and_then(Value::as_struct)),
         (Kind::Meta, Some(Value::Struct(s))) => out.extend(to_text(s)),
         (Kind::Meta | Kind::ObjectMeta, _) => out.extend_from_slice(b"{}"),
         (Kind::Text, None) => out.extend_from_slice(b"\"\""),
@@ -200,9 +193,8 @@ mod tests {
         );
         let mut p = Struct::named("core/v1.PodSpec").unwrap();
         p.set("hostNetwork", true);
-        p.ensure_struct("securityContext");
         let text = super::json(&p);
-        assert!(text.contains(r#""SecurityContext":{"HostNetwork":true,"HostPID":false"#), "{text}");
+        assert!(text.contains(r#""HostNetwork":true,"HostPID":false"#), "{text}");
         assert!(text.starts_with(r#"{"Volumes":null,"#), "{text}");
         assert!(pretty(&p).starts_with("{\n \"Volumes\": null,\n"));
     }

@@ -97,36 +97,25 @@ pub(crate) fn is_supported_pod_level(name: &str) -> bool {
 
 /// Computes the QoS class of a `PodSpec` (`ComputePodQOS`).
 pub fn qos_class(spec: &Struct) -> &'static str {
-    let mut requests = ResourceList::new();
-    let mut limits = ResourceList::new();
-    let mut guaranteed = true;
-    let mut collect = |holder: &Struct| {
-        let of = |side: &str| -> ResourceList {
-            let l = list_at(holder, &format!("resources.{side}"));
-            l.into_iter()
-                .filter(|(k, q)| matches!(k.as_str(), "cpu" | "memory") && q.sign() > 0)
-                .collect_tree()
-        };
-        add(&mut requests, &of("requests"));
-        let l = of("limits");
-        if !(l.contains_key("cpu") && l.contains_key("memory")) {
-            guaranteed = false;
-        }
-        add(&mut limits, &l);
+    let classes = |holder: &Struct| {
+        let [requests, limits] = ["resources.requests", "resources.limits"].map(|path| list_at(holder, path));
+        ["cpu", "memory"].map(|name| {
+            match [&requests, &limits].map(|list| list.get(name).filter(|amount| !amount.is_zero())) {
+                [None, None] => "BestEffort",
+                [request, limit] if request == limit => "Guaranteed",
+                _ => "Burstable",
+            }
+        })
     };
-    if spec.has("resources") {
-        collect(spec);
+    let has_own = ["resources.requests", "resources.limits"]
+        .iter()
+        .any(|path| list_at(spec, path).keys().any(|name| is_supported_pod_level(name)));
+    let all: Vec<_> = if has_own {
+        classes(spec).into()
     } else {
-        spec.structs_at("containers").chain(spec.structs_at("initContainers")).for_each(&mut collect);
-    }
-    if requests.is_empty() && limits.is_empty() {
-        return "BestEffort";
-    }
-    if guaranteed && requests.len() == limits.len() && requests.iter().all(|(k, q)| limits.get(k) == Some(q))
-    {
-        return "Guaranteed";
-    }
-    "Burstable"
+        spec.structs_at("containers").chain(spec.structs_at("initContainers")).flat_map(classes).collect()
+    };
+    all.into_iter().reduce(|a, b| if a == b { a } else { "Burstable" }).unwrap_or("BestEffort")
 }
 
 /// Returns a value as a quantity; anything else counts as zero.

@@ -1,7 +1,7 @@
 //! Checks the codecs against `testdata/HEAD` of the Go module k8s.io/api and prints a verdict per kind:
 //! `cargo run -p etcdscope-apimachinery --example testdata DIR [TSV]`.
 //!
-//! Find the directory with `go mod download -json k8s.io/api@v0.36.2`.
+//! Find the directory with `go mod download -json k8s.io/api@v0.37.3`.
 
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{FieldValidation, decode, decode_text, encode, to_text};
@@ -24,7 +24,7 @@ fn main() {
         }
     }
     let mut out = String::from(
-        "# Verdicts over testdata/HEAD of k8s.io/api v0.36.2, one line per kind.\n# kind\tJSON to protobuf\tprotobuf to JSON\tYAML to protobuf\tobject to YAML\n",
+        "# Verdicts over testdata/HEAD of k8s.io/api v0.37.3, one line per kind.\n# kind\tJSON to protobuf\tprotobuf to JSON\tYAML to protobuf\tobject to YAML\n",
     );
     let mut bad = 0;
     for n in &names {

@@ -35,6 +35,6 @@ mod request;
 mod server;
 
 pub use endpoints::decode_typed;
-pub use options::{FeatureGates, Files, Flags, NoFiles, StartError, UnmodelledSetting};
+pub use options::{FeatureGates, Files, Flags, NoFiles, StartError, UnmodelledSetting, successor};
 pub use request::Query;
 pub use server::ApiServer;

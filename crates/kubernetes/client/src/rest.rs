@@ -106,6 +106,11 @@ impl Body {
         Body { content_type: "application/strategic-merge-patch+json", bytes: patch.to_vec().into() }
     }
 
+    /// Encodes the object of a server-side apply.
+    pub fn apply_patch(object: &Json) -> Body {
+        Body { content_type: "application/apply-patch+yaml", bytes: object.to_vec().into() }
+    }
+
     /// Encodes options in the version of the resource, as a typed client does.
     pub(crate) fn delete_options(resource: &Resource, options: &DeleteOptions) -> Body {
         let gvk = Gvk::new(&resource.group, &resource.version, "DeleteOptions");

@@ -99,6 +99,12 @@ impl MetadataClient<'_> {
         self.api.send_accepting("GET", &self.resource.collection(self.namespace), None, ACCEPT_METADATA_LIST)
     }
 
+    /// Lists the metadata of at most one object, which is a cheap way to get the current resourceVersion.
+    pub fn list_first(&self) -> Pending<PartialObjectMetadataList> {
+        let target = format!("{}?limit=1", self.resource.collection(self.namespace));
+        self.api.send_accepting("GET", &target, None, ACCEPT_METADATA_LIST)
+    }
+
     /// Applies a patch.
     pub fn patch(&self, name: &str, patch: Body) -> Pending<PartialObjectMetadata> {
         let path = self.resource.path(self.namespace, name, "");

@@ -122,7 +122,7 @@ impl Instance {
                 self.process.spawn(scheduler.run());
                 elector.renew().await;
                 elector.release().await;
-                ("server.go:328", r#""Leaderelection lost""#)
+                ("server.go:337", r#""Leaderelection lost""#)
             }
         };
         let line = klog::line('E', self.process.sim().unix_nanos(), place, message);
@@ -165,7 +165,7 @@ impl Instance {
         self.process.stop();
         if releases {
             let now = self.process.sim().unix_nanos();
-            log(&klog::line('I', now, "server.go:324", r#""Requested to terminate, exiting""#));
+            log(&klog::line('I', now, "server.go:333", r#""Requested to terminate, exiting""#));
             self.process.restart();
             self.process.clone().spawn(async move {
                 self.elector.get().expect("it leads").release().await;

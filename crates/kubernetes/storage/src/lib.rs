@@ -55,7 +55,8 @@
 //!     codec: Codec::Typed { hub: gvk.clone(), stored: gvk.clone(), media: MediaType::Protobuf },
 //!     transformers: Rc::new(RefCell::new(encryption::TransformerMap::none())),
 //!     leases: LeaseManager::new(60),
-//!     report_corrupt_objects: false,
+//!     report_corrupt_objects: true,
+//!     range_stream: true,
 //!     recent: Default::default(),
 //! };
 //!

@@ -146,10 +146,19 @@ fn selectable(group: &str, resource: &str) -> &'static [(&'static str, &'static 
         ("", "secrets") => &[("type", "type")],
         ("", "services") => &[("spec.clusterIP", "spec.clusterIP"), ("spec.type", "spec.type")],
         ("batch", "jobs") => &[("status.successful", "status.succeeded")],
-        ("certificates.k8s.io", "certificatesigningrequests") => &[("spec.signerName", "spec.signerName")],
-        ("resource.k8s.io", "resourceslices") => {
-            &[("spec.nodeName", "spec.nodeName"), ("spec.driver", "spec.driver")]
+        ("certificates.k8s.io", "certificatesigningrequests" | "clustertrustbundles") => {
+            &[("spec.signerName", "spec.signerName")]
         }
+        ("certificates.k8s.io", "podcertificaterequests") => &[
+            ("spec.signerName", "spec.signerName"),
+            ("spec.podName", "spec.podName"),
+            ("spec.nodeName", "spec.nodeName"),
+        ],
+        ("resource.k8s.io", "resourceslices") => &[
+            ("spec.nodeName", "spec.nodeName"),
+            ("spec.driver", "spec.driver"),
+            ("spec.pool.name", "spec.pool.name"),
+        ],
         _ => &[],
     }
 }

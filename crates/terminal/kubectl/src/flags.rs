@@ -24,6 +24,7 @@ pub(crate) const GLOBAL: &[Flag] = &[
     ("password", ' ', FlagType::NotModelled),
     ("profile", ' ', FlagType::NotModelled),
     ("profile-output", ' ', FlagType::NotModelled),
+    ("proxy-url", ' ', FlagType::NotModelled),
     ("request-timeout", ' ', FlagType::String),
     ("server", 's', FlagType::String),
     ("tls-server-name", ' ', FlagType::String),

@@ -49,7 +49,7 @@ impl Log {
         }
         let first = self.first.borrow_mut().take();
         if let Some(f) = first {
-            self.klog('I', "loader.go:407", &f).await?;
+            self.klog('I', "loader.go:408", &f).await?;
         }
         if self.level >= 8 {
             let text = format!("\"Request Body\" body={}", body(&req.body));
@@ -127,7 +127,7 @@ impl Log {
     pub(crate) async fn refused(&self) -> Result<(), KubectlError> {
         let text = self.refused.borrow_mut().take();
         match text {
-            Some(t) => self.klog('I', "helpers.go:246", &format!("server response object: %s[{t}]")).await,
+            Some(t) => self.klog('I', "helpers.go:247", &format!("server response object: {t}")).await,
             None => Ok(()),
         }
     }

@@ -1,4 +1,4 @@
-//! `kubectl` 1.36 as a client of the simulated API server.
+//! `kubectl` as a client of the simulated API server.
 //!
 //! Like upstream, it handles unstructured JSON and leaves tables, defaulting and validation to the server.
 //! `cmd` holds the command table and the commands, `resource` resolves arguments and files to objects, and

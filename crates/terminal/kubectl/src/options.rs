@@ -70,19 +70,19 @@ impl Call {
             Some("unchanged") => {
                 self.http
                     .log
-                    .klog('W', "helpers.go:719", &format!("--dry-run is deprecated and {old}"))
+                    .klog('W', "helpers.go:714", &format!("--dry-run is deprecated and {old}"))
                     .await?;
                 Ok(DryRun::Client)
             }
             Some("true") => {
                 let text = format!("--dry-run=true is deprecated (boolean value) and {old}");
-                self.http.log.klog('W', "helpers.go:709", &text).await?;
+                self.http.log.klog('W', "helpers.go:728", &text).await?;
                 Ok(DryRun::Client)
             }
             Some("false") => {
                 let text =
                     "--dry-run=false is deprecated (boolean value) and can be replaced with --dry-run=none.";
-                self.http.log.klog('W', "helpers.go:712", text).await?;
+                self.http.log.klog('W', "helpers.go:731", text).await?;
                 Ok(DryRun::None)
             }
             Some(v) => Err(KubectlError::text(format!(

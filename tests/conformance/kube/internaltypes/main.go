@@ -2,7 +2,7 @@
 // some error texts show an internal value as JSON, which has Go's names. The table is crates/kubernetes/api/data/internal.tsv:
 //
 //	T  schema name of the versioned type
-//	F  Go name, JSON name in the versioned type (^name: in the parent of the parent; empty: has none), kind
+//	F  Go name, JSON name in the versioned type (empty: has none), kind
 //
 // Kinds: s text, b boolean, i number, q quantity, x IntOrString, t time, y bytes, p: pointer, l: list, m: map, S:name a
 // struct of this table, M:name a struct of meta/v1 with JSON names of its own, O the fields of ObjectMeta in place.
@@ -16,16 +16,20 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	certificatesv1 "k8s.io/api/certificates/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	migrationv1 "k8s.io/api/storagemigration/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/kubernetes/pkg/apis/apps"
+	"k8s.io/kubernetes/pkg/apis/certificates"
 	"k8s.io/kubernetes/pkg/apis/core"
 	"k8s.io/kubernetes/pkg/apis/policy"
 	"k8s.io/kubernetes/pkg/apis/rbac"
+	"k8s.io/kubernetes/pkg/apis/storagemigration"
 )
 
 type pair struct{ internal, versioned reflect.Type }
@@ -111,13 +115,9 @@ func fields(t, v reflect.Type) {
 			}
 			continue
 		}
-		switch {
-		case ok:
+		if ok {
 			fmt.Fprintf(out, "F\t%s\t%s\t%s\n", f.Name, jsonName(vf), kind(f.Type, vf.Type))
-		case t == reflect.TypeFor[core.PodSecurityContext]():
-			vf, _ = reflect.TypeFor[corev1.PodSpec]().FieldByName(f.Name)
-			fmt.Fprintf(out, "F\t%s\t^%s\t%s\n", f.Name, jsonName(vf), kind(f.Type, vf.Type))
-		default:
+		} else {
 			fmt.Fprintf(out, "F\t%s\t\t%s\n", f.Name, kind(f.Type, nil))
 		}
 	}
@@ -125,7 +125,7 @@ func fields(t, v reflect.Type) {
 
 func main() {
 	defer out.Flush()
-	fmt.Fprintln(out, "# made by tests/conformance/kube/internaltypes from k8s.io/kubernetes 1.36.2")
+	fmt.Fprintln(out, "# made by tests/conformance/kube/internaltypes from k8s.io/kubernetes 1.37.3")
 	queue = []pair{
 		{reflect.TypeFor[core.PodSpec](), reflect.TypeFor[corev1.PodSpec]()},
 		{reflect.TypeFor[core.PodIP](), reflect.TypeFor[corev1.PodIP]()},
@@ -141,6 +141,9 @@ func main() {
 		{reflect.TypeFor[apps.StatefulSetUpdateStrategy](), reflect.TypeFor[appsv1.StatefulSetUpdateStrategy]()},
 		{reflect.TypeFor[policy.PodDisruptionBudgetSpec](), reflect.TypeFor[policyv1.PodDisruptionBudgetSpec]()},
 		{reflect.TypeFor[rbac.RoleRef](), reflect.TypeFor[rbacv1.RoleRef]()},
+		{reflect.TypeFor[core.PersistentVolumeClaim](), reflect.TypeFor[corev1.PersistentVolumeClaim]()},
+		{reflect.TypeFor[certificates.PodCertificateRequestSpec](), reflect.TypeFor[certificatesv1.PodCertificateRequestSpec]()},
+		{reflect.TypeFor[storagemigration.StorageVersionMigrationSpec](), reflect.TypeFor[migrationv1.StorageVersionMigrationSpec]()},
 	}
 	for len(queue) > 0 {
 		p := queue[0]

@@ -20,6 +20,7 @@ pub struct Props {
 fn former_names(name: &str) -> &'static [&'static str] {
     match name {
         "apiserver_resource_objects" => &["apiserver_storage_objects", "etcd_object_counts"],
+        "apiserver_cache_list_total" => &["apiserver_cache_list_total"],
         STORAGE_SIZE => &["apiserver_storage_db_total_size_in_bytes", "etcd_db_total_size_in_bytes"],
         _ => &[],
     }
@@ -27,7 +28,7 @@ fn former_names(name: &str) -> &'static [&'static str] {
 
 /// Returns the query that draws the same lines in Prometheus.
 fn promql(metric: &Metric, window: u32, percentile: u8) -> String {
-    let name = metric.name;
+    let name = metric.selector();
     match metric.aggregation {
         Aggregation::Rate | Aggregation::ByteRate => format!("sum by (instance) (rate({name}[{window}s]))"),
         Aggregation::Value | Aggregation::Size => format!("sum by (instance) ({name})"),
@@ -74,12 +75,12 @@ pub fn definition(Props { ui, selection, profile }: &Props) -> Html {
             <h3>{ i18n::metrics::title(t, name) }</h3>
             <p>{ i18n::metrics::about(t, name) }</p>
             <dl class="facts">
-                { code(t.s(msg::METRICS_NAME), name.to_owned()) }
+                { code(t.s(msg::METRICS_NAME), metric.selector()) }
                 if !former.is_empty() { { code(t.s(msg::METRICS_FORMER), former.join(", ")) } }
                 <div><dt>{ t.s(msg::START_PROCESS) }</dt><dd lang="en">{ process }</dd></div>
                 <div><dt>{ t.s(msg::METRICS_CHART) }</dt><dd>{ chart }</dd></div>
                 { code("PromQL", promql(metric, *window, selection.percentile)) }
-                { code(t.s(msg::METRICS_COMMAND), format!("{scrape} | grep ^{name}")) }
+                { code(t.s(msg::METRICS_COMMAND), format!("{scrape} | grep ^{}", metric.family)) }
             </dl>
         </div>
     }

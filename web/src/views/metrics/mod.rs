@@ -116,7 +116,7 @@ fn figure(props: &Props, index: usize, data: &Rc<ChartData>, uncounted: Option<&
                 >
                     { &title }
                 </button>
-                <code class="label" lang="en">{ name }</code>
+                <code class="label" lang="en">{ METRICS[index].selector() }</code>
             </figcaption>
             if let Some(objects) = uncounted {
                 { current_objects(t, objects) }

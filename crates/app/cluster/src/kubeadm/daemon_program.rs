@@ -88,7 +88,7 @@ impl Program for DaemonProgram {
         pod.report_not_modelled(not_modelled);
         let (place, text) = match self.daemon {
             Daemon::Manager => ("controllermanager.go:204", "Starting"),
-            Daemon::Scheduler => ("server.go:178", "Starting Kubernetes Scheduler"),
+            Daemon::Scheduler => ("server.go:187", "Starting Kubernetes Scheduler"),
         };
         pod.log(&klog::line(
             'I',

@@ -8,7 +8,7 @@ use cluster::SavedCluster;
 use flate2::read::{DeflateDecoder, GzDecoder};
 use lesson::Rules;
 use protocol::host::Boot;
-use protocol::{Command, ETCD, Event};
+use protocol::{Command, ETCD, Event, KUBERNETES};
 use session::Session;
 use session::share_link::ShareLink;
 use std::io::Read;
@@ -72,6 +72,7 @@ fn a_saved_cluster_is_upgraded_once_and_says_what_has_changed() {
     let (changes, session) = open(old);
     for expected in [
         format!("etcd 3.6.14 > etcd {ETCD}"),
+        format!("registry.k8s.io/kube-apiserver:v1.36.2 > registry.k8s.io/kube-apiserver:v{KUBERNETES}"),
         format!("registry.k8s.io/etcd:3.6.14-0 > registry.k8s.io/etcd:{ETCD}-0"),
         "--experimental-compaction-batch-limit=7 > --compaction-batch-limit=7".into(),
         "--experimental-enable-lease-checkpoint=false > ".into(),

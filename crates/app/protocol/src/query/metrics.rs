@@ -63,11 +63,25 @@ pub enum Aggregation {
 /// A metric that has a chart.
 #[derive(Debug)]
 pub struct Metric {
-    /// Its name in `/metrics`.
+    /// Identifies the chart. Exercises contain it, so it stays when upstream renames the metric.
     pub name: &'static str,
+    /// Its name in `/metrics`.
+    pub family: &'static str,
+    /// The label and value of the series that are drawn, unless all are.
+    pub label: Option<(&'static str, &'static str)>,
     pub tab: MetricsTab,
     pub program: Program,
     pub aggregation: Aggregation,
+}
+
+impl Metric {
+    /// Returns its series in PromQL, such as `apiserver_storage_list_total{storage="etcd"}`.
+    pub fn selector(&self) -> String {
+        match self.label {
+            Some((label, value)) => format!("{}{{{label}=\"{value}\"}}", self.family),
+            None => self.family.to_owned(),
+        }
+    }
 }
 
 /// The size of etcd's database, which an API server requests from one member whenever it is scraped.
@@ -78,7 +92,10 @@ pub const STORAGE_SIZE: &str = "apiserver_storage_size_bytes";
 pub const METRICS: [Metric; 27] = {
     use {Aggregation::*, MetricsTab::*, Program::*};
     const fn metric(tab: MetricsTab, program: Program, aggregation: Aggregation, name: &'static str) -> Metric {
-        Metric { name, tab, program, aggregation }
+        Metric { name, family: name, label: None, tab, program, aggregation }
+    }
+    const fn lists(storage: &'static str, name: &'static str) -> Metric {
+        Metric { label: Some(("storage", storage)), ..metric(Cache, ApiServer, Rate, name) }
     }
     [
         metric(Overview, ApiServer, Percentiles, "etcd_request_duration_seconds"),
@@ -96,9 +113,9 @@ pub const METRICS: [Metric; 27] = {
         metric(Disk, Etcd, Rate, "etcd_server_proposals_committed_total"),
         metric(Cache, Etcd, ByteRate, "etcd_network_client_grpc_sent_bytes_total"),
         metric(Cache, Etcd, Value, "etcd_debugging_mvcc_watcher_total"),
-        metric(Cache, ApiServer, Rate, "apiserver_cache_list_total"),
-        metric(Cache, ApiServer, Rate, "apiserver_storage_list_total"),
-        metric(Cache, ApiServer, Rate, "apiserver_storage_list_fetched_objects_total"),
+        Metric { family: "apiserver_storage_list_total", ..lists("watchcache", "apiserver_cache_list_total") },
+        lists("etcd", "apiserver_storage_list_total"),
+        lists("etcd", "apiserver_storage_list_fetched_objects_total"),
         metric(Cache, ApiServer, Value, "apiserver_longrunning_requests"),
         metric(Cache, Etcd, Rate, "etcd_debugging_mvcc_events_total"),
         metric(Cache, ApiServer, Rate, "apiserver_watch_events_total"),

@@ -40,7 +40,9 @@ fn a_key_promoted_too_early_fails_reads_on_the_other_server() {
     assert_eq!(page.enter(1, "kubectl get secret a -o name"), "secret/a\n");
     assert_eq!(
         page.enter(1, &format!("{SECOND} get secret a -o name")),
-        "Error from server (InternalError): Internal error occurred: no matching key was found for the provided AES transformer\n"
+        "Error from server (InternalError): Internal error occurred: StorageError: corrupt object, Code: 7, \
+         Key: /secrets/default/a, ResourceVersion: 0, AdditionalErrorMsg: data from the storage is not transformable \
+         revision=0: no matching key was found for the provided AES transformer\n"
     );
     assert_eq!(apiservers(&mut page).iter().map(|s| s.encryption_differs).collect::<Vec<_>>(), [false, true]);
     assert_eq!(

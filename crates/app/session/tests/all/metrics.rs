@@ -46,14 +46,14 @@ fn values_agree_with_a_scrape() {
         // A misspelt name would be drawn as zero.
         let process = if metric.program == Program::Etcd { "m1" } else { "kube-apiserver" };
         let suffix = if metric.aggregation == Aggregation::Percentiles { "_count" } else { "" };
-        page.session.probe().metric(process, &format!("{}{suffix}", metric.name)).unwrap();
+        page.session.probe().metric(process, &format!("{}{suffix}", metric.family)).unwrap();
         let lines = latest(&mut page, metric.name);
         let value = match metric.aggregation {
             Aggregation::Value | Aggregation::Size => lines[0].1,
             Aggregation::ByResource => lines.iter().map(|line| line.1).sum(),
             _ => continue,
         };
-        assert_eq!(value, scraped(text, metric.name), "{}", metric.name);
+        assert_eq!(value, scraped(text, metric.family), "{}", metric.name);
     }
     let configmaps = scraped(&server, r#"apiserver_resource_objects{group="",resource="configmaps"}"#);
     assert!(configmaps >= 90.0);

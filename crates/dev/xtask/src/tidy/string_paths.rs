@@ -17,7 +17,7 @@ const LIMITS: &[(&str, usize)] = &[
     ("dev/explain-check", 24),
     ("dev/fuzz", 3),
     ("dev/golden", 1),
-    ("kubernetes/api", 1461),
+    ("kubernetes/api", 1459),
     ("kubernetes/apimachinery", 68),
     ("kubernetes/apiserver", 98),
     ("kubernetes/client", 9),

@@ -106,10 +106,11 @@ async fn current_index(m: &Member) -> Result<ConfirmedRead, Status> {
         let retry = m.sim.sleep(RETRY_INTERVAL).fuse();
         pin_mut!(response, first_commit, retry);
         futures::select_biased! {
-            _ = leader_changed => {
+            // Upstream accepts no call until the member is ready, so the election that it waits for fails no read.
+            _ = leader_changed => if m.published.count() > 0 {
                 m.metrics.read_indexes_failed.inc();
                 return Err(errors::LEADER_CHANGED.into());
-            }
+            },
             read = response => return Ok(read),
             _ = first_commit => {}
             () = retry => {}

@@ -10,6 +10,8 @@ mod workloads;
 
 use apimachinery::object::{Struct, Value};
 use apimachinery::schema::{Field, FieldId, Kind, Type, TypeId, schema};
+use apimachinery::time::Time;
+use apimachinery::types::resourcev1::DeviceTaintRule;
 use indexmap::IndexSet;
 use std::sync::OnceLock;
 
@@ -78,6 +80,16 @@ pub fn apply(s: &mut Struct) {
     let core = ty.name.starts_with("core/");
     for (_, v) in s.iter_mut() {
         below(v, core);
+    }
+}
+
+/// Applies defaults to the object of a request, including those that are the current time.
+pub fn apply_at(s: &mut Struct, now: Time) {
+    apply(s);
+    if let Some(rule) =
+        s.downcast_mut::<DeviceTaintRule>().filter(|r| r.spec().taint().time_added().is_none())
+    {
+        rule.spec_mut().taint_mut().set_time_added(now);
     }
 }
 

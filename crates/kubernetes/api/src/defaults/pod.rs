@@ -2,9 +2,7 @@
 
 use super::part;
 use crate::image;
-use crate::resources::{self, ResourceList};
-use apimachinery::object::{Struct, Value};
-use collect::CollectTree;
+use apimachinery::object::Struct;
 
 pub(super) fn pod(s: &mut Struct) {
     drop_init_container_annotations(s);
@@ -12,7 +10,6 @@ pub(super) fn pod(s: &mut Struct) {
     for list in ["containers", "initContainers"] {
         spec.structs_at_mut(list).for_each(requests_from_limits);
     }
-    pod_level_resources(spec);
     if spec.bool_at("hostNetwork") == Some(true) {
         for list in ["containers", "initContainers"] {
             spec.structs_at_mut(list).for_each(host_ports);
@@ -64,46 +61,6 @@ fn host_ports(c: &mut Struct) {
             let n = p.int_at("containerPort").unwrap_or(0);
             p.set("hostPort", n);
         }
-    }
-}
-
-/// `defaultHugePagePodLimits` and `defaultPodRequests`: pod-level resources that are partly given.
-fn pod_level_resources(spec: &mut Struct) {
-    if !spec.has("resources") {
-        return;
-    }
-    let list = |s: &Struct, side: &str| resources::list_at(s, &format!("resources.{side}"));
-    let (mut limits, mut requests) = (list(spec, "limits"), list(spec, "requests"));
-    if !limits.is_empty() || !requests.is_empty() {
-        for (k, q) in resources::aggregate_containers(spec, "limits") {
-            if resources::is_huge_page(&k) && !requests.contains_key(&k) {
-                limits.entry(k).or_insert(q);
-            }
-        }
-        write(spec, "limits", &limits);
-    }
-    if limits.is_empty() {
-        return;
-    }
-    for (k, q) in resources::aggregate_containers(spec, "requests") {
-        if resources::is_supported_pod_level(&k) && resources::is_overcommit_allowed(&k) {
-            requests.entry(k).or_insert(q);
-        }
-    }
-    for (k, q) in &limits {
-        if resources::is_supported_pod_level(k) {
-            requests.entry(k.clone()).or_insert_with(|| q.clone());
-        }
-    }
-    write(spec, "requests", &requests);
-}
-
-fn write(spec: &mut Struct, side: &str, list: &ResourceList) {
-    if list.is_empty() {
-        return;
-    }
-    if let Some(m) = spec.ensure_map(&format!("resources.{side}")) {
-        *m = list.iter().map(|(k, q)| (k.clone(), Value::Quantity(q.clone()))).collect_tree();
     }
 }
 

@@ -51,7 +51,7 @@ pub(super) fn stateful_set(s: &mut Struct) {
             strategy.ensure_struct("rollingUpdate");
         }
         if strategy.has("rollingUpdate") {
-            rolling(strategy, &[("partition", Value::Int(0))]);
+            rolling(strategy, &[("partition", Value::Int(0)), ("maxUnavailable", Value::Int(1))]);
         }
     }
     for claim in s.structs_at_mut("volumeClaimTemplates") {

@@ -2,8 +2,15 @@
 //! configuration.
 
 use super::core::name;
-use super::{AGE, Cells, ColumnSpec, NAME, age, column, int, none_if_empty, selector_text, text, wide};
+use super::{
+    AGE, Cells, ColumnSpec, NAME, age, column, int, labels_text, none_if_empty, selector_text, since, text,
+    wide,
+};
 use apimachinery::json::Json;
+use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
+use apimachinery::types::certificatesv1::{ClusterTrustBundle, PodCertificateRequest};
+use apimachinery::types::storagemigrationv1::StorageVersionMigration;
+use std::cmp::Reverse;
 
 pub(super) fn lookup(group: &str, kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     match group {
@@ -11,6 +18,9 @@ pub(super) fn lookup(group: &str, kind: &str) -> Option<(Vec<ColumnSpec>, Cells)
         "rbac.authorization.k8s.io" => rbac(kind),
         "storage.k8s.io" => storage(kind),
         "admissionregistration.k8s.io" => admission(kind),
+        "apiextensions.k8s.io" => Some(definition()),
+        "certificates.k8s.io" => certificates(kind),
+        "storagemigration.k8s.io" => Some(migration()),
         _ => control_plane(group, kind),
     }
 }
@@ -188,6 +198,18 @@ fn bool_or(o: &Json, path: &str, default: bool) -> Json {
     Json::Bool(o.bool_at(path).unwrap_or(default))
 }
 
+/// Marks the StorageClass that claims get by default: the newest with the annotation, and then the first by name.
+pub(super) fn mark_default_class(classes: &[Json], rows: &mut [Vec<Json>]) {
+    const ANNOTATIONS: [&str; 2] =
+        ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
+    let defaults = classes.iter().zip(rows).filter(|(o, _)| is_default(o, &ANNOTATIONS));
+    let newest = defaults
+        .max_by_key(|(o, _)| (o.str_at("metadata.creationTimestamp"), Reverse(o.str_at("metadata.name"))));
+    if let Some((class, row)) = newest {
+        row[0] = name_with_default(class, true);
+    }
+}
+
 fn storage(kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     Some(match kind {
         "StorageClass" => (
@@ -204,15 +226,8 @@ fn storage(kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
                     "" => text(default),
                     s => text(s),
                 };
-                let default = is_default(
-                    o,
-                    &[
-                        "storageclass.kubernetes.io/is-default-class",
-                        "storageclass.beta.kubernetes.io/is-default-class",
-                    ],
-                );
                 vec![
-                    name_with_default(o, default),
+                    name(o),
                     text(o.str_at("provisioner")),
                     or("reclaimPolicy", "Delete"),
                     or("volumeBindingMode", "Immediate"),
@@ -356,6 +371,14 @@ fn control_plane(group: &str, kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
             vec![name(o), text(o.str_at("handler")), age(o, now)]
         }),
         ("resource.k8s.io", "DeviceClass" | "ResourceClaimTemplate") => (NAME_AGE.to_vec(), name_age),
+        ("resource.k8s.io", "DeviceTaintRule") => (
+            vec![NAME, column("Key"), column("Value"), column("Effect"), column("TimeAdded"), AGE],
+            |o, now| {
+                let [key, value, effect, added] = ["key", "value", "effect", "timeAdded"]
+                    .map(|field| o.str_at(&format!("spec.taint.{field}")));
+                vec![name(o), text(key), text(value), text(effect), since(added, now), age(o, now)]
+            },
+        ),
         ("resource.k8s.io", "ResourceClaim") => (vec![NAME, column("State"), AGE], |o, now| {
             let mut states = Vec::new();
             if o.at("metadata.deletionTimestamp").is_some() {
@@ -433,7 +456,29 @@ fn control_plane(group: &str, kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
                 ]
             },
         ),
-        ("certificates.k8s.io", "CertificateSigningRequest") => (
+        ("apiregistration.k8s.io", "APIService") => {
+            (vec![NAME, column("Service"), column("Available"), AGE], |o, now| {
+                let service = match o.at("spec.service") {
+                    Some(s) if !s.is_null() => format!("{}/{}", s.str_at("namespace"), s.str_at("name")),
+                    _ => "Local".to_owned(),
+                };
+                let available =
+                    o.items_at("status.conditions").iter().find(|c| c.str_at("type") == "Available");
+                let available = match available {
+                    None => "Unknown".to_owned(),
+                    Some(c) if c.str_at("status") == "True" => "True".to_owned(),
+                    Some(c) => format!("{} ({})", c.str_at("status"), c.str_at("reason")),
+                };
+                vec![name(o), text(&service), text(&available), age(o, now)]
+            })
+        }
+        _ => return None,
+    })
+}
+
+fn certificates(kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
+    Some(match kind {
+        "CertificateSigningRequest" => (
             vec![
                 NAME,
                 AGE,
@@ -469,22 +514,78 @@ fn control_plane(group: &str, kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
                 ]
             },
         ),
-        ("apiregistration.k8s.io", "APIService") => {
-            (vec![NAME, column("Service"), column("Available"), AGE], |o, now| {
-                let service = match o.at("spec.service") {
-                    Some(s) if !s.is_null() => format!("{}/{}", s.str_at("namespace"), s.str_at("name")),
-                    _ => "Local".to_owned(),
-                };
-                let available =
-                    o.items_at("status.conditions").iter().find(|c| c.str_at("type") == "Available");
-                let available = match available {
-                    None => "Unknown".to_owned(),
-                    Some(c) if c.str_at("status") == "True" => "True".to_owned(),
-                    Some(c) => format!("{} ({})", c.str_at("status"), c.str_at("reason")),
-                };
-                vec![name(o), text(&service), text(&available), age(o, now)]
-            })
-        }
+        "ClusterTrustBundle" => (vec![NAME, column("SignerName")], |o, _| {
+            let bundle = ClusterTrustBundle::from_json(o).unwrap_or_default();
+            vec![name(o), text(&none_if_empty(bundle.spec().signer_name()))]
+        }),
+        "PodCertificateRequest" => (
+            vec![
+                NAME,
+                column("PodName"),
+                column("ServiceAccountName"),
+                column("NodeName"),
+                column("SignerName"),
+                column("State"),
+                wide("UnverifiedUserAnnotations"),
+            ],
+            |o, _| {
+                let request = PodCertificateRequest::from_json(o).unwrap_or_default();
+                let (spec, types) =
+                    (request.spec(), request.status().conditions().iter().map(|c| c.r#type()));
+                let state = types.filter(|kind| ["Issued", "Denied", "Failed"].contains(kind)).last();
+                vec![
+                    name(o),
+                    text(spec.pod_name()),
+                    text(spec.service_account_name()),
+                    text(spec.node_name()),
+                    text(spec.signer_name()),
+                    text(state.unwrap_or("Pending")),
+                    text(&labels_text(o.at("spec.unverifiedUserAnnotations"))),
+                ]
+            },
+        ),
         _ => return None,
+    })
+}
+
+fn migration() -> (Vec<ColumnSpec>, Cells) {
+    (vec![NAME, column("Resource"), column("Status")], |o, _| {
+        let migration = StorageVersionMigration::from_json(o).unwrap_or_default();
+        let (target, conditions) = (migration.spec().resource(), migration.status().conditions());
+        let resource = apimachinery::errors::qualified(target.group(), target.resource());
+        let types = conditions.iter().filter(|c| c.status() == "True").map(|c| c.r#type());
+        let status = types.filter(|kind| ["Running", "Succeeded", "Failed"].contains(kind)).last();
+        vec![name(o), text(&resource), text(status.unwrap_or("Unknown"))]
+    })
+}
+
+fn definition() -> (Vec<ColumnSpec>, Cells) {
+    let columns = vec![
+        NAME,
+        column("Scope"),
+        column("Versions"),
+        ("Created At", "date", false),
+        wide("Group"),
+        wide("Kind"),
+        wide("ShortNames"),
+        ("Established", "boolean", true),
+    ];
+    (columns, |o, _| {
+        let definition = CustomResourceDefinition::from_json(o).unwrap_or_default();
+        let (spec, conditions) = (definition.spec(), definition.status().conditions());
+        let served = spec.versions().iter().filter(|v| v.served());
+        let mut versions: Vec<String> =
+            served.map(|v| [v.name(), if v.storage() { "(storage)" } else { "" }].concat()).collect();
+        versions.sort_unstable();
+        vec![
+            name(o),
+            text(spec.scope()),
+            text(&versions.join(",")),
+            text(o.str_at("metadata.creationTimestamp")),
+            text(spec.group()),
+            text(spec.names().kind()),
+            text(&spec.names().short_names().to_vec().join(",")),
+            Json::Bool(conditions.iter().any(|c| c.r#type() == "Established" && c.status() == "True")),
+        ]
     })
 }

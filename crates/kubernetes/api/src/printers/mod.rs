@@ -30,6 +30,8 @@ pub type Cells = fn(&Json, i64) -> Vec<Json>;
 pub struct Printer {
     columns: Vec<Column>,
     cells: Source,
+    /// Whether the objects are StorageClasses, whose names depend on the rest of the list.
+    marks_default_class: bool,
 }
 
 enum Source {
@@ -80,7 +82,12 @@ impl Printer {
             group => apps::lookup(group, &gvk.kind).or_else(|| infrastructure::lookup(group, &gvk.kind)),
         };
         let (list, cells) = found.unwrap_or((DEFAULT.to_vec(), default_cells));
-        Printer { columns: columns(&list), cells: Source::Builtin(cells) }
+        let mut columns = columns(&list);
+        if gvk.kind == "StorageVersionMigration" {
+            // Upstream does not mark this column as the name, so kubectl never prefixes it with the kind.
+            columns[0].format.clear();
+        }
+        Printer { columns, cells: Source::Builtin(cells), marks_default_class: gvk.kind == "StorageClass" }
     }
 
     /// Returns a printer for a CRD's `additionalPrinterColumns`, defaulting to Name and Age.
@@ -113,7 +120,7 @@ impl Printer {
             definitions.extend(columns(&[("Age", "date", false)]));
             paths.push((Template::parse("{.metadata.creationTimestamp}").ok(), "date".to_owned()));
         }
-        Printer { columns: definitions, cells: Source::Crd(paths) }
+        Printer { columns: definitions, cells: Source::Crd(paths), marks_default_class: false }
     }
 
     /// Appends `columnDefinitions` as JSON.
@@ -138,8 +145,17 @@ impl Printer {
         out.push(b']');
     }
 
-    /// Returns the cells of an object's row. `now` is Unix time in seconds.
-    pub fn cells(&self, obj: &Json, now: i64) -> Vec<Json> {
+    /// Returns the cells of each object's row. `now` is Unix time in seconds, and `is_list` is false for the response
+    /// to a get and for a watch event.
+    pub fn rows(&self, objects: &[Json], is_list: bool, now: i64) -> Vec<Vec<Json>> {
+        let mut rows: Vec<_> = objects.iter().map(|obj| self.cells(obj, now)).collect();
+        if is_list && self.marks_default_class {
+            infrastructure::mark_default_class(objects, &mut rows);
+        }
+        rows
+    }
+
+    fn cells(&self, obj: &Json, now: i64) -> Vec<Json> {
         match &self.cells {
             Source::Builtin(f) => f(obj, now),
             Source::Crd(paths) => {

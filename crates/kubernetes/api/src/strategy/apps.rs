@@ -1,22 +1,19 @@
 //! Strategies for Deployments and ReplicaSets. A spec change increments the generation, as does a change to a
 //! Deployment's annotations.
 
-use super::pod::drop_disabled;
 use super::{keep, same};
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
 
-pub(super) fn create_deployment(s: &mut Struct, _: Time) {
+pub(super) fn create(s: &mut Struct, _: Time) {
     s.remove("status");
     s.set_at("metadata.generation", 1i64);
-    template(s, None);
 }
 
 pub(super) fn update_deployment(new: &mut Struct, old: &Struct, subresource: &str) {
     match subresource {
         "" => {
             keep(new, old, "status");
-            template(new, Some(old));
             if !same(new, old, "spec") || !same(new, old, "metadata.annotations") {
                 bump(new, old);
             }
@@ -29,27 +26,16 @@ pub(super) fn update_deployment(new: &mut Struct, old: &Struct, subresource: &st
     }
 }
 
-pub(super) fn create_replica_set(s: &mut Struct, now: Time) {
-    create_deployment(s, now);
-}
-
 pub(super) fn update_replica_set(new: &mut Struct, old: &Struct, subresource: &str) {
     match subresource {
         "" => {
             keep(new, old, "status");
-            template(new, Some(old));
             if !same(new, old, "spec") {
                 bump(new, old);
             }
         }
         "status" => keep(new, old, "spec"),
         _ => {}
-    }
-}
-
-fn template(s: &mut Struct, old: Option<&Struct>) {
-    if let Some(spec) = s.struct_at_mut("spec.template.spec") {
-        drop_disabled(spec, old.and_then(|o| o.struct_at("spec.template.spec")));
     }
 }
 

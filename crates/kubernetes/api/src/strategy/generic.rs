@@ -1,7 +1,6 @@
 //! The generic strategy: status changes only through its subresource, and the generation tracks one field.
 //! Includes small per-kind additions.
 
-use super::pod::drop_disabled;
 use super::{keep, keep_meta_for_status, same, status_keeps_metadata};
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
@@ -16,6 +15,7 @@ const GENERATIONS: &[(&str, i64, &str)] = &[
     ("DeviceTaintRule", 1, "spec"),
     ("EndpointSlice", 1, "*"),
     ("FlowSchema", 1, "spec"),
+    ("HorizontalPodAutoscaler", 1, "spec"),
     ("Ingress", 1, "spec"),
     ("IngressClass", 1, "spec"),
     ("Job", 1, "spec"),
@@ -42,30 +42,11 @@ fn generation(kind: &str) -> (i64, &'static str) {
     GENERATIONS.iter().find(|g| g.0 == kind).map_or((0, ""), |g| (g.1, g.2))
 }
 
-/// Returns the path of a kind's Pod template.
-fn template(kind: &str) -> &'static str {
-    match kind {
-        "CronJob" => "spec.jobTemplate.spec.template",
-        "PodTemplate" => "template",
-        _ => "spec.template",
-    }
-}
-
-fn drop_template_fields(kind: &str, new: &mut Struct, old: Option<&Struct>) {
-    let path = format!("{}.spec", template(kind));
-    if new.struct_at(&path).is_some_and(|s| s.ty().name == "core/v1.PodSpec")
-        && let Some(spec) = new.struct_at_mut(&path)
-    {
-        drop_disabled(spec, old.and_then(|o| o.struct_at(&path)));
-    }
-}
-
 pub(super) fn create(kind: &str, s: &mut Struct, now: Time) {
     s.remove("status");
     if let (first @ 1.., _) = generation(kind) {
         s.set_at("metadata.generation", first);
     }
-    drop_template_fields(kind, s, None);
     match kind {
         "APIService" if s.struct_at("spec.service").is_none() => local_service(s, now),
         "CustomResourceDefinition" => stored_version(s),
@@ -102,7 +83,6 @@ pub(super) fn update(kind: &str, new: &mut Struct, old: &Struct, subresource: &s
         _ => return,
     }
     keep(new, old, "status");
-    drop_template_fields(kind, new, Some(old));
     match kind {
         "CustomResourceDefinition" => stored_version(new),
         "DaemonSet" => {

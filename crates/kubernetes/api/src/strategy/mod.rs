@@ -3,6 +3,7 @@
 
 mod apps;
 mod core;
+mod disabled;
 mod generic;
 mod pod;
 
@@ -43,8 +44,8 @@ const TABLE: &[Strategy] = &[
     of("coordination.k8s.io", "v1", "Lease", core::create_lease, core::update_lease),
     of("events.k8s.io", "v1", "Event", core::create_nothing, core::update_nothing),
     of("", "v1", "Pod", pod::create, pod::update),
-    of("apps", "v1", "Deployment", apps::create_deployment, apps::update_deployment),
-    of("apps", "v1", "ReplicaSet", apps::create_replica_set, apps::update_replica_set),
+    of("apps", "v1", "Deployment", apps::create, apps::update_deployment),
+    of("apps", "v1", "ReplicaSet", apps::create, apps::update_replica_set),
 ];
 
 fn strategy(gvk: &Gvk) -> Option<&'static Strategy> {
@@ -65,6 +66,7 @@ pub fn zero_value(gvk: &Gvk) -> Option<Struct> {
 
 /// Prepares a new object. `now` is used for condition timestamps.
 pub fn prepare_for_create(gvk: &Gvk, obj: &mut Struct, now: Time) {
+    disabled::drop_fields(obj, None);
     match strategy(gvk) {
         Some(s) => (s.create)(obj, now),
         None => generic::create(&gvk.kind, obj, now),
@@ -75,6 +77,7 @@ pub fn prepare_for_create(gvk: &Gvk, obj: &mut Struct, now: Time) {
 /// restores system-managed metadata.
 pub fn prepare_for_update(gvk: &Gvk, new: &mut Struct, old: &Struct, subresource: &str) {
     keep(new, old, "metadata.generation");
+    disabled::drop_fields(new, Some(old));
     match strategy(gvk) {
         Some(s) => (s.update)(new, old, subresource),
         None => generic::update(&gvk.kind, new, old, subresource),
@@ -114,10 +117,14 @@ pub fn status_keeps_metadata(kind: &str) -> bool {
     matches!(
         kind,
         "APIService"
+            | "CSINode"
+            | "DeviceTaintRule"
             | "FlowSchema"
+            | "PodCertificateRequest"
             | "PriorityLevelConfiguration"
             | "ResourceClaim"
             | "ServiceCIDR"
+            | "StorageVersionMigration"
             | "ValidatingAdmissionPolicy"
             | "VolumeAttachment"
     )

@@ -1,24 +1,32 @@
 //! The Pod strategy and its subresource strategies (`pkg/registry/core/pod`).
 
 use super::{keep, keep_meta_for_status, same};
-use crate::resources::qos_class;
+use crate::resources::{self, qos_class};
 use apimachinery::object::{Struct, Value};
 use apimachinery::time::Time;
+use collect::CollectTree;
 use indexmap::IndexMap;
 use std::collections::BTreeMap;
 
+const CONTAINER_LISTS: [&str; 3] = ["initContainers", "containers", "ephemeralContainers"];
+
+/// The fields that a status update cannot clear by leaving them out.
+const KEPT_STATUS: [&str; 4] = [
+    "status.qosClass",
+    "status.resourceClaimStatuses",
+    "status.extendedResourceClaimStatus",
+    "status.nodeAllocatableResourceClaimStatuses",
+];
+
 pub(super) fn create(pod: &mut Struct, now: Time) {
     pod.set_at("metadata.generation", 1i64);
-    let mut qos = pod.str_at("status.qosClass").to_owned();
-    if qos.is_empty() {
-        qos = pod.struct_at("spec").map_or("BestEffort", qos_class).to_owned();
-    }
+    let qos = pod.ensure_struct("spec").map_or("BestEffort", |spec| {
+        default_pod_resources(spec);
+        qos_class(spec)
+    });
     pod.remove("status");
     pod.set_at("status.phase", "Pending");
     pod.set_at("status.qosClass", qos);
-    if let Some(spec) = pod.ensure_struct("spec") {
-        drop_disabled(spec, None);
-    }
     if !pod.list_at("spec.schedulingGates").is_empty()
         && let Some(mut c) = Struct::named("core/v1.PodCondition")
     {
@@ -37,18 +45,17 @@ pub(super) fn update(new: &mut Struct, old: &Struct, subresource: &str) {
     match subresource {
         "" => {
             keep(new, old, "status");
-            drop_fields(new, old);
+            keep_if_unset(new, old, "spec.resources");
             bump(new, old);
         }
         "status" => {
             keep(new, old, "spec");
             new.remove_at("metadata.deletionTimestamp");
             keep(new, old, "metadata.ownerReferences");
-            if new.str_at("status.qosClass").is_empty() {
-                keep(new, old, "status.qosClass");
+            for field in KEPT_STATUS {
+                keep_if_unset(new, old, field);
             }
             keep_observed_generation(new, old);
-            drop_fields(new, old);
         }
         "ephemeralcontainers" => {
             let list = new.at("spec.ephemeralContainers").cloned();
@@ -63,12 +70,14 @@ pub(super) fn update(new: &mut Struct, old: &Struct, subresource: &str) {
                     new.remove_at("spec.ephemeralContainers");
                 }
             }
-            drop_fields(new, old);
             bump(new, old);
         }
         "resize" => {
             keep_but_resources(new, old);
-            drop_fields(new, old);
+            keep_if_unset(new, old, "spec.resources");
+            if let Some(spec) = new.struct_at_mut("spec") {
+                default_pod_resources(spec);
+            }
             bump(new, old);
         }
         _ => {}
@@ -82,46 +91,49 @@ fn bump(new: &mut Struct, old: &Struct) {
     }
 }
 
-fn drop_fields(new: &mut Struct, old: &Struct) {
-    if let Some(spec) = new.get_mut("spec").and_then(Value::as_struct_mut) {
-        drop_disabled(spec, old.struct_at("spec"));
-    }
-    let used = !old.list_at("status.nodeAllocatableResourceClaimStatuses").is_empty();
-    if !used {
-        new.remove_at("status.nodeAllocatableResourceClaimStatuses");
+fn keep_if_unset(new: &mut Struct, old: &Struct, path: &str) {
+    if !new.has(path) {
+        keep(new, old, path);
     }
 }
 
-/// `dropDisabledFields` with the feature gates of 1.36: what belongs to a feature that is off
-/// (ClusterTrustBundleProjection, PodCertificateRequest, GenericWorkload, ContainerStopSignals), unless the old
-/// object has it already.
-pub(super) fn drop_disabled(spec: &mut Struct, old: Option<&Struct>) {
-    for source in ["clusterTrustBundle", "podCertificate"] {
-        let used = |s: &Struct| {
-            s.structs_at("volumes").any(|v| v.structs_at("projected.sources").any(|p| p.has(source)))
-        };
-        if !old.is_some_and(used) {
-            for v in spec.structs_at_mut("volumes") {
-                v.structs_at_mut("projected.sources").for_each(|p| {
-                    p.remove(source);
-                });
-            }
+/// Completes Pod-level resources that are partly given from those of the containers (`DefaultPodLevelResources`).
+/// It runs after admission, which may add to the containers' resources.
+fn default_pod_resources(spec: &mut Struct) {
+    let mut limits = resources::list_at(spec, "resources.limits");
+    let mut requests = resources::list_at(spec, "resources.requests");
+    if limits.is_empty() && requests.is_empty() {
+        return;
+    }
+    let total_limits = resources::aggregate_containers(spec, "limits");
+    for (name, total) in &total_limits {
+        if resources::is_huge_page(name) && !requests.contains_key(name) {
+            limits.entry(name.clone()).or_insert_with(|| total.clone());
         }
     }
-    if !old.is_some_and(|s| s.has("schedulingGroup")) {
-        spec.remove("schedulingGroup");
+    let total_requests = resources::aggregate_containers(spec, "requests");
+    let overcommitted = total_requests.iter().filter(|(name, _)| resources::is_overcommit_allowed(name));
+    for (name, amount) in overcommitted.chain(&limits) {
+        if resources::is_supported_pod_level(name) {
+            requests.entry(name.clone()).or_insert_with(|| amount.clone());
+        }
     }
-    let lists = ["initContainers", "containers", "ephemeralContainers"];
-    let signal = |s: &Struct| lists.iter().any(|l| s.structs_at(l).any(|c| c.has("lifecycle.stopSignal")));
-    if !old.is_some_and(signal) {
-        for c in lists {
-            for c in spec.structs_at_mut(c) {
-                if c.remove_at("lifecycle.stopSignal").is_some()
-                    && c.struct_at("lifecycle").is_some_and(Struct::is_empty)
-                {
-                    c.remove("lifecycle");
-                }
-            }
+    // The Pod gets a limit only if each of its containers has one.
+    for (name, request) in requests.iter().filter(|(name, _)| resources::is_supported_pod_level(name)) {
+        let mut containers = CONTAINER_LISTS.iter().flat_map(|list| spec.structs_at(list));
+        if containers.all(|c| c.map_at("resources.limits").is_some_and(|own| own.contains_key(name)))
+            && let Some(total) = total_limits.get(name)
+        {
+            limits
+                .entry(name.clone())
+                .or_insert_with(|| if request > total { request } else { total }.clone());
+        }
+    }
+    for (path, list) in [("resources.limits", limits), ("resources.requests", requests)] {
+        if !list.is_empty()
+            && let Some(map) = spec.ensure_map(path)
+        {
+            *map = list.into_iter().map(|(name, amount)| (name, Value::Quantity(amount))).collect_tree();
         }
     }
 }
@@ -168,7 +180,7 @@ fn app_armor(pod: &mut Struct) {
     }
     let annotations = pod.annotations();
     let pod_profile = pod.struct_at("spec.securityContext.appArmorProfile").cloned();
-    for list in ["initContainers", "containers", "ephemeralContainers"] {
+    for list in CONTAINER_LISTS {
         for c in pod.structs_at_mut(&format!("spec.{list}")) {
             let key = format!("container.apparmor.security.beta.kubernetes.io/{}", c.str_at("name"));
             let Some(text) = annotations.get(&key) else { continue };

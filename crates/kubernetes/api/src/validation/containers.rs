@@ -46,7 +46,7 @@ fn common(out: &mut Errors, c: &Struct, path: &Path, pod: &Pod) {
     resources::container(out, c.struct_at("resources"), &pod.claims, &path.child("resources"), pod.opts);
     resize_policy(out, c, pod, &path.child("resizePolicy"));
     if let Some(sc) = c.struct_at("securityContext") {
-        security::container(out, sc, &path.child("securityContext"), pod.host_users);
+        security::container(out, sc, &path.child("securityContext"), pod.host_users, pod.opts);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Validates Events. `events.k8s.io/v1` is stricter than `core/v1`.
 
 use super::Errors;
-use super::util::{dns_subdomain, object_meta, object_meta_update, qualified_name};
+use super::util::{object_meta, object_meta_update, qualified_name};
 use crate::internal;
 use apimachinery::field::{BadValue, FieldError, Path};
 use apimachinery::json::Json;
@@ -147,5 +147,4 @@ fn legacy(out: &mut Errors, s: &Struct) {
             }
         }
     }
-    dns_subdomain(out, namespace, &Path::new("namespace"));
 }

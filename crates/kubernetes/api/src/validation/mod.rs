@@ -5,12 +5,15 @@
 
 mod affinity;
 mod apps;
+mod certificates;
 mod claim;
 mod containers;
 mod core;
+mod declarative;
 mod env;
 mod event;
 mod lease;
+mod migration;
 mod node;
 mod options;
 mod pod;
@@ -71,6 +74,7 @@ const TABLE: &[Rules] = &[
     of("", "v1", "Pod", pod::create, pod::update),
     of("apps", "v1", "Deployment", apps::create_deployment, apps::update_deployment),
     of("apps", "v1", "ReplicaSet", apps::create_replica_set, apps::update_replica_set),
+    of("storagemigration.k8s.io", "v1", "StorageVersionMigration", migration::create, migration::update),
 ];
 
 fn rules(gvk: &Gvk) -> Option<&'static Rules> {
@@ -101,17 +105,19 @@ fn namespaced(gvk: &Gvk) -> bool {
     by_kind(gvk).is_none_or(|r| r.namespaced)
 }
 
-/// Validates a new object like `rest.BeforeCreate`: the kind's rules first, then metadata if they pass.
+/// Validates a new object like `rest.BeforeCreate`: the kind's rules, metadata if they pass, then the declarative
+/// rules.
 pub fn validate_create(gvk: &Gvk, obj: &Struct) -> Errors {
     let namespaced = namespaced(gvk);
-    let own = rules(gvk).map_or_else(|| table_driven::create(obj, namespaced), |r| (r.create)(obj));
-    if !own.is_empty() {
-        return own;
+    let mut out = rules(gvk).map_or_else(|| table_driven::create(obj, namespaced), |r| (r.create)(obj));
+    if out.is_empty() {
+        out = validate_object_meta(obj, namespaced, name_is_path_segment, &Path::new("metadata"));
     }
-    validate_object_meta(obj, namespaced, name_is_path_segment, &Path::new("metadata"))
+    declarative::validate(&mut out, &gvk.kind, obj, None);
+    out
 }
 
-/// Validates an update like `rest.BeforeUpdate`: metadata first, then the kind's rules.
+/// Validates an update like `rest.BeforeUpdate`: metadata, the kind's rules, then the declarative rules.
 pub fn validate_update(gvk: &Gvk, new: &Struct, old: &Struct, subresource: &str) -> Errors {
     let path = Path::new("metadata");
     let mut out = validate_object_meta(new, namespaced(gvk), name_is_path_segment, &path);
@@ -120,5 +126,6 @@ pub fn validate_update(gvk: &Gvk, new: &Struct, old: &Struct, subresource: &str)
         Some(r) => (r.update)(new, old, subresource),
         None => table_driven::update(new, old, namespaced(gvk), subresource),
     });
+    declarative::validate(&mut out, &gvk.kind, new, Some(old));
     out
 }

@@ -62,8 +62,9 @@ pub(super) fn update(new: &Struct, old: &Struct, subresource: &str) -> Errors {
     }
     let id = old.str_at("spec.providerID");
     if !id.is_empty() && id != new.str_at("spec.providerID") {
-        let m = "node updates may not change providerID except from \"\" to valid";
-        out.push(FieldError::forbidden(&spec.child("providerID"), m));
+        let change = if new.str_at("spec.providerID").is_empty() { "cleared" } else { "modified" };
+        let m = format!("field cannot be {change} once set");
+        out.push(FieldError::invalid(&spec.child("providerID"), BadValue::from(None), m));
     }
     if let Some(c) = new.struct_at("spec.configSource").filter(|_| new.has("spec.configSource")) {
         config_source(&mut out, c, &spec.child("configSource"), false);

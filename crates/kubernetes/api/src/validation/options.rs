@@ -1,5 +1,5 @@
 //! `PodValidationOptions`: rules relaxed because the old object already violates them. Assumes the default
-//! feature gates of 1.36.
+//! feature gates.
 
 use super::affinity;
 use super::resources::{divides_huge_pages, has_indivisible};
@@ -33,7 +33,8 @@ pub(super) struct Options {
     pub allow_invalid_spread_selector: bool,
     pub allow_non_local_token_path: bool,
     pub allow_namespaced_sysctls: bool,
-    pub only_recursive_selinux_change: bool,
+    pub allow_empty_image_reference: bool,
+    pub allow_sys_admin_without_escalation: bool,
     pub allow_invalid_label_value_in_node_affinity: bool,
     pub old_violates_match_label_keys: bool,
     pub allow_user_namespaces_with_devices: bool,
@@ -45,7 +46,7 @@ pub(super) struct Options {
 impl Options {
     /// Derives the options from the old object, if any (`GetValidationOptionsFromPodSpecAndMeta`).
     pub fn new(is_pod: bool, old: Option<(&Struct, &Struct)>) -> Options {
-        let mut o = Options { is_pod, only_recursive_selinux_change: true, ..Options::default() };
+        let mut o = Options { is_pod, ..Options::default() };
         let Some((spec, holder)) = old else { return o };
         let none = Path::default();
         let found = |f: &dyn Fn(&mut Errors)| {
@@ -83,7 +84,12 @@ impl Options {
                 e.extend(host_sysctl(s.str_at("name"), spec, &none));
             }
         });
-        o.only_recursive_selinux_change = !spec.has("securityContext.seLinuxChangePolicy");
+        o.allow_empty_image_reference =
+            spec.structs_at("volumes").any(|v| v.has("image") && v.str_at("image.reference").is_empty());
+        o.allow_sys_admin_without_escalation = containers.iter().any(|c| {
+            c.bool_at("securityContext.allowPrivilegeEscalation") != Some(true)
+                && c.strs_at("securityContext.capabilities.add").any(|name| name == "CAP_SYS_ADMIN")
+        });
         o.allow_user_namespaces_with_devices = spec.bool_at("hostUsers") == Some(false)
             && containers.iter().any(|c| !c.list_at("volumeDevices").is_empty());
         o.allow_user_namespaces_with_host_network =

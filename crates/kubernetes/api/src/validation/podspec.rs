@@ -60,6 +60,10 @@ pub(super) fn spec(out: &mut Errors, s: &Struct, pod: Option<&Struct>, path: &Pa
     required_one_of(out, s.str_at("dnsPolicy"), &valid, &p);
     out.extend(validate_labels(&s.str_map_at("nodeSelector"), &path.child("nodeSelector")));
     security::pod(out, s, &path.child("securityContext"), opts);
+    if s.bool_at("shareProcessNamespace") == Some(true) && s.bool_at("hostPID") == Some(true) {
+        let m = "ShareProcessNamespace and HostPID cannot both be enabled";
+        out.push(FieldError::invalid(&path.child("shareProcessNamespace"), true, m));
+    }
     if let Some(a) = s.struct_at("affinity") {
         affinity::affinity(out, a, &path.child("affinity"), opts);
     }

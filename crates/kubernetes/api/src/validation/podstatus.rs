@@ -253,10 +253,12 @@ fn users(out: &mut Errors, new: &Struct, list: &str, path: &Path) {
         match os {
             "windows" => out.push(FieldError::forbidden(&p, "cannot be set for a windows pod")),
             "linux" => {
-                for f in ["uid", "gid"] {
-                    let n = u.int_at(f).unwrap_or(0);
-                    all_int(out, &p.child(f), n, is_valid_user_id(n));
+                let [uid, gid] = ["uid", "gid"].map(|f| u.int_at(f).unwrap_or(0));
+                if u32::try_from(uid).is_err() {
+                    let m = apimachinery::meta::inclusive_range_error(0, u32::MAX.into());
+                    out.push(FieldError::invalid(&p.child("uid"), uid, m));
                 }
+                all_int(out, &p.child("gid"), gid, is_valid_user_id(gid));
                 for (j, g) in u.list_at("supplementalGroups").iter().filter_map(Value::as_int).enumerate() {
                     all_int(out, &p.child("supplementalGroups").index(j), g, is_valid_user_id(g));
                 }
@@ -279,7 +281,8 @@ fn allocated_resources(out: &mut Errors, new: &Struct, list: &str, of: &str, pat
                             "" => c.str_at("name") == claim,
                             r => format!("{}/{r}", c.str_at("name")) == claim,
                         }),
-                        "must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty",
+                        "must match one of the container's resource claims as 'claim:<claimName>/<requestName>' when \
+                         container.resources.claims[*].request is set or 'claim:<claimName>' when it is empty",
                     ),
                     None => (
                         x.map_at("resources.requests").is_some_and(|m| m.contains_key(name)),

@@ -1,13 +1,15 @@
-//! Projected and downwardAPI volumes. Not validated here: clusterTrustBundle and podCertificate sources, whose features
-//! are off (the strategy drops them).
+//! Projected and downwardAPI volumes.
 
 use super::Errors;
+use super::certificates::{self, Files};
 use super::env::{container_resource_selector, object_field_selector};
 use super::options::Options;
 use super::util::required;
 use super::volumes::{key_to_path, local_non_reserved_path, mode};
 use apimachinery::field::{FieldError, Path};
 use apimachinery::object::Struct;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::VolumeProjection;
 use std::collections::BTreeSet;
 
 const FIELDS: &[&str] =
@@ -82,6 +84,16 @@ pub(super) fn validate(out: &mut Errors, s: &Struct, path: &Path, opts: &Options
             if required(out, x, "path", path) && !opts.allow_non_local_token_path {
                 local_non_reserved_path(out, target, &path.child("path"));
             }
+        }
+        let typed = source.downcast::<VolumeProjection>().or_zero();
+        let files = &mut Files { taken: &mut paths, volume: path };
+        if let Some(x) = typed.cluster_trust_bundle() {
+            n += 1;
+            certificates::trust_bundle_source(out, x, &p.child("clusterTrustBundle"), files);
+        }
+        if let Some(x) = typed.pod_certificate() {
+            n += 1;
+            certificates::pod_certificate_source(out, x, &p.child("podCertificate"), files);
         }
         if n > 1 {
             out.push(FieldError::forbidden(&p, "may not specify more than 1 volume type per source"));

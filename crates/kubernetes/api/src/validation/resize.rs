@@ -37,10 +37,6 @@ pub(super) fn validate(out: &mut Errors, new: &Struct, old: &Struct, opts: &Opti
     if pod_level(o) || pod_level(n) {
         pod_level_resize(out, n, o, &mut copy, &path);
     }
-    if !old.list_at("status.nodeAllocatableResourceClaimStatuses").is_empty() {
-        let m = "pods with node allocatable resource claims cannot be resized";
-        out.push(FieldError::forbidden(&path, m));
-    }
     if !same_order(out, n, o, &path) {
         return;
     }
@@ -55,7 +51,7 @@ pub(super) fn validate(out: &mut Errors, new: &Struct, old: &Struct, opts: &Opti
         }
     }
     for (c, o) in copy.structs_at_mut("containers").zip(o.structs_at("containers")) {
-        drop_cpu_and_memory(c, o);
+        take_cpu_and_memory(c, o);
         if c != o {
             out.push(FieldError::forbidden(&path, "only cpu and memory resources are mutable"));
         }
@@ -63,7 +59,7 @@ pub(super) fn validate(out: &mut Errors, new: &Struct, old: &Struct, opts: &Opti
     for (i, (c, o)) in copy.structs_at_mut("initContainers").zip(o.structs_at("initContainers")).enumerate() {
         let p = path.child("initContainers").index(i);
         let modified = c != o;
-        drop_cpu_and_memory(c, o);
+        take_cpu_and_memory(c, o);
         if c != o {
             let m = "only cpu and memory resources for init or sidecar containers are mutable";
             out.push(FieldError::forbidden(&p, m));
@@ -123,11 +119,6 @@ fn removed(new: &Struct, old: &Struct, side: &str) -> bool {
     let at = format!("resources.{side}");
     let (n, o) = (list_at(new, &at), list_at(old, &at));
     o.len() > n.len() || o.keys().any(|k| !n.contains_key(k))
-}
-
-fn drop_cpu_and_memory(c: &mut Struct, old: &Struct) {
-    c.remove_at("resources.claims");
-    take_cpu_and_memory(c, old);
 }
 
 /// Copies CPU and memory from the old `resources`.

@@ -28,10 +28,6 @@ pub(super) fn pod(out: &mut Errors, spec: &Struct, path: &Path, opts: &Options) 
     for (i, g) in sc.list_at("supplementalGroups").iter().filter_map(Value::as_int).enumerate() {
         all_int(out, &path.child("supplementalGroups").index(i), g, is_valid_user_id(g));
     }
-    if spec.bool_at("shareProcessNamespace") == Some(true) && spec.bool_at("hostPID") == Some(true) {
-        let m = "ShareProcessNamespace and HostPID cannot both be enabled";
-        out.push(FieldError::invalid(&path.child("shareProcessNamespace"), true, m));
-    }
     sysctls(out, spec, &path.child("sysctls"), opts);
     let among = |out: &mut Errors, name: &str, valid: &[&str]| {
         if sc.has(name) {
@@ -41,9 +37,7 @@ pub(super) fn pod(out: &mut Errors, spec: &Struct, path: &Path, opts: &Options) 
     among(out, "fsGroupChangePolicy", &["Always", "OnRootMismatch"]);
     profiles(out, sc, path);
     among(out, "supplementalGroupsPolicy", &["Merge", "Strict"]);
-    let valid: &[&str] =
-        if opts.only_recursive_selinux_change { &["Recursive"] } else { &["MountOption", "Recursive"] };
-    among(out, "seLinuxChangePolicy", valid);
+    among(out, "seLinuxChangePolicy", &["MountOption", "Recursive"]);
 }
 
 fn profiles(out: &mut Errors, sc: &Struct, path: &Path) {
@@ -59,7 +53,7 @@ fn profiles(out: &mut Errors, sc: &Struct, path: &Path) {
 }
 
 /// `ValidateSecurityContext`; privileged containers are allowed, as with `--allow-privileged`.
-pub(super) fn container(out: &mut Errors, sc: &Struct, path: &Path, host_users: bool) {
+pub(super) fn container(out: &mut Errors, sc: &Struct, path: &Path, host_users: bool, opts: &Options) {
     for f in ["runAsUser", "runAsGroup"] {
         id(out, sc, f, path);
     }
@@ -80,7 +74,10 @@ pub(super) fn container(out: &mut Errors, sc: &Struct, path: &Path, host_users: 
             let m = "cannot set `allowPrivilegeEscalation` to false and `privileged` to true";
             out.push(FieldError::invalid(path, value(), m));
         }
-        for _ in sc.strs_at("capabilities.add").filter(|c| *c == "CAP_SYS_ADMIN") {
+        for _ in sc
+            .strs_at("capabilities.add")
+            .filter(|c| *c == "CAP_SYS_ADMIN" && !opts.allow_sys_admin_without_escalation)
+        {
             let m = "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN";
             out.push(FieldError::invalid(path, value(), m));
         }
@@ -340,40 +337,26 @@ pub(super) fn windows(out: &mut Errors, spec: &Struct, path: &Path) {
     const M: &str = "cannot be set for a windows pod";
     let context = path.child("securityContext");
     if let Some(sc) = spec.struct_at("securityContext") {
-        let mut own = |f: &str| {
-            // A nil list of groups or no sysctls at all are "not set".
-            if sc.has(f) && (f != "sysctls" || !sc.list_at(f).is_empty()) {
-                out.push(FieldError::forbidden(&context.child(f), M));
-            }
-        };
-        own("appArmorProfile");
-        own("seLinuxOptions");
-        for f in ["hostUsers", "hostPID", "hostIPC"] {
-            if spec.has(f) {
-                out.push(FieldError::forbidden(&path.child(f), M));
-            }
-        }
-        let mut own = |f: &str| {
-            if sc.has(f) && (f != "sysctls" || !sc.list_at(f).is_empty()) {
-                out.push(FieldError::forbidden(&context.child(f), M));
-            }
-        };
-        for f in ["seccompProfile", "fsGroup", "fsGroupChangePolicy", "sysctls"] {
-            own(f);
-        }
-        if spec.has("shareProcessNamespace") {
-            out.push(FieldError::forbidden(&path.child("shareProcessNamespace"), M));
-        }
-        let rest = [
+        const FIELDS: [&str; 11] = [
+            "appArmorProfile",
+            "seLinuxOptions",
+            "seccompProfile",
+            "fsGroup",
+            "fsGroupChangePolicy",
+            "sysctls",
             "runAsUser",
             "runAsGroup",
             "supplementalGroups",
             "supplementalGroupsPolicy",
             "seLinuxChangePolicy",
         ];
-        for f in rest.iter().filter(|f| sc.has(f)) {
+        // An empty list of sysctls counts as not set, unlike one of groups.
+        for f in FIELDS.into_iter().filter(|f| sc.has(f) && (*f != "sysctls" || !sc.list_at(f).is_empty())) {
             out.push(FieldError::forbidden(&context.child(f), M));
         }
+    }
+    for f in ["hostUsers", "hostPID", "hostIPC", "shareProcessNamespace"].iter().filter(|f| spec.has(f)) {
+        out.push(FieldError::forbidden(&path.child(f), M));
     }
     for (c, p) in visit(spec, path) {
         let Some(sc) = c.struct_at("securityContext") else { continue };

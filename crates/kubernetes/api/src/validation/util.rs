@@ -1,6 +1,7 @@
 //! Checks shared by many kinds. Each appends to an error list.
 
 use super::Errors;
+use crate::internal;
 use apimachinery::field::{BadValue, FieldError, Path};
 use apimachinery::json::Json;
 use apimachinery::meta;
@@ -95,6 +96,18 @@ pub(super) fn immutable(out: &mut Errors, new: &Struct, old: &Struct, at: &str, 
         pair => pair,
     };
     out.extend(meta::validate_immutable(n.as_ref(), o.as_ref(), path));
+}
+
+/// As [`immutable`], but shows structs as their internal types.
+pub(super) fn immutable_internal(out: &mut Errors, new: &Struct, old: &Struct, at: &str, path: &Path) {
+    let before = out.len();
+    immutable(out, new, old, at, path);
+    let Some(error) = out.get_mut(before) else { return };
+    if let Some(value) = new.struct_at(at) {
+        error.bad_value = BadValue::Raw(internal::json(value));
+    } else if new.structs_at(at).next().is_some() {
+        error.bad_value = BadValue::Raw(internal::json_list(Some(new.list_at(at))));
+    }
 }
 
 /// Checks that unqualified finalizers are standard ones, as core kinds require.

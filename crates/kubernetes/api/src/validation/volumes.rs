@@ -120,7 +120,7 @@ fn source(out: &mut Errors, v: &Struct, path: &Path, pod_name: &str, opts: &Opti
                 "projected" => projected::validate(out, s, &p, opts),
                 "ephemeral" => ephemeral(out, s, v.str_at("name"), pod_name, path),
                 "image" => {
-                    if opts.is_pod {
+                    if !opts.allow_empty_image_reference {
                         required(out, s, "reference", &p);
                     }
                     pull_policy(out, s.str_at("pullPolicy"), &p.child("pullPolicy"));

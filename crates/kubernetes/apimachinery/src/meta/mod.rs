@@ -7,7 +7,8 @@ pub use names::*;
 use crate::field::{BadValue, FieldError, Path};
 use crate::json::Json;
 use crate::object::{Struct, Value};
-use crate::types::metav1::ObjectMeta;
+use crate::types::List;
+use crate::types::metav1::{Condition, ObjectMeta};
 use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
@@ -94,20 +95,22 @@ pub fn validate_label_selector(s: &Struct, path: &Path) -> Vec<FieldError> {
 fn validate_owner_references(refs: &[Value], path: &Path) -> Vec<FieldError> {
     let mut out = Vec::new();
     let mut controller: Option<String> = None;
-    for r in refs.iter().filter_map(Value::as_struct) {
+    for (i, r) in refs.iter().filter_map(Value::as_struct).enumerate() {
+        let element = path.index(i);
         let av = r.str_at("apiVersion");
         // An apiVersion with more than one slash is invalid.
         let version = av.split_once('/').map_or(av, |(_, v)| if v.contains('/') { "" } else { v });
-        if version.is_empty() {
-            out.push(FieldError::invalid(&path.child("apiVersion"), av, "version must not be empty"));
+        if version.is_empty() && !av.is_empty() {
+            let m = "must be <group>/<version> or <version>";
+            out.push(FieldError::invalid(&element.child("apiVersion"), av, m));
         }
-        for f in ["kind", "name", "uid"] {
+        for f in ["apiVersion", "kind", "name", "uid"] {
             if r.str_at(f).is_empty() {
-                out.push(FieldError::invalid(&path.child(f), "", "must not be empty"));
+                out.push(FieldError::required(&element.child(f), "must not be empty"));
             }
         }
         if av == "v1" && r.str_at("kind") == "Event" {
-            out.push(FieldError::invalid(path, r, "/v1, Kind=Event is disallowed from being an owner"));
+            out.push(FieldError::invalid(&element, r, "/v1, Kind=Event is disallowed from being an owner"));
         }
         if r.bool_at("controller") == Some(true) {
             let name = format!("{}/{}", r.str_at("kind"), r.str_at("name"));
@@ -124,6 +127,61 @@ fn validate_owner_references(refs: &[Value], path: &Path) -> Vec<FieldError> {
         }
     }
     out
+}
+
+/// Validates the conditions of a status (`ValidateConditions`).
+pub fn validate_conditions(conditions: List<Condition>, path: &Path) -> Vec<FieldError> {
+    let (mut out, mut seen) = (Vec::new(), Vec::new());
+    for (i, c) in conditions.iter().enumerate() {
+        let at = |field: &str| path.index(i).child(field);
+        let (kind, reason) = (c.r#type(), c.reason());
+        if seen.contains(&kind) {
+            out.push(FieldError::duplicate(&path.index(i), kind));
+        }
+        seen.push(kind);
+        match kind {
+            "" => out.push(FieldError::required(&at("type"), "is required")),
+            _ => out.extend(
+                is_qualified_name(kind).into_iter().map(|m| FieldError::invalid(&at("type"), kind, m)),
+            ),
+        }
+        const STATUSES: [&str; 3] = ["False", "True", "Unknown"];
+        match c.status() {
+            "" => out.push(FieldError::required(&at("status"), "")),
+            status if STATUSES.contains(&status) => {}
+            status => out.push(FieldError::not_supported(&at("status"), named(status), &STATUSES)),
+        }
+        if c.observed_generation() < 0 {
+            out.push(FieldError::invalid(
+                &at("observedGeneration"),
+                c.observed_generation(),
+                "must be greater than or equal to zero",
+            ));
+        }
+        if c.last_transition_time().is_none() {
+            out.push(FieldError::required(&at("lastTransitionTime"), ""));
+        }
+        match reason {
+            "" => out.push(FieldError::required(&at("reason"), "")),
+            _ => out.extend(reason_error(reason).map(|m| FieldError::invalid(&at("reason"), reason, m))),
+        }
+        for (field, value, most) in [("reason", reason, 1024), ("message", c.message(), 32 * 1024)] {
+            if value.len() > most {
+                out.push(FieldError::too_long(&at(field), most as i64));
+            }
+        }
+    }
+    out
+}
+
+fn reason_error(reason: &str) -> Option<String> {
+    let valid = reason.starts_with(|c: char| c.is_ascii_alphabetic())
+        && reason.bytes().all(|c| c.is_ascii_alphanumeric() || b"_,:".contains(&c))
+        && !reason.ends_with([',', ':']);
+    let message = "a condition reason must start with alphabetic character, optionally followed by a string of \
+                   alphanumeric characters or '_,:', and must end with an alphanumeric character or '_'";
+    let examples = ["my_name", "MY_NAME", "MyName", "ReasonA,ReasonB", "ReasonA:ReasonB"];
+    (!valid).then(|| regex_error(message, "[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?", &examples))
 }
 
 /// `ValidateFinalizers`
@@ -147,9 +205,10 @@ fn validate_managed_fields(meta: &Struct, path: &Path) -> Vec<FieldError> {
     let mut out = Vec::new();
     for (i, m) in meta.structs_at("managedFields").enumerate() {
         let p = path.index(i);
-        let op = m.str_at("operation");
-        if !matches!(op, "Apply" | "Update") {
-            out.push(FieldError::invalid(&p.child("operation"), named(op), "must be `Apply` or `Update`"));
+        match m.str_at("operation") {
+            "Apply" | "Update" => {}
+            "" => out.push(FieldError::required(&p.child("operation"), "must not be empty")),
+            op => out.push(FieldError::not_supported(&p.child("operation"), named(op), &["Apply", "Update"])),
         }
         let ft = m.str_at("fieldsType");
         if !ft.is_empty() && ft != "FieldsV1" {
@@ -258,6 +317,9 @@ pub fn validate_object_meta_update(new: &Struct, old: &Struct, path: &Path) -> V
         out.push(FieldError::invalid(&path.child("resourceVersion"), "", "must be specified for an update"));
     }
     let (g, before) = (new.int_at("generation").unwrap_or(0), old.int_at("generation").unwrap_or(0));
+    if g < 0 {
+        out.push(FieldError::invalid(&path.child("generation"), g, "must be greater than or equal to 0"));
+    }
     if g < before {
         out.push(FieldError::invalid(&path.child("generation"), g, "must not be decremented"));
     }

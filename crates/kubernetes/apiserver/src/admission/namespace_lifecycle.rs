@@ -13,7 +13,7 @@ pub(super) async fn lifecycle(lister: &dyn Lister, ctx: Option<Ctx>, a: &Attribu
     if a.verb == Verb::Delete && a.core("namespaces") && IMMORTAL.contains(&a.name.as_str()) {
         return Err(ApiError::forbidden("", "namespaces", &a.name, "this namespace may not be deleted"));
     }
-    if a.namespace.is_empty() || a.core("namespaces") || a.verb == Verb::Delete {
+    if a.namespace.is_empty() || a.core("namespaces") || matches!(a.verb, Verb::Delete | Verb::Update) {
         return Ok(());
     }
     // Access reviews do not need the namespace.

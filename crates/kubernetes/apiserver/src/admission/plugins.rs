@@ -36,9 +36,7 @@ const PASS_THROUGH: &[&str] = &[
     "ClusterTrustBundleAttest",
     "CertificateSubjectRestriction",
     "PodTopologyLabels",
-    "PodGroupWorkloadExists",
     "NodeDeclaredFeatureValidator",
-    "JobValidation",
     "PodResizeValidator",
     "MutatingAdmissionPolicy",
 ];

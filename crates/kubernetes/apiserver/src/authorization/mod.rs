@@ -77,9 +77,14 @@ impl Authorizer {
             }
         }
         if has("RBAC") {
-            return rbac::authorize(lister, user, action).await;
+            let mut decision = rbac::authorize(lister, user, action).await;
+            if !decision.allowed && !decision.reason.is_empty() {
+                // The reason for a denial starts with the name of its authorizer.
+                decision.reason.insert_str(0, "rbac: ");
+            }
+            return decision;
         }
-        let reason = if has("AlwaysDeny") { "Everything is forbidden." } else { "" };
+        let reason = if has("AlwaysDeny") { "alwaysdeny: Everything is forbidden." } else { "" };
         Decision { allowed: false, reason: reason.to_owned() }
     }
 }

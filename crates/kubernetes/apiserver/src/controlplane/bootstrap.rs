@@ -1,7 +1,7 @@
 //! The post-start hooks that create a new cluster's namespaces, RBAC policy, priority classes, flow control
 //! configuration and APIServices. The namespaces and the flow control configuration are also restored every minute.
 //!
-//! The objects are in `data/bootstrap.jsonl`, recorded from kube-apiserver 1.36.2 without UIDs, versions and
+//! The objects are in `data/bootstrap.jsonl`, recorded from kube-apiserver without UIDs, versions and
 //! timestamps. Each line names its hook and its field managers.
 
 use super::{

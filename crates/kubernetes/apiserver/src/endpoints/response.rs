@@ -173,18 +173,12 @@ pub async fn list(
         .with_resource_version(list.revision.to_string())
         .with_continue(&list.continue_token)
         .with_remaining_item_count(list.remaining);
-    let mut items = list.items.iter().enumerate().filter(|_| output.convert != Representation::Table);
-    let damage = items.find_map(|(index, obj)| Some((index, check_json(output, obj).err()?)));
-    if let Some((index, error)) = damage.as_ref().filter(|_| output.media == MediaType::Json) {
-        let response =
-            interrupted_list(output, serialize_list(scope, output, &list.items[..*index], meta)?, error);
-        span.record(|| error_attribute(error));
-        span.record_output(|| response.body.clone());
-        return Ok(response);
-    }
+    // If the client does not accept gzip, or has been sent 128 kB, upstream has begun a 200 response by then.
+    let mut items = list.items.iter().filter(|_| output.convert != Representation::Table);
+    let damage = items.find_map(|obj| check_json(output, obj).err());
     span.record(|| Attribute::Response { code: 200, content_type: Some(output.media.name().into()) });
     let body = match (output.convert, damage) {
-        (_, Some((_, error))) => Err(error),
+        (_, Some(error)) => Err(error),
         (Representation::Table, _) => table(call, scope, &list.items, &meta, true),
         _ => serialize_list(scope, output, &list.items, meta),
     }
@@ -193,17 +187,6 @@ pub async fn list(
     span.record(|| Attribute::ResponseSize(body.len()));
     span.record_output(|| body.clone());
     Ok(raw_response(200, output.media.name(), body))
-}
-
-/// Builds the response of a list that failed while it was being streamed: the items so far, and then a Status.
-/// Upstream's code is 200 instead if the client does not accept gzip, or has already been sent 128 kB.
-fn interrupted_list(output: Output, mut body: Vec<u8>, error: &ApiError) -> Response {
-    body.truncate(body.len().saturating_sub("]}".len()));
-    if body.ends_with(b"}") {
-        body.push(b',');
-    }
-    body.extend(error_response(Some(output), error).body);
-    raw_response(error.code, output.media.name(), body)
 }
 
 /// Serializes a list of objects or of their metadata as protobuf or compact JSON.
@@ -273,16 +256,20 @@ fn table(
     if scope.gvk.kind == "FlowSchema" {
         items.sort_by_key(|o| o.downcast::<FlowSchema>().map(|schema| schema.spec().matching_precedence()));
     }
-    for (i, obj) in items.into_iter().enumerate() {
+    let displayed = items.iter().map(|obj| versioned(scope, obj)).collect::<Result<Vec<_>, _>>()?;
+    // The printers of built-in kinds read the hub version.
+    let printed: Vec<Json> = match scope.registry.crd {
+        Some(_) => displayed.iter().map(|obj| obj.to_json()).collect(),
+        None => items.iter().map(|obj| obj.to_json()).collect(),
+    };
+    let rows = printer.rows(&printed, call.info.verb == "list", now);
+    for (i, (cells, (displayed, json))) in rows.into_iter().zip(displayed.iter().zip(&printed)).enumerate() {
         if i > 0 {
             out.push(b',');
         }
-        let displayed = versioned(scope, obj)?;
-        // The printers of built-in kinds read the hub version.
-        let json = if scope.registry.crd.is_some() { displayed.to_json() } else { obj.to_json() };
         out.extend_from_slice(b"{\"cells\":");
-        out.extend(Json::Arr(printer.cells(&json, now)).to_vec());
-        if let Some(c) = printers::row_condition(&scope.gvk, &json) {
+        out.extend(Json::Arr(cells).to_vec());
+        if let Some(c) = printers::row_condition(&scope.gvk, json) {
             out.extend_from_slice(b",\"conditions\":");
             out.extend_from_slice(c.as_bytes());
         }
@@ -300,7 +287,7 @@ fn table(
             }
             _ => {
                 out.extend_from_slice(b",\"object\":");
-                out.extend(json::to_text(&partial(&displayed)));
+                out.extend(json::to_text(&partial(displayed)));
             }
         }
         out.push(b'}');

@@ -20,6 +20,8 @@ pub struct FeatureGates {
     pub cbor_storage: bool,
     /// `AllowUnsafeMalformedObjectDeletion`: reports unreadable values as corrupt objects, and allows deleting them.
     pub unsafe_malformed_object_deletion: bool,
+    /// `EtcdRangeStream`: lists from etcd use RangeStream.
+    pub etcd_range_stream: bool,
     /// `ListFromCacheSnapshot`: the watch cache serves lists at an exact revision and continuations.
     pub list_from_cache_snapshot: bool,
     /// `WatchList`: watches accept `sendInitialEvents`.
@@ -32,6 +34,7 @@ impl FeatureGates {
             kms_v1: settings.enabled("KMSv1"),
             cbor_storage: settings.enabled("CBORServingAndStorage"),
             unsafe_malformed_object_deletion: settings.enabled("AllowUnsafeMalformedObjectDeletion"),
+            etcd_range_stream: settings.enabled("EtcdRangeStream"),
             list_from_cache_snapshot: settings.enabled("ListFromCacheSnapshot"),
             watch_list: settings.enabled("WatchList"),
         }
@@ -158,7 +161,7 @@ mod tests {
             let gates = FeatureGates::new(&parse(entries).unwrap());
             assert!(gates.watch_list && !gates.list_from_cache_snapshot);
         }
-        let settings = parse("AllAlpha=true").unwrap();
+        let settings = parse("AllAlpha=true,GenericWorkload=true").unwrap();
         assert!(settings.enabled("CBORServingAndStorage"));
         assert!(!settings.enabled("KMSv1"), "a deprecated gate belongs to neither stage");
     }
@@ -178,12 +181,12 @@ mod tests {
                 "set kube feature gates with default empty prefix or kube: prefix consistently, do not mix use",
             ),
             (
-                "BtreeWatchCache=false",
-                "cannot set feature gate BtreeWatchCache to false, feature is locked to true",
+                "HostnameOverride=false",
+                "cannot set feature gate HostnameOverride to false, feature is locked to true",
             ),
             (
-                "GangScheduling=true",
-                "GangScheduling is enabled, but depends on features that are disabled: [GenericWorkload]",
+                "WorkloadWithJob=true",
+                "WorkloadWithJob is enabled, but depends on features that are disabled: [GenericWorkload]",
             ),
         ] {
             assert_eq!(parse(entries).unwrap_err(), text);

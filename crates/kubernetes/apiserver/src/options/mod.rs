@@ -7,6 +7,7 @@
 mod feature_gates;
 mod files;
 mod parse;
+mod retired;
 mod table;
 mod unmodelled;
 mod validation;
@@ -17,6 +18,7 @@ pub use feature_gates::FeatureGates;
 use feature_gates::GateSettings;
 pub use files::{Files, NoFiles};
 use parse::Raw;
+pub use retired::successor;
 use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::time::Duration;

@@ -74,7 +74,7 @@ mod tests {
             "--authentication-token-webhook-cache-ttl=120s --audit-log-path= --endpoint-reconciler-type=lease",
             "--max-requests-inflight=1 --max-requests-inflight=400",
             "--enable-admission-plugins=ResourceQuota",
-            "--feature-gates=WatchList=false,APIServerIdentity=true,BtreeWatchCache=true,AllAlpha=false",
+            "--feature-gates=WatchList=false,APIServerIdentity=true,HostnameOverride=true,AllAlpha=false",
         ] {
             assert_eq!(unmodelled(args), [""; 0], "{args}");
         }
@@ -92,7 +92,6 @@ mod tests {
             "--allow-privileged=false",
             "--service-cluster-ip-range=10.96.0.0/12,fd00::/108",
             "--feature-gates=DetectCacheInconsistency=false",
-            "--feature-gates=AllAlpha=true",
             "--feature-gates=AllBeta=false",
         ] {
             assert_eq!(unmodelled(setting), [setting]);

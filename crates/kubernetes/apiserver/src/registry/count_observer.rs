@@ -18,7 +18,7 @@ pub(super) struct CountObserver {
 }
 
 /// Returns the name, labels and value of each series.
-fn series(registry: &Registry, stats: Option<Stats>) -> [(&'static str, Labels, f64); 3] {
+fn series(registry: &Registry, stats: Option<Stats>) -> [(&'static str, Labels, f64); 2] {
     let objects = stats.map_or(UNKNOWN, |s| s.objects as f64);
     let size = match stats {
         Some(Stats { objects: 0, .. }) => 0.0,
@@ -27,7 +27,6 @@ fn series(registry: &Registry, stats: Option<Stats>) -> [(&'static str, Labels, 
     };
     let labels = registry.storage.store.metric_labels.clone();
     [
-        ("apiserver_storage_objects", vec![("resource", registry.qualified())], objects),
         ("apiserver_resource_objects", labels.clone(), objects),
         ("apiserver_resource_size_estimate_bytes", labels, size),
     ]

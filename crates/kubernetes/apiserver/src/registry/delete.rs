@@ -142,6 +142,8 @@ impl Registry {
         if let Err(StorageError::InvalidObject { reason, .. }) =
             options.preconditions.check(name, Some(&object))
         {
+            // The storage of CustomResourceDefinitions has its own wording.
+            let reason = if info.resource == "namespaces" { reason } else { reason.replacen('P', "p", 1) };
             return Err(ApiError::conflict(&info.group, &info.resource, name, &reason));
         }
         let mut options = options.clone();

@@ -39,7 +39,7 @@ impl<'a> FieldManager<'a> {
             Object::Custom(wanted) => {
                 let empty = Json::obj();
                 let live = if let Some(Object::Custom(live)) = old { live } else { &empty };
-                // An update does not fail for the sake of managedFields, but loses them (`UpdateNoErrors`).
+                // managedFields that cannot be updated are left as they were, without an error (`UpdateNoErrors`).
                 let owned = if self.subresource.is_empty() && wanted.at("metadata.managedFields").is_some() {
                     wanted
                 } else {
@@ -49,6 +49,8 @@ impl<'a> FieldManager<'a> {
                     || [live, wanted].iter().all(|object| self.check_versions(owned, object).is_ok())
                 {
                     self.entries(live, wanted, &self.shape(self.api_version), manager)
+                } else if let Some(old) = old {
+                    return new.copy_managed_fields(old);
                 } else {
                     Vec::new()
                 }

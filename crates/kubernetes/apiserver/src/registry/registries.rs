@@ -131,12 +131,23 @@ impl Registries {
         }
     }
 
+    fn definition(&self, crd: &Crd) -> Option<Rc<Object>> {
+        self.cached("apiextensions.k8s.io", "customresourcedefinitions", &crd.name)
+    }
+
+    /// Returns whether the possibly stale definition of `crd` has a deletion timestamp.
+    pub fn is_deleted(&self, crd: &Crd) -> bool {
+        self.definition(crd)
+            .as_deref()
+            .and_then(Object::downcast::<CustomResourceDefinition>)
+            .is_some_and(|s| s.is_terminating())
+    }
+
     /// Returns whether the possibly stale definition of `crd` has the Terminating condition.
     pub fn is_terminating(&self, crd: &Crd) -> bool {
-        let definition = self.cached("apiextensions.k8s.io", "customresourcedefinitions", &crd.name);
-        definition.as_deref().and_then(Object::downcast::<CustomResourceDefinition>).is_some_and(|s| {
-            s.status().conditions().iter().any(|c| c.r#type() == "Terminating" && c.status() == "True")
-        })
+        self.definition(crd).as_deref().and_then(Object::downcast::<CustomResourceDefinition>).is_some_and(
+            |s| s.status().conditions().iter().any(|c| c.r#type() == "Terminating" && c.status() == "True"),
+        )
     }
 
     /// Starts serving a custom resource, or stops if `crd` is `None`. A change restarts its watch cache.

@@ -34,6 +34,7 @@ impl StorageFactory {
             transformers: self.transformers.clone(),
             leases: LeaseManager::new(self.flags.lease_reuse_duration_seconds),
             report_corrupt_objects: self.flags.feature_gates.unsafe_malformed_object_deletion,
+            range_stream: self.flags.feature_gates.etcd_range_stream,
             recent: Default::default(),
         }
     }
@@ -52,6 +53,7 @@ impl StorageFactory {
             request_timeout: self.flags.request_timeout,
             count_period: self.flags.etcd_count_metric_poll_period,
             snapshots: self.flags.feature_gates.list_from_cache_snapshot,
+            watch_list: self.flags.feature_gates.watch_list,
         };
         let cacher = (cached && self.flags.watch_cache).then(|| Cacher::start(store.clone(), config));
         Registry {

@@ -11,6 +11,7 @@ use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use apimachinery::types::batchv1::Job;
 use apimachinery::types::corev1::{Namespace, PersistentVolume, Pod};
+use apimachinery::types::resourcev1::DeviceTaintRule;
 use sim::Span;
 use std::borrow::Cow;
 use storage::{Object, OptionalSpan, conversion};
@@ -38,6 +39,9 @@ impl Registry {
         }
         let now = Time::from_unix(self.env.unix_seconds());
         csr::updated(&self.info, new, old, subresource, now);
+        if let (Some(new), Some(old)) = (new.downcast_mut(), old.downcast()) {
+            date_taint(new, old, now);
+        }
         if let (Some(new), Some(old)) = (new.downcast_mut(), old.downcast()) {
             date_phase(new, old, now);
         }
@@ -127,7 +131,7 @@ pub fn allow_unconditional_update(info: &ResourceInfo, custom: bool) -> bool {
                 | ("coordination.k8s.io", _)
                 | ("node.k8s.io", "runtimeclasses")
                 | ("policy", "poddisruptionbudgets")
-                | ("resource.k8s.io", "resourcepoolstatusrequests")
+                | ("resource.k8s.io", "devicetaintrules" | "resourcepoolstatusrequests")
                 | (
                     "storage.k8s.io",
                     "csidrivers" | "csinodes" | "csistoragecapacities" | "volumeattachments"
@@ -165,6 +169,14 @@ fn date_phase(new: &mut PersistentVolume, old: &PersistentVolume, now: Time) {
     if [None, before].contains(&new.status().last_phase_transition_time()) {
         let time = if new.status().phase() == old.status().phase() { before } else { Some(now) };
         new.status_mut().set_last_phase_transition_time(time);
+    }
+}
+
+/// Records when the taint of a DeviceTaintRule got its effect, unless the client gives a new time.
+fn date_taint(new: &mut DeviceTaintRule, old: &DeviceTaintRule, now: Time) {
+    let (taint, old) = (new.spec_mut().taint_mut(), old.spec().taint());
+    if taint.effect() != old.effect() && taint.time_added() == old.time_added() {
+        taint.set_time_added(now);
     }
 }
 
@@ -317,7 +329,7 @@ pub(super) fn returns_deleted_object(group: &str, resource: &str) -> bool {
             resource,
             "storageclasses" | "csidrivers" | "csinodes" | "volumeattachments" | "volumeattributesclasses"
         ),
-        "resource.k8s.io" => true,
+        "resource.k8s.io" => resource != "devicetaintrules",
         _ => false,
     }
 }

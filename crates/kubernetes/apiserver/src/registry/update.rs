@@ -127,6 +127,7 @@ impl Registry {
     ) -> Result<Object, ApiError> {
         let span = self.env.stage(params.ctx, Stage::Strategy).await;
         span.record_input_object(&obj);
+        meta::wipe_system_fields(&mut obj);
         meta::fill_system_fields(&self.env, &mut obj);
         requested_version(&obj)?;
         let pool = hooks.allocator.begin(span.inside(params.ctx), params.dry_run);

@@ -16,6 +16,7 @@ const REQUEST_BUCKETS: &[f64] = &[
 ];
 const LEASE_BUCKETS: &[f64] = &[10.0, 50.0, 100.0, 500.0, 1000.0, 2500.0, 5000.0];
 const WAIT_BUCKETS: &[f64] = &[0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1.0, 1.25, 1.5, 2.0, 3.0];
+const INITIALIZATION_BUCKETS: &[f64] = &[0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 180.0, 600.0];
 const ARRIVAL_BUCKETS: &[f64] = &[60.0, 120.0, 240.0, 480.0, 960.0, 1920.0, 3840.0, 7680.0, 15360.0, 30720.0];
 const KMS_BUCKETS: &[f64] = &[
     0.0001, 0.0002, 0.0004, 0.0008, 0.0016, 0.0032, 0.0064, 0.0128, 0.0256, 0.0512, 0.1024, 0.2048, 0.4096,
@@ -30,9 +31,6 @@ const TRANSFORM_BUCKETS: &[f64] = &[
 
 #[rustfmt::skip]
 const FAMILIES: &[Family] = &[
-    (Counter, "apiserver_cache_list_fetched_objects_total", "[ALPHA] Objects examined by lists from the watch cache"),
-    (Counter, "apiserver_cache_list_returned_objects_total", "[ALPHA] Objects returned by lists from the watch cache"),
-    (Counter, "apiserver_cache_list_total", "[ALPHA] Lists served from the watch cache"),
     (Gauge, INFLIGHT, "[STABLE] Requests in flight, by kind"),
     (Gauge, "apiserver_encryption_config_controller_automatic_reload_last_timestamp_seconds", "[ALPHA] Time of the last reload of the encryption configuration"),
     (Counter, "apiserver_encryption_config_controller_automatic_reloads_total", "[ALPHA] Reloads of the encryption configuration, by result"),
@@ -55,11 +53,11 @@ const FAMILIES: &[Family] = &[
     (Counter, "apiserver_storage_decode_errors_total", "[ALPHA] Stored values that could not be decoded"),
     (Counter, "apiserver_storage_envelope_transformation_cache_misses_total", "[ALPHA] Data encryption keys that were not in the cache"),
     (Counter, "apiserver_storage_events_received_total", "[BETA] Events received from etcd's watches"),
+    (Histogram(REQUEST_BUCKETS), "apiserver_storage_list_duration_seconds", "[ALPHA] Time to read and decode a list from etcd"),
     (Counter, "apiserver_storage_list_evaluated_objects_total", "[ALPHA] Objects tested against selectors in lists from etcd"),
-    (Counter, "apiserver_storage_list_fetched_objects_total", "[ALPHA] Objects read from etcd for lists"),
-    (Counter, "apiserver_storage_list_returned_objects_total", "[ALPHA] Objects returned by lists from etcd"),
-    (Counter, "apiserver_storage_list_total", "[ALPHA] Lists served from etcd"),
-    (Gauge, "apiserver_storage_objects", "[STABLE] (Deprecated since 1.34.0) Objects of each resource at the last count"),
+    (Counter, "apiserver_storage_list_fetched_objects_total", "[ALPHA] Objects read from etcd or the watch cache for lists"),
+    (Counter, "apiserver_storage_list_returned_objects_total", "[ALPHA] Objects returned by lists"),
+    (Counter, "apiserver_storage_list_total", "[ALPHA] Lists served from etcd or the watch cache"),
     (Gauge, "apiserver_storage_size_bytes", "[STABLE] Size of etcd's database file"),
     (Histogram(TRANSFORM_BUCKETS), "apiserver_storage_transformation_duration_seconds", "[ALPHA] Latency of successful transformations in seconds"),
     (Counter, "apiserver_storage_transformation_operations_total", "[ALPHA] Transformations of stored values"),
@@ -67,6 +65,8 @@ const FAMILIES: &[Family] = &[
     (Counter, "apiserver_watch_cache_consistent_read_total", "[ALPHA] Consistent lists tried from the watch cache"),
     (Counter, "apiserver_watch_cache_events_dispatched_total", "[ALPHA] Events dispatched to watchers"),
     (Counter, "apiserver_watch_cache_events_received_total", "[ALPHA] Events added to the watch cache"),
+    (Histogram(INITIALIZATION_BUCKETS), "apiserver_watch_cache_initialization_duration_seconds", "[ALPHA] Time to fill a watch cache"),
+    (Counter, "apiserver_watch_cache_initialization_errors_total", "[ALPHA] Watch cache initializations that failed"),
     (Counter, "apiserver_watch_cache_initializations_total", "[ALPHA] Watch cache initializations"),
     (Histogram(WAIT_BUCKETS), "apiserver_watch_cache_read_wait_seconds", "[ALPHA] Time that reads waited for the cache to be fresh"),
     (Gauge, "apiserver_watch_cache_resource_version", "[ALPHA] resourceVersion of the watch cache, modulo 10^15"),

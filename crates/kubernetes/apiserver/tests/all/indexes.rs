@@ -46,8 +46,7 @@ fn a_list_by_node_examines_only_that_nodes_pods() {
     delete(&w, "a");
     assert_eq!(names(&w.get("/api/v1/pods?fieldSelector=spec.nodeName=n1")), ["c", "d"]);
     assert_eq!(names(&w.get("/api/v1/pods?fieldSelector=spec.nodeName=")), [""; 0]);
-    let line =
-        r#"apiserver_cache_list_fetched_objects_total{group="",index="f:spec.nodeName",resource="pods"} 2"#;
+    let line = r#"apiserver_storage_list_fetched_objects_total{group="",index="f:spec.nodeName",resource="pods",storage="watchcache"} 2"#;
     assert!(w.server.metrics().render().lines().any(|found| found == line));
 }
 

@@ -94,9 +94,9 @@ fn a_fresh_server_writes_its_bootstrap_objects() {
     let w = World::new();
     w.sleep(1);
     let count = |path: &str| w.get(path).items_at("items").len();
-    assert_eq!(count("/apis/rbac.authorization.k8s.io/v1/clusterroles"), 69);
-    assert_eq!(count("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings"), 50);
-    assert_eq!(count("/apis/apiregistration.k8s.io/v1/apiservices"), 21);
+    assert_eq!(count("/apis/rbac.authorization.k8s.io/v1/clusterroles"), 73);
+    assert_eq!(count("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings"), 54);
+    assert_eq!(count("/apis/apiregistration.k8s.io/v1/apiservices"), 22);
     assert_eq!(count("/api/v1/namespaces"), 4);
     let svc = w.get("/api/v1/namespaces/default/services/kubernetes");
     assert_eq!(svc.str_at("spec.clusterIP"), "10.96.0.1");

@@ -196,7 +196,7 @@ fn kms_v1_gate() {
         let flags = Flags::parse(&args.map(str::to_owned)).unwrap();
         ApiServer::start(&w.sim, w.sim.process("second"), flags, w.files.clone()).map(drop)
     };
-    let error = start("--feature-gates=AllAlpha=true").unwrap_err().to_string();
+    let error = start("--feature-gates=AllAlpha=true,GenericWorkload=true").unwrap_err().to_string();
     assert!(error.contains("KMSv1 is deprecated"), "{error}");
     assert_eq!(start("--feature-gates=KMSv1=true"), Ok(()));
 }

@@ -187,17 +187,17 @@ impl LeaderElector {
         let written = match self.lock.get(deadline).await {
             Err(error) if error.is_not_found() => self.logged(
                 self.lock.create(spec, deadline).await,
-                465,
+                477,
                 "Error initially creating lease lock",
             )?,
             read => {
-                self.observe(self.logged(read, 461, "Error retrieving lease lock")?);
+                self.observe(self.logged(read, 473, "Error retrieving lease lock")?);
                 if self.has_other_holder() && started < self.expiry() {
                     return Some(false);
                 }
                 self.logged(
                     self.lock.update(self.successor(spec), deadline).await,
-                    497,
+                    509,
                     "Failed to update lease",
                 )?
             }
@@ -210,15 +210,15 @@ impl LeaderElector {
     pub async fn release(&self) {
         let read = self.lock.get(None).await;
         if read.as_ref().is_err_and(RequestError::is_not_found) {
-            return self.info(326, "lease lock not found", "");
+            return self.info(334, "lease lock not found", "");
         }
         if let Some(lease) =
-            self.logged(read, 323, "error retrieving resource lock").filter(|_| self.is_holder())
+            self.logged(read, 331, "error retrieving resource lock").filter(|_| self.is_holder())
         {
             let spec = self
                 .spec("", Duration::from_secs(1))
                 .with_lease_transitions(lease.spec().lease_transitions());
-            self.logged(self.lock.update(lease.with_spec(spec), None).await, 341, "Failed to release lease");
+            self.logged(self.lock.update(lease.with_spec(spec), None).await, 353, "Failed to release lease");
         }
     }
 

@@ -23,10 +23,12 @@ pub(super) fn start(context: &Rc<Context>) {
     let all = context.informer::<HorizontalPodAutoscaler>();
     let queue = WorkQueue::new(&context.process);
     let q = queue.clone();
-    all.add_handler(move |change| {
-        if !matches!(change, Change::Deleted(_)) {
-            q.add_after(&key_of(change.object()), PERIOD);
+    all.add_handler(move |change| match change {
+        Change::Updated(old, new) if old.metadata().generation() == new.metadata().generation() => {
+            q.add_after(&key_of(new), PERIOD);
         }
+        Change::Added(new) | Change::Updated(_, new) => q.add(&key_of(new)),
+        Change::Deleted(_) => {}
     });
     spawn(context, "horizontal-pod-autoscaler", vec![all.untyped()], |_, api| async move {
         let events = CoreRecorder::new(&api, "horizontal-pod-autoscaler", "");
@@ -109,6 +111,8 @@ impl Reconciler<'_> {
         let current = scale.spec().replicas();
         let least = self.scaler.spec().min_replicas().unwrap_or(1);
         let most = self.scaler.spec().max_replicas();
+        let generation = self.scaler.metadata().generation();
+        self.scaler.status_mut().set_observed_generation(generation);
         self.scaler.status_mut().set_current_replicas(current);
         self.scaler.status_mut().current_metrics_mut().clear();
         let (wanted, why) = if current == 0 {
@@ -134,6 +138,8 @@ impl Reconciler<'_> {
         let text = format!("the HPA controller was able to update the target scale to {wanted}");
         self.set_condition("AbleToScale", true, "SucceededRescale", &text);
         self.event(true, "SuccessfulRescale", &format!("New size: {wanted}; reason: {why}"));
+        let text = "the HPA controller did not scale the workload to zero";
+        self.set_condition("ScaledToZero", false, "NotScaledToZero", text);
         self.scaler.status_mut().set_desired_replicas(wanted);
         self.scaler.status_mut().set_last_scale_time(now(self.api.sim()));
         Ok(())

@@ -29,6 +29,7 @@ mod role_aggregation;
 mod root_ca;
 mod service_account;
 mod stateful_set;
+mod storage_migration;
 mod taint_eviction;
 mod tokens;
 mod ttl_after_finished;
@@ -57,11 +58,11 @@ pub struct Manager {
 }
 
 /// Returns the rate limit of a controller's client: `--kube-api-qps` and `--kube-api-burst`, which upstream
-/// multiplies for the controllers that delete in bulk.
+/// multiplies for the controllers that write in bulk.
 fn rate_limit(account: &str) -> Option<RateLimit> {
     match account {
         "generic-garbage-collector" => Some(RateLimit::per_second(40, 30)),
-        "namespace-controller" => Some(RateLimit::per_second(400, 3000)),
+        "namespace-controller" | storage_migration::ACCOUNT => Some(RateLimit::per_second(400, 3000)),
         // Upstream limits these too. Here nodes register and kubectl creates namespaces almost at once, so they
         // would be unusable for a long time. Their work is a few requests per object.
         "node-controller" | "ttl-controller" | "service-account-controller" | "root-ca-cert-publisher" => {
@@ -141,7 +142,8 @@ impl Manager {
         resource_quota::start(&context);
         endpoints::start(&context);
         namespace::start(&context);
-        gc::start(&context);
+        let monitors = gc::start(&context);
+        storage_migration::start(&context, monitors);
         let c = context.clone();
         process.spawn(async move {
             for account in OTHER_ACCOUNTS {
@@ -185,14 +187,16 @@ impl Manager {
 }
 
 /// ServiceAccounts of upstream's controllers that are not modelled here; a cluster has them all the same.
-const OTHER_ACCOUNTS: [&str; 11] = [
+const OTHER_ACCOUNTS: [&str; 13] = [
     "attachdetach-controller",
     "certificate-controller",
     "device-taint-eviction-controller",
     "endpointslicemirroring-controller",
     "ephemeral-volume-controller",
     "expand-controller",
+    "kube-apiserver-serving-clustertrustbundle-publisher",
     "legacy-service-account-token-cleaner",
+    "podcertificaterequestcleaner",
     "replication-controller",
     "resource-claim-controller",
     "service-cidrs-controller",

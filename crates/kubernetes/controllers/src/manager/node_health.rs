@@ -133,11 +133,25 @@ impl Monitor {
         health
     }
 
+    /// Fails if etcd has a newer Lease than the cache: then it is the watch that is silent, and not the Node
+    /// (`NodeControllerLeaseCircuitBreaker`).
+    async fn confirm_lease(&self, node: &Node) -> Result<(), RequestError> {
+        let cached = self.lease(node);
+        match self.api.get::<Lease>("kube-node-lease", node.name()).await {
+            Ok(live) if cached.is_none_or(|cached| cached.resource_version() != live.resource_version()) => {
+                Err(RequestError::client_side("the cached Lease is out of date"))
+            }
+            Err(error) if !error.is_not_found() => Err(error),
+            _ => Ok(()),
+        }
+    }
+
     /// Marks a silent Node and its Pods. Returns the Node as it is now.
     async fn update(&self, mut node: Node, health: &mut Health) -> Result<Node, RequestError> {
         let grace = if readiness(&node).is_empty() { STARTUP_GRACE } else { GRACE };
         let silence = self.api.sim().unix_nanos().saturating_sub(health.seen);
         if silence >= grace.as_nanos() as i64 && readiness(&node) != "Unknown" {
+            self.confirm_lease(&node).await?;
             set_timer_cause(self.api.sim(), self.lease(&node).as_deref().unwrap_or(&node));
             let was_ready = readiness(&node) == "True";
             node = self.api.update_status(&with_unknown_conditions(node, now(self.api.sim()))).await?;

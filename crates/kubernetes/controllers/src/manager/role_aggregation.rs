@@ -38,8 +38,7 @@ async fn sync(api: &Client, roles: &Informer<ClusterRole>, name: &str) -> Result
         "metadata": {"name": name},
         "rules": (rules.iter().map(PolicyRule::to_json).collect::<Vec<_>>()),
     });
-    let body = Body { content_type: "application/apply-patch+yaml", bytes: patch.to_vec().into() };
-    api.send::<ClusterRole>("PATCH", &path, Some(body)).await.map(drop)
+    api.send::<ClusterRole>("PATCH", &path, Some(Body::apply_patch(&patch))).await.map(drop)
 }
 
 /// Whether every role that aggregates has rules.

@@ -111,9 +111,7 @@ pub fn fit_error(
         }));
         format!("0/{nodes} nodes are available: {help}.")
     };
-    FitError::NoFit(format!(
-        "0/{nodes} nodes are available: {why}. no new claims to deallocate, preemption: {preemption}"
-    ))
+    FitError::NoFit(format!("0/{nodes} nodes are available: {why}. preemption: {preemption}"))
 }
 
 /// Returns whether a Pod tolerates a taint.

@@ -116,7 +116,9 @@ impl Scheduler {
             Change::Deleted(node) => return self.cache.borrow_mut().remove_node(node.name()),
             Change::Added(_) => true,
             Change::Updated(old, new) => {
-                old.spec() != new.spec()
+                // A new taint or a cordon cannot make room for a Pod.
+                old.spec().taints().iter().any(|taint| new.spec().taints().iter().all(|kept| kept != taint))
+                    || (old.spec().unschedulable() && !new.spec().unschedulable())
                     || old.status().allocatable() != new.status().allocatable()
                     || old.metadata().labels() != new.metadata().labels()
             }

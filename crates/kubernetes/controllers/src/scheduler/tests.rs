@@ -28,7 +28,7 @@ fn verdict(pod: &str, node: &NodeInfo) -> String {
     }
 }
 
-const HELPLESS: &str = "no new claims to deallocate, preemption: 0/1 nodes are available: \
+const HELPLESS: &str = "preemption: 0/1 nodes are available: \
                         1 Preemption is not helpful for scheduling.";
 
 #[test]
@@ -71,8 +71,8 @@ fn resource_shortage_is_resolvable() {
     n.add(&info(port));
     assert_eq!(
         verdict(port, &n),
-        "0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports. no new claims to \
-         deallocate, preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod."
+        "0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports. \
+         preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod."
     );
 }
 

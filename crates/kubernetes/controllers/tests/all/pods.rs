@@ -24,7 +24,7 @@ fn namespaces_get_default_objects() {
     assert_eq!(condition(&node, "Ready"), "True");
     assert_eq!(node.str_at("metadata.annotations[\"node.alpha.kubernetes.io/ttl\"]"), "0");
     assert_eq!(node.items_at("spec.taints"), []);
-    assert_eq!(node.str_at("status.nodeInfo.kubeletVersion"), "v1.36.2");
+    assert_eq!(node.str_at("status.nodeInfo.kubeletVersion"), format!("v{}", upstream::KUBERNETES));
     let lease = w.poll("/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1", |l| {
         l.str_at("spec.holderIdentity") == "node-1"
     });
@@ -153,7 +153,7 @@ fn a_pod_that_fits_nowhere_waits_for_the_node_to_change() {
     let pod = w.poll(path, |p| condition(p, "PodScheduled") == "False");
     assert_eq!(
         pod.str_at("status.conditions[0].message"),
-        "0/1 nodes are available: 1 node(s) didn't match Pod's node affinity/selector. no new claims to deallocate, \
+        "0/1 nodes are available: 1 node(s) didn't match Pod's node affinity/selector. \
          preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling."
     );
     let (status, _) = w.call("PATCH", "/api/v1/nodes/node-1", r#"{"metadata":{"labels":{"disk":"ssd"}}}"#);

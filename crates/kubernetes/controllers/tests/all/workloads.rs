@@ -49,15 +49,15 @@ fn deployment_rolls_out_updates_and_scales() {
     assert_eq!(reason(&d, "Available"), "MinimumReplicasAvailable");
     let done = w.poll(&path, |d| reason(d, "Progressing") == "NewReplicaSetAvailable");
     let progressing = &done.items_at("status.conditions")[1];
-    assert_eq!(progressing.str_at("message"), "ReplicaSet \"web-7887448d46\" has successfully progressed.");
+    assert_eq!(progressing.str_at("message"), "ReplicaSet \"web-5fc9f4bf66\" has successfully progressed.");
     let sets = w.get(SETS);
-    assert_eq!(names(&sets), ["web-7887448d46"]);
+    assert_eq!(names(&sets), ["web-5fc9f4bf66"]);
     let annotation = |s: &Json, name: &str| {
         s.str_at(&format!("metadata.annotations[\"deployment.kubernetes.io/{name}\"]")).to_owned()
     };
     let set = &sets.items_at("items")[0];
     assert_eq!([annotation(set, "desired-replicas"), annotation(set, "max-replicas")], ["3", "4"]);
-    assert_eq!(messages(&w, "ScalingReplicaSet"), ["Scaled up replica set web-7887448d46 from 0 to 3"]);
+    assert_eq!(messages(&w, "ScalingReplicaSet"), ["Scaled up replica set web-5fc9f4bf66 from 0 to 3"]);
     assert_eq!(messages(&w, "SuccessfulCreate").len(), 3);
 
     let image = r#"{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:2"}]}}}}"#;

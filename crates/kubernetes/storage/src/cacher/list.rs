@@ -13,12 +13,13 @@ use super::objects::{Entry, KeyRange};
 use super::{CachedObject, Cacher, State};
 use crate::continue_token;
 use crate::error::Operation;
+use crate::etcd3::list_metrics::{self, ListCounts};
 use crate::interface::ListResult;
 use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use trace::{Attribute, CachePart, Stage};
+use trace::{Attribute, CachePart, ReadSource, Stage};
 
 /// Options of a list from the cache.
 #[derive(Clone, Debug)]
@@ -125,12 +126,9 @@ impl Cacher {
         }
         let part = if options.exact.is_some() { CachePart::Snapshot } else { CachePart::Store };
         super::record_read(&span, part, revision, (fetched, out.items.len()), out.items.first());
-        let m = &self.env.metrics;
-        let mut indexed = self.labels().clone();
-        indexed.insert(1, ("index", index.map(|(field, _)| format!("f:{field}")).unwrap_or_default()));
-        m.inc("apiserver_cache_list_total", &indexed);
-        m.add("apiserver_cache_list_fetched_objects_total", indexed, fetched as f64);
-        m.add("apiserver_cache_list_returned_objects_total", self.labels(), out.items.len() as f64);
+        let index = index.map(|(field, _)| format!("f:{field}")).unwrap_or_default();
+        let counts = ListCounts { fetched, evaluated: 0, returned: out.items.len() };
+        list_metrics::record(&self.store, ReadSource::WatchCache, &index, counts);
         Some(out)
     }
 

@@ -89,6 +89,8 @@ pub struct CacherConfig {
     pub request_timeout: Duration,
     /// Whether lists at an exact revision and continuations are served (`ListFromCacheSnapshot`).
     pub snapshots: bool,
+    /// Whether the cache is filled by the initial events of a watch, and not by a list (`WatchList`).
+    pub watch_list: bool,
     /// `--etcd-count-metric-poll-period`; zero if objects are not counted.
     pub count_period: Duration,
 }
@@ -104,6 +106,7 @@ pub struct Cacher {
     store: Rc<Store>,
     env: Env,
     snapshots: bool,
+    watch_list: bool,
     /// The field by which objects and watchers are indexed.
     trigger_field: Option<&'static str>,
     state: RefCell<State>,
@@ -162,6 +165,7 @@ impl Cacher {
             }),
             store,
             snapshots: config.snapshots,
+            watch_list: config.watch_list,
             decoded: RefCell::default(),
             waiters: RefCell::default(),
             progress: RefCell::default(),
@@ -436,7 +440,7 @@ impl Cacher {
         if !all.is_empty() {
             self.env.klog(
                 'W',
-                "cacher.go:184",
+                "cacher.go:185",
                 &format!("Terminating all watchers from cacher {}", self.name()),
             );
         }

@@ -1,13 +1,13 @@
-//! The reflector: fills the cache with a list, then keeps it current with a watch. After an error it closes
-//! all watchers and lists again a second later. An internal error, such as an unreadable event or a member without a
+//! The reflector: fills the cache from a RangeStream, then keeps it current with a watch. After an error it closes
+//! all watchers and starts over a second later. An internal error, such as an unreadable event or a member without a
 //! leader, is retried first, while the cache continues to serve its outdated objects.
 
 use super::{Cacher, Objects, PROGRESS_PERIOD, RingEvent};
-use crate::codec::Codec;
+use crate::continue_token;
 use crate::env::OptionalSpan;
 use crate::error::{Operation, StorageError};
 use crate::etcd3::{RangeOptions, RawEvent, RawWatch, ReadAt, Received};
-use crate::{continue_token, conversion};
+use crate::object::Object;
 use apimachinery::errors::ApiError;
 use futures::channel::mpsc;
 use futures::{FutureExt, SinkExt, StreamExt, select_biased};
@@ -56,7 +56,8 @@ pub(super) async fn run(
                     "cacher ({}): unexpected ListAndWatch error: {text}; reinitializing...",
                     cacher.name()
                 );
-                cacher.env.klog('E', "cacher.go:500", &line);
+                cacher.env.klog('E', "cacher.go:506", &line);
+                cacher.env.metrics.inc("apiserver_watch_cache_initialization_errors_total", cacher.labels());
                 Some(text)
             }
         };
@@ -78,41 +79,51 @@ pub(super) async fn run(
     }
 }
 
-/// Returns what upstream's reflector calls the objects: their internal Go type, or the kind of a custom resource.
-fn type_name(codec: &Codec) -> String {
-    match codec {
-        Codec::Typed { hub, .. } => format!("*{}", conversion::internal_type(hub)),
-        Codec::Custom { stored, .. } => format!("{}, Kind={}", stored.api_version(), stored.kind),
-    }
+fn insert(cacher: &Cacher, objects: &mut Objects, obj: &Rc<Object>, stored_size: usize) {
+    let key = cacher.store.object_key(obj);
+    objects.replace(&key.into(), Some(&cacher.cached(obj, cacher.encode(obj), stored_size)));
 }
 
-/// Lists all objects at one revision, replaces the cache's contents, and starts a watch from there.
-async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
+/// Reads all objects under `root`, and returns them with their revision. As upstream's reflector does, it takes the
+/// initial events of a watch, and lists only if that fails.
+async fn read_all(cacher: &Cacher, root: &str) -> Result<(Objects, i64), String> {
+    if cacher.watch_list {
+        let mut objects = Objects::new(cacher.trigger_field);
+        let mut keep = |obj, stored_size| insert(cacher, &mut objects, &obj, stored_size);
+        if let Ok(revision) = cacher.store.initial_events(None, root, true, &mut keep).await {
+            return Ok((objects, revision));
+        }
+    }
     let store = &cacher.store;
-    let root = format!("{}/", store.resource_prefix);
-    let full = store.etcd_key(&root);
+    let full = store.etcd_key(root);
     let mut objects = Objects::new(cacher.trigger_field);
-    let mut options = RangeOptions { limit: PAGE_SIZE, ..RangeOptions::all(&root, true) };
-    let revision = loop {
+    let mut options = RangeOptions { limit: PAGE_SIZE, ..RangeOptions::all(root, true) };
+    loop {
         let page = store.get_list(None, &options).await.map_err(|e| {
             let text = match e {
                 e @ StorageError::TransformKey { .. } => e.to_string(),
                 e => e.interpret(Operation::List, &store.group, &store.resource, "").message,
             };
-            format!("failed to list {}: {text}", type_name(&store.codec))
+            format!("failed to list <unspecified>: {text}")
         })?;
         for (obj, stored_size) in page.items.iter().zip(&page.stored_sizes) {
-            let key = store.object_key(obj);
-            objects.replace(&key.into(), Some(&cacher.cached(obj, cacher.encode(obj), *stored_size)));
+            insert(cacher, &mut objects, obj, *stored_size);
         }
         if page.continue_token.is_empty() {
-            break page.revision;
+            return Ok((objects, page.revision));
         }
         let token = continue_token::decode(&page.continue_token, &full).map_err(|e| e.to_string())?;
         // Pages from different revisions would add up to a state that never existed.
         options.at = ReadAt::Exact(page.revision.unsigned_abs());
         options.from = Some(token);
-    };
+    }
+}
+
+/// Replaces the cache's contents with all objects at one revision, and starts a watch from there.
+async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
+    let (store, start) = (&cacher.store, cacher.env.sim.now());
+    let root = format!("{}/", store.resource_prefix);
+    let (objects, revision) = read_all(cacher, &root).await?;
     let watch = store.watch_raw(&root, true, revision, true);
     {
         let mut state = cacher.state.borrow_mut();
@@ -131,6 +142,9 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
         cacher.env.metrics.set("watch_cache_capacity", cacher.labels(), state.ring.capacity() as f64);
     }
     cacher.env.metrics.inc("apiserver_watch_cache_initializations_total", cacher.labels());
+    let elapsed = cacher.env.sim.now().since(start);
+    let duration = "apiserver_watch_cache_initialization_duration_seconds";
+    cacher.env.metrics.observe_duration(duration, cacher.labels(), elapsed);
     cacher.advance_resource_version(revision.unsigned_abs());
     Ok(watch)
 }

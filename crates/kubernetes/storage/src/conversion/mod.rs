@@ -1,7 +1,8 @@
 //! Conversion between the API versions of a built-in kind.
 //!
-//! Events, HorizontalPodAutoscalers and CustomResourceDefinitions have conversion functions. The other kinds in the
-//! catalog have the same fields in each version. Any other conversion fails, so that no field is lost unnoticed.
+//! Events, HorizontalPodAutoscalers, CustomResourceDefinitions and PodCertificateRequests have conversion functions.
+//! The other kinds in the catalog have the same fields in each version. Any other conversion fails, so that no field
+//! is lost unnoticed.
 
 mod crd;
 mod event;
@@ -14,6 +15,7 @@ use apimachinery::codec::json::{self, FieldValidation};
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::{Struct, Value};
+use apimachinery::types::certificatesv1::PodCertificateRequest;
 
 /// A conversion that cannot be performed. Except for the last two, it displays as upstream's error does.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -86,6 +88,11 @@ pub fn to_version(mut s: Struct, to: &Gvk) -> Result<Struct, ConversionError> {
         ("HorizontalPodAutoscaler", "autoscaling/v2", "autoscaling/v1") => hpa::to_v1(&s, to),
         ("CustomResourceDefinition", _, "apiextensions.k8s.io/v1beta1") => crd::to_v1beta1(&s, to),
         ("CustomResourceDefinition", _, "apiextensions.k8s.io/v1") => crd::to_v1(&s, to),
+        ("PodCertificateRequest", _, "certificates.k8s.io/v1") => {
+            // Upstream drops `pkixPublicKey` and `proofOfPossession` as well, which v1 lacks.
+            let known = PodCertificateRequest::from_json(&json::encode(&s)).ok();
+            known.and_then(|request| from_json(&request.to_json(), to))
+        }
         _ if from.group == to.group && in_catalog(&from) => from_json(&json::encode(&s), to),
         _ => None,
     };

@@ -1,6 +1,6 @@
 //! A client's watch on a resource that has no watch cache: each client gets its own etcd watch.
 
-use super::{RangeOptions, RawWatch, Received, Store};
+use super::{RawWatch, Received, Store};
 use crate::error::StorageError;
 use crate::interface::{EventType, WatchEvent, WatchOptions};
 use crate::object::Object;
@@ -22,19 +22,20 @@ impl Store {
         let version = options.resource_version.unwrap_or(0);
         let mut initial = VecDeque::new();
         let revision = if options.send_initial_events.unwrap_or(version == 0) {
-            let list = self.get_list(options.ctx, &RangeOptions::all(&options.key, options.recursive)).await;
-            let list = list.map_err(|error| self.initial_events_failed(error))?;
-            if version > list.revision.unsigned_abs() {
-                return Err(
-                    ApiError::too_large_resource_version(version, list.revision.unsigned_abs(), 1).into()
-                );
+            let mut select = |object: Rc<Object>, _| {
+                if self.matches(&options.predicate, &object) {
+                    initial.push_back(WatchEvent::initial(object));
+                }
+            };
+            let revision =
+                self.initial_events(options.ctx, &options.key, options.recursive, &mut select).await?;
+            if version > revision.unsigned_abs() {
+                return Err(ApiError::too_large_resource_version(version, revision.unsigned_abs(), 1).into());
             }
-            let selected = list.items.into_iter().filter(|o| self.matches(&options.predicate, o));
-            initial.extend(selected.map(WatchEvent::initial));
             if options.bookmarks && options.send_initial_events == Some(true) {
-                initial.push_back(WatchEvent::bookmark(list.revision.unsigned_abs(), true));
+                initial.push_back(WatchEvent::bookmark(revision.unsigned_abs(), true));
             }
-            list.revision
+            revision
         } else if version == 0 {
             self.current_revision(options.ctx).await?
         } else {

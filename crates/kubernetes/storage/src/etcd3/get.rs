@@ -37,8 +37,8 @@ impl Store {
     /// Returns etcd's current revision, from the response header for a key that never exists.
     pub async fn current_revision(&self, ctx: Option<Ctx>) -> Result<i64, StorageError> {
         let key = self.etcd_key(&self.resource_prefix).into_bytes().into();
-        let timed = self.time_request("get");
-        let result = self.client.range(ctx, RangeRequest { key, ..RangeRequest::default() }).await;
+        let timed = self.time_request("getCurrentResourceVersion");
+        let result = self.client.range(ctx, RangeRequest { key, limit: 1, ..RangeRequest::default() }).await;
         timed.finish(&result);
         Ok(result?.header.map_or(0, |h| h.revision))
     }
@@ -84,10 +84,7 @@ impl Store {
     ) -> Result<RangeResponse, StorageError> {
         let req =
             RangeRequest { key: Bytes::copy_from_slice(key.as_bytes()), limit: 1, ..RangeRequest::default() };
-        let timed = self.time_request("get");
-        let result = self.client.range(ctx, req).await;
-        timed.finish(&result);
-        Ok(result?)
+        Ok(self.range(ctx, req, false).await?)
     }
 
     /// Runs the route stage and reads one etcd key. A missing key is an error if it `must_exist`.

@@ -1,6 +1,14 @@
-//! GetList: reads a key range in pages at one revision, and filters the decoded objects.
+//! GetList: reads a key range at one revision, and filters the decoded objects.
+//!
+//! | List | Requests to etcd |
+//! |---|---|
+//! | without a limit, or without a selector | one RangeStream |
+//! | with both | Range, repeated with a doubled limit until enough objects match |
+//! | of one name | one Range for that key |
 
 use super::corrupt::MAX_REPORTED;
+use super::list_metrics::{self, ListCounts};
+use super::range::{MAX_PAGE, key_after};
 use super::{ObjectState, Store};
 use crate::continue_token;
 use crate::error::StorageError;
@@ -12,6 +20,7 @@ use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use sim::Ctx;
 use std::ops::ControlFlow;
+use trace::ReadSource;
 use wire::etcdserverpb::RangeRequest;
 use wire::mvccpb::KeyValue;
 use wire::prefix_end;
@@ -43,8 +52,6 @@ pub struct RangeOptions {
     /// Label and field selectors.
     pub predicate: SelectionPredicate,
 }
-
-const MAX_PAGE: i64 = 10_000;
 
 const EXPIRED: &str = "The resourceVersion for the provided list is too old.";
 const INCONSISTENT: &str = "The provided continue parameter is too old to display a consistent list result. You can \
@@ -95,8 +102,13 @@ impl RangeOptions {
     }
 }
 
+/// Ends the trace at the first corrupt object. The list has failed there, and reads on only to name the others.
+fn until_corrupt(ctx: Option<Ctx>, corrupt: &[StorageError]) -> Option<Ctx> {
+    ctx.filter(|_| corrupt.is_empty())
+}
+
 impl Store {
-    /// Reads one page from etcd. While selectors leave the page short, it reads on with a doubled limit.
+    /// Reads one page of a list from etcd.
     ///
     /// # Errors
     /// 410 if the revision is compacted, 504 if it is in the future. One unreadable value fails the list.
@@ -104,6 +116,25 @@ impl Store {
         &self,
         ctx: Option<Ctx>,
         options: &RangeOptions,
+    ) -> Result<ListResult, StorageError> {
+        // With a selector, nobody knows how many keys fill a page, and a stream could not be given a limit.
+        let is_streamed =
+            self.range_stream && options.recursive && (options.limit == 0 || options.predicate.is_empty());
+        let (start, mut counts) = (self.env.sim.now(), ListCounts::default());
+        let result = self.read_list(ctx, options, is_streamed, &mut counts).await;
+        list_metrics::record(self, ReadSource::Etcd, "", counts);
+        let labels = [&self.metric_labels[..], &[("streamed", is_streamed.to_string())]].concat();
+        let elapsed = self.env.sim.now().since(start);
+        self.env.metrics.observe_duration("apiserver_storage_list_duration_seconds", labels, elapsed);
+        result
+    }
+
+    async fn read_list(
+        &self,
+        ctx: Option<Ctx>,
+        options: &RangeOptions,
+        is_streamed: bool,
+        counts: &mut ListCounts,
     ) -> Result<ListResult, StorageError> {
         let prefix = self.etcd_key(&options.key);
         let mut key: Bytes = match &options.from {
@@ -118,7 +149,7 @@ impl Store {
         let mut list_revision = at;
         let mut page = if options.recursive { options.limit } else { 0 };
         let mut out = ListResult::default();
-        let (mut fetched, mut evaluated) = (0, 0);
+        let mut corrupt = Vec::new();
         let mut last_key = Bytes::new();
         let mut more;
         let mut count;
@@ -130,10 +161,7 @@ impl Store {
                 revision: at,
                 ..RangeRequest::default()
             };
-            let timed = self.time_request(if options.recursive { "list" } else { "get" });
-            let result = self.client.range(ctx, req).await;
-            timed.finish(&result);
-            let resp = match result {
+            let resp = match self.range(until_corrupt(ctx, &corrupt), req, is_streamed).await {
                 Ok(r) => r,
                 Err(s) if s.is(wire::rpc::errors::FUTURE_REV) => {
                     let current = self.current_revision(None).await.unwrap_or(0).unsigned_abs();
@@ -155,35 +183,33 @@ impl Store {
             }
             more = resp.more;
             count = resp.count;
-            fetched += resp.kvs.len();
-            let mut unread = resp.kvs.len();
+            counts.fetched += resp.kvs.len();
             let full = |out: &ListResult| options.limit > 0 && out.items.len() as i64 >= options.limit;
             let select = |kv: &KeyValue, state: ObjectState| {
                 last_key = kv.key.clone();
-                unread -= 1;
-                evaluated += 1;
+                counts.evaluated += 1;
                 if let Some(object) = state.object.filter(|obj| self.matches(&options.predicate, obj)) {
                     out.items.push(object);
                     out.stored_sizes.push(kv.value.len());
+                    counts.returned += 1;
                 }
                 if full(&out) { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
             };
-            self.read_page(ctx, &resp.kvs, select).await?;
-            more |= unread > 0;
-            if !more || options.limit == 0 || full(&out) {
+            self.read_page(ctx, &resp.kvs, select, &mut corrupt).await?;
+            let Some(last) = resp.kvs.last() else { break };
+            if full(&out) {
+                more |= last_key != last.key;
+                break;
+            }
+            if !more || is_streamed {
                 break;
             }
             page = (page * 2).min(MAX_PAGE);
-            let mut next = last_key.to_vec();
-            next.push(0);
-            key = next.into();
+            key = key_after(&last.key);
         }
-        let labels = &self.metric_labels;
-        let m = &self.env.metrics;
-        m.inc("apiserver_storage_list_total", labels);
-        m.add("apiserver_storage_list_fetched_objects_total", labels, fetched as f64);
-        m.add("apiserver_storage_list_evaluated_objects_total", labels, f64::from(evaluated));
-        m.add("apiserver_storage_list_returned_objects_total", labels, out.items.len() as f64);
+        if !corrupt.is_empty() {
+            return Err(self.corrupt_list_error(&corrupt));
+        }
         out.revision = list_revision;
         if more && options.limit > 0 {
             let next = format!("{}\0", String::from_utf8_lossy(&last_key));
@@ -196,17 +222,17 @@ impl Store {
         Ok(out)
     }
 
-    /// Passes the objects of one response to `consume`. Corrupt objects are collected, so that the error names them
-    /// all.
+    /// Passes the objects of one response to `consume`. Corrupt objects are added to `corrupt`, so that the list's
+    /// error can name them all.
     async fn read_page(
         &self,
         ctx: Option<Ctx>,
         mut kvs: &[KeyValue],
         mut consume: impl FnMut(&KeyValue, ObjectState) -> ControlFlow<()>,
+        corrupt: &mut Vec<StorageError>,
     ) -> Result<(), StorageError> {
-        let mut corrupt = Vec::new();
-        while corrupt.len() <= MAX_REPORTED
-            && let Err((failed, error)) = self.read_values(ctx, kvs, &mut consume).await
+        while let Err((failed, error)) =
+            self.read_values(until_corrupt(ctx, corrupt), kvs, &mut consume).await
         {
             let key = String::from_utf8_lossy(&failed.key).into_owned();
             match error.at_key(&key) {
@@ -214,9 +240,12 @@ impl Store {
                 StorageError::Transform(source) => return Err(StorageError::TransformKey { key, source }),
                 error => return Err(error),
             }
+            if corrupt.len() == MAX_REPORTED {
+                return Err(self.corrupt_list_error(corrupt));
+            }
             kvs = &kvs[kvs.partition_point(|kv| kv.key <= failed.key)..];
         }
-        if corrupt.is_empty() { Ok(()) } else { Err(self.corrupt_list_error(&corrupt)) }
+        Ok(())
     }
 
     fn list_error(

@@ -1,12 +1,13 @@
 //! What a store writes to the API server's log.
 
 use super::Store;
-use crate::error::StorageError;
+use crate::error::{StorageError, etcd_error_message};
 use apimachinery::errors::{ApiError, StatusReason};
 use apimachinery::klog;
 use encryption::TransformError;
 use gocompat::strconv::quote;
 use std::fmt::Display;
+use wire::rpc::Status;
 
 impl Store {
     /// Logs a failure for which the API has no reason, so that the client gets a bare 500 (`ErrorToAPIStatus`).
@@ -45,27 +46,22 @@ impl Store {
     pub(super) fn unreadable_event(&self, error: &dyn Display) -> ApiError {
         self.env.klog(
             'E',
-            "watcher.go:575",
+            "watcher.go:664",
             &format!("failed to prepare current and previous objects: {error}"),
         );
         ApiError::internal(&error.to_string())
     }
 
-    /// Logs a failure of the list that starts a watch, and returns the 500 that ends the watch.
-    pub(super) fn initial_events_failed(&self, error: StorageError) -> ApiError {
-        match error {
-            StorageError::Etcd(_) => {
-                self.env.klog('E', "watcher.go:369", &format!("failed to sync with latest state: {error}"));
-                ApiError::internal(&error.to_string())
-            }
-            StorageError::TransformKey { source, .. } => self.unreadable_event(&source),
-            error => self.unreadable_event(&error),
-        }
+    /// Logs a failure of the request that starts a watch, and returns the 500 that ends the watch.
+    pub(super) fn sync_failed(&self, status: &Status) -> ApiError {
+        let error = etcd_error_message(status);
+        self.env.klog('E', "watcher.go:458", &format!("failed to sync with latest state: {error}"));
+        ApiError::internal(&error)
     }
 
     /// Logs the error that ends an etcd watch, and returns it as a 500 (`logWatchChannelErr`).
     pub(super) fn watch_failed(&self, error: &str) -> ApiError {
-        self.env.klog('E', "watcher.go:336", &format!("watch chan error: {error}"));
+        self.env.klog('E', "watcher.go:425", &format!("watch chan error: {error}"));
         ApiError::internal(error)
     }
 }

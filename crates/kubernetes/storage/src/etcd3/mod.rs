@@ -12,10 +12,13 @@ mod filtered_watch;
 mod get;
 mod guaranteed_update;
 mod health_check;
+mod initial_events;
 mod journal;
 mod lease_manager;
 mod list;
+pub(crate) mod list_metrics;
 mod log;
+mod range;
 mod recent;
 mod request_metrics;
 pub mod txn;
@@ -73,6 +76,8 @@ pub struct Store {
     pub leases: LeaseManager,
     /// Whether unreadable values are reported as corrupt objects (`AllowUnsafeMalformedObjectDeletion`).
     pub report_corrupt_objects: bool,
+    /// Whether lists may use etcd's RangeStream (`EtcdRangeStream`).
+    pub range_stream: bool,
     /// The values decoded last.
     pub recent: RecentObjects,
 }

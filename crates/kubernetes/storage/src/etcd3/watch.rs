@@ -109,7 +109,7 @@ impl RawWatch {
             if resp.canceled {
                 if resp.compact_revision != 0 {
                     let text = format!("watch chan error: {}", wire::rpc::errors::COMPACTED.text);
-                    self.store.env.klog('W', "watcher.go:332", &text);
+                    self.store.env.klog('W', "watcher.go:421", &text);
                     return Err(ApiError::expired("The resourceVersion for the provided watch is too old."));
                 }
                 return Err(self.store.watch_failed(&resp.cancel_reason));

@@ -50,9 +50,11 @@ pub fn run(test: impl AsyncFnOnce(Fixture) + 'static) {
         transformers: Rc::new(RefCell::new(encryption::TransformerMap::none())),
         leases: LeaseManager::new(60),
         report_corrupt_objects: false,
+        range_stream: true,
         recent: Default::default(),
     });
     let config = CacherConfig {
+        watch_list: true,
         request_timeout: Duration::from_secs(60),
         snapshots: true,
         count_period: Duration::ZERO,

@@ -78,9 +78,9 @@ fn while_the_cache_initializes_only_cheap_reads_reach_etcd() {
         f.corrupt("b").await;
         f.wait(40).await;
         assert!(
-            f.log.borrow().contains(
-                "cacher (configmaps): unexpected ListAndWatch error: failed to list *core.ConfigMap"
-            )
+            f.log
+                .borrow()
+                .contains("cacher (configmaps): unexpected ListAndWatch error: failed to list <unspecified>")
         );
         assert_eq!(show(&f.cached.get(None, &key("a"), "0").await.unwrap().unwrap()), "a=red@2");
         for (limit, selector, expected) in [(1, "", None), (0, "", Some(429)), (1, "color", Some(429))] {

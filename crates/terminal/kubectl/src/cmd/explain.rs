@@ -11,6 +11,7 @@ use wire::http::Request;
 
 pub(crate) const FLAGS: &[Flag] = &[
     ("api-version", ' ', FlagType::String),
+    ("max-depth", ' ', FlagType::Int),
     ("output", 'o', FlagType::String),
     ("recursive", 'R', FlagType::Bool),
 ];
@@ -28,6 +29,13 @@ pub(crate) async fn explain(call: &Call) -> RunResult {
             ));
         }
         _ => return Err(ExitError::error("We accept only this format: explain RESOURCE\n")),
+    };
+    let recursive = call.flags.on("recursive");
+    let levels = match usize::try_from(call.flags.int("max-depth").unwrap_or(0)) {
+        Err(_) => return Err(ExitError::error("--max-depth must be non-negative")),
+        Ok(0) => usize::MAX,
+        Ok(levels) if recursive => levels,
+        Ok(_) => return Err(ExitError::error("--max-depth requires --recursive")),
     };
     let version = call.flags.get("api-version").unwrap_or("");
     let (mut r, path) = resource(call, word, version.is_empty()).await?;
@@ -47,7 +55,7 @@ pub(crate) async fn explain(call: &Call) -> RunResult {
         return Err(ExitError::error(format!("unrecognized format: {output}")));
     }
     let built_in = catalog::by_gvr(&r.gvr()).is_some();
-    let e = Explainer { document: &document, recursive: call.flags.on("recursive"), built_in };
+    let e = Explainer { document: &document, recursive, levels, built_in };
     let Some(kind) = e.kind(&r) else {
         return Err(ExitError::error(format!("GVR ({}) not found in OpenAPI schema", gvr_text(&r))));
     };
@@ -142,6 +150,8 @@ async fn document(call: &Call, r: &Resource) -> Result<Json, KubectlError> {
 struct Explainer<'a> {
     document: &'a Json,
     recursive: bool,
+    /// How many levels of fields a recursive listing shows.
+    levels: usize,
     built_in: bool,
 }
 
@@ -248,7 +258,7 @@ impl<'a> Explainer<'a> {
         let seen: Vec<&str> = seen.iter().copied().chain([to]).collect();
         for (name, field) in s.get("properties").and_then(Json::as_obj).into_iter().flatten() {
             self.field(s, name, field, level, out);
-            if self.recursive {
+            if self.recursive && level < self.levels {
                 self.fields(field, level + 1, &seen, out);
             }
         }

@@ -27,7 +27,7 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("Other Commands:", &["api-resources", "api-versions", "config", "kuberc", "plugin", "version"]),
 ];
 
-/// Path and usage line of every command of kubectl 1.36.2, as its `--help` prints it.
+/// Path and usage line of every command of kubectl, as its `--help` prints it.
 const USAGE: &str = include_str!("usage.tsv");
 
 fn usage(command: &Command) -> String {

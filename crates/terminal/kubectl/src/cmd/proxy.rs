@@ -90,6 +90,11 @@ fn host_only(header: &str) -> &str {
 pub(crate) async fn proxy(call: &Call) -> RunResult {
     let port = call.flags.int("port").unwrap_or(8001);
     let filter = if call.flags.on("disable-filter") { None } else { Some(Filter::new(call)?) };
+    if filter.as_ref().is_some_and(|f| f.reject_paths.is_empty() || f.reject_methods.is_empty()) {
+        let text =
+            "Request filter has been relaxed, your proxy may be vulnerable to attacks, please be cautious";
+        call.http.log.klog('W', "proxy.go:182", text).await?;
+    }
     let mut prefix = call.flags.get("api-prefix").unwrap_or("/").to_owned();
     if !prefix.ends_with('/') {
         prefix.push('/');

@@ -54,87 +54,76 @@ pub(crate) const FLAGS: &[Flag] = &[
 /// `kubectl run`
 pub(crate) async fn run(call: &Call) -> RunResult {
     let flags = &call.flags;
-    let get = |f: &str| flags.get(f).unwrap_or("");
+    if flags.get("filename").is_some() {
+        let reason = "it is ignored by kubectl run and will be removed in a future release";
+        call.note(format!("Flag --filename has been deprecated, {reason}")).await?;
+    }
     call.required(&["image"])?;
+    check_values(call)?;
     let dry = call.dry_run_mode().await?;
     let mut form = ObjectPrinter::of_objects(call)?;
     if let Some(f) = &mut form {
         f.typed = true;
     }
-    let stdin = flags.on("stdin");
-    let attach = flags.get("attach").map_or(stdin, |_| flags.on("attach"));
-    check(call, stdin, attach)?;
-    if attach && dry != DryRun::None {
-        return Err(call.usage(
-            "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
-        ));
-    }
-    let policy = get("image-pull-policy");
-    if !matches!(policy, "" | "Always" | "IfNotPresent" | "Never") {
-        return Err(call.usage(format!("invalid image pull policy: {policy}")));
-    }
+    let attach = flags.get("attach").map_or(flags.on("stdin"), |_| flags.on("attach"));
+    check_usage(call, attach, dry)?;
     if attach {
         return Err(ExitError::missing(
             "kubectl run --attach and --stdin (no program runs in the container)",
         ));
     }
-    let pod = overridden(call, pod(call)?)?;
-    let (info, pod) = create(call, pod, "kubectl-run", dry).await?;
-    let mut failed = None;
-    if flags.on("expose") {
-        match expose(call) {
-            Ok(s) => match create(call, s, "kubectl-run", dry).await {
-                Ok((i, s)) => {
-                    call.report(form.as_ref(), &i.resource, &s, (ObjectResult::Created, "created"), dry)
-                        .await?;
-                    if get("output") == "yaml" {
-                        call.line("---").await?;
-                    }
-                }
-                Err(p) => failed = Some(p),
-            },
-            Err(p) => failed = Some(p),
-        }
+    let pod = create(call, overridden(call, pod(call)?)?, "kubectl-run", dry).await?;
+    let service =
+        if flags.on("expose") { Some(create(call, expose(call)?, "kubectl-run", dry).await) } else { None };
+    for created in [Ok(pod)].into_iter().chain(service) {
+        let (info, object) = created?;
+        call.report(form.as_ref(), &info.resource, &object, (ObjectResult::Created, "created"), dry).await?;
     }
-    call.report(form.as_ref(), &info.resource, &pod, (ObjectResult::Created, "created"), dry).await?;
-    failed.map_or(Ok(0), |p| Err(p.into()))
+    Ok(0)
 }
 
-/// Validates the arguments in upstream's order.
-fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), ExitError> {
-    let flags = &call.flags;
-    let get = |f: &str| flags.get(f).unwrap_or("");
-    if flags.args.is_empty() || flags.dash == Some(0) {
-        return Err(call.usage("NAME is required for run"));
+/// Checks the values of the flags, in upstream's order.
+fn check_values(call: &Call) -> Result<(), ExitError> {
+    annotations(call)?;
+    call.flags.get("labels").filter(|text| !text.is_empty()).map(parse_labels).transpose()?;
+    env(call)?;
+    for (flag, name, valid) in [
+        ("restart", "restart policy", ["Always", "OnFailure", "Never"]),
+        ("image-pull-policy", "image pull policy", ["Always", "IfNotPresent", "Never"]),
+    ] {
+        if let Some(value) = call.flags.get(flag).filter(|value| !value.is_empty() && !valid.contains(value))
+        {
+            return Err(ExitError::error(format!(
+                "invalid {name}: {value}, valid values are: {}",
+                valid.join(", ")
+            )));
+        }
     }
-    let timeout = flags.duration("pod-running-timeout");
-    if timeout.is_some_and(|t| t <= 0) {
-        return Err(call.usage("--pod-running-timeout must be higher than zero"));
-    }
-    let image = get("image");
-    if image.is_empty() {
-        return Err(ExitError::error("--image is required"));
-    }
-    if !api::image::is_reference(image) {
-        return Err(ExitError::error(format!(
-            "Invalid image name {}: invalid reference format",
-            quote(image)
-        )));
-    }
-    if flags.on("tty") && !stdin {
-        return Err(call.usage("-i/--stdin is required for containers with -t/--tty=true"));
-    }
-    if flags.on("expose") && get("port").is_empty() {
-        return Err(call.usage("--port must be set when exposing a service"));
-    }
-    let restart = get("restart");
-    if !matches!(restart, "" | "Always" | "OnFailure" | "Never") {
-        return Err(call.usage(format!("invalid restart policy: {restart}")));
-    }
-    if !attach && flags.on("rm") {
-        return Err(call.usage("--rm should only be used for attached containers"));
+    if call.flags.duration("pod-running-timeout").is_some_and(|t| t <= 0) {
+        return Err(ExitError::error("--pod-running-timeout must be higher than zero"));
     }
     Ok(())
+}
+
+/// Checks the arguments and how the flags are combined, in upstream's order.
+fn check_usage(call: &Call, attach: bool, dry: DryRun) -> Result<(), ExitError> {
+    let flags = &call.flags;
+    let [image, port] = ["image", "port"].map(|flag| flags.get(flag).unwrap_or(""));
+    let bad_image = format!("invalid image name {}: invalid reference format", quote(image));
+    let checks = [
+        (flags.args.is_empty() || flags.dash == Some(0), "NAME is required for run"),
+        (image.is_empty(), "--image is required"),
+        (!api::image::is_reference(image), &bad_image),
+        (flags.on("tty") && !flags.on("stdin"), "-i/--stdin is required for containers with -t/--tty=true"),
+        (flags.on("expose") && port.is_empty(), "--port must be set when exposing a service"),
+        (!port.is_empty() && atoi(port).is_err(), "--port must be a number"),
+        (!attach && flags.on("rm"), "--rm should only be used for attached containers"),
+        (
+            attach && dry != DryRun::None,
+            "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
+        ),
+    ];
+    checks.iter().find(|(failed, _)| *failed).map_or(Ok(()), |(_, message)| Err(ExitError::error(*message)))
 }
 
 fn env(call: &Call) -> Result<Vec<Json>, KubectlError> {

@@ -59,7 +59,18 @@ impl TablePrinter {
             }
             out.push(row);
         }
+        pad_first_row(&mut out);
         out
+    }
+}
+
+/// Pads the first row to the longest cell of each column but the last. Upstream counts bytes here, so a cell that is
+/// not ASCII makes its column wider than needed.
+fn pad_first_row(rows: &mut [Vec<String>]) {
+    let Some((first, rest)) = rows.split_first_mut() else { return };
+    for (i, cell) in first.iter_mut().enumerate().rev().skip(1) {
+        let longest = rest.iter().filter_map(|row| row.get(i)).map(String::len).max().unwrap_or(0);
+        cell.push_str(&" ".repeat(longest.saturating_sub(cell.len())));
     }
 }
 

@@ -179,9 +179,9 @@ impl Call {
                 Ok(r) => return Ok(r),
                 Err(p @ KubectlError::Closed(_)) => return Err(p),
                 Err(p) => {
-                    let text = format!("couldn't get current server API group list: {}", p.message());
-                    let text = format!("\"Unhandled Error\" err={}", quote(&text));
-                    self.http.log.klog('E', "memcache.go:265", &text).await?;
+                    let text =
+                        format!("\"Couldn't get current server API group list\" err={}", quote(&p.message()));
+                    self.http.log.klog('E', "memcache.go:381", &text).await?;
                     if last == 0 {
                         return Err(p);
                     }
@@ -212,8 +212,9 @@ impl Call {
         }
         let fresh = self.discover().await?;
         catalog::lookup_in(fresh.iter(), word).cloned().ok_or_else(|| {
-            let plain = word.split('.').next().unwrap_or_default();
-            KubectlError::text(format!("the server doesn't have a resource type {}", quote(plain)))
+            let (name, group) = word.split_once('.').unwrap_or((word, ""));
+            let place = if group.is_empty() { String::new() } else { format!(" in group {}", quote(group)) };
+            KubectlError::text(format!("the server doesn't have a resource type {}{place}", quote(name)))
         })
     }
 

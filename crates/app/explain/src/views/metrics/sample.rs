@@ -93,11 +93,11 @@ pub fn storage_size(members: &[Option<Registry>]) -> f64 {
 fn value(registry: &Registry, metric: &Metric) -> Value {
     match metric.aggregation {
         Aggregation::Percentiles => {
-            Value::Buckets(Rc::new(registry.buckets(metric.name).expect("the metric is a histogram")))
+            Value::Buckets(Rc::new(registry.buckets(metric.family).expect("the metric is a histogram")))
         }
         Aggregation::ByResource => {
             let mut counts = Vec::new();
-            registry.for_each(metric.name, |labels, count| {
+            registry.for_each(metric.family, |labels, count| {
                 let label = |name| labels.iter().find(|label| label.0 == name).map_or("", |label| &label.1);
                 if count != 0.0 {
                     let count = if count < 0.0 { f64::NAN } else { count };
@@ -106,7 +106,7 @@ fn value(registry: &Registry, metric: &Metric) -> Value {
             });
             Value::Resources(counts.into())
         }
-        _ => Value::Number(registry.total(metric.name, None).0),
+        _ => Value::Number(registry.total(metric.family, metric.label).0),
     }
 }
 

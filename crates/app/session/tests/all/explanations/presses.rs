@@ -151,5 +151,5 @@ fn a_request_that_is_paused_at_a_rejection_has_its_errors() {
     let stops = scene.presses("kubectl replace -f old.yaml", |_, _| {});
     assert_eq!(phases(&stops), [Phase::Request, Phase::Read, Phase::Admission, Phase::Read, Phase::Respond]);
     let Some(Summary::Read(read)) = stops[4].1.summary(Phase::Read) else { panic!("no summary") };
-    assert!(matches!(read.verdict, ReadVerdict::Stale { given: 203, current: 204, .. }), "{read:?}");
+    assert!(matches!(read.verdict, ReadVerdict::Stale { given: 212, current: 213, .. }), "{read:?}");
 }

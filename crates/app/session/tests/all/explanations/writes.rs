@@ -153,7 +153,7 @@ fn full_database() -> Scene {
 
 #[test]
 fn quota_exceeded() {
-    assert_explains!(full_database().show("kubectl create configmap check"));
+    assert_explains!(full_database().show("kubectl create configmap check --from-file=report"));
 }
 
 /// A refused large write has raised the alarm. A small one still becomes an entry, and is refused when that is applied.

@@ -24,9 +24,6 @@ pub(super) fn role(out: &mut Errors, s: &Struct, _: &Path) {
     for (i, r) in s.structs_at("rules").enumerate() {
         let p = Path::new("rules").index(i);
         let empty = |f: &str| r.list_at(f).is_empty();
-        if empty("verbs") {
-            out.push(FieldError::required(&p.child("verbs"), "verbs must contain at least one value"));
-        }
         if !empty("nonResourceURLs") {
             let p = p.child("nonResourceURLs");
             if namespaced {
@@ -62,16 +59,11 @@ pub(super) fn binding(out: &mut Errors, s: &Struct, _: &Path) {
     supported(out, s.str_at("roleRef.apiGroup"), &[RBAC], &p.child("apiGroup"));
     let kinds: &[&str] = if namespaced { &["Role", "ClusterRole"] } else { &["ClusterRole"] };
     supported(out, s.str_at("roleRef.kind"), kinds, &p.child("kind"));
-    match s.str_at("roleRef.name") {
-        "" => out.push(FieldError::required(&p.child("name"), "")),
-        name => all(out, &p.child("name"), name, is_path_segment_name(name)),
-    }
+    let role = s.str_at("roleRef.name");
+    all(out, &p.child("name"), role, is_path_segment_name(role));
     for (i, who) in s.structs_at("subjects").enumerate() {
         let p = Path::new("subjects").index(i);
         let (name, group) = (who.str_at("name"), who.str_at("apiGroup"));
-        if name.is_empty() {
-            out.push(FieldError::required(&p.child("name"), ""));
-        }
         match who.str_at("kind") {
             "ServiceAccount" => {
                 if !name.is_empty() {
@@ -88,11 +80,10 @@ pub(super) fn binding(out: &mut Errors, s: &Struct, _: &Path) {
     }
 }
 
-pub(super) fn binding_update(out: &mut Errors, new: &Struct, old: &Struct) {
-    if new.struct_at("roleRef") != old.struct_at("roleRef") {
-        let v = BadValue::Raw(new.struct_at("roleRef").map(internal::json).unwrap_or_default());
-        out.push(FieldError::invalid(&Path::new("roleRef"), v, "cannot change roleRef"));
-    }
+pub(super) fn device_taint(out: &mut Errors, s: &Struct, path: &Path) {
+    let (key, value) = (s.str_at("key"), s.str_at("value"));
+    all(out, &path.child("key"), key, is_qualified_name(key));
+    all(out, &path.child("value"), value, apimachinery::meta::is_valid_label_value(value));
 }
 
 const MOST: i64 = 1_000_000_000;

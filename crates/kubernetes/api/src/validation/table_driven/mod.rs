@@ -8,10 +8,10 @@ mod pod_failure_policy;
 mod quota;
 mod workloads;
 
-use super::Errors;
 use super::util::{
-    all, all_int, immutable, ip, label_selector, object_meta, object_meta_update, qualified_name,
+    all, all_int, immutable_internal, ip, label_selector, object_meta, object_meta_update, qualified_name,
 };
+use super::{Errors, certificates};
 use apimachinery::field::{BadValue, FieldError, Path};
 use apimachinery::meta::{self, NameFn};
 use apimachinery::object::{Struct, Value};
@@ -39,6 +39,7 @@ const CHECKS: &[(&str, CheckFn)] = &[
     ("ingress", network::ingress),
     ("ip_block", network::ip_block),
     ("job_completions", workloads::job_completions),
+    ("job_labels", workloads::job_labels),
     ("job_pod", workloads::job_pod),
     ("job_selector", workloads::job_selector),
     ("job_template", workloads::job_template),
@@ -47,6 +48,7 @@ const CHECKS: &[(&str, CheckFn)] = &[
     ("metric_target", workloads::metric_target),
     ("metric_type", workloads::metric_type),
     ("peer", network::peer),
+    ("pod_certificate_request", certificates::pod_request),
     ("pod_failure_policy", pod_failure_policy::policy),
     ("pod_template", workloads::pod_template),
     ("policy_port", network::policy_port),
@@ -63,8 +65,10 @@ const CHECKS: &[(&str, CheckFn)] = &[
     ("slice_ports", network::slice_ports),
     ("stateful_set", workloads::stateful_set),
     ("subset", network::subset),
+    ("taint", config::device_taint),
     ("time_zone", workloads::time_zone),
     ("tls_hosts", network::tls_hosts),
+    ("trust_bundle", certificates::trust_bundle),
     ("utilization", workloads::utilization),
     ("volume_source", config::volume_source),
     ("webhook_client", admission::webhook_client),
@@ -78,28 +82,19 @@ const CHECKS: &[(&str, CheckFn)] = &[
 type UpdateCheckFn = fn(&mut Errors, &Struct, &Struct);
 
 const UPDATE_CHECKS: &[(&str, UpdateCheckFn)] = &[
-    ("binding_kept", config::binding_update),
     ("claim_kept", config::claim_update),
     ("definition_kept", config::definition_update),
-    ("job_again", workloads::job_again),
     ("job_template_kept", workloads::job_template_update),
     ("kept", object_meta_update),
     ("priority_kept", config::priority_update),
     ("service_ranges_kept", network::service_ranges_update),
-    ("stateful_set_kept", workloads::stateful_set_update),
     ("volume_again", config::volume_update),
 ];
-
-/// A check of a new or updated object, which tolerates what the old one already lacked.
-type RatchetingCheckFn = fn(&mut Errors, &Struct, Option<&Struct>);
-
-const RATCHETING_CHECKS: &[(&str, RatchetingCheckFn)] = &[("job_labels", workloads::job_labels)];
 
 /// A line of the table.
 enum Step {
     CrossField(CheckFn),
     OnUpdate(UpdateCheckFn),
-    Ratcheting(RatchetingCheckFn),
     Metadata {
         rule: NameFn,
         on_update: bool,
@@ -138,13 +133,7 @@ fn parse_step(ty: TypeId, line: &'static str) -> Option<Step> {
     let (field, name, arg) = (columns.next()?, columns.next()?, columns.next().unwrap_or(""));
     if field == "." {
         let on_update = UPDATE_CHECKS.iter().find(|c| c.0 == name).map(|c| Step::OnUpdate(c.1));
-        let ratcheting = RATCHETING_CHECKS.iter().find(|c| c.0 == name).map(|c| Step::Ratcheting(c.1));
-        return CHECKS
-            .iter()
-            .find(|c| c.0 == name)
-            .map(|c| Step::CrossField(c.1))
-            .or(on_update)
-            .or(ratcheting);
+        return CHECKS.iter().find(|c| c.0 == name).map(|c| Step::CrossField(c.1)).or(on_update);
     }
     field.split('.').try_fold(&Kind::Struct(ty), |kind, name| match kind {
         Kind::Struct(ty) => Some(&schema().ty(*ty).field(name)?.kind),
@@ -239,8 +228,6 @@ fn run(out: &mut Errors, s: &Struct, path: &Path, target: Target) {
         match (step, target) {
             (Step::CrossField(check), _) => check(out, s, path),
             (Step::OnUpdate(check), Target::Update(old, _)) => check(out, s, old),
-            (Step::Ratcheting(check), Target::Update(old, _)) => check(out, s, Some(old)),
-            (Step::Ratcheting(check), _) => check(out, s, None),
             (Step::Metadata { rule, definition, .. }, Target::Create(namespaced))
             | (Step::Metadata { rule, definition, on_update: true }, Target::Update(_, namespaced)) => {
                 object_meta(out, s, namespaced, *rule);
@@ -249,7 +236,7 @@ fn run(out: &mut Errors, s: &Struct, path: &Path, target: Target) {
                 }
             }
             (Step::Immutable(field, shown), Target::Update(old, _)) => {
-                immutable(out, s, old, field, &Path::new(shown))
+                immutable_internal(out, s, old, field, &Path::new(shown))
             }
             (Step::Each(field), _) => each(out, s, field, &path.child(field)),
             (Step::Field(field, check, arg), _) => single(out, s, field, *check, arg, &path.child(field)),

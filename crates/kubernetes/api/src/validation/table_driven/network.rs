@@ -120,7 +120,7 @@ pub(super) fn policy_port(out: &mut Errors, s: &Struct, path: &Path) {
             all_int(out, &p, *n, is_valid_port_num(*n));
             if let Some(end) = end {
                 if end < *n {
-                    out.push(FieldError::invalid(&e, *n, "must be greater than or equal to `port`"));
+                    out.push(FieldError::invalid(&e, end, "must be greater than or equal to `port`"));
                 }
                 all_int(out, &e, end, is_valid_port_num(end));
             }

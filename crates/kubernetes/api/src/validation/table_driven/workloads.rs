@@ -4,7 +4,7 @@ use super::super::apps::{amount, percent, shown as int_or_percent};
 use super::super::options::Options;
 use super::super::util::{all, label_selector, named, non_negative};
 use super::super::{Errors, claim, podmeta, podspec};
-use super::{is_stored, part, shown};
+use super::{is_stored, shown};
 use crate::cron::Schedule;
 use crate::internal;
 use apimachinery::field::{BadValue, FieldError, Path};
@@ -138,9 +138,10 @@ pub(super) fn stateful_set(out: &mut Errors, s: &Struct, _: &Path) {
     }
     let p = path.child("updateStrategy");
     let rolling = s.struct_at("spec.updateStrategy.rollingUpdate");
-    let partition = rolling.map_or(0, |r| int(r, "partition"));
     match s.str_at("spec.updateStrategy.type") {
-        "RollingUpdate" => non_negative(out, partition, &p.child("rollingUpdate").child("partition")),
+        "RollingUpdate" => {
+            rolling.into_iter().for_each(|r| stateful_set_rolling_update(out, r, &p.child("rollingUpdate")))
+        }
         "OnDelete" if rolling.is_some() => {
             let m = "only allowed for updateStrategy 'RollingUpdate'";
             let v = part_text(s, "spec.updateStrategy.rollingUpdate");
@@ -193,6 +194,16 @@ pub(super) fn stateful_set(out: &mut Errors, s: &Struct, _: &Path) {
     }
 }
 
+fn stateful_set_rolling_update(out: &mut Errors, r: &Struct, path: &Path) {
+    non_negative(out, int(r, "partition"), &path.child("partition"));
+    let (unavailable, p) = (r.at("maxUnavailable"), path.child("maxUnavailable"));
+    int_or_percent_is_valid(out, unavailable, &p);
+    if amount(unavailable) == 0 {
+        out.push(FieldError::invalid(&p, int_or_percent(unavailable), "cannot be 0"));
+    }
+    at_most_100_percent(out, unavailable, &p);
+}
+
 /// Returns the template with a volume for each volume claim template.
 fn with_claims(s: &Struct) -> Struct {
     let mut t = template_at(s, "spec.template");
@@ -216,36 +227,12 @@ fn with_claims(s: &Struct) -> Struct {
     t
 }
 
-pub(super) fn stateful_set_update(out: &mut Errors, new: &Struct, old: &Struct) {
-    let fixed = |s: &Struct| {
-        let mut s = s.struct_at("spec").cloned().unwrap_or_else(|| Struct::new(s.type_id()));
-        for f in [
-            "replicas",
-            "template",
-            "updateStrategy",
-            "minReadySeconds",
-            "ordinals",
-            "revisionHistoryLimit",
-            "persistentVolumeClaimRetentionPolicy",
-        ] {
-            s.remove(f);
-        }
-        s
-    };
-    if fixed(new) != fixed(old) {
-        let m = "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', \
-                 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
-        out.push(FieldError::forbidden(&Path::new("spec"), m));
-    }
-}
-
 pub(super) fn replication_controller(out: &mut Errors, s: &Struct, _: &Path) {
     let path = Path::new("spec");
     let selector = s.str_map_at("spec.selector");
     if selector.is_empty() {
         out.push(FieldError::required(&path.child("selector"), ""));
     }
-    non_negative(out, int(s, "spec.replicas"), &path.child("replicas"));
     match s.struct_at("spec.template") {
         None => out.push(FieldError::required(&path.child("template"), "")),
         Some(t) => {
@@ -259,8 +246,8 @@ pub(super) fn pod_template(out: &mut Errors, s: &Struct, _: &Path) {
     podspec::template(out, &template_at(s, "template"), &Path::new("template"), &Options::new(false, None));
 }
 
-pub(super) fn job_labels(out: &mut Errors, s: &Struct, old: Option<&Struct>) {
-    if s.bool_at("spec.manualSelector") == Some(true) || !s.has("spec.selector") {
+pub(super) fn job_labels(out: &mut Errors, s: &Struct, _: &Path) {
+    if is_stored(s) || s.bool_at("spec.manualSelector") == Some(true) || !s.has("spec.selector") {
         return;
     }
     let labels = s.str_map_at("spec.template.metadata.labels");
@@ -271,12 +258,7 @@ pub(super) fn job_labels(out: &mut Errors, s: &Struct, old: Option<&Struct>) {
         ("batch.kubernetes.io/controller-uid", s.uid()),
         ("batch.kubernetes.io/job-name", s.name()),
     ];
-    // A Job from before Kubernetes 1.27 has only the labels without a prefix.
-    let (legacy, prefixed) = expected.split_at(2);
-    let old_labels = old.map(|old| old.str_map_at("spec.template.metadata.labels"));
-    let is_legacy = old_labels.is_some_and(|old| prefixed.iter().any(|(key, _)| !old.contains_key(*key)));
-    let expected = if is_legacy { legacy } else { &expected };
-    for &(key, wanted) in expected {
+    for (key, wanted) in expected {
         let m = format!("must be '{wanted}'");
         match labels.get(key) {
             None => out.push(FieldError::required(&path.key(key), m)),
@@ -295,14 +277,6 @@ pub(super) fn job_labels(out: &mut Errors, s: &Struct, old: Option<&Struct>) {
         let p = Path::new("spec").child("selector");
         out.push(FieldError::invalid(&p, shown(s, "spec.selector"), "`selector` not auto-generated"));
     }
-}
-
-/// Upstream validates the spec twice.
-pub(super) fn job_again(out: &mut Errors, new: &Struct, _: &Struct) {
-    if let Some(spec) = new.struct_at("spec") {
-        part(out, spec, &Path::new("spec"));
-    }
-    job_selector(out, new, &Path::default());
 }
 
 pub(super) fn job_selector(out: &mut Errors, s: &Struct, _: &Path) {
@@ -407,15 +381,7 @@ pub(super) fn job_template(out: &mut Errors, s: &Struct, path: &Path) {
 
 pub(super) fn replica_range(out: &mut Errors, s: &Struct, path: &Path) {
     let (min, max) = (s.int_at("minReplicas"), int(s, "maxReplicas"));
-    if let Some(n) = min.filter(|n| *n < 1) {
-        out.push(FieldError::invalid(&path.child("minReplicas"), n, "must be greater than or equal to 1"));
-    }
     let p = path.child("maxReplicas");
-    if max == 0 {
-        out.push(FieldError::required(&p, "must be set and greater than 0"));
-    } else if max < 0 {
-        out.push(FieldError::invalid(&p, max, "must be greater than or equal to 1"));
-    }
     if min.is_some_and(|n| max < n) {
         out.push(FieldError::invalid(&p, max, "must be greater than or equal to `minReplicas`"));
     }

@@ -27,7 +27,7 @@ pub struct PodLike<'a> {
 pub type Violation = (&'static str, String);
 
 /// Newest minor version that changed a check.
-const LATEST_MINOR: u32 = 35;
+const LATEST_MINOR: u32 = 37;
 
 /// Returns the violations of the baseline or else the restricted level, as of Kubernetes 1.`minor`.
 pub fn violations(pod: &PodLike<'_>, baseline: bool, minor: u32) -> Vec<Violation> {
@@ -309,7 +309,7 @@ fn seccomp_annotations(pod: &PodLike<'_>) -> Option<Violation> {
 
 fn sysctls(pod: &PodLike<'_>, minor: u32) -> Option<Violation> {
     /// Each sysctl with the minor version that first allowed it.
-    const ALLOWED: [(&str, u32); 12] = [
+    const ALLOWED: [(&str, u32); 14] = [
         ("kernel.shm_rmid_forced", 0),
         ("net.ipv4.ip_local_port_range", 0),
         ("net.ipv4.tcp_syncookies", 0),
@@ -322,6 +322,8 @@ fn sysctls(pod: &PodLike<'_>, minor: u32) -> Option<Violation> {
         ("net.ipv4.tcp_keepalive_probes", 29),
         ("net.ipv4.tcp_rmem", 32),
         ("net.ipv4.tcp_wmem", 32),
+        ("net.ipv4.tcp_slow_start_after_idle", 37),
+        ("net.ipv4.tcp_notsent_lowat", 37),
     ];
     let allowed = |n: &str| ALLOWED.iter().any(|(name, since)| *name == n && minor >= *since);
     let all = pod.spec.security_context().or_zero().sysctls().iter().map(Sysctl::name);

@@ -98,7 +98,7 @@ impl Apply<'_> {
         let (json, entries) = manager.apply(&scope.gvk, existing, self.manifest, self.options)?;
         let (validation, duplicates) = (self.options.field_validation, strict::in_yaml(&call.req.body));
         if let (FieldValidation::Strict, Some(text)) = (validation, duplicates.first()) {
-            let message = format!("error strict decoding YAML: error converting YAML to JSON: {text}");
+            let message = format!("error strict decoding patch: error converting YAML to JSON: {text}");
             return Err(ApiError::bad_request(message));
         }
         let displayed = || json.to_text();
@@ -121,8 +121,14 @@ impl Apply<'_> {
 
 fn manifest(call: &Call) -> Result<Json, ApiError> {
     decode::check_body_size(&call.req.body)?;
-    apimachinery::yaml::to_json(&call.req.body)
-        .map_err(|e| ApiError::bad_request(format!("error decoding YAML: {}", e.converting())))
+    apimachinery::yaml::to_json(&call.req.body).map_err(|e| {
+        // The conversion for the audit log fails first, but it passes on what looks like JSON.
+        ApiError::bad_request(if call.req.body.trim_ascii_start().starts_with(b"{") {
+            format!("error decoding patch: {}", e.converting())
+        } else {
+            format!("error encoding patch: {}", e.message)
+        })
+    })
 }
 
 /// Checks that a manifest has the request's kind, and no managedFields.

@@ -12,8 +12,9 @@ use wire::http::Response;
 
 /// Rejects a new custom resource while its definition is being deleted (`forbidCreateAdmission`).
 pub(super) fn forbid_while_terminating(call: &Call, scope: &Scope, name: &str) -> Result<(), ApiError> {
+    let registries = &call.deps.registries;
     match &scope.registry.crd {
-        Some(crd) if call.deps.registries.is_terminating(crd) => {
+        Some(crd) if registries.is_deleted(crd) || registries.is_terminating(crd) => {
             let detail = "create not allowed while custom resource definition is terminating";
             Err(ApiError::forbidden(&crd.group, &crd.plural, name, detail))
         }

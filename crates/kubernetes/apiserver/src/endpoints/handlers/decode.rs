@@ -8,6 +8,7 @@ use apimachinery::codec::json::{DecodeError, FieldValidation};
 use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, JsonLike, View, parse_node};
 use apimachinery::object::Struct;
+use apimachinery::time::Time;
 use gocompat::strconv::quote;
 use storage::{MediaType, Object, OptionalSpan, conversion};
 use trace::{Attribute, Stage};
@@ -107,7 +108,7 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
     let span = call.deps.env.stage(call.ctx, Stage::Default).await;
     span.record_input_object(&obj);
     match (&mut obj, &scope.registry.crd) {
-        (Object::Typed(s), _) => api::defaults::apply(s),
+        (Object::Typed(s), _) => api::defaults::apply_at(s, Time::from_unix(call.deps.env.unix_seconds())),
         (Object::Custom(j), Some(crd)) => {
             crd.coerce_request(&gvk.version, j).map_err(|e| ApiError::bad_request(e.to_string()))?;
         }

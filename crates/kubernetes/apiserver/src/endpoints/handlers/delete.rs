@@ -68,7 +68,7 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let raw = raw_options(call)?;
     let options = DeleteOptions::validate(&raw)?;
     if unsafe_delete::is_requested(call, &raw)? {
-        return unsafe_delete::delete(call, scope, output).await;
+        return unsafe_delete::delete(call, scope, output, options.dry_run).await;
     }
     let info = &scope.registry.info;
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());

@@ -242,12 +242,9 @@ fn strict_error(displayed: &str, text: &str) -> ApiError {
     ApiError::invalid("", "", "", &[error])
 }
 
-pub(super) fn parse_body(body: &Bytes, kind: PatchType) -> Result<Json, ApiError> {
+pub(super) fn parse_body(body: &Bytes) -> Result<Json, ApiError> {
     decode::check_body_size(body)?;
-    Json::parse(body).map_err(|e| {
-        let before = if kind == PatchType::Strategic { "" } else { "error decoding patch: " };
-        ApiError::bad_request(format!("{before}{e}"))
-    })
+    Json::parse(body).map_err(|_| ApiError::bad_request("invalid JSON patch"))
 }
 
 pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
@@ -262,7 +259,7 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         let error = StatusCause::forbidden("force", "may not be specified for non-apply patch");
         return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[error]));
     }
-    let body = parse_body(&call.req.body, kind)?;
+    let body = parse_body(&call.req.body)?;
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
     let params = UpdateParams {
         ctx: call.ctx,

@@ -130,16 +130,9 @@ fn check(kind: &str, namespace: &str, spec: &SubjectAccessReviewSpec) -> Result<
     let mut invalid =
         |field: &str, value: &str, detail: &str| errors.push(StatusCause::invalid(field, value, detail));
     let displayed = path.map_or_else(|| "null".to_owned(), |path| api::internal::json(path.as_struct()));
-    if resource.is_some() && path.is_some() {
-        invalid(
-            "spec.nonResourceAttributes",
-            &displayed,
-            "cannot be specified in combination with resourceAttributes",
-        );
-    }
-    if resource.is_none() && path.is_none() {
+    if resource.is_some() == path.is_some() {
         let detail = "exactly one of nonResourceAttributes or resourceAttributes must be specified";
-        invalid("spec.resourceAttributes", "null", detail);
+        invalid("spec", &displayed, detail);
     }
     if spec.user().is_empty() && spec.groups().is_empty() {
         invalid("spec.user", "\"\"", "at least one of user or group must be specified");

@@ -162,7 +162,7 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let json;
     let source = if call.info.verb == "patch" {
         let kind = patch::patch_type(call, false)?;
-        json = patch::parse_body(&call.req.body, kind)?;
+        json = patch::parse_body(&call.req.body)?;
         Source::Patch(kind, &json)
     } else {
         body = decode::body(call, &scale_scope, &scale_scope.gvk, options.field_validation).await?;

@@ -8,6 +8,8 @@ use crate::lister::Lister;
 use crate::registry::{DeleteOptions, UpdateParams, UpdatedObjectInfo};
 use crate::request::WriteOptions;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason};
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta;
 use apimachinery::time::Time;
 use apimachinery::types::OrZero;
 use apimachinery::types::corev1::{Binding, Pod, PodCondition};
@@ -86,6 +88,22 @@ fn set_scheduled(pod: &mut Pod, now: Time) {
     }
 }
 
+/// `ValidatePodBinding`
+fn binding_errors(binding: &Binding) -> Vec<FieldError> {
+    let (node, path) = (binding.target().name(), Path::new("target.name"));
+    let mut out = match node {
+        "" => vec![FieldError::required(&path, "")],
+        _ => meta::is_dns1123_subdomain(node)
+            .into_iter()
+            .map(|m| FieldError::invalid(&path, node, m))
+            .collect(),
+    };
+    let binding = binding.as_struct();
+    out.extend(meta::validate_annotations(&binding.annotations(), &Path::new("metadata.annotations")));
+    out.extend(meta::validate_labels(&binding.labels(), &Path::new("metadata.labels")));
+    out
+}
+
 async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let (body, options) = subresource_body(call, scope).await?;
@@ -93,9 +111,9 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     if binding.name() != name {
         return Err(ApiError::bad_request("name in URL does not match name in Binding object".to_string()));
     }
-    if binding.target().name().is_empty() {
-        let error = StatusCause::required("target.name", "");
-        return Err(ApiError::invalid("", "Binding", name, &[error]));
+    let errors: Vec<_> = binding_errors(binding).into_iter().map(StatusCause::from).collect();
+    if !errors.is_empty() {
+        return Err(ApiError::invalid("", "Binding", name, &errors));
     }
     let attributes = call.attributes(scope, Verb::Create, name, options.dry_run);
     let mut displayed = body.clone();

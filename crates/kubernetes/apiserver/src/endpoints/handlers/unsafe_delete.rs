@@ -1,5 +1,5 @@
-//! DELETE of a corrupt object, behind the feature gate `AllowUnsafeMalformedObjectDeletion`. It skips finalizers,
-//! preconditions and admission, all of which would have to read the object.
+//! DELETE of a corrupt object, which the feature gate `AllowUnsafeMalformedObjectDeletion` allows. It skips
+//! finalizers, preconditions and admission, all of which would have to read the object.
 
 use crate::authorization::Action;
 use crate::endpoints::negotiation::Output;
@@ -7,7 +7,7 @@ use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::types::metav1::{DeleteOptions, StatusDetails};
-use storage::{Operation, StorageError};
+use storage::Operation;
 use wire::http::Response;
 
 /// The field of DeleteOptions that requests the deletion.
@@ -30,7 +30,6 @@ pub(super) fn is_requested(call: &Call, options: &DeleteOptions) -> Result<bool,
         return Ok(false);
     }
     let others = [
-        ("dryRun", !options.dry_run().is_empty()),
         ("propagationPolicy", options.propagation_policy().is_some()),
         ("orphanDependents", options.orphan_dependents().is_some()),
         ("gracePeriodSeconds", options.grace_period_seconds().is_some()),
@@ -53,8 +52,13 @@ pub(super) fn is_requested(call: &Call, options: &DeleteOptions) -> Result<bool,
 /// Deletes the object of the request if it is corrupt.
 ///
 /// # Errors
-/// 403 without the additional permission, and 422 if the object is readable or missing.
-pub(super) async fn delete(call: &Call, scope: &Scope, output: Output) -> Result<Response, ApiError> {
+/// 403 without the additional permission, 404 if the object is missing, and 409 if it is readable.
+pub(super) async fn delete(
+    call: &Call,
+    scope: &Scope,
+    output: Output,
+    dry_run: bool,
+) -> Result<Response, ApiError> {
     let (group, resource, name) = (&call.info.group, &call.info.resource, &call.info.name);
     let action = Action { verb: VERB.to_owned(), ..Action::of(&call.info) };
     let decision = call.deps.authorizer.authorize(&call.user, &action).await;
@@ -63,12 +67,8 @@ pub(super) async fn delete(call: &Call, scope: &Scope, output: Output) -> Result
         return Err(ApiError::forbidden(group, resource, name, &detail));
     }
     let (store, key) = (&scope.registry.storage.store, scope.registry.key(&call.info.namespace, name)?);
-    if !matches!(store.get(call.ctx, &key).await, Err(StorageError::CorruptObject { .. })) {
-        let detail = "is exclusively used to delete corrupt object(s), try again by removing this option";
-        return Err(ApiError::invalid(group, resource, name, &[invalid_option(detail)]));
-    }
     store
-        .delete_unread(call.ctx, &key)
+        .delete_corrupt(call.ctx, &key, dry_run)
         .await
         .map_err(|error| store.api_error(error, Operation::Delete, name))?;
     // Unlike the Status of a normal deletion, this one has the kind instead of the resource, and a code.

@@ -259,7 +259,7 @@ impl Pool for EtcdPool<'_> {
 pub struct Allocator {
     env: Env,
     flags: Rc<Flags>,
-    /// Provides the stores of IPAddress and Endpoints objects.
+    /// Provides the stores of IPAddress and ServiceCIDR objects.
     registries: Rc<Registries>,
     pub(crate) node_ports: PortBitmap,
 }
@@ -327,15 +327,8 @@ impl Allocator {
         }
     }
 
-    /// Releases a deleted Service's addresses and ports, and deletes its Endpoints.
+    /// Releases a deleted Service's addresses and ports.
     pub async fn release_service(&self, ctx: Option<Ctx>, deleted: &Service) {
-        if let Some(endpoints) = self.registries.get("", "endpoints")
-            && let Ok(key) = endpoints.key(deleted.namespace(), deleted.name())
-        {
-            let none = Preconditions::default();
-            let delete = endpoints.storage.store.delete(ctx, &key, &none, None, async |_| Ok(()));
-            let _ = self.env.own_write(pin!(delete)).await; // there may be none
-        }
         let (ips, ports) = super::allocations(deleted);
         for ip in &ips {
             self.release_ip(ctx, ip).await;

@@ -21,24 +21,28 @@ use std::rc::Rc;
 /// The number of owners that are remembered as absent.
 const ABSENT_OWNERS: usize = 500;
 
+/// The informers with which the garbage collector watches each resource.
+pub(super) type Monitors = Rc<RefCell<BTreeMap<Resource, Informer>>>;
+
 struct Collector {
     graph: RefCell<Graph>,
     delete: WorkQueue,
     orphan: WorkQueue,
     /// Every resource of the server by API version and kind.
     kinds: RefCell<IndexMap<(String, String), Resource>>,
-    followed: RefCell<BTreeMap<Resource, Informer>>,
+    followed: Monitors,
     /// Namespaces and references of owners that do not exist, newest first (`absentOwnerCache`).
     absent: RefCell<VecDeque<(String, OwnerReference)>>,
 }
 
-pub(super) fn start(context: &Rc<Context>) {
+pub(super) fn start(context: &Rc<Context>) -> Monitors {
+    let monitors = Monitors::default();
     let me = Rc::new(Collector {
         graph: RefCell::default(),
         delete: WorkQueue::new(&context.process),
         orphan: WorkQueue::new(&context.process),
         kinds: RefCell::default(),
-        followed: RefCell::default(),
+        followed: monitors.clone(),
         absent: RefCell::default(),
     });
     let discover = WorkQueue::new(&context.process);
@@ -59,6 +63,7 @@ pub(super) fn start(context: &Rc<Context>) {
         let events = CoreRecorder::new(&api, "garbage-collector-controller", "");
         me.delete.work(async |uid| me.attempt(&api, &events, &uid).await).await;
     });
+    monitors
 }
 
 fn preconditioned_delete(uid: &str, version: Option<&str>, policy: &str) -> DeleteOptions {

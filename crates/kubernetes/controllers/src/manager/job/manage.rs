@@ -123,7 +123,7 @@ impl Reconciler<'_> {
         }
         if !wait.is_zero() {
             self.me.jobs.queue.add_after(self.key, wait);
-            return Ok(0);
+            return Ok(running);
         }
         self.create(&pods).await.map(|made| running + made)
     }

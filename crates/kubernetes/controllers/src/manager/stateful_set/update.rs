@@ -5,7 +5,7 @@ use super::Controller;
 use super::identity::{self, in_range, ordinal, start, wanted};
 use super::revisions::Revisions;
 use crate::manager::history::revision_label;
-use crate::manager::pods::{available, ready_since, terminal};
+use crate::manager::pods::{available, ready_since, scaled, terminal};
 use apimachinery::object::Struct;
 use apimachinery::types::appsv1::{ControllerRevision, StatefulSet, StatefulSetStatus};
 use apimachinery::types::corev1::Pod;
@@ -161,15 +161,16 @@ impl Update<'_> {
             return Ok(());
         }
         let least = usize::try_from(self.partition().unwrap_or(0)).unwrap_or(0);
-        for pod in replicas.iter().skip(least).rev() {
-            if revision_label(pod) != revisions.update.name() && !pod.is_terminating() {
-                self.delete(pod).await?;
-                status.set_current_replicas(status.current_replicas() - 1);
-                return Ok(());
-            }
-            if unavailable(&pod) {
-                return Ok(());
-            }
+        let limit = set.spec().update_strategy().rolling_update().and_then(|update| update.max_unavailable());
+        let limit = usize::try_from(scaled(limit, wanted(set), false)).unwrap_or(0).max(1);
+        let budget = limit.saturating_sub(replicas.iter().filter(unavailable).count());
+        let is_old = |pod: &&Pod| revision_label(pod) != revisions.update.name() && !pod.is_terminating();
+        // Replacing a Pod that is already unavailable costs nothing. With `OrderedReady`, there is none by now.
+        let (broken, working): (Vec<_>, Vec<_>) =
+            replicas.iter().skip(least).rev().filter(is_old).partition(unavailable);
+        for pod in broken.into_iter().chain(working.into_iter().take(budget)) {
+            self.delete(pod).await?;
+            status.set_current_replicas(status.current_replicas() - 1);
         }
         Ok(())
     }
@@ -244,18 +245,17 @@ impl Update<'_> {
 
     /// Writes a status whose counts changed; with all Pods new and ready, the update's revision is the current one.
     async fn write_status(&self, status: &mut StatefulSetStatus) -> Result<(), RequestError> {
-        let rolling = self.set.spec().update_strategy().r#type() == "RollingUpdate";
         let counts = [status.updated_replicas(), status.ready_replicas(), status.replicas()];
-        if rolling && counts == [wanted(self.set); 3] {
+        if counts == [wanted(self.set); 3] {
             let revision = status.update_revision().to_owned();
             status.set_current_replicas(status.updated_replicas());
             status.set_current_revision(revision);
         }
-        // Conditions, the collision count and an older generation are no reason to write (`inconsistentStatus`).
+        // The collision count and an older generation are no reason to write (`inconsistentStatus`).
         let old = self.set.status();
+        status.set_conditions(old.conditions());
         let compared = status
             .clone()
-            .with_conditions(old.conditions())
             .with_collision_count(old.collision_count())
             .with_observed_generation(status.observed_generation().max(old.observed_generation()));
         if compared == *old {

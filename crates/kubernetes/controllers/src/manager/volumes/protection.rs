@@ -1,20 +1,29 @@
-//! Finalizers that keep a claim while a Pod uses it, and a volume while it is bound.
+//! Finalizers that keep a claim while a Pod uses it, and a volume while it is bound. A bound claim also gets the
+//! condition `Unused`, whose time says since when no Pod has needed it.
 
 use super::Claim;
+use crate::manager::pods::terminal;
 use crate::manager::{Context, spawn};
-use apimachinery::types::corev1::{PersistentVolume, Pod};
+use apimachinery::types::corev1::{PersistentVolume, PersistentVolumeClaimCondition, Pod};
 use apimachinery::types::{ApiKind, OrZero};
-use kube_client::{Index, Informer, WorkQueue, key_of};
+use kube_client::{Client, Index, Informer, RequestError, WorkQueue, key_of, now};
 use std::rc::Rc;
 
+const ACCOUNT: &str = "pvc-protection-controller";
+const UNUSED: &str = "Unused";
 const CLAIM: &str = "kubernetes.io/pvc-protection";
 const VOLUME: &str = "kubernetes.io/pv-protection";
 
 pub(super) fn start(context: &Rc<Context>) {
     let pods = context.informer::<Pod>();
-    let used = |pods: &Informer<Pod>, claim: &Claim| pods.count_by_index(BY_CLAIM, &key_of(claim)) > 0;
-    let queue = protect(context, "pvc-protection-controller", CLAIM, used);
-    pods.add_handler(move |change| claim_keys(change.object()).for_each(|key| queue.add(&key)));
+    // Without a node, a Pod cannot start with a claim that is being deleted.
+    let used = |pods: &Informer<Pod>, claim: &Claim| {
+        pods.by_index(BY_CLAIM, &key_of(claim)).iter().any(|pod| !pod.spec().node_name().is_empty())
+    };
+    let queues = [protect(context, ACCOUNT, CLAIM, used), report_use(context)];
+    pods.add_handler(move |change| {
+        claim_keys(change.object()).for_each(|key| queues.iter().for_each(|queue| queue.add(&key)));
+    });
     let bound = |_: &Informer<Pod>, volume: &PersistentVolume| volume.status().phase() == "Bound";
     protect(context, "pv-protection-controller", VOLUME, bound);
 }
@@ -54,14 +63,47 @@ fn protect<T: ApiKind>(
     queue
 }
 
-/// Scheduled Pods by the keys of their claims. Without a node, a Pod cannot start with a claim that is being deleted.
-const BY_CLAIM: Index = Index {
-    name: "claim",
-    values: |pod| {
-        let pod: &Pod = pod.downcast().or_zero();
-        claim_keys(pod).filter(|_| !pod.spec().node_name().is_empty()).collect()
-    },
-};
+/// Starts the controller that keeps the condition `Unused`. Returns its queue.
+fn report_use(context: &Rc<Context>) -> WorkQueue {
+    let (pods, claims) = (context.informer::<Pod>(), context.informer::<Claim>());
+    let queue = WorkQueue::new(&context.process);
+    let q = queue.clone();
+    claims.add_handler(move |change| q.add(&key_of(change.object())));
+    let q = queue.clone();
+    spawn(context, ACCOUNT, vec![claims.untyped(), pods.untyped()], move |_, api| async move {
+        let sync = async |key: String| {
+            let is_used = pods.by_index(BY_CLAIM, &key).iter().any(|pod| !terminal(pod));
+            match claims
+                .get(&key)
+                .filter(|claim| !claim.is_terminating() && claim.status().phase() == "Bound")
+            {
+                Some(claim) => set_unused(&api, claim, is_used).await,
+                None => Ok(()),
+            }
+        };
+        q.work(sync).await;
+    });
+    queue
+}
+
+async fn set_unused(api: &Client, mut claim: Claim, is_used: bool) -> Result<(), RequestError> {
+    let (status, reason, message) = match is_used {
+        true => ("False", "PodUsingPVC", "A pod is currently referencing this PVC"),
+        false => ("True", "NoPodsUsingPVC", "No pods are currently referencing this PVC"),
+    };
+    if claim.status().conditions().iter().any(|c| c.r#type() == UNUSED && c.status() == status) {
+        return Ok(());
+    }
+    let condition = PersistentVolumeClaimCondition::new().with_type(UNUSED).with_status(status);
+    let condition =
+        condition.with_reason(reason).with_message(message).with_last_transition_time(now(api.sim()));
+    claim.status_mut().conditions_mut().retain(|c| c.r#type() != UNUSED);
+    claim.status_mut().conditions_mut().push(condition);
+    api.update_status(&claim).await.map(drop)
+}
+
+/// Pods by the keys of their claims.
+const BY_CLAIM: Index = Index { name: "claim", values: |pod| claim_keys(pod.downcast().or_zero()).collect() };
 
 /// Returns the keys of the claims that a Pod uses.
 fn claim_keys(pod: &Pod) -> impl Iterator<Item = String> {

@@ -107,11 +107,11 @@ fn state(w: &mut PrefixWriter, title: &str, state: Option<&Json>) {
     }
 }
 
-/// `http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3`
+/// `http-get http://:80/ delay=0s timeout=1s period=10s successThreshold=1 failureThreshold=3`
 fn probe(p: &Json) -> String {
     let n = |f: &str| int(p, f);
     let how = format!(
-        "delay={}s timeout={}s period={}s #success={} #failure={}",
+        "delay={}s timeout={}s period={}s successThreshold={} failureThreshold={}",
         n("initialDelaySeconds"),
         n("timeoutSeconds"),
         n("periodSeconds"),

@@ -143,6 +143,8 @@ pub(crate) async fn stateful_set(a: &Describer<'_>) -> Result<String, KubectlErr
     w.row(0, "CreationTimestamp", date(&o, "metadata.creationTimestamp"));
     w.row(0, "Selector", selector(&o)?);
     w.labels_and_annotations(&o);
+    w.some(0, "Service Name", Some(o.str_at("spec.serviceName")).filter(|name| !name.is_empty()));
+    w.row(0, "Pod Management Policy", o.str_at("spec.podManagementPolicy"));
     w.row(
         0,
         "Replicas",
@@ -153,6 +155,11 @@ pub(crate) async fn stateful_set(a: &Describer<'_>) -> Result<String, KubectlErr
         w.row(1, "Partition", p);
         let most = o.at("spec.updateStrategy.rollingUpdate.maxUnavailable");
         w.some(1, "MaxUnavailable", most.map(|m| plain(Some(m))));
+    }
+    if let Some(policy) = o.at("spec.persistentVolumeClaimRetentionPolicy") {
+        w.write(0, "Persistent Volume Claim Retention Policy:\n");
+        w.row(1, "WhenDeleted", policy.str_at("whenDeleted"));
+        w.row(1, "WhenScaled", policy.str_at("whenScaled"));
     }
     w.row(0, "Pods Status", pods);
     template(&mut w, o.at("spec.template"));

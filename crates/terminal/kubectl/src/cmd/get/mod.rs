@@ -88,6 +88,10 @@ pub(crate) async fn get(call: &Call) -> RunResult {
     if flags.on("show-labels") && !output.is_empty() && output != "wide" {
         return Err(ExitError::error(format!("--show-labels option cannot be used with {output} printer")));
     }
+    if flags.get("label-columns").is_some_and(|list| !list.is_empty()) && output.starts_with("custom-columns")
+    {
+        return Err(ExitError::error(format!("--label-columns option cannot be used with {output} printer")));
+    }
     if flags.on("output-watch-events") && !watch {
         return Err(ExitError::error(
             "--output-watch-events option can only be used with --watch or --watch-only",

@@ -19,7 +19,7 @@ fn quantities(text: &str) -> Result<Vec<(String, String)>, KubectlError> {
     for part in text.split(',').filter(|_| !text.is_empty()) {
         let [name, value] = part.split('=').collect::<Vec<_>>()[..] else {
             return Err(KubectlError::text(format!(
-                "Invalid argument syntax {part}, expected <resource>=<value>"
+                "invalid argument syntax {part}, expected <resource>=<value>"
             )));
         };
         let q = Quantity::parse(value).map_err(|e| KubectlError::text(e.to_string()))?;
