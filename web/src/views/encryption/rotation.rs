@@ -7,7 +7,7 @@ use protocol::query::encryption::{
 use yew::prelude::*;
 
 use crate::actions::{command, encrypt};
-use crate::state::views::encryption::rewrite_command;
+use crate::state::views::encryption::{migration_command, rewrite_command};
 use crate::ui::{Ui, icon};
 use i18n::{msg, num, say};
 
@@ -64,6 +64,7 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
     };
     let possible = s.actions.iter().any(is_possible);
     let command = rewrite_command(&ui.server, e).filter(|_| s.kind == Rotation::Rewrite && possible);
+    let migration = command.as_ref().and_then(|_| migration_command(&ui.server, e));
     let recommended = s.actions.iter().find(|action| s.next && action.state != ActionState::Done);
     let button = |action: &RotationAction| {
         let (RotationAction { server, config, state }, command) = (action.clone(), command.clone());
@@ -113,7 +114,21 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
                 if let Some(command) = &command {
                     <code class="label" lang="en">{ command }</code>
                 }
-                if s.actions.len() > 1 { <span class="row wrap">{ for s.actions.iter().map(button) }</span> }
+                if let Some(migration) = migration {
+                    <span class="row wrap">
+                        <button
+                            class="btn sm"
+                            data-do="rotate.migrate"
+                            onclick={move |_| command::run(&migration, paused)}
+                        >
+                            { t.s(msg::ROTATE_MIGRATE) }
+                        </button>
+                        <span class="label">{ t.s(msg::ROTATE_MIGRATE_AFTER) }</span>
+                    </span>
+                }
+                if s.actions.len() > 1 {
+                    <span class="row wrap">{ for s.actions.iter().map(button) }</span>
+                }
             </span>
             if let [action] = s.actions.as_slice() { { button(action) } }
         </li>

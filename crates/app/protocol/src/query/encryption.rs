@@ -29,6 +29,8 @@ pub struct Encryption {
     pub examples: Vec<Vec<u8>>,
     /// The next steps of a key rotation, in the order in which they are done.
     pub rotation: Vec<RotationStep>,
+    /// Whether the cluster has a controller manager, without which a StorageVersionMigration does nothing.
+    pub has_migrator: bool,
     /// What each API server can read, if the cluster has several.
     pub servers: Vec<ServerKeys>,
 }

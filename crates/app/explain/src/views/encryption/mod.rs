@@ -43,7 +43,8 @@ pub fn encryption(
     let Some(supervisor) = supervisor else { return Encryption::default() };
     let draft = text.map(|text| draft(supervisor, text));
     let draft_rules = draft.as_ref().map(|d| d.as_ref().map(rules).map_err(String::clone));
-    let mut out = Encryption { draft: draft_rules, ..Encryption::default() };
+    let mut out =
+        Encryption { draft: draft_rules, has_migrator: world.config().controllers, ..Encryption::default() };
     if let all @ [_, _, ..] = world.apiservers() {
         out.servers = all.iter().map(|server| server_keys(world, censuses, server)).collect();
     }

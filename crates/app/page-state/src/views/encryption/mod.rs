@@ -60,16 +60,37 @@ impl EncryptionSelection {
     }
 }
 
+/// Returns the resources that have stale values, such as `secrets` or `toys.example.com`.
+fn stale_resources(e: &Encryption) -> Vec<&str> {
+    let stale = e.stored.iter().flatten().filter(|s| s.state == StoredState::Stale);
+    let mut names: Vec<&str> = stale.map(|s| s.resource.as_str()).collect();
+    names.dedup();
+    names
+}
+
+/// Returns the command that creates a StorageVersionMigration for each resource with stale values, or `None` if that
+/// would not rewrite them all.
+pub fn migration_command(server: &SelectedServer, e: &Encryption) -> Option<String> {
+    let names = stale_resources(e);
+    // A migration of Events never ends.
+    if names.is_empty() || !e.has_migrator || names.contains(&"events") {
+        return None;
+    }
+    let create = |name: &str| {
+        let (resource, group) = name.split_once('.').unwrap_or((name, ""));
+        format!(
+            "echo '{{apiVersion: storagemigration.k8s.io/v1, kind: StorageVersionMigration, \
+             metadata: {{generateName: {resource}-}}, spec: {{resource: {{group: \"{group}\", resource: {resource}}}}}}}' \
+             | {}create -f -",
+            server.address("kubectl ")
+        )
+    };
+    Some(names.into_iter().map(create).collect::<Vec<_>>().join("; "))
+}
+
 /// Returns the command that writes every resource with stale values again, or `None` if there is none.
 pub fn rewrite_command(server: &SelectedServer, e: &Encryption) -> Option<String> {
-    let mut names: Vec<&str> = e
-        .stored
-        .iter()
-        .flatten()
-        .filter(|s| s.state == StoredState::Stale)
-        .map(|s| s.resource.as_str())
-        .collect();
-    names.dedup();
+    let names = stale_resources(e);
     let list = Some(names.join(",")).filter(|list| !list.is_empty())?;
     // `replace` also rewrites the last-applied annotation, after which a Pod can no longer be applied.
     let kubectl = server.address("kubectl ");

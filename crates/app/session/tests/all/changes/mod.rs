@@ -4,6 +4,7 @@
 
 mod chains;
 mod limits;
+mod migration;
 
 use crate::common::Page;
 use i18n::{T, changes as words};

@@ -1,0 +1,53 @@
+//! The writes of a storage version migration.
+
+use super::*;
+use page_state::components::api_server::SelectedServer;
+use page_state::views::encryption::migration_command;
+use protocol::Input;
+use protocol::query::EncryptionQuery;
+
+const ENCRYPTION: &str = "
+apiVersion: apiserver.config.k8s.io/v1
+kind: EncryptionConfiguration
+resources:
+- resources: [secrets]
+  providers:
+  - aescbc: {keys: [{name: one, secret: YWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWE=}]}
+  - identity: {}
+";
+
+/// Creates a plaintext Secret and an encrypted one.
+fn half_encrypted(controllers: bool) -> Page {
+    let mut page = Page::new(Config { members: 1, nodes: 0, controllers, ..Config::default() }, 1);
+    page.enter(1, "kubectl create secret generic old");
+    page.input(Input::Encryption { config: Some(ENCRYPTION.into()), server: None });
+    page.pass(10);
+    page.enter(1, "kubectl create secret generic new");
+    page
+}
+
+fn offer(page: &mut Page) -> Option<String> {
+    migration_command(&SelectedServer::default(), &page.query(EncryptionQuery { draft: None }))
+}
+
+#[test]
+fn the_guides_migration_is_the_cause_of_the_rewrite() {
+    let mut page = half_encrypted(true);
+    let command = offer(&mut page).unwrap();
+    let scope = page.cause(&command);
+    page.pass(100);
+    let mut secrets = page.writes_of(scope);
+    secrets.retain(|write| write.target.kind == "Secret");
+    let [write] = &secrets[..] else { panic!("{secrets:?}") };
+    assert_eq!((&*write.target.short_name, &*write.writer), ("old", "storage-version-migrator-controller"));
+    let causes = page.changes(Some(scope), Some(write.id)).detail.unwrap().causes;
+    let writes = page.writes_of(scope);
+    let cause = writes.iter().find(|write| write.revision == causes[0].revision).unwrap();
+    assert_eq!(cause.target.kind, "StorageVersionMigration");
+    assert_eq!(offer(&mut page), None);
+}
+
+#[test]
+fn no_migration_is_offered_without_controllers() {
+    assert_eq!(offer(&mut half_encrypted(false)), None);
+}
