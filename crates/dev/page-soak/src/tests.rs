@@ -104,3 +104,16 @@ fn a_kms_value_is_readable_as_soon_as_its_api_server_has_reached_the_plugin() {
     let config = Config { members: 1, nodes: 0, controllers: false, ..Config::default() };
     assert_eq!(run(&Plan { config, steps }).unwrap().violation, None);
 }
+
+#[test]
+fn the_stopped_members_of_another_cluster_do_not_hold_a_write() {
+    let mut steps = vec![
+        Step::Command(scripts::BACK_UP.into(), 12),
+        Step::Restore(scripts::restore(1, "restored2", true)),
+        Step::StepThrough("etcdctl del /a".into(), 3),
+    ];
+    steps.extend(["m1", "m2", "m3"].map(|process| Step::Fault(Fault::Crash { process: process.into() })));
+    steps.push(Step::Follow(Advice::RaftHeadline));
+    let config = Config { seed: 900_151, kube: false, profile: Profile::Kubeadm, ..Config::default() };
+    assert_eq!(run(&Plan { config, steps }).unwrap().violation, None);
+}

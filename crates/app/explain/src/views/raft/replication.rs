@@ -105,8 +105,11 @@ fn locate(
         };
         let holds = |replica: &Replica| match replica.term_at(entry.index) {
             Some(term) => {
-                term == entry.term
-                    && replica.entry_at_write.as_ref().is_none_or(|copy| copy == entry || entry.size == 0)
+                let is_same = match &replica.entry_at_write {
+                    Some(copy) => copy == entry || entry.size == 0,
+                    None => !positions.is_empty() || holders.contains(&replica.name),
+                };
+                term == entry.term && is_same
             }
             None => replica.terms.first().is_some_and(|range| range.first > entry.index),
         };
@@ -130,7 +133,11 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Vec<Position
     if !t.client.is_user() || !t.modifies.is_write() {
         return None;
     }
-    let Write { proposal, appended, fate, applied, positions } = Write::of(world, t);
+    let write = Write::of(world, t);
+    // Without a store's position, only its WAL tells whether a stopped member has this entry or another cluster's.
+    let is_unplaced = write.fate == Fate::Committed && write.positions.is_empty();
+    let logged = if is_unplaced { write.holders(world.into()) } else { Vec::new() };
+    let Write { proposal, appended, fate, applied, positions } = write;
     let request =
         UserWrite { trace: t.id.0, client: t.client.clone(), outcome: outcome(t), ..UserWrite::default() };
     let Some(proposal) = proposal else { return Some((request, Vec::new())) };
@@ -147,7 +154,7 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Vec<Position
             (WriteState::Overwritten(term), holders)
         }
         Fate::Superseded { term, holders, .. } => (WriteState::Superseded(term), holders),
-        Fate::Committed => (WriteState::Committed, Vec::new()),
+        Fate::Committed => (WriteState::Committed, logged),
         Fate::Partial(_) | Fate::Untraceable => (WriteState::LogReplaced, Vec::new()),
         Fate::Discarded => (WriteState::Discarded, Vec::new()),
     };
