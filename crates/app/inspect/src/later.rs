@@ -22,14 +22,16 @@ pub(crate) fn require_uncompressed(plain: &[u8]) -> Result<(), String> {
 }
 
 /// Names the first protobuf fields of a plaintext value that the schema lacks, each by the path of its message and its
-/// number, as in `spec #99`. The decoded object does not have them.
+/// number, as in `spec #99`. The decoded object does not have them. A last item counts those left out.
 pub fn unknown_fields(plain: &[u8]) -> Vec<String> {
     let all =
         plain.starts_with(PROTOBUF_PREFIX).then(|| spans::spans(plain).ok()).flatten().unwrap_or_default();
     let name = |span: &FieldSpan| format!("{} #{}", span.path, span.number).trim_start().to_owned();
     let mut names: Vec<_> = all.iter().filter(|span| span.content == Content::Unknown).map(name).collect();
     names.dedup();
-    names.truncate(MAX_FIELDS);
+    if names.len() > MAX_FIELDS {
+        names.splice(MAX_FIELDS.., [format!("… (+{})", names.len() - MAX_FIELDS)]);
+    }
     names
 }
 
