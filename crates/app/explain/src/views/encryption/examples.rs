@@ -38,8 +38,9 @@ fn encryption_prefix(kv: &KeyValue) -> Option<(String, Option<String>)> {
         .then(|| (value_prefix(&kv.value), encryption::layout(&kv.value).key_id))
 }
 
-/// Reports whether a terminal command wrote the value. False once the request's trace is gone.
+/// Reports whether a terminal command created the key or wrote the value. False once the traces are gone.
 fn written_by_user(world: &World, kv: &KeyValue) -> bool {
-    let request = world.request_of_revision(kv.mod_revision);
-    request.and_then(|ctx| world.sim().trace().inspect(ctx.trace, |t| t.client.is_user())).unwrap_or(false)
+    let requests = [kv.create_revision, kv.mod_revision].map(|revision| world.request_of_revision(revision));
+    let mut requests = requests.into_iter().flatten();
+    requests.any(|ctx| world.sim().trace().inspect(ctx.trace, |t| t.client.is_user()) == Some(true))
 }

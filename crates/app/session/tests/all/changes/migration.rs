@@ -10,7 +10,7 @@ const ENCRYPTION: &str = "
 apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration
 resources:
-- resources: [secrets]
+- resources: [secrets, configmaps]
   providers:
   - aescbc: {keys: [{name: one, secret: YWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWE=}]}
   - identity: {}
@@ -45,6 +45,19 @@ fn the_guides_migration_is_the_cause_of_the_rewrite() {
     let cause = writes.iter().find(|write| write.revision == causes[0].revision).unwrap();
     assert_eq!(cause.target.kind, "StorageVersionMigration");
     assert_eq!(offer(&mut page), None);
+}
+
+#[test]
+fn the_users_secret_stays_on_screen_when_the_migrator_rewrites_it() {
+    let mut page = half_encrypted(true);
+    let command = offer(&mut page).unwrap();
+    // Only the Secrets are migrated, so that plaintext ConfigMaps compete for the place.
+    page.enter(1, command.split("; ").last().unwrap());
+    page.pass(100);
+    let encryption = page.query(EncryptionQuery { draft: None });
+    assert_eq!(encryption.examples, [b"/registry/secrets/default/old", b"/registry/secrets/default/new"]);
+    let left = offer(&mut page).unwrap();
+    assert!(left.contains("configmaps") && !left.contains("secrets"), "{left}");
 }
 
 #[test]
