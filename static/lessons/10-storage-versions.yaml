@@ -86,7 +86,7 @@ steps:
     en: kube-apiserver serves autoscalers as both `autoscaling/v1` and `v2`. `hpa.yaml` uses `v1`, and aims for 60% CPU.
     ko: kube-apiserver는 오토스케일러를 `autoscaling/v1`, `v2` 두 버전으로 제공합니다. `hpa.yaml` 파일은 `v1` 버전이고, 목표는 CPU 60%입니다.
     ja: kube-apiserverは、オートスケーラーを`autoscaling/v1`と`v2`の両方で提供します。`hpa.yaml`は`v1`で、目標はCPU 60%です。
-  stage: {view: keys, key: /registry/horizontalpodautoscalers/default/web, open: ~/hpa.yaml}
+  stage: {view: bytes, key: /registry/horizontalpodautoscalers/default/web, open: ~/hpa.yaml}
   predict:
     question:
       en: What does etcd get?
@@ -116,9 +116,9 @@ steps:
       ko: 저장된 값에서 CPU 목표가 들어 있는 필드를 선택하세요
       ja: 保存された値から、CPUの目標が入っているフィールドを選択してください
     hints:
-    - en: Scroll down to `spec`. The field has another name now.
-      ko: "`spec` 필드까지 스크롤하세요. 필드 이름이 바뀌어 있습니다."
-      ja: "`spec`までスクロールしてください。フィールドの名前は変わっています。"
+    - en: Open `spec`. The field has another name now.
+      ko: "`spec` 필드를 펼치세요. 필드 이름이 바뀌어 있습니다."
+      ja: "`spec`を開いてください。フィールドの名前は変わっています。"
     wrong:
     - find: {field: spec.targetCPUUtilizationPercentage}
       why:
