@@ -137,7 +137,7 @@ fn manifest(text: &str, old: &Releases) -> Option<(String, Vec<Replacement>)> {
             container.set_image(new);
         }
     }
-    // Editing the lines keeps the user's comments and layout. Any other style is written anew.
+    // Editing the lines keeps comments and layout. If that gives another Pod, the whole file is rewritten.
     let edit = |line: &str| match changes
         .iter()
         .find(|change| line.trim_end().trim_end_matches(['"', '\'']).ends_with(&change.old))
