@@ -152,7 +152,8 @@ impl Kubelet {
             .with_container_runtime_version("fakeRuntime://0.1.0")
             .with_kubelet_version(format!("v{KUBERNETES}"))
             .with_operating_system("linux")
-            .with_architecture("amd64");
+            .with_architecture("amd64")
+            .with_running_in_user_namespace(false);
         let mut status = NodeStatus::new()
             .with_capacity(capacity.clone())
             .with_allocatable(capacity)
