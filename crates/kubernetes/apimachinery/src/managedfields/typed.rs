@@ -138,16 +138,12 @@ fn merge_items(old: &[Json], new: &[Json], shape: &Shape<'_>) -> Vec<Json> {
     out
 }
 
-/// Removes the paths in `set`. Returns `None` if nothing remains.
+/// Removes the paths in `set` (`RemoveItems`). Returns `None` if nothing remains.
 pub fn without(v: &Json, set: &Set, shape: &Shape<'_>) -> Option<Json> {
-    // A container whose children are all removed is kept, empty.
+    // A container whose children are all removed becomes null.
     let remove_within = |child: &Json, pe: &PathElement, shape: &Shape<'_>| match set.below(pe) {
         None => child.clone(),
-        Some(below) => without(child, below, shape).unwrap_or_else(|| match child {
-            Json::Obj(_) => Json::obj(),
-            Json::Arr(_) => Json::Arr(Vec::new()),
-            _ => Json::Null,
-        }),
+        Some(below) => without(child, below, shape).unwrap_or(Json::Null),
     };
     match v {
         Json::Obj(map) if !shape.atomic_object() => {
@@ -158,23 +154,19 @@ pub fn without(v: &Json, set: &Set, shape: &Shape<'_>) -> Option<Json> {
                     out.insert(name.clone(), remove_within(child, &pe, &shape.member(name)));
                 }
             }
-            let touched = map.keys().any(|n| set.below(&PathElement::field(n)).is_some());
-            (!out.is_empty() || touched).then_some(Json::Obj(out))
+            (!out.is_empty()).then_some(Json::Obj(out))
         }
         Json::Arr(items) if shape.list_rule() != ListRule::Atomic => {
             let rule = shape.list_rule();
-            let (mut out, mut touched) = (Vec::new(), false);
+            let mut out = Vec::new();
             for item in items {
                 match item_key(item.into(), &rule) {
                     Some(pe) if set.has(&pe) => {}
-                    Some(pe) => {
-                        touched |= set.below(&pe).is_some();
-                        out.push(remove_within(item, &pe, &shape.item()));
-                    }
+                    Some(pe) => out.push(remove_within(item, &pe, &shape.item())),
                     None => out.push(item.clone()),
                 }
             }
-            (!out.is_empty() || touched).then_some(Json::Arr(out))
+            (!out.is_empty()).then_some(Json::Arr(out))
         }
         Json::Obj(_) | Json::Arr(_) => None,
         scalar => Some(scalar.clone()),
