@@ -120,13 +120,13 @@ impl Store {
                     }
                 }
                 Some(Request::RequestPut(p)) => {
+                    if p.lease != 0 && !self.lessor.contains(p.lease) {
+                        return Err(errors::LEASE_NOT_FOUND);
+                    }
                     if (p.ignore_value || p.ignore_lease)
                         && self.index.get(&p.key, self.current_rev).is_none()
                     {
                         return Err(errors::KEY_NOT_FOUND);
-                    }
-                    if p.lease != 0 && !self.lessor.contains(p.lease) {
-                        return Err(errors::LEASE_NOT_FOUND);
                     }
                 }
                 Some(Request::RequestTxn(t)) => self.check_path(t, path)?,
