@@ -4,7 +4,8 @@
 //!   35 keys:   │ 10 keys │ 20 keys │ 5 keys, header, count │
 //! ```
 //!
-//! Every chunk is read at the revision of the first. Merged, they are the response of Range.
+//! Every chunk is read at the revision of the first. Merged, they are the response of Range, unless the request has
+//! a sort target without an order: as upstream does, that sorts each chunk, and continues after its last key.
 
 use crate::store::Store;
 use prost::Message;
@@ -25,20 +26,25 @@ impl Store {
         r: &RangeRequest,
         target_bytes: u64,
     ) -> Result<Vec<RangeResponse>, Status> {
+        if r.count_only {
+            return Ok(vec![self.range(r)?]);
+        }
         let limit = if r.limit == 0 { i64::MAX } else { r.limit };
         let mut next = RangeRequest { limit: FIRST_CHUNK.min(limit), ..r.clone() };
         let (mut chunks, mut returned) = (Vec::new(), 0);
         loop {
             let chunk = self.range(&next)?;
-            let count = returned + chunk.count;
             returned += chunk.kvs.len() as i64;
-            let Some(last) = chunk.kvs.last().filter(|_| chunk.more && returned != limit) else {
-                // As upstream does, count the rest once more.
-                self.counters.ranges += u64::from(chunk.more);
-                chunks.push(RangeResponse { count, ..chunk });
+            let Some(last) = chunk.kvs.last().filter(|_| chunk.more) else {
+                chunks.push(RangeResponse { count: returned, ..chunk });
                 return Ok(chunks);
             };
             next.key = [&last.key[..], &[0]].concat().into();
+            if returned == limit {
+                let rest = self.range(&RangeRequest { count_only: true, ..next })?.count;
+                chunks.push(RangeResponse { count: returned + rest, ..chunk });
+                return Ok(chunks);
+            }
             next.limit = match chunk.encoded_len() as u64 {
                 bytes if bytes < target_bytes / 2 => next.limit * 2,
                 bytes if bytes > target_bytes.saturating_mul(2) => (next.limit / 2).max(1),
