@@ -62,7 +62,7 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::FromMemory => t.s(msg::WORKS_WHY_FROM_MEMORY).into(),
         Reason::StaleCache => t.s(msg::WORKS_WHY_STALE_CACHE).into(),
         Reason::CacheNotReady(resource) => say!(t, msg::WORKS_WHY_CACHE_NOT_READY, resource),
-        Reason::Undecodable(resource) => say!(t, msg::WORKS_WHY_UNDECODABLE, resource),
+        Reason::Unreadable(resource) => say!(t, msg::WORKS_WHY_UNREADABLE, resource),
         Reason::CachesLost => t.s(msg::WORKS_WHY_CACHES_LOST).into(),
         Reason::Off => t.s(msg::WORKS_WHY_OFF).into(),
         Reason::Running(process) => say!(t, msg::WORKS_WHY_RUNNING, process),

@@ -138,8 +138,8 @@ pub enum Reason {
     StaleCache,
     /// The cache of this resource is not ready, while others are.
     CacheNotReady(String),
-    /// The cache of this resource has stopped at a value that the server cannot decode.
-    Undecodable(String),
+    /// The cache of this resource has stopped at a value that the server cannot decrypt or decode.
+    Unreadable(String),
     /// No cache is ready.
     CachesLost,
     /// The cluster has no controllers, or no watch cache.

@@ -40,7 +40,7 @@ impl Situation<'_> {
             let stalled =
                 registries.iter().find(|r| r.storage.cacher.as_ref().is_some_and(|cache| cache.is_stalled()));
             if let Some(registry) = stalled {
-                return Err(uncertain(Reason::Undecodable(registry.qualified())));
+                return Err(uncertain(Reason::Unreadable(registry.qualified())));
             }
         }
         Ok(reason)
