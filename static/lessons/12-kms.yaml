@@ -17,7 +17,6 @@ expressions:
 world:
   members: 1
   nodes: 0
-  controllers: false
   encryption: |
     apiVersion: apiserver.config.k8s.io/v1
     kind: EncryptionConfiguration
@@ -153,9 +152,9 @@ steps:
   - *provider
   evidence: {view: encryption, tab: kms, part: kms}
   after:
-    en: A new KEK needs no restart, but applies only to new writes. Rewrite the other values before you destroy `{was.kek}`. Earlier backups still need it.
-    ko: 새 KEK는 재시작 없이 사용되지만 새 쓰기에만 적용됩니다. `{was.kek}` KEK를 폐기하기 전에 나머지 값을 다시 쓰세요. 예전 백업에는 이 KEK가 계속 필요합니다.
-    ja: 新しいKEKに再起動は不要ですが、対象は新しい書き込みだけです。`{was.kek}`を破棄する前に、残りの値を書き込み直してください。以前のバックアップには、このKEKが引き続き必要です。
+    en: A new KEK needs no restart, but applies only to new writes. Before you destroy `{was.kek}`, rewrite the other values, by hand or with a StorageVersionMigration. Earlier backups still need it.
+    ko: 새 KEK는 재시작 없이 사용되지만 새 쓰기에만 적용됩니다. `{was.kek}` KEK를 폐기하기 전에 나머지 값을 직접 또는 StorageVersionMigration으로 다시 쓰세요. 예전 백업에는 이 KEK가 계속 필요합니다.
+    ja: 新しいKEKに再起動は不要ですが、対象は新しい書き込みだけです。`{was.kek}`を破棄する前に、残りの値を手動またはStorageVersionMigrationで書き込み直してください。以前のバックアップには、このKEKが引き続き必要です。
 - title:
     en: What if the KMS is down?
     ko: KMS가 멈추면 어떻게 될까요?
@@ -321,6 +320,12 @@ steps:
 also:
 - step: 2
   moves: [kms-plugin rotate, {sleep: 60s}, kubectl get secrets -A -o json | kubectl replace -f -]
+- step: 2
+  moves:
+  - kms-plugin rotate
+  - {sleep: 60s}
+  - echo '{"apiVersion":"storagemigration.k8s.io/v1","kind":"StorageVersionMigration","metadata":{"name":"secrets"},"spec":{"resource":{"resource":"secrets"}}}' | kubectl create -f -
+  - kubectl wait storageversionmigration secrets --for=condition=Succeeded --timeout=3m
 refused:
 # Waiting changes no stored value, and neither does a read.
 - step: 2
