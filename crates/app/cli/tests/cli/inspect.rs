@@ -13,11 +13,11 @@ fn recording(name: &str) -> PathBuf {
     other.filter(|path| path.exists()).unwrap_or(committed)
 }
 
-fn text(name: &str) -> String {
+pub fn text(name: &str) -> String {
     std::fs::read_to_string(recording(name)).unwrap()
 }
 
-fn database(name: &str) -> Vec<u8> {
+pub fn database(name: &str) -> Vec<u8> {
     let mut data = Vec::new();
     let file = std::fs::File::open(recording(&format!("{name}.db.gz"))).unwrap();
     flate2::read::GzDecoder::new(file).read_to_end(&mut data).unwrap();

@@ -10,6 +10,7 @@ mod grade_files;
 mod inspect;
 #[cfg(unix)]
 mod prompt;
+mod restore;
 mod serve;
 mod size;
 mod trace;
