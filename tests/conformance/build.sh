@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the upstream programs from their released modules into a cache outside the tree. Takes 8 to 10 minutes on two
+# Builds the upstream programs from their released modules into a cache outside the tree. Takes 20 minutes on two
 # cores when cold; existing binaries are skipped. `build.sh etcd` builds only the etcd part.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)

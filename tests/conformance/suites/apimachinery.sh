@@ -11,13 +11,14 @@ list_tests() {
     > /dev/null
   jq -r '.[].SpecReports[] | select(.LeafNodeType == "It" and .State == "passed")
     | .ContainerHierarchyTexts + [.LeafNodeText] | join(" ")
-    | ltrimstr("[sig-api-machinery] ") | rtrimstr(" [Conformance]")' "$tmp/list.json" | LC_ALL=C sort
+    | ltrimstr("[sig-api-machinery] ") | sub(" \\[Conformance\\]"; "")' "$tmp/list.json" | LC_ALL=C sort
 }
 
 # One test waits for the quota controller's resync, which takes up to five minutes.
 run_test() {
+  local text=${1%% \[S[el]*} # The labels [Serial] and [Slow] follow [Conformance].
   e2e.test --kubeconfig "${KUBECONFIG:-$HOME/.kube/config}" --provider skeleton --ginkgo.v --ginkgo.no-color \
-    --ginkgo.timeout 7m --ginkgo.focus "\\Q[sig-api-machinery] $1 [Conformance]\\E"
+    --ginkgo.timeout 7m --ginkgo.focus "\\Q[sig-api-machinery] $text [Conformance]\\E"
   grep -q '^SUCCESS! -- 1 Passed' log # A skipped test also exits with 0.
 }
 

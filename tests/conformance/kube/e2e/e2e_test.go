@@ -11,7 +11,7 @@ import (
 	_ "k8s.io/kubernetes/test/e2e/apimachinery"
 	"k8s.io/kubernetes/test/e2e/framework"
 	_ "k8s.io/kubernetes/test/e2e/framework/node/init" // Checks after each test that the nodes are ready.
-	_ "k8s.io/kubernetes/test/utils/format"
+	_ "k8s.io/kubernetes/test/utils/ktesting/format"
 )
 
 func TestMain(m *testing.M) {

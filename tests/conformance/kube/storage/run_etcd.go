@@ -59,6 +59,7 @@ func RunEtcd(t testing.TB, cfg *embed.Config) *kubernetes.Client {
 	must(err)
 	t.Cleanup(func() { _ = c.Close() }) // Some tests have closed it already.
 	// The tests count requests with these recorders.
-	c.KV, c.Kubernetes = storagetesting.NewKVRecorder(c.KV), storagetesting.NewKubernetesRecorder(c.Kubernetes)
+	lists := storagetesting.NewKubernetesRecorder(c.Kubernetes)
+	c.KV, c.Kubernetes = storagetesting.NewKVRecorder(c.KV, lists), lists
 	return c
 }
