@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -34,6 +35,8 @@ type etcdSequence struct {
 	sides    [2]*servers
 	revision int64
 	watches  []*etcdWatch
+	// The revisions that can have both a deletion and a put of one key. Compacting at one ends upstream's process.
+	uncompactable []int64
 }
 
 var fromFirstKey = []byte{0}
@@ -69,7 +72,13 @@ func (e *etcdSequence) step(t *rapid.T) {
 		call(e, verb, (*servers).Put, g.put())
 	case verb == "txn":
 		g.deletes = !oneIn(t, 4)
-		call(e, verb, (*servers).Txn, g.txn(2))
+		txn := g.txn(2)
+		call(e, verb, (*servers).Txn, txn)
+		if e.revision > g.current && deletesToTheEnd(txn) {
+			e.uncompactable = append(e.uncompactable, e.revision)
+		}
+	case verb == "range" && oneIn(t, 4):
+		call(e, "range stream", rangeChunks, g.rangeRequest())
 	case verb == "range":
 		call(e, verb, (*servers).Range, g.rangeRequest())
 	case verb == "delete":
@@ -81,10 +90,19 @@ func (e *etcdSequence) step(t *rapid.T) {
 	case oneIn(t, 2):
 		// A watcher that is still catching up would race with the compaction.
 		e.finishWatches()
-		call(e, "compact", (*servers).Compact, &pb.CompactionRequest{Revision: etcdGenerator{T: t, current: e.revision}.revision(1), Physical: true})
+		if revision := (etcdGenerator{T: t, current: e.revision}).revision(1); !slices.Contains(e.uncompactable, revision) {
+			call(e, "compact", (*servers).Compact, &pb.CompactionRequest{Revision: revision, Physical: true})
+		}
 	default:
 		call(e, "hash", (*servers).HashKV, &pb.HashKVRequest{Revision: max(0, g.revision(2))})
 	}
+}
+
+// deletesToTheEnd reports whether a transaction has an open-ended delete, which etcd does not check for overlaps with puts.
+func deletesToTheEnd(txn *pb.TxnRequest) bool {
+	return slices.ContainsFunc(slices.Concat(txn.GetSuccess(), txn.GetFailure()), func(op *pb.RequestOp) bool {
+		return bytes.Equal(op.GetRequestDeleteRange().GetRangeEnd(), fromFirstKey) || deletesToTheEnd(op.GetRequestTxn())
+	})
 }
 
 func (e *etcdSequence) leaseStep(g etcdGenerator) {
@@ -106,6 +124,20 @@ func keepAliveOnce(s *servers, ctx context.Context, r *pb.LeaseKeepAliveRequest,
 	stream := must(s.LeaseKeepAlive(ctx))
 	check(stream.Send(r))
 	return stream.Recv()
+}
+
+// rangeChunks returns every response of a RangeStream.
+func rangeChunks(s *servers, ctx context.Context, r *pb.RangeRequest, _ ...grpc.CallOption) (chunks []*pb.RangeStreamResponse, _ error) {
+	stream := must(s.RangeStream(ctx, r))
+	for {
+		chunk, err := stream.Recv()
+		if err == io.EOF {
+			return chunks, nil
+		} else if err != nil {
+			return nil, err
+		}
+		chunks = append(chunks, chunk)
+	}
 }
 
 // call compares the response to a request, and then the revision and all stored keys.
