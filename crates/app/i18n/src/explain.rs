@@ -301,6 +301,7 @@ pub fn route(t: T, reason: RouteReason) -> String {
         RouteReason::NoSnapshot(revision) => say!(t, msg::SAY_ROUTE_NO_SNAPSHOT, revision),
         RouteReason::CurrentObject => t.s(msg::SAY_ROUTE_CURRENT).into(),
         RouteReason::ConfirmCached => t.s(msg::SAY_ROUTE_CONFIRM).into(),
+        RouteReason::UnsafeDeletion => t.s(msg::SAY_ROUTE_UNSAFE).into(),
     }
 }
 

@@ -40,6 +40,8 @@ pub enum RouteReason {
     CurrentObject,
     /// etcd: a write was rejected or changed nothing, but it started from a cached object that may be outdated.
     ConfirmCached,
+    /// etcd: an unsafe deletion checks that the stored value is unreadable. The cache may have an older, readable one.
+    UnsafeDeletion,
 }
 
 impl RouteReason {
@@ -51,7 +53,7 @@ impl RouteReason {
                 ReadSource::WatchCache
             }
             ConsistentGet | NoCache | CacheNotReady | CacheTimeout | NoSnapshot(_) | CurrentObject
-            | ConfirmCached => ReadSource::Etcd,
+            | ConfirmCached | UnsafeDeletion => ReadSource::Etcd,
         }
     }
 }

@@ -25,7 +25,7 @@ pub(super) fn read(walk: &Walk) -> Option<ReadSummary> {
         key: keyed.and_then(|span| super::request::key(walk, span)),
         reads: reads(walk, key),
         follows_write: walk.steps.passed[..walk.attempt.start].iter().any(|step| wrote(walk.span(step))),
-        verdict: verdict(walk, key.unwrap_or_default()),
+        verdict: unsafe_deletion(walk).unwrap_or_else(|| verdict(walk, key.unwrap_or_default())),
     })
 }
 
@@ -78,6 +78,15 @@ fn reads(walk: &Walk, key: Option<&str>) -> Vec<ObjectRead> {
     }
     // The deletion of a collection folds the reads of its first objects into this phase.
     reads.split_off(reads.len().saturating_sub(MAX_ROWS))
+}
+
+/// Returns what an unsafe deletion has found, once it has tried to read the value.
+fn unsafe_deletion(walk: &Walk) -> Option<ReadVerdict> {
+    let route = Attribute::Route(RouteReason::UnsafeDeletion);
+    walk.spans_so_far().find(|span| span.attributes.0.contains(&route))?;
+    let has_passed = |stage| walk.last(Phase::Read, stage).map(|span| !has_failed(span));
+    let is_readable = has_passed(Stage::Decrypt)? && has_passed(Stage::Deserialize)?;
+    Some(ReadVerdict::UnsafeDeletion { is_readable })
 }
 
 fn verdict(walk: &Walk, key: &str) -> ReadVerdict {

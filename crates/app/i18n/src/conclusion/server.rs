@@ -312,7 +312,10 @@ pub(super) fn route(t: T, route: &RouteSummary) -> Conclusion {
         RouteReason::CacheNotReady => t.s(msg::CONCLUSION_ROUTE_NOT_READY).into(),
         RouteReason::CacheTimeout => t.s(msg::CONCLUSION_ROUTE_TIMEOUT).into(),
         RouteReason::NoSnapshot(revision) => say!(t, msg::CONCLUSION_ROUTE_NO_SNAPSHOT, revision),
-        RouteReason::CachedObject | RouteReason::CurrentObject | RouteReason::ConfirmCached => String::new(),
+        RouteReason::CachedObject
+        | RouteReason::CurrentObject
+        | RouteReason::ConfirmCached
+        | RouteReason::UnsafeDeletion => String::new(),
     };
     Conclusion::new(t.s(lead), rest)
 }

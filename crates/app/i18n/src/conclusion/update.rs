@@ -43,6 +43,15 @@ pub(super) fn read(
         (ReadVerdict::Unreadable, ..) => {
             Conclusion::new(t.s(msg::CONCLUSION_READ_UNREADABLE), t.s(msg::CONCLUSION_READ_UNREADABLE_REST))
         }
+        (ReadVerdict::UnsafeDeletion { is_readable: false }, Some(Found::Revision(revision)), _) => {
+            Conclusion::new(
+                say!(t, msg::CONCLUSION_READ_UNSAFE, revision),
+                t.s(msg::CONCLUSION_READ_UNSAFE_REST),
+            )
+        }
+        (ReadVerdict::UnsafeDeletion { is_readable: true }, ..) => {
+            Conclusion::new(t.s(msg::CONCLUSION_READ_READABLE), t.s(msg::CONCLUSION_READ_READABLE_REST))
+        }
         (ReadVerdict::DisruptionBudget, ..) => {
             Conclusion::new(t.s(msg::CONCLUSION_READ_BUDGET), t.s(msg::CONCLUSION_READ_UNSENT))
         }

@@ -86,6 +86,11 @@ pub enum ReadVerdict {
     },
     /// The stored value cannot be decrypted or decoded.
     Unreadable,
+    /// An unsafe deletion has examined the stored value.
+    UnsafeDeletion {
+        /// Whether it could be decoded, in which case the deletion is rejected.
+        is_readable: bool,
+    },
     /// The Pod to be evicted is covered by a PodDisruptionBudget that allows no disruption.
     DisruptionBudget,
     /// No leader confirmed the member's read.

@@ -74,7 +74,7 @@ impl Store {
     ) -> Result<(), StorageError> {
         let key = self.prepare_key(key)?;
         let route = self.env.stage(ctx, Stage::Route).await;
-        self.record_route(&route, RouteReason::CurrentObject, || StorageOp::Get { key: key.clone() });
+        self.record_route(&route, RouteReason::UnsafeDeletion, || StorageOp::Get { key: key.clone() });
         let current = self.read_unchecked(route.inside(ctx), &key).await?.kvs.pop();
         let mut revision = self.expect_corrupt(route.inside(ctx), &key, current).await?;
         drop(route);

@@ -68,6 +68,23 @@ fn delete() {
     assert_explains!(Scene::with_configmap().show("kubectl delete configmap a --wait=false"));
 }
 
+const UNSAFE_DELETE: &str = r#"echo '{"ignoreStoreReadErrorWithClusterBreakingPotential":true}' | kubectl delete --raw /api/v1/namespaces/default/configmaps/a -f -"#;
+
+#[test]
+fn unsafe_deletion() {
+    let damaged = |value| {
+        Scene::with_configmap().after(&format!("etcdctl put /registry/configmaps/default/a {value}; sleep 1"))
+    };
+    let undecryptable = damaged("k8s:enc:aescbc:v1:lost:x").show(UNSAFE_DELETE);
+    assert!(undecryptable.contains("213, which the server cannot decrypt or decode."), "{undecryptable}");
+    assert_explains!(damaged("x").show(UNSAFE_DELETE));
+}
+
+#[test]
+fn unsafe_deletion_of_a_readable_object() {
+    assert_explains!(Scene::with_configmap().show(UNSAFE_DELETE));
+}
+
 #[test]
 fn delete_with_a_finalizer() {
     assert_explains!(
