@@ -280,6 +280,9 @@ impl Sentences<'_> {
             0 if is_revision_probe(self.path, self.span) => say!(t, msg::SAY_RANGE_REVISION, revision),
             0 if range.count == 0 => say!(t, msg::SAY_RANGE_NONE, revision),
             1 if range.range_end.is_empty() => say!(t, msg::SAY_RANGE, chosen, revision),
+            returned if range.chunks > 0 => {
+                say!(t, msg::SAY_RANGE_STREAM, n = range.count, returned, revision, chunks = range.chunks)
+            }
             returned => say!(t, msg::SAY_RANGE_MANY, n = range.count, returned, revision),
         }
     }
