@@ -83,6 +83,8 @@ fn a_saved_cluster_is_upgraded_once_and_says_what_has_changed() {
     let status =
         "etcdctl endpoint status --endpoints https://etcd1:2379 -w json | jq -r '.[0].Status.storageVersion'";
     assert_eq!(session.world().script_output(status).0, format!("{}.0\n", ETCD.series()));
+    let kubelets = "kubectl get nodes -o json | jq -c '[.items[].status.nodeInfo.kubeletVersion] | unique'";
+    assert_eq!(session.world().script_output(kubelets).0, format!("[\"v{KUBERNETES}\"]\n"));
     assert_eq!(open(session.world().save()).0, [""; 0]);
 }
 

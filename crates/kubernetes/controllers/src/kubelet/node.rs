@@ -58,6 +58,17 @@ fn ready(is: bool, now: Time) -> NodeCondition {
     }
 }
 
+fn node_info() -> NodeSystemInfo {
+    NodeSystemInfo::new()
+        .with_kernel_version("3.16.0-0.bpo.4-amd64")
+        .with_os_image("Debian GNU/Linux 7 (wheezy)")
+        .with_container_runtime_version("fakeRuntime://0.1.0")
+        .with_kubelet_version(format!("v{KUBERNETES}"))
+        .with_operating_system("linux")
+        .with_architecture("amd64")
+        .with_running_in_user_namespace(false)
+}
+
 impl Kubelet {
     pub(super) async fn run_node(self: Rc<Kubelet>) {
         let mut delay = RETRY;
@@ -146,19 +157,11 @@ impl Kubelet {
         let now = now(self.api.sim());
         let capacity = [("cpu", "1"), ("ephemeral-storage", "0"), ("memory", "3840Mi"), ("pods", "110")]
             .map(|(name, amount)| (name, Quantity::from_canonical(amount.into())));
-        let info = NodeSystemInfo::new()
-            .with_kernel_version("3.16.0-0.bpo.4-amd64")
-            .with_os_image("Debian GNU/Linux 7 (wheezy)")
-            .with_container_runtime_version("fakeRuntime://0.1.0")
-            .with_kubelet_version(format!("v{KUBERNETES}"))
-            .with_operating_system("linux")
-            .with_architecture("amd64")
-            .with_running_in_user_namespace(false);
         let mut status = NodeStatus::new()
             .with_capacity(capacity.clone())
             .with_allocatable(capacity)
             .with_conditions(no_pressure(now).chain([ready(false, now)]))
-            .with_node_info(info)
+            .with_node_info(node_info())
             .with_declared_features([
                 "ExtendWebSocketsToKubelet",
                 "InPlacePodLevelResourcesVerticalScaling",
@@ -201,6 +204,8 @@ impl Kubelet {
         };
         let now = now(self.api.sim());
         let mut status = node.status().clone();
+        // The Node may have been registered by an earlier version.
+        status.set_node_info(node_info());
         for c in status.conditions_mut().iter_mut() {
             if c.r#type() == "Ready" {
                 let since = if c.status() == "True" { c.last_transition_time() } else { Some(now) };
