@@ -106,6 +106,8 @@ impl SavedCluster {
             }
         }
         changes.retain(|change| change.old != change.new);
+        // The flags follow the versions and the images.
+        changes.sort_by_key(|change| change.old.starts_with('-'));
         changes
     }
 }
