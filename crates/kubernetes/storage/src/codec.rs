@@ -4,9 +4,10 @@ use crate::conversion::{self, ConversionError};
 use crate::object::Object;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{self, FieldValidation};
-use apimachinery::codec::{cbor, proto};
+use apimachinery::codec::{base64_decode, cbor, proto};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
+use std::borrow::Cow;
 use std::rc::Rc;
 
 /// A serialization format.
@@ -170,13 +171,16 @@ fn decode_custom(data: &[u8]) -> Result<Json, String> {
 
 /// Decodes a built-in kind in its stored version. A text that names no kind or version is taken to be a `hub`.
 fn decode_typed(data: &[u8], hub: &Gvk) -> Result<Struct, String> {
-    if data.starts_with(&proto::MAGIC) {
-        return proto::decode(data).map(|(_, s)| s).map_err(|e| e.to_string());
-    }
     if data.starts_with(&cbor::MAGIC) {
         return Err("not modelled here: built-in kinds stored as CBOR".to_owned());
     }
-    let object = parse_text(data)?;
+    let is_recognized = data.starts_with(&proto::MAGIC) || is_json(data) || parse_text(data).is_ok();
+    // Anything else is taken for base64, as etcd v2 held it (`runtime.NewBase64Serializer`).
+    let data = if is_recognized { Cow::from(data) } else { base64_decode(data)?.into() };
+    if data.starts_with(&proto::MAGIC) {
+        return proto::decode(&data).map(|(_, s)| s).map_err(|e| e.to_string());
+    }
+    let object = parse_text(&data)?;
     let kind = Some(object.str_at("kind")).filter(|kind| !kind.is_empty()).unwrap_or(&hub.kind);
     let gvk = match object.str_at("apiVersion") {
         "" => Gvk::new(&hub.group, &hub.version, kind),
@@ -187,16 +191,21 @@ fn decode_typed(data: &[u8], hub: &Gvk) -> Result<Struct, String> {
     Ok(s)
 }
 
-/// Parses JSON or YAML, falling back to base64-encoded JSON as written to etcd v2. An empty text is null.
+fn is_json(data: &[u8]) -> bool {
+    data.trim_ascii_start().starts_with(b"{")
+}
+
+/// Parses an object in JSON or YAML. An empty text is null.
 fn parse_text(data: &[u8]) -> Result<Json, String> {
-    match data.iter().find(|b| !b.is_ascii_whitespace()) {
-        None => return Ok(Json::Null),
-        Some(b'{') => return Json::parse(data).map_err(|e| e.to_string()),
-        Some(_) => {}
+    let no_kind = |error: String| format!("couldn't get version/kind; json parse error: {error}");
+    if is_json(data) {
+        return Json::parse(data).map_err(|e| no_kind(e.to_string()));
     }
-    if let Ok(json @ (Json::Obj(_) | Json::Null)) = apimachinery::yaml::to_json(data) {
-        return Ok(json);
+    if data.trim_ascii().is_empty() {
+        return Ok(Json::Null);
     }
-    let inner = apimachinery::codec::base64_decode(data)?;
-    Json::parse(&inner).map_err(|e| e.to_string())
+    match apimachinery::yaml::to_json(data).map_err(|e| e.to_string())? {
+        object @ (Json::Obj(_) | Json::Null) => Ok(object),
+        other => Err(no_kind(json::not_an_object(other.kind_name()))),
+    }
 }

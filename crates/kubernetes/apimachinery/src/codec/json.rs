@@ -14,6 +14,13 @@ use gocompat::strconv::quote;
 use gocompat::time::parse_duration;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Returns upstream's error for a document whose kind cannot be read because it is a `found`, such as `array`.
+pub fn not_an_object(found: &str) -> String {
+    let fields =
+        r#"APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"""#;
+    format!("json: cannot unmarshal {found} into Go value of type struct {{ {fields} }}")
+}
+
 /// The `fieldValidation` parameter: how to handle unknown and duplicate fields.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum FieldValidation {

@@ -28,11 +28,8 @@ pub(super) fn configuration(json: &Json, text: &[u8]) -> Result<EncryptionConfig
         _ => None,
     };
     let Some(map) = map else {
-        let found = json.kind_name();
-        return Err(decode(format!(
-            "couldn't get version/kind; json parse error: json: cannot unmarshal {found} into Go value of type struct \
-             {{ APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; Kind string \"json:\\\"kind,omitempty\\\"\" }}"
-        )));
+        let error = apimachinery::codec::json::not_an_object(json.kind_name());
+        return Err(decode(format!("couldn't get version/kind; json parse error: {error}")));
     };
     let named = |name: &str| map.get(name).and_then(Json::as_str).unwrap_or("");
     let (kind, version) = (named("kind"), named("apiVersion"));

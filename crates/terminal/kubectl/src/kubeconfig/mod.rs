@@ -110,11 +110,9 @@ fn read(cmd: &Cmd, file: &str) -> Result<Option<Json>, ExitError> {
     let json = apimachinery::yaml::to_json(&text)
         .map_err(|e| ExitError::error(format!("error loading config file \"{file}\": {}", e.message)))?;
     if !matches!(json, Json::Null | Json::Obj(_)) {
-        let want = r#"struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }"#;
+        let error = apimachinery::codec::json::not_an_object(json.kind_name());
         return Err(ExitError::error(format!(
-            "error loading config file \"{file}\": couldn't get version/kind; json parse error: json: cannot unmarshal {} \
-             into Go value of type {want}",
-            json.kind_name()
+            "error loading config file \"{file}\": couldn't get version/kind; json parse error: {error}"
         )));
     }
     mismatch(&json, CONFIG, "Config", "")

@@ -182,11 +182,7 @@ enum GvkError {
 /// Reads the body's group, version and kind, taking missing parts from `expected`.
 fn read_gvk<T: JsonLike>(v: &T, expected: &Gvk) -> Result<Gvk, GvkError> {
     if !matches!(v.view(), View::Obj | View::Null) {
-        return Err(GvkError::WrongType(format!(
-            "json: cannot unmarshal {} into Go value of type struct {{ APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; \
-             Kind string \"json:\\\"kind,omitempty\\\"\" }}",
-            v.view().kind_name()
-        )));
+        return Err(GvkError::WrongType(apimachinery::codec::json::not_an_object(v.view().kind_name())));
     }
     let (mut version, mut kind, mut type_error) = ("", "", None);
     // The last of duplicate keys wins.
