@@ -2,7 +2,7 @@
 
 use protocol::lesson::Part;
 use protocol::query::encryption::{
-    ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET, StoredState,
+    ActionState, Encryption, Migration, Rotation, RotationAction, RotationStep, SECRET, StoredState,
 };
 use yew::prelude::*;
 
@@ -42,6 +42,18 @@ pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
 
 fn is_possible(action: &RotationAction) -> bool {
     matches!(action.state, ActionState::Available | ActionState::Premature)
+}
+
+/// Renders a migration that has been started and has left stale values.
+fn migration_state(ui: &Ui, state: &Migration) -> Option<Html> {
+    let (tone, text) = match state {
+        Migration::Impossible | Migration::Possible => return None,
+        Migration::Unfinished(name) => ("warn", say!(ui.t, msg::ROTATE_MIGRATE_UNFINISHED, name)),
+        Migration::Failed { name, message } => {
+            ("bad", format!("✕ {}", say!(ui.t, msg::ROTATE_MIGRATE_FAILED, name, message)))
+        }
+    };
+    Some(html! { <span class={classes!("label", tone)} data-cell="migration">{ text }</span> })
 }
 
 fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html {
@@ -114,6 +126,9 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
                 if let Some(command) = &command {
                     <code class="label" lang="en">{ command }</code>
                 }
+                if command.is_some() {
+                    { for e.migrations.iter().filter_map(|(_, state)| migration_state(ui, state)) }
+                }
                 if let Some(migration) = migration {
                     <span class="row wrap">
                         <button
@@ -126,9 +141,7 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
                         <span class="label">{ t.s(msg::ROTATE_MIGRATE_AFTER) }</span>
                     </span>
                 }
-                if s.actions.len() > 1 {
-                    <span class="row wrap">{ for s.actions.iter().map(button) }</span>
-                }
+                if s.actions.len() > 1 { <span class="row wrap">{ for s.actions.iter().map(button) }</span> }
             </span>
             if let [action] = s.actions.as_slice() { { button(action) } }
         </li>

@@ -29,10 +29,28 @@ pub struct Encryption {
     pub examples: Vec<Vec<u8>>,
     /// The next steps of a key rotation, in the order in which they are done.
     pub rotation: Vec<RotationStep>,
-    /// Whether the cluster has a controller manager, without which a StorageVersionMigration does nothing.
-    pub has_migrator: bool,
+    /// The name of each resource that has stale values, and the state of its migration.
+    pub migrations: Vec<(String, Migration)>,
     /// What each API server can read, if the cluster has several.
     pub servers: Vec<ServerKeys>,
+}
+
+/// Whether a StorageVersionMigration can rewrite the stale values of a resource.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Migration {
+    /// It would never end, as without a controller manager or a watch cache.
+    Impossible,
+    /// One can be started.
+    Possible,
+    /// The one with this name has not ended.
+    Unfinished(String),
+    /// The latest one has failed, and another can be started.
+    Failed {
+        /// Its name.
+        name: String,
+        /// The message of its condition `Failed`.
+        message: String,
+    },
 }
 
 /// How the configuration of one API server relates to the stored values.

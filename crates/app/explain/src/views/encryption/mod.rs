@@ -3,6 +3,7 @@
 mod census;
 mod examples;
 mod kms;
+mod migration;
 mod rotation;
 
 pub use census::CensusCache;
@@ -43,8 +44,7 @@ pub fn encryption(
     let Some(supervisor) = supervisor else { return Encryption::default() };
     let draft = text.map(|text| draft(supervisor, text));
     let draft_rules = draft.as_ref().map(|d| d.as_ref().map(rules).map_err(String::clone));
-    let mut out =
-        Encryption { draft: draft_rules, has_migrator: world.config().controllers, ..Encryption::default() };
+    let mut out = Encryption { draft: draft_rules, ..Encryption::default() };
     if let all @ [_, _, ..] = world.apiservers() {
         out.servers = all.iter().map(|server| server_keys(world, censuses, server)).collect();
     }
@@ -90,6 +90,9 @@ pub fn encryption(
     let configs: Vec<_> = world.apiservers().iter().map(|s| effective_config(world, s)).collect();
     out.rotation = rotation::plan(&configs, supervisor.instance().0, groups).unwrap_or_default();
     out.kms = self::kms::kms(world, supervisor, &out.text, groups);
+    let migrations =
+        groups.and_then(|groups| supervisor.with_server(|s| migration::states(world, s, groups)));
+    out.migrations = migrations.unwrap_or_default();
     out.lost = complete.map(|census| census.lost);
     out.stored = census.map(|census| census.groups);
     out

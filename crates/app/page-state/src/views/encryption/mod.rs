@@ -6,7 +6,7 @@ pub mod excerpt;
 use std::rc::Rc;
 
 use protocol::lesson::EncryptionTab;
-use protocol::query::encryption::{Encryption, StoredState};
+use protocol::query::encryption::{Encryption, Migration, StoredState};
 
 use crate::components::api_server::SelectedServer;
 
@@ -68,12 +68,12 @@ fn stale_resources(e: &Encryption) -> Vec<&str> {
     names
 }
 
-/// Returns the command that creates a StorageVersionMigration for each resource with stale values, or `None` if that
-/// would not rewrite them all.
+/// Returns the command that creates a StorageVersionMigration for each resource with stale values and no unfinished
+/// one, or `None` if there is none or that would not rewrite them all.
 pub fn migration_command(server: &SelectedServer, e: &Encryption) -> Option<String> {
-    let names = stale_resources(e);
-    // A migration of Events never ends.
-    if names.is_empty() || !e.has_migrator || names.contains(&"events") {
+    let waiting = e.migrations.iter().filter(|(_, state)| !matches!(state, Migration::Unfinished(_)));
+    let names: Vec<&str> = waiting.map(|(name, _)| name.as_str()).collect();
+    if names.is_empty() || e.migrations.iter().any(|(_, state)| *state == Migration::Impossible) {
         return None;
     }
     let create = |name: &str| {

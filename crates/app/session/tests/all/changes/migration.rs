@@ -5,6 +5,7 @@ use page_state::components::api_server::SelectedServer;
 use page_state::views::encryption::migration_command;
 use protocol::Input;
 use protocol::query::EncryptionQuery;
+use protocol::query::encryption::Migration;
 
 const ENCRYPTION: &str = "
 apiVersion: apiserver.config.k8s.io/v1
@@ -17,8 +18,8 @@ resources:
 ";
 
 /// Creates a plaintext Secret and an encrypted one.
-fn half_encrypted(controllers: bool) -> Page {
-    let mut page = Page::new(Config { members: 1, nodes: 0, controllers, ..Config::default() }, 1);
+fn half_encrypted(config: Config) -> Page {
+    let mut page = Page::new(Config { members: 1, nodes: 0, ..config }, 1);
     page.enter(1, "kubectl create secret generic old");
     page.input(Input::Encryption { config: Some(ENCRYPTION.into()), server: None });
     page.pass(10);
@@ -32,7 +33,7 @@ fn offer(page: &mut Page) -> Option<String> {
 
 #[test]
 fn the_guides_migration_is_the_cause_of_the_rewrite() {
-    let mut page = half_encrypted(true);
+    let mut page = half_encrypted(Config::default());
     let command = offer(&mut page).unwrap();
     let scope = page.cause(&command);
     page.pass(100);
@@ -49,7 +50,7 @@ fn the_guides_migration_is_the_cause_of_the_rewrite() {
 
 #[test]
 fn the_users_secret_stays_on_screen_when_the_migrator_rewrites_it() {
-    let mut page = half_encrypted(true);
+    let mut page = half_encrypted(Config::default());
     let command = offer(&mut page).unwrap();
     // Only the Secrets are migrated, so that plaintext ConfigMaps compete for the place.
     page.enter(1, command.split("; ").last().unwrap());
@@ -61,6 +62,29 @@ fn the_users_secret_stays_on_screen_when_the_migrator_rewrites_it() {
 }
 
 #[test]
-fn no_migration_is_offered_without_controllers() {
-    assert_eq!(offer(&mut half_encrypted(false)), None);
+fn no_migration_is_offered_that_would_never_end() {
+    for config in [
+        Config { controllers: false, ..Config::default() },
+        Config { apiserver_flags: "--watch-cache-sizes=secrets#0".into(), ..Config::default() },
+    ] {
+        assert_eq!(offer(&mut half_encrypted(config)), None);
+    }
+}
+
+#[test]
+fn the_guide_reports_a_migration_until_it_has_succeeded() {
+    let mut page = half_encrypted(Config::default());
+    let secrets = |page: &mut Page| page.query(EncryptionQuery { draft: None }).migrations.pop().unwrap().1;
+    assert_eq!(secrets(&mut page), Migration::Possible);
+    page.enter(1, "kubectl delete clusterrolebinding system:controller:storage-version-migrator-controller");
+    let command = offer(&mut page).unwrap().replace("generateName: secrets-", "name: mine");
+    page.enter(1, &command);
+    assert_eq!((secrets(&mut page), offer(&mut page)), (Migration::Unfinished("mine".into()), None));
+    page.enter(
+        1,
+        "kubectl patch storageversionmigration mine --subresource=status --type=merge -p 'status: {conditions: \
+         [{type: Failed, status: \"True\", reason: Test, message: denied, lastTransitionTime: \"2026-01-01T00:00:00Z\"}]}'",
+    );
+    assert_eq!(secrets(&mut page), Migration::Failed { name: "mine".into(), message: "denied".into() });
+    assert!(offer(&mut page).is_some_and(|left| left.contains("secrets") && !left.contains("configmaps")));
 }
