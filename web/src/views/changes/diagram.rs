@@ -99,18 +99,18 @@ fn name(ui: &Ui, Lane { target, key, count, depth }: &Lane) -> Html {
     let kind = if target.kind.is_empty() { ui.t.s(msg::KEYS_KEY) } else { &target.kind };
     html! {
         <span
-            class="lane-name"
+            class="lane-name object"
             lang="en"
             style={format!("--depth:{depth}")}
             title={(*count == 1).then(|| key.clone())}
         >
             if *count > 1 {
                 <b>{ kind }</b>
-                { format!(" × {}", i18n::num(*count as u64)) }
+                <span>{ format!(" × {}", i18n::num(*count as u64)) }</span>
             } else {
                 <b>{ &target.kind }</b>
                 { " " }
-                { &target.short_name }
+                <span>{ &target.short_name }</span>
             }
         </span>
     }
