@@ -169,3 +169,16 @@ fn bytes(ui: &Ui, at: LayerRef<Value>, size: Size) -> Html {
         </div>
     }
 }
+
+/// Renders the warning for a value whose decoded object lacks some of its protobuf fields.
+pub fn unknown_fields(t: T, value: &Value) -> Option<Html> {
+    (!value.unknown_fields.is_empty()).then(|| {
+        html! {
+            <p class="warn" data-cell="unknown-fields">
+                { say!(t, msg::BYTES_UNKNOWN_FIELDS, kubernetes = protocol::KUBERNETES.series()) }
+                { " " }
+                <code lang="en">{ value.unknown_fields.join(", ") }</code>
+            </p>
+        }
+    })
+}

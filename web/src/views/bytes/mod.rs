@@ -27,7 +27,7 @@ use self::tamper::TamperPanel;
 use crate::actions::changes;
 use crate::components::headline_bar::headline_bar;
 use crate::components::hex::{Hex, LayerRef};
-use crate::components::inspector::{absent, fields, layer};
+use crate::components::inspector::{absent, fields, layer, unknown_fields};
 use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
@@ -188,12 +188,8 @@ pub fn bytes_view(props: &Props) -> Html {
             if props.subject == Subject::Pasted {
                 <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} />
             }
-            if let Some(value) = props.value.as_ref().filter(|value| !value.unknown_fields.is_empty()) {
-                <p class="pad-sides warn" data-cell="unknown-fields">
-                    { say!(props.ui.t, msg::BYTES_UNKNOWN_FIELDS, kubernetes = protocol::KUBERNETES.series()) }
-                    { " " }
-                    <code lang="en">{ value.unknown_fields.join(", ") }</code>
-                </p>
+            if let Some(warning) = props.value.as_ref().and_then(|value| unknown_fields(props.ui.t, value)) {
+                <div class="pad-sides">{ warning }</div>
             }
             if let Some(value) = props.value.as_ref().filter(|_| !props.hex) {
                 if needs_steps {

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::{COMPACTED, select};
 use crate::actions::{changes, command};
 use crate::components::diff::comparison;
-use crate::components::inspector::absent;
+use crate::components::inspector::{absent, unknown_fields};
 use crate::highlight::use_highlight;
 use crate::query::use_query;
 use crate::state::Ptr;
@@ -69,6 +69,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
         .find(|line| line.kind == LineKind::Added && row.version > 1)
         .map(|line| line.path.clone());
     let value = view.value.clone().filter(|value| value.revision == Some(revision) && row.version > 0);
+    let unknown = value.as_ref().and_then(|value| unknown_fields(t, value));
     // The version before it can be gone while this one is intact.
     let has_no_base = matches!(difference.as_deref(), Some(Comparison::Compacted(_)));
     let whole = value.as_deref().filter(|_| has_no_base).and_then(|value| decoded_text(value, DIFF_ROWS));
@@ -136,6 +137,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                             </button>
                         }
                     </p>
+                    { unknown }
                     if let Some(text) = whole {
                         <pre class="whole-value" lang="en" data-part={Part::Diff.name()}>{ text }</pre>
                     } else {
