@@ -20,7 +20,7 @@ errors:
 - "is invalid: status.storedVersions"
 - request to convert CR from an invalid group/version
 scenario:
-  world: {members: 1, nodes: 0, controllers: false}
+  world: {members: 1, nodes: 0}
   files:
     ~/v1-only.yaml: |
       apiVersion: apiextensions.k8s.io/v1

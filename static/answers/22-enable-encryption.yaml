@@ -18,7 +18,7 @@ keywords:
 errors:
 - error reading encryption provider configuration file
 scenario:
-  world: {members: 1, nodes: 0, controllers: false}
+  world: {members: 1, nodes: 0}
   setup:
   - kubectl create secret generic db --from-literal=password=hunter2
   steps:

@@ -28,7 +28,6 @@ scenario:
   world:
     members: 1
     nodes: 0
-    controllers: false
     encryption: |
       apiVersion: apiserver.config.k8s.io/v1
       kind: EncryptionConfiguration
@@ -107,7 +106,7 @@ advice:
 
     If decryption fails, restore the provider and key that the prefix names. Another control plane host may still have them. Plaintext needs the provider `identity`. A padding or authentication error means the right name with the wrong `secret`, or damaged data.
 
-    If the key is gone for good, so is the data. After a backup, delete each unreadable value with `etcdctl del`, which destroys that object, and create it again.
+    If the key is gone for good, so is the data. After a backup, delete each unreadable value with `etcdctl del`, which destroys that object, and create it again. Since Kubernetes 1.37, a deletion with the option `ignoreStoreReadErrorWithClusterBreakingPotential` does that without access to etcd.
   ko: |
     먼저 [etcd를 백업](answer:backup-and-restore)하고 EncryptionConfiguration도 복사해 두세요. 교체할 때는 파일을 고칠 때마다 모든 API 서버를 재시작합니다.
 
@@ -129,7 +128,7 @@ advice:
 
     복호화가 실패하면 접두사에 적힌 공급자와 암호화 키를 되돌려 놓으세요. 다른 컨트롤 플레인 호스트에 남아 있을 수 있습니다. 평문에는 `identity` 공급자가 필요합니다. 패딩이나 인증 오류는 이름만 같고 `secret` 값이 다르거나 데이터가 손상되었다는 뜻입니다.
 
-    암호화 키를 영영 잃었다면 데이터도 되살릴 수 없습니다. 백업한 뒤 읽을 수 없는 값을 `etcdctl del` 명령으로 하나씩 지우세요. 해당 오브젝트가 사라지므로 새로 만들어야 합니다.
+    암호화 키를 영영 잃었다면 데이터도 되살릴 수 없습니다. 백업한 뒤 읽을 수 없는 값을 `etcdctl del` 명령으로 하나씩 지우세요. 해당 오브젝트가 사라지므로 새로 만들어야 합니다. 쿠버네티스 1.37부터는 `ignoreStoreReadErrorWithClusterBreakingPotential` 삭제 옵션을 쓰면 etcd에 접근하지 않고도 지울 수 있습니다.
   ja: |
     まず[etcdをバックアップ](answer:backup-and-restore)し、EncryptionConfigurationもコピーしてください。ローテーションでは、編集のたびにすべてのAPIサーバーを再起動します。
 
@@ -151,7 +150,7 @@ advice:
 
     復号に失敗する場合は、プレフィックスが示すプロバイダーと鍵を戻してください。別のコントロールプレーンのホストに残っていることがあります。平文にはプロバイダー`identity`が必要です。パディングや認証のエラーは、名前が同じで`secret`が違うか、データが壊れていることを示します。
 
-    鍵を完全に失うと、データも戻りません。バックアップの後、読めない値を`etcdctl del`で1個ずつ削除します。そのオブジェクトは消えるため、作り直してください。
+    鍵を完全に失うと、データも戻りません。バックアップの後、読めない値を`etcdctl del`で1個ずつ削除します。そのオブジェクトは消えるため、作り直してください。Kubernetes 1.37以降は、削除オプション`ignoreStoreReadErrorWithClusterBreakingPotential`を使えば、etcdに接続せずに削除できます。
 lesson: encryption
 recaps: [unreadable-secrets, one-server-fails]
 related: [enable-encryption, kms-key-rotation, backup-and-restore]

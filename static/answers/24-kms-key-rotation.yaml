@@ -23,7 +23,6 @@ scenario:
   world:
     members: 1
     nodes: 0
-    controllers: false
     encryption: |
       apiVersion: apiserver.config.k8s.io/v1
       kind: EncryptionConfiguration

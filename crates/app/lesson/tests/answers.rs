@@ -36,7 +36,11 @@ fn check(file: &Path) -> Result<(), Failed> {
     if answer.get("scenario").is_none() && answer.get("limit").is_some() {
         return Ok(());
     }
-    let steps = Scenario::parse(&text)?.play()?.commands;
+    let scenario = Scenario::parse(&text)?;
+    if answer.str_at("advice.en").contains("StorageVersionMigration") && !scenario.config.controllers {
+        return Err("the advice cannot be tried in the scenario: a migration needs controllers".into());
+    }
+    let steps = scenario.play()?.commands;
     check_output(&file.with_extension("output.json"), &steps)?;
     check_recording(&answer, &steps.concat())
 }
