@@ -51,7 +51,7 @@ scenario:
     claims:
     - new_commands.exists(c, c.output.contains("apply request took too long") && c.output.contains("slow fdatasync"))
   evidence: {view: metrics, tab: disk, metric: etcd_disk_wal_fsync_duration_seconds}
-unrecorded: A script cannot slow down a disk. Checked by hand against etcd 3.6.14, with each fdatasync delayed by strace.
+unrecorded: A script cannot slow down a disk. Checked by hand against etcd 3.7.5, with each fdatasync delayed by strace.
 marks: [took too long, slow fdatasync]
 limit:
   en: The times come from a model of the disk, not from real hardware.
