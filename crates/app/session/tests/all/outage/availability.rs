@@ -153,7 +153,7 @@ fn an_undecodable_value_is_reported_until_it_is_removed() {
     fail(page, "kubectl get configmaps");
     assert_eq!(
         row(page, ConsistentReads),
-        "Maybe: A stored value of configmaps cannot be decrypted or decoded, so reads that include it fail."
+        "Maybe: The watch cache of configmaps has stopped at a value that cannot be decrypted or decoded, so reads can fail."
     );
     page.pass(40);
     assert_eq!(
