@@ -44,16 +44,30 @@ fn is_possible(action: &RotationAction) -> bool {
     matches!(action.state, ActionState::Available | ActionState::Premature)
 }
 
-/// Renders a migration that has been started and has left stale values.
-fn migration_state(ui: &Ui, state: &Migration) -> Option<Html> {
-    let (tone, text) = match state {
-        Migration::Impossible | Migration::Possible => return None,
-        Migration::Unfinished(name) => ("warn", say!(ui.t, msg::ROTATE_MIGRATE_UNFINISHED, name)),
-        Migration::Failed { name, message } => {
-            ("bad", format!("✕ {}", say!(ui.t, msg::ROTATE_MIGRATE_FAILED, name, message)))
+/// Renders the migrations that have been started and have left stale values.
+fn started_migrations(ui: &Ui, e: &Encryption) -> Html {
+    let (mut unfinished, mut failures) = (Vec::new(), Vec::new());
+    for (_, state) in &e.migrations {
+        match state {
+            Migration::Impossible | Migration::Possible => {}
+            Migration::Unfinished(name) => unfinished.push(name.as_str()),
+            Migration::Failed { name, message } => {
+                failures.push(say!(ui.t, msg::ROTATE_MIGRATE_FAILED, name, message));
+            }
         }
-    };
-    Some(html! { <span class={classes!("label", tone)} data-cell="migration">{ text }</span> })
+    }
+    html! {
+        <>
+            if !unfinished.is_empty() {
+                <span class="label warn">
+                    { say!(ui.t, msg::ROTATE_MIGRATE_UNFINISHED, names = unfinished.join(", ")) }
+                </span>
+            }
+            for failure in failures {
+                <span class="label bad">{ format!("✕ {failure}") }</span>
+            }
+        </>
+    }
 }
 
 fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html {
@@ -126,9 +140,7 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
                 if let Some(command) = &command {
                     <code class="label" lang="en">{ command }</code>
                 }
-                if command.is_some() {
-                    { for e.migrations.iter().filter_map(|(_, state)| migration_state(ui, state)) }
-                }
+                if command.is_some() { { started_migrations(ui, e) } }
                 if let Some(migration) = migration {
                     <span class="row wrap">
                         <button
@@ -141,7 +153,9 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
                         <span class="label">{ t.s(msg::ROTATE_MIGRATE_AFTER) }</span>
                     </span>
                 }
-                if s.actions.len() > 1 { <span class="row wrap">{ for s.actions.iter().map(button) }</span> }
+                if s.actions.len() > 1 {
+                    <span class="row wrap">{ for s.actions.iter().map(button) }</span>
+                }
             </span>
             if let [action] = s.actions.as_slice() { { button(action) } }
         </li>
