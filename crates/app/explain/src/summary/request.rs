@@ -32,8 +32,8 @@ pub(super) fn http(walk: &Walk) -> Option<RequestSummary> {
     let attributes = |stage| walk.last(Phase::Request, stage).map(|span| &span.attributes);
     let authn = attributes(Stage::Authn)
         .and_then(|all| find!(all, Attribute::Authn { method, user, groups } => (method, user, groups)));
-    let impersonated = attributes(Stage::Authz)
-        .and_then(|all| find!(all, Attribute::Impersonated { user, groups } => (user, groups)));
+    let impersonated = (walk.spans(Phase::Request))
+        .find_map(|span| find!(span.attributes, Attribute::Impersonated { user, groups } => (user, groups)));
     let groups = impersonated.map(|(_, groups)| groups).or(authn.map(|(.., groups)| groups));
     Some(RequestSummary {
         impersonated: impersonated.map(|(user, _)| user.clone()),

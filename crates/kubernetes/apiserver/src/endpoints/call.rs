@@ -5,13 +5,15 @@ use super::negotiation::{self, Content, Output};
 use super::scope::Scope;
 use crate::admission::{Attributes, Verb};
 use crate::authentication::User;
+use crate::authorization::{Action, Decision};
 use crate::registry::{FieldManager, Registry};
 use crate::request::{ListQuery, Query, RequestInfo};
 use apimachinery::errors::ApiError;
 use sim::Ctx;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use storage::{Object, SelectionPredicate};
+use storage::{Object, OptionalSpan, SelectionPredicate};
+use trace::{Attribute, Stage};
 use wire::http::{Request, Response};
 
 /// A request and the values that the handler chain derives from it.
@@ -45,6 +47,16 @@ impl Call {
         if !list.contains(&text) {
             list.push(text);
         }
+    }
+
+    /// Authorizes an `action` that a handler requires in addition to the request's own. A denial is traced as a stage.
+    pub async fn authorize_also(&self, action: &Action) -> Decision {
+        let decision = self.deps.authorizer.authorize(&self.user, action).await;
+        if !decision.allowed {
+            let span = self.deps.env.stage(self.ctx, Stage::Authz).await;
+            span.record(|| Attribute::Authz { allowed: false, reason: decision.reason.clone() });
+        }
+        decision
     }
 
     /// Returns `field_manager`, or a name derived from the User-Agent if it is empty.

@@ -86,6 +86,18 @@ fn unsafe_deletion_of_a_readable_object() {
 }
 
 #[test]
+fn an_unsafe_deletion_without_its_permission_is_not_called_authorized() {
+    let mut scene = Scene::with_configmap().after(
+        "kubectl create role r --verb=delete --resource=configmaps; kubectl create rolebinding r --role=r --user=bob; sleep 1",
+    );
+    let id = scene.run(&format!("{UNSAFE_DELETE} --as bob"));
+    let e = scene.explanation(id);
+    let Some(Summary::Request(request)) = e.summary(Phase::Request) else { panic!("no summary") };
+    assert_eq!(request.impersonated.as_deref(), Some("bob"));
+    assert_eq!(request.authorized, Some((false, String::new())));
+}
+
+#[test]
 fn delete_with_a_finalizer() {
     assert_explains!(
         Scene::with_configmap().after(FINALIZER).show("kubectl delete configmap a --wait=false")

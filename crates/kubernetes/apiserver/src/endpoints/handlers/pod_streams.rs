@@ -26,7 +26,7 @@ pub async fn proxy(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, Api
     if is_exec {
         // A WebSocket starts with GET, but the right to read must not allow running commands.
         let action = Action { verb: "create".into(), ..Action::of(&call.info) };
-        let decision = call.deps.authorizer.authorize(&call.user, &action).await;
+        let decision = call.authorize_also(&action).await;
         if !decision.allowed {
             return Err(forbidden(&call.user, &action, &decision.reason));
         }

@@ -61,7 +61,7 @@ pub(super) async fn delete(
 ) -> Result<Response, ApiError> {
     let (group, resource, name) = (&call.info.group, &call.info.resource, &call.info.name);
     let action = Action { verb: VERB.to_owned(), ..Action::of(&call.info) };
-    let decision = call.deps.authorizer.authorize(&call.user, &action).await;
+    let decision = call.authorize_also(&action).await;
     if !decision.allowed {
         let detail = format!("not permitted to do {VERB:?}, reason: {}", decision.reason);
         return Err(ApiError::forbidden(group, resource, name, &detail));
