@@ -12,9 +12,9 @@ reason:
   ko: 성공 응답을 받은 쓰기는 과반수에 저장되어 있고 이들은 그 쓰기가 없는 멤버에게 투표하지 않으므로 유실되지 않습니다.
   ja: 成功が返った書き込みは過半数が保存しており、それを持たないメンバーには投票しないため、失われません。
 keywords:
-  en: leader crash, fails, goes down, killed, reboot, failover, Raft election, re-election, term, data loss, downtime, how long, frequent leader changes, flapping, find who is the leader
-  ko: 리더 다운, 죽으면, 재부팅, 페일오버, 장애 조치, 리더 선거, 재선출, 임기, 데이터 손실, 잦은 리더 변경, 리더 확인, 래프트, Raft, leader, failover
-  ja: リーダー 障害, ダウン, 落ちたら, 死んだら, フェイルオーバー, リーダー選挙, 再選出, 任期, データ消失, 頻繁な交代, 切り替わり, リーダー 確認, Raft, leader, failover
+  en: leader crash, fails, goes down, killed, graceful stop, SIGTERM, handover, reboot, failover, Raft election, re-election, term, data loss, downtime, how long, frequent leader changes, flapping, find who is the leader
+  ko: 리더 다운, 죽으면, 정상 종료, SIGTERM, 재부팅, 페일오버, 장애 조치, 리더 선거, 재선출, 임기, 데이터 손실, 잦은 리더 변경, 리더 확인, 래프트, Raft, leader, failover
+  ja: リーダー 障害, ダウン, 落ちたら, 死んだら, 正常停止, SIGTERM, フェイルオーバー, リーダー選挙, 再選出, 任期, データ消失, 頻繁な交代, 切り替わり, リーダー 確認, Raft, leader, failover
 errors:
 - "etcdserver: leader changed"
 - "etcdserver: request timed out, possibly due to previous leader failure"
@@ -45,6 +45,20 @@ scenario:
     claims:
     - leader in ["m2", "m3"] && new_commands[1].output.contains("true")
     - new_commands[2].output.contains("blue")
+  - note:
+      en: A graceful stop is different. m1 starts again and becomes the leader. Then it gets SIGTERM, and hands over before it exits, so a write succeeds at once.
+      ko: 정상 종료는 다릅니다. m1 멤버가 다시 시작해 리더가 됩니다. 이어서 SIGTERM을 받으면 종료 전에 리더를 넘기므로 쓰기가 곧바로 성공합니다.
+      ja: 正常停止の場合は異なります。m1が再起動してリーダーになります。その後SIGTERMを受けると、終了前にリーダーを移譲するため、書き込みはすぐに成功します。
+    moves:
+    - {fault: restart, member: m1}
+    - {sleep: 2s}
+    - {fault: lead, member: m1}
+    - {sleep: 1s}
+    - {fault: stop, member: m1}
+    - {sleep: 200ms}
+    - etcdctl put /color green --command-timeout=500ms
+    claims:
+    - members[0].role == "stopped" && new_commands[0].output.contains("OK")
   evidence: {view: raft, member: "{leader}"}
 recording: etcd/answer_leader_failure
 marks: ["true"]

@@ -4,7 +4,7 @@
 
 use crate::StaticPod;
 use controllers::{Controllers, Daemon};
-use etcd_server::Cluster;
+use etcd_server::{Cluster, ShutdownSignal};
 use protocol::Profile;
 use shell::signal::{CONT, STOP};
 use shell::{Daemons, ProcessInfo};
@@ -12,9 +12,8 @@ use sim::{Process, Sim};
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
-const SIGKILL: i32 = 9;
 /// SIGHUP, SIGINT, SIGQUIT, SIGKILL and SIGTERM.
-const FATAL_SIGNALS: [i32; 5] = [1, 2, 3, SIGKILL, 15];
+const FATAL_SIGNALS: [i32; 5] = [1, 2, 3, 9, 15];
 
 /// The processes that a cluster has started.
 pub(crate) struct ControlPlane {
@@ -164,6 +163,9 @@ impl Daemons for ControlPlane {
         let found = self.daemons().into_iter().find(|(info, _)| info.pid == pid);
         let (name, process) = found.map(|(info, process)| (info.name, process)).unwrap_or_default();
         let gap = Err(format!("signal {signal} to {name}"));
+        let is_member =
+            |index: &usize| process.as_ref().is_some_and(|p| p.name() == self.etcd.process(*index).name());
+        let member = (0..self.etcd.len()).find(is_member);
         match self.running_pods().find(|(_, process)| process.pid == pid) {
             _ if signal == CONT => process.iter().for_each(Process::resume),
             _ if signal == STOP
@@ -172,10 +174,15 @@ impl Daemons for ControlPlane {
                 process.pause()
             }
             _ if !FATAL_SIGNALS.contains(&signal) => return gap,
-            Some((pod, _)) => pod.terminate(signal == SIGKILL),
+            Some((pod, _)) => pod.signal(signal),
             None if name == "kubelet" => self.restart_kubelets(),
             None if self.component(&name).is_some() => self.restart_component(&name),
-            None => return gap,
+            // Nothing restarts a member of the basic profile.
+            None => match (member, ShutdownSignal::from_number(signal)) {
+                (Some(index), Some(signal)) => self.etcd.shut_down(index, signal),
+                (Some(index), None) => self.etcd.crash(index),
+                (None, _) => return gap,
+            },
         }
         Ok(())
     }

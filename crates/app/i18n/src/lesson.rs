@@ -154,6 +154,7 @@ fn fault(t: T, fault: &Fault) -> Option<Control> {
     let link = |from, to, key| at([t.s(msg::VIEW_RAFT), &format!("{from} → {to}")], t.s(key));
     Some(match fault {
         Fault::Crash { process: name } => process(name, msg::FAULT_CRASH),
+        Fault::Stop { process: name } => process(name, msg::FAULT_STOP),
         Fault::Restart { process: name } => process(name, msg::FAULT_RESTART),
         Fault::Pause { process: name } => process(name, msg::FAULT_PAUSE),
         Fault::Resume { process: name } => process(name, msg::FAULT_RESUME),

@@ -2,6 +2,7 @@
 
 use protocol::query::network::Network;
 use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing, Startup};
+use trace::Shutdown;
 
 use crate::{Msg, T, msg, say};
 
@@ -43,7 +44,9 @@ pub fn standing(cluster: &Cluster, m: &Member) -> Option<Msg> {
 
 /// Returns the word below a member's name.
 pub fn caption(cluster: &Cluster, m: &Member) -> Msg {
-    standing(cluster, m).unwrap_or(if cluster.is_stale_leader(m) {
+    standing(cluster, m).unwrap_or(if m.is_shutting_down() {
+        msg::ROLE_STOPPING
+    } else if cluster.is_stale_leader(m) {
         msg::RAFT_ROLE_STALE
     } else {
         role(m.role)
@@ -57,6 +60,30 @@ pub fn quorum(t: T, cluster: &Cluster) -> String {
         (0, n) => say!(t, msg::RAFT_TITLE, n, quorum = cluster.quorum()),
         (n, _) => say!(t, msg::RAFT_TITLE_SEPARATE, n),
     }
+}
+
+/// Says what a member that is shutting down waits for.
+pub fn shutdown(t: T, cluster: &Cluster) -> Option<String> {
+    let m = cluster.members.iter().find(|m| m.is_shutting_down())?;
+    let name = &m.name;
+    Some(match m.shutdown? {
+        Shutdown::HandingOver { to } => {
+            let successor = &cluster.members.iter().find(|m| m.id == to)?.name;
+            say!(t, msg::LINE_RAFT_HANDING_OVER, name, successor)
+        }
+        _ if m.role == RaftRole::Leader && cluster.voters().count() > 1 => {
+            say!(t, msg::LINE_RAFT_DRAINING_LEADER, name)
+        }
+        _ => say!(t, msg::LINE_RAFT_DRAINING, name),
+    })
+}
+
+/// Says that the leader took over from a member that has since stopped, if it did and has led ever since.
+pub fn handover(t: T, cluster: &Cluster) -> Option<String> {
+    let leader = cluster.leader()?;
+    let finished = Some(Shutdown::Finished { successor: Some(leader.id) });
+    let old = cluster.members.iter().find(|m| m.shutdown == finished && m.term == leader.term)?;
+    Some(say!(t, msg::LINE_RAFT_HANDED_OVER, name = old.name, successor = leader.name))
 }
 
 /// Describes the state of the election, if there is no leader.

@@ -72,6 +72,7 @@ fn resolve(name: String, session: &Session) -> Result<String, String> {
 fn resolve_names(mut fault: Fault, session: &Session) -> Result<Fault, String> {
     let names = match &mut fault {
         Fault::Crash { process }
+        | Fault::Stop { process }
         | Fault::Restart { process }
         | Fault::Pause { process }
         | Fault::Resume { process }

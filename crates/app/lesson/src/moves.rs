@@ -133,6 +133,7 @@ fn fault(node: &Node) -> Option<Move> {
     let field = node.get("fault");
     let action = field.one_of(&[
         "crash",
+        "stop",
         "restart",
         "pause",
         "resume",
@@ -188,6 +189,7 @@ fn fault(node: &Node) -> Option<Move> {
     let process = node.get("member").required_string();
     Some(match action.as_str() {
         "crash" => Move::Fault(Fault::Crash { process }),
+        "stop" => Move::Fault(Fault::Stop { process }),
         "restart" => Move::Fault(Fault::Restart { process }),
         "pause" => Move::Fault(Fault::Pause { process }),
         "resume" => Move::Fault(Fault::Resume { process }),
@@ -303,6 +305,7 @@ impl Move {
             Move::Interrupt(terminal) => format!("[{terminal}] Ctrl-C"),
             Move::Fault(f) => match f {
                 Fault::Crash { process } => format!("crash {process}"),
+                Fault::Stop { process } => format!("stop {process}"),
                 Fault::Restart { process } => format!("restart {process}"),
                 Fault::Pause { process } => format!("pause {process}"),
                 Fault::Resume { process } => format!("resume {process}"),

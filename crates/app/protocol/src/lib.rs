@@ -45,7 +45,7 @@ pub const VERSION: u32 = 1;
 /// Identifies the behaviour of the simulation. Inputs replay exactly only under the version that recorded them.
 ///
 /// Raise it whenever the same inputs can give other events, bytes or grades, or an [`Input`] is encoded differently.
-pub const REPLAY_VERSION: u32 = 14;
+pub const REPLAY_VERSION: u32 = 15;
 
 /// A message from the page to the engine.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -276,7 +276,9 @@ pub enum Tamper {
 pub enum Fault {
     /// Kills a process. Unsynced writes are lost.
     Crash { process: String },
-    /// Restarts a crashed process from its disk. If its host is stopped, starts the host.
+    /// Shuts a process down gracefully, like SIGTERM. A member drains its clients and hands over its leadership first.
+    Stop { process: String },
+    /// Restarts a crashed or stopped process from its disk. If its host is stopped, starts the host.
     Restart { process: String },
     /// Suspends a process, like SIGSTOP.
     Pause { process: String },

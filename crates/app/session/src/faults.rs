@@ -1,7 +1,8 @@
-//! Fault injection: crashes and pauses processes, degrades links and disks, and holds Raft messages.
+//! Fault injection: crashes, stops and pauses processes, degrades links and disks, and holds Raft messages.
 
 use crate::outbox::Outbox;
 use cluster::{Slot, World};
+use etcd_server::ShutdownSignal;
 use explain::views::raft::state::{self, EntryId, StoppedMembers};
 use indexmap::IndexMap;
 use protocol::{Event, Fault};
@@ -21,6 +22,7 @@ pub struct FaultInjector {
 
 enum ProcessAction {
     Crash,
+    Stop,
     Restart,
     Pause,
     Resume,
@@ -40,6 +42,8 @@ fn cluster_event(fault: &Fault) -> Option<(&str, ClusterEventKind)> {
         Fault::Cut { from, to, .. } => Some((from, ClusterEventKind::LinkCut(to.clone()))),
         Fault::Heal { from, to, .. } => Some((from, ClusterEventKind::LinkHealed(to.clone()))),
         Fault::Link { .. } | Fault::Lead { .. } | Fault::SlowDisk { .. } => None,
+        // A member records the beginning of its shutdown, which a signal can cause too.
+        Fault::Stop { .. } => None,
         // An event is recorded for each process of the host.
         Fault::StopHost { .. } | Fault::StartHost { .. } => None,
         // The sequence diagram shows faults of single messages.
@@ -54,6 +58,13 @@ impl FaultInjector {
             && let Some(host) = world.hosts().iter().find(|h| !h.running && h.processes.contains(process))
         {
             return self.set_host_running(&host.name, true, world, outbox);
+        }
+        if let Fault::Restart { process } = &fault
+            && slot(world, process).is_some_and(|Slot { etcd, index }| {
+                etcd.process(index).alive() && etcd.shutdown(index).is_some()
+            })
+        {
+            return outbox.reject(process, "it is still shutting down");
         }
         if matches!(fault, Fault::Crash { .. } | Fault::StopHost { .. }) {
             self.record_commits(world.etcd());
@@ -70,6 +81,7 @@ impl FaultInjector {
         };
         match fault {
             Fault::Crash { process } => self.control(&process, ProcessAction::Crash, world, outbox),
+            Fault::Stop { process } => self.control(&process, ProcessAction::Stop, world, outbox),
             Fault::Restart { process } => self.control(&process, ProcessAction::Restart, world, outbox),
             Fault::Pause { process } => self.control(&process, ProcessAction::Pause, world, outbox),
             Fault::Resume { process } => self.control(&process, ProcessAction::Resume, world, outbox),
@@ -159,10 +171,11 @@ impl FaultInjector {
     }
 
     fn control(&self, name: &str, action: ProcessAction, world: &World, outbox: &Outbox) {
-        use ProcessAction::{Crash, Pause, Restart, Resume};
+        use ProcessAction::{Crash, Pause, Restart, Resume, Stop};
         if let Some(pod) = world.static_pod(name) {
             match action {
                 Crash => pod.crash(),
+                Stop => pod.stop(),
                 Restart => drop(pod.start()), // A failure is written to its log.
                 Pause => pod.process().pause(),
                 Resume => pod.process().resume(),
@@ -170,13 +183,14 @@ impl FaultInjector {
         } else if let Some(Slot { etcd, index: i }) = slot(world, name) {
             match action {
                 Crash => etcd.crash(i),
+                Stop => etcd.shut_down(i, ShutdownSignal::Terminate),
                 Restart => etcd.restart(i),
                 Pause => etcd.pause(i),
                 Resume => etcd.resume(i),
             }
         } else if let Some(plugin) = world.kms_plugin().filter(|plugin| plugin.process().name() == name) {
             match action {
-                Crash => plugin.process().crash(),
+                Crash | Stop => plugin.process().crash(),
                 Restart => plugin.start(),
                 Pause => plugin.process().pause(),
                 Resume => plugin.process().resume(),
@@ -185,7 +199,7 @@ impl FaultInjector {
             && let Some(process) = controllers.process(name)
         {
             match action {
-                Crash => drop(controllers.crash(name)),
+                Crash | Stop => drop(controllers.crash(name)),
                 Restart => drop(controllers.restart(name)),
                 Pause => process.pause(),
                 Resume => process.resume(),

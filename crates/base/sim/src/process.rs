@@ -77,6 +77,15 @@ impl Process {
         self.sim.0.procs.borrow_mut()[self.id.0 as usize].on_exit.push(Box::new(release));
     }
 
+    /// Waits until the process has ended. Returns at once if it is not running.
+    pub async fn exited(&self) {
+        if self.alive() {
+            let (sender, receiver) = oneshot::channel::<()>();
+            self.on_exit(move || drop(sender));
+            let _ = receiver.await; // it ends when the sender is dropped
+        }
+    }
+
     /// Kills the process: drops its tasks and closes its connections, listeners and inboxes. Unsynced disk
     /// writes may be lost or torn.
     pub fn crash(&self) {

@@ -20,6 +20,8 @@ pub struct ClusterEvent {
 pub enum ClusterEventKind {
     /// The process crashed and lost its unsynced writes.
     Crashed,
+    /// The member began a graceful [`Shutdown`].
+    ShuttingDown,
     /// The process restarted from its disk.
     Restarted,
     /// The process was suspended, as by SIGSTOP.
@@ -34,4 +36,21 @@ pub enum ClusterEventKind {
     BecameCandidate(u64),
     /// The member won the election for this term.
     BecameLeader(u64),
+}
+
+/// How far an etcd member has come in a graceful shutdown. Members are given by their IDs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Shutdown {
+    /// It refuses new clients, and waits for open calls to finish.
+    Draining,
+    /// It was the leader, and waits for another member to take over.
+    HandingOver {
+        /// The member that it has asked to.
+        to: u64,
+    },
+    /// It has exited.
+    Finished {
+        /// The member that took over its leadership, if one did.
+        successor: Option<u64>,
+    },
 }

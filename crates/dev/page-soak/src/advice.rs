@@ -12,6 +12,7 @@ use protocol::query::{
     CacheQuery, ClusterQuery, DatabaseQuery, EncryptionQuery, OutageCause, ProcessState, Startup,
 };
 use protocol::{Fault, Input};
+use trace::Shutdown;
 
 /// Several election timeouts, in milliseconds.
 const SETTLE: u64 = 8000;
@@ -48,6 +49,18 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
                         (leader.as_ref() == Some(name)) == (transfer == Some(Transfer::Succeeds)),
                         format!("predicted {transfer:?} for {name}, but {leader:?} leads"),
                     )
+                }
+                Action::Stop => {
+                    page.wait(10);
+                    finish_starting(page);
+                    let shutdown =
+                        page.get(ClusterQuery {}).members.iter().find(|m| m.name == *name)?.shutdown;
+                    let is_promised = network.outlook_after(&faults) == Outlook::Election
+                        && network.handover_after(&faults).is_some_and(|(_, t)| t == Transfer::Succeeds);
+                    if is_promised && shutdown == Some(Shutdown::Finished { successor: None }) {
+                        return expect(false, format!("predicted a handover, but {name} made none"));
+                    }
+                    outlook(page, screens, &faults)
                 }
                 _ => outlook(page, screens, &faults),
             }
@@ -100,10 +113,15 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
     }
 }
 
-/// Waits for at most a minute while a member is shown as starting.
+/// Waits for at most a minute while a member is shown as starting or stopping.
 fn finish_starting(page: &mut Page) {
     for _ in 0..60 {
-        if page.get(ClusterQuery {}).members.iter().all(|m| m.startup != Startup::Underway) {
+        if page
+            .get(ClusterQuery {})
+            .members
+            .iter()
+            .all(|m| m.startup != Startup::Underway && !m.is_shutting_down())
+        {
             return;
         }
         page.wait(1000);

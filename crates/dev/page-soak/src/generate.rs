@@ -262,7 +262,9 @@ impl Generator {
                 }
                 7 | 8 => self.fault(Fault::Crash { process: from }),
                 _ => self.follow(Advice::Member(
-                    self.pick(&[Isolate, Isolate, Crash, Crash, Pause, Lead, Restart, Reconnect, Resume]),
+                    self.pick(&[
+                        Isolate, Isolate, Crash, Crash, Stop, Pause, Lead, Restart, Reconnect, Resume,
+                    ]),
                     from,
                 )),
             }

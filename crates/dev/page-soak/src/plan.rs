@@ -128,6 +128,7 @@ enum ActionName {
     Isolate,
     Reconnect,
     Crash,
+    Stop,
     Restart,
     Pause,
     Resume,

@@ -1,7 +1,7 @@
 //! Maintains one connection per endpoint and reconnects with grpc-go's exponential backoff.
 //!
 //! ```text
-//!   connecting ──ok──▶ ready ──lost──▶ connecting (at once)
+//!   connecting ──ok──▶ ready ──lost, or GOAWAY──▶ connecting (at once)
 //!       │ refused, timeout, failed TLS handshake
 //!       └──▶ failed, waits 1 s × 1.6ⁿ (±20 %, at most 120 s) ──▶ connecting
 //! ```
@@ -209,6 +209,9 @@ async fn keep_connected(endpoints: Weak<Endpoints>, sim: Sim, process: Process, 
                 let source = this.source.clone();
                 drop(this);
                 ch.read(&source).await;
+                if ch.is_draining.get() {
+                    process.spawn(async move { ch.read(&source).await });
+                }
                 let Some(this) = endpoints.upgrade() else { return };
                 this.set(index, State::Connecting);
             }
@@ -245,6 +248,8 @@ pub(crate) struct Channel {
     addr: String,
     next_stream: Cell<u32>,
     calls: RefCell<BTreeMap<u32, mpsc::UnboundedSender<Incoming>>>,
+    /// Whether the server has sent GOAWAY. The connection then gets no new calls, and closes after the last.
+    is_draining: Cell<bool>,
 }
 
 /// One HTTP/2 stream. Dropping it before the response ends cancels the call on the server.
@@ -258,7 +263,25 @@ pub(crate) struct Call {
 
 impl Channel {
     fn new(conn: Conn, addr: String) -> Channel {
-        Channel { conn, addr, next_stream: Cell::new(1), calls: RefCell::default() }
+        Channel {
+            conn,
+            addr,
+            next_stream: Cell::new(1),
+            calls: RefCell::default(),
+            is_draining: Cell::default(),
+        }
+    }
+
+    /// Forgets a call that has ended.
+    fn forget(&self, stream: u32) {
+        self.calls.borrow_mut().remove(&stream);
+        self.close_if_drained();
+    }
+
+    fn close_if_drained(&self) {
+        if self.is_draining.get() && self.calls.borrow().is_empty() {
+            self.conn.close();
+        }
     }
 
     pub(crate) fn authority(&self) -> &str {
@@ -292,14 +315,18 @@ impl Channel {
         })
     }
 
-    /// Dispatches incoming frames to their calls until the connection closes.
+    /// Dispatches incoming frames to their calls until the connection closes, or begins to drain.
     async fn read(&self, source: &Cell<Seen>) {
+        let was_draining = self.is_draining.get();
         while let Some(frame) = self.conn.recv().await {
             source.set(self.conn.peer_source());
             let ctx = frame.ctx;
             let Ok(frames) = http2::split(frame.body) else { break };
             for f in frames {
                 self.dispatch(f, ctx);
+            }
+            if self.is_draining.get() != was_draining {
+                return;
             }
         }
         self.conn.close();
@@ -313,6 +340,10 @@ impl Channel {
     fn dispatch(&self, frame: Frame, ctx: Option<Ctx>) {
         let stream = frame.stream();
         let event = match frame {
+            Frame::GoAway => {
+                self.is_draining.set(true);
+                return self.close_if_drained();
+            }
             Frame::Data { data, .. } => Incoming::Data(data, ctx),
             Frame::Reset { code, .. } => Incoming::End(Err(Status::new(
                 Code::Internal,
@@ -328,12 +359,11 @@ impl Channel {
             },
         };
         let ends = matches!(event, Incoming::End(_));
-        let mut calls = self.calls.borrow_mut();
-        if let Some(tx) = calls.get(&stream) {
+        if let Some(tx) = self.calls.borrow().get(&stream) {
             let _ = tx.unbounded_send(event); // the caller may have given up
         }
         if ends {
-            calls.remove(&stream);
+            self.forget(stream);
         }
     }
 }
@@ -355,10 +385,10 @@ impl Call {
 
 impl Drop for Call {
     fn drop(&mut self) {
-        self.channel.calls.borrow_mut().remove(&self.stream);
         if !self.ended.get() {
             let _ = self.channel.conn.send_now(Frame::cancel(self.stream).encode(), None); // best effort
         }
+        self.channel.forget(self.stream);
     }
 }
 

@@ -8,12 +8,13 @@ use crate::initial_cluster::InitialCluster;
 use crate::member::{EntryView, LogLine, Member, MemberEvent, MemberStatus, Shared, Slot, meta_number};
 use crate::metrics::MetricsSample;
 use crate::wal::Wal;
-use crate::{ClusterConfig, ExitReason, MemberConfig, Membership, api, id};
+use crate::{ClusterConfig, ExitReason, MemberConfig, Membership, ShutdownSignal, api, id};
 use bytes::Bytes;
 use etcd_client::{Client, Options};
 use sim::history::Position;
 use sim::{Process, Sim};
 use std::rc::Rc;
+use trace::Shutdown;
 use wire::raftpb::{ConfState, HardState};
 
 /// A handle to a group of members. Clones refer to the same group.
@@ -67,6 +68,7 @@ impl Cluster {
             slot.stop();
         }
         slot.exit_reason.take();
+        slot.shutdown.take();
         slot.process.restart();
         // Views need the IDs before the member has read its WAL.
         if slot.ids.get().node_id == 0
@@ -101,7 +103,7 @@ impl Cluster {
         self.shared.slot(index).exit(reason);
     }
 
-    /// Returns why a member exited by itself. `None` while it runs, and after [`Cluster::stop`] or [`Cluster::crash`].
+    /// Returns why a member exited by itself. `None` while it runs, and if it was stopped or crashed.
     pub fn exit_reason(&self, index: usize) -> Option<ExitReason> {
         self.shared.slot(index).exit_reason.borrow().clone()
     }
@@ -259,7 +261,27 @@ impl Cluster {
         slot.running.take();
     }
 
-    /// Commits a member's backend and stops it without losing writes.
+    /// Begins a graceful shutdown: the member drains its clients, hands over its leadership and exits. That takes at
+    /// most twice the request timeout; [`Process::exited`] waits for it. A second signal has no effect.
+    ///
+    /// A member that has not joined its cluster yet has no signal handler, and exits at once.
+    pub fn shut_down(&self, index: usize, signal: ShutdownSignal) {
+        let slot = self.shared.slot(index);
+        let ready = slot.running.borrow().clone().filter(|member| member.published.count() > 0);
+        match ready {
+            Some(member) => drop(slot.process.spawn(member.shut_down(signal))),
+            None => slot.process.stop(),
+        }
+    }
+
+    /// Returns the progress of a member's graceful shutdown. `None` if it has not begun one, or did not live to finish
+    /// it.
+    pub fn shutdown(&self, index: usize) -> Option<Shutdown> {
+        let slot = self.shared.slot(index);
+        slot.shutdown.get().filter(|phase| slot.process.alive() || matches!(phase, Shutdown::Finished { .. }))
+    }
+
+    /// Commits a member's backend and stops it at once, without losing writes or handing over its leadership.
     pub fn stop(&self, index: usize) {
         self.shared.slot(index).stop();
     }

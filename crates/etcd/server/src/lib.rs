@@ -10,7 +10,8 @@
 //! [`Cluster`] starts and controls the members, each with its own [`MemberConfig`]. A member recovers its state in
 //! `member/bootstrap.rs` and reaches its peers through `transport.rs`. A write passes through `api/kv.rs`,
 //! `member/propose.rs`, `member/raft_loop.rs`, `member/apply.rs` and `member/backend_loop.rs`. A linearizable read
-//! waits in `member/read_index.rs`. Time, randomness, network and disks come from [`sim`].
+//! waits in `member/read_index.rs`, and `member/shutdown.rs` handles SIGTERM. Time, randomness, network and disks come
+//! from [`sim`].
 
 #![warn(missing_docs)]
 
@@ -41,6 +42,6 @@ pub use config::{ConfigError, MemberConfig, QUOTA_BACKEND_BYTES, Retention};
 pub use exit::ExitReason;
 pub use flags::{Flags, successor, usage};
 pub use initial_cluster::InitialClusterError;
-pub use member::{EntryView, FollowerView, LogLine, MemberEvent, MemberStatus};
+pub use member::{EntryView, FollowerView, LogLine, MemberEvent, MemberStatus, ShutdownSignal};
 pub use membership::{MemberInfo, Membership};
 pub use snapshot::{SnapshotError, SnapshotStatus, hash_kv};

@@ -52,6 +52,7 @@ pub(crate) async fn read_stream(conn: &Conn) -> Option<(Headers, Bytes)> {
                 end_stream
             }
             Frame::Reset { .. } => return None,
+            Frame::GoAway => false,
         };
         if ended {
             return Some((last, reader.next_message().ok()?.unwrap_or_default()));

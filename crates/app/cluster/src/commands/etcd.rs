@@ -1,18 +1,19 @@
-//! `etcd`: runs a member in a process of its own until it exits or the command is interrupted.
+//! `etcd`: runs a member in a process of its own until it exits. SIGINT and SIGTERM shut it down gracefully.
 
 use crate::etcd_launch::{format_log, launch};
 use crate::guests;
-use etcd_server::{Cluster, ConfigError, ExitReason, MemberConfig};
+use core::pin::pin;
+use etcd_server::{Cluster, ConfigError, ExitReason, MemberConfig, ShutdownSignal};
 use futures::future::{Either, select};
 use futures::{StreamExt, channel::mpsc};
-use shell::{Cmd, CommandResult, Fs};
+use shell::{Cmd, CommandResult, Fs, Signals};
 use sim::Duration;
 use upstream::ETCD;
 
 /// Interval at which a database that another member has open is tried again.
 pub(super) const LOCK_INTERVAL: Duration = Duration::from_millis(500);
 
-/// Stops the member and releases its data directory, however the command ends.
+/// Kills the member if it is still running, and releases its data directory, however the command ends.
 struct Running {
     fs: Fs,
     etcd: Cluster,
@@ -20,7 +21,7 @@ struct Running {
 
 impl Drop for Running {
     fn drop(&mut self) {
-        self.etcd.stop(0);
+        self.etcd.crash(0);
         self.etcd.on_log(0, |_| {});
         guests::unregister(&self.etcd);
         let process = self.etcd.process(0);
@@ -61,11 +62,29 @@ pub(super) async fn etcd(cmd: Cmd) -> CommandResult {
         }
         cmd.sim().sleep(LOCK_INTERVAL).await;
     }
+    let signals = cmd.signals();
+    let mut exit = pin!(exit_status(&etcd, &signals));
     loop {
         // `select` polls the log first, so its last line is printed.
-        match select(lines.next(), core::pin::pin!(etcd.exited(index))).await {
+        match select(lines.next(), exit.as_mut()).await {
             Either::Left((line, _)) => cmd.err(line.unwrap_or_default()).await?,
-            Either::Right((reason, _)) => return Ok(reason.status()),
+            Either::Right((status, _)) => return Ok(status),
         }
     }
+}
+
+/// Waits until the member exits by itself or a signal has ended it, and returns the exit status.
+async fn exit_status(etcd: &Cluster, signals: &Signals) -> i32 {
+    if let Some(reason) = signals.or(etcd.exited(0)).await {
+        return reason.status();
+    }
+    let mut first = None;
+    while let Some(number) = signals.take() {
+        let Some(signal) = ShutdownSignal::from_number(number) else { return 128 + number };
+        first = first.or(Some(number));
+        etcd.shut_down(0, signal);
+        signals.or(etcd.process(0).exited()).await;
+    }
+    // After its shutdown, etcd raises the signal again.
+    128 + first.unwrap_or_default()
 }

@@ -4,7 +4,7 @@ use super::etcd_instance::EtcdInstance;
 use crate::etcd_launch::{format_log, launch};
 use crate::static_pod::{Container, Failure, KUBELET, Program, StaticPod};
 use apiserver::UnmodelledSetting;
-use etcd_server::{Cluster, MemberConfig};
+use etcd_server::{Cluster, MemberConfig, ShutdownSignal};
 use protocol::query::OutageCause;
 use shell::Fs;
 use sim::{Sim, Task};
@@ -96,7 +96,7 @@ impl Program for EtcdProgram {
     }
 
     fn stop(&self) {
-        self.end(Cluster::stop);
+        self.end(|etcd, index| etcd.shut_down(index, ShutdownSignal::Terminate));
     }
 
     fn crash(&self) {

@@ -1,6 +1,7 @@
 //! Runs a program from its static Pod manifest, as a kubelet does.
 //!
-//! Saving the manifest restarts the program with the flags in it, and removing the file stops the program. An
+//! Saving the manifest restarts the program with the flags in it, and removing the file stops the program. Both
+//! begin with a graceful shutdown, and kill a program that has not exited after 30 seconds. An
 //! invalid manifest or flag leaves it down, with the reason in its log. A program that exits is started again after
 //! a back-off, if its Pod asks for that. One that a fault has crashed stays down, so that the failure can be studied.
 //!
@@ -18,6 +19,7 @@ pub(crate) use attempt::{Attempt, KILLED, LogOptions};
 pub(crate) use manifest::{Container, add_volume, command_items, control_plane_pod};
 
 use apiserver::UnmodelledSetting;
+use etcd_server::ShutdownSignal;
 use indexmap::IndexMap;
 use protocol::Profile;
 use protocol::query::OutageCause;
@@ -30,6 +32,10 @@ use std::rc::Rc;
 pub(crate) const KUBELET: &str = "kubelet";
 /// Delay between a change to the manifest and the restart, so that the writer can finish.
 const RESTART_DELAY: Duration = Duration::from_millis(100);
+/// How long the kubelet waits for a graceful shutdown: the default `terminationGracePeriodSeconds`.
+const GRACE_PERIOD: Duration = Duration::from_secs(30);
+/// Delay between the exit that a signal has caused and the restart.
+const SIGNAL_RESTART_DELAY: Duration = Duration::from_secs(1);
 /// The kubelet's delay before it restarts a container. It doubles with each exit, up to `MAX_BACKOFF`.
 const INITIAL_BACKOFF: Duration = Duration::from_secs(10);
 const MAX_BACKOFF: Duration = Duration::from_secs(300);
@@ -50,7 +56,7 @@ pub(crate) trait Program {
     }
     /// Returns what the program lacks, without failing, because `container` has no volume for it.
     fn missing_volume(&self, container: &Container) -> Option<OutageCause>;
-    /// Shuts the program down gracefully.
+    /// Begins a graceful shutdown, as SIGTERM does. The program may keep running for a while.
     fn stop(&self);
     /// Kills the program.
     fn crash(&self);
@@ -106,6 +112,8 @@ pub struct StaticPod {
     backoff: Cell<Option<(Time, Duration)>>,
     /// When the back-off ends, and the task that waits for that.
     retry: RefCell<Option<(Time, Task<()>)>>,
+    /// The task that waits for the end of a shutdown that a signal or a fault has begun.
+    stopping: RefCell<Option<Task<()>>>,
     /// The settings of the last valid manifest that are not modelled.
     not_modelled: RefCell<Vec<UnmodelledSetting>>,
     on_not_modelled: RefCell<Option<WarningHandler>>,
@@ -127,6 +135,7 @@ impl StaticPod {
             kubelets: RefCell::default(),
             on_change: RefCell::default(),
             retry: RefCell::default(),
+            stopping: RefCell::default(),
             not_modelled: RefCell::default(),
             on_not_modelled: RefCell::default(),
         });
@@ -148,10 +157,13 @@ impl StaticPod {
             }
             self.sim.sleep(RESTART_DELAY).await;
             self.wait_for_kubelet().await;
-            last = self.manifest_version();
             self.reset();
             self.program.stop();
-            self.finish_attempt(0);
+            if self.sim.timeout(GRACE_PERIOD, self.await_exit()).await.is_err() {
+                self.crash();
+            }
+            last = self.manifest_version();
+            self.reset();
             if last.is_none() {
                 self.not_modelled.take();
             }
@@ -208,15 +220,45 @@ impl StaticPod {
         self.latest().inspect(|attempt| attempt.append_log(self.sim.unix_nanos(), line));
     }
 
-    /// Ends the program as a signal does, gracefully unless it is `killed`. It is started again a second later.
-    pub(crate) fn terminate(self: &Rc<Self>, killed: bool) {
-        if killed {
-            self.program.crash()
-        } else {
-            self.program.stop()
+    /// Ends the program with a signal, gracefully if that is SIGINT or SIGTERM. It is started again a second after its
+    /// exit.
+    pub(crate) fn signal(self: &Rc<Self>, signal: i32) {
+        if ShutdownSignal::from_number(signal).is_some() {
+            return self.shut_down(|pod| pod.start_after(SIGNAL_RESTART_DELAY));
         }
-        self.finish_attempt(if killed { KILLED } else { 0 });
-        self.start_after(Duration::from_secs(1));
+        self.stopping.take().inspect(|task| task.abort());
+        self.program.crash();
+        self.finish_attempt(128 + signal);
+        self.start_after(SIGNAL_RESTART_DELAY);
+    }
+
+    /// Shuts the program down gracefully. Unlike a real kubelet, the supervisor does not restart it.
+    pub fn stop(self: &Rc<Self>) {
+        self.reset();
+        self.shut_down(|_| {});
+    }
+
+    /// Begins a graceful shutdown, and calls `then` once the program has exited.
+    fn shut_down(self: &Rc<Self>, then: fn(&Rc<Self>)) {
+        self.program.stop();
+        let pod = self.clone();
+        let stopping = self.sim.process(KUBELET).spawn(async move {
+            pod.await_exit().await;
+            pod.stopping.take();
+            then(&pod);
+        });
+        self.stopping.replace(Some(stopping)).inspect(|task| task.abort());
+    }
+
+    /// Waits for the end of a graceful shutdown, and records it.
+    async fn await_exit(&self) {
+        let attempt = self.latest();
+        if self.program.is_running() {
+            self.process().exited().await;
+        }
+        // The program may have been started again in the same instant.
+        attempt.inspect(|attempt| attempt.finish(self.sim.unix_nanos(), 0));
+        self.on_change.borrow().iter().for_each(|handler| handler(self));
     }
 
     /// Starts a program that waits for the end of its back-off, which a restarted kubelet has forgotten.
@@ -227,10 +269,11 @@ impl StaticPod {
         }
     }
 
-    /// Forgets earlier failures, and cancels the restart that follows one.
+    /// Forgets earlier failures, and cancels the restart that follows one or a signal.
     fn reset(&self) {
         self.error.take();
         self.backoff.take();
+        self.stopping.take().inspect(|task| task.abort());
         self.retry.take().inspect(|(_, task)| task.abort());
     }
 

@@ -192,6 +192,7 @@ impl Recording {
                 Move::Encryption { encryption: config, server: server.map(|index| index + 1) }
             }
             Input::Fault(Fault::Crash { process: name }) => process("crash", name),
+            Input::Fault(Fault::Stop { process: name }) => process("stop", name),
             Input::Fault(Fault::Restart { process: name }) => process("restart", name),
             Input::Fault(Fault::Pause { process: name }) => process("pause", name),
             Input::Fault(Fault::Resume { process: name }) => process("resume", name),

@@ -116,6 +116,8 @@ pub enum Reason {
     /// etcd requires a user with permission.
     Authentication,
     Stopped(String),
+    /// This member is in a graceful shutdown.
+    ShuttingDown(String),
     /// It is stopped because its manifest has been moved away.
     NoManifest(String),
     /// This API server is down, and the one at `url` is ready.

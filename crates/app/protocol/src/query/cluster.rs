@@ -177,6 +177,8 @@ pub struct Member {
     pub client_url: String,
     pub standing: Standing,
     pub startup: Startup,
+    /// How far its graceful shutdown has come. `None` if it is running normally, or has crashed.
+    pub shutdown: Option<trace::Shutdown>,
     pub role: RaftRole,
     pub term: u64,
     /// The member it voted for in this term; 0: none.
@@ -201,6 +203,11 @@ impl Member {
     /// Reports whether it counts in a quorum.
     pub fn is_voter(&self) -> bool {
         self.standing == Standing::Voter
+    }
+
+    /// Reports whether it is in a graceful shutdown. It then refuses new clients, but still takes part in Raft.
+    pub fn is_shutting_down(&self) -> bool {
+        matches!(self.shutdown, Some(trace::Shutdown::Draining | trace::Shutdown::HandingOver { .. }))
     }
 
     /// Reports whether it is a voter or a learner.

@@ -177,6 +177,25 @@ impl<'a> Network<'a> {
         Some((leader, transfer))
     }
 
+    /// Returns the leader that shuts down gracefully now or because of `faults`, and what becomes of its handover. It
+    /// picks its successor later, so the handover is certain only if a transfer to each running voter would succeed.
+    pub fn handover_after(self, faults: &[Fault]) -> Option<(&'a Member, Transfer)> {
+        let leader = self.cluster.members.iter().find(|m| self.keeps_leadership(m))?;
+        let has = |fault: fn(String) -> Fault| faults.contains(&fault(leader.name.clone()));
+        let is_stopped = leader.is_shutting_down() || has(|process| Fault::Stop { process });
+        if !is_stopped || has(|process| Fault::Crash { process }) || has(|process| Fault::Pause { process }) {
+            return None;
+        }
+        let mut candidates = self.others(leader).filter(|m| m.is_voter() && m.role != RaftRole::Stopped);
+        let takes_over = |m: &'a Member| {
+            !m.is_shutting_down() && self.transfer_to(m).is_some_and(|(_, t)| t == Transfer::Succeeds)
+        };
+        let is_certain = faults.len() + usize::from(leader.is_shutting_down()) == 1
+            && self.holds.is_empty()
+            && candidates.all(takes_over);
+        Some((leader, if is_certain { Transfer::Succeeds } else { Transfer::Uncertain }))
+    }
+
     /// Returns a voter that can serve a request, while m1, which has etcdctl's default endpoint, is stopped.
     pub fn other_endpoint(self) -> Option<&'a Member> {
         self.cluster.members.iter().find(|m| m.name == "m1" && m.role == RaftRole::Stopped)?;
@@ -186,7 +205,7 @@ impl<'a> Network<'a> {
             self.cluster.links.iter().any(|l| l.from == from.name && l.to == to.name && is_degraded(l))
         };
         let serves = |m| self.leader_of(m).is_some_and(|leader| !is_slow(m, leader) && !is_slow(leader, m));
-        self.cluster.voters().find(|m| is_certain && serves(*m))
+        self.cluster.voters().find(|m| is_certain && !m.is_shutting_down() && serves(*m))
     }
 
     /// Returns the faults that restore every link that is cut.
@@ -216,7 +235,8 @@ impl<'a> Network<'a> {
             .collect()
     }
 
-    /// Returns the outlook after crashes, pauses, cuts and their reversals. Other faults are ignored.
+    /// Returns the outlook after crashes, stops, pauses, cuts and their reversals, once the members that are shutting
+    /// down have exited. Other faults are ignored. See also [`Network::handover_after`].
     pub fn outlook_after(self, faults: &[Fault]) -> Outlook {
         if self.is_split() {
             return Outlook::Split;
@@ -233,6 +253,7 @@ impl<'a> Network<'a> {
         let mut cluster =
             Cluster { members, processes: processes.clone(), links: links.clone(), ..Cluster::default() };
         faults.iter().for_each(|fault| apply(&mut cluster, fault));
+        cluster.members.iter_mut().filter(|m| m.is_shutting_down()).for_each(|m| m.role = RaftRole::Stopped);
         Network { cluster: &cluster, holds: self.holds }.outlook()
     }
 
@@ -275,9 +296,9 @@ pub fn is_degraded(link: &Link) -> bool {
 
 fn apply(cluster: &mut Cluster, fault: &Fault) {
     match fault {
-        Fault::Crash { process } | Fault::Restart { process } => {
+        Fault::Crash { process } | Fault::Stop { process } | Fault::Restart { process } => {
             let role =
-                if matches!(fault, Fault::Crash { .. }) { RaftRole::Stopped } else { RaftRole::Follower };
+                if matches!(fault, Fault::Restart { .. }) { RaftRole::Follower } else { RaftRole::Stopped };
             for m in cluster.members.iter_mut().filter(|m| m.name == *process) {
                 (m.role, m.startup) = (role, Startup::Possible);
             }

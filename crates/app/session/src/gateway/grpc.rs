@@ -75,6 +75,8 @@ async fn forward(
                     }
                 }
                 Frame::Reset { .. } => return None,
+                // The connection has only this call.
+                Frame::GoAway => {}
             }
         }
     }

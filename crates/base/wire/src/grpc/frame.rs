@@ -1,10 +1,10 @@
-//! The HTTP/2 frames used by gRPC: HEADERS, DATA and RST_STREAM (RFC 9113 section 4.1, RFC 7541 section
-//! 6.2.2).
+//! The HTTP/2 frames used by gRPC: HEADERS, DATA, RST_STREAM and GOAWAY (RFC 9113 section 4.1, RFC 7541
+//! section 6.2.2).
 
 use super::Headers;
 use bytes::{BufMut, Bytes, BytesMut};
 
-/// One frame of a stream.
+/// One frame of a stream, or of the whole connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Frame {
     /// Request headers, response headers or trailers.
@@ -32,6 +32,8 @@ pub enum Frame {
         /// HTTP/2 error code; 8 is CANCEL.
         code: u32,
     },
+    /// The server is shutting down. It still serves every stream, but the client should open no more.
+    GoAway,
 }
 
 /// An error from decoding a frame.
@@ -51,6 +53,7 @@ pub enum FrameError {
 const DATA: u8 = 0;
 const HEADERS: u8 = 1;
 const RST_STREAM: u8 = 3;
+const GOAWAY: u8 = 7;
 const END_STREAM: u8 = 1;
 const END_HEADERS: u8 = 4;
 /// The RST_STREAM error code for cancellation.
@@ -59,12 +62,13 @@ pub const CANCEL: u32 = 8;
 const MAX_PAYLOAD: usize = (1 << 24) - 1;
 
 impl Frame {
-    /// Returns the stream ID.
+    /// Returns the stream ID, or 0 for a frame of the whole connection.
     pub fn stream(&self) -> u32 {
         match self {
             Frame::Headers { stream, .. } | Frame::Data { stream, .. } | Frame::Reset { stream, .. } => {
                 *stream
             }
+            Frame::GoAway => 0,
         }
     }
 
@@ -94,6 +98,8 @@ impl Frame {
                 encode_frame(DATA, if *end_stream { END_STREAM } else { 0 }, *stream, data)
             }
             Frame::Reset { stream, code } => encode_frame(RST_STREAM, 0, *stream, &code.to_be_bytes()),
+            // The highest possible stream ID, and the code NO_ERROR.
+            Frame::GoAway => encode_frame(GOAWAY, 0, 0, &[0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0]),
         }
     }
 
@@ -130,6 +136,7 @@ impl Frame {
                 let code = b[9..].try_into().map_err(|_| FrameError::Length)?;
                 Ok(Frame::Reset { stream, code: u32::from_be_bytes(code) })
             }
+            GOAWAY => Ok(Frame::GoAway),
             t => Err(FrameError::Type(t)),
         }
     }

@@ -373,6 +373,8 @@ impl Call {
                     Frame::Data { data, .. } => self.messages.push(data),
                     Frame::Headers { headers, .. } => ended = trailers_status(&headers).or(ended),
                     Frame::Reset { .. } => ended = Some(Err(Status::new(Code::Internal, "stream reset"))),
+                    // The connection has only this call.
+                    Frame::GoAway => {}
                 }
             }
         }

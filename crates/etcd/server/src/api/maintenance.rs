@@ -108,16 +108,7 @@ pub(super) async fn move_leader(
     if m.id != m.raft.lead.get() {
         return Err(errors::NOT_LEADER.into());
     }
-    let known = m.membership.borrow().members.get(&r.target_id).is_some_and(|t| !t.is_learner);
-    if !known {
-        return Err(errors::BAD_LEADER_TRANSFEREE.into());
-    }
-    m.node.borrow_mut().transfer_leader(r.target_id);
-    m.raft.wake.notify();
-    // Only the client's deadline ends a transfer that fails.
-    while m.raft.lead.get() != r.target_id {
-        m.sim.sleep(m.config.heartbeat).await;
-    }
+    m.move_leader(r.target_id).await?;
     Ok(MoveLeaderResponse::default())
 }
 

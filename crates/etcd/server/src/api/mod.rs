@@ -19,11 +19,13 @@ use crate::member::{Member, Slot};
 use crate::{ExitReason, MemberConfig, transport};
 use auth::Credentials;
 use bytes::Bytes;
+use core::pin::pin;
 use core::time::Duration;
 use etcd_client::deadline_exceeded;
 use etcd_client::http2;
 use futures::StreamExt;
 use futures::channel::mpsc;
+use futures::future::select;
 use prost::Message;
 use sim::{Conn, Ctx, Listener, Task};
 use std::collections::BTreeMap;
@@ -87,29 +89,42 @@ fn waits_until_ready(port: Port, config: &MemberConfig) -> bool {
     port == Port::Client && !config.accepts_both_schemes
 }
 
-/// Spawns the accept loops.
+/// Spawns the accept loops. Those of the client ports end when the member begins to shut down.
 pub(crate) fn serve(m: &Rc<Member>, listeners: Vec<(Port, Listener)>) {
     for (port, listener) in listeners {
         let m = m.clone();
         m.process.clone().spawn(async move {
-            if waits_until_ready(port, &m.config) {
-                m.published.changed_since(0).await;
-                listener.release();
-            }
-            while let Some(conn) = listener.accept().await {
-                if let Err(error) = tls::accept(&conn) {
-                    let endpoint = if port == Port::Peer { "peer" } else { "client" };
-                    let fields =
-                        vec![("remote-addr", conn.peer().to_owned()), ("error", error.server_message())];
-                    m.slot.log("warn", format!("rejected connection on {endpoint} endpoint"), fields);
-                    continue;
-                }
-                match port {
-                    Port::Client => m.process.spawn(connection(m.clone(), conn)),
-                    _ => m.process.spawn(http::serve(m.clone(), conn, Bytes::new(), port)),
-                };
+            let accepting = pin!(accept(&m, port, listener));
+            match port {
+                Port::Client => drop(select(pin!(m.draining.changed_since(0)), accepting).await),
+                Port::Peer | Port::Metrics => accepting.await,
             }
         });
+    }
+}
+
+async fn accept(m: &Rc<Member>, port: Port, listener: Listener) {
+    if waits_until_ready(port, &m.config) {
+        m.published.changed_since(0).await;
+        listener.release();
+    }
+    while let Some(conn) = listener.accept().await {
+        if let Err(error) = tls::accept(&conn) {
+            let endpoint = if port == Port::Peer { "peer" } else { "client" };
+            let fields = vec![("remote-addr", conn.peer().to_owned()), ("error", error.server_message())];
+            m.slot.log("warn", format!("rejected connection on {endpoint} endpoint"), fields);
+            continue;
+        }
+        match port {
+            Port::Client => {
+                let (member, id) = (m.clone(), m.clients.add(&conn));
+                m.process.spawn(async move {
+                    connection(member.clone(), conn, id).await;
+                    member.clients.remove(id);
+                })
+            }
+            _ => m.process.spawn(http::serve(m.clone(), conn, Bytes::new(), port)),
+        };
     }
 }
 
@@ -146,11 +161,13 @@ struct ActiveCall {
     task: Task<()>,
 }
 
-async fn connection(m: Rc<Member>, conn: Conn) {
+/// Serves the client connection with this `id`.
+async fn connection(m: Rc<Member>, conn: Conn, id: u64) {
     let mut calls: BTreeMap<u32, ActiveCall> = BTreeMap::new();
     let (mut first, mut open_calls) = (true, 0);
     while let Some(frame) = conn.recv().await {
         if core::mem::take(&mut first) && http::looks_like_http(&frame.body) {
+            m.clients.set_http1(id);
             return http::serve(m, conn, frame.body, Port::Client).await;
         }
         m.metrics.client_received.add(frame.body.len() as u64);
@@ -173,6 +190,7 @@ async fn connection(m: Rc<Member>, conn: Conn) {
                         call.task.abort();
                     }
                 }
+                Frame::GoAway => {}
             }
         }
         // Forgetting finished calls only once their number may have doubled keeps the cost per frame constant.

@@ -24,6 +24,7 @@ mod propose;
 mod raft_loop;
 mod read_index;
 mod shared;
+mod shutdown;
 mod slot;
 mod slow_operations;
 mod status;
@@ -33,6 +34,7 @@ pub(crate) use bootstrap::meta_number;
 pub use event::MemberEvent;
 pub(crate) use propose::{ApplyResponse, ApplyResult, LEASE_COST, put_cost, txn_cost};
 pub(crate) use shared::Shared;
+pub use shutdown::ShutdownSignal;
 pub use slot::LogLine;
 pub(crate) use slot::Slot;
 pub use status::{EntryView, FollowerView, MemberStatus};
@@ -132,6 +134,9 @@ pub(crate) struct Member {
     pub sync_wake: Notify,
     /// Notified once the member has published its name and client URLs.
     pub published: Notify,
+    /// Notified once a graceful shutdown has begun.
+    pub draining: Notify,
+    pub clients: shutdown::ClientConnections,
     /// The consistent index written with the last commit.
     consistent_index: Cell<u64>,
     /// The index of the newest `.snap` file.
@@ -206,6 +211,8 @@ impl Member {
             lease_wake: Notify::default(),
             sync_wake: Notify::default(),
             published: Notify::default(),
+            draining: Notify::default(),
+            clients: shutdown::ClientConnections::default(),
             consistent_index: Cell::new(consistent),
             snapshot_index: Cell::new(crate::snap::last_index(&shared.sim.disk(slot.process.name()))),
             durable_index: Cell::new(consistent),

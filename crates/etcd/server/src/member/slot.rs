@@ -9,6 +9,7 @@ use sim::history::Position;
 use sim::{Process, Time};
 use std::collections::VecDeque;
 use std::rc::Rc;
+use trace::Shutdown;
 use wire::etcdserverpb::Metadata;
 
 /// Maximum number of log lines kept per member.
@@ -44,14 +45,17 @@ pub(crate) struct Slot {
     /// Why the member exited by itself since its last start.
     pub exit_reason: RefCell<Option<ExitReason>>,
     pub exited: Notify,
+    /// The progress of a graceful shutdown since the last start.
+    pub shutdown: Cell<Option<Shutdown>>,
     pub lines: RefCell<VecDeque<LogLine>>,
     pub sink: RefCell<Option<LogSink>>,
 }
 
 impl Slot {
     pub fn new(process: Process) -> Slot {
-        let (config, outgoing, ids, position, running, exit_reason, exited, lines, sink) = Default::default();
-        Slot { process, config, outgoing, ids, position, running, exit_reason, exited, lines, sink }
+        let (config, outgoing, ids, position, running, exit_reason, exited, shutdown, lines, sink) =
+            Default::default();
+        Slot { process, config, outgoing, ids, position, running, exit_reason, exited, shutdown, lines, sink }
     }
 
     pub fn log(&self, level: &'static str, text: impl Into<String>, fields: Vec<(&'static str, String)>) {

@@ -6,5 +6,6 @@ mod common;
 mod faults;
 mod members;
 mod recovery;
+mod shutdown;
 mod startup;
 mod storage;

@@ -182,7 +182,9 @@ fn member_row(props: &Props, run: &WorkloadRun, member: &Member) -> Html {
         }
     };
     let mut actions = Action::available(network, member);
-    actions.retain(|action| run.phase == RunPhase::Running && !run.random_faults && *action != Action::Lead);
+    actions.retain(|action| {
+        run.phase == RunPhase::Running && !run.random_faults && !matches!(action, Action::Stop | Action::Lead)
+    });
     // Each button keeps its place when it turns into its opposite.
     actions.sort_by_key(|action| match action {
         Action::Isolate | Action::Reconnect => 0,

@@ -58,10 +58,20 @@ fn add_member(out: &mut Cluster, world: &World, listed: &RosterEntry, on_disk: O
     let client_url = slot.map(Slot::client_url).unwrap_or_default();
     let status = slot.and_then(|slot| slot.etcd.status(slot.index, MAX_LOG_ENTRIES));
     out.processes.extend(slot.map(|slot| row(&slot.etcd.process(slot.index), status.is_some())));
+    let shutdown = slot.and_then(|slot| slot.etcd.shutdown(slot.index));
     let Some(s) = status else {
         let (startup, role, on_disk) =
             (startup(world, listed), RaftRole::Stopped, on_disk.cloned().unwrap_or_default());
-        return out.members.push(Member { name, id, client_url, standing, startup, role, ..on_disk });
+        return out.members.push(Member {
+            name,
+            id,
+            client_url,
+            standing,
+            startup,
+            shutdown,
+            role,
+            ..on_disk
+        });
     };
     let role = match s.role {
         _ if !s.alive => RaftRole::Stopped,
@@ -78,6 +88,7 @@ fn add_member(out: &mut Cluster, world: &World, listed: &RosterEntry, on_disk: O
         client_url,
         standing,
         startup: Startup::Possible,
+        shutdown,
         role,
         term: s.term,
         vote: s.vote,

@@ -22,6 +22,11 @@ fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
         Outlook::Held { leader } => {
             say!(t, msg::RAFT_THEN_HELD, leader)
         }
+        Outlook::Election if let Some((leader, transfer)) = network.handover_after(faults) => {
+            let is_certain = transfer == Transfer::Succeeds;
+            let key = if is_certain { msg::RAFT_THEN_HANDOVER } else { msg::RAFT_THEN_HANDOVER_UNCERTAIN };
+            say!(t, key, leader = leader.name)
+        }
         Outlook::Election if degraded => t.s(msg::RAFT_THEN_ELECTION_DEGRADED).into(),
         Outlook::Election => t.s(msg::RAFT_THEN_ELECTION).into(),
         Outlook::Starting => t.s(msg::RAFT_THEN_STARTING).into(),
@@ -36,6 +41,7 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
         Action::Isolate => say!(t, msg::RAFT_IF_ISOLATE, name),
         Action::Reconnect => say!(t, msg::RAFT_IF_RECONNECT, name),
         Action::Crash => say!(t, msg::RAFT_IF_CRASH, name),
+        Action::Stop => say!(t, msg::RAFT_IF_STOP, name),
         Action::Restart => say!(t, msg::RAFT_IF_RESTART, name),
         Action::Pause => say!(t, msg::RAFT_IF_PAUSE, name),
         Action::Resume => say!(t, msg::RAFT_IF_RESUME, name),

@@ -44,6 +44,8 @@ pub enum Action {
     Reconnect,
     /// Kills its process.
     Crash,
+    /// Shuts its process down gracefully.
+    Stop,
     /// Starts its process again.
     Restart,
     /// Suspends its process.
@@ -63,8 +65,9 @@ impl Action {
             RaftRole::Stopped if m.startup == Startup::Underway => vec![link, Action::Crash],
             RaftRole::Stopped => vec![Action::Restart, link],
             _ if network.is_paused(m) => vec![Action::Resume, Action::Crash, link],
-            RaftRole::Follower => vec![link, Action::Crash, Action::Pause, Action::Lead],
-            _ => vec![link, Action::Crash, Action::Pause],
+            _ if m.is_shutting_down() => vec![link, Action::Crash],
+            RaftRole::Follower => vec![link, Action::Crash, Action::Stop, Action::Pause, Action::Lead],
+            _ => vec![link, Action::Crash, Action::Stop, Action::Pause],
         };
         actions.retain(|action| *action != link || network.cluster.members.len() > 1);
         actions
@@ -76,6 +79,7 @@ impl Action {
             Action::Isolate => "isolate",
             Action::Reconnect => "reconnect",
             Action::Crash => "crash",
+            Action::Stop => "stop",
             Action::Restart => "restart",
             Action::Pause => "pause",
             Action::Resume => "resume",
@@ -89,6 +93,7 @@ impl Action {
             Action::Isolate => msg::FAULT_ISOLATE,
             Action::Reconnect => msg::FAULT_RECONNECT,
             Action::Crash => msg::FAULT_CRASH,
+            Action::Stop => msg::FAULT_STOP,
             Action::Restart => msg::FAULT_RESTART,
             Action::Pause => msg::FAULT_PAUSE,
             Action::Resume => msg::FAULT_RESUME,
@@ -104,6 +109,7 @@ impl Action {
                 network.others(m).map(|peer| set_link(m, peer, self == Action::Isolate)).collect()
             }
             Action::Crash => vec![Fault::Crash { process }],
+            Action::Stop => vec![Fault::Stop { process }],
             Action::Restart => vec![Fault::Restart { process }],
             Action::Pause => vec![Fault::Pause { process }],
             Action::Resume => vec![Fault::Resume { process }],

@@ -85,6 +85,10 @@ impl Situation<'_> {
         let members = self.network.cluster.members.iter();
         let mut members: Vec<_> =
             members.filter(|m| m.standing != Standing::Learner && m.role != RaftRole::Stopped).collect();
+        if let Some(first) = members.first().filter(|_| members.iter().all(|m| m.is_shutting_down())) {
+            return Err(no(Reason::ShuttingDown(first.name.clone())));
+        }
+        members.retain(|m| !m.is_shutting_down());
         if let Some(server) = server {
             let connections = server.with_server(ApiServer::etcd_connections).unwrap_or_default();
             members.retain(|m| {
@@ -143,6 +147,11 @@ impl Situation<'_> {
             Reason::Held,
         )?;
         let cluster = self.network.cluster;
+        // The leader or the quorum is about to go.
+        if let Some(member) = cluster.members.iter().find(|m| m.is_shutting_down()) {
+            let lasts = matches!(self.network.outlook_after(&[]), Outlook::Commits { .. });
+            doubt(!lasts, Reason::ShuttingDown(member.name.clone()))?;
+        }
         let has_slow_link =
             cluster.links.iter().any(|link| link.loss > 0 || Duration::from_nanos(link.delay) >= SLOW);
         let has_slow_disk = members.iter().any(|m| self.world.sim().disk(&m.name).fsync_latency() >= SLOW);
