@@ -27,6 +27,8 @@ macro_rules! reached {
 
 reached! {
     Crash "running members killed",
+    GracefulStop "graceful shutdowns finished",
+    Handover "leaders that handed over before they exited",
     LostWrite "files that lost their unsynced writes",
     TornWrite "files that kept part of their unsynced writes",
     Pause "tasks delayed by a pause",

@@ -48,6 +48,10 @@ fn interruption(rng: &Rng, fault: &Fault) -> Option<Fault> {
     let (at_ms, target) = match fault.kind {
         FaultKind::SnapshotCatchUp { target, .. } => (fault.at_ms + fault.duration_ms, target),
         FaultKind::SlowDisk { target, .. } => (fault.at_ms + fault.duration_ms / 2, target),
+        // The clients' watches keep a member draining for seven seconds, and then it hands over.
+        FaultKind::Stop { .. } => {
+            (fault.at_ms + pick(rng, &[0, 6995]), pick(rng, &[Target::Leader, Target::Follower(0)]))
+        }
         FaultKind::Compact { .. }
         | FaultKind::Defragment { .. }
         | FaultKind::AddMember { .. }
@@ -65,7 +69,7 @@ fn kind(rng: &Rng) -> FaultKind {
     let one = pick(rng, &[Target::Leader, follower]);
     let some = pick(rng, &[one, one, Target::LeaderMinority]);
     let target = pick(rng, &[some, some, Target::All]);
-    match rng.below(19) {
+    match rng.below(20) {
         0..=1 => FaultKind::Crash { target, after_append_us: None },
         2..=3 => FaultKind::Crash { target, after_append_us: Some(between(rng, 0, 2500)) },
         4 => FaultKind::Pause { target: some },
@@ -87,6 +91,7 @@ fn kind(rng: &Rng) -> FaultKind {
             FaultKind::SnapshotCatchUp { target, value_bytes: pick(rng, &[10, 10, 300, 8000]) }
         }
         16..=17 => FaultKind::Compact { keep: pick(rng, &[0, 1, 20]) },
+        18 => FaultKind::Stop { target },
         _ => FaultKind::Defragment { target },
     }
 }

@@ -5,11 +5,12 @@
 
 use crate::{Fault, FaultKind, InjectedFault, Monitor, Reached, Target, Violation};
 use collect::CollectTree;
-use etcd_server::{Cluster, ClusterConfig, ExitReason};
+use etcd_server::{Cluster, ClusterConfig, ExitReason, ShutdownSignal};
 use sim::{Duration, LinkState, Process, Sim};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use trace::Shutdown;
 
 /// Interval at which new members are started and exits are noticed.
 const RECONCILE_INTERVAL: Duration = Duration::from_millis(200);
@@ -21,6 +22,7 @@ const REORDERED: u32 = 200_000;
 /// The lasting effect of a fault on some members.
 enum Condition {
     Down,
+    Stopped,
     Paused,
     SlowDisk(Duration),
     /// Affects the links to the `peers` if `outbound` is set, and those from them if `inbound` is.
@@ -136,6 +138,9 @@ impl Injector {
         self.reconcile();
         self.request(&fault.kind, &members, end).await;
         if lasts {
+            if matches!(fault.kind, FaultKind::Stop { .. }) {
+                self.await_shutdown(&members).await;
+            }
             self.sim.sleep_until(end).await;
             self.conditions.borrow_mut().remove(&index);
         }
@@ -152,6 +157,7 @@ impl Injector {
         let (healthy, cut) = (LinkState::default(), LinkState { cut: true, ..LinkState::default() });
         let (target, condition) = match *kind {
             FaultKind::Crash { target, .. } => (target, Some(Condition::Down)),
+            FaultKind::Stop { target } => (target, Some(Condition::Stopped)),
             FaultKind::Pause { target } => (target, Some(Condition::Paused)),
             FaultKind::SlowDisk { target, fsync_ms } => (target, Some(Condition::SlowDisk(millis(fsync_ms)))),
             FaultKind::Partition { from, to, one_way } => {
@@ -180,6 +186,17 @@ impl Injector {
         (self.resolve(target), condition)
     }
 
+    /// Waits until members have exited, and counts those that finished their shutdown.
+    async fn await_shutdown(&self, slots: &[usize]) {
+        for slot in slots {
+            self.cluster.process(*slot).exited().await;
+            if let Some(Shutdown::Finished { successor }) = self.cluster.shutdown(*slot) {
+                self.monitor.count(Reached::GracefulStop);
+                successor.inspect(|_| self.monitor.count(Reached::Handover));
+            }
+        }
+    }
+
     /// Waits until a member's log grows, or for a short while if it does not.
     async fn next_append(&self, slot: usize) {
         let last_index = || self.cluster.status(slot, 0).map(|status| status.last_index);
@@ -202,6 +219,9 @@ impl Injector {
             if down && process.alive() {
                 self.cluster.crash(slot);
                 self.monitor.count(Reached::Crash);
+            } else if own().any(|c| matches!(c, Condition::Stopped)) {
+                // Each round sends the signal again, which must have no effect.
+                self.cluster.shut_down(slot, ShutdownSignal::Terminate);
             } else if obstacles.contains(&slot) {
                 self.cluster.stop(slot);
             } else if !down && !process.alive() && members.contains_key(&slot) {

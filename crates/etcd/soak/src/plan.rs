@@ -69,6 +69,8 @@ pub enum FaultKind {
     /// Kills members, which lose or tear their unsynced writes, and restarts them afterwards. With
     /// `after_append_us`, the crash comes that many microseconds after the first of them next appends to its log.
     Crash { target: Target, after_append_us: Option<u32> },
+    /// Shuts members down gracefully, like SIGTERM, and restarts them once they have exited and the fault has ended.
+    Stop { target: Target },
     /// Suspends members, like SIGSTOP.
     Pause { target: Target },
     /// Cuts the links from some members to others, and back unless `one_way` is set. On one side, [`Target::All`]
@@ -192,6 +194,7 @@ impl Fault {
         let targets = match self.kind {
             Partition { from, to, .. } => vec![from, to],
             Crash { target, .. }
+            | Stop { target }
             | Pause { target }
             | Loss { target, .. }
             | Duplication { target, .. }
