@@ -125,7 +125,7 @@ impl Program for ApiServerProgram {
     }
 
     fn stop(&self) {
-        self.process.stop();
+        self.server.borrow().iter().for_each(ApiServer::shut_down);
     }
 
     fn crash(&self) {

@@ -71,6 +71,8 @@ pub struct Health {
     storage_initialization_timeout: Duration,
     /// Whether etcd has responded to a probe since the start.
     pub etcd_checked: Cell<bool>,
+    /// Whether a graceful shutdown has begun, which fails the check `shutdown`.
+    pub is_shutting_down: Cell<bool>,
     /// Whether each modelled post-start hook has finished.
     pub hooks: RefCell<BTreeMap<&'static str, bool>>,
 }
@@ -92,6 +94,7 @@ impl Health {
             etcd_readiness: check(flags.etcd_readycheck_timeout),
             storage_initialization_timeout: flags.storage_initialization_timeout,
             etcd_checked: Cell::new(false),
+            is_shutting_down: Cell::new(false),
             hooks: RefCell::default(),
         }
     }
@@ -147,7 +150,7 @@ impl Health {
             out.push((if *hook { format!("poststarthook/{name}") } else { (*name).to_owned() }, done));
         }
         if ready {
-            out.push(("shutdown".to_owned(), true));
+            out.push(("shutdown".to_owned(), !self.is_shutting_down.get()));
         }
         out
     }

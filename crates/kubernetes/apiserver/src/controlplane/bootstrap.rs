@@ -117,6 +117,8 @@ fn is_listed(client: &LoopbackClient, line: &Line) -> bool {
 async fn register_server(plane: &Rc<ControlPlane>) {
     let ControlPlane { factory, loopback: client, hostname, .. } = &**plane;
     service_cidr::start(plane.clone()).await;
+    // A server that has crashed may have left its lease.
+    leases::stop_advertising(plane).await;
     // This hook is the last, and has not finished.
     let ready = plane.health.failing().iter().all(|check| check.ends_with("/bootstrap-controller"));
     if ready {
@@ -125,11 +127,12 @@ async fn register_server(plane: &Rc<ControlPlane>) {
         leases::advertise(plane).await;
     }
     let _ = leases::renew_peer_lease(factory, hostname).await;
-    client.env.process.spawn(leases::run_endpoint_leases(plane.clone(), ready));
+    let process = &client.env.process;
+    plane.renewals.borrow_mut().push(process.spawn(leases::run_endpoint_leases(plane.clone(), ready)));
     let identity = leases::Identity::new(&client.env, &factory.flags, hostname);
     let _ = identity.renew(client).await;
-    client.env.process.spawn(leases::run_identity_lease(client.clone(), identity));
-    client.env.process.spawn(leases::run_identity_lease_gc(client.clone()));
+    plane.renewals.borrow_mut().push(process.spawn(leases::run_identity_lease(client.clone(), identity)));
+    process.spawn(leases::run_identity_lease_gc(client.clone()));
 }
 
 /// Creates the object, retrying on transient errors: etcd may have no leader yet.

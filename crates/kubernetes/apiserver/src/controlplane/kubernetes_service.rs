@@ -44,9 +44,9 @@ pub fn https_port(flags: &Flags) -> EndpointPort {
 pub async fn reconcile_endpoints(
     client: &LoopbackClient,
     flags: &Flags,
-    ips: &[&str],
+    ips: &[String],
 ) -> Result<(), ApiError> {
-    let addresses = ips.iter().map(|ip| EndpointAddress::new().with_ip(*ip));
+    let addresses = ips.iter().map(|ip| EndpointAddress::new().with_ip(ip.as_str()));
     let mut subset = EndpointSubset::new().with_addresses(addresses).with_ports([https_port(flags)]);
     let metadata = ObjectMeta::named("default", NAME).with_labels([(SKIP_MIRROR, "true")]);
     let stored =
@@ -56,7 +56,10 @@ pub async fn reconcile_endpoints(
     if let Some(only) = endpoints.subsets().first().filter(|_| endpoints.subsets().len() == 1) {
         subset = only.clone().with_addresses(subset.addresses());
     }
-    client.update_if_changed(&stored, endpoints.with_subsets([&subset]).into(), MANAGER).await?;
+    // A subset without addresses is dropped, with its ports.
+    let subsets = Some(subset).filter(|_| !ips.is_empty());
+    client.update_if_changed(&stored, endpoints.with_subsets(&subsets).into(), MANAGER).await?;
+    let subset = subsets.unwrap_or_else(EndpointSubset::new);
 
     let slice =
         EndpointSlice::new().with_metadata(ObjectMeta::named("default", NAME)).with_address_type("IPv4");

@@ -68,32 +68,71 @@ fn master_leases(factory: &StorageFactory) -> Store {
     factory.internal("Endpoints", "apiServerIPInfo", "/masterleases")
 }
 
+fn master_lease_key(flags: &Flags) -> String {
+    format!("/masterleases/{}", flags.advertise_address)
+}
+
+fn peer_leases(factory: &StorageFactory) -> Store {
+    factory.internal("Endpoints", "apiServerPeerIPInfo", "/peerserverleases")
+}
+
+async fn delete_lease(store: &Store, key: &str) -> Result<Object, StorageError> {
+    store.delete(None, key, &Default::default(), None, async |_| Ok(())).await
+}
+
 async fn renew_master_lease(factory: &StorageFactory) -> Result<(), StorageError> {
-    let key = format!("/masterleases/{}", factory.flags.advertise_address);
+    let key = master_lease_key(&factory.flags);
     put_lease(&master_leases(factory), &key, Endpoints::new().with_subsets([own_subset(&factory.flags)]))
         .await
 }
 
 pub async fn renew_peer_lease(factory: &StorageFactory, hostname: &str) -> Result<(), StorageError> {
     let (flags, id) = (&factory.flags, identity(hostname));
-    let leases = factory.internal("Endpoints", "apiServerPeerIPInfo", "/peerserverleases");
     let lease = Endpoints::new()
         .with_metadata(ObjectMeta::new().with_labels([("apiserverIdentity", &id)]))
         .with_subsets([own_subset(flags).with_ports([kubernetes_service::https_port(flags)])]);
-    put_lease(&leases, &format!("/peerserverleases/{id}"), lease).await
+    put_lease(&peer_leases(factory), &format!("/peerserverleases/{id}"), lease).await
 }
 
 /// Renews the master lease, and publishes the holders of all master leases as the endpoints of the `kubernetes` Service
 /// (upstream's lease endpoint reconciler). A failure is retried in the next round.
 pub async fn advertise(ControlPlane { factory, loopback, .. }: &ControlPlane) {
     let _ = renew_master_lease(factory).await;
-    let listed = master_leases(factory).get_list(None, &RangeOptions::all("/masterleases", true)).await;
-    let leases = listed.map(|list| list.items).unwrap_or_default();
-    let subsets = leases.iter().map(|lease| lease.downcast::<Endpoints>().or_zero().subsets().first());
-    let ips: Vec<_> = subsets.map(|subset| subset.or_zero().addresses().first().or_zero().ip()).collect();
-    if !ips.is_empty() {
+    if let Some(ips) = lease_holders(factory).await.ok().filter(|ips| !ips.is_empty()) {
         let _ = kubernetes_service::reconcile_endpoints(loopback, &factory.flags, &ips).await;
     }
+}
+
+/// Returns the addresses in the master leases.
+async fn lease_holders(factory: &StorageFactory) -> Result<Vec<String>, StorageError> {
+    let leases =
+        master_leases(factory).get_list(None, &RangeOptions::all("/masterleases", true)).await?.items;
+    let subsets = leases.iter().map(|lease| lease.downcast::<Endpoints>().or_zero().subsets().first());
+    Ok(subsets.map(|subset| subset.or_zero().addresses().first().or_zero().ip().to_owned()).collect())
+}
+
+/// Deletes the master lease, if it exists, and publishes the remaining holders (`RemoveEndpoints`). After a failure,
+/// the lease expires by itself.
+pub async fn stop_advertising(ControlPlane { factory, loopback, health, .. }: &ControlPlane) {
+    if delete_lease(&master_leases(factory), &master_lease_key(&factory.flags)).await.is_ok()
+        && let Ok(ips) = lease_holders(factory).await
+        // Only the last server to shut down leaves the Service without endpoints.
+        && (!ips.is_empty() || health.is_shutting_down.get())
+    {
+        let _ = kubernetes_service::reconcile_endpoints(loopback, &factory.flags, &ips).await;
+    }
+}
+
+/// Deletes the three leases of a server that is shutting down. Gives up after two renewal intervals.
+pub async fn release(plane: &ControlPlane) {
+    let ControlPlane { factory, loopback, hostname, .. } = plane;
+    let id = identity(hostname);
+    let deletions = async {
+        let _ = delete_lease(&peer_leases(factory), &format!("/peerserverleases/{id}")).await;
+        let _ = loopback.delete(&Lease::new().with_metadata(ObjectMeta::named("kube-system", &id))).await;
+        stop_advertising(plane).await;
+    };
+    let _ = factory.env.sim.timeout(2 * RENEW_INTERVAL, deletions).await;
 }
 
 /// Renews the master and peer leases periodically. A server is not advertised until it has been ready once, nor

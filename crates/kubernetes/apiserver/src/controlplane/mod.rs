@@ -28,6 +28,7 @@ pub(crate) use loopback::LoopbackClient;
 use crate::healthz::Health;
 use crate::registry::{Registries, StorageFactory};
 use kube_client::SeriesRecorder;
+use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
 use storage::etcd3::{Compactor, HealthCheck};
@@ -48,6 +49,8 @@ pub(crate) struct ControlPlane {
     pub event_sink: kube_client::Client,
     pub health: Rc<Health>,
     pub hostname: String,
+    /// The tasks that renew this server's leases.
+    pub renewals: RefCell<Vec<sim::Task<()>>>,
 }
 
 impl ControlPlane {
@@ -64,6 +67,15 @@ impl ControlPlane {
         }
         process.spawn(crd_controller::run(self.loopback.clone()));
         process.spawn(bootstrap::run(self.clone()));
+    }
+
+    /// Deletes this server's leases, and removes it from the `kubernetes` Service (the pre-shutdown hooks).
+    pub async fn withdraw(&self) {
+        let renewals = self.renewals.take();
+        renewals.iter().for_each(sim::Task::abort);
+        if !renewals.is_empty() {
+            leases::release(self).await;
+        }
     }
 
     fn recorder(&self, controller: &str) -> SeriesRecorder {

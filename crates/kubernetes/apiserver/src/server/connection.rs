@@ -31,6 +31,7 @@ async fn serve(server: Rc<ApiServer>, conn: Conn) {
                 conn.close();
                 return;
             }
+            Ok(Some(_)) if !server.lifecycle.accepts_requests() => return conn.close(),
             Ok(Some(req)) => {
                 let ctx = next_ctx.take().unwrap_or_else(|| {
                     let request = trace::Request::http(&req.method, &req.target);

@@ -27,7 +27,7 @@ pub const FILTERS: &[(&str, bool)] = &[
     ("WithLatencyTrackers", false),
     ("WithHTTPLogging", false),
     ("WithCacheControl", true),
-    ("WithWaitGroup", false),
+    ("WithWaitGroup", true),
     ("WithRequestDeadline", true),
     ("WithTimeoutForNonLongRunningRequests", true),
     ("WithWarningRecorder", true),
@@ -91,6 +91,7 @@ pub(super) async fn handle(
     };
     let mutating = !["get", "list", "watch"].contains(&call.info.verb.as_str());
     let long_running = call.info.long_running();
+    let _active = (!long_running).then(|| server.lifecycle.begin_request());
     server.count_inflight(mutating, long_running, 1);
     let reply = match deadline(&call) {
         Err(e) => Some(Err(e)),

@@ -7,6 +7,7 @@ mod impersonation;
 mod metrics;
 mod nonresource;
 mod routes;
+mod shutdown;
 
 use crate::admission;
 use crate::authentication::Authenticator;
@@ -35,6 +36,8 @@ pub struct ApiServer {
     health: Rc<Health>,
     encryption: Rc<EncryptionConfig>,
     flow_schemas: flow_control::FlowSchemas,
+    control_plane: Rc<ControlPlane>,
+    lifecycle: shutdown::Lifecycle,
 }
 
 impl ApiServer {
@@ -93,8 +96,15 @@ impl ApiServer {
             registries: registries.clone(),
             hooks: hooks.clone(),
         });
-        let control_plane =
-            Rc::new(ControlPlane { factory, loopback, event_sink, health: health.clone(), hostname });
+        let renewals = Default::default();
+        let control_plane = Rc::new(ControlPlane {
+            factory,
+            loopback,
+            event_sink,
+            health: health.clone(),
+            hostname,
+            renewals,
+        });
 
         let listener = sim.net().listen(&process, &address);
         tls::secure(&listener, tls::ServerConfig::kubernetes());
@@ -115,8 +125,10 @@ impl ApiServer {
             health,
             encryption,
             flow_schemas: flow_control::FlowSchemas::default(),
+            control_plane: control_plane.clone(),
+            lifecycle: shutdown::Lifecycle::new(),
         });
-        process.spawn(connection::accept(server.clone(), listener));
+        server.lifecycle.listener.set(Some(process.spawn(connection::accept(server.clone(), listener))));
         control_plane.start();
         Ok(server)
     }
