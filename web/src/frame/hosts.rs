@@ -50,6 +50,12 @@ pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
         }
     };
     html! {
-        <><h3>{ t.s(msg::HOST_TITLE) }</h3><ul class="hosts">{ for cluster.hosts.iter().map(row) }</ul></>
+        <>
+            <h3>{ t.s(msg::HOST_TITLE) }</h3>
+            <ul class="hosts">{ for cluster.hosts.iter().map(row) }</ul>
+            if cluster.members.len() > 1 && !cluster.apiservers.is_empty() {
+                <p class="label">{ t.s(msg::HOST_ALL_MEMBERS) }</p>
+            }
+        </>
     }
 }
