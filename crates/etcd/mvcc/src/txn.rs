@@ -150,18 +150,6 @@ pub fn is_serializable(r: &TxnRequest) -> bool {
         .all(|op| matches!(&op.request, Some(Request::RequestRange(r)) if r.serializable))
 }
 
-/// Removes the reads from a transaction. Members do this if no local client is waiting for the response.
-pub fn remove_needless_ranges(r: &mut TxnRequest) {
-    for ops in [&mut r.success, &mut r.failure] {
-        ops.retain(|op| !matches!(op.request, Some(Request::RequestRange(_))));
-        for op in ops {
-            if let Some(Request::RequestTxn(t)) = &mut op.request {
-                remove_needless_ranges(t);
-            }
-        }
-    }
-}
-
 fn branch(r: &TxnRequest, holds: bool) -> &[RequestOp] {
     if holds { &r.success } else { &r.failure }
 }

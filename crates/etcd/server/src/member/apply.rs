@@ -137,7 +137,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) -> Result<(), ExitReason> {
     let cost = quota_cost(&req);
     let apply = || {
         let before = m.store.borrow().revision();
-        let outcome = execute(m, req, e.index, has_waiter);
+        let outcome = execute(m, req, e.index);
         advance_history(m, &e, None);
         m.shared.record_changes(id, &m.store.borrow(), before, m.slot.position.get());
         outcome
@@ -266,9 +266,8 @@ fn notify_waiter(m: &Member, id: u64, outcome: super::ApplyResult) {
     }
 }
 
-/// Executes a request against the store. `needs_response` is true if a local client is waiting for the
-/// result.
-fn execute(m: &Member, req: InternalRaftRequest, index: u64, needs_response: bool) -> super::ApplyResult {
+/// Executes a request against the store.
+fn execute(m: &Member, req: InternalRaftRequest, index: u64) -> super::ApplyResult {
     let corrupt = alarm_raised(m, AlarmType::Corrupt);
     let full = alarm_raised(m, AlarmType::NoSpace);
     let mut s = m.store.borrow_mut();
@@ -293,12 +292,10 @@ fn execute(m: &Member, req: InternalRaftRequest, index: u64, needs_response: boo
         admit(0)?;
         return s.delete_range(r).map(ApplyResponse::DeleteRange);
     }
-    if let Some(mut r) = req.txn {
-        admit(txn_cost(&r))?;
-        if !needs_response {
-            mvcc::txn::remove_needless_ranges(&mut r);
-        }
-        return s.txn(&r).map(ApplyResponse::Txn);
+    if let Some(r) = &req.txn {
+        admit(txn_cost(r))?;
+        // A range can fail the transaction, so it matters even if no client waits for the response.
+        return s.txn(r).map(ApplyResponse::Txn);
     }
     if let Some(r) = &req.compaction {
         admit(0)?;
