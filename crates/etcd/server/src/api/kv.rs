@@ -6,7 +6,7 @@ use crate::member::{ApplyResponse, Member, put_cost, txn_cost};
 use sim::Ctx;
 use std::rc::Rc;
 use wire::etcdserverpb::*;
-use wire::rpc::{Code, Status};
+use wire::rpc::{Code, Status, errors};
 
 /// Returns the error for an apply result that does not match its request, which indicates a bug.
 pub(super) fn unexpected_result() -> Status {
@@ -24,6 +24,9 @@ pub(super) async fn range(
     ctx: Option<Ctx>,
     r: RangeRequest,
 ) -> Result<RangeResponse, Status> {
+    if m.is_learner() && !r.serializable {
+        return Err(errors::NOT_SUPPORTED_FOR_LEARNER.into());
+    }
     mvcc::validate::range_request(&r)?;
     let caller = &m.auth_info(credentials).await?;
     let mut resp = super::range::range(m, caller, ctx, &r, false).await?.remove(0);

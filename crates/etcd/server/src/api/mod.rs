@@ -262,9 +262,6 @@ async fn run(mut call: Call, timeout: Option<Duration>) {
 async fn dispatch(call: &mut Call) -> Result<(), Status> {
     let path = call.path.clone();
     let m = call.m.clone();
-    if path == "/etcdserverpb.Auth/Authenticate" {
-        return call.unary(|_, r| auth::authenticate(&m, r)).await;
-    }
     let learner_methods = ["KV/Range", "Maintenance/Status", "Maintenance/Snapshot"];
     if m.is_learner() && !learner_methods.iter().any(|p| path.ends_with(p)) {
         return Err(errors::NOT_SUPPORTED_FOR_LEARNER.into());
@@ -272,6 +269,7 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
     // These calls validate the request first, or identify the caller again for each message.
     let credentials = &call.credentials.clone();
     match path.as_str() {
+        "/etcdserverpb.Auth/Authenticate" => call.unary(|_, r| auth::authenticate(&m, r)).await,
         "/etcdserverpb.KV/Range" => call.unary(|ctx, r| kv::range(&m, credentials, ctx, r)).await,
         "/etcdserverpb.KV/RangeStream" => kv::range_stream(call).await,
         "/etcdserverpb.KV/Put" => call.unary(|ctx, r| kv::put(&m, credentials, ctx, r)).await,
