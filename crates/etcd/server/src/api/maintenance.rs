@@ -154,9 +154,10 @@ pub(super) async fn snapshot(call: &mut Call, caller: &AuthInfo) -> Result<(), S
     let sum = file.split_off(file.len() - Sha256::output_size());
     let chunks = (0..file.len()).step_by(CHUNK).map(|at| file.slice(at..file.len().min(at + CHUNK)));
     let version = m.storage_version().unwrap_or_default();
-    let mut left = (file.len() + sum.len()) as u64;
+    let mut left = file.len() as u64;
     for blob in chunks.chain([sum]) {
-        left -= blob.len() as u64;
+        // The count leaves out the checksum.
+        left = left.saturating_sub(blob.len() as u64);
         call.send(
             &SnapshotResponse { header: None, remaining_bytes: left, blob, version: version.clone() },
             None,
