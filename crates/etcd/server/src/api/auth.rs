@@ -96,9 +96,12 @@ pub(super) async fn authenticate(
     }
 }
 
-fn hash_password(m: &Member, password: &str) -> String {
+fn hash_password(m: &Member, password: &str) -> Result<String, Status> {
+    if password.len() > password::MAX_LEN {
+        return Err(Status::new(Code::Unknown, "bcrypt: password length exceeds 72 bytes"));
+    }
     let rng = m.sim.rng(&format!("salt/{}", m.name()));
-    password::hash(password, core::array::from_fn(|_| rng.below(256) as u8))
+    Ok(password::hash(password, core::array::from_fn(|_| rng.below(256) as u8)))
 }
 
 pub(super) async fn dispatch(call: &mut Call, caller: &AuthInfo) -> Result<(), Status> {
@@ -144,7 +147,7 @@ pub(super) async fn dispatch(call: &mut Call, caller: &AuthInfo) -> Result<(), S
         "UserAdd" => {
             call.unary(|ctx, mut r: AuthUserAddRequest| async move {
                 if !r.options.is_some_and(|o| o.no_password) {
-                    r.hashed_password = hash_password(m, &core::mem::take(&mut r.password));
+                    r.hashed_password = hash_password(m, &core::mem::take(&mut r.password))?;
                 }
                 let req = InternalRaftRequest { auth_user_add: Some(r), ..Default::default() };
                 propose(m, caller, ctx, req).await?;
@@ -155,7 +158,7 @@ pub(super) async fn dispatch(call: &mut Call, caller: &AuthInfo) -> Result<(), S
         "UserChangePassword" => {
             call.unary(|ctx, mut r: AuthUserChangePasswordRequest| async move {
                 if !r.password.is_empty() {
-                    r.hashed_password = hash_password(m, &core::mem::take(&mut r.password));
+                    r.hashed_password = hash_password(m, &core::mem::take(&mut r.password))?;
                 }
                 let req = InternalRaftRequest { auth_user_change_password: Some(r), ..Default::default() };
                 propose(m, caller, ctx, req).await?;

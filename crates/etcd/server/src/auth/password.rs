@@ -7,6 +7,8 @@ use bytes::Bytes;
 
 /// `--bcrypt-cost`
 const COST: u32 = 10;
+/// The number of bytes of a password that bcrypt uses.
+pub(crate) const MAX_LEN: usize = 72;
 const SALT: usize = 16;
 /// bcrypt drops the last of the 24 bytes.
 const DIGEST: usize = 23;
@@ -23,7 +25,7 @@ fn bcrypt(cost: u32, salt: &[u8], password: &[u8]) -> [u8; 24] {
     // bcrypt uses the NUL-terminated password, truncated to 72 bytes.
     let mut key = password.to_vec();
     key.push(0);
-    key.truncate(72);
+    key.truncate(MAX_LEN);
     let mut cipher: Blowfish = Blowfish::bc_init_state();
     cipher.salted_expand_key(salt, &key);
     for _ in 0..1u32 << cost {
