@@ -61,6 +61,7 @@ fn install(m: &Member, snapshot: &Snapshot) {
     *m.membership.borrow_mut() = Membership::restore(backend.rows());
     *m.alarms.borrow_mut() = stored_alarms(backend.rows());
     *m.conf_state.borrow_mut() = meta.conf_state.clone();
+    m.raft.committed.set(m.raft.committed.get().max(meta.index));
     m.raft.applied.set(meta.index);
     m.raft.applied_term.set(meta.term);
     // A leader that has just restarted can have entries in its backend that it does not know to be committed yet.

@@ -3,7 +3,7 @@
 use crate::common::*;
 use etcd_server::wal::{SEGMENT_BYTES, Wal};
 use sim::Duration;
-use wire::etcdserverpb::MemberAddRequest;
+use wire::etcdserverpb::{MemberAddRequest, StatusRequest};
 use wire::raftpb::HardState;
 
 fn put_many(w: &World, count: usize) {
@@ -46,6 +46,23 @@ fn entries_in_a_snapshot_beyond_its_index_are_not_applied_again() {
     assert!(w.cluster.status(behind, 0).unwrap().first_index > 20);
     assert_eq!(w.cluster.status(behind, 0).unwrap().revision, 23);
     assert_hashes_match(&w);
+}
+
+#[test]
+fn a_snapshot_from_the_leader_counts_as_committed() {
+    let mut w = World::with_flags(1, 3, "--snapshot-catchup-entries=1");
+    let leader = w.cluster.leader().unwrap();
+    let behind = (leader + 1) % 3;
+    let names = [leader, behind].map(|member| w.cluster.process(member).name().to_owned());
+    w.client = member_client(&w, leader);
+    w.sim.net().cut(&names[0], &names[1]);
+    put_many(&w, 120);
+    w.sim.net().heal(&names[0], &names[1]);
+    w.settle();
+    assert!(w.cluster.status(behind, 0).unwrap().first_index > 120);
+    let client = member_client(&w, behind);
+    let status = w.block(async move { client.status(None, StatusRequest {}).await }).unwrap();
+    assert_eq!(status.raft_index, status.raft_applied_index);
 }
 
 #[test]
