@@ -33,13 +33,12 @@ const LOG_COMPACTION_INTERVAL: u64 = 100;
 
 pub(super) async fn tick_loop(m: Rc<Member>) {
     let ticks = m.config.election_ticks();
-    // Fast-forward the first election (`--initial-election-tick-advance`).
-    let advance = m.config.flags.on("initial-election-tick-advance");
-    if advance && m.peer_urls().is_empty() {
+    // Fast-forward the first election (etcd `adjustTicks`). A single member does so regardless of the flag.
+    if m.peer_urls().is_empty() {
         for _ in 0..ticks - 1 {
             m.node.borrow_mut().tick();
         }
-    } else if advance {
+    } else if m.config.flags.on("initial-election-tick-advance") {
         let m = m.clone();
         let process = m.process.clone();
         process.spawn(async move {
