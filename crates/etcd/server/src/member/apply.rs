@@ -145,7 +145,11 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) -> Result<(), ExitReason> {
     };
     let outcome = in_stages(m, &e, traced, has_waiter, apply).await;
     mark_applied(m, &e);
-    m.report_if_slow(start, "", || super::EntryView::new(&e).summary);
+    let request = || super::EntryView::new(&e).summary;
+    m.report_if_slow(start, "", request);
+    if let Some(error) = outcome.as_ref().err().and_then(logged_error) {
+        m.slot.log("warn", "failed to apply request", vec![("request", request()), ("error", error.into())]);
+    }
     if outcome.is_ok() && !m.has_space(cost) {
         m.process.spawn(report_no_space(m.clone(), id));
     } else {
@@ -153,6 +157,21 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) -> Result<(), ExitReason> {
     }
     m.wake_watchers();
     Ok(())
+}
+
+/// Returns the text that the log has for a failed request, which is that of the error before it was mapped to a gRPC
+/// status (etcd `WarnOfFailedRequest`). A compacted revision does not count as a failure.
+fn logged_error(status: &Status) -> Option<&'static str> {
+    let texts = [
+        (errors::FUTURE_REV, "mvcc: required revision is a future revision"),
+        (errors::KEY_NOT_FOUND, errors::KEY_NOT_FOUND.text),
+        (errors::LEASE_NOT_FOUND, "lease not found"),
+        (errors::LEASE_EXIST, "lease already exists"),
+        (errors::LEASE_TTL_TOO_LARGE, "too large lease TTL"),
+        (errors::NO_SPACE, "etcdserver: no space"),
+        (errors::CORRUPT, errors::CORRUPT.text),
+    ];
+    texts.into_iter().find(|(error, _)| status.is(*error)).map(|(_, text)| text)
 }
 
 /// Records that the store has applied an entry.

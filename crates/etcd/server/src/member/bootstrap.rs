@@ -34,6 +34,11 @@ const BOOTSTRAP_TIMEOUT: Duration = Duration::from_secs(1);
 /// How long a joining member waits for each peer's member list.
 const JOIN_TIMEOUT: Duration = Duration::from_secs(10);
 
+/// The highest `--max-request-bytes` that starts without a warning.
+const RECOMMENDED_REQUEST_BYTES: u64 = 10 << 20;
+/// The highest `--quota-backend-bytes` that starts without a warning.
+const RECOMMENDED_QUOTA_BYTES: u64 = 8 << 30;
+
 /// How a member came by its identity.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {
@@ -60,6 +65,7 @@ pub(super) async fn bootstrap(
     slot: &Slot,
     config: &MemberConfig,
 ) -> Result<Bootstrapped, ExitReason> {
+    warn_of_high_limits(slot, config);
     let disk = shared.sim.disk(slot.process.name());
     let mut backend = DiskBackend::open(&disk).map_err(|e| ExitReason::Backend(e.to_string()))?;
     backend.create_file();
@@ -118,6 +124,22 @@ pub(super) async fn bootstrap(
     log_ids(slot, "starting local member", ids);
     let wal = Wal::create(&disk, ids).await;
     Ok(Bootstrapped { origin, ids, wal, storage: MemoryStorage::new(), backend, membership, initial_members })
+}
+
+/// Logs the limits that are above etcd's recommendations. They apply nevertheless.
+fn warn_of_high_limits(slot: &Slot, config: &MemberConfig) {
+    let (request, quota) = (config.max_request_bytes, config.quota_backend_bytes);
+    if request > RECOMMENDED_REQUEST_BYTES {
+        slot.log(
+            "warn",
+            "exceeded recommended request limit",
+            vec![("max-request-bytes", request.to_string())],
+        );
+    }
+    // `u64::MAX` stands for no quota.
+    if quota > RECOMMENDED_QUOTA_BYTES && quota != u64::MAX {
+        slot.log("warn", "quota exceeds the maximum value", vec![("quota-size-bytes", quota.to_string())]);
+    }
 }
 
 /// Reports whether a version is of a later minor release than this one.

@@ -11,7 +11,7 @@ use mvcc::Bucket;
 use prost::Message as _;
 use sim::{Ctx, Time};
 use wire::raftpb::*;
-use wire::rpc::{Status, errors};
+use wire::rpc::{Error, Status, errors};
 
 /// How long a peer must have been connected to count as healthy.
 const HEALTH_INTERVAL: Duration = Duration::from_secs(5);
@@ -56,6 +56,23 @@ impl Member {
         members.voters().filter(|m| is_healthy(&m.id)).count()
     }
 
+    fn too_few_started(&self, operation: &str) -> Status {
+        self.reject(operation, "not enough healthy members", errors::MEMBER_NOT_ENOUGH_STARTED)
+    }
+
+    fn too_few_connected(&self, operation: &str, peers: &str) -> Status {
+        let reason =
+            format!("local member has not been connected to {peers} peers, reconfigure breaks active quorum");
+        self.reject(operation, &reason, errors::UNHEALTHY)
+    }
+
+    /// Logs why `--strict-reconfig-check` rejects a change, and returns the status for the client.
+    fn reject(&self, operation: &str, reason: &str, error: Error) -> Status {
+        let fields = vec![("local-member-id", format!("{:x}", self.id)), ("error", error.text.to_owned())];
+        self.slot.log("warn", format!("rejecting member {operation} request; {reason}"), fields);
+        error.as_sent()
+    }
+
     /// Checks that adding a member would not lose quorum.
     pub(crate) fn may_add(&self, learner: bool) -> Result<(), Status> {
         if !self.config.flags.on("strict-reconfig-check") {
@@ -64,10 +81,10 @@ impl Member {
         let voters = self.membership.borrow().voters().count();
         let started = self.membership.borrow().started();
         if !learner && started < quorum(voters + 1) && !(started == 1 && voters == 1) {
-            return Err(errors::MEMBER_NOT_ENOUGH_STARTED.as_sent());
+            return Err(self.too_few_started("add"));
         }
         if voters > 1 && self.healthy_voters() < quorum(voters + 1) {
-            return Err(errors::UNHEALTHY.into());
+            return Err(self.too_few_connected("add", "majority"));
         }
         Ok(())
     }
@@ -83,12 +100,12 @@ impl Member {
         let others = members.voters().filter(|m| m.id != id);
         let (all, started) = others.fold((0, 0), |(n, s), m| (n + 1, s + usize::from(!m.name.is_empty())));
         if started < quorum(all) {
-            return Err(errors::MEMBER_NOT_ENOUGH_STARTED.as_sent());
+            return Err(self.too_few_started("remove"));
         }
         let down = id != self.id && self.peers.borrow().get(&id).is_none_or(|p| p.active_since.is_none());
         let voters = members.voters().count();
         if !down && self.healthy_voters().saturating_sub(1) < quorum(voters - 1) {
-            return Err(errors::UNHEALTHY.into());
+            return Err(self.too_few_connected("remove", "all"));
         }
         Ok(())
     }
@@ -106,7 +123,7 @@ impl Member {
         if self.config.flags.on("strict-reconfig-check")
             && members.started() + 1 < quorum(members.voters().count() + 1)
         {
-            return Err(errors::MEMBER_NOT_ENOUGH_STARTED.as_sent());
+            return Err(self.too_few_started("promote"));
         }
         Ok(())
     }

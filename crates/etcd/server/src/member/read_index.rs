@@ -13,6 +13,7 @@ use core::cell::RefCell;
 use core::time::Duration;
 use futures::channel::oneshot;
 use futures::{FutureExt, pin_mut};
+use gocompat::time::format_std_duration;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use trace::Safeguard;
@@ -113,8 +114,13 @@ async fn current_index(m: &Member) -> Result<ConfirmedRead, Status> {
             },
             read = response => return Ok(read),
             _ = first_commit => {}
-            () = retry => {}
+            () = retry => {
+                let fields = vec![("retry-timeout", format_std_duration(RETRY_INTERVAL))];
+                m.slot.log("warn", "waiting for ReadIndex response took too long, retrying", fields);
+            }
             () = timeout => {
+                let text = "timed out waiting for read index response (local node might have slow network)";
+                m.slot.log("warn", text, vec![("timeout", format_std_duration(m.config.request_timeout()))]);
                 m.metrics.slow_read_indexes.inc();
                 return Err(errors::TIMEOUT.into());
             }
