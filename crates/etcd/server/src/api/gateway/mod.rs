@@ -24,7 +24,7 @@ use wire::spans::{Message, message};
 pub(super) const MARKER: &str = "grpcgateway-accept";
 
 /// Maps paths under `/v3/` to gRPC methods. An empty method is not modelled here.
-const PATHS: [(&str, &str); 47] = [
+const PATHS: [(&str, &str); 51] = [
     ("auth/authenticate", "Auth/Authenticate"),
     ("auth/disable", "Auth/AuthDisable"),
     ("auth/enable", "Auth/AuthEnable"),
@@ -48,6 +48,10 @@ const PATHS: [(&str, &str); 47] = [
     ("cluster/member/remove", "Cluster/MemberRemove"),
     ("cluster/member/update", "Cluster/MemberUpdate"),
     ("election/campaign", ""),
+    ("election/leader", ""),
+    ("election/observe", ""),
+    ("election/proclaim", ""),
+    ("election/resign", ""),
     ("kv/compaction", "KV/Compact"),
     ("kv/deleterange", "KV/DeleteRange"),
     ("kv/lease/leases", "Lease/LeaseLeases"),
