@@ -1,4 +1,4 @@
-//! Applies Range, Put, DeleteRange and Txn requests (etcd `server/etcdserver/txn/txn.go`).
+//! Applies Range, Put, DeleteRange and Txn requests (etcd `server/etcdserver/txn`).
 //!
 //! Requests must have passed [`crate::validate`]. Response headers contain only the revision; the server adds
 //! the cluster ID, member ID and term.

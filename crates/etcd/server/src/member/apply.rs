@@ -46,7 +46,8 @@ pub(super) async fn apply_loop(m: Rc<Member>, mut rx: mpsc::UnboundedReceiver<Ap
     }
 }
 
-/// Replaces the member's state with a snapshot from the leader, discarding uncommitted backend writes.
+/// Replaces the member's state with a snapshot from the leader, discarding uncommitted backend writes (etcd
+/// `applySnapshot`).
 fn install(m: &Member, snapshot: &Snapshot) {
     let meta = &snapshot.metadata;
     m.store.borrow_mut().take_writes();
@@ -286,7 +287,7 @@ fn notify_waiter(m: &Member, id: u64, outcome: super::ApplyResult) {
     }
 }
 
-/// Executes a request against the store.
+/// Executes a request against the store (etcd `uberApplier.Apply`).
 fn execute(m: &Member, req: InternalRaftRequest, index: u64) -> super::ApplyResult {
     let corrupt = alarm_raised(m, AlarmType::Corrupt);
     let full = alarm_raised(m, AlarmType::NoSpace);

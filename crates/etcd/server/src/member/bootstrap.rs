@@ -223,7 +223,8 @@ async fn fetch_members(
     None
 }
 
-/// Matches the `listed` members with those of the running cluster, and returns this member's IDs and the latter.
+/// Matches the `listed` members with those of the running cluster, and returns this member's IDs and the latter
+/// (etcd `bootstrapExistingClusterNoWAL`).
 async fn join(
     shared: &Shared,
     slot: &Slot,
@@ -265,7 +266,8 @@ fn describe(cluster_id: u64, members: &[MemberInfo]) -> String {
     format!("{{ClusterID:{cluster_id:x} Members:[{}] RemovedMemberIDs:[]}}", members.join(" "))
 }
 
-/// Discards the uncommitted entries, and appends committed entries that remove every other member.
+/// Discards the uncommitted entries, and appends committed entries that remove every other member (etcd
+/// `bootstrapWALFromSnapshot`).
 async fn force_new_cluster(
     wal: &mut Wal,
     contents: &mut Contents,

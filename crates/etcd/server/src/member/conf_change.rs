@@ -73,7 +73,7 @@ impl Member {
         error.as_sent()
     }
 
-    /// Checks that adding a member would not lose quorum.
+    /// Checks that adding a member would not lose quorum (etcd `mayAddMember`).
     pub(crate) fn may_add(&self, learner: bool) -> Result<(), Status> {
         if !self.config.flags.on("strict-reconfig-check") {
             return Ok(());
@@ -89,7 +89,7 @@ impl Member {
         Ok(())
     }
 
-    /// Checks that removing a member would not lose quorum.
+    /// Checks that removing a member would not lose quorum (etcd `mayRemoveMember`).
     pub(crate) fn may_remove(&self, id: u64) -> Result<(), Status> {
         let members = self.membership.borrow();
         if !self.config.flags.on("strict-reconfig-check")
@@ -110,7 +110,8 @@ impl Member {
         Ok(())
     }
 
-    /// Checks that a learner has caught up and can be promoted. Fails unless this member is the leader.
+    /// Checks that a learner has caught up and can be promoted (etcd `mayPromoteMember`). Fails unless this member
+    /// is the leader.
     pub(crate) fn may_promote(&self, id: u64) -> Result<(), Status> {
         let progress = self.node.borrow().status().progress;
         let Some(leader) = progress.get(&self.id) else { return Err(errors::NOT_LEADER.into()) };

@@ -233,7 +233,7 @@ pub(crate) fn txn_cost(r: &TxnRequest) -> u64 {
     branch(&r.success).max(branch(&r.failure))
 }
 
-/// Publishes this member's name and client URLs through Raft, retrying until it succeeds.
+/// Publishes this member's name and client URLs through Raft, retrying until it succeeds (etcd `publishV3`).
 pub(super) async fn publish(m: Rc<Member>) {
     let attributes =
         Attributes { name: m.config.name.clone(), client_urls: m.config.advertise_client_urls.clone() };

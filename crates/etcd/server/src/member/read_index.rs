@@ -1,5 +1,5 @@
-//! Linearizable reads with Raft's ReadIndex protocol (etcd `server/etcdserver/v3_server.go`,
-//! `linearizableReadLoop`).
+//! Linearizable reads with Raft's ReadIndex protocol (etcd `server/etcdserver/read/read.go`,
+//! `LinearizableReadLoop`).
 //!
 //! The member requests the leader's commit index. The leader confirms with a heartbeat quorum that it is
 //! still the leader. Once the member has applied that index, it can read from its local store. Concurrent
