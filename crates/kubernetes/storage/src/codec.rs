@@ -7,7 +7,6 @@ use apimachinery::codec::json::{self, FieldValidation};
 use apimachinery::codec::{base64_decode, cbor, proto};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
-use std::borrow::Cow;
 use std::rc::Rc;
 
 /// A serialization format.
@@ -77,6 +76,13 @@ pub enum CustomFormat {
     Cbor,
 }
 
+/// How a value that lacks its kind or version is decoded.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum MissingType {
+    OfResource,
+    Rejected,
+}
+
 impl Codec {
     /// Returns the storage version.
     pub fn stored(&self) -> &Gvk {
@@ -129,6 +135,15 @@ impl Codec {
     /// # Errors
     /// Returns the message of upstream's decoder.
     pub fn decode(&self, data: &[u8]) -> Result<Object, String> {
+        self.decode_with(data, MissingType::OfResource)
+    }
+
+    /// Like [`Codec::decode`], but a value has to name its kind and version (`decodeObj` in `etcd3/watcher.go`).
+    pub fn decode_for_watch(&self, data: &[u8]) -> Result<Object, String> {
+        self.decode_with(data, MissingType::Rejected)
+    }
+
+    fn decode_with(&self, data: &[u8], missing_type: MissingType) -> Result<Object, String> {
         match self {
             Codec::Custom { definition, .. } => {
                 let mut json = decode_custom(data)?;
@@ -136,8 +151,7 @@ impl Codec {
                 Ok(Object::Custom(json))
             }
             Codec::Typed { hub, .. } => {
-                let mut s = decode_typed(data, hub)?;
-                api::defaults::apply(&mut s);
+                let s = decode_typed(data, (missing_type == MissingType::OfResource).then_some(hub))?;
                 conversion::to_version(s, hub).map(Object::Typed).map_err(|e| e.to_string())
             }
         }
@@ -169,26 +183,51 @@ fn decode_custom(data: &[u8]) -> Result<Json, String> {
     }
 }
 
-/// Decodes a built-in kind in its stored version. A text that names no kind or version is taken to be a `hub`.
-fn decode_typed(data: &[u8], hub: &Gvk) -> Result<Struct, String> {
+/// Decodes and defaults a built-in kind in its stored version. `expected` supplies a missing kind or version.
+fn decode_typed(data: &[u8], expected: Option<&Gvk>) -> Result<Struct, String> {
     if data.starts_with(&cbor::MAGIC) {
         return Err("not modelled here: built-in kinds stored as CBOR".to_owned());
     }
-    let is_recognized = data.starts_with(&proto::MAGIC) || is_json(data) || parse_text(data).is_ok();
-    // Anything else is taken for base64, as etcd v2 held it (`runtime.NewBase64Serializer`).
-    let data = if is_recognized { Cow::from(data) } else { base64_decode(data)?.into() };
-    if data.starts_with(&proto::MAGIC) {
-        return proto::decode(&data).map(|(_, s)| s).map_err(|e| e.to_string());
+    match decode_plain(data, expected) {
+        // YAML has no prefix, so what fails as YAML is taken for base64, as etcd v2 held it
+        // (`runtime.NewBase64Serializer`).
+        Err(_) if !data.starts_with(&proto::MAGIC) && !is_json(data) => {
+            decode_plain(&base64_decode(data)?, expected)
+        }
+        result => result,
     }
-    let object = parse_text(&data)?;
-    let kind = Some(object.str_at("kind")).filter(|kind| !kind.is_empty()).unwrap_or(&hub.kind);
-    let gvk = match object.str_at("apiVersion") {
-        "" => Gvk::new(&hub.group, &hub.version, kind),
-        api_version => Gvk::from_api_version(api_version, kind),
+}
+
+/// Decodes and defaults protobuf, JSON or YAML.
+fn decode_plain(data: &[u8], expected: Option<&Gvk>) -> Result<Struct, String> {
+    let defaulted = |mut s: Struct| {
+        api::defaults::apply(&mut s);
+        s
     };
-    let (mut s, _) = json::decode(&gvk, &object, FieldValidation::Ignore).map_err(|e| e.to_string())?;
-    s.set_gvk(&gvk);
-    Ok(s)
+    if data.starts_with(&proto::MAGIC) {
+        return proto::decode(data).map(|(_, s)| defaulted(s)).map_err(|e| e.to_string());
+    }
+    let decode_as = |gvk: Gvk, object: &Json| -> Result<Struct, String> {
+        let (mut s, _) = json::decode(&gvk, object, FieldValidation::Ignore).map_err(|e| e.to_string())?;
+        s.set_gvk(&gvk);
+        Ok(s)
+    };
+    let object = parse_text(data)?;
+    let kind = match (object.str_at("kind"), expected) {
+        ("", None) => return Err(missing("Kind", &String::from_utf8_lossy(data))),
+        ("", Some(expected)) => expected.kind.as_str(),
+        (kind, _) => kind,
+    };
+    match (object.str_at("apiVersion"), expected) {
+        ("", None) => Err(missing("apiVersion", &String::from_utf8_lossy(data))),
+        // Upstream decodes its internal type, which has no defaults and no JSON names. Only the fields of the metadata
+        // keep theirs, at the top level.
+        ("", Some(expected)) => {
+            let nested = apimachinery::json!({"metadata": (object.clone())});
+            decode_as(Gvk::new(&expected.group, &expected.version, kind), &nested)
+        }
+        (api_version, _) => decode_as(Gvk::from_api_version(api_version, kind), &object).map(defaulted),
+    }
 }
 
 fn is_json(data: &[u8]) -> bool {

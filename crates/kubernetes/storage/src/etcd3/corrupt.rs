@@ -3,6 +3,7 @@
 //! Every operation reads the current value first, so a corrupt object can be neither updated nor deleted.
 //! Errors name its key, and an unsafe deletion removes it, unless `AllowUnsafeMalformedObjectDeletion` is turned off.
 
+use super::decode::Reader;
 use super::{Store, txn};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
@@ -109,7 +110,7 @@ impl Store {
     ) -> Result<i64, StorageError> {
         let key = key.to_owned();
         let Some(kv) = current else { return Err(StorageError::KeyNotFound { key }) };
-        if self.read_value(ctx, &kv).await.is_err() {
+        if self.read_value(ctx, Reader::UnsafeDeletion, &kv).await.is_err() {
             return Ok(kv.mod_revision);
         }
         let reason = "unsafe deletion is not allowed because the object is decodable from storage".to_owned();

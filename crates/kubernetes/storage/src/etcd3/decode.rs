@@ -18,6 +18,17 @@ use wire::mvccpb::KeyValue;
 
 const ENCRYPTED_PREFIX: &[u8] = b"k8s:enc:";
 
+/// What a value is read for, which decides how a failure to decode it is reported.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reader {
+    /// A get, list or write: the object is corrupt, and the failure is counted.
+    Request,
+    /// An unsafe deletion, which expects the failure and does not count it.
+    UnsafeDeletion,
+    /// A watch, which bypasses upstream's `Decoder`: it reports the codec's own error, and assumes no kind.
+    Watch,
+}
+
 /// The result of decrypting one value.
 struct Decrypted {
     /// The plaintext, and whether the value is stale.
@@ -32,6 +43,7 @@ impl Store {
     pub(super) async fn read_value(
         &self,
         ctx: Option<Ctx>,
+        reader: Reader,
         kv: &KeyValue,
     ) -> Result<ObjectState, StorageError> {
         let mut state = ObjectState::absent();
@@ -39,7 +51,7 @@ impl Store {
             state = read;
             ControlFlow::Continue(())
         };
-        self.read_values(ctx, std::slice::from_ref(kv), keep).await.map_err(|(_, error)| error)?;
+        self.read_values(ctx, reader, std::slice::from_ref(kv), keep).await.map_err(|(_, error)| error)?;
         Ok(state)
     }
 
@@ -50,6 +62,7 @@ impl Store {
     pub(super) async fn read_values<'a>(
         &self,
         ctx: Option<Ctx>,
+        reader: Reader,
         kvs: &'a [KeyValue],
         mut consume: impl FnMut(&KeyValue, ObjectState) -> ControlFlow<()>,
     ) -> Result<(), (&'a KeyValue, StorageError)> {
@@ -67,7 +80,7 @@ impl Store {
                 .result
                 .inspect_err(|error| self.log_decryption(error))
                 .map_err(|error| (kv, self.unreadable(StorageError::Transform(error), kv.mod_revision)))?;
-            let object = match self.decode(&data, kv.mod_revision) {
+            let object = match self.decode_for(reader, &data, kv.mod_revision) {
                 Ok(object) => object,
                 Err(error) => {
                     (sample, result) = (Some((kv, data, None)), Err((kv, error)));
@@ -137,20 +150,30 @@ impl Store {
 
     /// Decodes an object and sets its resourceVersion to `revision`.
     pub(crate) fn decode(&self, data: &[u8], revision: i64) -> Result<Rc<Object>, StorageError> {
+        self.decode_for(Reader::Request, data, revision)
+    }
+
+    fn decode_for(&self, reader: Reader, data: &[u8], revision: i64) -> Result<Rc<Object>, StorageError> {
         if let Some(object) = self.recent.get(data, revision) {
             return Ok(object);
         }
-        match self.codec.decode(data) {
-            Ok(mut object) => {
-                object.set_resource_version(revision);
-                let object = Rc::new(object);
+        let versioned = |mut object: Object| {
+            object.set_resource_version(revision);
+            Rc::new(object)
+        };
+        // Only what every reader accepts is shared.
+        match self.codec.decode_for_watch(data).map(versioned) {
+            Ok(object) => {
                 self.recent.insert(data, revision, object.clone());
                 Ok(object)
             }
-            Err(text) => {
-                self.env.metrics.inc("apiserver_storage_decode_errors_total", &self.metric_labels);
-                Err(self.unreadable(StorageError::Decode(text), revision))
-            }
+            Err(text) if reader == Reader::Watch => Err(StorageError::Decode(text)),
+            Err(_) => self.codec.decode(data).map(versioned).map_err(|text| {
+                if reader == Reader::Request {
+                    self.env.metrics.inc("apiserver_storage_decode_errors_total", &self.metric_labels);
+                }
+                self.unreadable(StorageError::Decode(text), revision)
+            }),
         }
     }
 }

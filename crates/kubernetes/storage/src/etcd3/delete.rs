@@ -1,5 +1,6 @@
 //! Delete: remove the key if it has not changed since it was checked (`conditionalDelete`).
 
+use super::decode::Reader;
 use super::{ObjectState, Store, txn};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
@@ -69,7 +70,7 @@ impl Store {
             }
             span.record(|| Attribute::StorageResult(StorageResult::Conflict));
             state = match txn::current_kv(&resp) {
-                Some(kv) => self.read_value(span.inside(ctx), &kv).await?,
+                Some(kv) => self.read_value(span.inside(ctx), Reader::Request, &kv).await?,
                 None => return Err(StorageError::KeyNotFound { key: etcd_key }),
             };
             // A graceful deletion updates the object first, so the cached one is usually just that one write behind.

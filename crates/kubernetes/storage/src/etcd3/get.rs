@@ -1,5 +1,6 @@
 //! Get, and the other reads that need a single range request.
 
+use super::decode::Reader;
 use super::{ObjectState, Store};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
@@ -71,7 +72,7 @@ impl Store {
             return Err(ApiError::too_large_resource_version(min_revision, current, 0).into());
         }
         match response.kvs.pop() {
-            Some(kv) => self.read_value(ctx, &kv).await,
+            Some(kv) => self.read_value(ctx, Reader::Request, &kv).await,
             None => Ok(ObjectState::absent()),
         }
     }

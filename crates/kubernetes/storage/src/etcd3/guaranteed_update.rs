@@ -12,6 +12,7 @@
 //! Clients do not see these conflicts. A 409 comes from the registry's `try_update`, when the request names a
 //! resourceVersion other than the current one.
 
+use super::decode::Reader;
 use super::{ObjectState, Store, txn};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
@@ -123,7 +124,7 @@ impl Store {
             }
             span.record(|| Attribute::StorageResult(StorageResult::Conflict));
             state = match txn::current_kv(&resp) {
-                Some(kv) => self.read_value(span.inside(ctx), &kv).await?,
+                Some(kv) => self.read_value(span.inside(ctx), Reader::Request, &kv).await?,
                 None if must_exist => return Err(StorageError::KeyNotFound { key: etcd_key }),
                 None => ObjectState::absent(),
             };

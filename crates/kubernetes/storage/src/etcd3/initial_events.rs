@@ -1,5 +1,6 @@
 //! Reads the objects that exist when a watch starts (`sync` in `storage/etcd3/watcher.go`).
 
+use super::decode::Reader;
 use super::range::{MAX_PAGE, key_after};
 use super::{ObjectState, Store};
 use crate::object::Object;
@@ -40,7 +41,9 @@ impl Store {
                 state.object.into_iter().for_each(|object| consume(object, kv.value.len()));
                 ControlFlow::Continue(())
             };
-            self.read_values(ctx, &response.kvs, keep).await.map_err(|(_, e)| self.unreadable_event(&e))?;
+            self.read_values(ctx, Reader::Watch, &response.kvs, keep)
+                .await
+                .map_err(|(_, e)| self.unreadable_event(&e))?;
             if request.revision == 0 {
                 request.revision = response.header.map_or(0, |header| header.revision);
             }

@@ -7,6 +7,7 @@
 //! | of one name | one Range for that key |
 
 use super::corrupt::MAX_REPORTED;
+use super::decode::Reader;
 use super::list_metrics::{self, ListCounts};
 use super::range::{MAX_PAGE, key_after};
 use super::{ObjectState, Store};
@@ -232,7 +233,7 @@ impl Store {
         corrupt: &mut Vec<StorageError>,
     ) -> Result<(), StorageError> {
         while let Err((failed, error)) =
-            self.read_values(until_corrupt(ctx, corrupt), kvs, &mut consume).await
+            self.read_values(until_corrupt(ctx, corrupt), Reader::Request, kvs, &mut consume).await
         {
             let key = String::from_utf8_lossy(&failed.key).into_owned();
             match error.at_key(&key) {

@@ -1,5 +1,6 @@
 //! Watches etcd and decodes its events (`storage/etcd3/watcher.go`).
 
+use super::decode::Reader;
 use super::{ObjectState, Store};
 use crate::env::OptionalSpan;
 use crate::error::etcd_error_message;
@@ -153,7 +154,7 @@ impl Store {
             *(if kv.mod_revision == revision { &mut current } else { &mut previous }) = state;
             ControlFlow::Continue(())
         };
-        self.read_values(ctx, &kvs, keep).await.map_err(|(_, e)| self.unreadable_event(&e))?;
+        self.read_values(ctx, Reader::Watch, &kvs, keep).await.map_err(|(_, e)| self.unreadable_event(&e))?;
         let ObjectState { object, data, .. } = if deleted {
             let last = previous.object.as_ref().map(|p| {
                 let mut last = (**p).clone();

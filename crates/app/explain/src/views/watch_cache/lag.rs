@@ -70,7 +70,9 @@ impl Comparison<'_> {
         let values =
             [revision, revision - 1].map(|at| store::get(self.store, &row.kv.key, Some(at)).ok().flatten());
         values.iter().flatten().find_map(|kv| {
-            store::decrypt(Some(server), &kv.key, &kv.value).and_then(|plain| codec.decode(&plain)).err()
+            store::decrypt(Some(server), &kv.key, &kv.value)
+                .and_then(|plain| codec.decode_for_watch(&plain))
+                .err()
         })
     }
 }
