@@ -8,7 +8,7 @@ use crate::env::OptionalSpan;
 use crate::error::{Operation, StorageError};
 use crate::etcd3::{RangeOptions, RawEvent, RawWatch, ReadAt, Received};
 use crate::object::Object;
-use apimachinery::errors::ApiError;
+use apimachinery::errors::{ApiError, StatusReason};
 use futures::channel::mpsc;
 use futures::{FutureExt, SinkExt, StreamExt, select_biased};
 use sim::Time;
@@ -203,8 +203,9 @@ async fn process_events(
                 let event = match cacher.store.decode_event(ctx, *event).await {
                     Ok(event) => add_event(cacher, &event).await,
                     // A watch cannot resume in the middle of a transaction's events.
-                    Err(_)
-                        if revision.unsigned_abs() > cacher.resource_version()
+                    Err(error)
+                        if error.reason != StatusReason::StorageReadError
+                            && revision.unsigned_abs() > cacher.resource_version()
                             && retries.allows(sim.now()) =>
                     {
                         cacher.state.borrow_mut().undecodable_revision = revision.unsigned_abs();

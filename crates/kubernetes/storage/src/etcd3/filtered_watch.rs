@@ -11,7 +11,8 @@ use std::rc::Rc;
 /// An etcd watch with initial events, selectors and a deadline.
 pub struct FilteredWatch {
     store: Rc<Store>,
-    watch: RawWatch,
+    /// The etcd watch, or the error at which the initial events stopped.
+    watch: Result<RawWatch, ApiError>,
     initial: VecDeque<WatchEvent>,
     options: WatchOptions,
 }
@@ -27,8 +28,11 @@ impl Store {
                     initial.push_back(WatchEvent::initial(object));
                 }
             };
-            let revision =
-                self.initial_events(options.ctx, &options.key, options.recursive, &mut select).await?;
+            let read = self.initial_events(options.ctx, &options.key, options.recursive, &mut select).await;
+            let revision = match read {
+                Ok(revision) => revision,
+                Err(e) => return Ok(FilteredWatch { store: self.clone(), watch: Err(e), initial, options }),
+            };
             if version > revision.unsigned_abs() {
                 return Err(ApiError::too_large_resource_version(version, revision.unsigned_abs(), 1).into());
             }
@@ -41,7 +45,7 @@ impl Store {
         } else {
             i64::try_from(version).unwrap_or(i64::MAX)
         };
-        let watch = self.watch_raw(&options.key, options.recursive, revision, false);
+        let watch = Ok(self.watch_raw(&options.key, options.recursive, revision, false));
         Ok(FilteredWatch { store: self.clone(), watch, initial, options })
     }
 }
@@ -51,15 +55,21 @@ impl FilteredWatch {
         if let Some(e) = self.initial.pop_front() {
             return Some(Ok(e));
         }
-        let sim = &self.store.env.sim;
+        let watch = match &mut self.watch {
+            Ok(watch) => watch,
+            Err(e) => return Some(Err(e.clone())),
+        };
+        let (sim, has_selector) = (&self.store.env.sim, !self.options.predicate.is_empty());
         loop {
             let left = self.options.deadline.since(sim.now());
-            let e = match sim.timeout(left, self.watch.next()).await {
+            let e = match sim.timeout(left, watch.next()).await {
                 Ok(Ok(Received::Progress(_))) => continue,
-                Ok(Ok(Received::Event(event, ctx))) => match self.store.decode_event(ctx, *event).await {
-                    Ok(e) => e,
-                    Err(e) => return Some(Err(e)),
-                },
+                Ok(Ok(Received::Event(event, ctx))) => {
+                    match self.store.prepare_objects(ctx, *event, has_selector).await {
+                        Ok(e) => e,
+                        Err(e) => return Some(Err(e)),
+                    }
+                }
                 Ok(Err(e)) => return Some(Err(e)),
                 Err(_) => return None,
             };
@@ -67,7 +77,7 @@ impl FilteredWatch {
                 o.as_ref().is_some_and(|o| self.store.matches(&self.options.predicate, o))
             };
             let now = e.kind != EventType::Deleted && matches(&e.object);
-            let before = matches(&e.previous);
+            let before = if has_selector { matches(&e.previous) } else { e.kind != EventType::Added };
             let revision = e.revision.unsigned_abs();
             let (kind, object) = match (before, now) {
                 (false, true) => (EventType::Added, e.object),

@@ -52,6 +52,14 @@ impl Store {
         ApiError::internal(&error.to_string())
     }
 
+    /// Like [`Store::unreadable_event`], for the deletion of a value that cannot be decrypted. Its reason tells a
+    /// client that watching again cannot help (`corruptObjectDeletedError`).
+    pub(super) fn corrupt_deletion(&self, error: &StorageError) -> ApiError {
+        let message = format!("saw a DELETED event, but object data is corrupt - {error}");
+        self.unreadable_event(&message);
+        ApiError::new(500, StatusReason::StorageReadError, message)
+    }
+
     /// Logs a failure of the request that starts a watch, and returns the 500 that ends the watch.
     pub(super) fn sync_failed(&self, status: &Status) -> ApiError {
         let error = etcd_error_message(status);

@@ -3,7 +3,7 @@
 use super::decode::Reader;
 use super::{ObjectState, Store};
 use crate::env::OptionalSpan;
-use crate::error::etcd_error_message;
+use crate::error::{StorageError, etcd_error_message};
 use crate::interface::EventType;
 use crate::object::Object;
 use apimachinery::errors::ApiError;
@@ -31,7 +31,7 @@ pub struct RawEvent {
     pub data: Bytes,
     /// The size of the new value in etcd, in bytes; 0 for a deletion.
     pub stored_size: usize,
-    /// The object before the event.
+    /// The object before the event. That of a modification is read only on request.
     pub previous: Option<Rc<Object>>,
     /// The revision of the change.
     pub revision: i64,
@@ -125,11 +125,22 @@ impl RawWatch {
 }
 
 impl Store {
-    /// Decrypts and decodes the new and the previous value of an event.
+    /// Decrypts and decodes the new value of an event, or the last value of a deleted key.
     ///
     /// # Errors
     /// 500 if a value is missing or unreadable, which ends the watch.
     pub async fn decode_event(&self, ctx: Option<Ctx>, e: Event) -> Result<RawEvent, ApiError> {
+        self.prepare_objects(ctx, e, false).await
+    }
+
+    /// Like [`Store::decode_event`]. A watch that `has_selector` also needs the value before a modification
+    /// (`prepareObjs`).
+    pub(super) async fn prepare_objects(
+        &self,
+        ctx: Option<Ctx>,
+        e: Event,
+        has_selector: bool,
+    ) -> Result<RawEvent, ApiError> {
         let Some(kv) = e.kv else {
             return Err(ApiError::internal("etcd event received with no key"));
         };
@@ -147,14 +158,17 @@ impl Store {
                 "etcd event received with PrevKv=nil (key={etcd_key:?}, modRevision={revision}, type={kind})"
             )));
         }
-        let kvs: Vec<_> =
-            [Some(kv).filter(|_| !deleted), e.prev_kv.filter(|_| !created)].into_iter().flatten().collect();
+        let prev_kv = e.prev_kv.filter(|_| deleted || has_selector && !created);
+        let kvs: Vec<_> = [Some(kv).filter(|_| !deleted), prev_kv].into_iter().flatten().collect();
         let (mut current, mut previous) = (ObjectState::absent(), ObjectState::absent());
         let keep = |kv: &wire::mvccpb::KeyValue, state| {
             *(if kv.mod_revision == revision { &mut current } else { &mut previous }) = state;
             ControlFlow::Continue(())
         };
-        self.read_values(ctx, Reader::Watch, &kvs, keep).await.map_err(|(_, e)| self.unreadable_event(&e))?;
+        self.read_values(ctx, Reader::Watch, &kvs, keep).await.map_err(|(_, error)| match error {
+            StorageError::Untransformable(_) if deleted => self.corrupt_deletion(&error),
+            _ => self.unreadable_event(&error),
+        })?;
         let ObjectState { object, data, .. } = if deleted {
             let last = previous.object.as_ref().map(|p| {
                 let mut last = (**p).clone();

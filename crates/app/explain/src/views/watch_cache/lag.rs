@@ -64,16 +64,14 @@ impl Comparison<'_> {
         (etcd, differences)
     }
 
-    /// Returns the error with which the cache's next event cannot be read. An event also has the previous value.
+    /// Returns the error with which the cache's next event cannot be read. A deletion has the previous value.
     pub fn next_error(&self, server: &ApiServerSupervisor, codec: &storage::Codec) -> Option<String> {
         let (revision, row) = self.ahead().next()?;
-        let values =
-            [revision, revision - 1].map(|at| store::get(self.store, &row.kv.key, Some(at)).ok().flatten());
-        values.iter().flatten().find_map(|kv| {
-            store::decrypt(Some(server), &kv.key, &kv.value)
-                .and_then(|plain| codec.decode_for_watch(&plain))
-                .err()
-        })
+        let value = |at| store::get(self.store, &row.kv.key, Some(at)).ok().flatten();
+        let kv = value(revision).or_else(|| value(revision - 1))?;
+        store::decrypt(Some(server), &kv.key, &kv.value)
+            .and_then(|plain| codec.decode_for_watch(&plain))
+            .err()
     }
 }
 
