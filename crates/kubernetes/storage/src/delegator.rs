@@ -134,7 +134,7 @@ impl CacheDelegator {
     /// Reads one page of a list.
     ///
     /// # Errors
-    /// 429 while the cache is initializing, unless the list has a limit and no selectors. See also
+    /// 429 while the cache is initializing, unless the list has a limit and no selectors, or needs etcd anyway. See also
     /// [`RangeOptions::resolve`] and [`Store::get_list`].
     pub async fn list(&self, ctx: Option<Ctx>, options: &ListOptions<'_>) -> Result<ListResult, ApiError> {
         let key = self.store.etcd_key(&options.key);
@@ -170,31 +170,15 @@ impl CacheDelegator {
         }
     }
 
-    /// Chooses between the cache and etcd for a list (`ShouldDelegateList`).
+    /// Chooses between the cache and etcd for a list.
     fn route_list(&self, options: &ListOptions<'_>, range: &RangeOptions) -> Result<RouteReason, ApiError> {
         let Some(cacher) = &self.cacher else { return Ok(RouteReason::NoCache) };
-        if let Some(e) = cacher.not_ready() {
-            // After a restart, many clients list at once, and passing them all on could overload etcd. A limit
-            // bounds the work only without selectors: with one, filling a page can take a scan of every key
-            // (`shouldDelegateListOnNotReadyCache`).
-            let cheap = options.limit > 0 && options.predicate.is_empty();
-            return if cheap { Ok(RouteReason::CacheNotReady) } else { Err(e) };
+        let reason = preferred_route(cacher, options, range);
+        match cacher.not_ready().filter(|_| reason.source() == ReadSource::WatchCache) {
+            None => Ok(reason),
+            Some(_) if is_cheap(options) => Ok(RouteReason::CacheNotReady),
+            Some(e) => Err(e),
         }
-        // Such a token comes with the 410 for a compacted list: it continues at the latest revision.
-        let token_latest = range.from.as_ref().is_some_and(|t| t.revision < 0);
-        Ok(match range.at {
-            ReadAt::Exact(rv) if range.recursive && cacher.can_list_at(rv) => RouteReason::Snapshot(rv),
-            ReadAt::Exact(rv) => RouteReason::NoSnapshot(rv),
-            // The cache takes this for an exact list, and has no snapshots of single keys.
-            ReadAt::NotOlderThan(rv)
-                if options.limit > 0 && options.resource_version_match == ResourceVersionMatch::Unset =>
-            {
-                RouteReason::NoSnapshot(rv)
-            }
-            ReadAt::NotOlderThan(rv) => RouteReason::NotOlderThan(rv),
-            ReadAt::Latest if options.resource_version == "0" && !token_latest => RouteReason::AnyVersion,
-            ReadAt::Latest => RouteReason::ConsistentList,
-        })
     }
 
     fn cacher_for(&self, reason: RouteReason) -> Option<&Rc<Cacher>> {
@@ -252,6 +236,33 @@ impl CacheDelegator {
             self.store.watch(options).await.map_err(|e| self.store.api_error(e, Operation::List, ""))?;
         Ok(Watch::Etcd(Box::new(watch)))
     }
+}
+
+/// Returns the route of a list if the cache is ready (`ShouldDelegateList`).
+fn preferred_route(cacher: &Cacher, options: &ListOptions<'_>, range: &RangeOptions) -> RouteReason {
+    // Such a token comes with the 410 for a compacted list: it continues at the latest revision.
+    let token_latest = range.from.as_ref().is_some_and(|t| t.revision < 0);
+    match range.at {
+        ReadAt::Exact(rv) if range.recursive && cacher.can_list_at(rv) => RouteReason::Snapshot(rv),
+        ReadAt::Exact(rv) => RouteReason::NoSnapshot(rv),
+        // The cache takes this for an exact list, and has no snapshots of single keys.
+        ReadAt::NotOlderThan(rv)
+            if options.limit > 0 && options.resource_version_match == ResourceVersionMatch::Unset =>
+        {
+            RouteReason::NoSnapshot(rv)
+        }
+        ReadAt::NotOlderThan(rv) => RouteReason::NotOlderThan(rv),
+        ReadAt::Latest if options.resource_version == "0" && !token_latest => RouteReason::AnyVersion,
+        ReadAt::Latest => RouteReason::ConsistentList,
+    }
+}
+
+/// Returns whether etcd may serve a list in place of a cache that is not ready (`shouldDelegateListOnNotReadyCache`).
+///
+/// After a restart, many clients list at once, and passing them all on could overload etcd. A limit bounds the work
+/// only without selectors: with one, filling a page can take a scan of every key.
+fn is_cheap(options: &ListOptions<'_>) -> bool {
+    options.limit > 0 && options.predicate.is_empty()
 }
 
 fn record_served(
