@@ -15,6 +15,7 @@ use super::Registry;
 use crate::apiextensions::Crd;
 use apimachinery::catalog;
 use apimachinery::errors::ApiError;
+use apimachinery::meta::is_path_segment_name;
 use storage::SelectionPredicate;
 
 /// Returns the resource prefix of a built-in resource, which the catalog records.
@@ -28,45 +29,33 @@ pub(super) fn custom_prefix(crd: &Crd) -> String {
     format!("/{}/{}", crd.group, crd.plural)
 }
 
+/// Returns the key of an object under a resource's `prefix`. See [`Registry::key`] for the errors.
+pub(super) fn object_key(
+    prefix: &str,
+    namespaced: bool,
+    namespace: &str,
+    name: &str,
+) -> Result<String, ApiError> {
+    if namespaced && namespace.is_empty() {
+        return Err(ApiError::bad_request("Namespace parameter required."));
+    }
+    if name.is_empty() {
+        return Err(ApiError::bad_request("Name parameter required."));
+    }
+    let errors = is_path_segment_name(name);
+    if !errors.is_empty() {
+        return Err(ApiError::bad_request(format!("Name parameter invalid: {name:?}: {}", errors.join(";"))));
+    }
+    Ok(if namespaced { format!("{prefix}/{namespace}/{name}") } else { format!("{prefix}/{name}") })
+}
+
 impl Registry {
     /// Returns an object's key, without the path prefix.
     ///
     /// # Errors
     /// 400 if the namespace or name is missing, or the name is not a valid path segment.
     pub fn key(&self, namespace: &str, name: &str) -> Result<String, ApiError> {
-        let mut key = self.storage.store.resource_prefix.clone();
-        if self.info.namespaced {
-            if namespace.is_empty() {
-                return Err(ApiError::bad_request("Namespace parameter required."));
-            }
-            key.push('/');
-            key.push_str(namespace);
-        }
-        if name.is_empty() {
-            return Err(ApiError::bad_request("Name parameter required."));
-        }
-        let mut errors = Vec::new();
-        match name {
-            "." => errors.push("may not be '.'"),
-            ".." => errors.push("may not be '..'"),
-            _ => {
-                if name.contains('/') {
-                    errors.push("may not contain '/'");
-                }
-                if name.contains('%') {
-                    errors.push("may not contain '%'");
-                }
-            }
-        }
-        if !errors.is_empty() {
-            return Err(ApiError::bad_request(format!(
-                "Name parameter invalid: {name:?}: {}",
-                errors.join(";")
-            )));
-        }
-        key.push('/');
-        key.push_str(name);
-        Ok(key)
+        object_key(&self.storage.store.resource_prefix, self.info.namespaced, namespace, name)
     }
 
     /// Returns the key prefix, ending in a slash, of one namespace or of all if `namespace` is empty.

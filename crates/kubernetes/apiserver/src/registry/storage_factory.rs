@@ -7,9 +7,9 @@ use apimachinery::catalog::{self, Gvk};
 use encryption::TransformerMap;
 use std::cell::RefCell;
 use std::rc::Rc;
-use storage::cacher::{Cacher, CacherConfig};
+use storage::cacher::{Cacher, CacherConfig, KeyFunc};
 use storage::etcd3::{LeaseManager, SharedTransformers, Store};
-use storage::{CacheDelegator, Codec, CustomFormat, Env, MediaType};
+use storage::{CacheDelegator, Codec, CustomFormat, Env, MediaType, Object};
 
 /// The settings that all stores of one API server share.
 #[derive(Clone)]
@@ -55,7 +55,10 @@ impl StorageFactory {
             snapshots: self.flags.feature_gates.list_from_cache_snapshot,
             watch_list: self.flags.feature_gates.watch_list,
         };
-        let cacher = (cached && self.flags.watch_cache).then(|| Cacher::start(store.clone(), config));
+        let (prefix, namespaced) = (prefix.to_owned(), info.namespaced);
+        let key: KeyFunc =
+            Box::new(move |obj: &Object| key::object_key(&prefix, namespaced, obj.namespace(), obj.name()));
+        let cacher = (cached && self.flags.watch_cache).then(|| Cacher::start(store.clone(), config, key));
         Registry {
             env: self.env.clone(),
             info,

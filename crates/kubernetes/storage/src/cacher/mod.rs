@@ -101,10 +101,14 @@ const MAX_CLOSED_WATCHERS: usize = 4;
 /// Receives the object and the revision of an event.
 pub type EventHandler = Box<dyn Fn(&Object, i64)>;
 
+/// Returns the key that an object's namespace and name imply, without the path prefix (`Config.KeyFunc`).
+pub type KeyFunc = Box<dyn Fn(&Object) -> Result<String, ApiError>>;
+
 /// The watch cache of one resource.
 pub struct Cacher {
     store: Rc<Store>,
     env: Env,
+    key: KeyFunc,
     snapshots: bool,
     watch_list: bool,
     /// The field by which objects and watchers are indexed.
@@ -139,7 +143,7 @@ fn record_read(
 
 impl Cacher {
     /// Creates a cache and spawns its background tasks.
-    pub fn start(store: Rc<Store>, config: CacherConfig) -> Rc<Cacher> {
+    pub fn start(store: Rc<Store>, config: CacherConfig, key: KeyFunc) -> Rc<Cacher> {
         let env = store.env.clone();
         // A client lists, then watches from the list's revision. If the history were shorter than a slow list
         // takes, that watch would get 410 and the client would have to list again.
@@ -164,6 +168,7 @@ impl Cacher {
                 ring: RingBuffer::new(window),
             }),
             store,
+            key,
             snapshots: config.snapshots,
             watch_list: config.watch_list,
             decoded: RefCell::default(),
@@ -328,9 +333,7 @@ impl Cacher {
     }
 
     /// Applies an etcd event to the ring buffer and the objects, and wakes waiting reads (`watchCache.processEvent`).
-    fn apply(&self, e: &RawEvent) -> Rc<RingEvent> {
-        let key: Rc<str> =
-            e.object.as_ref().map_or_else(|| e.key.clone(), |o| self.store.object_key(o)).into();
+    fn apply(&self, key: Rc<str>, e: &RawEvent) -> Rc<RingEvent> {
         // Copy, so that the cache does not keep the whole watch response alive.
         let current =
             e.object.as_ref().map(|o| self.cached(o, Bytes::copy_from_slice(&e.data), e.stored_size));

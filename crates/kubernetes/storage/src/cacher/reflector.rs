@@ -79,9 +79,16 @@ pub(super) async fn run(
     }
 }
 
-fn insert(cacher: &Cacher, objects: &mut Objects, obj: &Rc<Object>, stored_size: usize) {
-    let key = cacher.store.object_key(obj);
+fn insert(
+    cacher: &Cacher,
+    objects: &mut Objects,
+    obj: &Rc<Object>,
+    stored_size: usize,
+) -> Result<(), String> {
+    let key = (cacher.key)(obj)
+        .map_err(|e| format!("unable to sync list result: couldn't compute key: {}", e.message))?;
     objects.replace(&key.into(), Some(&cacher.cached(obj, cacher.encode(obj), stored_size)));
+    Ok(())
 }
 
 /// Reads all objects under `root`, and returns them with their revision. As upstream's reflector does, it takes the
@@ -89,8 +96,11 @@ fn insert(cacher: &Cacher, objects: &mut Objects, obj: &Rc<Object>, stored_size:
 async fn read_all(cacher: &Cacher, root: &str) -> Result<(Objects, i64), String> {
     if cacher.watch_list {
         let mut objects = Objects::new(cacher.trigger_field);
-        let mut keep = |obj, stored_size| insert(cacher, &mut objects, &obj, stored_size);
-        if let Ok(revision) = cacher.store.initial_events(None, root, true, &mut keep).await {
+        let mut is_complete = true;
+        let mut keep =
+            |obj, stored_size| is_complete &= insert(cacher, &mut objects, &obj, stored_size).is_ok();
+        let read = cacher.store.initial_events(None, root, true, &mut keep).await;
+        if let (Ok(revision), true) = (read, is_complete) {
             return Ok((objects, revision));
         }
     }
@@ -107,7 +117,7 @@ async fn read_all(cacher: &Cacher, root: &str) -> Result<(Objects, i64), String>
             format!("failed to list <unspecified>: {text}")
         })?;
         for (obj, stored_size) in page.items.iter().zip(&page.stored_sizes) {
-            insert(cacher, &mut objects, obj, *stored_size);
+            insert(cacher, &mut objects, obj, *stored_size)?;
         }
         if page.continue_token.is_empty() {
             return Ok((objects, page.revision));
@@ -214,7 +224,9 @@ async fn process_events(
                     }
                     Err(_) => return,
                 };
-                if incoming.send(event).await.is_err() {
+                if let Some(event) = event
+                    && incoming.send(event).await.is_err()
+                {
                     return;
                 }
             }
@@ -232,21 +244,25 @@ async fn watch_again(cacher: &Cacher, revision: i64) -> RawWatch {
     cacher.store.watch_raw(&format!("{}/", cacher.store.resource_prefix), true, revision, true)
 }
 
-/// Runs the reflector and watch cache stages of an event.
-async fn add_event(cacher: &Cacher, e: &RawEvent) -> Incoming {
+/// Runs the reflector and watch cache stages of an event. An object whose metadata implies no key is skipped.
+async fn add_event(cacher: &Cacher, e: &RawEvent) -> Option<Incoming> {
     let span = cacher.env.stage(e.ctx, Stage::Reflector).await;
     span.record(|| Attribute::Reflector { resource_prefix: cacher.store.resource_prefix.clone() });
     if let Some(object) = &e.object {
         span.record_output_object(object);
     }
     drop(span);
+    let Some(key) = e.object.as_deref().and_then(|object| (cacher.key)(object).ok()) else {
+        cacher.advance_resource_version(e.revision.unsigned_abs());
+        return None;
+    };
     let span = cacher.env.stage(e.ctx, Stage::WatchCache).await;
-    let event = cacher.apply(e);
+    let event = cacher.apply(key.into(), e);
     span.record(|| {
         let watchers = cacher.watchers.borrow();
         let receivers =
             watchers.in_scope(&event, cacher.trigger_field).iter().filter(|w| w.selects(&event)).count();
         Attribute::WatchCache { resource_version: event.revision, watchers: watchers.len(), receivers }
     });
-    event
+    Some(event)
 }

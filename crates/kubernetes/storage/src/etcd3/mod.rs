@@ -107,8 +107,8 @@ impl Store {
         format!("{}{key}", self.path_prefix)
     }
 
-    /// Returns the key that an object's metadata implies, without the path prefix. Caches index objects by it, even if
-    /// the value is stored under another key.
+    /// Returns the key that an object's metadata implies, without the path prefix. Informers index objects by it, even
+    /// if the value is stored under another key.
     pub fn object_key(&self, obj: &Object) -> String {
         match obj.namespace() {
             "" => format!("{}/{}", self.resource_prefix, obj.name()),

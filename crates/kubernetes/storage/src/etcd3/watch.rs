@@ -23,8 +23,6 @@ use wire::prefix_end;
 pub struct RawEvent {
     /// The event type.
     pub kind: EventType,
-    /// Key without the path prefix.
-    pub key: String,
     /// The new object. For a deletion, its last state with the revision of the deletion.
     pub object: Option<Rc<Object>>,
     /// The serialized object, unencrypted.
@@ -148,7 +146,7 @@ impl Store {
         let key = etcd_key.strip_prefix(&self.path_prefix).unwrap_or(&etcd_key).to_owned();
         let (revision, stored_size) = (kv.mod_revision, kv.value.len());
         let span = self.env.stage(ctx, Stage::EtcdWatch).await;
-        span.record(|| Attribute::EtcdWatchReceived { revision, key: key.clone() });
+        span.record(|| Attribute::EtcdWatchReceived { revision, key });
         drop(span);
         let deleted = e.r#type == Kind::Delete as i32;
         let created = !deleted && kv.create_revision == revision;
@@ -185,6 +183,6 @@ impl Store {
             _ => EventType::Modified,
         };
         let previous = previous.object;
-        Ok(RawEvent { kind, key, object, data, stored_size, previous, revision, ctx })
+        Ok(RawEvent { kind, object, data, stored_size, previous, revision, ctx })
     }
 }

@@ -59,7 +59,8 @@ pub fn run(test: impl AsyncFnOnce(Fixture) + 'static) {
         snapshots: true,
         count_period: Duration::ZERO,
     };
-    let cached = CacheDelegator { store: store.clone(), cacher: Some(Cacher::start(store.clone(), config)) };
+    let cacher = Cacher::start(store.clone(), config, Box::new(|object: &Object| Ok(key(object.name()))));
+    let cached = CacheDelegator { store: store.clone(), cacher: Some(cacher) };
     let direct = CacheDelegator { store: store.clone(), cacher: None };
     sim.run_until_time(sim.now() + Duration::from_secs(10));
     let (clock, fixture) = (sim.clone(), Fixture { sim: sim.clone(), store, direct, cached, reflector, log });
