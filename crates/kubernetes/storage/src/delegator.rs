@@ -137,20 +137,39 @@ impl CacheDelegator {
     /// 429 while the cache is initializing, unless the list has a limit and no selectors, or needs etcd anyway. See also
     /// [`RangeOptions::resolve`] and [`Store::get_list`].
     pub async fn list(&self, ctx: Option<Ctx>, options: &ListOptions<'_>) -> Result<ListResult, ApiError> {
-        let key = self.store.etcd_key(&options.key);
-        let range = RangeOptions::resolve(options, &key)?;
+        let range = RangeOptions::resolve(options, &self.store.etcd_key(&options.key))?;
+        let consistent = self.cacher.as_ref().filter(|cacher| {
+            preferred_route(cacher, options, &range) == RouteReason::ConsistentList
+                && (cacher.ready() || !is_cheap(options))
+        });
         let mut fallback = None;
+        let result = self.list_with_fallback(ctx, options, &range, &mut fallback).await;
+        if let Some(cacher) = consistent {
+            cacher.count_consistent_read(result.is_ok(), fallback.is_some());
+        }
+        result
+    }
+
+    /// Routes a list. If the cache cannot serve it after all, sets `fallback` to the reason and reads from etcd.
+    async fn list_with_fallback(
+        &self,
+        ctx: Option<Ctx>,
+        options: &ListOptions<'_>,
+        range: &RangeOptions,
+        fallback: &mut Option<RouteReason>,
+    ) -> Result<ListResult, ApiError> {
+        let key = self.store.etcd_key(&options.key);
         loop {
             let span = self.store.env.stage(ctx, Stage::Route).await;
             let ctx = span.inside(ctx);
-            let route = fallback.map_or_else(|| self.route_list(options, &range), Ok);
+            let route = fallback.map_or_else(|| self.route_list(options, range), Ok);
             let reason = route.inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?;
             self.store.record_route(&span, reason, || StorageOp::GetList { key: key.clone() });
             let list = match self.cacher_for(reason) {
-                Some(cacher) => self.list_cached(ctx, cacher, reason, options, &range).await?,
+                Some(cacher) => self.list_cached(ctx, cacher, reason, options, range).await?,
                 None => Some(
                     self.store
-                        .get_list(ctx, &range)
+                        .get_list(ctx, range)
                         .await
                         .map_err(|e| self.store.api_error(e, Operation::List, ""))?,
                 ),
@@ -163,7 +182,7 @@ impl CacheDelegator {
                 return Ok(list);
             }
             // Both reasons route to etcd, so the loop runs at most twice.
-            fallback = Some(match reason {
+            *fallback = Some(match reason {
                 RouteReason::Snapshot(rv) => RouteReason::NoSnapshot(rv),
                 _ => RouteReason::CacheTimeout,
             });

@@ -42,7 +42,7 @@ const FAMILIES: &[Family] = &[
     (Gauge, "apiserver_envelope_encryption_key_id_hash_status_last_timestamp_seconds", "[ALPHA] Time at which Status last returned each key ID"),
     (Counter, "apiserver_envelope_encryption_key_id_hash_total", "[ALPHA] Uses of each key ID"),
     (Histogram(KMS_BUCKETS), "apiserver_envelope_encryption_kms_operations_latency_seconds", "[ALPHA] Latency of calls to KMS v2 plugins"),
-    (Counter, "apiserver_init_events_total", "[ALPHA] Initial events sent to new watchers"),
+    (Counter, "apiserver_init_events_total", "[ALPHA] Initial events examined for new watchers"),
     (Gauge, "apiserver_longrunning_requests", "[STABLE] Active long-running requests, such as watches"),
     (Histogram(REQUEST_BUCKETS), "apiserver_request_duration_seconds", "[STABLE] Request latency in seconds"),
     (Counter, "apiserver_request_total", "[STABLE] Requests, by verb, resource and response code"),

@@ -107,7 +107,7 @@ impl Cacher {
             None => Box::new(state.range_at(range, revision)),
         };
         let mut out = ListResult { revision: i64::try_from(revision).ok()?, ..ListResult::default() };
-        let (mut fetched, mut last) = (0usize, "");
+        let (mut examined, mut remaining, mut last) = (0usize, 0usize, "");
         while let Some((key, c)) = in_scope.next() {
             if options.limit > 0 && out.items.len() as i64 >= options.limit {
                 let prefix = options.key.trim_end_matches('/');
@@ -115,19 +115,20 @@ impl Cacher {
                 // server can serve the next page.
                 let next = format!("{last}\0");
                 out.continue_token = continue_token::encode(&next, prefix, out.revision).unwrap_or_default();
-                out.remaining = options.predicate.is_empty().then(|| 1 + in_scope.count() as i64);
+                remaining = 1 + in_scope.count();
+                out.remaining = options.predicate.is_empty().then_some(remaining as i64);
                 break;
             }
-            fetched += 1;
+            examined += 1;
             last = key;
             if options.predicate.matches(&c.attributes) {
                 out.items.push(self.object(c));
             }
         }
         let part = if options.exact.is_some() { CachePart::Snapshot } else { CachePart::Store };
-        super::record_read(&span, part, revision, (fetched, out.items.len()), out.items.first());
+        super::record_read(&span, part, revision, (examined, out.items.len()), out.items.first());
         let index = index.map(|(field, _)| format!("f:{field}")).unwrap_or_default();
-        let counts = ListCounts { fetched, evaluated: 0, returned: out.items.len() };
+        let counts = ListCounts { fetched: examined + remaining, evaluated: 0, returned: out.items.len() };
         list_metrics::record(&self.store, ReadSource::WatchCache, &index, counts);
         Some(out)
     }
@@ -146,11 +147,14 @@ impl Cacher {
         if let Some(ctx) = ctx {
             self.env.sim.trace().record(ctx, Attribute::EtcdRevision(current.unsigned_abs()));
         }
-        let fresh = self.wait_until_fresh(ctx, current.unsigned_abs()).await;
+        self.wait_until_fresh(ctx, current.unsigned_abs()).await
+    }
+
+    /// Counts a consistent list that was routed to the cache.
+    pub(crate) fn count_consistent_read(&self, succeeded: bool, fell_back: bool) {
         let mut labels = self.labels().clone();
-        labels.push(("success", fresh.is_ok().to_string()));
-        labels.push(("fallback", fresh.is_err().to_string()));
+        labels.push(("success", succeeded.to_string()));
+        labels.push(("fallback", fell_back.to_string()));
         self.env.metrics.inc("apiserver_watch_cache_consistent_read_total", labels);
-        fresh
     }
 }

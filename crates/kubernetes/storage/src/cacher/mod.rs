@@ -409,6 +409,7 @@ impl Cacher {
         let span = self.env.stage(ctx.filter(|_| wanted > 0), Stage::CacheWait).await;
         let start = self.env.sim.now();
         span.record(|| Attribute::CacheWait { revision: self.resource_version(), required: wanted });
+        let is_behind = self.resource_version() < wanted;
         let deadline = start + FRESH_TIMEOUT;
         let result = loop {
             let current = self.resource_version();
@@ -432,7 +433,7 @@ impl Cacher {
         if !took.is_zero() {
             span.record(|| Attribute::CacheWaited(took));
         }
-        if wanted > 0 {
+        if is_behind {
             self.env.metrics.observe_duration("apiserver_watch_cache_read_wait_seconds", self.labels(), took);
         }
         result.inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))

@@ -224,6 +224,8 @@ async fn process_events(
                     }
                     Err(_) => return,
                 };
+                // Upstream's reflector follows each event with a bookmark for its revision, which is counted too.
+                cacher.env.metrics.inc("apiserver_watch_cache_events_dispatched_total", cacher.labels());
                 if let Some(event) = event
                     && incoming.send(event).await.is_err()
                 {

@@ -216,7 +216,15 @@ impl Cacher {
         record_read(&span, part, revision, (returned, returned), sample);
         state.read.set(revision);
         self.watchers.borrow_mut().insert(&state);
-        self.env.metrics.add("apiserver_init_events_total", self.labels(), initial.len() as f64);
+        // Upstream counts the events before it filters them, even by namespace.
+        let unfiltered = match (initial_events, start.recursive) {
+            (true, true) => self.state.borrow().objects.len(),
+            (true, false) => usize::from(self.state.borrow().objects.get(&start.key).is_some()),
+            (false, _) => self.state.borrow().ring.after(wanted).count(),
+        };
+        if unfiltered > 0 {
+            self.env.metrics.add("apiserver_init_events_total", self.labels(), unfiltered as f64);
+        }
         let now = self.env.sim.now();
         Ok(CacheWatch {
             cacher: self.clone(),
