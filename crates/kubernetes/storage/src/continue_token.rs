@@ -31,7 +31,7 @@ pub fn decode(token: &str, prefix: &str) -> Result<ContinueToken, InvalidToken> 
         .with_decode_allow_trailing_bits(true)
         .with_decode_padding_mode(base64::engine::DecodePaddingMode::RequireNone);
     let engine = base64::engine::GeneralPurpose::new(&base64::alphabet::URL_SAFE, lenient);
-    let text = engine.decode(token.trim_end_matches('=')).map_err(|_| {
+    let text = engine.decode(token).map_err(|_| {
         let at = token
             .bytes()
             .position(|b| !(b.is_ascii_alphanumeric() || b == b'-' || b == b'_'))
@@ -39,15 +39,27 @@ pub fn decode(token: &str, prefix: &str) -> Result<ContinueToken, InvalidToken> 
         not_valid(&format!("illegal base64 data at input byte {at}"))
     })?;
     let json = Json::parse(&text).map_err(|e| not_valid(&e.to_string()))?;
-    if !matches!(json, Json::Obj(_)) {
+    if !matches!(json, Json::Obj(_) | Json::Null) {
         let kind = json.kind_name();
         return Err(not_valid(&format!(
             "json: cannot unmarshal {kind} into Go value of type storage.continueToken"
         )));
     }
+    for (field, go_type) in [("v", "string"), ("rv", "int64"), ("start", "string")] {
+        let found = match (json.get(field), go_type) {
+            (None | Some(Json::Null), _) | (Some(Json::Str(_)), "string") | (Some(Json::Int(_)), "int64") => {
+                continue;
+            }
+            (Some(number @ Json::Float(_)), "int64") => format!("number {}", number.to_text()),
+            (Some(other), _) => other.kind_name().to_owned(),
+        };
+        return Err(not_valid(&format!(
+            "json: cannot unmarshal {found} into Go struct field continueToken.{field} of type {go_type}"
+        )));
+    }
     let version = json.str_at("v");
     if version != VERSION {
-        return Err(not_valid(&format!("server does not recognize this encoded version {version:?}")));
+        return Err(not_valid(&format!("server does not recognize this encoded version {version}")));
     }
     let revision = json.int_at("rv").unwrap_or(0);
     if revision == 0 {
@@ -120,10 +132,7 @@ mod tests {
             ),
             (token(r#"{"v":"meta.k8s.io/v1","rv":1}"#), "encoded start key empty (version meta.k8s.io/v1)"),
             (token(r#"{"v":"meta.k8s.io/v1","rv":1,"start":"../a"}"#), "../a"),
-            (
-                token(r#"{"v":"x","rv":1,"start":"a"}"#),
-                "server does not recognize this encoded version \"x\"",
-            ),
+            (token(r#"{"v":"x","rv":1,"start":"a"}"#), "server does not recognize this encoded version x"),
         ] {
             assert_eq!(
                 decode(&t, "/p/").unwrap_err().to_string(),
