@@ -6,9 +6,9 @@
 
 use crate::env::Env;
 use etcd_client::Client;
+use futures::lock::Mutex;
 use metrics::Labels;
 use sim::{Ctx, Time};
-use std::cell::RefCell;
 use std::time::Duration;
 use wire::etcdserverpb::LeaseGrantRequest;
 use wire::rpc::Status;
@@ -25,13 +25,14 @@ struct Lease {
 /// Grants leases and reuses the most recent one.
 pub struct LeaseManager {
     reuse_seconds: i64,
-    previous: RefCell<Lease>,
+    /// Locked during a grant, so that concurrent writes wait for that lease.
+    previous: Mutex<Lease>,
 }
 
 impl LeaseManager {
     /// Creates a manager that reuses a lease for at most `reuse_seconds`.
     pub fn new(reuse_seconds: i64) -> LeaseManager {
-        LeaseManager { reuse_seconds, previous: RefCell::default() }
+        LeaseManager { reuse_seconds, previous: Mutex::default() }
     }
 
     /// Returns the ID of a lease that lasts at least `ttl` seconds, or 0 if there is no TTL.
@@ -46,22 +47,17 @@ impl LeaseManager {
             return Ok(0);
         }
         let reuse = (ttl / 20).min(self.reuse_seconds).max(0);
+        let mut p = self.previous.lock().await;
         let now = env.sim.now();
         let until = now + Duration::from_secs(ttl.unsigned_abs());
-        {
-            let mut p = self.previous.borrow_mut();
-            let slack = Duration::from_secs(reuse.unsigned_abs());
-            if p.id != 0 && until < p.expires && until + slack > p.expires && p.objects < MAX_OBJECTS {
-                p.objects += 1;
-                return Ok(p.id);
-            }
+        let slack = Duration::from_secs(reuse.unsigned_abs());
+        p.objects += 1;
+        if until < p.expires && until + slack >= p.expires && p.objects <= MAX_OBJECTS {
+            return Ok(p.id);
         }
         let granted = ttl + reuse;
         let response = client.lease_grant(ctx, LeaseGrantRequest { ttl: granted, id: 0 }).await?;
-        let mut p = self.previous.borrow_mut();
-        if p.id != 0 {
-            env.metrics.observe("etcd_lease_object_counts", Labels::new(), p.objects as f64);
-        }
+        env.metrics.observe("etcd_lease_object_counts", Labels::new(), p.objects as f64);
         *p =
             Lease { id: response.id, expires: now + Duration::from_secs(granted.unsigned_abs()), objects: 1 };
         Ok(response.id)
