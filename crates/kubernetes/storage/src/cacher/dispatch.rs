@@ -16,7 +16,7 @@ use std::time::Duration;
 const REFRESH_PER_SECOND: Duration = Duration::from_millis(50);
 const MAX_BUDGET: Duration = Duration::from_millis(100);
 
-/// The time that dispatching may wait for slow watchers. It grows by 50 ms per second, up to 100 ms.
+/// The time that dispatching may wait for slow watchers. It grows by 50 ms per second, up to 100 ms (`time_budget.go`).
 struct TimeBudget {
     remaining: Duration,
     since: Time,

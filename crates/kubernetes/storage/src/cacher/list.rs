@@ -1,4 +1,4 @@
-//! Serves lists from the cache, at its current revision or at an earlier one.
+//! Serves lists from the cache, at its current revision or at an earlier one (`Cacher.GetList`).
 //!
 //! Upstream keeps a snapshot for the initial list and for each event in the ring buffer. A list at revision N
 //! uses the newest snapshot that is not newer than N, and goes to etcd if there is none.

@@ -397,7 +397,7 @@ impl Cacher {
         self.waiters.borrow().iter().any(|(_, tx)| !tx.is_canceled())
     }
 
-    /// Waits until the cache has reached the revision `wanted` (`waitUntilFreshAndBlock`).
+    /// Waits until the cache has reached the revision `wanted` (`waitUntilFreshLocked`).
     ///
     /// Revisions count the writes to all of etcd, but the cache receives events for one resource only. If the last
     /// Pod changed at 90 and a Lease at 100, no event takes the Pod cache to 100. The reflector therefore requests

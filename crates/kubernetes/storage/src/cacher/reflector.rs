@@ -1,6 +1,8 @@
 //! The reflector: fills the cache from a RangeStream, then keeps it current with a watch. After an error it closes
 //! all watchers and starts over a second later. An internal error, such as an unreadable event or a member without a
 //! leader, is retried first, while the cache continues to serve its outdated objects.
+//!
+//! Upstream: `Cacher.startCaching`, which runs client-go's `Reflector` on `lister_watcher.go`.
 
 use super::{Cacher, Objects, PROGRESS_PERIOD, RingEvent};
 use crate::continue_token;

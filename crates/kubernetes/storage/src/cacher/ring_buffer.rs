@@ -1,4 +1,4 @@
-//! The ring buffer of recent events, and its resizing (`resizeCacheLocked` in `watch_cache.go`).
+//! The ring buffer of recent events, and its resizing (`resizeCacheLocked` in `watch_cache_history.go`).
 //!
 //! A watch can resume from any revision that the buffer covers. When the buffer is full, its capacity doubles
 //! if even the oldest event is within the history window, and halves if less than a quarter of the events

@@ -266,7 +266,7 @@ impl Cacher {
         }
         let oldest = cache.ring.oldest(cache.list_resource_version);
         // The client has seen `wanted` and needs everything after it. If some of that may be gone, only a new list
-        // can make its state right (`getAllEventsSinceLocked`).
+        // can make its state right (`GetIntervalLocked`).
         if wanted.saturating_add(1) < oldest {
             return Err(ApiError::expired(format!("too old resource version: {wanted} ({})", oldest - 1)));
         }

@@ -1,4 +1,4 @@
-//! Create: put if the key does not exist.
+//! Create: put if the key does not exist (`store.Create`).
 
 use super::{Store, txn};
 use crate::env::OptionalSpan;

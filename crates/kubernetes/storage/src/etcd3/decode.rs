@@ -2,6 +2,8 @@
 //!
 //! Each stage has one span for all values of a response. Its payload is a sample: the value that failed, or else
 //! the first.
+//!
+//! Upstream: `getState` and `processListItem` in `storage/etcd3/store.go`, and `decoder.go`.
 
 use super::encode::media_type;
 use super::{ObjectState, Store};

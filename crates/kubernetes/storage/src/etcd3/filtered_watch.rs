@@ -1,4 +1,6 @@
 //! A client's watch on a resource that has no watch cache: each client gets its own etcd watch.
+//!
+//! Upstream: `watchChan` in `storage/etcd3/watcher.go`.
 
 use super::{RawWatch, Received, Store};
 use crate::error::StorageError;

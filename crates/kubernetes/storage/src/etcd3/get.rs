@@ -1,4 +1,4 @@
-//! Get, and the other reads that need a single range request.
+//! Get, and the other reads that need a single range request (`store.Get`, `GetCurrentResourceVersion` and `Stats`).
 
 use super::decode::Reader;
 use super::{ObjectState, Store};

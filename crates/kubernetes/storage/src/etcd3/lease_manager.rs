@@ -1,4 +1,4 @@
-//! Leases for objects with a TTL. Objects written close together share a lease.
+//! Leases for objects with a TTL. Objects written close together share a lease (`etcd3/lease_manager.go`).
 //!
 //! A lease is granted for `ttl + reuse`, where `reuse` is 5% of the TTL, capped by
 //! `--lease-reuse-duration-seconds`. Up to 1000 objects use it, as long as each lives for at least its TTL
