@@ -307,8 +307,11 @@ impl Member {
         }
     }
 
-    /// Wakes the Watch calls that have queued responses.
+    /// Wakes the Watch calls that have queued responses, and the sync loop if a watcher has fallen behind.
     pub(crate) fn wake_watchers(&self) {
+        if self.store.borrow().unsynced_watchers() > 0 {
+            self.sync_wake.notify();
+        }
         let ready = self.store.borrow_mut().take_ready_watch_streams();
         let streams = self.watch_streams.borrow();
         for id in ready {

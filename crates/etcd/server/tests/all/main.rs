@@ -9,3 +9,4 @@ mod recovery;
 mod shutdown;
 mod startup;
 mod storage;
+mod watches;
