@@ -101,6 +101,10 @@ enum Next {
 async fn authorize(call: &Call, req: &WatchRequest) -> Option<WatchResponse> {
     let m = &call.m;
     let Some(RequestUnion::CreateRequest(r)) = &req.request_union else { return None };
+    // The store rejects this, whoever the caller is.
+    if r.start_revision < 0 {
+        return None;
+    }
     let caller = m.auth_info(&call.credentials).await;
     let key: &[u8] = if r.key.is_empty() { &[0] } else { &r.key };
     let checked = caller.and_then(|caller| m.auth.borrow().may_read(&caller, key, &r.range_end));
