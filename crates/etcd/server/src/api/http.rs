@@ -15,7 +15,7 @@ use upstream::ETCD;
 use wire::etcdserverpb::*;
 use wire::http::{Limits, Parser, Request, Response};
 use wire::leasepb::{LeaseInternalRequest, LeaseInternalResponse};
-use wire::rpc::{Status, errors};
+use wire::rpc::{Code, Status, errors};
 
 /// The peer endpoint to which followers forward learner promotions.
 pub(super) const PROMOTE: &str = "/members/promote/";
@@ -169,8 +169,9 @@ async fn probe(m: &Rc<Member>, req: &Request, checks: &[&str]) -> Response {
             "linearizable_read" => read(m, true).await,
             "data_corruption" => {
                 let corrupt = m.alarms.borrow().iter().any(|(_, k)| *k == AlarmType::Corrupt as i32);
-                if corrupt { Err(errors::CORRUPT.into()) } else { Ok(()) }
+                if corrupt { Err(Status::new(Code::Unknown, "alarm activated: CORRUPT")) } else { Ok(()) }
             }
+            "non_learner" if m.is_learner() => Err(Status::new(Code::Unknown, "not supported for learner")),
             _ => Ok(()),
         };
         match result {
