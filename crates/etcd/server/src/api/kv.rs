@@ -13,7 +13,7 @@ pub(super) fn unexpected_result() -> Status {
     Status::new(Code::Internal, "etcdserver: unexpected apply result")
 }
 
-fn fill_header(m: &Member, header: &mut Option<ResponseHeader>) {
+pub(super) fn fill_header(m: &Member, header: &mut Option<ResponseHeader>) {
     let revision = header.map_or(0, |h| h.revision);
     *header = Some(m.header(revision));
 }

@@ -4,7 +4,7 @@
 //! Grants and revocations go through Raft. Renewals and TTL queries are forwarded to the leader.
 
 use super::Call;
-use super::kv::unexpected_result;
+use super::kv::{fill_header, unexpected_result};
 use super::leader::{self, RETRY};
 use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, Member};
@@ -46,7 +46,7 @@ pub(super) async fn grant(
     let ApplyResponse::LeaseGrant(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
         return Err(unexpected_result());
     };
-    resp.header = Some(m.header(0));
+    fill_header(m, &mut resp.header);
     Ok(resp)
 }
 
@@ -61,7 +61,7 @@ pub(super) async fn revoke(
     let ApplyResponse::LeaseRevoke(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
         return Err(unexpected_result());
     };
-    resp.header = Some(m.header(0));
+    fill_header(m, &mut resp.header);
     Ok(resp)
 }
 

@@ -4,6 +4,7 @@ mod auth;
 mod basics;
 mod common;
 mod faults;
+mod leases;
 mod members;
 mod recovery;
 mod shutdown;

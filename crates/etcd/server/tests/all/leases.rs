@@ -1,0 +1,30 @@
+//! Lease requests that race with writes, a slow apply loop or a change of leader.
+
+use crate::common::*;
+use wire::etcdserverpb::*;
+
+const LEASE: i64 = 7;
+
+/// Grants [`LEASE`] and attaches the key `k` to it.
+fn grant_with_key(w: &World, ttl: i64) {
+    let c = w.client.clone();
+    w.block(async move {
+        c.lease_grant(None, LeaseGrantRequest { id: LEASE, ttl }).await.unwrap();
+        c.put(None, PutRequest { lease: LEASE, ..put("k", "1") }).await.unwrap();
+    });
+}
+
+#[test]
+fn a_revocation_reports_its_own_revision() {
+    let w = World::new(1, 1);
+    grant_with_key(&w, 60);
+    let c = w.client.clone();
+    let (first, revoked, last) = w.block(async move {
+        let revoke = c.lease_revoke(None, LeaseRevokeRequest { id: LEASE });
+        futures::future::join3(c.put(None, put("a", "1")), revoke, c.put(None, put("b", "1"))).await
+    });
+    let headers = [first.unwrap().header, revoked.unwrap().header, last.unwrap().header];
+    let mut revisions = headers.map(|header| header.unwrap().revision);
+    revisions.sort_unstable();
+    assert_eq!(revisions, [3, 4, 5]);
+}
