@@ -17,8 +17,6 @@ pub const MAX_LEASE_TTL: i64 = 9_000_000_000;
 pub const EXPIRY_SCAN_NANOS: u64 = 500_000_000;
 /// Maximum number of leases revoked per scan.
 pub const EXPIRED_PER_SCAN: u32 = 500;
-/// Delay before an expired lease that has not been revoked is reported again. etcd uses its request timeout.
-pub const EXPIRED_RETRY_NANOS: u64 = 7_000_000_000;
 /// Maximum revocations per second.
 const REVOKE_RATE: i64 = 1000;
 const SECOND: i64 = 1_000_000_000;

@@ -7,6 +7,7 @@ use wire::etcdserverpb::{
 use wire::rpc::{Status, errors};
 
 const S: u64 = 1_000_000_000;
+const RETRY: u64 = 7 * S;
 
 fn store() -> Store {
     let mut s = Store::new(Config::default());
@@ -62,14 +63,14 @@ fn only_the_primary_tracks_expiry() {
     grant(&mut s, 2, 3, 0).unwrap();
     let l = s.lessor_mut();
     assert_eq!(l.next_expiry(), Some(3 * S));
-    assert_eq!(l.expired(3 * S - 1, EXPIRED_PER_SCAN, EXPIRED_RETRY_NANOS), [0i64; 0]);
+    assert_eq!(l.expired(3 * S - 1, EXPIRED_PER_SCAN, RETRY), [0i64; 0]);
     assert_eq!(l.renew(2, 2 * S), Renewal::Ttl(3));
     assert_eq!(l.get(2).unwrap().remaining(4 * S), S as i64);
-    assert_eq!(l.expired(5 * S, EXPIRED_PER_SCAN, EXPIRED_RETRY_NANOS), [1, 2]);
+    assert_eq!(l.expired(5 * S, EXPIRED_PER_SCAN, RETRY), [1, 2]);
     // Expired leases cannot be renewed and are only reported again after the retry delay.
-    assert_eq!(l.expired(6 * S, EXPIRED_PER_SCAN, EXPIRED_RETRY_NANOS), [0i64; 0]);
+    assert_eq!(l.expired(6 * S, EXPIRED_PER_SCAN, RETRY), [0i64; 0]);
     assert_eq!(l.renew(1, 6 * S), Renewal::Expired);
-    assert_eq!(l.expired(12 * S, 1, EXPIRED_RETRY_NANOS), [1]);
+    assert_eq!(l.expired(12 * S, 1, RETRY), [1]);
     assert_eq!(l.renew(9, 6 * S), Renewal::NotFound);
     l.demote();
     assert_eq!(l.renew(1, 6 * S), Renewal::NotPrimary);

@@ -218,8 +218,8 @@ async fn handle_peer(m: &Rc<Member>, req: &Request, conn: &Conn) -> Response {
                         .with_body(resp.encode_to_vec())
                 }
                 Some(Err(s)) if s.is(errors::LEASE_NOT_FOUND) => text(404, "lease not found\n"),
-                Some(Err(s)) => text(500, s.message + "\n"),
-                None => text(408, "lease expired\n"),
+                Some(Err(s)) => text(400, s.message + "\n"),
+                None => text(400, lease::not_primary().message + "\n"),
             }
         }
         ("POST", "/leases/internal") => {

@@ -8,7 +8,8 @@ use super::kv::{fill_header, unexpected_result};
 use super::leader::{self, RETRY};
 use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, Member};
-use core::time::Duration;
+use core::pin::pin;
+use futures::future::select;
 use mvcc::Renewal;
 use prost::Message;
 use sim::Ctx;
@@ -16,10 +17,12 @@ use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::http::Request;
 use wire::leasepb::{LeaseInternalRequest, LeaseInternalResponse};
-use wire::rpc::{Status, errors};
+use wire::rpc::{Code, Status, errors};
 
-/// How long a renewal waits for an expired lease to be revoked.
-const EXPIRED_WAIT: Duration = Duration::from_secs(1);
+/// Returns the error for a renewal on a member that does not track expiry. etcd maps it to no gRPC code.
+pub(super) fn not_primary() -> Status {
+    Status::new(Code::Unknown, "not a primary lessor")
+}
 
 /// Checks that the caller may read every key attached to a lease.
 fn may_read_keys(m: &Member, caller: &AuthInfo, id: i64) -> Result<(), Status> {
@@ -95,15 +98,14 @@ pub(super) async fn keep_alive(call: &mut Call) -> Result<(), Status> {
     Ok(())
 }
 
-/// Renews a lease, forwarding the request to the leader if necessary.
+/// Renews a lease, forwarding the request to the leader if necessary (etcd `LeaseRenew`).
 async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
     let deadline = m.sim.now() + m.config.request_timeout();
     while m.sim.now() < deadline {
-        if m.is_leader() {
-            match renew_local(m, id).await {
-                Some(r) => return r,
-                None => continue,
-            }
+        if m.is_leader()
+            && let Some(result) = renew_local(m, id).await
+        {
+            return result;
         }
         let body = LeaseKeepAliveRequest { id }.encode_to_vec();
         match leader::post(m, Request::new("POST", "/leases").with_body(body), deadline).await? {
@@ -118,24 +120,23 @@ async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
     Err(errors::TIMEOUT.into())
 }
 
-/// Renews a lease locally. Returns `None` if the caller should retry.
+/// Renews a lease locally, or returns `None` if this member's lessor is not the primary. For an expired lease, it
+/// waits until the lease is revoked or the lessor is demoted.
 pub(super) async fn renew_local(m: &Rc<Member>, id: i64) -> Option<Result<i64, Status>> {
-    let now = m.nanos();
-    let renewal = m.store.borrow_mut().lessor_mut().renew(id, now);
-    match renewal {
-        Renewal::Ttl(ttl) => {
-            m.metrics.lease_renewed.inc();
-            Some(Ok(ttl))
-        }
-        Renewal::NotFound => Some(Err(errors::LEASE_NOT_FOUND.into())),
-        Renewal::NotPrimary => {
-            m.sim.sleep(RETRY).await;
-            None
-        }
-        Renewal::Expired => {
-            let deleted = m.raft.apply.until(|| !m.store.borrow().lessor().contains(id));
-            let _ = m.sim.timeout(EXPIRED_WAIT, deleted).await; // the caller retries either way
-            None
+    loop {
+        let renewal = m.store.borrow_mut().lessor_mut().renew(id, m.nanos());
+        match renewal {
+            Renewal::Ttl(ttl) => {
+                m.metrics.lease_renewed.inc();
+                return Some(Ok(ttl));
+            }
+            Renewal::NotFound => return Some(Err(errors::LEASE_NOT_FOUND.into())),
+            Renewal::NotPrimary => return None,
+            Renewal::Expired => {
+                let applied = m.raft.apply.changed_since(m.raft.apply.count());
+                let role_changed = m.raft.soft.changed_since(m.raft.soft.count());
+                select(pin!(applied), pin!(role_changed)).await;
+            }
         }
     }
 }
@@ -168,7 +169,8 @@ pub(super) async fn time_to_live(
     Err(errors::TIMEOUT.into())
 }
 
-/// Reads a lease's TTL from the local lessor. An unknown lease has a TTL of -1.
+/// Reads a lease's TTL from the local lessor. An unknown lease has a TTL of -1, and one that has expired
+/// but is not revoked yet counts below zero.
 pub(super) fn time_to_live_local(m: &Member, r: &LeaseTimeToLiveRequest) -> LeaseTimeToLiveResponse {
     let header = Some(m.header(0));
     let store = m.store.borrow();
@@ -177,7 +179,7 @@ pub(super) fn time_to_live_local(m: &Member, r: &LeaseTimeToLiveRequest) -> Leas
         Some(l) => LeaseTimeToLiveResponse {
             header,
             id: r.id,
-            ttl: l.remaining(m.nanos()).max(0) / 1_000_000_000,
+            ttl: l.remaining(m.nanos()) / 1_000_000_000,
             granted_ttl: l.ttl(),
             keys: if r.keys { l.keys().cloned().collect() } else { Vec::new() },
         },

@@ -4,7 +4,7 @@
 use super::Member;
 use crate::auth::AuthInfo;
 use core::time::Duration;
-use mvcc::lease::{EXPIRED_PER_SCAN, EXPIRED_RETRY_NANOS, EXPIRY_SCAN_NANOS};
+use mvcc::lease::{EXPIRED_PER_SCAN, EXPIRY_SCAN_NANOS};
 use sim::{Cause, Origin};
 use std::pin::pin;
 use std::rc::Rc;
@@ -14,6 +14,7 @@ use wire::etcdserverpb::{InternalRaftRequest, LeaseRevokeRequest};
 const MAX_PENDING: usize = 16;
 
 pub(super) async fn expiry_loop(m: Rc<Member>) {
+    let retry = u64::try_from(m.config.request_timeout().as_nanos()).unwrap_or(u64::MAX);
     let mut seen = 0;
     loop {
         let next = m.store.borrow().lessor().next_expiry();
@@ -28,7 +29,7 @@ pub(super) async fn expiry_loop(m: Rc<Member>) {
             seen = n;
             continue;
         }
-        let ids = m.store.borrow_mut().lessor_mut().expired(m.nanos(), EXPIRED_PER_SCAN, EXPIRED_RETRY_NANOS);
+        let ids = m.store.borrow_mut().lessor_mut().expired(m.nanos(), EXPIRED_PER_SCAN, retry);
         for group in ids.chunks(MAX_PENDING) {
             let mut revokes = Vec::new();
             for id in group {
@@ -39,8 +40,12 @@ pub(super) async fn expiry_loop(m: Rc<Member>) {
                     let req = InternalRaftRequest { lease_revoke: revoke, ..Default::default() };
                     let (root, writer) = (AuthInfo::root(), m.process.writer("etcd"));
                     m.sim.set_cause(Cause::from_origin(Origin::Lease));
-                    if m.sim.write_as(writer, pin!(m.raft_request_as(&root, None, req))).await.is_ok() {
-                        m.metrics.lease_expired.inc();
+                    match m.sim.write_as(writer, pin!(m.raft_request_as(&root, None, req))).await {
+                        Ok(_) => m.metrics.lease_expired.inc(),
+                        Err(status) => {
+                            let fields = vec![("lease-id", format!("{id:016x}")), ("error", status.message)];
+                            m.slot.log("warn", "failed to revoke lease", fields);
+                        }
                     }
                 }));
             }
