@@ -206,6 +206,9 @@ async fn handle_peer(m: &Rc<Member>, req: &Request, conn: &Conn) -> Response {
             Err((status, reason)) => text(status, reason + "\n"),
         },
         ("GET", "/version") => handle_client(m, req).await,
+        ("POST", "/leases" | "/leases/internal") if lease::wait_for_applied_index(m).await.is_err() => {
+            text(408, "waiting for node to catch up its applied index has timed out\n")
+        }
         ("POST", "/leases") => {
             let Ok(r) = LeaseKeepAliveRequest::decode(req.body.clone()) else {
                 return text(400, "error unmarshalling request\n");
@@ -228,10 +231,9 @@ async fn handle_peer(m: &Rc<Member>, req: &Request, conn: &Conn) -> Response {
             else {
                 return text(400, "error unmarshalling request\n");
             };
-            if !m.store.borrow().lessor().is_primary() {
-                return text(408, "not the leader\n");
-            }
-            let resp = lease::time_to_live_local(m, &r);
+            let Some(resp) = lease::time_to_live_local(m, &r) else {
+                return text(500, lease::not_primary().message + "\n");
+            };
             let resp = LeaseInternalResponse { lease_time_to_live_response: Some(resp) };
             Response::new(200)
                 .with_header("Content-Type", "application/protobuf")

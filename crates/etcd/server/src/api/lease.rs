@@ -9,6 +9,7 @@ use super::leader::{self, RETRY};
 use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, Member};
 use core::pin::pin;
+use core::time::Duration;
 use futures::future::select;
 use mvcc::Renewal;
 use prost::Message;
@@ -18,6 +19,19 @@ use wire::etcdserverpb::*;
 use wire::http::Request;
 use wire::leasepb::{LeaseInternalRequest, LeaseInternalResponse};
 use wire::rpc::{Code, Status, errors};
+
+/// How long the leader waits for its committed entries to be applied before it looks up a lease.
+const APPLY_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// Waits until the entries committed so far are applied. A follower may have acknowledged a grant among them.
+///
+/// # Errors
+/// That takes longer than [`APPLY_TIMEOUT`].
+pub(super) async fn wait_for_applied_index(m: &Member) -> Result<(), Status> {
+    let committed = m.raft.committed.get();
+    let applied = m.raft.apply.until(|| m.raft.applied.get() >= committed);
+    m.sim.timeout(APPLY_TIMEOUT, applied).await.map_err(|_| errors::TIMEOUT_WAIT_APPLIED_INDEX.into())
+}
 
 /// Returns the error for a renewal on a member that does not track expiry. etcd maps it to no gRPC code.
 pub(super) fn not_primary() -> Status {
@@ -102,10 +116,14 @@ pub(super) async fn keep_alive(call: &mut Call) -> Result<(), Status> {
 async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
     let deadline = m.sim.now() + m.config.request_timeout();
     while m.sim.now() < deadline {
-        if m.is_leader()
-            && let Some(result) = renew_local(m, id).await
-        {
-            return result;
+        if m.is_leader() {
+            let is_known = m.store.borrow().lessor().contains(id);
+            if !is_known {
+                wait_for_applied_index(m).await?;
+            }
+            if let Some(result) = renew_local(m, id).await {
+                return result;
+            }
         }
         let body = LeaseKeepAliveRequest { id }.encode_to_vec();
         match leader::post(m, Request::new("POST", "/leases").with_body(body), deadline).await? {
@@ -150,10 +168,25 @@ pub(super) async fn time_to_live(
     if r.keys {
         may_read_keys(m, caller, r.id)?;
     }
+    let auth_revision = m.auth.borrow().revision();
+    let resp = time_to_live_at_leader(m, r).await?;
+    let auth = m.auth.borrow();
+    if r.keys && auth.enabled() && auth.revision() != auth_revision {
+        return Err(errors::AUTH_OLD_REVISION.into());
+    }
+    Ok(resp)
+}
+
+/// Reads a lease's TTL, forwarding the request to the leader if necessary (etcd `leaseTimeToLive`).
+async fn time_to_live_at_leader(
+    m: &Member,
+    r: LeaseTimeToLiveRequest,
+) -> Result<LeaseTimeToLiveResponse, Status> {
     let deadline = m.sim.now() + m.config.request_timeout();
     while m.sim.now() < deadline {
-        if m.is_leader() && m.store.borrow().lessor().is_primary() {
-            return Ok(time_to_live_local(m, &r));
+        if m.is_leader() {
+            wait_for_applied_index(m).await?;
+            return time_to_live_local(m, &r).ok_or_else(|| errors::LEADER_CHANGED.into());
         }
         let body = LeaseInternalRequest { lease_time_to_live_request: Some(r) }.encode_to_vec();
         if let Some((200, body)) =
@@ -169,19 +202,19 @@ pub(super) async fn time_to_live(
     Err(errors::TIMEOUT.into())
 }
 
-/// Reads a lease's TTL from the local lessor. An unknown lease has a TTL of -1, and one that has expired
-/// but is not revoked yet counts below zero.
-pub(super) fn time_to_live_local(m: &Member, r: &LeaseTimeToLiveRequest) -> LeaseTimeToLiveResponse {
+/// Reads a lease's TTL from the local lessor, or returns `None` if that is not the primary and so does not know it.
+/// An unknown lease has a TTL of -1, and one that has expired but is not revoked yet counts below zero.
+pub(super) fn time_to_live_local(m: &Member, r: &LeaseTimeToLiveRequest) -> Option<LeaseTimeToLiveResponse> {
     let header = Some(m.header(0));
     let store = m.store.borrow();
-    match store.lessor().get(r.id) {
-        None => LeaseTimeToLiveResponse { header, id: r.id, ttl: -1, ..Default::default() },
-        Some(l) => LeaseTimeToLiveResponse {
-            header,
-            id: r.id,
-            ttl: l.remaining(m.nanos()) / 1_000_000_000,
-            granted_ttl: l.ttl(),
-            keys: if r.keys { l.keys().cloned().collect() } else { Vec::new() },
-        },
-    }
+    let Some(l) = store.lessor().get(r.id) else {
+        return Some(LeaseTimeToLiveResponse { header, id: r.id, ttl: -1, ..Default::default() });
+    };
+    store.lessor().is_primary().then(|| LeaseTimeToLiveResponse {
+        header,
+        id: r.id,
+        ttl: l.remaining(m.nanos()) / 1_000_000_000,
+        granted_ttl: l.ttl(),
+        keys: if r.keys { l.keys().cloned().collect() } else { Vec::new() },
+    })
 }

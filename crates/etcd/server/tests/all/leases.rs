@@ -1,6 +1,7 @@
 //! Lease requests that race with writes, a slow apply loop or a change of leader.
 
 use crate::common::*;
+use sim::Duration;
 use wire::etcdserverpb::*;
 
 const LEASE: i64 = 7;
@@ -27,4 +28,22 @@ fn a_revocation_reports_its_own_revision() {
     let mut revisions = headers.map(|header| header.unwrap().revision);
     revisions.sort_unstable();
     assert_eq!(revisions, [3, 4, 5]);
+}
+
+#[test]
+fn the_leader_applies_a_grant_before_it_looks_up_the_lease() {
+    let w = World::new(1, 3);
+    let leader = w.cluster.leader().unwrap();
+    // A defragmentation holds up the leader's apply loop for two syncs, and its WAL takes one.
+    w.sim.disk(w.cluster.process(leader).name()).set_fsync_latency(Some(Duration::from_millis(250)));
+    let c = member_client(&w, leader);
+    w.sim.process("client").spawn(async move { c.defragment(None, DefragmentRequest::default()).await });
+    w.run(Duration::from_millis(50));
+    let c = member_client(&w, (leader + 1) % 3);
+    let (renewed, found) = w.block(async move {
+        c.lease_grant(None, LeaseGrantRequest { id: LEASE, ttl: 60 }).await.unwrap();
+        let find = c.lease_time_to_live(None, LeaseTimeToLiveRequest { id: LEASE, keys: false });
+        futures::future::join(c.lease_keep_alive_once(None, LEASE), find).await
+    });
+    assert_eq!((renewed.unwrap().ttl, found.unwrap().granted_ttl), (60, 60));
 }
