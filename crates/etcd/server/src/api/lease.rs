@@ -117,6 +117,9 @@ async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
     let deadline = m.sim.now() + m.config.request_timeout();
     while m.sim.now() < deadline {
         if m.is_leader() {
+            if !m.ensure_leadership().await {
+                return Err(not_primary());
+            }
             let is_known = m.store.borrow().lessor().contains(id);
             if !is_known {
                 wait_for_applied_index(m).await?;

@@ -12,6 +12,22 @@ use wire::etcdserverpb::{InternalRaftRequest, LeaseRevokeRequest};
 
 /// Maximum number of concurrent revocations.
 const MAX_PENDING: usize = 16;
+/// Number of heartbeat intervals after which a Raft loop that has not run counts as stalled.
+const STALLED_TICKS: u32 = 3;
+
+impl Member {
+    /// Returns whether this leader still is one. If its Raft loop has stalled, as on a slow disk, the others may have
+    /// elected a new leader, so a quorum has to confirm it (etcd `ensureLeadership`).
+    pub(crate) async fn ensure_leadership(&self) -> bool {
+        if self.sim.now().since(self.raft.polled_at.get()) < self.config.heartbeat * STALLED_TICKS {
+            return true;
+        }
+        let leads = || self.node.borrow().status().soft_state.lead == self.id;
+        let confirmed =
+            async { self.sim.timeout(self.config.request_timeout(), self.linearizable_read()).await };
+        leads() && matches!(confirmed.await, Ok(Ok(_))) && leads()
+    }
+}
 
 pub(super) async fn expiry_loop(m: Rc<Member>) {
     let retry = u64::try_from(m.config.request_timeout().as_nanos()).unwrap_or(u64::MAX);
@@ -30,6 +46,11 @@ pub(super) async fn expiry_loop(m: Rc<Member>) {
             continue;
         }
         let ids = m.store.borrow_mut().lessor_mut().expired(m.nanos(), EXPIRED_PER_SCAN, retry);
+        // A former leader would forward the revocations to its successor, which may have renewed the leases.
+        if !ids.is_empty() && !m.ensure_leadership().await {
+            m.log("warn", "Ignore the lease revoking request because current member isn't a leader".into());
+            continue;
+        }
         for group in ids.chunks(MAX_PENDING) {
             let mut revokes = Vec::new();
             for id in group {

@@ -81,6 +81,8 @@ pub(crate) struct RaftState {
     pub elected_in: Cell<u64>,
     /// When this leader last sent a heartbeat to each peer.
     pub heartbeats_sent: RefCell<IndexMap<u64, Time>>,
+    /// When the Raft loop last looked for a `Ready`. `lead` and `role` are no newer than this.
+    pub polled_at: Cell<Time>,
     pub committed: Cell<u64>,
     pub applied: Cell<u64>,
     /// Term of the last applied entry.

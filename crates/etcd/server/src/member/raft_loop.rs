@@ -105,11 +105,13 @@ pub(super) async fn raft_loop(m: Rc<Member>, mut wal: Wal, apply: mpsc::Unbounde
     let mut quorum: BTreeMap<u64, Span> = BTreeMap::new();
     let mut seen = 0;
     loop {
-        while m.node.borrow().has_ready() {
+        m.raft.polled_at.set(m.sim.now());
+        if m.node.borrow().has_ready() {
             let rd = m.node.borrow_mut().ready();
             handle_ready(&m, &mut wal, &apply, &mut quorum, rd).await;
+        } else {
+            seen = m.raft.wake.changed_since(seen).await;
         }
-        seen = m.raft.wake.changed_since(seen).await;
     }
 }
 

@@ -47,3 +47,23 @@ fn the_leader_applies_a_grant_before_it_looks_up_the_lease() {
     });
     assert_eq!((renewed.unwrap().ttl, found.unwrap().granted_ttl), (60, 60));
 }
+
+#[test]
+fn a_leader_that_is_stuck_on_its_disk_does_not_revoke_a_renewed_lease() {
+    let w = World::new(1, 3);
+    grant_with_key(&w, 5);
+    w.run(Duration::from_millis(500));
+    let old = w.cluster.leader().unwrap();
+    let disk = w.sim.disk(w.cluster.process(old).name());
+    disk.set_fsync_latency(Some(Duration::from_secs(8)));
+    let c = member_client(&w, old);
+    w.sim.process("client").spawn(async move { c.put(None, put("other", "1")).await });
+    w.run(Duration::from_millis(4000));
+    disk.set_fsync_latency(None);
+    for _ in 0..10 {
+        let c = member_client(&w, (old + 1) % 3);
+        w.block(async move { c.lease_keep_alive_once(None, LEASE).await }).unwrap();
+        w.run(Duration::from_secs(1));
+    }
+    assert_eq!(w.get("k").count, 1);
+}
