@@ -85,7 +85,7 @@ impl Store {
     }
 
     /// Appends the branch taken by each transaction to `path`, in pre-order (`compareToPath`).
-    fn compare_to_path(&self, r: &TxnRequest, path: &mut Vec<bool>) {
+    fn compare_to_path(&mut self, r: &TxnRequest, path: &mut Vec<bool>) {
         let holds = r.compare.iter().all(|c| self.compare(c));
         path.push(holds);
         for op in branch(r, holds) {
@@ -95,7 +95,8 @@ impl Store {
         }
     }
 
-    fn compare(&self, c: &Compare) -> bool {
+    fn compare(&mut self, c: &Compare) -> bool {
+        self.counters.ranges += 1;
         let range = KeyRange::new(&c.key, &c.range_end);
         let Ok(found) = self.range_keys(&range, self.current_rev, 0, 0, false) else { return false };
         if found.kvs.is_empty() {

@@ -130,6 +130,7 @@ impl Store {
                 if !created && kv.mod_revision > 1 {
                     // This is an ordinary read of the past, so an event at the compact revision gets no `prev_kv`.
                     e.prev_kv = self.get_at(&kv.key, kv.mod_revision - 1);
+                    self.counters.ranges += 1;
                 }
             }
         }
