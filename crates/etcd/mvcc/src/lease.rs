@@ -176,7 +176,7 @@ impl Lessor {
         }
     }
 
-    /// Restores a lease from its backend row. Ignores malformed rows.
+    /// Restores a lease from its backend row. Ignores malformed rows (`lessor.initAndRecover`).
     pub(crate) fn recover(&mut self, row: &Bytes) {
         let Ok(l) = leasepb::Lease::decode(row.clone()) else { return };
         let ttl = l.ttl.max(self.min_ttl);
@@ -222,7 +222,7 @@ impl Lessor {
         }
     }
 
-    /// Stops tracking expiry after the member loses leadership.
+    /// Stops tracking expiry after the member loses leadership (`lessor.Demote`).
     pub fn demote(&mut self) {
         self.primary = false;
         for l in self.leases.values_mut() {
@@ -269,7 +269,7 @@ impl Lessor {
     }
 
     /// Returns up to `limit` expired leases, or none if this lessor is not the primary. A lease that is not
-    /// revoked is returned again after `retry` nanoseconds.
+    /// revoked is returned again after `retry` nanoseconds (`lessor.findExpiredLeases`).
     pub fn expired(&mut self, now: u64, limit: u32, retry: u64) -> Vec<i64> {
         let mut out = Vec::new();
         while self.primary && (out.len() as u64) < u64::from(limit) {

@@ -244,7 +244,7 @@ impl Store {
     }
 
     /// Returns the hash up to `rev` (0 for the latest) and the current revision. If `rev` was recently
-    /// compacted to, returns the hash computed during that compaction.
+    /// compacted to, returns the hash computed during that compaction (`hashStorage.HashByRev`).
     ///
     /// # Errors
     /// The revision is compacted or in the future.

@@ -76,7 +76,7 @@ fn event(kv: &KeyValue, tombstone: bool, rev: i64) -> Event {
 }
 
 impl Store {
-    /// Notifies synced watchers of the changes in one write transaction.
+    /// Notifies synced watchers of the changes in one write transaction (`watchableStore.notify`).
     pub(crate) fn notify(&mut self, rev: i64, changes: &[Row]) {
         if self.watchers.synced.is_empty() {
             return;

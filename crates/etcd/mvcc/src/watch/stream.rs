@@ -45,6 +45,8 @@ impl Store {
     }
 
     /// Handles a client request and queues any response on the stream. Ignores empty requests.
+    ///
+    /// Upstream: `serverWatchStream.recvLoop`, `watchStream.Watch`.
     pub fn watch_request(&mut self, stream: StreamId, r: &WatchRequest) {
         if !self.watchers.streams.contains_key(&stream) {
             return;
@@ -211,7 +213,7 @@ impl Store {
     }
 }
 
-/// Splits an oversized response. Every part except the last has `fragment` set.
+/// Splits an oversized response. Every part except the last has `fragment` set (`sendFragments`).
 fn fragments(mut response: WatchResponse, max: u64, out: &mut Vec<WatchResponse>) {
     if (response.encoded_len() as u64) < max || response.events.len() < 2 {
         out.push(response);

@@ -60,6 +60,7 @@ pub(super) async fn commit_loop(m: Rc<Member>) {
     }
 }
 
+/// Replays history to the unsynced watchers (etcd `watchableStore.syncWatchersLoop`).
 pub(super) async fn watch_sync_loop(m: Rc<Member>) {
     let mut seen = 0;
     loop {
