@@ -1,35 +1,77 @@
-//! Password authentication.
+//! Authentication, and the replacement of tokens.
+//!
+//! A member forgets a token when it restarts, when the token has been idle for too long and when the user's password is
+//! set. A client with a password therefore logs in again before it opens a stream, and after a unary call has been
+//! rejected.
 
 use crate::Client;
+use core::cell::RefCell;
 use core::time::Duration;
-use wire::etcdserverpb::*;
+use std::rc::Rc;
+use wire::etcdserverpb::AuthenticateRequest;
 use wire::rpc::{Status, errors};
 
-impl Client {
-    /// Authenticates and returns a client that sends the user's token. Like clientv3, returns an unchanged
-    /// client if authentication is disabled.
-    ///
-    /// # Errors
-    /// The credentials are invalid or the call fails.
-    pub async fn login(&self, name: &str, password: &str) -> Result<Client, Status> {
-        self.login_within(name, password, self.timeout).await
+/// What identifies a client, apart from its certificate.
+pub(crate) enum Credentials {
+    None,
+    /// A token from elsewhere, which the client cannot replace.
+    Token(String),
+    /// The token is `None` while authentication is disabled.
+    Password {
+        login: AuthenticateRequest,
+        token: RefCell<Option<String>>,
+    },
+}
+
+impl Credentials {
+    pub(crate) fn token(&self) -> Option<String> {
+        match self {
+            Credentials::None => None,
+            Credentials::Token(token) => Some(token.clone()),
+            Credentials::Password { token, .. } => token.borrow().clone(),
+        }
     }
 
-    /// Like [`Client::login`], with `timeout` in place of the client's own.
+    /// Reports whether a call that was rejected with `status` is repeated after [`Client::refresh_token`]. Upstream:
+    /// `shouldRefreshToken`.
+    pub(crate) fn can_recover_from(&self, status: &Status) -> bool {
+        let outdated = status.is(errors::INVALID_AUTH_TOKEN) || status.is(errors::AUTH_OLD_REVISION);
+        match self {
+            Credentials::None => outdated,
+            Credentials::Token(_) => false,
+            Credentials::Password { .. } => outdated || status.is(errors::USER_EMPTY),
+        }
+    }
+}
+
+impl Client {
+    /// Returns a client that sends `token` with each call.
+    pub fn with_token(&self, token: String) -> Client {
+        Client { credentials: Rc::new(Credentials::Token(token)), ..self.clone() }
+    }
+
+    /// Logs in, and returns a client that acts as the user. It also succeeds if authentication is disabled.
     ///
     /// # Errors
-    /// The credentials are invalid or the call fails.
-    pub async fn login_within(
-        &self,
-        name: &str,
-        password: &str,
-        timeout: Option<Duration>,
-    ) -> Result<Client, Status> {
-        let req = AuthenticateRequest { name: name.to_owned(), password: password.to_owned() };
-        match (Client { timeout, ..self.clone() }).authenticate(None, req).await {
-            Ok(r) => Ok(self.with_token(r.token)),
-            Err(s) if s.is(errors::AUTH_NOT_ENABLED) => Ok(self.clone()),
-            Err(s) => Err(s),
-        }
+    /// The credentials are invalid, or the call fails or exceeds [`crate::Options::dial_timeout`].
+    pub async fn login(&self, name: &str, password: &str) -> Result<Client, Status> {
+        let login = AuthenticateRequest { name: name.to_owned(), password: password.to_owned() };
+        let credentials = Rc::new(Credentials::Password { login, token: RefCell::default() });
+        let client = Client { credentials, ..self.clone() };
+        client.refresh_token(self.endpoints.options.dial_timeout).await?;
+        Ok(client)
+    }
+
+    /// Replaces the token of this client and its clones, if it has a password. Upstream: `getToken`.
+    pub(crate) async fn refresh_token(&self, timeout: Option<Duration>) -> Result<(), Status> {
+        let Credentials::Password { login, token } = &*self.credentials else { return Ok(()) };
+        let client = Client { timeout, ..self.clone() };
+        let new = match client.authenticate(None, login.clone()).await {
+            Ok(response) => Some(response.token),
+            Err(status) if status.is(errors::AUTH_NOT_ENABLED) => None,
+            Err(status) => return Err(status),
+        };
+        token.replace(new);
+        Ok(())
     }
 }

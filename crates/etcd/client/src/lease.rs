@@ -1,11 +1,12 @@
 //! Lease keep-alives (clientv3 `lease.go`).
 
 use crate::connection::connection_lost;
-use crate::{Client, Stream};
+use crate::retry::is_transport_failure;
+use crate::{Client, Failure, Stream};
 use core::time::Duration;
 use sim::{Ctx, Time};
 use wire::etcdserverpb::{LeaseKeepAliveRequest, LeaseKeepAliveResponse};
-use wire::rpc::{Code, Status, errors};
+use wire::rpc::{Status, errors};
 
 const PATH: &str = "/etcdserverpb.Lease/LeaseKeepAlive";
 /// Delay before reopening the stream (clientv3 `retryConnWait`), and the minimum interval between renewals.
@@ -24,9 +25,7 @@ pub(crate) async fn keep_alive_once(
         match call_once(client, ctx, id).await {
             Ok(r) if r.ttl <= 0 => return Err(errors::LEASE_NOT_FOUND.status()),
             Ok(r) => return Ok(r),
-            // clientv3 converts etcd's own errors, such as "no leader", to a type that it does not retry.
-            Err(s) if errors::ALL.iter().any(|error| s.is(*error)) => return Err(s),
-            Err(s) if s.code == Code::Unavailable => client.sim().sleep(RETRY_WAIT).await,
+            Err(s) if is_transport_failure(&s) => client.sim().sleep(RETRY_WAIT).await,
             Err(s) => return Err(s),
         }
     }
@@ -84,12 +83,12 @@ impl KeepAlive {
                     self.deadline = now + Duration::from_secs(r.ttl as u64);
                     return Some(r);
                 }
-                Ok(Ok(_)) => break,
-                Ok(Err(s)) if s.code == Code::Unavailable || s.code == Code::Internal => {
+                Ok(Ok(_)) | Err(_) => break,
+                // No error is final. The next stream has a new token, and may lead to another member.
+                Ok(Err(_)) => {
                     self.stream = None;
                     self.next = sim.now() + RETRY_WAIT;
                 }
-                Ok(Err(_)) | Err(_) => break,
             }
         }
         self.ended = true;
@@ -99,7 +98,9 @@ impl KeepAlive {
 
     async fn renew(&mut self) -> Result<LeaseKeepAliveResponse, Status> {
         if self.stream.is_none() {
-            self.stream = Some(Stream::open(&self.client, self.ctx, PATH).await?);
+            let opened = Stream::open(&self.client, self.ctx, PATH).await;
+            let report = |status: &Status| self.client.report(Failure::KeepAliveStream(status.clone()));
+            self.stream = Some(opened.inspect_err(report)?);
         }
         let stream = self.stream.as_ref().ok_or_else(connection_lost)?;
         stream.send(&LeaseKeepAliveRequest { id: self.id })?;

@@ -26,12 +26,13 @@ mod watch;
 
 pub use connection::Connection;
 pub use lease::KeepAlive;
-pub use retry::{FailedAttempt, RetryPolicy};
+pub use retry::{FailedAttempt, Failure, RetryPolicy};
 pub use stream::Stream;
 pub use traced_call::TracedCall;
 pub use urls::{UrlError, parse_urls};
 pub use watch::{Watch, WatchOptions, Watcher};
 
+use auth::Credentials;
 use bytes::Bytes;
 use connection::Endpoints;
 use core::time::Duration;
@@ -54,6 +55,8 @@ pub struct Options {
     pub max_send_bytes: u32,
     /// Maximum size of a response message; 2 GiB by default.
     pub max_receive_bytes: u32,
+    /// Time limit of the first login.
+    pub dial_timeout: Option<Duration>,
     /// Called where grpc-go would log a warning.
     pub on_dial_error: Option<DialErrorHandler>,
 }
@@ -64,6 +67,7 @@ impl Default for Options {
             tls: None,
             max_send_bytes: 2 << 20,
             max_receive_bytes: i32::MAX.unsigned_abs(),
+            dial_timeout: None,
             on_dial_error: None,
         }
     }
@@ -76,7 +80,8 @@ pub struct Client {
     pub(crate) endpoints: Rc<Endpoints>,
     timeout: Option<Duration>,
     metadata: Rc<[(String, String)]>,
-    on_failure: Option<Rc<dyn Fn(FailedAttempt)>>,
+    credentials: Rc<Credentials>,
+    on_failure: Option<Rc<dyn Fn(Failure)>>,
     client_stages: bool,
 }
 
@@ -93,6 +98,7 @@ impl Client {
             endpoints: Endpoints::new(sim, process, endpoints, options),
             timeout: None,
             metadata: Rc::new([]),
+            credentials: Rc::new(Credentials::None),
             on_failure: None,
             client_stages: false,
         }
@@ -117,18 +123,9 @@ impl Client {
         Client { metadata: metadata.into(), ..self.clone() }
     }
 
-    /// Returns a client that invokes `callback` for each failed attempt of a unary call, where clientv3 would
-    /// log it.
-    pub fn on_failed_attempt(&self, callback: Rc<dyn Fn(FailedAttempt)>) -> Client {
+    /// Returns a client that invokes `callback` where clientv3 would log a failure.
+    pub fn on_failure(&self, callback: Rc<dyn Fn(Failure)>) -> Client {
         Client { on_failure: Some(callback), ..self.clone() }
-    }
-
-    /// Returns a client that sends an authentication token with each call.
-    pub fn with_token(&self, token: String) -> Client {
-        let mut metadata = self.metadata.to_vec();
-        metadata.retain(|(name, _)| name != "token");
-        metadata.push(("token".into(), token));
-        Client { metadata: metadata.into(), ..self.clone() }
     }
 
     /// Returns the endpoints as `host:port`, in the order given.
@@ -165,8 +162,16 @@ impl Client {
         &self.endpoints.sim
     }
 
-    pub(crate) fn metadata(&self) -> &[(String, String)] {
-        &self.metadata
+    /// Returns the metadata of a call that starts now.
+    pub(crate) fn metadata(&self) -> Vec<(String, String)> {
+        let token = self.credentials.token().map(|token| ("token".to_owned(), token));
+        token.into_iter().chain(self.metadata.iter().cloned()).collect()
+    }
+
+    pub(crate) fn report(&self, failure: Failure) {
+        if let Some(callback) = &self.on_failure {
+            callback(failure);
+        }
     }
 
     /// Makes a unary call with the client's timeout and the given retry policy.

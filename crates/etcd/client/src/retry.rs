@@ -1,8 +1,8 @@
 //! Retries of unary calls (clientv3 `retry_interceptor.go`).
 //!
 //! Reads are retried on `Unavailable`. Writes are not, because they may have been applied. Both are retried
-//! if the server's deadline expired but the caller's has not. The client backs off for 25 ms ± 10% each time
-//! it has tried a quorum of endpoints.
+//! if the server's deadline expired but the caller's has not, and with a new token if theirs was rejected.
+//! The client backs off for 25 ms ± 10% each time it has tried a quorum of endpoints.
 
 use crate::connection::{Incoming, connection_lost};
 use crate::{Client, deadline_exceeded};
@@ -26,6 +26,19 @@ pub enum RetryPolicy {
     Repeatable,
     /// The call changes state and is not retried on `Unavailable`.
     NonRepeatable,
+}
+
+/// A failure that clientv3 logs.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Failure {
+    /// An attempt of a unary call failed.
+    Attempt(FailedAttempt),
+    /// The login after a rejected unary call failed.
+    LoginForRetry(Status),
+    /// The login before a stream failed.
+    LoginForStream(Status),
+    /// A keep-alive could not open its stream, and will try again.
+    KeepAliveStream(Status),
 }
 
 /// A failed attempt of a unary call.
@@ -59,14 +72,12 @@ impl Attempt {
 
     /// Reports the failure to the client's callback, if any.
     pub(crate) fn report_failure(&self, client: &Client, status: &Status) {
-        if let Some(callback) = &client.on_failure {
-            callback(FailedAttempt {
-                method: self.method,
-                attempt: self.number.get(),
-                peer: self.peer.borrow().clone(),
-                status: status.clone(),
-            });
-        }
+        client.report(Failure::Attempt(FailedAttempt {
+            method: self.method,
+            attempt: self.number.get(),
+            peer: self.peer.borrow().clone(),
+            status: status.clone(),
+        }));
     }
 }
 
@@ -96,6 +107,9 @@ pub(crate) async fn unary(
             if deadline.is_some_and(|d| client.sim().now() >= d) {
                 return Err(last);
             }
+        } else if client.credentials.can_recover_from(&last) {
+            let refreshed = client.refresh_token(None).await; // the caller enforces the deadline
+            refreshed.inspect_err(|status| client.report(Failure::LoginForRetry(status.clone())))?;
         } else if !is_safe_retry(client, policy, &last) {
             return Err(last);
         }
@@ -115,6 +129,13 @@ fn is_safe_retry(client: &Client, policy: RetryPolicy, status: &Status) -> bool 
     policy == RetryPolicy::Repeatable && status.code == Code::Unavailable
 }
 
+/// Reports whether opening a stream again may help (clientv3 `isHaltErr`). Upstream has converted etcd's own errors,
+/// such as "no leader", to a type without a gRPC code by then, so they are final.
+pub(crate) fn is_transport_failure(status: &Status) -> bool {
+    matches!(status.code, Code::Unavailable | Code::Internal)
+        && !errors::ALL.iter().any(|error| status.is(*error))
+}
+
 /// Makes one attempt. A request that was never sent moves to the next connection (gRPC's transparent retry).
 async fn call_once(
     client: &Client,
@@ -128,7 +149,7 @@ async fn call_once(
         attempt.peer.replace(Some(channel.authority().to_owned()));
         client.check_size(message)?;
         let remaining = deadline.map(|d| d.since(client.sim().now()));
-        let headers = request_headers(attempt.method, channel.authority(), remaining, client.metadata());
+        let headers = request_headers(attempt.method, channel.authority(), remaining, &client.metadata());
         if let Some(call) = channel.open(headers, Some(message.clone()), ctx) {
             break call;
         }

@@ -1,7 +1,7 @@
 //! Bidirectional streaming calls.
 
-use crate::Client;
 use crate::connection::{Call, Incoming, connection_lost};
+use crate::{Client, Failure};
 use core::cell::RefCell;
 use core::marker::PhantomData;
 use futures::StreamExt;
@@ -21,7 +21,10 @@ pub struct Stream<Req, Resp> {
 }
 
 impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
-    /// Starts a call to `path`, waiting for a connection if necessary.
+    /// Starts a call to `path`, waiting for a connection if necessary. Upstream: `streamClientInterceptor`.
+    ///
+    /// # Errors
+    /// The client has a password and cannot log in.
     pub(crate) async fn open(
         client: &Client,
         ctx: Option<Ctx>,
@@ -30,9 +33,11 @@ impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
         if let Some((ctx, method)) = ctx.zip(wire::grpc::method(path)) {
             client.sim().trace().record_call(ctx.trace, || method.modifies);
         }
+        let refreshed = client.refresh_token(None).await;
+        refreshed.inspect_err(|status| client.report(Failure::LoginForStream(status.clone())))?;
         loop {
             let channel = client.endpoints.pick().await;
-            let headers = request_headers(path, channel.authority(), None, client.metadata());
+            let headers = request_headers(path, channel.authority(), None, &client.metadata());
             let Some(call) = channel.open(headers, None, ctx) else { continue };
             return Ok(Stream {
                 call: RefCell::new(call),

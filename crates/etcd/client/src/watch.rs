@@ -1,5 +1,6 @@
 //! Raw Watch streams, and watchers that resume after a lost connection.
 
+use crate::retry::is_transport_failure;
 use crate::{Client, Stream};
 use bytes::Bytes;
 use core::time::Duration;
@@ -160,7 +161,7 @@ impl Watcher {
     /// watch canceled by compaction has `compact_revision` set. This method is cancellation safe.
     ///
     /// # Errors
-    /// `etcdserver: no leader` and any code other than `Unavailable` or `Internal` end the watch.
+    /// `etcdserver: no leader`, a rejected login and any code other than `Unavailable` or `Internal` end the watch.
     pub async fn recv(&mut self) -> Option<Result<WatchResponse, Status>> {
         while !self.ended {
             if self.stream.is_none() {
@@ -177,6 +178,7 @@ impl Watcher {
                             self.request_progress();
                         }
                     }
+                    Err(status) if is_transport_failure(&status) => self.reconnect().await,
                     Err(status) => return Some(Err(self.end(status))),
                 }
             }

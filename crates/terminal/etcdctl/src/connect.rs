@@ -16,7 +16,6 @@ pub(crate) struct Connector {
     user: Option<(String, String)>,
     /// The token to send instead of logging in.
     token: Option<String>,
-    dial_timeout: sim::Duration,
 }
 
 impl Connector {
@@ -54,7 +53,8 @@ impl Connector {
         }
         options.max_send_bytes = send.unwrap_or(options.max_send_bytes);
         options.max_receive_bytes = receive.unwrap_or(options.max_receive_bytes);
-        Ok(Connector { options, user, token: None, dial_timeout: flags.duration("dial-timeout") })
+        options.dial_timeout = Some(flags.duration("dial-timeout")).filter(|timeout| !timeout.is_zero());
+        Ok(Connector { options, user, token: None })
     }
 
     /// Creates a client that logs as `logger`, and authenticates it if there is a user.
@@ -73,8 +73,7 @@ impl Connector {
         let Some((name, password)) = self.user.as_ref().filter(|(_, p)| !p.is_empty()) else {
             return Ok(client);
         };
-        let timeout = Some(self.dial_timeout).filter(|timeout| !timeout.is_zero());
-        client.login_within(name, password, timeout).await.map_err(|s| ExitError(CONNECTION, error_text(&s)))
+        client.login(name, password).await.map_err(|s| ExitError(CONNECTION, error_text(&s)))
     }
 }
 

@@ -1,12 +1,14 @@
 //! JSON log lines on standard error: failed attempts (clientv3 `retry_interceptor.go`) and snapshot progress.
 
+use crate::error_text;
 use apimachinery::json::Json;
 use core::cell::RefCell;
-use etcd_client::FailedAttempt;
+use etcd_client::{FailedAttempt, Failure};
 use indexmap::IndexMap;
 use shell::{Cmd, Exit, Io};
 use sim::{Rng, Sim};
 use std::rc::Rc;
+use wire::rpc::Status;
 
 /// Logger names of the default client and of a client created by a command.
 pub(crate) const LIBRARY: &str = "etcd-client";
@@ -72,7 +74,7 @@ impl Log {
         if lines.is_empty() { Ok(()) } else { self.io.stderr.write(lines).await }
     }
 
-    /// Returns a copy of `client` that logs failed attempts.
+    /// Returns a copy of `client` that logs its failures.
     pub(crate) fn of(
         self: &Rc<Log>,
         client: &etcd_client::Client,
@@ -84,10 +86,32 @@ impl Log {
         let first = client.endpoints().first().cloned().unwrap_or_default();
         let target = format!("etcd-endpoints://{place:#x}/{first}");
         let security = if client.uses_tls() { "tls" } else { "insecure" };
-        client.on_failed_attempt(Rc::new(move |f: FailedAttempt| log.failure(logger, &target, security, &f)))
+        client.on_failure(Rc::new(move |f: Failure| log.failure(logger, &target, security, &f)))
     }
 
-    fn failure(&self, logger: &str, target: &str, security: &str, f: &FailedAttempt) {
+    fn failure(&self, logger: &str, target: &str, security: &str, failure: &Failure) {
+        let caller = |place: &str| format!("v3@v{}/{place}", upstream::ETCD);
+        let error = |status: &Status| ("error", Json::from(error_text(status).as_str()));
+        match failure {
+            Failure::Attempt(attempt) => self.failed_attempt(logger, target, security, attempt),
+            Failure::LoginForRetry(status) => {
+                let message = "retrying of unary invoker failed to fetch new auth token";
+                let more = [("target", Json::from(target)), error(status)];
+                self.add("warn", logger, &caller("retry_interceptor.go:87"), message, &more);
+            }
+            Failure::LoginForStream(status) => {
+                let message = "clientv3/retry_interceptor: getToken failed";
+                let more = [error(status), ("stacktrace", Json::from("not modelled here"))];
+                self.add("error", logger, &caller("retry_interceptor.go:120"), message, &more);
+            }
+            Failure::KeepAliveStream(status) => {
+                let message = "error occurred during lease keep alive loop";
+                self.add("warn", logger, &caller("lease.go:464"), message, &[error(status)]);
+            }
+        }
+    }
+
+    fn failed_attempt(&self, logger: &str, target: &str, security: &str, f: &FailedAttempt) {
         let peer = match &f.peer {
             None => "Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}".to_owned(),
             Some(addr) => {

@@ -183,7 +183,7 @@ async fn follow(
                 (_, "") => "etcdserver: mvcc: future revision".to_owned(),
                 (_, reason) => reason.to_owned(),
             };
-            call.cmd.err(format!("watch was canceled ({why})\n")).await?;
+            call.eprint(format!("watch was canceled ({why})\n")).await?;
             call.print(text(call, &r)?).await?;
             return Ok(());
         }
