@@ -221,7 +221,8 @@ impl Watcher {
         if resp.created && !resp.canceled {
             self.backoff = Duration::from_millis(1);
             if self.next_revision == 0 {
-                self.next_revision = revision + 1;
+                // Upstream does not add one, so a change at this revision is reported after a reconnection.
+                self.next_revision = revision;
             }
             let first = !core::mem::replace(&mut self.created, true);
             return (first && self.options.created_notify).then_some(resp);
