@@ -9,10 +9,10 @@ use wire::etcdserverpb::{LeaseKeepAliveRequest, LeaseKeepAliveResponse};
 use wire::rpc::{Status, errors};
 
 const PATH: &str = "/etcdserverpb.Lease/LeaseKeepAlive";
-/// Delay before reopening the stream (clientv3 `retryConnWait`), and the minimum interval between renewals.
+/// Delay before reopening the stream (clientv3 `retryConnWait`), and the interval at which due renewals are sent.
 const RETRY_WAIT: Duration = Duration::from_millis(500);
-/// TTL in seconds that is assumed until the first response (clientv3 `defaultTTL`).
-const FIRST_TTL: i64 = 5;
+/// Time limit of the first response if there is no dial timeout (clientv3 `defaultTTL`).
+const FIRST_TTL: Duration = Duration::from_secs(5);
 
 type LeaseStream = Stream<LeaseKeepAliveRequest, LeaseKeepAliveResponse>;
 
@@ -38,6 +38,11 @@ async fn call_once(client: &Client, ctx: Option<Ctx>, id: i64) -> Result<LeaseKe
     stream.recv().await?.ok_or_else(connection_lost)
 }
 
+/// Returns a third of `ttl` seconds, rounded up to a multiple of [`RETRY_WAIT`]. Upstream: `sendKeepAliveLoop`.
+fn renewal_interval(ttl: u64) -> Duration {
+    Duration::from_millis((ttl * 1000 / 3).next_multiple_of(RETRY_WAIT.as_millis() as u64))
+}
+
 /// Keeps a lease alive. Renewals are only sent while [`KeepAlive::recv`] is being awaited.
 pub struct KeepAlive {
     client: Client,
@@ -53,7 +58,8 @@ pub struct KeepAlive {
 impl KeepAlive {
     pub(crate) fn new(client: Client, ctx: Option<Ctx>, id: i64) -> KeepAlive {
         let now = client.sim().now();
-        let deadline = now + Duration::from_secs(FIRST_TTL as u64);
+        let dial_timeout = client.endpoints.options.dial_timeout;
+        let deadline = now + dial_timeout.map_or(FIRST_TTL, |timeout| timeout + Duration::from_secs(1));
         // A member without a leader rejects the stream, so that the next attempt can reach another.
         KeepAlive {
             client: client.require_leader(),
@@ -79,7 +85,7 @@ impl KeepAlive {
             match sim.timeout(remaining, self.renew()).await {
                 Ok(Ok(r)) if r.ttl > 0 => {
                     let now = sim.now();
-                    self.next = now + (Duration::from_secs(r.ttl as u64) / 3).max(RETRY_WAIT);
+                    self.next = now + renewal_interval(r.ttl as u64);
                     self.deadline = now + Duration::from_secs(r.ttl as u64);
                     return Some(r);
                 }

@@ -55,7 +55,7 @@ pub struct Options {
     pub max_send_bytes: u32,
     /// Maximum size of a response message; 2 GiB by default.
     pub max_receive_bytes: u32,
-    /// Time limit of the first login.
+    /// Time limit of the first login. A keep-alive waits one second longer for its first response.
     pub dial_timeout: Option<Duration>,
     /// Called where grpc-go would log a warning.
     pub on_dial_error: Option<DialErrorHandler>,

@@ -9,7 +9,7 @@ use prost::Message as _;
 use wire::etcdserverpb::*;
 
 fn lease_id(call: &Call, missing: &str, what: &str) -> Result<i64, ExitError> {
-    let Some(a) = call.args().first() else { return Err(ExitError(BAD_ARGS, missing.to_owned())) };
+    let [a] = call.args() else { return Err(ExitError(BAD_ARGS, missing.to_owned())) };
     parse_int(a, 16).map_err(|e| ExitError(BAD_ARGS, format!("bad {what} ({e}), expecting ID in Hex")))
 }
 
@@ -179,6 +179,8 @@ pub(crate) async fn keep_alive(call: &Call) -> RunResult {
     while let Some(r) = beats.recv().await {
         call.print(kept(call, &r)?).await?;
     }
-    call.print(format!("lease {id:016x} expired or revoked.\n")).await?;
+    if call.format() == Format::Simple {
+        call.print(format!("lease {id:016x} expired or revoked.\n")).await?;
+    }
     Ok(0)
 }
