@@ -7,6 +7,7 @@ use etcd_client::{Client, Options};
 use shell::Cmd;
 use std::rc::Rc;
 use tls::{ClientConfig, ReadFile, TlsInfo};
+use wire::rpc::Status;
 
 /// Everything but the endpoints that a client needs.
 #[derive(Clone)]
@@ -57,23 +58,33 @@ impl Connector {
         Ok(Connector { options, user, token: None })
     }
 
-    /// Creates a client that logs as `logger`, and authenticates it if there is a user.
-    pub(crate) async fn connect(
+    /// Creates a client that logs as `logger` and has not logged in.
+    pub(crate) fn dial(
         &self,
         cmd: &Cmd,
         log: &Rc<Log>,
         logger: &'static str,
         endpoints: Vec<String>,
-    ) -> Result<Client, ExitError> {
+    ) -> Client {
         let client =
             log.of(&Client::with_options(cmd.sim(), cmd.process(), endpoints, self.options.clone()), logger);
-        if let Some(token) = &self.token {
-            return Ok(client.with_token(token.clone()));
+        match &self.token {
+            Some(token) => client.with_token(token.clone()),
+            None => client,
         }
-        let Some((name, password)) = self.user.as_ref().filter(|(_, p)| !p.is_empty()) else {
-            return Ok(client);
-        };
-        client.login(name, password).await.map_err(|s| ExitError(CONNECTION, error_text(&s)))
+    }
+
+    /// Logs in if there is a user with a password.
+    pub(crate) async fn try_login(&self, client: &Client) -> Result<Client, Status> {
+        match self.user.as_ref().filter(|(_, password)| !password.is_empty()) {
+            Some((name, password)) => client.login(name, password).await,
+            None => Ok(client.clone()),
+        }
+    }
+
+    /// Like [`Connector::try_login`], but a failure is a connection error. Upstream: `mustClient`.
+    pub(crate) async fn login(&self, client: &Client) -> Result<Client, ExitError> {
+        self.try_login(client).await.map_err(|s| ExitError(CONNECTION, error_text(&s)))
     }
 }
 

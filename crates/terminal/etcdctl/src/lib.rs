@@ -215,9 +215,13 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
         _ => None,
     };
     let connector = Connector::new(&cmd, &flags, user)?;
-    let mut client = connector.connect(&cmd, &log, log::LIBRARY, endpoints).await?;
-    // Upstream gives these commands no deadline.
     let group = name.split(' ').next().unwrap_or_default();
+    let mut client = connector.dial(&cmd, &log, log::LIBRARY, endpoints);
+    // These commands log in at each endpoint.
+    if !matches!(group, "endpoint" | "defrag" | "snapshot") {
+        client = connector.login(&client).await?;
+    }
+    // Upstream gives these commands no deadline.
     if !matches!(group, "watch" | "txn" | "user" | "role" | "lock" | "elect" | "make-mirror")
         && !matches!(name, "lease keep-alive" | "lease timetolive" | "lease list")
     {

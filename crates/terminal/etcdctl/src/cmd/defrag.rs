@@ -8,6 +8,7 @@ use wire::etcdserverpb::*;
 pub(crate) async fn defrag(call: &Call) -> RunResult {
     let mut status = 0;
     for (name, client) in endpoints(call, LIBRARY).await? {
+        let client = call.connector.login(&client).await?;
         let start = call.cmd.sim().now();
         let r = client.defragment(call.ctx, DefragmentRequest {}).await;
         let took = gocompat::time::format_std_duration(call.cmd.sim().now() - start);

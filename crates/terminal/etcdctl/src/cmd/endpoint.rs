@@ -6,13 +6,14 @@ use crate::{Call, ExitError, GENERIC, RunResult, UNSUPPORTED, error_text};
 use gocompat::strconv::quote_bytes;
 use wire::etcdserverpb::*;
 
-/// Returns the configured endpoints or, with `--cluster`, those of all members.
+/// Returns the configured endpoints or, with `--cluster`, those of all members. Their clients have not logged in.
 pub(super) async fn endpoints(
     call: &Call,
     logger: &'static str,
 ) -> Result<Vec<(String, etcd_client::Client)>, ExitError> {
     let names: Vec<String> = if call.flags.on("cluster") {
-        let r = call.client.member_list(call.ctx, MemberListRequest { linearizable: false }).await;
+        let client = call.connector.try_login(&call.client).await?;
+        let r = client.member_list(call.ctx, MemberListRequest { linearizable: false }).await;
         let r = r.map_err(|e| {
             ExitError(
                 GENERIC,
@@ -26,7 +27,7 @@ pub(super) async fn endpoints(
     let timeout = call.flags.duration("command-timeout");
     let mut out = Vec::new();
     for name in names {
-        let client = call.connector.connect(&call.cmd, &call.log, logger, vec![name.clone()]).await?;
+        let client = call.connector.dial(&call.cmd, &call.log, logger, vec![name.clone()]);
         let client = client.with_client_stages();
         out.push((name, client.with_timeout(timeout)));
     }
@@ -61,6 +62,7 @@ pub(crate) async fn status(call: &Call) -> RunResult {
     let mut items = Vec::new();
     let mut failed = None;
     for (name, client) in endpoints(call, LIBRARY).await? {
+        let client = call.connector.login(&client).await?;
         match client.status(call.ctx, StatusRequest {}).await {
             Ok(s) => items.push((name, s)),
             Err(e) => {
@@ -165,6 +167,13 @@ struct Health {
 
 pub(crate) async fn health(call: &Call) -> RunResult {
     let probes = endpoints(call, COMMAND).await?.into_iter().map(|(name, client)| async move {
+        let client = match call.connector.try_login(&client).await {
+            Ok(client) => client,
+            Err(e) => {
+                let health = Health { ok: false, took: String::new(), error: error_text(&e) };
+                return (call.cmd.sim().event(), name, health);
+            }
+        };
         let start = call.cmd.sim().now();
         let mut error = String::new();
         // A linearizable read requires a leader and quorum, even if the key does not exist.
@@ -229,6 +238,7 @@ pub(crate) async fn hashkv(call: &Call) -> RunResult {
     let mut items = Vec::new();
     let mut failed = None;
     for (name, client) in endpoints(call, LIBRARY).await? {
+        let client = call.connector.login(&client).await?;
         match client.hash_kv(call.ctx, HashKVRequest { revision: call.flags.int("rev") }).await {
             Ok(h) => items.push((name, h)),
             Err(e) => {

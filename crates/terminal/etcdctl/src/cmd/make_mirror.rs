@@ -38,12 +38,10 @@ pub(crate) async fn make(call: &Call) -> RunResult {
     let user = super::auth::credentials(&call.cmd, user, password, "Destination Password: ").await?;
     let connector = Connector::with_prefix(&call.cmd, &call.flags, "dest-", user)?;
     let start = call.flags.int("rev") - 1;
+    let to = connector.dial(&call.cmd, &call.log, LIBRARY, vec![destination.clone()]);
     let mirror = Mirror {
         call,
-        to: connector
-            .connect(&call.cmd, &call.log, LIBRARY, vec![destination.clone()])
-            .await?
-            .with_client_stages(),
+        to: connector.login(&to).await?.with_client_stages(),
         prefix,
         dest_prefix: if start <= 0 && !nowhere && dest_prefix.is_empty() { prefix } else { dest_prefix },
         total: Cell::new(0),

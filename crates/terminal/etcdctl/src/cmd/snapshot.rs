@@ -3,6 +3,7 @@
 use crate::log::COMMAND;
 use crate::{BAD_ARGS, Call, ExitError, INTERRUPTED, RunResult, error_text, printer};
 use apimachinery::json::Json;
+use etcd_client::Client;
 use upstream::ETCD;
 
 /// Saves a snapshot. Unlike other commands, it waits indefinitely unless `--command-timeout` is given.
@@ -18,12 +19,14 @@ pub(crate) async fn save(call: &Call) -> RunResult {
         );
         return Err(ExitError(INTERRUPTED, text));
     };
+    let client = call.connector.try_login(&call.log.of(&call.client, COMMAND)).await;
+    let client = client.map_err(|s| ExitError(INTERRUPTED, error_text(&s)))?;
     let (fs, part) = (call.cmd.fs(), call.cmd.path(&format!("{file}.part")));
     fs.write(&part, b"").map_err(|e| {
         let why = e.to_string().to_lowercase(); // as Go writes it
         ExitError(INTERRUPTED, format!("could not open {file}.part (open {file}.part: {why})"))
     })?;
-    let saving = download(call, endpoint, file);
+    let saving = download(call, &client, endpoint, file);
     let result = match call.flags.was_given("command-timeout") {
         true => call.cmd.sim().timeout(call.flags.duration("command-timeout"), saving).await,
         false => Ok(saving.await),
@@ -32,7 +35,7 @@ pub(crate) async fn save(call: &Call) -> RunResult {
     result.unwrap_or_else(|_| Err(ExitError(INTERRUPTED, error_text(&etcd_client::deadline_exceeded()))))
 }
 
-async fn download(call: &Call, endpoint: &str, file: &str) -> RunResult {
+async fn download(call: &Call, client: &Client, endpoint: &str, file: &str) -> RunResult {
     let failed = |s: wire::rpc::Status| ExitError(INTERRUPTED, error_text(&s));
     let start = call.cmd.sim().now();
     let log_info = |logger: &str, caller: &str, message: &str, more: &[(&str, Json)]| {
@@ -40,7 +43,7 @@ async fn download(call: &Call, endpoint: &str, file: &str) -> RunResult {
     };
     let part = Json::from(format!("{file}.part"));
     log_info("", "snapshot/v3_snapshot.go:83", "created temporary db file", &[("path", part)]);
-    let stream = call.client.snapshot(call.ctx).await.map_err(failed)?;
+    let stream = client.snapshot(call.ctx).await.map_err(failed)?;
     log_info(COMMAND, &format!("v3@v{ETCD}/maintenance.go:236"), "opened snapshot stream; downloading", &[]);
     let endpoint = ("endpoint", Json::from(endpoint));
     log_info("", "snapshot/v3_snapshot.go:96", "fetching snapshot", core::slice::from_ref(&endpoint));
