@@ -15,7 +15,7 @@ pub(crate) async fn move_leader(call: &Call) -> RunResult {
     let names: Vec<String> = all.iter().map(|e| e.0.clone()).collect();
     for (_, client) in all {
         let client = call.connector.login(&client).await?;
-        let Ok(s) = client.status(call.ctx, StatusRequest {}).await else { continue };
+        let s = client.status(call.ctx, StatusRequest {}).await?;
         let me = s.header.as_ref().map_or(0, |h| h.member_id);
         if s.leader != me {
             continue;
