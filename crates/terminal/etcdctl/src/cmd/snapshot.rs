@@ -5,6 +5,7 @@ use crate::{BAD_ARGS, Call, ExitError, INTERRUPTED, RunResult, error_text, print
 use apimachinery::json::Json;
 use etcd_client::Client;
 use upstream::ETCD;
+use wire::rpc::Status;
 
 /// Saves a snapshot. Unlike other commands, it waits indefinitely unless `--command-timeout` is given.
 pub(crate) async fn save(call: &Call) -> RunResult {
@@ -36,7 +37,7 @@ pub(crate) async fn save(call: &Call) -> RunResult {
 }
 
 async fn download(call: &Call, client: &Client, endpoint: &str, file: &str) -> RunResult {
-    let failed = |s: wire::rpc::Status| ExitError(INTERRUPTED, error_text(&s));
+    let failed = |s: Status| ExitError(INTERRUPTED, error_text(&s));
     let start = call.cmd.sim().now();
     let log_info = |logger: &str, caller: &str, message: &str, more: &[(&str, Json)]| {
         call.log.add("info", logger, caller, message, more);
@@ -45,12 +46,20 @@ async fn download(call: &Call, client: &Client, endpoint: &str, file: &str) -> R
     log_info("", "snapshot/v3_snapshot.go:83", "created temporary db file", &[("path", part)]);
     let stream = client.snapshot(call.ctx).await.map_err(failed)?;
     log_info(COMMAND, &format!("v3@v{ETCD}/maintenance.go:236"), "opened snapshot stream; downloading", &[]);
+    let interrupted = |context: &str, status: Status| {
+        let (caller, error) = (format!("v3@v{ETCD}/maintenance.go:304"), Json::from(status.to_string()));
+        let message = "failed to receive from snapshot stream; closing";
+        call.log.add("warn", COMMAND, &caller, message, &[("error", error)]);
+        ExitError(INTERRUPTED, format!("{context}{status}"))
+    };
+    let first = stream.recv().await.map_err(|status| interrupted("", status))?.unwrap_or_default();
     let endpoint = ("endpoint", Json::from(endpoint));
     log_info("", "snapshot/v3_snapshot.go:96", "fetching snapshot", core::slice::from_ref(&endpoint));
-    let (mut all, mut version) = (Vec::new(), String::new());
-    while let Some(r) = stream.recv().await.map_err(failed)? {
+    let (mut all, version) = (first.blob.to_vec(), first.version);
+    while let Some(r) =
+        stream.recv().await.map_err(|status| interrupted("could not write snapshot: ", status))?
+    {
         all.extend_from_slice(&r.blob);
-        version = r.version;
     }
     log_info(COMMAND, &format!("v3@v{ETCD}/maintenance.go:302"), "completed snapshot read; closing", &[]);
     let facts = [

@@ -172,6 +172,10 @@ async fn follow(
                 continue;
             }
             Some(None) => return Ok(()),
+            // Of a rejected watch, clientv3 passes on only the reason.
+            Some(Some(Ok(r))) if r.created && r.canceled => {
+                WatchResponse { canceled: true, cancel_reason: r.cancel_reason, ..Default::default() }
+            }
             Some(Some(Ok(r))) => r,
             Some(Some(Err(e))) => {
                 WatchResponse { canceled: true, cancel_reason: error_text(&e), ..Default::default() }
