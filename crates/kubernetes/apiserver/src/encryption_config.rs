@@ -74,12 +74,14 @@ impl EncryptionConfig {
         files: Rc<dyn Files>,
     ) -> Result<Rc<Self>, StartError> {
         let (server_id_hash, uids) = (sha256_label(server_id.as_bytes()), env.clone());
+        let log = files.clone();
         let empty = TransformerMap::with_kms_env(KmsEnv {
             process: env.process.clone(),
             metrics: env.metrics.clone(),
             server_id_hash: server_id_hash.clone(),
             v1_enabled: flags.feature_gates.kms_v1,
             new_uid: Rc::new(move || uids.uuid()),
+            log: Rc::new(move |line: &str| log.log(line)),
         });
         let config = Rc::new(EncryptionConfig {
             transformers: Rc::new(RefCell::new(empty)),

@@ -9,6 +9,7 @@ use prost::Message;
 use sim::{Conn, Duration, Process};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use wire::grpc::{self, Frame};
 use wire::rpc::{Code, Status};
 
@@ -24,6 +25,8 @@ pub struct Client {
     pub endpoint: String,
     /// The time limit of each call.
     pub timeout: Duration,
+    /// Receives the socket's path, once for each call that does not find it.
+    pub on_dial_error: Rc<dyn Fn(&str)>,
 }
 
 /// Maps a path in a container to the path of the same file on the host.
@@ -39,6 +42,10 @@ pub fn set_mounts(process: &Process, host_path: impl Fn(&str) -> String + 'stati
 }
 
 impl Client {
+    fn path(&self) -> &str {
+        self.endpoint.strip_prefix("unix://").unwrap_or(&self.endpoint)
+    }
+
     /// Returns the endpoint as the host sees it.
     fn host_endpoint(&self) -> String {
         let mounts = self.process.sim().extension::<Mounts>();
@@ -56,10 +63,16 @@ impl Client {
         let sim = self.process.sim();
         let mut connected = false;
         let call = async {
+            let mut reported = false;
             let conn = loop {
                 match sim.net().connect(&self.process, &self.host_endpoint()).await {
                     Ok(conn) => break conn,
-                    Err(_) => sim.sleep(DIAL_INTERVAL).await,
+                    Err(_) => {
+                        if !std::mem::replace(&mut reported, true) {
+                            (self.on_dial_error)(self.path());
+                        }
+                        sim.sleep(DIAL_INTERVAL).await;
+                    }
                 }
             };
             connected = true;
@@ -100,7 +113,7 @@ impl Client {
     }
 
     fn deadline_exceeded(&self, connected: bool) -> Status {
-        let path = self.endpoint.strip_prefix("unix://").unwrap_or(&self.endpoint);
+        let path = self.path();
         let message = match connected {
             true => "context deadline exceeded".to_owned(),
             false => format!(

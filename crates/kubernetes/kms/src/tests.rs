@@ -1,5 +1,6 @@
 use crate::{Client, DestroyError, ENDPOINT, Plugin, Request, v1beta1, v2};
 use sim::{Duration, Sim};
+use std::rc::Rc;
 use wire::rpc::{Code, Status};
 
 fn start() -> (Plugin, Client) {
@@ -8,7 +9,12 @@ fn start() -> (Plugin, Client) {
     plugin.start();
     (
         plugin,
-        Client { process: sim.process("client"), endpoint: ENDPOINT.into(), timeout: Duration::from_secs(3) },
+        Client {
+            process: sim.process("client"),
+            endpoint: ENDPOINT.into(),
+            timeout: Duration::from_secs(3),
+            on_dial_error: Rc::new(|_| {}),
+        },
     )
 }
 

@@ -20,6 +20,7 @@ pub(crate) use object::{EncryptedObject, INFO, SEED_SOURCE};
 pub use v2::WriteKey;
 
 use crate::{KmsConfiguration, Random, TransformError};
+use apimachinery::klog;
 use health::Probe;
 use sha2::{Digest, Sha256};
 use sim::{Duration, Process, Sim};
@@ -39,11 +40,21 @@ pub struct KmsEnv {
     pub v1_enabled: bool,
     /// Generates the UID of a request.
     pub new_uid: Rc<dyn Fn() -> String>,
+    /// Appends a line to the server's log.
+    pub log: Rc<dyn Fn(&str)>,
 }
 
 impl KmsEnv {
     fn sim(&self) -> &Sim {
         self.process.sim()
+    }
+
+    /// Logs that a plugin's socket is missing. `place` is in the dialer of upstream's `NewGRPCService`.
+    fn log_dial_error(&self, place: &str, path: &str) {
+        let error = klog::value(&format!("dial unix {path}: connect: no such file or directory"));
+        let text =
+            format!("\"failed to create connection to unix socket\" err={error} addr={}", klog::value(path));
+        (self.log)(&klog::line('E', self.sim().unix_nanos(), place, &text));
     }
 
     fn unix_seconds(&self) -> f64 {
@@ -83,11 +94,18 @@ impl KmsProvider {
     pub(crate) fn new(config: &KmsConfiguration, env: Option<&KmsEnv>) -> KmsProvider {
         let version = env.map(|env| {
             let timeout = Duration::from_nanos(config.timeout_nanos.unsigned_abs());
-            let client =
-                kms::Client { process: env.process.clone(), endpoint: config.endpoint.clone(), timeout };
+            let client = |place: &'static str| {
+                let logger = env.clone();
+                kms::Client {
+                    process: env.process.clone(),
+                    endpoint: config.endpoint.clone(),
+                    timeout,
+                    on_dial_error: Rc::new(move |path: &str| logger.log_dial_error(place, path)),
+                }
+            };
             match config.api_version.as_str() {
-                "v1" => Version::V1(v1::Envelope::new(env, client, config.cache_size)),
-                _ => Version::V2(v2::Envelope::new(env, client, &config.name)),
+                "v1" => Version::V1(v1::Envelope::new(env, client("grpc_service.go:75"), config.cache_size)),
+                _ => Version::V2(v2::Envelope::new(env, client("grpc_service.go:70"), &config.name)),
             }
         });
         let prefix = format!("k8s:enc:kms:{}:{}:", config.api_version, config.name);

@@ -37,6 +37,7 @@ impl Server {
             server_id_hash: String::new(),
             v1_enabled: true,
             new_uid: Rc::new(String::new),
+            log: Rc::new(|_| {}),
         };
         let map = TransformerMap::with_kms_env(env).with_config(&config).unwrap();
         map.kms_providers()[0].start();
@@ -154,6 +155,17 @@ fn v1_calls_the_plugin_for_each_write_and_each_evicted_key() {
     );
     plugin.process().stop();
     assert_eq!(server.write().operations[0].status, "DeadlineExceeded");
+}
+
+#[test]
+fn each_label_of_an_annotation_has_at_most_63_characters() {
+    let server = Server::start(&plugin(), "apiVersion: v2");
+    let mut stored = server.write().result.unwrap();
+    let label = "a".repeat(64);
+    // Field 4 of the envelope, an entry with a key of 67 bytes.
+    stored.extend([&[0x22, 69, 0x0a, 67], label.as_bytes(), b".io"].concat());
+    let error = server.read(&stored).result.unwrap_err().to_string();
+    assert!(error.contains(&format!("Invalid value: {label:?}: must be no more than 63")), "{error}");
 }
 
 #[test]
