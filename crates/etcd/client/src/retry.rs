@@ -81,6 +81,7 @@ impl Attempt {
     }
 }
 
+/// Makes attempts until one succeeds or must not be repeated. Upstream: `unaryClientInterceptor`.
 pub(crate) async fn unary(
     client: &Client,
     ctx: Option<Ctx>,

@@ -216,6 +216,7 @@ impl Watcher {
     }
 
     /// Updates the resume revision and reassembles fragments. Returns the response to deliver, if any.
+    /// Upstream: `serveSubstream`.
     fn handle_response(&mut self, mut resp: WatchResponse) -> Option<WatchResponse> {
         let revision = resp.header.as_ref().map_or(0, |h| h.revision);
         if resp.created && !resp.canceled {

@@ -62,7 +62,7 @@ impl KmsProvider {
         result.map_err(|error| error.context + &error.cause)
     }
 
-    /// Polls the plugin in the API server's process until the provider is dropped.
+    /// Polls the plugin in the API server's process until the provider is dropped. Upstream: `primeAndProbeKMSv2`.
     pub fn start(self: &Rc<Self>) {
         if let Some(env) = self.env() {
             env.process.spawn(poll(Rc::downgrade(self), env.sim().clone()));

@@ -33,7 +33,7 @@ pub(crate) struct EncryptedObject {
 }
 
 impl EncryptedObject {
-    /// Decodes and validates a stored envelope.
+    /// Decodes and validates a stored envelope. Upstream: `doDecode`, `ValidateEncryptedObject`.
     pub(super) fn parse(data: &[u8]) -> Result<EncryptedObject, TransformError> {
         let object = EncryptedObject::decode(data).map_err(|_| TransformError::MalformedEnvelope)?;
         let valid = match object.encrypted_dek_source_type {

@@ -76,6 +76,7 @@ impl Envelope {
             .map(|(seed, expires)| WriteKey { key_id: seed.envelope.key_id.clone(), expires: *expires })
     }
 
+    /// Encrypts with a DEK derived from the current seed. Upstream: `TransformToStorage`.
     pub(super) fn encrypt(
         &self,
         plaintext: &[u8],
@@ -106,6 +107,7 @@ impl Envelope {
     }
 
     /// Returns the plaintext, and whether it was written under another KEK or source type than the current one.
+    /// Upstream: `TransformFromStorage`.
     pub(super) async fn decrypt(
         &self,
         mut object: EncryptedObject,
@@ -174,6 +176,7 @@ impl Envelope {
     }
 
     /// Requests the plugin's status, and renews or replaces the seed. An unhealthy plugin still renews it.
+    /// Upstream: `isKMSv2ProviderHealthyAndMaybeRotateDEK`.
     pub(super) async fn check(&self) -> Result<(), CheckError> {
         let name = &self.name;
         let status = self.call(&StatusRequest {}).await.map_err(|status| CheckError {
@@ -198,7 +201,7 @@ impl Envelope {
     }
 
     /// Extends the seed's validity if it belongs to `key_id`, and otherwise generates one. A failure keeps the old
-    /// seed.
+    /// seed. Upstream: `rotateDEKOnKeyIDChange`.
     async fn renew_seed(&self, key_id: &str) -> Result<(), String> {
         let (old, expires) = (self.current.borrow().clone(), self.env.sim().now() + WRITE_TTL);
         if let Some((seed, _)) = old.clone().filter(|(seed, _)| seed.envelope.key_id == key_id) {
@@ -227,6 +230,7 @@ impl Envelope {
         ))
     }
 
+    /// Generates a seed and has the plugin encrypt it. Upstream: `GenerateTransformer`.
     async fn generate_seed(&self, uid: &str) -> Result<Seed, String> {
         let mut plaintext = vec![0; SEED];
         self.env.sim().rng(&format!("{}/seed", self.env.process.name())).fill(&mut plaintext);
