@@ -163,38 +163,44 @@ fn selectable(group: &str, resource: &str) -> &'static [(&'static str, &'static 
     }
 }
 
-/// Returns whether upstream has a field label conversion for the resource, which changes the error message.
-fn has_field_conversion(group: &str, resource: &str) -> bool {
-    !selectable(group, resource).is_empty() || (group, resource) == ("", "endpoints")
-}
-
 impl SelectionPredicate {
-    /// Parses the selectors of a request. `custom` holds the `selectableFields` of a custom resource.
+    /// Parses the selectors of a request. Their field labels have yet to be checked for a resource.
     ///
     /// # Errors
-    /// 400 for invalid syntax or an unsupported field.
-    pub fn parse(
-        labels: &str,
-        fields: &str,
-        group: &str,
-        resource: &str,
-        custom: &[String],
-    ) -> Result<SelectionPredicate, ApiError> {
-        let labels = labels::Selector::parse(labels).map_err(ApiError::bad_request)?;
-        let mut fields = fields::Selector::parse(fields).map_err(ApiError::bad_request)?;
-        for r in &mut fields.requirements {
-            if custom.contains(&r.field) {
-                continue;
-            }
-            r.field = canonical_field(&r.field, group, resource).map_err(|e| {
-                if custom.is_empty() {
-                    e
-                } else {
-                    ApiError::bad_request(format!("field label not supported: {}", r.field))
-                }
-            })?;
+    /// 400 for invalid syntax.
+    pub fn parse(labels: &str, fields: &str) -> Result<SelectionPredicate, ApiError> {
+        Ok(SelectionPredicate {
+            labels: labels::Selector::parse(labels).map_err(ApiError::bad_request)?,
+            fields: fields::Selector::parse(fields).map_err(ApiError::bad_request)?,
+        })
+    }
+
+    /// Converts the field labels to those of a built-in resource's attributes (`Scheme.ConvertFieldLabel`).
+    ///
+    /// # Errors
+    /// 400 for a label that the resource does not support.
+    pub fn for_builtin(mut self, group: &str, resource: &str) -> Result<SelectionPredicate, ApiError> {
+        for r in &mut self.fields.requirements {
+            r.field = canonical_field(&r.field, group, resource)
+                .ok_or_else(|| unsupported_field(&r.field, group, resource))?;
         }
-        Ok(SelectionPredicate { labels, fields })
+        Ok(self)
+    }
+
+    /// Checks the field labels for a custom resource with these `selectableFields` (`crConverter.ConvertFieldLabel`).
+    ///
+    /// # Errors
+    /// 400 for a label that the resource does not support.
+    pub fn for_custom(self, namespaced: bool, selectable: &[String]) -> Result<SelectionPredicate, ApiError> {
+        let is_supported = |label: &String| {
+            label == "metadata.name"
+                || namespaced && label == "metadata.namespace"
+                || selectable.contains(label)
+        };
+        if let Some(r) = self.fields.requirements.iter().find(|r| !is_supported(&r.field)) {
+            return Err(ApiError::bad_request(format!("field label not supported: {}", r.field)));
+        }
+        Ok(self)
     }
 
     /// Returns whether every object matches.
@@ -213,33 +219,34 @@ impl SelectionPredicate {
     }
 }
 
-fn canonical_field(key: &str, group: &str, resource: &str) -> Result<String, ApiError> {
-    let events_v1 = group == "events.k8s.io";
-    let key = match key {
-        "spec.host" if resource == "pods" => "spec.nodeName",
-        k if events_v1 && k.starts_with("regarding.") => {
-            return Ok(k.replacen("regarding.", "involvedObject.", 1));
-        }
-        "reportingController" if events_v1 => "reportingComponent",
-        k => k,
+/// Returns the attribute that a field label stands for, if the resource supports the label.
+fn canonical_field(label: &str, group: &str, resource: &str) -> Option<String> {
+    let field: String = match (group, resource, label) {
+        ("certificates.k8s.io", _, "metadata.namespace")
+        | (_, "nodes" | "namespaces" | "resourceslices", "metadata.namespace") => return None,
+        (_, _, "metadata.name" | "metadata.namespace") => return Some(label.to_owned()),
+        ("", "pods", "spec.host") => "spec.nodeName".into(),
+        ("events.k8s.io", _, "reason" | "type") => label.into(),
+        ("events.k8s.io", _, "reportingController") => "reportingComponent".into(),
+        ("events.k8s.io", _, _) => format!("involvedObject.{}", label.strip_prefix("regarding.")?),
+        _ => label.into(),
     };
-    let cluster_scoped = ["nodes", "namespaces", "certificatesigningrequests", "resourceslices"];
-    let known = key == "metadata.name"
-        || key == "metadata.namespace" && !cluster_scoped.contains(&resource)
-        || selectable(group, resource).iter().any(|(n, _)| *n == key);
-    if known {
-        return Ok(key.to_owned());
-    }
-    Err(ApiError::bad_request(if !has_field_conversion(group, resource) {
-        format!(
+    selectable(group, resource).iter().any(|(name, _)| *name == field).then_some(field)
+}
+
+/// Returns the 400 for a field label, in the words of the resource's conversion function or of the default one.
+fn unsupported_field(label: &str, group: &str, resource: &str) -> ApiError {
+    ApiError::bad_request(match resource {
+        "jobs" => format!("field label {} not supported for Job", quote(label)),
+        "resourceslices" => {
+            format!("field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: {label}")
+        }
+        _ if selectable(group, resource).is_empty() => format!(
             "{} is not a known field selector: only \"metadata.name\", \"metadata.namespace\"",
-            quote(key)
-        )
-    } else if resource == "resourceslices" {
-        format!("field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: {key}")
-    } else {
-        format!("field label not supported: {key}")
-    }))
+            quote(label)
+        ),
+        _ => format!("field label not supported: {label}"),
+    })
 }
 
 #[cfg(test)]
@@ -247,7 +254,7 @@ mod tests {
     use super::*;
 
     fn matches(selector: &str, labels: &[(&str, &str)]) -> bool {
-        let s = SelectionPredicate::parse(selector, "", "", "pods", &[]).expect(selector);
+        let s = SelectionPredicate::parse(selector, "").expect(selector);
         let labels = labels.iter().map(|(k, v)| ((*k).into(), (*v).into())).collect();
         s.matches(&Attributes { labels, ..Attributes::default() })
     }
@@ -274,11 +281,14 @@ mod tests {
 
     #[test]
     fn field_selectors() {
-        let s = SelectionPredicate::parse("", "spec.host=n1,status.phase!=Running", "", "pods", &[]).unwrap();
+        let parse = |fields: &str, resource: &str| {
+            SelectionPredicate::parse("", fields).unwrap().for_builtin("", resource)
+        };
+        let s = parse("spec.host=n1,status.phase!=Running", "pods").unwrap();
         assert_eq!(s.exact_match("spec.nodeName"), Some("n1"));
-        let e = SelectionPredicate::parse("", "spec.foo=1", "", "pods", &[]).unwrap_err();
+        let e = parse("spec.foo=1", "pods").unwrap_err();
         assert_eq!(e.message, "field label not supported: spec.foo");
-        let e = SelectionPredicate::parse("", "spec.foo=1", "", "configmaps", &[]).unwrap_err();
+        let e = parse("spec.foo=1", "configmaps").unwrap_err();
         assert_eq!(
             e.message,
             "\"spec.foo\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\""

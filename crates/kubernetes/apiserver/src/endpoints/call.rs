@@ -96,12 +96,13 @@ impl Call {
         negotiation::output(&self.req, &self.query, content, &self.info.verb)
     }
 
-    /// Parses the selectors of a list or watch.
+    /// Returns the selectors of a list or watch, with their field labels converted for the resource.
     pub fn selectors(&self, scope: &Scope, query: &ListQuery) -> Result<SelectionPredicate, ApiError> {
-        let (group, resource) = (&self.info.group, &self.info.resource);
-        let version = scope.registry.crd.as_ref().and_then(|c| c.served(&self.info.version));
-        let custom = version.map_or(&[][..], |v| &v.selectable);
-        SelectionPredicate::parse(&query.label_selector, &query.field_selector, group, resource, custom)
+        let given = query.selectors.clone();
+        let Some(crd) = &scope.registry.crd else {
+            return given.for_builtin(&self.info.group, &self.info.resource);
+        };
+        given.for_custom(crd.namespaced, crd.served(&self.info.version).map_or(&[][..], |v| &v.selectable))
     }
 
     /// Updates the managedFields of `new` for this request's manager.

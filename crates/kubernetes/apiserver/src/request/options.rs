@@ -4,13 +4,13 @@ use super::Query;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
 use gocompat::strconv::quote;
-use storage::ResourceVersionMatch;
+use storage::{ResourceVersionMatch, SelectionPredicate};
 
 /// Options of list, watch and deletecollection.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ListQuery {
-    pub label_selector: String,
-    pub field_selector: String,
+    /// The selectors, with the field labels as given.
+    pub selectors: SelectionPredicate,
     pub resource_version: String,
     pub resource_version_match: ResourceVersionMatch,
     /// Maximum number of objects; 0 means no limit.
@@ -25,13 +25,16 @@ pub struct ListQuery {
 impl ListQuery {
     /// Parses and validates the options of a list.
     pub fn parse_list(q: &Query) -> Result<ListQuery, ApiError> {
-        ListQuery::parse(q, ListQuery::validate_list)
+        let out = ListQuery::decode(q)?;
+        reject_invalid(&out.validate_list(q.text("resourceVersionMatch")))?;
+        Ok(out)
     }
 
     /// Parses and validates the options of a watch. With the `WatchList` feature gate, a watch that does not
     /// start from a specific resourceVersion defaults to `sendInitialEvents`.
     pub fn parse_watch(q: &Query, watch_list: bool) -> Result<ListQuery, ApiError> {
-        let mut out = ListQuery::parse(q, |query, given| query.validate_watch(given, watch_list))?;
+        let mut out = ListQuery::decode(q)?;
+        reject_invalid(&out.validate_watch(q.text("resourceVersionMatch"), watch_list))?;
         if watch_list
             && ["", "0"].contains(&out.resource_version.as_str())
             && out.send_initial_events.is_none()
@@ -44,32 +47,25 @@ impl ListQuery {
         Ok(out)
     }
 
-    /// `validate` receives the options and the text of `resourceVersionMatch`.
-    fn parse(
-        q: &Query,
-        validate: impl Fn(&ListQuery, &str) -> Vec<StatusCause>,
-    ) -> Result<ListQuery, ApiError> {
-        let mut out = ListQuery {
-            label_selector: q.text("labelSelector").to_owned(),
-            field_selector: q.text("fieldSelector").to_owned(),
-            resource_version: q.text("resourceVersion").to_owned(),
-            limit: number(q, "limit")?.unwrap_or(0),
-            continue_token: q.text("continue").to_owned(),
+    /// Parses the options without validating them.
+    pub(super) fn decode(q: &Query) -> Result<ListQuery, ApiError> {
+        Ok(ListQuery {
             timeout_seconds: number(q, "timeoutSeconds")?,
+            limit: number(q, "limit")?.unwrap_or(0),
+            selectors: SelectionPredicate::parse(q.text("labelSelector"), q.text("fieldSelector"))?,
+            resource_version: q.text("resourceVersion").to_owned(),
+            resource_version_match: match q.text("resourceVersionMatch") {
+                "Exact" => ResourceVersionMatch::Exact,
+                "NotOlderThan" => ResourceVersionMatch::NotOlderThan,
+                _ => ResourceVersionMatch::Unset,
+            },
+            continue_token: q.text("continue").to_owned(),
             allow_watch_bookmarks: q.flag("allowWatchBookmarks"),
             send_initial_events: q.get("sendInitialEvents").map(|_| q.flag("sendInitialEvents")),
-            ..ListQuery::default()
-        };
-        let given = q.text("resourceVersionMatch");
-        out.resource_version_match = match given {
-            "Exact" => ResourceVersionMatch::Exact,
-            "NotOlderThan" => ResourceVersionMatch::NotOlderThan,
-            _ => ResourceVersionMatch::Unset,
-        };
-        reject_invalid(&validate(&out, given))?;
-        Ok(out)
+        })
     }
 
+    /// `given` is the text of `resourceVersionMatch`.
     fn validate_list(&self, given: &str) -> Vec<StatusCause> {
         let mut errors = Vec::new();
         let forbid =

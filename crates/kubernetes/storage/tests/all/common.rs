@@ -90,7 +90,7 @@ pub fn items(list: &ListResult) -> Vec<String> {
 }
 
 pub fn labels(selector: &str) -> SelectionPredicate {
-    SelectionPredicate::parse(selector, "", "", "configmaps", &[]).unwrap()
+    SelectionPredicate::parse(selector, "").unwrap()
 }
 
 /// Returns the options for a list of everything.
