@@ -101,7 +101,8 @@ fn object(walk: &Walk, info: &RequestInfo, action: Action) -> Object {
             || Json::parse(&crate::summary::request_body(walk.t)?).ok().filter(|_| usable(&&Stage::Decode));
         span.flatten().find_map(|span| Json::parse(span.output()?).ok()).or_else(sent)
     };
-    let unnamed = info.name.is_empty() && matches!(action, Action::Create | Action::Bind);
+    // A create takes the name from its body, even if the path of a custom resource has one.
+    let unnamed = action == Action::Create || action == Action::Bind && info.name.is_empty();
     let payload = (known.is_none() || unnamed).then(payload).flatten().unwrap_or_default();
     let kind = known.map_or(payload.str_at("kind"), |known| &known.kind);
     let kind = if kind.is_empty() { resource } else { kind };

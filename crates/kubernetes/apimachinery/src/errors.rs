@@ -280,6 +280,14 @@ impl ApiError {
         ApiError::new(401, StatusReason::Unauthorized, "Unauthorized")
     }
 
+    /// Returns 405 for a verb that reaches a resource's handler, but that the resource does not support.
+    pub fn method_not_supported(group: &str, resource: &str, verb: &str) -> ApiError {
+        let message =
+            format!("{verb} is not supported on resources of kind \"{}\"", qualified(group, resource));
+        ApiError::new(405, StatusReason::MethodNotAllowed, message)
+            .with_details(ApiError::object_details(group, resource, ""))
+    }
+
     /// Returns 405 for an unsupported method.
     pub fn method_not_allowed() -> ApiError {
         ApiError::new(

@@ -23,6 +23,8 @@ pub struct RequestInfo {
     pub subresource: String,
     /// Empty for collections.
     pub name: String,
+    /// Whether the path continues after the subresource.
+    pub has_subpath: bool,
 }
 
 /// After `/namespaces/NAME`, these are subresources instead of namespaced resources.
@@ -32,12 +34,9 @@ impl RequestInfo {
     pub fn parse(method: &str, path: &str, query: &Query) -> RequestInfo {
         let mut info =
             RequestInfo { path: path.to_owned(), verb: method.to_lowercase(), ..RequestInfo::default() };
-        let decoded: Vec<String> = path
-            .trim_matches('/')
-            .split('/')
-            .map(|p| unescape(p, false).unwrap_or_else(|| p.to_owned()))
-            .collect();
-        let mut parts: &[String] = if path.trim_matches('/').is_empty() { &[] } else { &decoded };
+        let decoded = unescape(path, false).unwrap_or_else(|| path.to_owned());
+        let segments: Vec<String> = decoded.trim_matches('/').split('/').map(str::to_owned).collect();
+        let mut parts = segments.as_slice();
         if parts.len() < 3 || !["api", "apis"].contains(&parts[0].as_str()) {
             return info;
         }
@@ -84,13 +83,12 @@ impl RequestInfo {
         if let Some(sub) = parts.get(2) {
             info.subresource = sub.clone();
         }
+        info.has_subpath = parts.len() > 3;
         if info.resource == "namespaces" {
             info.namespace.clone_from(&info.name);
         }
         if info.name.is_empty() && info.verb == "get" {
             info.verb = if query.flag("watch") { "watch" } else { "list" }.to_owned();
-        } else if info.verb == "get" && query.flag("watch") {
-            info.verb = "watch".to_owned();
         }
         if info.name.is_empty() && info.verb == "delete" {
             info.verb = "deletecollection".to_owned();
@@ -125,6 +123,7 @@ mod tests {
             ("GET", "/api/v1/pods", "list", "", "pods", "", ""),
             ("GET", "/api/v1/namespaces/demo/pods?watch=true", "watch", "demo", "pods", "", ""),
             ("GET", "/api/v1/namespaces/demo/pods?watch=0", "list", "demo", "pods", "", ""),
+            ("GET", "/api/v1/namespaces/demo/pods/x?watch=1", "get", "demo", "pods", "", "x"),
             ("GET", "/api/v1/watch/namespaces/demo/pods", "watch", "demo", "pods", "", ""),
             ("GET", "/api/v1/namespaces/demo", "get", "demo", "namespaces", "", "demo"),
             ("PUT", "/api/v1/namespaces/demo/finalize", "update", "demo", "namespaces", "finalize", "demo"),

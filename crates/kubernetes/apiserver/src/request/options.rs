@@ -33,6 +33,10 @@ impl ListQuery {
     /// Parses and validates the options of a watch. With the `WatchList` feature gate, a watch that does not
     /// start from a specific resourceVersion defaults to `sendInitialEvents`.
     pub fn parse_watch(q: &Query, watch_list: bool) -> Result<ListQuery, ApiError> {
+        if !q.flag("watch") {
+            // Upstream goes by the parameter, so the options on a path under `/watch` are those of a list.
+            return ListQuery::parse_list(q);
+        }
         let mut out = ListQuery::decode(q)?;
         reject_invalid(&out.validate_watch(q.text("resourceVersionMatch"), watch_list))?;
         if watch_list
@@ -208,7 +212,7 @@ mod tests {
     use super::*;
 
     fn list(q: &str, watch: bool) -> String {
-        let q = Query::parse(q);
+        let q = Query::parse(&format!("watch={watch}&{q}"));
         let parsed = if watch { ListQuery::parse_watch(&q, true) } else { ListQuery::parse_list(&q) };
         parsed.err().map(|e| e.message).unwrap_or_default()
     }

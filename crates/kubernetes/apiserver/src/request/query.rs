@@ -30,9 +30,9 @@ impl Query {
         self.0.iter().filter(move |(n, _)| n == name).map(|(_, v)| v.as_str())
     }
 
-    /// Returns whether a parameter is present with any value other than `false` or `0`.
+    /// Returns whether a parameter is present with any value other than `0` or, in any case, `false`.
     pub fn flag(&self, name: &str) -> bool {
-        self.get(name).is_some_and(|v| v != "false" && v != "0")
+        self.get(name).is_some_and(|v| !v.eq_ignore_ascii_case("false") && v != "0")
     }
 }
 

@@ -24,6 +24,7 @@ pub use patch::APPLY;
 use super::response::page_not_found;
 use super::scope::{self, Scope};
 use super::{Call, Reply};
+use apimachinery::catalog;
 use apimachinery::errors::{ApiError, StatusReason};
 use sim::Conn;
 use wire::http::Response;
@@ -59,6 +60,29 @@ fn report_cbor(call: &Call) -> Result<(), ApiError> {
     Ok(())
 }
 
+/// Rejects a path or a method that no built-in resource has a route for (`registerResourceHandlers`). Custom
+/// resources have no routes: their handler goes by the verb alone.
+fn check_route(call: &Call) -> Result<(), ApiError> {
+    let (info, method) = (&call.info, &call.req.method);
+    if info.verb == "proxy"
+        || info.verb == "watch" && !info.subresource.is_empty()
+        || info.has_subpath && info.subresource != "proxy"
+    {
+        return Err(ApiError::no_such_resource());
+    }
+    let wrong_method = match info.verb.as_str() {
+        "get" | "list" | "watch" => method != "GET",
+        "update" | "patch" => info.name.is_empty(),
+        "create" => !info.name.is_empty() && info.subresource.is_empty(),
+        _ => false,
+    };
+    if wrong_method {
+        let unknown = scope::resolve(&call.deps.registries, info).err().filter(|e| e.code == 404);
+        return Err(unknown.unwrap_or_else(ApiError::method_not_allowed));
+    }
+    Ok(())
+}
+
 /// Routes a resource request to its handler.
 pub async fn handle(call: &Call, conn: &Conn) -> Result<Reply, ApiError> {
     report_cbor(call)?;
@@ -66,14 +90,8 @@ pub async fn handle(call: &Call, conn: &Conn) -> Result<Reply, ApiError> {
         return Ok(Reply::Complete(resp));
     }
     let info = &call.info;
-    if call.req.method == "HEAD" {
-        return Err(ApiError::method_not_allowed());
-    }
-    // Reject object verbs on a collection, and create on an object.
-    let unnamed = ["get", "update", "patch", "delete"].contains(&info.verb.as_str()) && info.name.is_empty();
-    if unnamed || (info.verb == "create" && !info.name.is_empty() && info.subresource.is_empty()) {
-        let unknown = scope::resolve(&call.deps.registries, info).err().filter(|e| e.code == 404);
-        return Err(unknown.unwrap_or_else(ApiError::method_not_allowed));
+    if catalog::enabled().any(|r| r.group == info.group) {
+        check_route(call)?;
     }
     if let Some(resp) = component_status::handle(call).await? {
         return Ok(Reply::Complete(resp));
@@ -83,16 +101,22 @@ pub async fn handle(call: &Call, conn: &Conn) -> Result<Reply, ApiError> {
         return Ok(Reply::Complete(page_not_found()));
     }
     let scope = scope::resolve(&call.deps.registries, &call.info)?;
-    if ["log", "exec"].contains(&info.subresource.as_str()) && scope.verbs.contains(&info.verb) {
+    if !scope.verbs.contains(&info.verb) {
+        return Err(match scope.registry.crd {
+            Some(_) => ApiError::method_not_supported(&info.group, &info.resource, &info.verb),
+            None => ApiError::method_not_allowed(),
+        });
+    }
+    if ["update", "patch"].contains(&info.verb.as_str()) && info.name.is_empty() {
+        return Err(ApiError::bad_request("name must be provided"));
+    }
+    if ["log", "exec"].contains(&info.subresource.as_str()) {
         return pod_streams::proxy(call, &scope, conn).await;
     }
     if !call.info.subresource.is_empty()
         && let Some(resp) = subresources::handle(call, &scope).await?
     {
         return Ok(Reply::Complete(resp));
-    }
-    if !scope.verbs.contains(&call.info.verb) {
-        return Err(ApiError::method_not_allowed());
     }
     deprecated(call, &scope);
     let complete = |r: Result<Response, ApiError>| r.map(Reply::Complete);

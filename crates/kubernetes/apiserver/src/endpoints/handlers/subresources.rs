@@ -20,9 +20,6 @@ use wire::http::Response;
 /// Serves a subresource. Returns `None` for those that use the parent's handlers, such as `status`.
 pub async fn handle(call: &Call, scope: &Scope) -> Result<Option<Response>, ApiError> {
     let info = &call.info;
-    if !scope.verbs.contains(&info.verb) {
-        return Err(ApiError::method_not_allowed());
-    }
     match info.subresource.as_str() {
         "scale" => scale::scale(call, scope).await.map(Some),
         "binding" => bind(call, scope).await.map(Some),

@@ -6,6 +6,7 @@ use crate::endpoints::{Call, Reply, response};
 use crate::registry::parse_watch_version;
 use crate::request::ListQuery;
 use apimachinery::errors::ApiError;
+use apimachinery::selector::fields::Requirement;
 use futures::{FutureExt, pin_mut, select_biased};
 use metrics::Labels;
 use sim::Conn;
@@ -18,12 +19,14 @@ pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, Api
     let output = call.output(scope)?;
     let query = ListQuery::parse_watch(&call.query, call.deps.flags.feature_gates.watch_list)?;
     let mut selectors = call.selectors(scope, &query)?;
-    if !call.info.name.is_empty() {
-        selectors.fields.requirements.push(apimachinery::selector::fields::Requirement {
-            field: "metadata.name".into(),
-            negated: false,
-            value: call.info.name.clone(),
-        });
+    let name = &call.info.name;
+    if !name.is_empty() {
+        if selectors.fields.is_empty() {
+            let only = Requirement { field: "metadata.name".into(), negated: false, value: name.clone() };
+            selectors.fields.requirements.push(only);
+        } else if selectors.exact_match("metadata.name") != Some(name.as_str()) {
+            return Err(ApiError::bad_request("fieldSelector metadata.name doesn't match requested name"));
+        }
     }
     let version = parse_watch_version(&query.resource_version)?;
     let env = &call.deps.env;
