@@ -21,7 +21,7 @@ pub struct Action {
     pub group: String,
     pub resource: String,
     pub subresource: String,
-    /// Empty for collections.
+    /// Empty for collections, unless a list or watch selects one name.
     pub name: String,
     /// Set for non-resource requests.
     pub path: Option<String>,
@@ -38,7 +38,7 @@ impl Action {
             group: info.group.clone(),
             resource: info.resource.clone(),
             subresource: info.subresource.clone(),
-            name: info.name.clone(),
+            name: info.selected_name.as_ref().unwrap_or(&info.name).clone(),
             path: None,
         }
     }

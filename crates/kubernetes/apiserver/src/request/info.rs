@@ -1,7 +1,8 @@
 //! Parses the verb, group, version, namespace, resource, subresource and name from a request line.
 
-use super::Query;
 use super::query::unescape;
+use super::{ListQuery, Query};
+use apimachinery::meta::is_path_segment_name;
 
 /// The attributes of a request (`request.RequestInfo`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,6 +24,8 @@ pub struct RequestInfo {
     pub subresource: String,
     /// Empty for collections.
     pub name: String,
+    /// The one name that the field selector of a list or watch requires. Only authorization uses it.
+    pub selected_name: Option<String>,
     /// Whether the path continues after the subresource.
     pub has_subpath: bool,
 }
@@ -89,6 +92,7 @@ impl RequestInfo {
         }
         if info.name.is_empty() && info.verb == "get" {
             info.verb = if query.flag("watch") { "watch" } else { "list" }.to_owned();
+            info.selected_name = selected_name(query);
         }
         if info.name.is_empty() && info.verb == "delete" {
             info.verb = "deletecollection".to_owned();
@@ -106,6 +110,13 @@ impl RequestInfo {
     pub fn group_version(&self) -> String {
         if self.group.is_empty() { self.version.clone() } else { format!("{}/{}", self.group, self.version) }
     }
+}
+
+/// Returns the name that valid list options select, if an object could have it.
+fn selected_name(query: &Query) -> Option<String> {
+    let selectors = ListQuery::decode(query).ok()?.selectors;
+    let name = selectors.exact_match("metadata.name")?;
+    is_path_segment_name(name).is_empty().then(|| name.to_owned())
 }
 
 #[cfg(test)]
