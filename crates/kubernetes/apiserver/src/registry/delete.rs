@@ -42,8 +42,16 @@ impl DeleteOptions {
     /// Validates the options.
     pub fn validate(given: &metav1::DeleteOptions) -> Result<DeleteOptions, ApiError> {
         let mut errors = Vec::new();
+        let orphan_dependents = given.orphan_dependents();
+        if let (Some(p), Some(_)) = (given.propagation_policy(), orphan_dependents) {
+            errors.push(StatusCause::invalid(
+                "propagationPolicy",
+                &Json::from(p).to_text(),
+                "orphanDependents and deletionPropagation cannot be both set",
+            ));
+        }
         let propagation = match given.propagation_policy() {
-            None | Some("") => None,
+            None => None,
             Some("Orphan") => Some(Propagation::Orphan),
             Some("Background") => Some(Propagation::Background),
             Some("Foreground") => Some(Propagation::Foreground),
@@ -54,14 +62,6 @@ impl DeleteOptions {
                 None
             }
         };
-        let orphan_dependents = given.orphan_dependents();
-        if let (Some(p), Some(_)) = (given.propagation_policy(), orphan_dependents) {
-            errors.push(StatusCause::invalid(
-                "propagationPolicy",
-                &Json::from(p).to_text(),
-                "orphanDependents and deletionPropagation cannot be both set",
-            ));
-        }
         let dry_run: Vec<&str> = given.dry_run().iter().collect();
         errors.extend(validate_dry_run(&dry_run));
         if !errors.is_empty() {

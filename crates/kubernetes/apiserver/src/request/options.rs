@@ -3,7 +3,7 @@
 use super::Query;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
-use gocompat::strconv::quote;
+use gocompat::strconv::{is_print, quote};
 use storage::{ResourceVersionMatch, SelectionPredicate};
 
 /// Options of list, watch and deletecollection.
@@ -54,8 +54,8 @@ impl ListQuery {
     /// Parses the options without validating them.
     pub(super) fn decode(q: &Query) -> Result<ListQuery, ApiError> {
         Ok(ListQuery {
-            timeout_seconds: number(q, "timeoutSeconds")?,
-            limit: number(q, "limit")?.unwrap_or(0),
+            timeout_seconds: q.number("timeoutSeconds")?,
+            limit: q.number("limit")?.unwrap_or(0),
             selectors: SelectionPredicate::parse(q.text("labelSelector"), q.text("fieldSelector"))?,
             resource_version: q.text("resourceVersion").to_owned(),
             resource_version_match: match q.text("resourceVersionMatch") {
@@ -138,13 +138,6 @@ fn reject_invalid(errors: &[StatusCause]) -> Result<(), ApiError> {
     if errors.is_empty() { Ok(()) } else { Err(ApiError::invalid("meta.k8s.io", "ListOptions", "", errors)) }
 }
 
-fn number(q: &Query, name: &str) -> Result<Option<i64>, ApiError> {
-    match q.get(name) {
-        None | Some("") => Ok(None),
-        Some(v) => gocompat::strconv::parse_int(v, 10).map(Some).map_err(ApiError::bad_request),
-    }
-}
-
 /// Options of create, update and patch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WriteOptions {
@@ -160,10 +153,6 @@ impl WriteOptions {
     /// Parses and validates the options. `kind` is `CreateOptions`, `UpdateOptions` or `PatchOptions`.
     pub fn parse(q: &Query, kind: &str) -> Result<WriteOptions, ApiError> {
         let mut errors = Vec::new();
-        let dry: Vec<&str> = q.all("dryRun").filter(|v| !v.is_empty()).collect();
-        if let Some(error) = validate_dry_run(&dry) {
-            errors.push(error);
-        }
         let manager = q.text("fieldManager");
         if manager.len() > 128 {
             errors.push(StatusCause {
@@ -172,10 +161,12 @@ impl WriteOptions {
                 message: "Too long: may not be more than 128 bytes".into(),
             });
         }
-        if manager.chars().any(char::is_control) {
-            let text = "should only contain printable characters".to_owned();
+        for (position, c) in manager.char_indices().filter(|(_, c)| !is_print(*c)) {
+            let text = format!("invalid character U+{:04X} (at position {position})", u32::from(c));
             errors.push(StatusCause::invalid("fieldManager", &quote(manager), &text));
         }
+        let dry: Vec<&str> = q.all("dryRun").collect();
+        errors.extend(validate_dry_run(&dry));
         let field_validation = match q.text("fieldValidation") {
             "" | "Warn" => FieldValidation::Warn,
             "Ignore" => FieldValidation::Ignore,

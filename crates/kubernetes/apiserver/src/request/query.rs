@@ -1,5 +1,8 @@
 //! The query part of a URL, decoded as Go's `url.ParseQuery` does.
 
+use apimachinery::errors::ApiError;
+use gocompat::strconv::parse_int;
+
 /// Names and values in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Query(Vec<(String, String)>);
@@ -28,6 +31,14 @@ impl Query {
     /// Returns all values of a parameter.
     pub fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         self.0.iter().filter(move |(n, _)| n == name).map(|(_, v)| v.as_str())
+    }
+
+    /// Returns the first value of a parameter as an integer.
+    ///
+    /// # Errors
+    /// 400 for any other value, even an empty one.
+    pub fn number(&self, name: &str) -> Result<Option<i64>, ApiError> {
+        self.get(name).map(|value| parse_int(value, 10)).transpose().map_err(ApiError::bad_request)
     }
 
     /// Returns whether a parameter is present with any value other than `0` or, in any case, `false`.

@@ -172,7 +172,7 @@ pub fn decode_typed(
 }
 
 /// A failure to determine a body's kind.
-enum GvkError {
+pub(super) enum GvkError {
     /// The body, `apiVersion` or `kind` has the wrong JSON type.
     WrongType(String),
     /// `apiVersion` is malformed.
@@ -180,7 +180,7 @@ enum GvkError {
 }
 
 /// Reads the body's group, version and kind, taking missing parts from `expected`.
-fn read_gvk<T: JsonLike>(v: &T, expected: &Gvk) -> Result<Gvk, GvkError> {
+pub(super) fn read_gvk<T: JsonLike>(v: &T, expected: &Gvk) -> Result<Gvk, GvkError> {
     if !matches!(v.view(), View::Obj | View::Null) {
         return Err(GvkError::WrongType(apimachinery::codec::json::not_an_object(v.view().kind_name())));
     }

@@ -1,16 +1,18 @@
 //! DELETE of one object or of a collection.
 
-use super::{decode, unsafe_delete};
+use super::decode::{self, GvkError};
+use super::unsafe_delete;
 use crate::admission::Verb;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, negotiation, response};
 use crate::registry::{DeleteOptions, DeleteParams};
 use crate::request::ListQuery;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::DecodeError;
 use apimachinery::codec::proto;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::{self, Preconditions, StatusDetails};
-use gocompat::strconv::parse_int;
 use storage::{ListResult, MediaType, Object};
 use wire::http::Response;
 
@@ -25,30 +27,36 @@ fn raw_options(call: &Call) -> Result<metav1::DeleteOptions, ApiError> {
     }
     let text = |name| call.query.get(name).filter(|value| !value.is_empty());
     let flag = |name| call.query.get(name).map(|_| call.query.flag(name));
-    let grace = text("gracePeriodSeconds").map(|value| parse_int(value, 10)).transpose();
     let preconditions =
         Preconditions::new().with_uid(text("uid")).with_resource_version(text("resourceVersion"));
     Ok(metav1::DeleteOptions::new()
-        .with_grace_period_seconds(grace.map_err(ApiError::bad_request)?)
-        .with_propagation_policy(text("propagationPolicy"))
+        .with_grace_period_seconds(call.query.number("gracePeriodSeconds")?)
+        .with_propagation_policy(call.query.get("propagationPolicy"))
         .with_orphan_dependents(flag("orphanDependents"))
         .with_preconditions((preconditions != Preconditions::new()).then_some(preconditions))
-        .with_dry_run(call.query.all("dryRun").filter(|value| !value.is_empty()))
+        .with_dry_run(call.query.all("dryRun"))
         .with_ignore_store_read_error_with_cluster_breaking_potential(flag(unsafe_delete::OPTION)))
 }
 
 /// Decodes DeleteOptions of any group and version. The error is the message of a 400.
 fn decode_options(body: &[u8], media: MediaType) -> Result<metav1::DeleteOptions, String> {
+    let no_kind = |cause: String| format!("couldn't get version/kind; json parse error: {cause}");
     let json = match media {
         MediaType::Yaml => apimachinery::yaml::to_json(body).map_err(|e| e.converting())?,
-        MediaType::Json => {
-            Json::parse(body).map_err(|e| format!("couldn't get version/kind; json parse error: {e}"))?
-        }
+        MediaType::Json => Json::parse(body).map_err(|e| no_kind(e.to_string()))?,
         MediaType::Protobuf => {
             let (_, options) = proto::decode(body).map_err(|e| e.to_string())?;
             return Ok(options.downcast().cloned().unwrap_or_default());
         }
     };
+    let expected = Gvk::new("meta.k8s.io", "v1", "DeleteOptions");
+    let actual = decode::read_gvk(&json, &expected).map_err(|e| match e {
+        GvkError::WrongType(cause) => no_kind(cause),
+        GvkError::InvalidVersion(cause) => cause,
+    })?;
+    if actual.kind != expected.kind {
+        return Err(DecodeError::NoKind(actual).to_string());
+    }
     metav1::DeleteOptions::from_json(&json).map_err(|e| e.to_string())
 }
 

@@ -30,8 +30,8 @@ pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, Api
     }
     let version = parse_watch_version(&query.resource_version)?;
     let env = &call.deps.env;
-    let seconds = match query.timeout_seconds.filter(|s| *s > 0) {
-        Some(s) => s.unsigned_abs(),
+    let seconds = match query.timeout_seconds.filter(|s| *s != 0) {
+        Some(s) => u64::try_from(s).unwrap_or(0),
         None => {
             let min = call.deps.flags.min_request_timeout.max(1).unsigned_abs();
             min + env.rng("watch timeouts").below(min)
