@@ -2,6 +2,7 @@
 
 use crate::request::Query;
 use apimachinery::errors::ApiError;
+use gocompat::strconv::parse_bool;
 use storage::MediaType;
 use wire::http::Request;
 
@@ -70,9 +71,9 @@ fn media(name: &str) -> Option<MediaType> {
 /// Returns whether to indent JSON: on request, and by default for curl, Wget and browsers.
 pub fn pretty(req: &Request, query: &Query) -> bool {
     let agent = req.header("user-agent").unwrap_or("");
-    match query.get("pretty") {
-        Some(v) => v != "0" && v != "false",
-        None => ["curl", "Wget", "Mozilla/5.0"].iter().any(|p| agent.starts_with(p)),
+    match query.text("pretty") {
+        "" => ["curl", "Wget", "Mozilla/5.0"].iter().any(|p| agent.starts_with(p)),
+        value => parse_bool(value).unwrap_or(false),
     }
 }
 
@@ -81,37 +82,57 @@ pub fn accept(req: &Request) -> &str {
     req.header("accept").filter(|a| !a.trim().is_empty()).unwrap_or("*/*")
 }
 
-/// Chooses the response format, or fails with 406. Watches have no YAML.
+/// Chooses the response format that the client prefers, or fails with 406 (`NegotiateOutputMediaType`).
 pub fn output(req: &Request, query: &Query, content: Content, verb: &str) -> Result<Output, ApiError> {
     let accept = accept(req);
-    let pretty = pretty(req, query);
     if !routed(accept, content == Content::Custom) {
         let collection = matches!(verb, "list" | "watch");
         return Err(ApiError::no_representation(if collection { &LIST_MEDIA_TYPES } else { &ACCEPTED }));
     }
-    for clause in accept.split(',') {
-        let mut parts = clause.split(';');
-        let Some(media) = media(parts.next().unwrap_or("")) else { continue };
-        let params: Vec<(&str, &str)> = parts.filter_map(|p| p.trim().split_once('=')).collect();
-        let param = |n: &str| params.iter().find(|(k, _)| *k == n).map(|(_, v)| *v);
-        let convert = match param("as") {
-            None => Representation::Object,
-            Some("Table") => Representation::Table,
-            Some("PartialObjectMetadata") => Representation::PartialMetadata,
-            Some("PartialObjectMetadataList") => Representation::PartialMetadataList,
-            Some(_) => continue,
-        };
-        if convert != Representation::Object
-            && (param("g") != Some("meta.k8s.io") || param("v") != Some("v1"))
-        {
-            continue;
-        }
-        if !content.allows(media, convert) || verb == "watch" && media == MediaType::Yaml {
-            continue;
-        }
-        return Ok(Output { media, convert, pretty });
+    let clauses = accept.split(',').filter_map(|text| Clause::parse(text, content));
+    let best = clauses.min_by(|a, b| b.quality.total_cmp(&a.quality).then(a.wildcards.cmp(&b.wildcards)));
+    let output = best.ok_or_else(|| ApiError::not_acceptable(&ACCEPTED))?.output;
+    Ok(Output { pretty: output.pretty || pretty(req, query), ..output })
+}
+
+/// Fails with 406 if the events of a watch cannot be sent in this format (`NegotiateOutputMediaTypeStream`).
+pub fn check_stream(output: Output) -> Result<(), ApiError> {
+    if output.media == MediaType::Yaml {
+        return Err(ApiError::not_acceptable(&LIST_MEDIA_TYPES[ACCEPTED.len()..]));
     }
-    Err(ApiError::not_acceptable(&ACCEPTED))
+    Ok(())
+}
+
+/// One entry of an `Accept` header.
+struct Clause {
+    output: Output,
+    /// The `q` parameter. The highest wins, and then the clause with the fewest wildcards.
+    quality: f32,
+    wildcards: usize,
+}
+
+impl Clause {
+    /// Returns `None` if the content cannot have the format that `text` describes.
+    fn parse(text: &str, content: Content) -> Option<Clause> {
+        let mut parts = text.split(';');
+        let name = parts.next()?;
+        let media = media(name)?;
+        let params: Vec<(&str, &str)> = parts.filter_map(|p| p.trim().split_once('=')).collect();
+        let param = |n: &str| params.iter().find(|(k, _)| *k == n).map_or("", |(_, v)| *v);
+        let convert = match (param("g"), param("v"), param("as")) {
+            ("", "", "") => Representation::Object,
+            ("meta.k8s.io", "v1", "Table") => Representation::Table,
+            ("meta.k8s.io", "v1", "PartialObjectMetadata") => Representation::PartialMetadata,
+            ("meta.k8s.io", "v1", "PartialObjectMetadataList") => Representation::PartialMetadataList,
+            _ => return None,
+        };
+        let can_stream = param("stream").is_empty() || param("stream") == "watch" && media != MediaType::Yaml;
+        (can_stream && ["", "v1"].contains(&param("sv")) && content.allows(media, convert)).then(|| Clause {
+            output: Output { media, convert, pretty: param("pretty") == "1" },
+            quality: if param("q").is_empty() { 1.0 } else { param("q").parse().unwrap_or(0.0) },
+            wildcards: name.matches('*').count(),
+        })
+    }
 }
 
 /// Returns whether upstream's router, which ignores media type parameters, would find a route.
@@ -120,7 +141,7 @@ fn routed(accept: &str, custom: bool) -> bool {
     custom
         || accept.split(',').any(|clause| {
             let name = clause.split(';').next().unwrap_or("").trim();
-            name == "*/*" || ACCEPTED.contains(&name) || name == "application/*"
+            name == "*/*" || ACCEPTED.contains(&name)
         })
 }
 

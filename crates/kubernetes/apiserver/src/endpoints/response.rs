@@ -3,6 +3,7 @@
 use super::Call;
 use super::negotiation::{Output, Representation};
 use super::scope::Scope;
+use crate::request::IncludeObject;
 use api::printers;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::{json, proto};
@@ -146,7 +147,8 @@ pub async fn object(
     let body: Bytes = match output.convert {
         Representation::Table => {
             let meta = ListMeta::new().with_resource_version(obj.resource_version_text());
-            table(call, scope, &[Rc::new(obj.clone())], &meta, true).map(|body| finish(output, body))
+            table(call, scope, &[Rc::new(obj.clone())], &meta, TablePart::Whole)
+                .map(|body| finish(output, body))
         }
         _ => encode_object(output, &displayed),
     }
@@ -179,7 +181,7 @@ pub async fn list(
     span.record(|| Attribute::Response { code: 200, content_type: Some(output.media.name().into()) });
     let body = match (output.convert, damage) {
         (_, Some(error)) => Err(error),
-        (Representation::Table, _) => table(call, scope, &list.items, &meta, true),
+        (Representation::Table, _) => table(call, scope, &list.items, &meta, TablePart::Whole),
         _ => serialize_list(scope, output, &list.items, meta),
     }
     .inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?;
@@ -229,14 +231,30 @@ fn partial(obj: &Object) -> PartialObjectMetadata {
     PartialObjectMetadata::new().with_metadata(obj.metadata().into_owned())
 }
 
-/// Encodes objects as a Table, with the column definitions if `columns` is set.
+/// The place of a Table in its response.
+#[derive(Clone, Copy)]
+enum TablePart {
+    Whole,
+    /// A watch event. Only the `first` has column definitions.
+    Event {
+        first: bool,
+        initial_events_end: bool,
+    },
+}
+
+/// Encodes objects as a Table.
 fn table(
     call: &Call,
     scope: &Scope,
     items: &[Rc<Object>],
     meta: &ListMeta,
-    columns: bool,
+    part: TablePart,
 ) -> Result<Vec<u8>, ApiError> {
+    let include = match (IncludeObject::parse(&call.query)?, part) {
+        // The client needs the annotation of this bookmark.
+        (IncludeObject::None, TablePart::Event { initial_events_end: true, .. }) => IncludeObject::Metadata,
+        (requested, _) => requested,
+    };
     let printer = match scope.registry.crd.as_ref().and_then(|crd| crd.served(&scope.gvk.version)) {
         Some(version) => printers::Printer::custom(&version.columns),
         None => printers::Printer::builtin(&scope.gvk),
@@ -245,13 +263,11 @@ fn table(
     let mut out = b"{\"kind\":\"Table\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":".to_vec();
     out.extend(json::to_text(meta.as_struct()));
     out.extend_from_slice(b",\"columnDefinitions\":");
-    if columns {
-        printer.columns_text(&mut out);
-    } else {
-        out.extend_from_slice(b"[]");
+    match part {
+        TablePart::Event { first: false, .. } => out.extend_from_slice(b"null"),
+        _ => printer.columns_text(&mut out),
     }
     out.extend_from_slice(b",\"rows\":[");
-    let include = call.query.text("includeObject");
     let mut items: Vec<&Rc<Object>> = items.iter().collect();
     if scope.gvk.kind == "FlowSchema" {
         items.sort_by_key(|o| o.downcast::<FlowSchema>().map(|schema| schema.spec().matching_precedence()));
@@ -273,19 +289,20 @@ fn table(
             out.extend_from_slice(b",\"conditions\":");
             out.extend_from_slice(c.as_bytes());
         }
-        if let Some(typed) = displayed.typed().filter(|_| include != "None") {
+        if let Some(typed) = displayed.typed().filter(|_| include != IncludeObject::None) {
             let wrap =
                 |cause| format!("json: error calling MarshalJSON for type runtime.RawExtension: {cause}");
-            let included = if include == "Object" { typed } else { typed.metadata().as_struct() };
+            let included =
+                if include == IncludeObject::Object { typed } else { typed.metadata().as_struct() };
             json::check_embedded(included).map_err(|cause| ApiError::raw(wrap(cause)))?;
         }
         match include {
-            "None" => out.extend_from_slice(b",\"object\":null"),
-            "Object" => {
+            IncludeObject::None => out.extend_from_slice(b",\"object\":null"),
+            IncludeObject::Object => {
                 out.extend_from_slice(b",\"object\":");
                 out.extend(displayed.to_text());
             }
-            _ => {
+            IncludeObject::Metadata => {
                 out.extend_from_slice(b",\"object\":");
                 out.extend(json::to_text(&partial(displayed)));
             }
@@ -321,7 +338,8 @@ pub fn watch_event(
     let object = match output.convert {
         Representation::Table => {
             let meta = ListMeta::new().with_resource_version(obj.resource_version_text());
-            table(call, scope, std::slice::from_ref(&obj), &meta, first)?
+            let part = TablePart::Event { first, initial_events_end: e.initial_events_end };
+            table(call, scope, std::slice::from_ref(&obj), &meta, part)?
         }
         _ => serialize(output, &displayed)?,
     };

@@ -5,5 +5,5 @@ mod options;
 mod query;
 
 pub use info::RequestInfo;
-pub use options::{ListQuery, WriteOptions, validate_dry_run};
+pub use options::{IncludeObject, ListQuery, WriteOptions, validate_dry_run};
 pub use query::Query;

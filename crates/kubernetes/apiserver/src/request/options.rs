@@ -138,6 +138,30 @@ fn reject_invalid(errors: &[StatusCause]) -> Result<(), ApiError> {
     if errors.is_empty() { Ok(()) } else { Err(ApiError::invalid("meta.k8s.io", "ListOptions", "", errors)) }
 }
 
+/// The `includeObject` parameter: what each row of a Table has of its object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum IncludeObject {
+    None,
+    Metadata,
+    Object,
+}
+
+impl IncludeObject {
+    /// Parses and validates the parameter (`optionsForTransform`).
+    pub fn parse(q: &Query) -> Result<IncludeObject, ApiError> {
+        match q.text("includeObject") {
+            "None" => Ok(IncludeObject::None),
+            "" | "Metadata" => Ok(IncludeObject::Metadata),
+            "Object" => Ok(IncludeObject::Object),
+            other => Err(ApiError::bad_request(format!(
+                "Unable to convert to Table as requested: includeObject: Invalid value: {}: must be 'Metadata', \
+                 'Object', 'None', or empty",
+                quote(other)
+            ))),
+        }
+    }
+}
+
 /// Options of create, update and patch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WriteOptions {

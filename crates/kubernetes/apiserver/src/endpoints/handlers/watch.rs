@@ -1,17 +1,17 @@
 //! GET with `watch`: a chunked stream of events, from the watch cache or, for uncached resources, from etcd.
 
-use crate::endpoints::negotiation::Output;
+use crate::endpoints::negotiation::{self, Output, Representation};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, Reply, response};
 use crate::registry::parse_watch_version;
-use crate::request::ListQuery;
+use crate::request::{IncludeObject, ListQuery};
 use apimachinery::errors::ApiError;
 use apimachinery::selector::fields::Requirement;
 use futures::{FutureExt, pin_mut, select_biased};
 use metrics::Labels;
 use sim::Conn;
 use std::time::Duration;
-use storage::{EventType, MediaType, OptionalSpan, Watch, WatchOptions};
+use storage::{MediaType, OptionalSpan, Watch, WatchOptions};
 use trace::{Attribute, Stage};
 use wire::http::{LAST_CHUNK, Response, chunk};
 
@@ -43,6 +43,10 @@ pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, Api
     if let Some(e) = registry.storage.cacher.as_ref().and_then(|c| c.not_ready()) {
         return Err(e);
     }
+    if output.convert == Representation::Table {
+        IncludeObject::parse(&call.query)?;
+    }
+    negotiation::check_stream(output)?;
     env.metrics.add("apiserver_longrunning_requests", long_running_labels(call), 1.0);
     let options = WatchOptions {
         key,
@@ -133,13 +137,14 @@ async fn stream_events(
         let encode = || response::watch_event(call, scope, output, &event, first);
         let body = match call.deps.events.get_or_encode(&event, &scope.gvk, output, encode) {
             Ok(body) => body,
-            // Upstream only logs this, and ends the stream.
+            // Upstream only logs an event that it cannot encode, and ends the stream.
+            Err(_) if output.convert == Representation::PartialMetadataList => return Ok(None),
             Err(_) if event.object.iter().any(|obj| response::check_json(output, obj).is_err()) => {
                 return Ok(None);
             }
             Err(e) => return Ok(Some(e)),
         };
-        first = first && event.kind == EventType::Bookmark;
+        first = false;
         span.record(|| Attribute::Watcher {
             event_type: response::event_name(event.kind).into(),
             client: conn.peer().to_owned(),
