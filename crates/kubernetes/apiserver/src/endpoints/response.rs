@@ -171,8 +171,10 @@ pub async fn list(
         return Err(wrong_representation("PartialObjectMetadata", "a list", &format!("{item}List")));
     }
     let span = call.deps.env.stage(call.ctx, Stage::Response).await;
+    // A list that is not from storage has no revision.
+    let version = if list.revision == 0 { String::new() } else { list.revision.to_string() };
     let meta = ListMeta::new()
-        .with_resource_version(list.revision.to_string())
+        .with_resource_version(version)
         .with_continue(&list.continue_token)
         .with_remaining_item_count(list.remaining);
     // If the client does not accept gzip, or has been sent 128 kB, upstream has begun a 200 response by then.
