@@ -144,7 +144,7 @@ pub(super) async fn handle(
     reply
 }
 
-/// Returns the `timeout` parameter, capped by `--request-timeout` and, for writes, at 34 seconds.
+/// Returns the `timeout` parameter, capped by `--request-timeout` and, for writes of one object, at 34 seconds.
 fn deadline(call: &Call) -> Result<Duration, ApiError> {
     let max = call.deps.flags.request_timeout;
     let mut limit = max;
@@ -160,7 +160,7 @@ fn deadline(call: &Call) -> Result<Duration, ApiError> {
             limit = requested.min(max);
         }
     }
-    if ["create", "update", "patch", "delete", "deletecollection"].contains(&call.info.verb.as_str()) {
+    if ["create", "update", "patch", "delete"].contains(&call.info.verb.as_str()) {
         limit = limit.min(WRITE_DEADLINE);
     }
     Ok(limit)
