@@ -48,7 +48,7 @@ pub struct Attributes {
     pub subresource: String,
     /// Empty for cluster-scoped objects.
     pub namespace: String,
-    /// The object's name, or its `generateName` before a name is generated.
+    /// The object's name, or its `generateName` before a name is generated. Empty for a collection.
     pub name: String,
     pub user: User,
     /// Whether plugins must avoid side effects.

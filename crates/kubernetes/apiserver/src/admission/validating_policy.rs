@@ -65,7 +65,8 @@ pub(super) async fn validate(
 }
 
 fn denied(a: &Attributes, text: String, reason: StatusReason) -> ApiError {
-    let mut e = ApiError::forbidden(&a.group, &a.resource, &a.name, &text);
+    let name = if a.name.is_empty() { "Unknown" } else { a.name.as_str() };
+    let mut e = ApiError::forbidden(&a.group, &a.resource, name, &text);
     (e.code, e.reason) = match reason {
         StatusReason::Unauthorized => (401, reason),
         StatusReason::Forbidden => (403, reason),

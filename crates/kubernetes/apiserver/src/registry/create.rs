@@ -111,8 +111,10 @@ impl Registry {
         params: &CreateParams<'_>,
         obj: Object,
     ) -> Result<Object, ApiError> {
-        hooks.admission.validate(params.ctx, params.attributes, Some(&obj), None, params.warn).await?;
         let name = obj.name().to_owned();
+        // The name may have been generated since mutating admission.
+        let attributes = Attributes { name: name.clone(), ..params.attributes.clone() };
+        hooks.admission.validate(params.ctx, &attributes, Some(&obj), None, params.warn).await?;
         let key = self.key(obj.namespace(), &name)?;
         match self.store_new(params.ctx, &key, params.dry_run, &obj).await {
             Ok(stored) => Ok(stored),

@@ -132,10 +132,10 @@ async fn delete_page(
     options: &DeleteOptions,
     list: &ListResult,
 ) -> Result<(), ApiError> {
+    // Admission sees the request, which names no object, so a rule with `resourceNames` does not match.
+    let attributes = call.attributes(scope, Verb::Delete, "", options.dry_run);
     for obj in &list.items {
         let (namespace, name) = (obj.namespace(), obj.name());
-        let mut attributes = call.attributes(scope, Verb::Delete, name, options.dry_run);
-        namespace.clone_into(&mut attributes.namespace);
         let params = DeleteParams {
             hooks: &call.deps.hooks,
             ctx: call.ctx,
