@@ -6,7 +6,7 @@ use super::scope::Scope;
 use crate::admission::{Attributes, Verb};
 use crate::authentication::User;
 use crate::authorization::{Action, Decision};
-use crate::registry::{FieldManager, Registry};
+use crate::registry::{FieldManager, Registry, dedup_owner_references};
 use crate::request::{ListQuery, Query, RequestInfo};
 use apimachinery::errors::ApiError;
 use sim::Ctx;
@@ -66,8 +66,22 @@ impl Call {
 
     /// Removes duplicate owner references from a request body, with a warning.
     pub fn dedup_owner_references(&self, obj: &mut Object) {
-        if crate::registry::dedup_owner_references(obj) {
-            self.warn(".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests");
+        self.warn_about_owners("", &dedup_owner_references(obj));
+    }
+
+    /// Removes duplicate owner references after mutating admission, with a warning.
+    pub fn dedup_admitted_owner_references(&self, obj: &mut Object) {
+        self.warn_about_owners(" after mutating admission happens", &dedup_owner_references(obj));
+    }
+
+    fn warn_about_owners(&self, when: &str, duplicates: &[String]) {
+        if !duplicates.is_empty() {
+            self.warn(format!(
+                ".metadata.ownerReferences contains duplicate entries{when}; API server dedups owner references in \
+                 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) \
+                 observed: {}",
+                duplicates.join(", ")
+            ));
         }
     }
 

@@ -21,31 +21,37 @@ pub fn wipe_system_fields(obj: &mut Object) {
     obj.clear_self_link();
 }
 
-/// Removes duplicate owner references, and returns whether there were any.
-pub fn dedup_owner_references(obj: &mut Object) -> bool {
+/// Removes duplicate owner references, and returns their UIDs.
+pub fn dedup_owner_references(obj: &mut Object) -> Vec<String> {
     match obj {
         Object::Typed(s) => {
             let mut owners = s.metadata().owner_references().to_vec();
-            let changed = dedup(&mut owners);
-            if changed && let Some(metadata) = s.object_meta_mut() {
+            let removed = dedup(&mut owners);
+            if !removed.is_empty()
+                && let Some(metadata) = s.object_meta_mut()
+            {
                 metadata.set_owner_references(owners);
             }
-            changed
+            removed.iter().map(|owner| owner.uid().to_owned()).collect()
         }
         Object::Custom(j) => {
-            j.at_mut("metadata.ownerReferences").and_then(Json::as_arr_mut).is_some_and(dedup)
+            let removed = j.at_mut("metadata.ownerReferences").and_then(Json::as_arr_mut).map(dedup);
+            removed.iter().flatten().map(|owner| owner.str_at("uid").to_owned()).collect()
         }
     }
 }
 
-fn dedup<T: PartialEq>(list: &mut Vec<T>) -> bool {
-    let before = list.len();
+/// Removes and returns the items that equal an earlier one.
+fn dedup<T: PartialEq>(list: &mut Vec<T>) -> Vec<T> {
+    let mut removed = Vec::new();
     for item in std::mem::take(list) {
-        if !list.contains(&item) {
+        if list.contains(&item) {
+            removed.push(item);
+        } else {
             list.push(item);
         }
     }
-    list.len() < before
+    removed
 }
 
 /// Sets the object's namespace to the request's, or clears it for a cluster-scoped resource.

@@ -4,7 +4,7 @@ use super::decode;
 use crate::admission::Verb;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{CreateParams, dedup_owner_references, match_namespace, strategy, wipe_system_fields};
+use crate::registry::{CreateParams, match_namespace, strategy, wipe_system_fields};
 use crate::request::WriteOptions;
 use apimachinery::errors::ApiError;
 use storage::is_too_large;
@@ -39,7 +39,7 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let attributes = call.attributes(scope, Verb::Create, display_name.unwrap_or_default(), options.dry_run);
     call.track(&scope.registry, None, &mut obj, &options.field_manager);
     call.deps.admission.mutate(call.ctx, &attributes, &mut obj, None, 1, &|w| call.warn(w)).await?;
-    dedup_owner_references(&mut obj);
+    call.dedup_admitted_owner_references(&mut obj);
     strategy::reset_defaulted_labels(&mut obj, || decode::body_has_labels(call, &scope.gvk));
     let params = CreateParams {
         ctx: call.ctx,

@@ -4,7 +4,7 @@ use super::{decode, strict};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{UpdateParams, UpdatedObjectInfo, dedup_owner_references, match_namespace};
+use crate::registry::{UpdateParams, UpdatedObjectInfo, match_namespace};
 use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{DecodeError, FieldValidation};
@@ -117,14 +117,13 @@ impl UpdatedObjectInfo for Patch<'_> {
         } else {
             obj.set_managed_fields(&[]);
         }
-        dedup_owner_references(&mut obj);
         let a = self.attributes;
         self.call
             .deps
             .admission
             .mutate(self.call.ctx, a, &mut obj, existing, attempt, &|w| self.call.warn(w))
             .await?;
-        dedup_owner_references(&mut obj);
+        self.call.dedup_admitted_owner_references(&mut obj);
         Ok(obj)
     }
 }
