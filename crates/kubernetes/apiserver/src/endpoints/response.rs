@@ -1,4 +1,6 @@
 //! Encodes objects, lists, watch events and errors in the request's version and the negotiated format.
+//!
+//! Upstream: `transformResponseObject` and `watchEncoder` in `endpoints/handlers/response.go`.
 
 use super::Call;
 use super::negotiation::{Output, Representation};

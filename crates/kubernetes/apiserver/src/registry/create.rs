@@ -1,4 +1,6 @@
 //! Create: system fields, strategy, validation, validating admission, storage.
+//!
+//! Upstream: `Store.Create` and `rest.BeforeCreate`.
 
 use super::{Registry, WriteHooks, meta, rbac_escalation, strategy, warnings};
 use crate::admission::Attributes;

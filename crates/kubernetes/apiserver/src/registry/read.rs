@@ -1,4 +1,4 @@
-//! Get and list: builds the key and delegates to storage.
+//! Get and list: builds the key and delegates to storage. Upstream: `Store.Get` and `Store.ListPredicate`.
 
 use super::Registry;
 use crate::request::ListQuery;

@@ -1,4 +1,6 @@
 //! Parses the verb, group, version, namespace, resource, subresource and name from a request line.
+//!
+//! Upstream: `NewRequestInfo` in `endpoints/request/requestinfo.go`.
 
 use super::query::unescape;
 use super::{ListQuery, Query};

@@ -1,4 +1,4 @@
-//! POST on a collection.
+//! POST on a collection. Upstream: `createHandler` in `endpoints/handlers/create.go`.
 
 use super::decode;
 use crate::admission::Verb;

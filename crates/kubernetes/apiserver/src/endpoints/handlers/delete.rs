@@ -1,4 +1,6 @@
 //! DELETE of one object or of a collection.
+//!
+//! Upstream: `DeleteResource` and `DeleteCollection` in `endpoints/handlers/delete.go`, and `Store.DeleteCollection`.
 
 use super::decode::{self, GvkError};
 use super::unsafe_delete;

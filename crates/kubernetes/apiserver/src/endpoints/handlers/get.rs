@@ -1,4 +1,4 @@
-//! GET of one object.
+//! GET of one object. Upstream: `GetResource` in `endpoints/handlers/get.go`.
 
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};

@@ -1,4 +1,4 @@
-//! GET of a collection.
+//! GET of a collection. Upstream: `ListResource` in `endpoints/handlers/get.go`.
 
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};

@@ -1,4 +1,6 @@
 //! GET with `watch`: a chunked stream of events, from the watch cache or, for uncached resources, from etcd.
+//!
+//! Upstream: `handleWatch` in `endpoints/handlers/get.go`, and `WatchServer.HandleHTTP` in `watch.go`.
 
 use crate::endpoints::negotiation::{self, Output, Representation};
 use crate::endpoints::scope::Scope;
