@@ -345,6 +345,7 @@ impl Http {
     /// Sends a `--raw` request and streams the body, which may be a watch.
     pub(crate) async fn copy(&self, req: Request, to: &shell::Output) -> Result<(), KubectlError> {
         let mut stream = self.stream(req.clone()).await?;
+        self.warn(&stream.head.headers).await?;
         if stream.head.status < 400 {
             while let Some(part) = self.part(&mut stream).await? {
                 to.write(part).await.map_err(ExitError::from)?;
