@@ -6,6 +6,7 @@
 use super::set::{PathElement, Set};
 use super::shape::Shape;
 use super::typed::{field_set, merge, with_parents, without};
+use super::{Duplicates, check_types, describe, validate};
 use super::{Entry, ManagerId, Managers, NEVER_TRACKED, Update, VersionedSet, apply_update, compare, encode};
 use crate::catalog::Gvk;
 use crate::json::Json;
@@ -26,6 +27,21 @@ pub struct Apply<'a> {
     pub request: Update<'a>,
     /// Takes ownership of conflicting fields instead of failing.
     pub force: bool,
+}
+
+/// Why a server-side apply failed.
+#[derive(Debug)]
+pub enum ApplyError {
+    /// An unforced apply would change fields that other managers own.
+    Conflicts(Conflicts),
+    /// The manifest or the live object does not fit the request's version or that of an entry.
+    Schema(String),
+}
+
+impl From<String> for ApplyError {
+    fn from(message: String) -> ApplyError {
+        ApplyError::Schema(message)
+    }
 }
 
 /// The conflicting fields, by their current manager.
@@ -76,8 +92,8 @@ pub fn path_text(path: &[PathElement]) -> String {
 /// Applies a manifest and returns the resulting object and, separately, its managedFields.
 ///
 /// # Errors
-/// Fails if an unforced apply would change fields that another manager owns.
-pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
+/// See [`ApplyError`].
+pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), ApplyError> {
     let r = &a.request;
     let mut live = r.live.clone();
     live.remove_at("metadata.managedFields");
@@ -89,8 +105,14 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
             _ => Json::obj(),
         };
         let before = Update { manager: BEFORE_FIRST_APPLY, new: &live, live: &empty, ..*r };
-        managers = apply_update(managers, &before);
+        managers = apply_update(managers, &before)
+            .map_err(|e| format!("failed to create manager for existing fields: {e}"))?;
     }
+    validate(r.new, r.shape, Duplicates::Rejected)
+        .map_err(|e| format!("failed to create typed patch object ({}): {e}", describe(r.new)))?;
+    check_types((&live).into(), r.shape)
+        .map_err(|e| format!("failed to create typed live object ({}): {e}", describe(&live)))?;
+    r.reconcile((&live).into(), &mut managers)?;
     let id = ManagerId {
         manager: r.manager.to_owned(),
         operation: "Apply".to_owned(),
@@ -98,7 +120,7 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
         subresource: r.subresource.to_owned(),
     };
     let (mut object, mut managers) = match merge_into(&live, managers.clone(), &id, a, a.force) {
-        Err(conflicts) if r.manager == KUBECTL => {
+        Err(ApplyError::Conflicts(conflicts)) if r.manager == KUBECTL => {
             let own = client_side_applied(&live, r);
             let remaining: BTreeMap<ManagerId, Set> = conflicts
                 .0
@@ -107,7 +129,7 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
                 .filter(|(_, set)| !set.is_empty())
                 .collect_tree();
             if !remaining.is_empty() {
-                return Err(Conflicts(remaining));
+                return Err(ApplyError::Conflicts(Conflicts(remaining)));
             }
             merge_into(&live, managers, &id, a, true)?
         }
@@ -128,7 +150,7 @@ fn merge_into(
     id: &ManagerId,
     a: &Apply<'_>,
     force: bool,
-) -> Result<(Json, Managers), Conflicts> {
+) -> Result<(Json, Managers), ApplyError> {
     let r = &a.request;
     let last = managers.get(id).cloned();
     let set = field_set(r.new, r.shape).recursive_difference(r.reset_fields);
@@ -136,17 +158,19 @@ fn merge_into(
     managers.insert(id.clone(), VersionedSet { api_version: r.api_version.to_owned(), time, set });
     let merged = merge(Some(live), Some(r.new), r.shape).unwrap_or_default();
     let new = match last {
-        Some(last) if !last.set.is_empty() => prune(&merged, &managers, &last, r).unwrap_or(merged),
+        Some(last) if !last.set.is_empty() => prune(&merged, &managers, &last, r)
+            .map_err(|e| format!("failed to prune fields: {e}"))?
+            .unwrap_or(merged),
         _ => merged,
     };
-    let changes = r.changes(live.into(), (&new).into(), &mut managers);
+    let changes = r.changes(live.into(), (&new).into(), &mut managers)?;
     let others = managers.iter().filter(|(other, _)| *other != id);
     let conflicts: BTreeMap<ManagerId, Set> = others
         .map(|(other, o)| (other.clone(), o.set.intersection(&changes[&o.api_version].changed)))
         .filter(|(_, set)| !set.is_empty())
         .collect_tree();
     if !force && !conflicts.is_empty() {
-        return Err(Conflicts(conflicts));
+        return Err(ApplyError::Conflicts(Conflicts(conflicts)));
     }
     for (other, owned) in managers.iter_mut().filter(|(other, _)| *other != id) {
         if let Some(lost) = conflicts.get(other) {
@@ -164,34 +188,55 @@ fn merge_into(
 
 /// Removes the previously applied fields (`last`) that no longer have any owner. Returns `None` if their
 /// version no longer exists.
-fn prune(merged: &Json, managers: &Managers, last: &VersionedSet, r: &Update<'_>) -> Option<Json> {
+fn prune(
+    merged: &Json,
+    managers: &Managers,
+    last: &VersionedSet,
+    r: &Update<'_>,
+) -> Result<Option<Json>, String> {
     let paths = |object: &Json, shape: &Shape<'_>| with_parents(&field_set(object, shape), shape);
     let remove =
         |object: &Json, set: &Set, shape: &Shape<'_>| without(object, set, shape).unwrap_or_else(Json::obj);
-    let (merged, shape) = r.in_version(merged.clone(), &last.api_version)?;
+    let to_last = |object: Json, which: &str| {
+        let converted = r.in_version(object, &last.api_version);
+        converted.map_err(|e| format!("failed to convert {which} object to last applied version: {e}"))
+    };
+    let Some(merged) = to_last(merged.clone(), "merged")? else { return Ok(None) };
+    let shape = r.shape_in(&last.api_version);
     let applied = with_parents(&last.set, &shape);
     let mut pruned = remove(&merged, &applied, &shape);
     // Add back what has an owner, starting in the version of the last apply.
     let versions: BTreeSet<_> =
         managers.values().map(|o| (o.api_version != last.api_version, &o.api_version)).collect_tree();
     for (_, version) in versions {
-        let Some((whole, shape)) = r.in_version(merged.clone(), version) else { continue };
+        let convert = |object: Json, which: &str| {
+            r.in_version(object, version).map_err(|e| {
+                format!(
+                    "failed add back owned items: failed to convert {which} object at version {version}: {e}"
+                )
+            })
+        };
+        let Some(whole) = convert(merged.clone(), "merged")? else { continue };
+        let Some(rest) = convert(pruned, "pruned")? else { return Ok(None) };
+        let shape = r.shape_in(version);
         let owners = managers.values().filter(|o| o.api_version == *version);
         let owned = owners.fold(Set::default(), |all, o| all.union(o.set.clone()));
-        let kept = paths(&r.in_version(pruned, version)?.0, &shape).union(with_parents(&owned, &shape));
+        let kept = paths(&rest, &shape).union(with_parents(&owned, &shape));
         pruned = remove(&whole, &paths(&whole, &shape).difference(&kept), &shape);
     }
     // Add back what the manager never applied.
-    let kept = paths(&r.in_version(pruned, &last.api_version)?.0, &shape);
-    let pruned = remove(&merged, &paths(&merged, &shape).difference(&kept).intersection(&applied), &shape);
-    Some(r.in_version(pruned, r.api_version)?.0)
+    let rest = to_last(pruned, "pruned").map_err(|e| format!("failed add back dangling items: {e}"))?;
+    let Some(rest) = rest else { return Ok(None) };
+    let dropped = paths(&merged, &shape).difference(&paths(&rest, &shape)).intersection(&applied);
+    r.in_version(remove(&merged, &dropped, &shape), r.api_version)
 }
 
 /// Returns the fields set by client-side apply that have not changed since.
 fn client_side_applied(live: &Json, r: &Update<'_>) -> Set {
     let text = live.at("metadata.annotations").and_then(|a| a.get(LAST_APPLIED)).and_then(Json::as_str);
     let Some(Ok(last)) = text.map(|t| Json::parse(t.as_bytes())) else { return Set::default() };
-    if Gvk::of_json(&last).api_version() != r.api_version {
+    let fits = |object: &Json| validate(object, r.shape, Duplicates::Rejected).is_ok();
+    if Gvk::of_json(&last).api_version() != r.api_version || !fits(&last) || !fits(live) {
         return Set::default();
     }
     let diff = compare(&last, live, r.shape);

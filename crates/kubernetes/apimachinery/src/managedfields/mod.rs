@@ -12,15 +12,16 @@ mod typed;
 mod validate;
 mod versions;
 
-pub use apply::{Apply, Conflicts, apply, path_text};
+pub use apply::{Apply, ApplyError, Conflicts, apply, path_text};
 pub use compare::{Comparison, compare};
 pub use node::Node;
 pub use set::{PathElement, Scalar, Set};
 pub use shape::{ListRule, Shape};
 pub use typed::field_set;
-pub use validate::validate;
+pub use validate::{Duplicates, validate};
 pub use versions::Versions;
 
+use crate::catalog::Gvk;
 use crate::json::{Json, parse_node};
 use crate::object::Struct;
 use crate::time::Time;
@@ -213,8 +214,25 @@ impl Tracked for Struct {
     }
 }
 
-/// Returns the managedFields after a create or update, or `None` if the object is not tracked.
-pub fn update<T: Tracked>(update: &Update<'_, T>) -> Option<Vec<Entry>> {
+/// Names an object in an error, as `default/web; apps/v1, Kind=Deployment`.
+pub fn describe(object: &Json) -> String {
+    let (namespace, name) = (object.str_at("metadata.namespace"), object.str_at("metadata.name"));
+    format!("{namespace}/{name}; {}", Gvk::of_json(object))
+}
+
+/// Checks the types in a custom resource. Decoding has checked those in a built-in kind.
+fn check_types(object: Node<'_>, shape: &Shape<'_>) -> Result<(), String> {
+    match (object, shape) {
+        (Node::Json(json), Shape::Custom(_)) => validate(json, shape, Duplicates::Allowed),
+        _ => Ok(()),
+    }
+}
+
+/// Returns the managedFields after a create or update. An existing object without any stays untracked.
+///
+/// # Errors
+/// Fails if a custom resource does not fit the request's version or that of an entry.
+pub fn update<T: Tracked>(update: &Update<'_, T>) -> Result<Vec<Entry>, String> {
     let (live, new) = (update.live, update.new);
     let managers = if update.subresource.is_empty() && new.requests_reset() {
         Managers::new()
@@ -223,13 +241,21 @@ pub fn update<T: Tracked>(update: &Update<'_, T>) -> Option<Vec<Entry>> {
         own.filter(|m| !m.is_empty()).or_else(|| managers(live)).unwrap_or_default()
     };
     if managers.is_empty() && live.has_uid() {
-        return None;
+        return Ok(Vec::new());
     }
-    Some(encode(cap_update_managers(apply_update(managers, update))))
+    Ok(encode(cap_update_managers(apply_update(managers, update)?)))
 }
 
-fn apply_update<T: Tracked>(mut managers: Managers, u: &Update<'_, T>) -> Managers {
-    let mut changes = u.changes(u.live.node(), u.new.node(), &mut managers);
+fn apply_update<T: Tracked>(mut managers: Managers, u: &Update<'_, T>) -> Result<Managers, String> {
+    let (live, new) = (u.live.node(), u.new.node());
+    for (which, object) in [("new", new), ("live", live)] {
+        check_types(object, u.shape).map_err(|e| {
+            format!("failed to convert {which} object ({}) to smd typed: {e}", describe(&object.to_json()))
+        })?;
+    }
+    let failed = |e: String| format!("failed to update ManagedFields ({}): {e}", describe(&new.to_json()));
+    u.reconcile(live, &mut managers).map_err(failed)?;
+    let mut changes = u.changes(live, new, &mut managers).map_err(failed)?;
     for owned in managers.values_mut() {
         let diff = &changes[&owned.api_version];
         owned.set = take(&mut owned.set).difference(&diff.changed).difference(&diff.removed);
@@ -250,7 +276,7 @@ fn apply_update<T: Tracked>(mut managers: Managers, u: &Update<'_, T>) -> Manage
         let set = set.union(own);
         managers.insert(id, VersionedSet { api_version: u.api_version.to_owned(), time: u.now, set });
     }
-    managers
+    Ok(managers)
 }
 
 /// Merges the oldest Update entries beyond the limit into one `ancient-changes` entry per version.

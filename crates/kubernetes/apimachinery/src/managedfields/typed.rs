@@ -190,3 +190,21 @@ pub fn with_parents(set: &Set, shape: &Shape<'_>) -> Set {
         },
     )
 }
+
+/// Replaces the paths inside each list or map that a definition has since made atomic by the path of the whole
+/// (`ReconcileFieldSetWithSchema`).
+pub fn reconciled(set: &Set, shape: &Shape<'_>) -> Set {
+    let inner = |pe: &PathElement| match pe {
+        PathElement::Field(name) => shape.member(name),
+        _ => shape.item(),
+    };
+    let is_atomic = |shape: &Shape<'_>| match shape {
+        Shape::Custom(s) if s.str_at("type") == "array" => shape.list_rule() == ListRule::Atomic,
+        Shape::Custom(_) => shape.atomic_object(),
+        _ => false,
+    };
+    set.map(&|pe| is_atomic(&inner(pe)), &|pe, below| {
+        let shape = inner(pe);
+        if is_atomic(&shape) { Set::default() } else { reconciled(below, &shape) }
+    })
+}

@@ -1,10 +1,10 @@
-//! Validates an applied manifest against its schema, with the messages of structured-merge-diff.
+//! Checks that an object has the types of its schema, with the messages of structured-merge-diff.
 
 use super::compare::item_key;
 use super::set::PathElement;
 use super::shape::{ListRule, Shape, is_resource};
 use crate::json::Json;
-use crate::patch::go_value;
+use crate::patch::{go_type, go_value};
 use crate::schema::{Field, Kind, schema};
 use crate::types::metav1::ObjectMeta;
 use gocompat::strconv::quote;
@@ -16,16 +16,25 @@ type Errors = Vec<(String, String)>;
 const ROOT: [&str; 2] = ["apiVersion", "kind"];
 static METADATA: Kind = Kind::Struct(ObjectMeta::TYPE);
 
+/// Whether several items of a set or a keyed list may have the same key.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Duplicates {
+    /// As in a stored object, or one that replaces it.
+    Allowed,
+    /// As in an applied manifest.
+    Rejected,
+}
+
 /// Validates `object` against `shape`.
 ///
 /// # Errors
 /// Returns upstream's message text, such as `.spec.foo: field not declared in schema`.
-pub fn validate(object: &Json, shape: &Shape<'_>) -> Result<(), String> {
+pub fn validate(object: &Json, shape: &Shape<'_>, duplicates: Duplicates) -> Result<(), String> {
     let errors = match shape {
-        Shape::Struct(ty) => members(object, |name| {
+        Shape::Struct(ty) => members(object, duplicates, |name| {
             if ROOT.contains(&name) { Some(ValueSchema::Any) } else { ty.field(name).map(ValueSchema::Field) }
         }),
-        Shape::Custom(s) => custom(object, s),
+        Shape::Custom(s) => custom(object, s, false, duplicates),
         _ => Errors::new(),
     };
     let texts: Vec<String> = errors
@@ -44,26 +53,30 @@ enum ValueSchema<'a> {
     Any,
     Field(&'static Field),
     Kind(&'static Kind),
-    Custom(&'a Json),
+    /// `is_open` says that an enclosing value preserves unknown fields.
+    Custom {
+        schema: &'a Json,
+        is_open: bool,
+    },
 }
 
-fn check(v: &Json, value_schema: &ValueSchema<'_>) -> Errors {
+fn check(v: &Json, value_schema: &ValueSchema<'_>, duplicates: Duplicates) -> Errors {
     match value_schema {
         ValueSchema::Any => Errors::new(),
         ValueSchema::Field(f) => match &f.kind {
             Kind::List(elem) | Kind::WrappedList(elem) => {
-                items(v, &Shape::of_field(f).list_rule(), &ValueSchema::Kind(elem))
+                items(v, &Shape::of_field(f).list_rule(), &ValueSchema::Kind(elem), duplicates)
             }
-            kind => check(v, &ValueSchema::Kind(kind)),
+            kind => check(v, &ValueSchema::Kind(kind), duplicates),
         },
         ValueSchema::Kind(kind) => match kind {
             Kind::Struct(id) => {
                 let ty = schema().ty(*id);
-                members(v, |name| ty.field(name).map(ValueSchema::Field))
+                members(v, duplicates, |name| ty.field(name).map(ValueSchema::Field))
             }
-            Kind::Map(elem) => members(v, |_| Some(ValueSchema::Kind(elem))),
+            Kind::Map(elem) => members(v, duplicates, |_| Some(ValueSchema::Kind(elem))),
             Kind::List(elem) | Kind::WrappedList(elem) => {
-                items(v, &ListRule::Atomic, &ValueSchema::Kind(elem))
+                items(v, &ListRule::Atomic, &ValueSchema::Kind(elem), duplicates)
             }
             Kind::Str | Kind::Bytes | Kind::Time | Kind::MicroTime | Kind::Duration => scalar(v, "string"),
             Kind::Bool => scalar(v, "boolean"),
@@ -71,35 +84,37 @@ fn check(v: &Json, value_schema: &ValueSchema<'_>) -> Errors {
             Kind::Quantity | Kind::IntOrString => scalar(v, "any"),
             _ => Errors::new(),
         },
-        ValueSchema::Custom(s) => custom(v, s),
+        ValueSchema::Custom { schema, is_open } => custom(v, schema, *is_open, duplicates),
     }
 }
 
-fn custom(v: &Json, s: &Json) -> Errors {
-    match s.str_at("type") {
-        "object" => {
-            let open = s.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true);
-            let other = match s.get("additionalProperties") {
-                Some(a @ Json::Obj(_)) => Some(a),
-                _ => None,
-            };
-            let resource = is_resource(s);
-            members(v, |name| {
+/// Upstream: `parseSchema` in `kube-openapi/pkg/schemaconv`.
+fn custom<'a>(v: &Json, s: &'a Json, is_open: bool, duplicates: Duplicates) -> Errors {
+    let is_open = is_open || s.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true);
+    let inner = |schema: &'a Json| ValueSchema::Custom { schema, is_open };
+    match (s.str_at("type"), v) {
+        ("object", _) | ("", Json::Obj(_)) => {
+            let (resource, properties) = (is_resource(s), s.get("properties"));
+            members(v, duplicates, |name| {
                 if resource && ROOT.contains(&name) {
                     return Some(ValueSchema::Kind(&Kind::Str));
                 } else if resource && name == "metadata" {
                     return Some(ValueSchema::Kind(&METADATA));
                 }
-                let own = s.get("properties").and_then(|p| p.get(name)).or(other).map(ValueSchema::Custom);
-                own.or_else(|| (open || s.get("properties").is_none()).then_some(ValueSchema::Any))
+                match properties.and_then(|p| p.get(name)).or_else(|| s.get("additionalProperties")) {
+                    Some(Json::Bool(allowed)) => allowed.then_some(ValueSchema::Any),
+                    Some(schema) => Some(inner(schema)),
+                    None => (is_open || properties.is_none() && !resource).then_some(ValueSchema::Any),
+                }
             })
         }
-        "array" => {
-            let item = s.get("items").map_or(ValueSchema::Any, ValueSchema::Custom);
-            items(v, &Shape::Custom(s).list_rule(), &item)
+        ("array", _) => {
+            let item = s.get("items").map_or(ValueSchema::Any, inner);
+            items(v, &Shape::Custom(s).list_rule(), &item, duplicates)
         }
-        "integer" | "number" => scalar(v, "number"),
-        kind @ ("string" | "boolean") => scalar(v, kind),
+        ("integer" | "number", _) => scalar(v, "number"),
+        ("string", _) if !["", "byte"].contains(&s.str_at("format")) => scalar(v, "any"),
+        (kind @ ("string" | "boolean"), _) => scalar(v, kind),
         _ => Errors::new(),
     }
 }
@@ -112,7 +127,11 @@ fn prefixed(pe: &PathElement, errors: Errors) -> Errors {
     errors.into_iter().map(|(path, text)| (pe.display() + &path, text)).collect()
 }
 
-fn members<'a>(v: &Json, value_schema: impl Fn(&str) -> Option<ValueSchema<'a>>) -> Errors {
+fn members<'a>(
+    v: &Json,
+    duplicates: Duplicates,
+    value_schema: impl Fn(&str) -> Option<ValueSchema<'a>>,
+) -> Errors {
     let map = match v {
         Json::Null => return Errors::new(),
         Json::Obj(m) => m,
@@ -122,7 +141,7 @@ fn members<'a>(v: &Json, value_schema: impl Fn(&str) -> Option<ValueSchema<'a>>)
     for (name, child) in map {
         let pe = PathElement::field(name);
         match value_schema(name) {
-            Some(p) => errors.extend(prefixed(&pe, check(child, &p))),
+            Some(p) => errors.extend(prefixed(&pe, check(child, &p, duplicates))),
             None => {
                 // Upstream stops at the first undeclared field.
                 errors.extend(prefixed(&pe, error("field not declared in schema".to_owned())));
@@ -133,7 +152,7 @@ fn members<'a>(v: &Json, value_schema: impl Fn(&str) -> Option<ValueSchema<'a>>)
     errors
 }
 
-fn items(v: &Json, rule: &ListRule<'_>, value_schema: &ValueSchema<'_>) -> Errors {
+fn items(v: &Json, rule: &ListRule<'_>, value_schema: &ValueSchema<'_>, duplicates: Duplicates) -> Errors {
     let list = match v {
         Json::Null => return Errors::new(),
         Json::Arr(l) => l,
@@ -145,7 +164,7 @@ fn items(v: &Json, rule: &ListRule<'_>, value_schema: &ValueSchema<'_>) -> Error
         let pe = match (rule, item_key(item.into(), rule)) {
             (ListRule::Atomic, _) => PathElement::Index(i as i64),
             (_, Some(pe)) => {
-                if !seen.insert(pe.clone()) {
+                if duplicates == Duplicates::Rejected && !seen.insert(pe.clone()) {
                     errors.extend(error(format!("duplicate entries for key {}", pe.display())));
                 }
                 pe
@@ -155,7 +174,7 @@ fn items(v: &Json, rule: &ListRule<'_>, value_schema: &ValueSchema<'_>) -> Error
                 return errors;
             }
         };
-        errors.extend(prefixed(&pe, check(item, value_schema)));
+        errors.extend(prefixed(&pe, check(item, value_schema, duplicates)));
     }
     errors
 }
@@ -195,15 +214,7 @@ fn scalar(v: &Json, expected: &str) -> Errors {
     }
     let display = go_value(v);
     error(match expected {
-        "number" => {
-            let ty = match v {
-                Json::Str(_) => "string",
-                Json::Bool(_) => "bool",
-                Json::Arr(_) => "[]interface {}",
-                _ => "map[string]interface {}",
-            };
-            format!("expected numeric (int or float), got {ty}")
-        }
+        "number" => format!("expected numeric (int or float), got {}", go_type(v)),
         "string" => format!("expected string, got &value.valueUnstructured{{Value:{display}}}"),
         "boolean" => format!("expected boolean, got &{{{display}}}"),
         _ => format!("expected any scalar, got &{{{display}}}"),

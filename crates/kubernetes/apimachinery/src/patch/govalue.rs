@@ -78,8 +78,13 @@ pub(super) fn string_verb(j: &Json) -> String {
 
 /// `reflect.TypeOf` printed with `%s`.
 pub(super) fn type_text(j: &Json) -> &'static str {
+    if j.is_null() { "%!s(<nil>)" } else { go_type(j) }
+}
+
+/// Formats like `%T`.
+pub fn go_type(j: &Json) -> &'static str {
     match j {
-        Json::Null => "%!s(<nil>)",
+        Json::Null => "<nil>",
         Json::Bool(_) => "bool",
         Json::Int(_) => "int64",
         Json::Float(_) => "float64",

@@ -22,7 +22,7 @@ mod merge;
 mod meta;
 mod strategic;
 
-pub use govalue::go_value;
+pub use govalue::{go_type, go_value};
 pub use json_patch::json_patch;
 pub use merge::{create_three_way_json, merge_patch};
 pub use meta::{MergeSchema, Rules};

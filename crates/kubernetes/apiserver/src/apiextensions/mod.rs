@@ -16,6 +16,7 @@ use apimachinery::types::apiextensionsv1::{
     CustomResourceDefinition, CustomResourceDefinitionSpec, CustomResourceSubresourceScale,
 };
 use apimachinery::types::{OrZero, Typed};
+use gocompat::strconv::quote;
 use storage::Object;
 
 /// The finalizer that keeps a CustomResourceDefinition until its objects are deleted.
@@ -171,9 +172,17 @@ impl Crd {
         let mut errors = Vec::new();
         let Object::Custom(j) = obj else { return errors };
         let gvk = obj.gvk();
-        if gvk.kind != self.kind {
-            let (path, detail) = (apimachinery::field::Path::new("kind"), format!("must be {}", self.kind));
-            return vec![apimachinery::field::FieldError::invalid(&path, gvk.kind.as_str(), detail).into()];
+        // The old object has the request's version, which a patch must not change.
+        let version = old.map_or_else(|| gvk.api_version(), |old| old.gvk().api_version());
+        for (field, found, expected) in
+            [("kind", &gvk.kind, &self.kind), ("apiVersion", &gvk.api_version(), &version)]
+        {
+            if found != expected {
+                errors.push(StatusCause::invalid(field, &quote(found), &format!("must be {expected}")));
+            }
+        }
+        if !errors.is_empty() {
+            return errors;
         }
         if let Some(m) = metadata_of(j) {
             let path = apimachinery::field::Path::new("metadata");

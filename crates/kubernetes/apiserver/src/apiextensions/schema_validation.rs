@@ -15,6 +15,8 @@ pub(crate) const MAX_DEPTH: u32 = 200;
 struct ValidationResult {
     errors: Vec<StatusCause>,
     matches: u32,
+    /// Whether the value contains an item of a keyed list that has no old item, as one without its keys never has.
+    has_new_item: bool,
 }
 
 impl ValidationResult {
@@ -27,6 +29,7 @@ impl ValidationResult {
     fn merge(&mut self, other: ValidationResult) {
         other.errors.into_iter().for_each(|f| self.add(f));
         self.matches += other.matches;
+        self.has_new_item |= other.has_new_item;
     }
 }
 
@@ -128,7 +131,7 @@ impl Node<'_> {
         if let Json::Obj(_) = self.value {
             result.merge(self.check_properties(schema));
         }
-        if self.old == Some(self.value) {
+        if self.old == Some(self.value) && !result.has_new_item {
             result.errors.clear();
         }
         result.matches += 1;
@@ -288,6 +291,7 @@ impl Node<'_> {
             let before = self.old.and_then(Json::as_arr).filter(|_| !keys.is_empty());
             for (i, value) in items.iter().enumerate() {
                 let old = before.and_then(|list| list.iter().find(|o| same(o, value)));
+                result.has_new_item |= before.is_some() && old.is_none();
                 let path = format!("{}[{i}]", self.path);
                 result.merge(Node { value, old, path: &path, depth: self.depth + 1 }.check(s));
             }

@@ -9,6 +9,8 @@ use crate::authorization::{Action, Decision};
 use crate::registry::{FieldManager, Registry, dedup_owner_references};
 use crate::request::{ListQuery, Query, RequestInfo};
 use apimachinery::errors::ApiError;
+use apimachinery::klog;
+use gocompat::strconv::quote;
 use sim::Ctx;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -119,10 +121,20 @@ impl Call {
         given.for_custom(crd.namespaced, crd.served(&self.info.version).map_or(&[][..], |v| &v.selectable))
     }
 
-    /// Updates the managedFields of `new` for this request's manager.
+    /// Updates the managedFields of `new` for this request's manager. A failure is only logged.
     pub fn track(&self, registry: &Registry, old: Option<&Object>, new: &mut Object, field_manager: &str) {
-        let manager = self.manager(field_manager);
         let version = self.info.group_version();
-        FieldManager::new(registry, &version, &self.info.subresource).update(old, new, &manager);
+        let tracker = FieldManager::new(registry, &version, &self.info.subresource);
+        let Some(error) = tracker.update(old, new, &self.manager(field_manager)) else { return };
+        let (env, logged) = (&self.deps.env, &self.deps.tracking_error_logged);
+        let now = env.sim.unix_nanos();
+        if logged.get().is_none_or(|last| now - last > 1_000_000_000) {
+            logged.set(Some(now));
+            let message = "[SHOULD NOT HAPPEN] failed to update managedFields (restored previous managedFields from live object)";
+            let (error, kind) = (klog::value(&error), quote(&new.gvk().to_string()));
+            let (namespace, name) = (quote(new.namespace()), quote(new.name()));
+            let values = format!("err={error} versionKind={kind} namespace={namespace} name={name}");
+            env.klog('E', "fieldmanager.go:159", &format!("{} {values}", quote(message)));
+        }
     }
 }

@@ -16,6 +16,7 @@ use crate::options::Flags;
 use crate::registry::{Registries, WriteHooks};
 pub use call::{Call, Reply};
 pub use handlers::{APPLY, decode_typed};
+use std::cell::Cell;
 use std::rc::Rc;
 use storage::Env;
 
@@ -32,4 +33,6 @@ pub(crate) struct HandlerDeps {
     pub hooks: Rc<WriteHooks>,
     pub events: event_cache::EventCache,
     pub openapi: openapi::OpenApi,
+    /// When a failure to update managedFields was last logged, in Unix nanoseconds. That happens at most once a second.
+    pub tracking_error_logged: Cell<Option<i64>>,
 }

@@ -6,7 +6,9 @@ use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason};
 use apimachinery::json::Json;
-use apimachinery::managedfields::{self, Entry, Set, Shape, Tracked, Update, Versions};
+use apimachinery::managedfields::{
+    self, ApplyError, Duplicates, Entry, Set, Shape, Tracked, Update, Versions,
+};
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use apimachinery::types::RawJson;
@@ -27,39 +29,51 @@ impl<'a> FieldManager<'a> {
     }
 
     /// Records `manager` as the owner of the fields that differ from `old`, which is `None` for a create.
-    pub fn update(&self, old: Option<&Object>, new: &mut Object, manager: &str) {
+    ///
+    /// If a custom resource does not fit its definition, it keeps the managedFields of `old`, and the reason is returned
+    /// for the log (`UpdateNoErrors`).
+    pub fn update(&self, old: Option<&Object>, new: &mut Object, manager: &str) -> Option<String> {
+        let error = self.try_update(old, new, manager).err()?;
+        match old {
+            Some(old) => new.copy_managed_fields(old),
+            None => new.set_managed_fields(&[]),
+        }
+        Some(error)
+    }
+
+    fn try_update(&self, old: Option<&Object>, new: &mut Object, manager: &str) -> Result<(), String> {
         let entries = match &*new {
             Object::Typed(wanted) => {
                 let live = old.and_then(Object::typed).map(|live| self.in_request_version(live)).transpose();
                 // If a conversion fails, so does that of the response, which reports it.
-                let (Ok(live), Ok(wanted)) = (live, self.in_request_version(wanted)) else { return };
+                let (Ok(live), Ok(wanted)) = (live, self.in_request_version(wanted)) else { return Ok(()) };
                 let live = live.unwrap_or_else(|| Struct::new(wanted.type_id()));
                 self.entries(&live, &wanted, &Shape::Struct(wanted.ty()), manager)
             }
             Object::Custom(wanted) => {
-                let empty = Json::obj();
+                let empty = self.empty_custom();
                 let live = if let Some(Object::Custom(live)) = old { live } else { &empty };
-                // managedFields that cannot be updated are left as they were, without an error (`UpdateNoErrors`).
-                let owned = if self.subresource.is_empty() && wanted.at("metadata.managedFields").is_some() {
-                    wanted
-                } else {
-                    live
-                };
-                if self.subresource == "scale"
-                    || [live, wanted].iter().all(|object| self.check_versions(owned, object).is_ok())
-                {
-                    self.entries(live, wanted, &self.shape(self.api_version), manager)
-                } else if let Some(old) = old {
-                    return new.copy_managed_fields(old);
-                } else {
-                    Vec::new()
-                }
+                self.entries(live, wanted, &self.shape(self.api_version), manager)
             }
         };
-        store_entries(new, &entries);
+        store_entries(new, &entries?);
+        Ok(())
     }
 
-    fn entries<T: Tracked>(&self, live: &T, new: &T, shape: &Shape<'_>, manager: &str) -> Vec<Entry> {
+    fn empty_custom(&self) -> Json {
+        let mut object = Json::obj();
+        object.set_at("apiVersion", self.api_version);
+        object.set_at("kind", self.registry.info.hub.kind.as_str());
+        object
+    }
+
+    fn entries<T: Tracked>(
+        &self,
+        live: &T,
+        new: &T,
+        shape: &Shape<'_>,
+        manager: &str,
+    ) -> Result<Vec<Entry>, String> {
         let FieldManager { api_version, subresource, .. } = *self;
         let (now, reset_fields) = (self.now(), &self.reset());
         let update = Update {
@@ -73,14 +87,15 @@ impl<'a> FieldManager<'a> {
             reset_fields,
             versions: Some(self),
         };
-        managedfields::update(&update).unwrap_or_default()
+        managedfields::update(&update)
     }
 
     /// Merges `manifest` into `old`. Returns the object in the request's version, and the entries for
     /// [`store_entries`].
     ///
     /// # Errors
-    /// 409 if another manager owns a changed field and the apply is not forced.
+    /// 409 if another manager owns a changed field and the apply is not forced, and 500 if an object does not fit
+    /// the schema.
     pub fn apply(
         &self,
         gvk: &Gvk,
@@ -92,17 +107,9 @@ impl<'a> FieldManager<'a> {
         let live = match (old, &empty) {
             (Some(o), _) => self.json(o)?,
             (None, Some(s)) => apimachinery::codec::json::encode(s),
-            (None, None) => Json::obj(),
+            (None, None) => self.empty_custom(),
         };
         let shape = self.shape(self.api_version);
-        managedfields::validate(manifest, &shape).map_err(|e| {
-            let name =
-                format!("{}/{}", manifest.str_at("metadata.namespace"), manifest.str_at("metadata.name"));
-
-            let kind = format!("{}/{}, Kind={}", gvk.group, gvk.version, gvk.kind);
-            ApiError::raw(format!("failed to create typed patch object ({name}; {kind}): {e}"))
-        })?;
-        self.check_versions(&live, &live).map_err(ApiError::raw)?;
         let apply = managedfields::Apply {
             request: Update {
                 live: &live,
@@ -117,9 +124,11 @@ impl<'a> FieldManager<'a> {
             },
             force: options.force,
         };
-        self.check_versions(&live, manifest)
-            .map_err(|e| ApiError::raw(format!("failed to convert new object: {e}")))?;
-        managedfields::apply(&apply).map_err(|c| {
+        managedfields::apply(&apply).map_err(|error| {
+            let c = match error {
+                ApplyError::Conflicts(conflicts) => conflicts,
+                ApplyError::Schema(message) => return ApiError::raw(message),
+            };
             let mut e = ApiError::new(409, StatusReason::Conflict, c.message());
             let cause =
                 |(message, field)| StatusCause { reason: "FieldManagerConflict".into(), message, field };
@@ -150,18 +159,18 @@ impl<'a> FieldManager<'a> {
         })
     }
 
-    /// Checks that a custom resource fits each other version in the managedFields of `owned`. The field manager's
-    /// conversion does not prune.
-    fn check_versions(&self, owned: &Json, object: &Json) -> Result<(), String> {
-        let Some(crd) = &self.registry.crd else { return Ok(()) };
-        let versions =
-            owned.items_at("metadata.managedFields").iter().map(|entry| entry.str_at("apiVersion"));
-        versions.filter(|version| !["", self.api_version].contains(version)).try_for_each(|version| match crd
-            .version(&self.kind_in(version).version)
-        {
-            Some(_) => managedfields::validate(object, &self.shape(version)),
-            None => Err(format!("request to convert CR to an invalid group/version: {version}")),
-        })
+    /// Converts a built-in kind. Returns `None` if it is not served in that version.
+    fn convert_built_in(&self, object: &Json, to: &Gvk) -> Option<Json> {
+        let from = self.kind_in(object.str_at("apiVersion"));
+        // Upstream converts only to the served versions of the request's group. An Event thus forgets the managers
+        // that used its other group.
+        if from.group != to.group || catalog::enabled().all(|served| served.gvk() != *to) {
+            return None;
+        }
+        let (mut typed, _) =
+            apimachinery::codec::json::decode(&from, object, FieldValidation::Ignore).ok()?;
+        typed.set_gvk(&from);
+        Some(self.registry.convert(&Object::Typed(typed), to).ok()?.to_json())
     }
 
     fn kind_in(&self, api_version: &str) -> Gvk {
@@ -188,23 +197,17 @@ impl<'a> FieldManager<'a> {
 }
 
 impl Versions for FieldManager<'_> {
-    fn convert(&self, object: &Json, api_version: &str) -> Option<Json> {
+    /// Unlike other conversions of a custom resource, this one does not prune.
+    fn convert(&self, object: &Json, api_version: &str) -> Result<Option<Json>, String> {
         let to = self.kind_in(api_version);
-        if self.registry.crd.is_some() {
-            let mut converted = object.clone();
-            converted.set_at("apiVersion", api_version);
-            return Some(converted);
+        let Some(crd) = &self.registry.crd else { return Ok(self.convert_built_in(object, &to)) };
+        if crd.version(&to.version).is_none() {
+            return Err(format!("request to convert CR to an invalid group/version: {api_version}"));
         }
-        let from = self.kind_in(object.str_at("apiVersion"));
-        // Upstream converts only to the served versions of the request's group. An Event thus forgets the managers
-        // that used its other group.
-        if from.group != to.group || catalog::enabled().all(|served| served.gvk() != to) {
-            return None;
-        }
-        let (mut typed, _) =
-            apimachinery::codec::json::decode(&from, object, FieldValidation::Ignore).ok()?;
-        typed.set_gvk(&from);
-        Some(self.registry.convert(&Object::Typed(typed), &to).ok()?.to_json())
+        let mut converted = object.clone();
+        converted.set_at("apiVersion", api_version);
+        managedfields::validate(&converted, &self.shape(api_version), Duplicates::Rejected)?;
+        Ok(Some(converted))
     }
 
     fn shape(&self, api_version: &str) -> Shape<'_> {

@@ -119,6 +119,7 @@ impl ApiServer {
             hooks,
             events: Default::default(),
             openapi: Default::default(),
+            tracking_error_logged: Default::default(),
         };
         let server = Rc::new(ApiServer {
             deps: Rc::new(deps),

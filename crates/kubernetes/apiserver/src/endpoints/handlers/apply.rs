@@ -101,8 +101,10 @@ impl Apply<'_> {
             let message = format!("error strict decoding patch: error converting YAML to JSON: {text}");
             return Err(ApiError::bad_request(message));
         }
-        let displayed = || json.to_text();
-        let mut obj = decode_patched(call, scope, &json, validation, duplicates, &displayed)?;
+        strict::enforce(validation, duplicates).into_iter().flatten().for_each(|warning| call.warn(warning));
+        // The field manager has rejected the unknown fields that matter.
+        let mut obj =
+            decode_patched(call, scope, &json, FieldValidation::Ignore, Vec::new(), &|| json.to_text())?;
         if let Object::Custom(pruned) = &mut obj {
             *pruned = json;
         }

@@ -4,7 +4,7 @@ use super::{decode, patch, update};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{FieldManager, UpdateParams, UpdatedObjectInfo, match_namespace};
+use crate::registry::{UpdateParams, UpdatedObjectInfo, match_namespace};
 use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
@@ -128,10 +128,7 @@ impl UpdatedObjectInfo for SetReplicas<'_> {
             ));
         }
         set_replicas(self.scope, &mut obj, wanted);
-        let manager = self.call.manager(&self.options.field_manager);
-        let version = self.scope.gvk.api_version();
-        let registry = &self.scope.registry;
-        FieldManager::new(registry, &version, "scale").update(existing, &mut obj, &manager);
+        self.call.track(&self.scope.registry, existing, &mut obj, &self.options.field_manager);
         let a = self.attributes;
         self.call
             .deps
