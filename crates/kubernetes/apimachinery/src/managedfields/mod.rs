@@ -6,6 +6,7 @@
 mod apply;
 mod compare;
 mod node;
+mod scale;
 mod set;
 mod shape;
 mod typed;
@@ -15,6 +16,7 @@ mod versions;
 pub use apply::{Apply, ApplyError, Conflicts, apply, path_text};
 pub use compare::{Comparison, compare};
 pub use node::Node;
+pub use scale::{ReplicaOwners, SCALE_VERSION};
 pub use set::{PathElement, Scalar, Set};
 pub use shape::{ListRule, Shape};
 pub use typed::field_set;

@@ -8,6 +8,7 @@ mod embedded;
 mod formats;
 mod list_type;
 mod pruning;
+pub mod scale;
 mod schema_validation;
 
 use apimachinery::errors::StatusCause;
@@ -204,6 +205,9 @@ impl Crd {
                 ("status", Some(old)) => schema_validation::check_status(j, old, schema),
                 _ => schema_validation::check(j, old, schema),
             };
+            if let Some(paths) = self.version(&gvk.version).and_then(|version| version.scale.as_ref()) {
+                found.extend(scale::validate(j, paths, subresource));
+            }
             found.extend(embedded::validate(j.clone(), schema).into_iter().map(StatusCause::from));
             // An object that already has duplicates can still be updated.
             if old.is_none_or(|old| list_type::check(old, schema).is_empty()) {

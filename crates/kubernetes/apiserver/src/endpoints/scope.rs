@@ -18,6 +18,13 @@ pub struct Scope {
     pub verbs: Vec<String>,
 }
 
+impl Scope {
+    /// Returns the definition of the objects in requests and responses, unless their kind is built in.
+    pub fn definition(&self) -> Option<&Crd> {
+        self.registry.crd.as_deref().filter(|_| self.subresource_gvk.is_none())
+    }
+}
+
 /// Returns whether the request is for a custom resource that is not served in this version or scope.
 pub fn is_unserved(registries: &Registries, info: &RequestInfo) -> bool {
     let definition = registries.get(&info.group, &info.resource).and_then(|r| r.crd.clone());

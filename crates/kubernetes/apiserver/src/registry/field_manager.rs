@@ -1,13 +1,14 @@
 //! Maintains `metadata.managedFields` for updates and server-side apply.
 
 use super::{Registry, strategy};
+use crate::apiextensions::Crd;
 use crate::request::WriteOptions;
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason};
 use apimachinery::json::Json;
 use apimachinery::managedfields::{
-    self, ApplyError, Duplicates, Entry, Set, Shape, Tracked, Update, Versions,
+    self, ApplyError, Duplicates, Entry, SCALE_VERSION, Set, Shape, Tracked, Update, Versions,
 };
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
@@ -19,13 +20,20 @@ use storage::{Env, Object};
 /// Tracks field ownership for one resource, API version and subresource.
 pub struct FieldManager<'a> {
     registry: &'a Registry,
+    /// The tracked kind, which is a Scale for that subresource, and its definition unless it is built in.
+    kind: &'a str,
+    crd: Option<&'a Crd>,
     api_version: &'a str,
     subresource: &'a str,
 }
 
 impl<'a> FieldManager<'a> {
     pub fn new(registry: &'a Registry, api_version: &'a str, subresource: &'a str) -> Self {
-        FieldManager { registry, api_version, subresource }
+        let (kind, crd, api_version) = match subresource {
+            "scale" => ("Scale", None, SCALE_VERSION),
+            _ => (registry.info.hub.kind.as_str(), registry.crd.as_deref(), api_version),
+        };
+        FieldManager { registry, kind, crd, api_version, subresource }
     }
 
     /// Records `manager` as the owner of the fields that differ from `old`, which is `None` for a create.
@@ -63,7 +71,7 @@ impl<'a> FieldManager<'a> {
     fn empty_custom(&self) -> Json {
         let mut object = Json::obj();
         object.set_at("apiVersion", self.api_version);
-        object.set_at("kind", self.registry.info.hub.kind.as_str());
+        object.set_at("kind", self.kind);
         object
     }
 
@@ -103,7 +111,7 @@ impl<'a> FieldManager<'a> {
         manifest: &Json,
         options: &WriteOptions,
     ) -> Result<(Json, Vec<Entry>), ApiError> {
-        let empty = Struct::of_kind(gvk).filter(|_| self.registry.crd.is_none());
+        let empty = Struct::of_kind(gvk).filter(|_| self.crd.is_none());
         let live = match (old, &empty) {
             (Some(o), _) => self.json(o)?,
             (None, Some(s)) => apimachinery::codec::json::encode(s),
@@ -174,12 +182,12 @@ impl<'a> FieldManager<'a> {
     }
 
     fn kind_in(&self, api_version: &str) -> Gvk {
-        Gvk::from_api_version(api_version, &self.registry.info.hub.kind)
+        Gvk::from_api_version(api_version, self.kind)
     }
 
     /// Returns the fields that the strategy resets.
     fn reset(&self) -> Set {
-        let Some(crd) = &self.registry.crd else {
+        let Some(crd) = self.crd else {
             return strategy::reset_fields(&self.registry.info, self.subresource);
         };
         let has_status = crd.version(&self.registry.info.hub.version).is_some_and(|v| v.status);
@@ -190,9 +198,8 @@ impl<'a> FieldManager<'a> {
         }
     }
 
-    /// Returns the timestamp for a new entry. Entries of `/scale` have none.
     fn now(&self) -> Option<Time> {
-        (self.subresource != "scale").then(|| Time::from_unix(self.registry.env.unix_seconds()))
+        Some(Time::from_unix(self.registry.env.unix_seconds()))
     }
 }
 
@@ -200,7 +207,7 @@ impl Versions for FieldManager<'_> {
     /// Unlike other conversions of a custom resource, this one does not prune.
     fn convert(&self, object: &Json, api_version: &str) -> Result<Option<Json>, String> {
         let to = self.kind_in(api_version);
-        let Some(crd) = &self.registry.crd else { return Ok(self.convert_built_in(object, &to)) };
+        let Some(crd) = self.crd else { return Ok(self.convert_built_in(object, &to)) };
         if crd.version(&to.version).is_none() {
             return Err(format!("request to convert CR to an invalid group/version: {api_version}"));
         }
@@ -212,7 +219,7 @@ impl Versions for FieldManager<'_> {
 
     fn shape(&self, api_version: &str) -> Shape<'_> {
         let gvk = self.kind_in(api_version);
-        let shape = match &self.registry.crd {
+        let shape = match self.crd {
             Some(crd) => {
                 crd.version(&gvk.version).filter(|v| !v.schema.is_null()).map(|v| Shape::Custom(&v.schema))
             }
@@ -223,11 +230,7 @@ impl Versions for FieldManager<'_> {
 
     /// Except for `/status`, a custom resource has reset fields only in the request's version.
     fn reset_fields(&self, _: &str) -> Set {
-        if self.registry.crd.is_some() && self.subresource != "status" {
-            Set::default()
-        } else {
-            self.reset()
-        }
+        if self.crd.is_some() && self.subresource != "status" { Set::default() } else { self.reset() }
     }
 }
 

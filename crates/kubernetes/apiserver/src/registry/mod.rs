@@ -29,7 +29,7 @@ pub use meta::{dedup_owner_references, match_namespace, wipe_system_fields};
 pub(crate) use read::parse_watch_version;
 pub(crate) use registries::Registries;
 pub(crate) use storage_factory::StorageFactory;
-pub(crate) use update::{UpdateParams, UpdatedObjectInfo};
+pub(crate) use update::{UpdateParams, UpdateResult, UpdatedObjectInfo};
 
 use crate::admission;
 use crate::apiextensions::Crd;

@@ -2,7 +2,7 @@
 
 use super::create::forbid_while_terminating;
 use super::patch::decode_patched;
-use super::update::check_name;
+use super::update::{check_name, store};
 use super::{decode, strict};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
@@ -15,6 +15,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
+use apimachinery::managedfields::{SCALE_VERSION, describe};
 use storage::{Object, OptionalSpan};
 use trace::{Attribute, Stage};
 use wire::http::Response;
@@ -62,7 +63,7 @@ impl Apply<'_> {
     /// Runs the defaulting stage. Unlike that of other requests, it does not prune a custom resource.
     async fn with_defaults(&self, mut obj: Object) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
-        let Some(crd) = &scope.registry.crd else {
+        let Some(crd) = scope.definition() else {
             return decode::defaults(call, scope, &scope.gvk, obj).await;
         };
         let span = call.deps.env.stage(call.ctx, Stage::Default).await;
@@ -96,6 +97,13 @@ impl Apply<'_> {
         let version = call.info.group_version();
         let manager = FieldManager::new(&scope.registry, &version, &call.info.subresource);
         let (json, entries) = manager.apply(&scope.gvk, existing, self.manifest, self.options)?;
+        if scope.registry.crd.is_some() && scope.definition().is_none() && has_changed(existing, &json) {
+            // Upstream gives the result to the converter of the custom resource.
+            return Err(conversion_failed(
+                &json,
+                &format!("request to convert CR to an invalid group/version: {SCALE_VERSION}"),
+            ));
+        }
         let (validation, duplicates) = (self.options.field_validation, strict::in_yaml(&call.req.body));
         if let (FieldValidation::Strict, Some(text)) = (validation, duplicates.first()) {
             let message = format!("error strict decoding patch: error converting YAML to JSON: {text}");
@@ -119,6 +127,18 @@ impl Apply<'_> {
         }
         Ok(obj)
     }
+}
+
+/// Returns whether the result of an apply, which has no managedFields yet, differs from the current object.
+fn has_changed(existing: Option<&Object>, merged: &Json) -> bool {
+    let mut current = existing.map(Object::to_json).unwrap_or_default();
+    current.remove_at("metadata.managedFields");
+    current != *merged
+}
+
+/// Builds the 500 for the result of an apply that cannot be converted to its kind.
+fn conversion_failed(merged: &Json, reason: &str) -> ApiError {
+    ApiError::raw(format!("failed to convert new object ({}) to proper version: {reason}", describe(merged)))
 }
 
 fn manifest(call: &Call) -> Result<Json, ApiError> {
@@ -165,8 +185,7 @@ pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         warn: &|w| call.warn(w),
     };
     let mut new = Apply { call, scope, attributes: &attributes, manifest: &manifest, options: &options };
-    let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
-    let updated = scope.registry.update(&call.deps.hooks, &params, ns, name, &mut new).await?;
+    let updated = store(call, scope, &params, &mut new).await?;
     let status = if updated.created { 201 } else { 200 };
     response::object(call, scope, output, status, &updated.object).await
 }

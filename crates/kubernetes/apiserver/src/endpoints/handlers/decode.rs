@@ -72,7 +72,7 @@ pub async fn body(
         },
     });
     span.record_input(|| call.req.body.clone());
-    let obj = if scope.registry.crd.is_some() && scope.subresource_gvk.is_none() {
+    let obj = if scope.definition().is_some() {
         custom(call, scope, media, expected, validation)
     } else {
         decode_typed(&call.req.body, media, expected, validation).map(|(s, warnings)| {

@@ -1,5 +1,6 @@
 //! PATCH with a JSON patch, merge patch or strategic merge patch. Each attempt patches the current object.
 
+use super::update::store;
 use super::{decode, strict};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
@@ -25,30 +26,25 @@ const STRATEGIC: &str = "application/strategic-merge-patch+json";
 /// The media type of server-side apply.
 pub const APPLY: &str = "application/apply-patch+yaml";
 
-pub(super) fn patch_type(call: &Call, custom: bool) -> Result<PatchType, ApiError> {
+fn patch_type(call: &Call, custom: bool) -> Result<PatchType, ApiError> {
     let given = call.req.header("content-type").unwrap_or("");
     match given.split(';').next().unwrap_or("").trim() {
         JSON_PATCH => Ok(PatchType::Json),
         MERGE_PATCH => Ok(PatchType::Merge),
         STRATEGIC if !custom => Ok(PatchType::Strategic),
-        APPLY => Err(ApiError::new(
-            501,
-            StatusReason::Unknown,
-            "not modelled here: server-side apply of this subresource",
-        )),
         _ if custom => Err(ApiError::unsupported_media_type(&[JSON_PATCH, MERGE_PATCH, APPLY])),
         _ => Err(ApiError::route_unsupported_media_type()),
     }
 }
 
-pub(super) struct Patch<'a> {
-    pub(super) call: &'a Call,
-    pub(super) scope: &'a Scope,
-    pub(super) attributes: &'a Attributes,
-    pub(super) kind: PatchType,
-    pub(super) body: &'a Json,
-    pub(super) options: &'a WriteOptions,
-    pub(super) track: bool,
+struct Patch<'a> {
+    call: &'a Call,
+    scope: &'a Scope,
+    attributes: &'a Attributes,
+    kind: PatchType,
+    body: &'a Json,
+    options: &'a WriteOptions,
+    track: bool,
 }
 
 impl UpdatedObjectInfo for Patch<'_> {
@@ -138,7 +134,7 @@ fn consumed_patch(patch: &Json) -> Json {
 }
 
 /// Converts a patch failure to upstream's status.
-pub(super) fn patch_error(e: PatchError) -> ApiError {
+fn patch_error(e: PatchError) -> ApiError {
     match e {
         PatchError::Malformed(text) => ApiError::bad_request(text),
         PatchError::TooMany(_) => ApiError::request_entity_too_large(&e.to_string()),
@@ -215,7 +211,7 @@ pub(super) fn decode_patched(
         let warnings = strict::enforce(validation, [violations_in_patch, unknown].concat());
         warnings.map(|all| all.into_iter().for_each(|warning| call.warn(warning))).map_err(rejected)
     };
-    if let Some(crd) = &scope.registry.crd {
+    if let Some(crd) = scope.definition() {
         let mut j = json.clone();
         enforce(crd.coerce_request(&gvk.version, &mut j).map_err(rejected)?)?;
         return Ok(Object::Custom(j));
@@ -241,7 +237,7 @@ fn strict_error(displayed: &str, text: &str) -> ApiError {
     ApiError::invalid("", "", "", &[error])
 }
 
-pub(super) fn parse_body(body: &Bytes) -> Result<Json, ApiError> {
+fn parse_body(body: &Bytes) -> Result<Json, ApiError> {
     decode::check_body_size(body)?;
     Json::parse(body).map_err(|_| ApiError::bad_request("invalid JSON patch"))
 }
@@ -271,12 +267,10 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     };
     let mut new =
         Patch { call, scope, attributes: &attributes, kind, body: &body, options: &options, track: true };
-    let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
-    let registry = &scope.registry;
-    let updated = match registry.update(&call.deps.hooks, &params, ns, name, &mut new).await {
+    let updated = match store(call, scope, &params, &mut new).await {
         Err(e) if is_too_large(&e) => {
             new.track = false;
-            registry.update(&call.deps.hooks, &params, ns, name, &mut new).await?
+            store(call, scope, &params, &mut new).await?
         }
         other => other?,
     };

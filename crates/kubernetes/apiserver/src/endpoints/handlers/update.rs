@@ -1,10 +1,12 @@
 //! PUT: the body replaces the object.
 
-use super::decode;
+use super::{decode, scale};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{UpdateParams, UpdatedObjectInfo, dedup_owner_references, match_namespace};
+use crate::registry::{
+    UpdateParams, UpdateResult, UpdatedObjectInfo, dedup_owner_references, match_namespace,
+};
 use crate::request::WriteOptions;
 use apimachinery::errors::ApiError;
 use storage::{Object, Preconditions, is_too_large};
@@ -53,6 +55,45 @@ pub(super) fn check_name(obj: &Object, name: &str) -> Result<(), ApiError> {
     }
 }
 
+/// Leads an update of `/scale` to the object that the Scale belongs to, and any other to the object itself.
+struct Target<'a, U> {
+    scope: &'a Scope,
+    is_scale: bool,
+    new: &'a mut U,
+}
+
+impl<U: UpdatedObjectInfo> UpdatedObjectInfo for Target<'_, U> {
+    async fn updated_object(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
+        let parent = existing.filter(|_| self.is_scale);
+        let current = parent.map(|parent| scale::before_update(self.scope, parent)).transpose()?;
+        let new = self.new.updated_object(current.as_ref().or(existing), attempt).await?;
+        match parent {
+            Some(parent) => scale::scaled(self.scope, parent, &new),
+            None => Ok(new),
+        }
+    }
+}
+
+/// Stores the result of a PUT or a PATCH. For `/scale`, `new` receives and returns a Scale, and so does the caller.
+pub(super) async fn store(
+    call: &Call,
+    scope: &Scope,
+    params: &UpdateParams<'_>,
+    new: &mut impl UpdatedObjectInfo,
+) -> Result<UpdateResult, ApiError> {
+    let is_scale = params.subresource == "scale";
+    let subresource = if is_scale { "" } else { params.subresource };
+    let params = UpdateParams { subresource, preconditions: params.preconditions.clone(), ..*params };
+    let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
+    let mut target = Target { scope, is_scale, new };
+    let mut updated = scope.registry.update(&call.deps.hooks, &params, ns, name, &mut target).await?;
+    if is_scale {
+        let parent = scope.registry.to_hub(updated.object.into())?;
+        updated.object = scale::scale_of(scope, &parent, Some(0))?;
+    }
+    Ok(updated)
+}
+
 pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let options = WriteOptions::parse(&call.query, "UpdateOptions")?;
@@ -79,12 +120,10 @@ pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         field_manager: &options.field_manager,
         track: true,
     };
-    let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
-    let registry = &scope.registry;
-    let updated = match registry.update(&call.deps.hooks, &params, ns, name, &mut new).await {
+    let updated = match store(call, scope, &params, &mut new).await {
         Err(e) if is_too_large(&e) => {
             new.track = false;
-            registry.update(&call.deps.hooks, &params, ns, name, &mut new).await?
+            store(call, scope, &params, &mut new).await?
         }
         other => other?,
     };
