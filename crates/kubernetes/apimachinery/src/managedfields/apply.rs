@@ -10,6 +10,7 @@ use super::{Duplicates, check_types, describe, validate};
 use super::{Entry, ManagerId, Managers, NEVER_TRACKED, Update, VersionedSet, apply_update, compare, encode};
 use crate::catalog::Gvk;
 use crate::json::Json;
+use crate::meta::TOTAL_ANNOTATION_SIZE_LIMIT;
 use collect::CollectTree;
 use gocompat::strconv::quote;
 use std::collections::{BTreeMap, BTreeSet};
@@ -243,7 +244,8 @@ fn client_side_applied(live: &Json, r: &Update<'_>) -> Set {
     field_set(&last, r.shape).difference(&diff.modified).difference(&diff.added).difference(&diff.removed)
 }
 
-/// Updates an existing last-applied annotation when the manager is kubectl.
+/// Updates an existing last-applied annotation when the manager is kubectl, or removes it if the annotations would
+/// become too large.
 fn update_last_applied(object: &mut Json, r: &Update<'_>) {
     let annotation = object.at_mut("metadata.annotations").and_then(|a| a.get_mut(LAST_APPLIED));
     let Some(text) = annotation.filter(|t| r.manager == KUBECTL && t.as_str().is_some_and(|t| !t.is_empty()))
@@ -255,4 +257,11 @@ fn update_last_applied(object: &mut Json, r: &Update<'_>) {
         a.remove(LAST_APPLIED);
     }
     *text = Json::Str(format!("{}\n", manifest.to_text()));
+    if let Some(annotations) = object.at_mut("metadata.annotations").and_then(Json::as_obj_mut) {
+        let size: usize =
+            annotations.iter().map(|(key, value)| key.len() + value.as_str().map_or(0, str::len)).sum();
+        if size > TOTAL_ANNOTATION_SIZE_LIMIT {
+            annotations.remove(LAST_APPLIED);
+        }
+    }
 }

@@ -174,9 +174,24 @@ pub struct WriteOptions {
 }
 
 impl WriteOptions {
-    /// Parses and validates the options. `kind` is `CreateOptions`, `UpdateOptions` or `PatchOptions`.
+    /// Parses and validates the options. `kind` is `CreateOptions` or `UpdateOptions`.
     pub fn parse(q: &Query, kind: &str) -> Result<WriteOptions, ApiError> {
+        WriteOptions::parse_after(Vec::new(), q, kind)
+    }
+
+    /// Parses and validates the options of a patch (`ValidatePatchOptions`).
+    pub fn parse_patch(q: &Query, is_apply: bool) -> Result<WriteOptions, ApiError> {
         let mut errors = Vec::new();
+        if is_apply && q.text("fieldManager").is_empty() {
+            errors.push(StatusCause::required("fieldManager", "is required for apply patch"));
+        } else if !is_apply && q.get("force").is_some() {
+            errors.push(StatusCause::forbidden("force", "may not be specified for non-apply patch"));
+        }
+        WriteOptions::parse_after(errors, q, "PatchOptions")
+    }
+
+    /// Parses the options that all writes have, and reports their errors after `errors`.
+    fn parse_after(mut errors: Vec<StatusCause>, q: &Query, kind: &str) -> Result<WriteOptions, ApiError> {
         let manager = q.text("fieldManager");
         if manager.len() > 128 {
             errors.push(StatusCause {

@@ -13,7 +13,8 @@ use crate::registry::{
 use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
-use apimachinery::errors::{ApiError, StatusCause};
+use apimachinery::codec::{self, unstructured};
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::managedfields::{SCALE_VERSION, describe};
 use storage::{Object, OptionalSpan};
@@ -90,6 +91,23 @@ impl Apply<'_> {
         span.record_output(|| Json::Arr(causes.map(|cause| cause.field.as_str().into()).collect()).to_vec());
     }
 
+    /// Converts the result of the merge to its kind. A custom resource is only checked, not pruned.
+    fn decoded(&self, json: Json) -> Result<Object, ApiError> {
+        let (scope, gvk, ignore) = (self.scope, &self.scope.gvk, FieldValidation::Ignore);
+        if scope.definition().is_some() {
+            decode_patched(self.call, scope, &json, ignore, Vec::new(), &|| json.to_text())?;
+            return Ok(Object::Custom(json));
+        }
+        let (mut typed, _) = codec::json::decode(gvk, &json, ignore).map_err(|error| {
+            let ty = apimachinery::schema::schema().kind(&gvk.group, &gvk.version, &gvk.kind);
+            let reason = ty.and_then(|ty| unstructured::conversion_error(ty, &json));
+            let reason = reason.unwrap_or_else(|| error.to_string());
+            conversion_failed(&json, &format!("unable to convert unstructured object to {gvk}: {reason}"))
+        })?;
+        typed.set_gvk(gvk);
+        Ok(Object::Typed(typed))
+    }
+
     /// Merges the manifest into the current object and updates its managedFields.
     fn merged(&self, existing: Option<&Object>) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
@@ -110,12 +128,7 @@ impl Apply<'_> {
             return Err(ApiError::bad_request(message));
         }
         strict::enforce(validation, duplicates).into_iter().flatten().for_each(|warning| call.warn(warning));
-        // The field manager has rejected the unknown fields that matter.
-        let mut obj =
-            decode_patched(call, scope, &json, FieldValidation::Ignore, Vec::new(), &|| json.to_text())?;
-        if let Object::Custom(pruned) = &mut obj {
-            *pruned = json;
-        }
+        let mut obj = self.decoded(json)?;
         store_entries(&mut obj, &entries);
         if existing.is_none() && !obj.uid().is_empty() {
             let text = format!(
@@ -168,11 +181,7 @@ fn check_manifest(json: &Json, scope: &Scope) -> Result<(), ApiError> {
 
 pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let options = WriteOptions::parse(&call.query, "PatchOptions")?;
-    if options.field_manager.is_empty() {
-        let error = StatusCause::required("fieldManager", "is required for apply patch");
-        return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[error]));
-    }
+    let options = WriteOptions::parse_patch(&call.query, true)?;
     let manifest = manifest(call)?;
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
     let params = UpdateParams {

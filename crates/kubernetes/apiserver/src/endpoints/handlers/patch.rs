@@ -1,6 +1,6 @@
 //! PATCH with a JSON patch, merge patch or strategic merge patch. Each attempt patches the current object.
 
-use super::update::store;
+use super::update::{check_name, store};
 use super::{decode, strict};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
@@ -105,9 +105,9 @@ impl UpdatedObjectInfo for Patch<'_> {
         };
         span.record_output_object(&obj);
         drop(span);
-        super::update::check_name(&obj, &self.call.info.name)?;
         let mut obj = decode::defaults(self.call, self.scope, &self.scope.gvk, obj).await?;
         match_namespace(info, &self.call.info.namespace, &mut obj)?;
+        check_name(&obj, &self.call.info.name)?;
         if self.track {
             self.call.track(&self.scope.registry, Some(old), &mut obj, &self.options.field_manager);
         } else {
@@ -249,11 +249,7 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     }
     let output = call.output(scope)?;
     let kind = patch_type(call, scope.registry.crd.is_some())?;
-    let options = WriteOptions::parse(&call.query, "PatchOptions")?;
-    if options.force {
-        let error = StatusCause::forbidden("force", "may not be specified for non-apply patch");
-        return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[error]));
-    }
+    let options = WriteOptions::parse_patch(&call.query, false)?;
     let body = parse_body(&call.req.body)?;
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
     let params = UpdateParams {

@@ -98,8 +98,8 @@ pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let options = WriteOptions::parse(&call.query, "UpdateOptions")?;
     let mut body = decode::body(call, scope, &scope.gvk, options.field_validation).await?;
-    check_name(&body, &call.info.name)?;
     match_namespace(&scope.registry.info, &call.info.namespace, &mut body)?;
+    check_name(&body, &call.info.name)?;
     call.dedup_owner_references(&mut body);
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
     let params = UpdateParams {
