@@ -233,6 +233,7 @@ fn prune(
 }
 
 /// Returns the fields set by client-side apply that have not changed since.
+/// Upstream: `allowedConflictsFromLastApplied`.
 fn client_side_applied(live: &Json, r: &Update<'_>) -> Set {
     let text = live.at("metadata.annotations").and_then(|a| a.get(LAST_APPLIED)).and_then(Json::as_str);
     let Some(Ok(last)) = text.map(|t| Json::parse(t.as_bytes())) else { return Set::default() };
@@ -245,9 +246,10 @@ fn client_side_applied(live: &Json, r: &Update<'_>) -> Set {
 }
 
 /// Updates an existing last-applied annotation when the manager is kubectl, or removes it if the annotations would
-/// become too large.
+/// become too large. Upstream: `lastAppliedUpdater`.
 fn update_last_applied(object: &mut Json, r: &Update<'_>) {
-    let annotation = object.at_mut("metadata.annotations").and_then(|a| a.get_mut(LAST_APPLIED));
+    let Some(annotations) = object.at_mut("metadata.annotations").and_then(Json::as_obj_mut) else { return };
+    let annotation = annotations.get_mut(LAST_APPLIED);
     let Some(text) = annotation.filter(|t| r.manager == KUBECTL && t.as_str().is_some_and(|t| !t.is_empty()))
     else {
         return;
@@ -257,11 +259,9 @@ fn update_last_applied(object: &mut Json, r: &Update<'_>) {
         a.remove(LAST_APPLIED);
     }
     *text = Json::Str(format!("{}\n", manifest.to_text()));
-    if let Some(annotations) = object.at_mut("metadata.annotations").and_then(Json::as_obj_mut) {
-        let size: usize =
-            annotations.iter().map(|(key, value)| key.len() + value.as_str().map_or(0, str::len)).sum();
-        if size > TOTAL_ANNOTATION_SIZE_LIMIT {
-            annotations.remove(LAST_APPLIED);
-        }
+    let size: usize =
+        annotations.iter().map(|(key, value)| key.len() + value.as_str().map_or(0, str::len)).sum();
+    if size > TOTAL_ANNOTATION_SIZE_LIMIT {
+        annotations.remove(LAST_APPLIED);
     }
 }

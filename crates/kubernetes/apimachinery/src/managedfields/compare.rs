@@ -1,4 +1,6 @@
 //! Computes the paths added, removed and modified between two versions of an object.
+//!
+//! Upstream: `TypedValue.Compare` in structured-merge-diff.
 
 use super::node::Node;
 use super::set::{Branch, PathElement, Scalar, Set};

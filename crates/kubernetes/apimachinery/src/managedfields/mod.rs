@@ -92,7 +92,7 @@ pub struct Entry {
 
 const MAX_UPDATE_MANAGERS: usize = 10;
 
-/// Paths that are never tracked.
+/// Paths that are never tracked. Upstream: `stripMetaManager`.
 static NEVER_TRACKED: LazyLock<Set> = LazyLock::new(|| {
     Set::of_fields(&[
         "apiVersion",
@@ -111,6 +111,7 @@ static NEVER_TRACKED: LazyLock<Set> = LazyLock::new(|| {
 });
 
 /// Returns the fields that each manager of an object owns, or `None` if an entry of its `managedFields` is invalid.
+/// Upstream: `DecodeManagedFields`.
 pub fn managers(object: &dyn Tracked) -> Option<Managers> {
     let mut out = Managers::new();
     for e in object.entries()? {
@@ -282,6 +283,7 @@ fn apply_update<T: Tracked>(mut managers: Managers, u: &Update<'_, T>) -> Result
 }
 
 /// Merges the oldest Update entries beyond the limit into one `ancient-changes` entry per version.
+/// Upstream: `capUpdateManagers`.
 fn cap_update_managers(mut managers: Managers) -> Managers {
     let mut updaters: Vec<(Option<Time>, ManagerId)> = managers
         .iter()

@@ -1,4 +1,6 @@
 //! Checks that an object has the types of its schema, with the messages of structured-merge-diff.
+//!
+//! Upstream: `TypedValue.Validate`.
 
 use super::compare::item_key;
 use super::set::PathElement;

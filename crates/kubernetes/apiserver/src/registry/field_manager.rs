@@ -1,4 +1,6 @@
 //! Maintains `metadata.managedFields` for updates and server-side apply.
+//!
+//! Upstream: `FieldManager` and `versionConverter` in `pkg/util/managedfields/internal`.
 
 use super::{Registry, strategy};
 use crate::apiextensions::Crd;
@@ -38,8 +40,8 @@ impl<'a> FieldManager<'a> {
 
     /// Records `manager` as the owner of the fields that differ from `old`, which is `None` for a create.
     ///
-    /// If a custom resource does not fit its definition, it keeps the managedFields of `old`, and the reason is returned
-    /// for the log (`UpdateNoErrors`).
+    /// If a custom resource does not fit its definition, it keeps the managedFields of `old`, and the reason is
+    /// returned for the log (`UpdateNoErrors`).
     pub fn update(&self, old: Option<&Object>, new: &mut Object, manager: &str) -> Option<String> {
         let error = self.try_update(old, new, manager).err()?;
         match old {

@@ -1,4 +1,6 @@
 //! Server-side apply. A missing object is created.
+//!
+//! Upstream: `applyPatcher` in `endpoints/handlers/patch.go`.
 
 use super::create::forbid_while_terminating;
 use super::patch::decode_patched;

@@ -1,4 +1,6 @@
 //! PATCH with a JSON patch, merge patch or strategic merge patch. Each attempt patches the current object.
+//!
+//! Upstream: `PatchResource`, `jsonPatcher` and `smpPatcher` in `endpoints/handlers/patch.go`.
 
 use super::update::{check_name, store};
 use super::{decode, strict};

@@ -1,4 +1,6 @@
 //! PUT: the body replaces the object.
+//!
+//! Upstream: `UpdateResource` in `endpoints/handlers/update.go`.
 
 use super::{decode, scale};
 use crate::admission::{Attributes, Verb};
