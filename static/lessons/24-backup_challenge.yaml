@@ -77,7 +77,7 @@ steps:
 solution:
 - - ls /var/backups/*.db | xargs -t -n 1 etcdutl snapshot status
   - &restore etcdutl snapshot restore /var/backups/<<last>>.db --data-dir /var/lib/restored
-  - &point sed -i '/path:/s|lib/etcd$|lib/restored|' /etc/kubernetes/manifests/etcd.yaml; sleep 5
+  - &point sed -i '/path:/s|lib/etcd$|lib/restored|' /etc/kubernetes/manifests/etcd.yaml; sleep 12
   - &restart pkill kube-apiserver; sleep 5
   - &list kubectl get deployments
 also:
@@ -91,7 +91,7 @@ also:
   - &oldest etcdutl snapshot restore /var/backups/mon.db --data-dir /var/lib/restored
   - *point
   - etcdutl snapshot restore /var/backups/<<last>>.db --data-dir /var/lib/second
-  - sed -i s/restored/second/ /etc/kubernetes/manifests/etcd.yaml; sleep 5
+  - sed -i s/restored/second/ /etc/kubernetes/manifests/etcd.yaml; sleep 12
   - *restart
   - *list
 refused:

@@ -57,11 +57,16 @@ steps:
   actions:
   - run: mv /etc/kubernetes/manifests/etcd.yaml ~
     text: {en: Stop etcd by moving its manifest away, ko: 매니페스트를 옮겨 etcd를 중지하세요, ja: マニフェストを移動して、etcdを停止してください}
-    cel: file("/etc/kubernetes/manifests/etcd.yaml") == null && members[0].role == "stopped"
+    cel: file("/etc/kubernetes/manifests/etcd.yaml") == null
     unmet:
       en: Move the file to any directory outside `/etc/kubernetes/manifests`.
       ko: 파일을 `/etc/kubernetes/manifests` 밖의 디렉터리로 옮기세요.
       ja: ファイルを`/etc/kubernetes/manifests`の外のディレクトリに移動してください。
+  - wait: members[0].role == "stopped"
+    text:
+      en: Wait until it has exited. It gives open watches seven seconds
+      ko: 종료될 때까지 기다리세요. etcd는 열려 있는 워치를 7초 동안 기다립니다
+      ja: 終了するまで待ってください。etcdは開いているウォッチを7秒間待ちます
   - run: kubectl get pods --request-timeout=5s; crictl ps
     text: {en: "Ask kube-apiserver, and then the runtime", ko: kube-apiserver와 런타임에 차례로 조회하세요, ja: kube-apiserverとランタイムに順に問い合わせてください}
     cel: new_requests.exists(r, r.resource == "pods" && r.code >= 500)
@@ -226,7 +231,7 @@ steps:
 also:
 # Any place outside the directory will do.
 - step: 1
-  moves: [mv /etc/kubernetes/manifests/etcd.yaml /tmp/, {sleep: 2s}, kubectl get pods --request-timeout=5s; crictl ps]
+  moves: [mv /etc/kubernetes/manifests/etcd.yaml /tmp/, {sleep: 8s}, kubectl get pods --request-timeout=5s; crictl ps]
 - step: 4
   moves: [mv ~/etcd.yaml /tmp/, cp /var/backups/etcd.yaml /etc/kubernetes/manifests/, sleep 120, kubectl get pods]
 refused:

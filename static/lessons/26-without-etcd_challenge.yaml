@@ -20,7 +20,7 @@ setup:
 - {sleep: 5s}
 - sed -i 's/--<<flag>>=/--<<flag>>x=/' /etc/kubernetes/manifests/etcd.yaml
 - mkdir -p /var/backups && cp /etc/kubernetes/manifests/etcd.yaml /var/backups/
-- {sleep: 2s}
+- {sleep: 9s}
 commands:
 - kubectl get pods --request-timeout=5s
 - crictl ps -a

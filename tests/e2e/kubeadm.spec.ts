@@ -56,7 +56,7 @@ test("a pasted command with backslashes runs whole, on the host and in etcd's Po
 
 test("the Raft view makes no claims across separate clusters", async ({ app }) => {
   await app.run("etcdctl snapshot save b; etcdutl snapshot restore b --data-dir /srv/new");
-  await app.run("sed -i 's#path: /var/lib/etcd$#path: /srv/new#' /etc/kubernetes/manifests/etcd.yaml; sleep 8");
+  await app.run("sed -i 's#path: /var/lib/etcd$#path: /srv/new#' /etc/kubernetes/manifests/etcd.yaml; sleep 15");
   await app.run("etcdctl put a b");
   await app.showView("raft");
   await app.expectText(".headline-bar", "2 separate clusters");

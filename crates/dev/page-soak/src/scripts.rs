@@ -7,6 +7,9 @@ pub const ADD_VOTER: &str = "etcdctl member add voter --peer-urls https://etcd9:
 
 const MANIFESTS: &str = "/etc/kubernetes/manifests";
 
+/// Waits for members to shut down, which takes up to twice their request timeout.
+const AWAIT_EXIT: &str = "sleep 15";
+
 fn manifest(member: u8) -> String {
     if member == 1 { "etcd.yaml".into() } else { format!("etcd-{member}.yaml") }
 }
@@ -18,7 +21,7 @@ pub fn remove(text: &str) -> String {
 
 /// Stops a member by moving its manifest to the home directory.
 pub fn stop(member: u8) -> String {
-    format!("mv {MANIFESTS}/{} ~; sleep 1", manifest(member))
+    format!("mv {MANIFESTS}/{} ~; {AWAIT_EXIT}", manifest(member))
 }
 
 /// Moves every manifest back.
@@ -47,7 +50,7 @@ pub fn restore(members: u8, token: &str, bump: bool) -> String {
         "if test -f backup.db; then n=0; for f in {files}; do n=$((n+1)); mv {MANIFESTS}/$f ~; \
          etcdutl snapshot restore backup.db --data-dir /var/lib/{token}-$n --name m$n --initial-cluster {peers} \
          --initial-cluster-token {token} --initial-advertise-peer-urls https://etcd$n:2380{bump}; \
-         sed -i \"s#path: /var/lib/.*#path: /var/lib/{token}-$n#\" $f; done; sleep 1; {}; fi",
+         sed -i \"s#path: /var/lib/.*#path: /var/lib/{token}-$n#\" $f; done; {AWAIT_EXIT}; {}; fi",
         start_all()
     )
 }
@@ -55,7 +58,7 @@ pub fn restore(members: u8, token: &str, bump: bool) -> String {
 /// Stops the members whose manifests match a pattern, and makes m1 a cluster of its own.
 pub fn force_new_cluster(stopped: &str) -> String {
     format!(
-        "mv {MANIFESTS}/{stopped} ~; sleep 1; \
+        "mv {MANIFESTS}/{stopped} ~; {AWAIT_EXIT}; \
          sed '/--data-dir/a\\    - --force-new-cluster' etcd.yaml > {MANIFESTS}/etcd.yaml; sleep 3; \
          mv etcd.yaml {MANIFESTS}; sleep 3"
     )

@@ -9,7 +9,8 @@ use protocol::query::{ClusterQuery, NowQuery, OutageCause, ReplicationQuery};
 use protocol::{Config, Fault, Input, Profile};
 use session::Session;
 
-const STOP: &str = "mv /etc/kubernetes/manifests/etcd*.yaml ~; sleep 1";
+const STOP: &str =
+    "mv /etc/kubernetes/manifests/etcd*.yaml ~; while pgrep -x etcd > /dev/null; do sleep 1; done";
 const START: &str = "mv ~/etcd*.yaml /etc/kubernetes/manifests; sleep 10";
 const BUMP: &str = "--bump-revision 1000 --mark-compacted";
 

@@ -172,7 +172,7 @@ fn members_that_are_each_restored_alone_are_reported() {
         page,
         "etcdctl snapshot save b; for d in etcd etcd-2 etcd-3; do etcdutl snapshot restore b --data-dir /srv/$d; done",
     );
-    run(page, "sed -i 's#path: /var/lib#path: /srv#' /etc/kubernetes/manifests/*; sleep 5");
+    run(page, "sed -i 's#path: /var/lib#path: /srv#' /etc/kubernetes/manifests/*; sleep 15");
     let clusters = ["m1", "m2", "m3"].map(|name| (0xcdf818194e3a8c32, vec![name.to_owned()])).into();
     assert_eq!(cluster(page).outages[0].cause, OutageCause::ClusterIdMismatch { clusters, is_forced: false });
 }

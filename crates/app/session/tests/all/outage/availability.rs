@@ -75,14 +75,16 @@ fn writes_return_when_the_connection_has_waited_for_its_back_off() {
 #[test]
 fn a_process_that_has_missed_a_restore_is_doubted_until_it_restarts() {
     let page = &mut Page::new(Config::page(), 0);
-    run(page, "etcdctl snapshot save ~/backup.db; kubectl run late --image=nginx; sleep 60");
+    // The restored store must still be behind the informers when the API server restarts, or they would list again.
+    run(page, "etcdctl snapshot save ~/backup.db; kubectl run late --image=nginx; sleep 150");
     let before = cluster(page).members[0].revision;
     run(page, &procedure("Restore three members").replace("--bump-revision 1000000000 --mark-compacted", ""));
     // This scheduler lists from the stale watch cache.
-    run(page, "pkill kube-scheduler; sleep 20; pkill kube-apiserver; sleep 200");
+    run(page, "sleep 30; pkill kube-scheduler; sleep 20; pkill kube-apiserver; sleep 200");
     assert!(cluster(page).members[0].revision > before);
     for capability in [Scheduling, Controllers] {
-        assert!(row(page, capability).ends_with("still has its caches from before the restore. Restart it."));
+        let row = row(page, capability);
+        assert!(row.ends_with("still has its caches from before the restore. Restart it."), "{row}");
     }
     assert_eq!(nodes(page)[0], "node-1: late · restart its kubelet, whose cache is from before the restore");
     run(page, "systemctl restart kubelet; pkill -f 'kube-scheduler|kube-controller-manager'; sleep 30");
