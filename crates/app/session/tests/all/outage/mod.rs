@@ -3,6 +3,7 @@
 mod availability;
 mod heartbeats;
 mod leader_election;
+mod shutdown;
 
 use crate::common::Page;
 use crate::hosts::cluster;
