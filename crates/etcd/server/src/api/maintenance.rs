@@ -9,6 +9,7 @@ use crate::member::{ApplyResponse, Member};
 use sha2::{Digest, Sha256};
 use std::rc::Rc;
 use upstream::ETCD;
+use wire::etcdserverpb::downgrade_request::DowngradeAction;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status, errors};
 
@@ -112,6 +113,21 @@ pub(super) async fn move_leader(
     Ok(MoveLeaderResponse::default())
 }
 
+/// Returns the major and minor number of a semantic version, whose patch number may be missing (etcd
+/// `convertToClusterVersion`).
+fn minor_version(text: &str) -> Option<(u64, u64)> {
+    let is_identifier =
+        |part: &str| !part.is_empty() && part.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');
+    let is_suffix = |suffix: &str| suffix.is_empty() || suffix.split('.').all(is_identifier);
+    let (rest, build) = text.split_once('+').unwrap_or((text, ""));
+    let (numbers, prerelease) = rest.split_once('-').unwrap_or((rest, ""));
+    match numbers.split('.').map(|n| n.parse().ok()).collect::<Option<Vec<u64>>>()?[..] {
+        [major, minor] if numbers == text => Some((major, minor)),
+        [major, minor, _] if is_suffix(prerelease) && is_suffix(build) => Some((major, minor)),
+        _ => None,
+    }
+}
+
 /// Validates a downgrade. Only the previous minor version is a valid target.
 pub(super) async fn downgrade(
     m: &Rc<Member>,
@@ -119,24 +135,21 @@ pub(super) async fn downgrade(
     r: DowngradeRequest,
 ) -> Result<DowngradeResponse, Status> {
     m.auth.borrow().check_admin(caller)?;
-    let minor = |version: &str| -> Option<(u64, u64)> {
-        let mut parts = version.split('.').map(|p| p.parse().ok());
-        let found = (parts.next()??, parts.next()??);
-        parts.all(|p: Option<u64>| p.is_some()).then_some(found)
-    };
-    let cluster = m.membership.borrow().cluster_version.clone().and_then(|v| minor(&v));
+    let action = DowngradeAction::try_from(r.action)
+        .map_err(|_| Status::new(Code::Unknown, "etcdserver: unknown method"))?;
+    let cluster = m.membership.borrow().cluster_version.clone().and_then(|v| minor_version(&v));
     let (major, current) = cluster.ok_or(errors::CLUSTER_VERSION_UNAVAILABLE)?;
     // As in etcd, canceling succeeds even if no downgrade is in progress, or the read fails.
-    if r.action == downgrade_request::DowngradeAction::Cancel as i32 {
+    if action == DowngradeAction::Cancel {
         let _ = m.linearizable_read().await;
         return Ok(DowngradeResponse { header: Some(m.header(0)), version: format!("{major}.{current}") });
     }
-    let target = minor(&r.version).ok_or(errors::WRONG_DOWNGRADE_VERSION_FORMAT)?;
+    let target = minor_version(&r.version).ok_or(errors::WRONG_DOWNGRADE_VERSION_FORMAT)?;
     m.linearizable_read().await?;
     if target != (major, current.saturating_sub(1)) {
         return Err(errors::INVALID_DOWNGRADE_TARGET_VERSION.into());
     }
-    if r.action != downgrade_request::DowngradeAction::Validate as i32 {
+    if action == DowngradeAction::Enable {
         return Err(Status::new(Code::Unimplemented, "not modelled here: downgrades"));
     }
     Ok(DowngradeResponse { header: Some(m.header(0)), version: format!("{major}.{current}") })

@@ -99,6 +99,11 @@ fn json(status: u16, body: String) -> Response {
     Response::new(status).with_header("Content-Type", "application/json").with_body(body)
 }
 
+/// Adds the only header that the gateway passes on from a call that has begun its response.
+fn with_metadata(response: Response) -> Response {
+    response.with_header("Grpc-Metadata-Content-Type", "application/grpc")
+}
+
 fn status_json(s: &Status) -> String {
     format!("{{\"code\":{}, \"message\":{}}}", s.code as u8, Value::from(s.message.as_str()))
 }
@@ -223,14 +228,15 @@ async fn call(m: &Rc<Member>, req: &Request, conn: &Conn, path: &str) -> Result<
     let mut call = Call::open(m, path, &requests, req).await?;
     if !method.server_streaming {
         let reply = call.next_for(conn).await?.ok_or_else(malformed)?;
-        return Ok(Some(json(200, to_json(response, &reply).ok_or_else(malformed)?)));
+        return Ok(Some(with_metadata(json(200, to_json(response, &reply).ok_or_else(malformed)?))));
     }
     let error_line = |s: &Status| format!("{{\"error\":{}}}\n", status_json(s));
     let first = match call.next_for(conn).await {
         Ok(first) => first,
         Err(s) => return Ok(Some(json(http_status(s.code), error_line(&s)))),
     };
-    let head = Response::new(200).with_header("Content-Type", "application/json").encode_chunked_head();
+    let head = with_metadata(Response::new(200).with_header("Content-Type", "application/json"))
+        .encode_chunked_head();
     let mut sent = conn.send(head, None).await;
     let mut next = Ok(first);
     while let (Ok(()), Ok(Some(message))) = (&sent, &next) {
