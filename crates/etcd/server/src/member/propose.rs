@@ -100,29 +100,12 @@ impl Member {
         self.raft_request_as(&AuthInfo::default(), ctx, req).await
     }
 
-    /// Proposes a request as `caller` and returns the result of applying it locally. Retries if the auth
-    /// revision changed in the meantime.
+    /// Proposes a request as `caller` and returns the result of applying it locally.
     ///
     /// # Errors
-    /// The request is too large, the apply loop is too far behind, or applying fails. After a timeout, the
-    /// request may still be applied.
+    /// The request is too large, the apply loop is too far behind, or applying fails, as it does if users or roles
+    /// have changed in the meantime. After a timeout, the request may still be applied.
     pub(crate) async fn raft_request_as(
-        &self,
-        caller: &AuthInfo,
-        ctx: Option<Ctx>,
-        req: InternalRaftRequest,
-    ) -> ApplyResult {
-        while !caller.user.is_empty() {
-            let current = self.auth.borrow().at_current_revision(caller);
-            match self.raft_request_once(&current, ctx, req.clone()).await {
-                Err(s) if s.is(errors::AUTH_OLD_REVISION) => {}
-                outcome => return outcome,
-            }
-        }
-        self.raft_request_once(caller, ctx, req).await
-    }
-
-    async fn raft_request_once(
         &self,
         caller: &AuthInfo,
         ctx: Option<Ctx>,
@@ -132,8 +115,8 @@ impl Member {
             return Err(errors::REQUEST_TOO_MANY_REQUESTS.as_sent());
         }
         let id = self.ids.next_id();
-        req.header =
-            Some(RequestHeader { id, username: caller.user.clone(), auth_revision: caller.revision });
+        let caller = self.auth.borrow().at_current_revision(caller);
+        req.header = Some(RequestHeader { id, username: caller.user, auth_revision: caller.revision });
         let data: Bytes = req.encode_to_vec().into();
         if data.len() as u64 > self.config.max_request_bytes {
             return Err(errors::REQUEST_TOO_LARGE.into());
