@@ -1,6 +1,6 @@
 //! The Cluster service (etcd `server/etcdserver/api/v3rpc/member.go`).
 
-use super::{Credentials, http, leader};
+use super::{Credentials, http, leader, lease};
 use crate::auth::AuthInfo;
 use crate::id;
 use crate::member::Member;
@@ -126,6 +126,7 @@ pub(super) async fn promote_local(
     id: u64,
 ) -> Result<Vec<wire::etcdserverpb::Member>, Status> {
     m.auth.borrow().check_admin(caller)?;
+    lease::wait_for_applied_index(m).await?;
     m.may_promote(id)?;
     let info = MemberInfo { id, is_promote: true, ..MemberInfo::default() };
     m.configure(ctx, change(CONF_CHANGE_ADD_NODE, id, Some(&info))).await

@@ -20,7 +20,7 @@ use wire::http::Request;
 use wire::leasepb::{LeaseInternalRequest, LeaseInternalResponse};
 use wire::rpc::{Code, Status, errors};
 
-/// How long the leader waits for its committed entries to be applied before it looks up a lease.
+/// How long a member waits for its committed entries to be applied before it looks up a lease or a learner.
 const APPLY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Waits until the entries committed so far are applied. A follower may have acknowledged a grant among them.

@@ -242,19 +242,9 @@ fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> ActiveCa
 /// Runs a call under its deadline and sends the final status.
 async fn run(mut call: Call, timeout: Option<Duration>) {
     let m = call.m.clone();
-    // Upstream accepts no call until the member is ready, so a restart does not end a watch with "no leader".
-    let requires_leader = call.requires_leader && m.published.count() > 0;
-    let status = {
-        let work = async {
-            if requires_leader && m.raft.lead.get() == raft::NONE {
-                return Err(errors::NO_LEADER.into());
-            }
-            dispatch(&mut call).await
-        };
-        match timeout {
-            None => work.await,
-            Some(t) => m.sim.timeout(t, work).await.unwrap_or_else(|_| Err(deadline_exceeded())),
-        }
+    let status = match timeout {
+        None => dispatch(&mut call).await,
+        Some(t) => m.sim.timeout(t, dispatch(&mut call)).await.unwrap_or_else(|_| Err(deadline_exceeded())),
     };
     call.end(status);
 }
@@ -265,6 +255,10 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
     let learner_methods = ["KV/Range", "Maintenance/Status", "Maintenance/Snapshot"];
     if m.is_learner() && !learner_methods.iter().any(|p| path.ends_with(p)) {
         return Err(errors::NOT_SUPPORTED_FOR_LEARNER.into());
+    }
+    // Upstream accepts no call until the member is ready, so a restart does not end a watch with "no leader".
+    if call.requires_leader && m.published.count() > 0 && m.raft.lead.get() == raft::NONE {
+        return Err(errors::NO_LEADER.into());
     }
     // These calls validate the request first, or identify the caller again for each message.
     let credentials = &call.credentials.clone();

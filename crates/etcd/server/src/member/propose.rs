@@ -161,7 +161,8 @@ impl Member {
         let connected = if lead == raft::NONE {
             true
         } else if lead == self.id {
-            1 + peers.values().filter(|s| since(s)).count() > self.conf_state.borrow().voters.len() / 2
+            // Upstream counts learners here, on both sides.
+            1 + peers.values().filter(|s| since(s)).count() > self.membership.borrow().members.len() / 2
         } else {
             peers.get(&lead).is_some_and(since)
         };
