@@ -37,6 +37,9 @@ use wire::grpc::{
 };
 use wire::rpc::{Code, Status, errors};
 
+/// The services that upstream has besides those of `etcdserverpb`.
+const SERVICES_NOT_MODELLED: [&str; 3] = ["v3lockpb.Lock", "v3electionpb.Election", "grpc.health.v1.Health"];
+
 /// What a listener serves.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Port {
@@ -95,9 +98,10 @@ pub(crate) fn serve(m: &Rc<Member>, listeners: Vec<(Port, Listener)>) {
         let m = m.clone();
         m.process.clone().spawn(async move {
             let accepting = pin!(accept(&m, port, listener));
-            match port {
-                Port::Client => drop(select(pin!(m.draining.changed_since(0)), accepting).await),
-                Port::Peer | Port::Metrics => accepting.await,
+            if port == Port::Client {
+                select(pin!(m.draining.changed_since(0)), accepting).await;
+            } else {
+                accepting.await;
             }
         });
     }
@@ -324,6 +328,12 @@ async fn dispatch_as(call: &mut Call, credentials: &Credentials, caller: &AuthIn
         "/etcdserverpb.Maintenance/Snapshot" => maintenance::snapshot(call, caller).await,
         p => {
             let (service, method) = p.trim_start_matches('/').rsplit_once('/').unwrap_or((p, ""));
+            if SERVICES_NOT_MODELLED.contains(&service) {
+                return Err(Status::new(
+                    Code::Unimplemented,
+                    format!("not modelled here: the service {service}"),
+                ));
+            }
             let known = grpc::METHODS.iter().any(|m| m.path.trim_start_matches('/').starts_with(service));
             Err(Status::new(
                 Code::Unimplemented,
