@@ -89,6 +89,11 @@ impl AuthStore {
         s
     }
 
+    /// Loads the backend of a leader's snapshot. Tokens are not stored, and remain valid (etcd `Recover`).
+    pub(crate) fn recover(&mut self, backend: &Backend, tx: &mut BatchTx) {
+        *self = AuthStore { tokens: core::mem::take(&mut self.tokens), ..AuthStore::restore(backend, tx) };
+    }
+
     pub(crate) fn enabled(&self) -> bool {
         self.enabled
     }

@@ -8,7 +8,6 @@ use super::bootstrap::meta_number;
 use super::propose::{ApplyResponse, LEASE_COST, put_cost, txn_cost};
 use super::{Apply, Member, MemberEvent, conf_change, stored_alarms};
 use crate::ExitReason;
-use crate::auth::AuthStore;
 use crate::membership::Membership;
 use bytes::Bytes;
 use futures::StreamExt;
@@ -58,7 +57,7 @@ fn install(m: &Member, snapshot: &Snapshot) {
     let mut store = m.store.borrow_mut();
     store.restore_snapshot(backend.rows());
     m.slot.position.set(backend.position());
-    *m.auth.borrow_mut() = AuthStore::restore(backend.rows(), store.batch_tx());
+    m.auth.borrow_mut().recover(backend.rows(), store.batch_tx());
     *m.membership.borrow_mut() = Membership::restore(backend.rows());
     *m.alarms.borrow_mut() = stored_alarms(backend.rows());
     *m.conf_state.borrow_mut() = meta.conf_state.clone();

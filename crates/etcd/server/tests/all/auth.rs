@@ -84,3 +84,29 @@ fn grants_apply_to_existing_tokens() {
         c.put(None, put("/y", "v")).await.unwrap();
     });
 }
+
+#[test]
+fn a_token_outlives_a_snapshot_from_the_leader() {
+    let w = World::with_flags(1, 3, "--snapshot-catchup-entries=1");
+    let leader = w.cluster.leader().unwrap();
+    let behind = (leader + 1) % 3;
+    let names = [leader, behind].map(|member| w.cluster.process(member).name().to_owned());
+    let [at_leader, at_follower] = [leader, behind].map(|member| member_client(&w, member));
+    let (root, token) = w.block(async move {
+        set_up(&at_leader).await.unwrap();
+        let login = AuthenticateRequest { name: "alice".into(), password: "secret".into() };
+        let token = at_leader.authenticate(None, login).await.unwrap().token;
+        (at_leader.login("root", "pw").await.unwrap(), token)
+    });
+    w.settle();
+    w.sim.net().cut(&names[0], &names[1]);
+    w.block(async move {
+        for _ in 0..120 {
+            root.put(None, put("/x/1", "v")).await.unwrap();
+        }
+    });
+    w.sim.net().heal(&names[0], &names[1]);
+    w.settle();
+    assert!(w.cluster.status(behind, 0).unwrap().first_index > 120);
+    w.block(async move { at_follower.with_token(token).range(None, get("/x/1")).await }).unwrap();
+}
