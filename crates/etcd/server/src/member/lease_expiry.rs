@@ -46,33 +46,40 @@ pub(super) async fn expiry_loop(m: Rc<Member>) {
             continue;
         }
         let ids = m.store.borrow_mut().lessor_mut().expired(m.nanos(), EXPIRED_PER_SCAN, retry);
-        // A former leader would forward the revocations to its successor, which may have renewed the leases.
-        if !ids.is_empty() && !m.ensure_leadership().await {
-            m.log("warn", "Ignore the lease revoking request because current member isn't a leader".into());
-            continue;
+        if !ids.is_empty() {
+            m.process.spawn(revoke_all(m.clone(), ids));
         }
-        for group in ids.chunks(MAX_PENDING) {
-            let mut revokes = Vec::new();
-            for id in group {
-                let (m, id) = (m.clone(), *id);
-                let process = m.process.clone();
-                revokes.push(process.spawn(async move {
-                    let revoke = Some(LeaseRevokeRequest { id });
-                    let req = InternalRaftRequest { lease_revoke: revoke, ..Default::default() };
-                    let (root, writer) = (AuthInfo::root(), m.process.writer("etcd"));
-                    m.sim.set_cause(Cause::from_origin(Origin::Lease));
-                    match m.sim.write_as(writer, pin!(m.raft_request_as(&root, None, req))).await {
-                        Ok(_) => m.metrics.lease_expired.inc(),
-                        Err(status) => {
-                            let fields = vec![("lease-id", format!("{id:016x}")), ("error", status.message)];
-                            m.slot.log("warn", "failed to revoke lease", fields);
-                        }
+    }
+}
+
+/// Revokes the leases that one scan has found. The next scan does not wait for it.
+async fn revoke_all(m: Rc<Member>, ids: Vec<i64>) {
+    // A former leader would forward the revocations to its successor, which may have renewed the leases.
+    if !m.ensure_leadership().await {
+        return m
+            .log("warn", "Ignore the lease revoking request because current member isn't a leader".into());
+    }
+    for group in ids.chunks(MAX_PENDING) {
+        let mut revokes = Vec::new();
+        for id in group {
+            let (m, id) = (m.clone(), *id);
+            let process = m.process.clone();
+            revokes.push(process.spawn(async move {
+                let revoke = Some(LeaseRevokeRequest { id });
+                let req = InternalRaftRequest { lease_revoke: revoke, ..Default::default() };
+                let (root, writer) = (AuthInfo::root(), m.process.writer("etcd"));
+                m.sim.set_cause(Cause::from_origin(Origin::Lease));
+                match m.sim.write_as(writer, pin!(m.raft_request_as(&root, None, req))).await {
+                    Ok(_) => m.metrics.lease_expired.inc(),
+                    Err(status) => {
+                        let fields = vec![("lease-id", format!("{id:016x}")), ("error", status.message)];
+                        m.slot.log("warn", "failed to revoke lease", fields);
                     }
-                }));
-            }
-            for r in revokes {
-                r.await;
-            }
+                }
+            }));
+        }
+        for r in revokes {
+            r.await;
         }
     }
 }
