@@ -74,11 +74,18 @@ impl Store {
     /// [`Store::range`].
     pub fn txn(&mut self, r: &TxnRequest) -> Result<TxnResponse, Status> {
         let mut path = Vec::new();
+        let (ranges, txns) = (self.counters.ranges, self.counters.txns);
+        // Upstream compares in a read transaction, which is counted too. Without writes, it also runs the operations.
+        let count_reads = |s: &mut Store| s.counters.txns = txns + u64::from(s.counters.ranges - ranges > 1);
         self.compare_to_path(r, &mut path);
+        count_reads(self);
         self.check_path(r, &mut path.iter().copied())?;
         let mut txn = WriteTxn::begin(self);
         let resp = execute_txn(&mut txn, r, &mut path.iter().copied());
         let rev = txn.end();
+        if is_readonly(r) {
+            count_reads(self);
+        }
         let mut resp = resp?;
         resp.header = header(rev);
         Ok(resp)
