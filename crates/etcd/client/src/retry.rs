@@ -48,7 +48,7 @@ pub struct FailedAttempt {
     pub method: &'static str,
     /// The attempt number, from 0.
     pub attempt: u32,
-    /// The member's `host:port`, or `None` if no connection was established.
+    /// The `host:port` of the last member that this attempt or an earlier one has reached.
     pub peer: Option<String>,
     /// The error from the server or the transport.
     pub status: Status,
@@ -97,7 +97,6 @@ pub(crate) async fn unary(
             client.sim().sleep(jittered(client, WAIT_BETWEEN)).await;
         }
         attempt.number.set(number);
-        attempt.peer.take();
         match call_once(client, ctx, attempt, message, deadline).await {
             Ok(resp) => return Ok(resp),
             Err(status) => last = status,
