@@ -2,7 +2,7 @@
 
 use crate::TransformError;
 use apimachinery::errors::aggregate;
-use apimachinery::meta::is_dns1123_subdomain;
+use apimachinery::meta::{is_dns1123_label, is_dns1123_subdomain};
 use prost::Message;
 use std::collections::BTreeMap;
 
@@ -80,12 +80,16 @@ fn domain_error(name: &str) -> Option<String> {
         return Some("annotations: Required value".to_owned());
     }
     let name = name.strip_suffix('.').unwrap_or(name);
-    let reason = match is_dns1123_subdomain(name).join(",") {
-        reason if !reason.is_empty() => reason,
-        _ if !name.contains('.') => {
-            "should be a domain with at least two segments separated by dots".to_owned()
-        }
-        _ => return None,
+    let invalid = |value: &str, reasons: Vec<String>| {
+        (!reasons.is_empty()).then(|| format!("annotations: Invalid value: {value:?}: {}", reasons.join(",")))
     };
-    Some(format!("annotations: Invalid value: {name:?}: {reason}"))
+    invalid(name, is_dns1123_subdomain(name)).or_else(|| {
+        if !name.contains('.') {
+            return invalid(
+                name,
+                vec!["should be a domain with at least two segments separated by dots".to_owned()],
+            );
+        }
+        name.split('.').find_map(|label| invalid(label, is_dns1123_label(label)))
+    })
 }
