@@ -73,11 +73,11 @@ impl CacheDelegator {
         }
     }
 
-    /// Returns the possibly stale object at `key`, if there is an initialized cache that has it.
+    /// Returns the possibly stale object at `key`, if the cache has it, also while the cache is reinitializing.
     ///
     /// A write can safely start from it: if it is stale, the transaction's `mod_revision` comparison fails.
     pub fn cached(&self, key: &str) -> Option<Rc<Object>> {
-        self.cacher.as_ref().filter(|c| c.ready())?.peek(key)
+        self.cacher.as_ref()?.peek(key)
     }
 
     /// Like [`CacheDelegator::cached`], as the route and cache read stages of a write. A miss has no stages, because
@@ -134,8 +134,8 @@ impl CacheDelegator {
     /// Reads one page of a list.
     ///
     /// # Errors
-    /// 429 while the cache is initializing, unless the list has a limit and no selectors, or needs etcd anyway. See also
-    /// [`RangeOptions::resolve`] and [`Store::get_list`].
+    /// 429 while the cache is initializing, unless the list has a limit and no selectors, or needs etcd anyway. See
+    /// also [`RangeOptions::resolve`] and [`Store::get_list`].
     pub async fn list(&self, ctx: Option<Ctx>, options: &ListOptions<'_>) -> Result<ListResult, ApiError> {
         let range = RangeOptions::resolve(options, &self.store.etcd_key(&options.key))?;
         let consistent = self.cacher.as_ref().filter(|cacher| {
