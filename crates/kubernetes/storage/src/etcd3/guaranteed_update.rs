@@ -109,8 +109,8 @@ impl Store {
                     return self.decode(&state.data, state.revision).map(Rc::unwrap_or_clone);
                 }
             }
-            let lease = self.leases.get(&self.env, &self.client, inner, updated.ttl).await?;
             let value = self.encrypt(inner, &etcd_key, &data).await?;
+            let lease = self.leases.get(&self.env, &self.client, inner, updated.ttl).await?;
             let mut req = txn::update(&etcd_key.clone().into_bytes().into(), state.revision, value, lease);
             if !self.env.sim.has_safeguard(Safeguard::ModRevisionComparison) {
                 req.compare.clear();
