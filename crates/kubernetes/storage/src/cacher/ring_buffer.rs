@@ -49,6 +49,8 @@ pub(super) struct RingBuffer {
     window: Duration,
     /// Whether an event has been evicted since the last list.
     dropped: bool,
+    /// Whether the buffer has been full since the last list.
+    filled: bool,
     start: u64,
 }
 
@@ -67,6 +69,7 @@ impl RingBuffer {
             max_capacity,
             window,
             dropped: false,
+            filled: false,
             start: 0,
         }
     }
@@ -84,9 +87,9 @@ impl RingBuffer {
         self.start
     }
 
-    /// Returns whether an event has been evicted since the last list.
-    pub fn has_evicted(&self) -> bool {
-        self.dropped
+    /// Returns whether the buffer has been full since the last list, which ends the list's snapshot.
+    pub fn has_filled(&self) -> bool {
+        self.filled
     }
 
     pub fn window(&self) -> Duration {
@@ -103,6 +106,7 @@ impl RingBuffer {
         self.start += self.events.len() as u64;
         self.events.clear();
         self.dropped = false;
+        self.filled = false;
     }
 
     /// Appends an event, resizing and evicting as needed.
@@ -114,6 +118,7 @@ impl RingBuffer {
             self.dropped = true;
         }
         self.events.push_back(event);
+        self.filled |= self.events.len() as u64 == self.capacity;
         resized
     }
 
@@ -178,6 +183,7 @@ mod tests {
         assert_eq!(ring.push(event(101, 1), Time(1_000_000_000)), Some(Resize::Increased));
         assert_eq!((ring.capacity(), ring.len()), (200, 101));
         assert_eq!(ring.oldest(0), 1);
+        assert!(ring.has_filled());
     }
 
     #[test]
