@@ -68,6 +68,8 @@ fn a_cancelled_read_stops_its_progress_requests() {
 #[test]
 fn a_bookmark_does_not_overtake_events_that_a_slow_watcher_holds_up() {
     let w = World::new();
+    // The budget for slow watchers takes this long to fill.
+    w.sim.run_until_time(w.sim.now() + Duration::from_secs(2));
     let _slow = open(&w, create(&w, "first"), Duration::from_secs(60));
     // These fill the slow watcher's queue, so the next event blocks the dispatcher for 100 ms.
     let [.., last]: [u64; 10] = std::array::from_fn(|i| create(&w, &format!("c{i}")));

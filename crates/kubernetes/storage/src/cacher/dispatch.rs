@@ -13,7 +13,8 @@ use sim::Time;
 use std::rc::Rc;
 use std::time::Duration;
 
-const REFRESH_PER_SECOND: Duration = Duration::from_millis(50);
+/// The budget grows by this fraction of the elapsed time.
+const REFILL_DIVISOR: u32 = 20;
 const MAX_BUDGET: Duration = Duration::from_millis(100);
 
 /// The time that dispatching may wait for slow watchers. It grows by 50 ms per second, up to 100 ms (`time_budget.go`).
@@ -24,10 +25,8 @@ struct TimeBudget {
 
 impl TimeBudget {
     fn take(&mut self, now: Time) -> Duration {
-        let seconds = now.since(self.since).as_secs();
-        self.since = self.since + Duration::from_secs(seconds);
-        let refill =
-            REFRESH_PER_SECOND.checked_mul(u32::try_from(seconds.min(2)).unwrap_or(2)).unwrap_or(MAX_BUDGET);
+        let refill = now.since(self.since) / REFILL_DIVISOR;
+        self.since = now;
         let all = (self.remaining + refill).min(MAX_BUDGET);
         self.remaining = Duration::ZERO;
         all
@@ -39,7 +38,7 @@ impl TimeBudget {
 }
 
 pub(super) async fn run(cacher: Rc<Cacher>, mut events: mpsc::Receiver<Incoming>) {
-    let mut budget = TimeBudget { remaining: MAX_BUDGET, since: cacher.env.sim.now() };
+    let mut budget = TimeBudget { remaining: Duration::ZERO, since: cacher.env.sim.now() };
     while let Some(event) = events.next().await {
         let candidates = cacher.watchers.borrow().in_scope(&event, cacher.trigger_field);
         cacher.env.metrics.inc("apiserver_watch_cache_events_dispatched_total", cacher.labels());
