@@ -120,7 +120,7 @@ impl Store {
     ) -> Result<ListResult, StorageError> {
         // With a selector, nobody knows how many keys fill a page, and a stream could not be given a limit.
         let is_streamed =
-            self.range_stream && options.recursive && (options.limit == 0 || options.predicate.is_empty());
+            self.range_stream && options.recursive && (options.limit <= 0 || options.predicate.is_empty());
         let (start, mut counts) = (self.env.sim.now(), ListCounts::default());
         let result = self.read_list(ctx, options, is_streamed, &mut counts).await;
         list_metrics::record(self, ReadSource::Etcd, "", counts);
