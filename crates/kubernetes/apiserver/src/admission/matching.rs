@@ -10,6 +10,7 @@ use apimachinery::types::admissionregistrationv1::{
 };
 use apimachinery::types::metav1::LabelSelector;
 use cel::Value;
+use collect::CollectTree;
 use sim::Ctx;
 use std::rc::Rc;
 use storage::Object;
@@ -81,7 +82,7 @@ impl<'a> AdmissionRequest<'a> {
             }
     }
 
-    /// Builds the CEL variable `request`.
+    /// Builds the CEL variable `request`, which has no empty name, namespace or subresource (`CreateAdmissionRequest`).
     pub fn request(&self) -> Value {
         let a = self.a;
         let gvk = self.obj.or(self.old).map(Object::gvk).unwrap_or_default();
@@ -95,15 +96,28 @@ impl<'a> AdmissionRequest<'a> {
             ("groups", Value::list(a.user.groups.iter().map(|g| g.as_str().into()))),
         ]);
 
-        Value::map([
+        let fields = [
             ("kind", map(kind)),
+            ("requestKind", map(kind)),
             ("resource", map(resource)),
-            ("subResource", a.subresource.as_str().into()),
-            ("name", a.name.as_str().into()),
-            ("namespace", a.namespace.as_str().into()),
+            ("requestResource", map(resource)),
             ("operation", a.verb.name().into()),
             ("userInfo", user),
             ("dryRun", Value::Bool(a.dry_run)),
-        ])
+        ];
+        let names = [
+            ("name", &a.name),
+            // A Namespace counts as being in itself.
+            ("namespace", if a.core("namespaces") { &a.name } else { &a.namespace }),
+            ("subResource", &a.subresource),
+            ("requestSubResource", &a.subresource),
+        ];
+        let names = names
+            .into_iter()
+            .filter(|(_, text)| !text.is_empty())
+            .map(|(key, text)| (key, Value::from(text.as_str())));
+        Value::Map(Rc::new(
+            fields.into_iter().chain(names).map(|(key, value)| (key.into(), value)).collect_tree(),
+        ))
     }
 }
