@@ -89,7 +89,7 @@ impl Authorizer {
     }
 }
 
-/// Builds the 403 for a denied request.
+/// Builds the 403 for a denied request, with the HTML in its description escaped (`ForbiddenStatusError`).
 pub fn forbidden(user: &User, action: &Action, reason: &str) -> ApiError {
     let name = &user.name;
     let mut detail = match &action.path {
@@ -111,6 +111,7 @@ pub fn forbidden(user: &User, action: &Action, reason: &str) -> ApiError {
             )
         }
     };
+    detail = detail.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
     if !reason.is_empty() {
         detail = format!("{detail}: {reason}");
     }

@@ -157,7 +157,6 @@ fn conversion_failed(merged: &Json, reason: &str) -> ApiError {
 }
 
 fn manifest(call: &Call) -> Result<Json, ApiError> {
-    decode::check_body_size(&call.req.body)?;
     apimachinery::yaml::to_json(&call.req.body).map_err(|e| {
         // The conversion for the audit log fails first, but it passes on what looks like JSON.
         ApiError::bad_request(if call.req.body.trim_ascii_start().starts_with(b"{") {
@@ -183,6 +182,7 @@ fn check_manifest(json: &Json, scope: &Scope) -> Result<(), ApiError> {
 
 pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
+    decode::check_body_size(&call.req.body)?;
     let options = WriteOptions::parse_patch(&call.query, true)?;
     let manifest = manifest(call)?;
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);

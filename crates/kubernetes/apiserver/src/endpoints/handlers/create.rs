@@ -5,7 +5,6 @@ use crate::admission::Verb;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
 use crate::registry::{CreateParams, match_namespace, strategy, wipe_system_fields};
-use crate::request::WriteOptions;
 use apimachinery::errors::ApiError;
 use storage::is_too_large;
 use wire::http::Response;
@@ -24,7 +23,7 @@ pub(super) fn forbid_while_terminating(call: &Call, scope: &Scope, name: &str) -
 
 pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let options = WriteOptions::parse(&call.query, "CreateOptions")?;
+    let options = decode::create_options(call)?;
     let mut obj = decode::body(call, scope, &scope.gvk, options.field_validation).await?;
     wipe_system_fields(&mut obj);
     if let Some(warning) = strategy::not_modelled_warning(&scope.gvk) {

@@ -3,6 +3,7 @@
 use super::strict;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, negotiation};
+use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{DecodeError, FieldValidation};
 use apimachinery::errors::ApiError;
@@ -22,6 +23,13 @@ pub fn check_body_size(body: &[u8]) -> Result<(), ApiError> {
         return Err(ApiError::request_entity_too_large(&format!("limit is {MAX_BODY}")));
     }
     Ok(())
+}
+
+/// Parses the options of a create, after checking the body's media type and size.
+pub fn create_options(call: &Call) -> Result<WriteOptions, ApiError> {
+    negotiation::input(&call.req)?;
+    check_body_size(&call.req.body)?;
+    WriteOptions::parse(&call.query, "CreateOptions")
 }
 
 /// Builds the 400 for a body that cannot be decoded (`transformDecodeError`).
@@ -53,7 +61,7 @@ fn summary(body: &[u8]) -> String {
     }
 }
 
-/// Decodes and defaults the body of a create or update.
+/// Decodes and defaults the body of a create or update, whose size the caller has checked.
 pub async fn body(
     call: &Call,
     scope: &Scope,
@@ -61,7 +69,6 @@ pub async fn body(
     validation: FieldValidation,
 ) -> Result<Object, ApiError> {
     let media = negotiation::input(&call.req)?;
-    check_body_size(&call.req.body)?;
     let span = call.deps.env.stage(call.ctx, Stage::Decode).await;
     span.record(|| Attribute::Decode {
         content_type: media.name().into(),

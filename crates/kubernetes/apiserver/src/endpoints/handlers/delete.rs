@@ -104,7 +104,8 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
 
 pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let mut query = ListQuery::parse_list(&call.query)?;
+    // As upstream, `watch=1` changes only how the options are validated.
+    let mut query = ListQuery::parse_watch(&call.query, call.deps.flags.feature_gates.watch_list)?;
     let selectors = call.selectors(scope, &query)?;
     let raw = raw_options(call)?;
     let options = DeleteOptions::validate(&raw)?;

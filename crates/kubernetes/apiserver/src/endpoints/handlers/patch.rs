@@ -240,7 +240,6 @@ fn strict_error(displayed: &str, text: &str) -> ApiError {
 }
 
 fn parse_body(body: &Bytes) -> Result<Json, ApiError> {
-    decode::check_body_size(body)?;
     Json::parse(body).map_err(|_| ApiError::bad_request("invalid JSON patch"))
 }
 
@@ -251,6 +250,7 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     }
     let output = call.output(scope)?;
     let kind = patch_type(call, scope.registry.crd.is_some())?;
+    decode::check_body_size(&call.req.body)?;
     let options = WriteOptions::parse_patch(&call.query, false)?;
     let body = parse_body(&call.req.body)?;
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);

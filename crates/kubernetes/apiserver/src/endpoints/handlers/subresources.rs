@@ -35,7 +35,7 @@ pub async fn handle(call: &Call, scope: &Scope) -> Result<Option<Response>, ApiE
 
 /// Decodes the body as the subresource's kind.
 pub(super) async fn subresource_body(call: &Call, scope: &Scope) -> Result<(Object, WriteOptions), ApiError> {
-    let options = WriteOptions::parse(&call.query, "CreateOptions")?;
+    let options = decode::create_options(call)?;
     let wanted = scope.subresource_gvk.clone().unwrap_or_else(|| scope.gvk.clone());
     let body = decode::body(call, scope, &wanted, options.field_validation).await?;
     Ok((body, options))

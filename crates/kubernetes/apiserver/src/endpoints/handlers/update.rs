@@ -98,6 +98,7 @@ pub(super) async fn store(
 
 pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
+    decode::check_body_size(&call.req.body)?;
     let options = WriteOptions::parse(&call.query, "UpdateOptions")?;
     let mut body = decode::body(call, scope, &scope.gvk, options.field_validation).await?;
     match_namespace(&scope.registry.info, &call.info.namespace, &mut body)?;
