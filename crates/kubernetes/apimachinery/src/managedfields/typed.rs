@@ -199,8 +199,14 @@ pub fn reconciled(set: &Set, shape: &Shape<'_>) -> Set {
         _ => shape.item(),
     };
     let is_atomic = |shape: &Shape<'_>| match shape {
-        Shape::Custom(s) if s.str_at("type") == "array" => shape.list_rule() == ListRule::Atomic,
-        Shape::Custom(_) => shape.atomic_object(),
+        Shape::Custom(s) if s.get("items").is_some() => shape.list_rule() == ListRule::Atomic,
+        // Upstream skips a map that declares nothing about its contents.
+        Shape::Custom(s) => {
+            shape.atomic_object()
+                && ["properties", "additionalProperties"]
+                    .iter()
+                    .any(|key| matches!(s.get(key), Some(Json::Obj(_))))
+        }
         _ => false,
     };
     set.map(&|pe| is_atomic(&inner(pe)), &|pe, below| {

@@ -4,6 +4,7 @@
 //! Unlike upstream, rules are compiled when an object is validated, and their cost is bounded but not
 //! estimated. An unknown function is reported as not modelled.
 
+use super::ratcheting::Correlated;
 use apimachinery::errors::StatusCause;
 use apimachinery::json::Json;
 use cel::{EvalError, Program, Scope, Value};
@@ -136,22 +137,32 @@ fn root(v: &Json, schema: &Json) -> Value {
 
 /// Evaluates all rules and appends the failures to `errors`.
 pub(crate) fn check(new: &Json, old: Option<&Json>, schema: &Json, errors: &mut Vec<StatusCause>) {
-    walk(new, old, schema, "", errors, 0);
+    walk(new, old.map(|old| Correlated { value: new, old, schema }), None, schema, "", errors, 0);
 }
 
-fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, errors: &mut Vec<StatusCause>, depth: u32) {
+/// `around` is the nearest enclosing value that has an old one. It decides on ratcheting if `v` has none.
+fn walk<'a>(
+    v: &'a Json,
+    old: Option<Correlated<'a>>,
+    around: Option<Correlated<'a>>,
+    schema: &Json,
+    path: &str,
+    errors: &mut Vec<StatusCause>,
+    depth: u32,
+) {
     if depth > MAX_DEPTH || v.is_null() {
         return;
     }
+    let around = old.or(around);
     let rules = schema.items_at(RULES);
     if !rules.is_empty() {
         let of = |v: &Json| if depth == 0 { root(v, schema) } else { to_cel(v, schema, 0) };
         let mut names = Variables(IndexMap::from([("self", of(v))]));
-        if let Some(old) = old {
+        if let Some(Correlated { old, .. }) = old {
             names.0.insert("oldSelf", of(old));
         }
         for rule in rules {
-            errors.extend(evaluate(rule, &names, v, old, schema, path));
+            errors.extend(evaluate(rule, &names, v, around, schema, path));
         }
     }
     match v {
@@ -165,19 +176,30 @@ fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, errors: &mut Ve
                     _ => format!("{path}[{name}]"),
                 };
                 if let Some(s) = known.or(additional) {
-                    walk(inner, old.and_then(|o| o.get(name)), s, &child_path, errors, depth + 1);
+                    walk(
+                        inner,
+                        old.and_then(|object| object.field(name)),
+                        around,
+                        s,
+                        &child_path,
+                        errors,
+                        depth + 1,
+                    );
                 }
             }
         }
         Json::Arr(items) => {
             let Some(s) = schema.get("items") else { return };
-            let keys = schema.items_at("x-kubernetes-list-map-keys");
-            let same = |a: &Json, b: &Json| {
-                !keys.is_empty() && keys.iter().filter_map(Json::as_str).all(|k| a.get(k) == b.get(k))
-            };
             for (i, item) in items.iter().enumerate() {
-                let before = old.and_then(Json::as_arr).and_then(|o| o.iter().find(|o| same(o, item)));
-                walk(item, before, s, &format!("{path}[{i}]"), errors, depth + 1);
+                walk(
+                    item,
+                    old.and_then(|list| list.item(item)),
+                    around,
+                    s,
+                    &format!("{path}[{i}]"),
+                    errors,
+                    depth + 1,
+                );
             }
         }
         _ => {}
@@ -189,7 +211,7 @@ fn evaluate(
     rule: &Json,
     names: &Variables,
     v: &Json,
-    old: Option<&Json>,
+    around: Option<Correlated<'_>>,
     schema: &Json,
     path: &str,
 ) -> Option<StatusCause> {
@@ -204,13 +226,13 @@ fn evaluate(
         }
     };
     let before = program.names().contains("oldSelf");
-    if before && old.is_none() {
+    if before && !names.0.contains_key("oldSelf") {
         return None; // transition rules do not apply to creates
     }
     match program.eval(names) {
         Ok(Value::Bool(true)) => None,
         // Ratcheting: an unchanged value may remain invalid.
-        _ if !before && old == Some(v) => None,
+        _ if !before && around.is_some_and(Correlated::is_unchanged) => None,
         Err(e) => {
             let text = format!("{} evaluating rule: {description}", error_message(&e));
             Some(StatusCause::invalid(error_path, &quote(kind), &text))

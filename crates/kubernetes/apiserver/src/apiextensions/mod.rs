@@ -8,6 +8,7 @@ mod embedded;
 mod formats;
 mod list_type;
 mod pruning;
+mod ratcheting;
 pub mod scale;
 mod schema_validation;
 

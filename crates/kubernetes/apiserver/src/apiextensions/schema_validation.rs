@@ -2,6 +2,7 @@
 //! (`kube-openapi/pkg/validation/validate`).
 
 use super::formats;
+use super::ratcheting::Correlated;
 use apimachinery::errors::StatusCause;
 use apimachinery::json::Json;
 use gocompat::strconv::quote;
@@ -15,8 +16,6 @@ pub(crate) const MAX_DEPTH: u32 = 200;
 struct ValidationResult {
     errors: Vec<StatusCause>,
     matches: u32,
-    /// Whether the value contains an item of a keyed list that has no old item, as one without its keys never has.
-    has_new_item: bool,
 }
 
 impl ValidationResult {
@@ -29,20 +28,20 @@ impl ValidationResult {
     fn merge(&mut self, other: ValidationResult) {
         other.errors.into_iter().for_each(|f| self.add(f));
         self.matches += other.matches;
-        self.has_new_item |= other.has_new_item;
     }
 }
 
 /// A value under validation, with its old value and its path.
 struct Node<'a> {
     value: &'a Json,
-    old: Option<&'a Json>,
+    old: Option<Correlated<'a>>,
     path: &'a str,
     depth: u32,
 }
 
 /// Validates an object. Errors in values that are unchanged from `old` are ignored (ratcheting).
 pub(crate) fn check(object: &Json, old: Option<&Json>, schema: &Json) -> Vec<StatusCause> {
+    let old = old.map(|old| Correlated { value: object, old, schema });
     Node { value: object, old, path: "", depth: 0 }.check(schema).errors
 }
 
@@ -54,7 +53,8 @@ pub(crate) fn check_status(object: &Json, old: &Json, schema: &Json) -> Vec<Stat
     if value == old {
         return Vec::new();
     }
-    let mut errors = Node { value, old: Some(old), path: "", depth: 1 }.check(schema).errors;
+    let mut errors =
+        Node { value, old: Some(Correlated { value, old, schema }), path: "", depth: 1 }.check(schema).errors;
     for error in &mut errors {
         error.field =
             if error.field == "<nil>" { "status".to_owned() } else { format!("status.{}", error.field) };
@@ -131,7 +131,7 @@ impl Node<'_> {
         if let Json::Obj(_) = self.value {
             result.merge(self.check_properties(schema));
         }
-        if self.old == Some(self.value) && !result.has_new_item {
+        if !result.errors.is_empty() && self.old.is_some_and(Correlated::is_unchanged) {
             result.errors.clear();
         }
         result.matches += 1;
@@ -282,16 +282,8 @@ impl Node<'_> {
     fn items(&self, items: &[Json], schema: &Json) -> ValidationResult {
         let mut result = ValidationResult { matches: 1, ..ValidationResult::default() };
         if let Some(s) = schema.get("items") {
-            let keys = schema.items_at("x-kubernetes-list-map-keys");
-            let same = |a: &Json, b: &Json| {
-                keys.iter()
-                    .filter_map(Json::as_str)
-                    .all(|key| a.get(key).is_some() && a.get(key) == b.get(key))
-            };
-            let before = self.old.and_then(Json::as_arr).filter(|_| !keys.is_empty());
             for (i, value) in items.iter().enumerate() {
-                let old = before.and_then(|list| list.iter().find(|o| same(o, value)));
-                result.has_new_item |= before.is_some() && old.is_none();
+                let old = self.old.and_then(|list| list.item(value));
                 let path = format!("{}[{i}]", self.path);
                 result.merge(Node { value, old, path: &path, depth: self.depth + 1 }.check(s));
             }
@@ -322,7 +314,7 @@ impl Node<'_> {
             let property = schema.get("properties").and_then(|p| p.get(name));
             let additional = || schema.get("additionalProperties").filter(|a| matches!(a, Json::Obj(_)));
             if let Some(s) = property.or_else(additional) {
-                let old = self.old.and_then(|o| o.get(name));
+                let old = self.old.and_then(|object| object.field(name));
                 result.merge(Node { value, old, path: &at(name), depth: self.depth + 1 }.check(s));
             }
         }
