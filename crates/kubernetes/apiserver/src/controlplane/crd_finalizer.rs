@@ -130,7 +130,14 @@ async fn delete_instances(client: &LoopbackClient, definition: &Definition) -> R
     let (registry, items) = list().await.map_err(|e| failed("list instances", e))?;
     for item in &items {
         let (namespace, name) = (item.namespace(), item.name());
-        let params = DeleteParams { hooks: &client.hooks, ctx: None, attributes: None, namespace, name };
+        let params = DeleteParams {
+            hooks: &client.hooks,
+            ctx: None,
+            attributes: None,
+            namespace,
+            name,
+            warn: &|_| (),
+        };
         if let Err(e) = registry.delete_generic(&params, &DeleteOptions::default()).await
             && e.code != 404
         {

@@ -3,8 +3,8 @@
 use crate::admission::{Attributes, Verb};
 use crate::authentication::User;
 use crate::registry::{
-    CreateParams, DeleteOptions, FieldManager, Registries, Registry, UpdateParams, UpdatedObjectInfo,
-    WriteHooks,
+    CreateParams, DeleteOptions, DeleteParams, FieldManager, Registries, Registry, UpdateParams,
+    UpdatedObjectInfo, WriteHooks,
 };
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::errors::ApiError;
@@ -64,7 +64,15 @@ impl LoopbackClient {
     pub async fn delete(&self, obj: &Struct) -> Result<(), ApiError> {
         let (registry, obj) = (self.registry(&obj.gvk())?, &Object::Typed(obj.clone()));
         let (a, options) = (attributes(&registry, obj, Verb::Delete, ""), DeleteOptions::default());
-        match registry.delete(&self.hooks, None, &a, obj.namespace(), obj.name(), &options).await {
+        let params = DeleteParams {
+            hooks: &self.hooks,
+            ctx: None,
+            attributes: Some(&a),
+            namespace: obj.namespace(),
+            name: obj.name(),
+            warn: &|_| (),
+        };
+        match registry.delete(&params, &options).await {
             Err(e) if e.code != 404 => Err(e),
             _ => Ok(()),
         }

@@ -112,12 +112,14 @@ pub(crate) struct DeleteParams<'a> {
     pub attributes: Option<&'a Attributes>,
     pub namespace: &'a str,
     pub name: &'a str,
+    /// Receives the warnings of admission.
+    pub warn: &'a dyn Fn(String),
 }
 
 impl DeleteParams<'_> {
     async fn admit(&self, old: &Object) -> Result<(), ApiError> {
         let Some(attributes) = self.attributes else { return Ok(()) };
-        self.hooks.admission.validate(self.ctx, attributes, None, Some(old), &|_| ()).await
+        self.hooks.admission.validate(self.ctx, attributes, None, Some(old), self.warn).await
     }
 }
 
@@ -126,19 +128,14 @@ impl Registry {
     /// Namespace or a CustomResourceDefinition always only marks it (`REST.Delete` of each).
     pub(crate) async fn delete(
         &self,
-        hooks: &WriteHooks,
-        ctx: Option<Ctx>,
-        attributes: &Attributes,
-        namespace: &str,
-        name: &str,
+        params: &DeleteParams<'_>,
         options: &DeleteOptions,
     ) -> Result<DeleteResult, ApiError> {
-        let params = DeleteParams { hooks, ctx, attributes: Some(attributes), namespace, name };
-        let info = &self.info;
+        let (info, name) = (&self.info, params.name);
         let Some(terminate) = strategy::terminator(info) else {
-            return self.delete_generic(&params, options).await;
+            return self.delete_generic(params, options).await;
         };
-        let object = self.read_for_delete(&params).await?;
+        let object = self.read_for_delete(params).await?;
         if let Err(StorageError::InvalidObject { reason, .. }) =
             options.preconditions.check(name, Some(&object))
         {
@@ -155,13 +152,13 @@ impl Registry {
                 terminate(obj, &options, now);
                 Marking::Marked { grace: None }
             };
-            let (object, _) = self.mark(&params, &options, &change).await?;
+            let (object, _) = self.mark(params, &options, &change).await?;
             return Ok(DeleteResult::kept(object));
         }
         if strategy::delays_removal(&object) {
             return Ok(DeleteResult::kept(object));
         }
-        self.delete_generic(&params, &options).await
+        self.delete_generic(params, &options).await
     }
 
     /// Deletes an object without the rules of Namespaces and CustomResourceDefinitions, as the deletion of a

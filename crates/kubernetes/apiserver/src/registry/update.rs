@@ -101,7 +101,14 @@ impl Registry {
         if let (Err(StorageError::Aborted), Some(object)) = (&result, deleted.take()) {
             if !params.dry_run {
                 // The update has been admitted, and a concurrent removal is as good as this one.
-                let removal = DeleteParams { hooks, ctx: params.ctx, attributes: None, namespace, name };
+                let removal = DeleteParams {
+                    hooks,
+                    ctx: params.ctx,
+                    attributes: None,
+                    namespace,
+                    name,
+                    warn: params.warn,
+                };
                 if let Err(e) = self.remove(&removal, &params.preconditions).await
                     && e.code != 404
                 {

@@ -92,7 +92,15 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let attributes = call.attributes(scope, Verb::Delete, name, options.dry_run);
     let mut placeholder = Object::Custom(Json::obj());
     call.deps.admission.mutate(call.ctx, &attributes, &mut placeholder, None, 1, &|w| call.warn(w)).await?;
-    let deletion = scope.registry.delete(&call.deps.hooks, call.ctx, &attributes, ns, name, &options).await?;
+    let params = DeleteParams {
+        hooks: &call.deps.hooks,
+        ctx: call.ctx,
+        attributes: Some(&attributes),
+        namespace: ns,
+        name,
+        warn: &|w| call.warn(w),
+    };
+    let deletion = scope.registry.delete(&params, &options).await?;
     if deletion.as_status {
         let details = StatusDetails::new().with_name(name).with_group(&info.group).with_kind(&info.resource);
         let status = response::success().with_details(details.with_uid(deletion.object.uid()));
@@ -145,6 +153,7 @@ async fn delete_page(
             attributes: Some(&attributes),
             namespace,
             name,
+            warn: &|w| call.warn(w),
         };
         if let Err(e) = scope.registry.delete_generic(&params, options).await
             && e.code != 404

@@ -5,7 +5,7 @@ use crate::admission::Verb;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
 use crate::lister::Lister;
-use crate::registry::{DeleteOptions, UpdateParams, UpdatedObjectInfo};
+use crate::registry::{DeleteOptions, DeleteParams, UpdateParams, UpdatedObjectInfo};
 use crate::request::WriteOptions;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason};
 use apimachinery::field::{FieldError, Path};
@@ -168,6 +168,14 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         }
     }
     let attributes = call.attributes(scope, Verb::Create, name, delete.dry_run);
-    scope.registry.delete(&call.deps.hooks, call.ctx, &attributes, ns, name, &delete).await?;
+    let params = DeleteParams {
+        hooks: &call.deps.hooks,
+        ctx: call.ctx,
+        attributes: Some(&attributes),
+        namespace: ns,
+        name,
+        warn: &|w| call.warn(w),
+    };
+    scope.registry.delete(&params, &delete).await?;
     response::status(call, output, 201, response::success().with_code(201)).await
 }
