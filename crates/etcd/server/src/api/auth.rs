@@ -79,6 +79,8 @@ pub(super) async fn authenticate(
     m: &Rc<Member>,
     r: AuthenticateRequest,
 ) -> Result<AuthenticateResponse, Status> {
+    // Upstream accepts no call until the member is ready. A timeout here would end a watch that is being resumed.
+    m.published.changed_since(0).await;
     m.linearizable_read().await?;
     loop {
         let checked = m.auth.borrow().check_password(&r.name, &r.password)?;

@@ -110,3 +110,18 @@ fn a_token_outlives_a_snapshot_from_the_leader() {
     assert!(w.cluster.status(behind, 0).unwrap().first_index > 120);
     w.block(async move { at_follower.with_token(token).range(None, get("/x/1")).await }).unwrap();
 }
+
+#[test]
+fn a_login_waits_until_a_restarted_member_is_ready() {
+    let w = World::new(1, 3);
+    let c = w.client.clone();
+    w.block(async move { set_up(&c).await }).unwrap();
+    (0..3).for_each(|i| w.cluster.crash(i));
+    w.cluster.restart(0);
+    let c = member_client(&w, 0);
+    let login = AuthenticateRequest { name: "alice".into(), password: "secret".into() };
+    let pending = w.sim.process("login").spawn(async move { c.authenticate(None, login).await });
+    w.run(Duration::from_secs(20));
+    w.cluster.restart(1);
+    w.block(pending).unwrap().unwrap();
+}
