@@ -5,9 +5,9 @@ use crate::admission::Verb;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
 use crate::lister::Lister;
-use crate::registry::{DeleteOptions, DeleteParams, UpdateParams, UpdatedObjectInfo};
+use crate::registry::{DeleteOptions, DeleteParams, UpdateParams, UpdatedObjectInfo, match_namespace};
 use crate::request::WriteOptions;
-use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason};
+use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason, aggregate};
 use apimachinery::field::{FieldError, Path};
 use apimachinery::meta;
 use apimachinery::time::Time;
@@ -37,7 +37,8 @@ pub async fn handle(call: &Call, scope: &Scope) -> Result<Option<Response>, ApiE
 pub(super) async fn subresource_body(call: &Call, scope: &Scope) -> Result<(Object, WriteOptions), ApiError> {
     let options = decode::create_options(call)?;
     let wanted = scope.subresource_gvk.clone().unwrap_or_else(|| scope.gvk.clone());
-    let body = decode::body(call, scope, &wanted, options.field_validation).await?;
+    let mut body = decode::body(call, scope, &wanted, options.field_validation).await?;
+    match_namespace(&scope.registry.info, &call.info.namespace, &mut body)?;
     Ok((body, options))
 }
 
@@ -88,13 +89,16 @@ fn set_scheduled(pod: &mut Pod, now: Time) {
 /// `ValidatePodBinding`
 fn binding_errors(binding: &Binding) -> Vec<FieldError> {
     let (node, path) = (binding.target().name(), Path::new("target.name"));
-    let mut out = match node {
-        "" => vec![FieldError::required(&path, "")],
-        _ => meta::is_dns1123_subdomain(node)
-            .into_iter()
-            .map(|m| FieldError::invalid(&path, node, m))
-            .collect(),
-    };
+    let (kind, mut out) = (binding.target().kind(), Vec::new());
+    let is_node = ["", "Node"].contains(&kind);
+    if !is_node {
+        out.push(FieldError::not_supported(&Path::new("target.kind"), kind, &["Node", "<empty>"]));
+    }
+    if node.is_empty() {
+        out.push(FieldError::required(&path, ""));
+    } else if is_node {
+        out.extend(meta::is_dns1123_subdomain(node).into_iter().map(|m| FieldError::invalid(&path, node, m)));
+    }
     let binding = binding.as_struct();
     out.extend(meta::validate_annotations(&binding.annotations(), &Path::new("metadata.annotations")));
     out.extend(meta::validate_labels(&binding.labels(), &Path::new("metadata.labels")));
@@ -108,9 +112,10 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     if binding.name() != name {
         return Err(ApiError::bad_request("name in URL does not match name in Binding object".to_string()));
     }
-    let errors: Vec<_> = binding_errors(binding).into_iter().map(StatusCause::from).collect();
+    let errors = binding_errors(binding);
     if !errors.is_empty() {
-        return Err(ApiError::invalid("", "Binding", name, &errors));
+        // Upstream does not turn these into a 422.
+        return Err(ApiError::raw(aggregate(errors)));
     }
     let attributes = call.attributes(scope, Verb::Create, name, options.dry_run);
     let mut displayed = body.clone();
