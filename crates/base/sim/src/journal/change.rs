@@ -56,6 +56,8 @@ pub struct TracedRequest {
     pub ctx: Ctx,
     /// Whether the writer sent it. If not, the server made the change in addition to the requested one.
     pub is_writers: bool,
+    /// Whether the change passed an update strategy. That tells an eviction's write of the status from its deletion.
+    pub is_update: bool,
 }
 
 /// A change of one key, or an attempt that lost a conflict.

@@ -20,7 +20,7 @@ use indexmap::IndexMap;
 use std::cell::Ref;
 use std::collections::VecDeque;
 use std::rc::Rc;
-use trace::{Modifies, Origin};
+use trace::{Attribute, Modifies, Origin, Stage, StrategyStep, find};
 
 /// Beyond this many changes, the oldest quarter is evicted.
 const MAX_CHANGES: usize = 60_000;
@@ -285,7 +285,10 @@ impl<'a> Journal<'a> {
         let request = ctx.and_then(|ctx| {
             recorder.inspect(ctx.trace, |t| {
                 let is_writers = t.writer.as_ref() == Some(&writer);
-                Rc::new(TracedRequest { request: t.request.clone(), ctx, is_writers })
+                let is_update = t.spans_of(Stage::Strategy).next_back().is_some_and(|span| {
+                    find!(span.attributes, Attribute::Strategy(StrategyStep::Update { .. }) => ()).is_some()
+                });
+                Rc::new(TracedRequest { request: t.request.clone(), ctx, is_writers, is_update })
             })
         });
         if let Some(command) = cause.command() {

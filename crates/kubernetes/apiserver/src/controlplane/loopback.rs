@@ -47,6 +47,7 @@ impl LoopbackClient {
         let params = UpdateParams {
             ctx: None,
             attributes: &a,
+            admit: true,
             subresource,
             allow_create: false,
             dry_run: false,

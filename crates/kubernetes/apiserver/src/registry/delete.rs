@@ -169,7 +169,7 @@ impl Registry {
         options: &DeleteOptions,
     ) -> Result<DeleteResult, ApiError> {
         let object = self.read_for_delete(params).await?;
-        self.check_preconditions(&object, options)?;
+        self.check_preconditions(&object, &options.preconditions)?;
         let change = |obj: &mut Object| self.apply_deletion_marks(obj, options);
         let (last, marking) = match change(&mut object.clone()) {
             Marking::Pending => return Ok(DeleteResult::kept(object)),
@@ -232,8 +232,8 @@ impl Registry {
         Ok(removed)
     }
 
-    fn check_preconditions(&self, obj: &Object, options: &DeleteOptions) -> Result<(), ApiError> {
-        let p = &options.preconditions;
+    /// Checks the preconditions of a deletion before it writes.
+    pub(crate) fn check_preconditions(&self, obj: &Object, p: &Preconditions) -> Result<(), ApiError> {
         let conflict = |detail: String| {
             ApiError::conflict(&self.info.hub.group, &self.info.hub.kind, obj.name(), &detail)
         };

@@ -26,6 +26,8 @@ pub trait UpdatedObjectInfo {
 pub struct UpdateParams<'a> {
     pub ctx: Option<Ctx>,
     pub attributes: &'a Attributes,
+    /// Whether validating admission checks the change. It does not for a step of a request that it has admitted.
+    pub admit: bool,
     pub subresource: &'a str,
     /// Whether a missing object is created.
     pub allow_create: bool,
@@ -231,7 +233,12 @@ impl Registry {
         strategy::canonicalize(&mut obj);
         drop(span);
         restore_timestamps(&mut obj, old);
-        hooks.admission.validate(params.ctx, params.attributes, Some(&obj), Some(old), params.warn).await?;
+        if params.admit {
+            hooks
+                .admission
+                .validate(params.ctx, params.attributes, Some(&obj), Some(old), params.warn)
+                .await?;
+        }
         Ok(obj)
     }
 }

@@ -3,7 +3,7 @@
 use crate::compare::printable;
 use protocol::explanation::changes::{Target, Verb, Write};
 use sim::Origin;
-use sim::journal::{Change, Effect, ObjectName, Subject};
+use sim::journal::{Change, Effect, ObjectName, Subject, TracedRequest};
 use trace::Request;
 
 /// The number of characters of a key that stand for it.
@@ -35,7 +35,7 @@ pub fn describe(change: &Change) -> Write {
         Effect::Delete => Verb::Deleted,
         Effect::Put { version: 1, .. } => Verb::Created,
         Effect::Put { .. } => match change.request.as_deref().filter(|traced| traced.is_writers) {
-            Some(traced) => update(&traced.request, &target.name),
+            Some(traced) => update(traced, &target.name),
             None => Verb::Updated,
         },
     };
@@ -43,10 +43,12 @@ pub fn describe(change: &Change) -> Write {
 }
 
 /// Returns what a request that stored another version of the object `name` asked for.
-fn update(request: &Request, name: &str) -> Verb {
+fn update(traced: &TracedRequest, name: &str) -> Verb {
+    let request = &traced.request;
     let Request::Http { method, .. } = request else { return Verb::Updated };
     let mut segments = request.path().rsplit('/');
     match (method.as_str(), segments.next(), segments.next() == Some(name)) {
+        ("POST", Some("eviction"), _) if traced.is_update => Verb::UpdatedStatus,
         ("DELETE", ..) | ("POST", Some("eviction"), _) => Verb::Marked,
         ("POST", Some("binding" | "bindings"), _) => Verb::Bound,
         (_, Some("status"), true) => Verb::UpdatedStatus,

@@ -189,6 +189,7 @@ pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
+        admit: true,
         subresource: &call.info.subresource,
         allow_create: call.info.subresource.is_empty(),
         dry_run: options.dry_run,

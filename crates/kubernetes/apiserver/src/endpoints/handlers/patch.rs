@@ -257,6 +257,7 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
+        admit: true,
         subresource: &call.info.subresource,
         allow_create: false,
         dry_run: options.dry_run,

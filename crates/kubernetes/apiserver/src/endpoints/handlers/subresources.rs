@@ -1,7 +1,7 @@
 //! Routes subresource requests, and implements `binding` and `eviction`.
 
 use super::{decode, scale};
-use crate::admission::Verb;
+use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
 use crate::lister::Lister;
@@ -13,6 +13,7 @@ use apimachinery::meta;
 use apimachinery::time::Time;
 use apimachinery::types::OrZero;
 use apimachinery::types::corev1::{Binding, Pod, PodCondition};
+use apimachinery::types::metav1;
 use apimachinery::types::policyv1::{Eviction, PodDisruptionBudget};
 use storage::{Object, Preconditions};
 use wire::http::Response;
@@ -68,19 +69,21 @@ impl UpdatedObjectInfo for Bind<'_> {
         pod.metadata_mut().labels_mut().extend(self.binding.metadata().labels());
         pod.spec_mut().set_node_name(self.binding.target().name());
         pod.metadata_mut().annotations_mut().extend(self.binding.metadata().annotations());
-        set_scheduled(&mut pod, Time::from_unix(self.call.deps.env.unix_seconds()));
+        set_condition(self.call, &mut pod, PodCondition::new().with_type("PodScheduled"));
         // A binding does not update managedFields.
         Ok(pod.into())
     }
 }
 
-/// Sets the PodScheduled condition.
-fn set_scheduled(pod: &mut Pod, now: Time) {
-    let new =
-        PodCondition::new().with_type("PodScheduled").with_status("True").with_last_transition_time(now);
+/// Makes a condition true. If it already is, it keeps its time (`UpdatePodCondition`).
+fn set_condition(call: &Call, pod: &mut Pod, condition: PodCondition) {
+    let now = Time::from_unix(call.deps.env.unix_seconds());
+    let new = condition.with_status("True").with_last_transition_time(now);
     let old = pod.status_mut().conditions_mut().iter_mut().find(|c| c.r#type() == new.r#type());
     match old {
-        Some(old) if old.status() == "True" => {}
+        Some(old) if old.status() == "True" => {
+            *old = new.with_last_transition_time(old.last_transition_time())
+        }
         Some(old) => *old = new,
         None => pod.status_mut().conditions_mut().push(new),
     }
@@ -123,6 +126,7 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
+        admit: true,
         subresource: "binding",
         allow_create: false,
         dry_run: options.dry_run,
@@ -141,8 +145,7 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         return Err(ApiError::bad_request("name in URL does not match name in Eviction object"));
     }
     let raw = eviction.downcast::<Eviction>().or_zero().delete_options().or_zero();
-    let mut delete = DeleteOptions::validate(raw)?;
-    delete.dry_run |= options.dry_run;
+    let dry_run = options.dry_run || !raw.dry_run().is_empty();
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     let stored = scope.registry.get(call.ctx, ns, name, "").await?;
     let pod = stored.downcast::<Pod>().or_zero();
@@ -172,15 +175,66 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
             return Err(e);
         }
     }
-    let attributes = call.attributes(scope, Verb::Create, name, delete.dry_run);
-    let params = DeleteParams {
-        hooks: &call.deps.hooks,
-        ctx: call.ctx,
-        attributes: Some(&attributes),
-        namespace: ns,
-        name,
-        warn: &|w| call.warn(w),
-    };
-    scope.registry.delete(&params, &delete).await?;
+    let attributes = call.attributes(scope, Verb::Create, name, dry_run);
+    call.deps.admission.validate(call.ctx, &attributes, Some(&eviction), None, &|w| call.warn(w)).await?;
+    add_condition_and_delete(call, scope, &attributes, raw).await?;
     response::status(call, output, 201, response::success().with_code(201)).await
+}
+
+/// Records in a Pod's status that it is being evicted.
+struct Disrupt<'a> {
+    call: &'a Call,
+    scope: &'a Scope,
+    preconditions: Preconditions,
+}
+
+impl UpdatedObjectInfo for Disrupt<'_> {
+    async fn updated_object(&mut self, existing: Option<&Object>, _attempt: u32) -> Result<Object, ApiError> {
+        let old = existing.ok_or_else(|| ApiError::not_found("", "pods", &self.call.info.name))?;
+        self.scope.registry.check_preconditions(old, &self.preconditions)?;
+        let mut pod = old.downcast::<Pod>().or_zero().clone();
+        let condition = PodCondition::new()
+            .with_type("DisruptionTarget")
+            .with_reason("EvictionByEvictionAPI")
+            .with_message("Eviction API: evicting");
+        set_condition(self.call, &mut pod, condition);
+        Ok(pod.into())
+    }
+}
+
+/// Makes the two writes of an eviction, which are not admitted again. The first remains if the second fails.
+///
+/// Upstream: `addConditionAndDeletePod`.
+async fn add_condition_and_delete(
+    call: &Call,
+    scope: &Scope,
+    attributes: &Attributes,
+    given: &metav1::DeleteOptions,
+) -> Result<(), ApiError> {
+    let (hooks, namespace, name) = (&call.deps.hooks, call.info.namespace.as_str(), call.info.name.as_str());
+    let mut written = None;
+    if !attributes.dry_run {
+        let params = UpdateParams {
+            ctx: call.ctx,
+            attributes,
+            admit: false,
+            subresource: "status",
+            allow_create: false,
+            dry_run: false,
+            preconditions: Preconditions::default(),
+            warn: &|w| call.warn(w),
+        };
+        let wanted = given.preconditions().or_zero();
+        let preconditions =
+            Preconditions::new(wanted.uid().unwrap_or(""), wanted.resource_version().unwrap_or(""));
+        let mut new = Disrupt { call, scope, preconditions };
+        written = Some(scope.registry.update(hooks, &params, namespace, name, &mut new).await?.object);
+    }
+    let mut options = DeleteOptions::validate(given)?;
+    options.dry_run = attributes.dry_run;
+    if let (Some(version), Some(pod)) = (&mut options.preconditions.resource_version, written) {
+        pod.resource_version_text().clone_into(version);
+    }
+    let params = DeleteParams { hooks, ctx: call.ctx, attributes: None, namespace, name, warn: &|_| () };
+    scope.registry.delete_generic(&params, &options).await.map(drop)
 }

@@ -108,6 +108,7 @@ pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
+        admit: true,
         subresource: &call.info.subresource,
         allow_create: scope.registry.crd.is_none()
             && crate::registry::strategy::allow_create_on_update(&scope.registry.info),
