@@ -113,16 +113,25 @@ impl Apply<'_> {
     /// Merges the manifest into the current object and updates its managedFields.
     fn merged(&self, existing: Option<&Object>) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
-        check_manifest(self.manifest, scope)?;
+        check_kind(self.manifest, scope)?;
+        // Upstream gives the Scale of a custom resource to that resource's converter, which rejects it.
+        let is_custom_scale = scope.registry.crd.is_some() && scope.definition().is_none();
+        let unconvertible = || format!("request to convert CR to an invalid group/version: {SCALE_VERSION}");
+        if is_custom_scale && existing.is_some_and(|scale| scale.metadata().managed_fields().is_empty()) {
+            return Err(ApiError::raw(format!(
+                "failed to create manager for existing fields: failed to convert live object (/; {SCALE_VERSION}, \
+                 Kind=Scale) to proper version: {}",
+                unconvertible()
+            )));
+        }
+        if self.manifest.at("metadata.managedFields").is_some_and(|m| !m.is_null()) {
+            return Err(ApiError::bad_request("metadata.managedFields must be nil"));
+        }
         let version = call.info.group_version();
         let manager = FieldManager::new(&scope.registry, &version, &call.info.subresource);
         let (json, entries) = manager.apply(&scope.gvk, existing, self.manifest, self.options)?;
-        if scope.registry.crd.is_some() && scope.definition().is_none() && has_changed(existing, &json) {
-            // Upstream gives the result to the converter of the custom resource.
-            return Err(conversion_failed(
-                &json,
-                &format!("request to convert CR to an invalid group/version: {SCALE_VERSION}"),
-            ));
+        if is_custom_scale && has_changed(existing, &json) {
+            return Err(conversion_failed(&json, &unconvertible()));
         }
         let (validation, duplicates) = (self.options.field_validation, strict::in_yaml(&call.req.body));
         if let (FieldValidation::Strict, Some(text)) = (validation, duplicates.first()) {
@@ -167,15 +176,12 @@ fn manifest(call: &Call) -> Result<Json, ApiError> {
     })
 }
 
-/// Checks that a manifest has the request's kind, and no managedFields.
-fn check_manifest(json: &Json, scope: &Scope) -> Result<(), ApiError> {
+/// Checks that a manifest has the request's kind.
+fn check_kind(json: &Json, scope: &Scope) -> Result<(), ApiError> {
     let found = Gvk::of_json(json);
     if found != scope.gvk {
         let kind = format!("{}/{}, Kind={}", found.group, found.version, found.kind);
         return Err(ApiError::bad_request(format!("invalid object type: {kind}")));
-    }
-    if json.at("metadata.managedFields").is_some_and(|m| !m.is_null()) {
-        return Err(ApiError::bad_request("metadata.managedFields must be nil"));
     }
     Ok(())
 }
