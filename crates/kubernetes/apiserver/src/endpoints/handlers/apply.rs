@@ -47,7 +47,7 @@ impl UpdatedObjectInfo for Apply<'_> {
             Err(e) => span.record(|| Attribute::Rejected(e.message.clone())),
         }
         drop(span);
-        let mut obj = self.with_defaults(obj?).await?;
+        let mut obj = self.with_defaults(existing, obj?).await?;
         match_namespace(&scope.registry.info, &call.info.namespace, &mut obj)?;
         check_name(&obj, &call.info.name)?;
         dedup_owner_references(&mut obj);
@@ -63,15 +63,18 @@ impl UpdatedObjectInfo for Apply<'_> {
 }
 
 impl Apply<'_> {
-    /// Runs the defaulting stage. Unlike that of other requests, it does not prune a custom resource.
-    async fn with_defaults(&self, mut obj: Object) -> Result<Object, ApiError> {
+    /// Runs the defaulting stage. Unlike that of other requests, it does not prune a custom resource. Nor does it
+    /// default one that the apply has not changed, which may be stored in a version with other defaults.
+    async fn with_defaults(&self, existing: Option<&Object>, mut obj: Object) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
         let Some(crd) = scope.definition() else {
             return decode::defaults(call, scope, &scope.gvk, obj).await;
         };
         let span = call.deps.env.stage(call.ctx, Stage::Default).await;
         span.record_input_object(&obj);
-        if let Object::Custom(json) = &mut obj {
+        if let Object::Custom(json) = &mut obj
+            && has_changed(existing, json)
+        {
             crd.default_applied(&scope.gvk.version, json);
         }
         span.record_output_object(&obj);
@@ -153,11 +156,13 @@ impl Apply<'_> {
     }
 }
 
-/// Returns whether the result of an apply, which has no managedFields yet, differs from the current object.
+/// Returns whether the result of an apply differs from the current object, apart from managedFields.
 fn has_changed(existing: Option<&Object>, merged: &Json) -> bool {
-    let mut current = existing.map(Object::to_json).unwrap_or_default();
-    current.remove_at("metadata.managedFields");
-    current != *merged
+    let content = |mut json: Json| {
+        json.remove_at("metadata.managedFields");
+        json
+    };
+    existing.is_none_or(|current| content(current.to_json()) != content(merged.clone()))
 }
 
 /// Builds the 500 for the result of an apply that cannot be converted to its kind.
