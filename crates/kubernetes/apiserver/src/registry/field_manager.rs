@@ -230,9 +230,13 @@ impl Versions for FieldManager<'_> {
         shape.unwrap_or(Shape::Deduced)
     }
 
-    /// Except for `/status`, a custom resource has reset fields only in the request's version.
-    fn reset_fields(&self, _: &str) -> Set {
-        if self.crd.is_some() && self.subresource != "status" { Set::default() } else { self.reset() }
+    /// A custom resource has reset fields in another version only for `/status`, and only if that version has the
+    /// subresource and is served or stored (`getStatusResetFields`).
+    fn reset_fields(&self, api_version: &str) -> Set {
+        let Some(crd) = self.crd else { return self.reset() };
+        let version = crd.version(&self.kind_in(api_version).version);
+        let has_status = version.is_some_and(|v| v.status && (v.served || v.storage));
+        if self.subresource == "status" && has_status { self.reset() } else { Set::default() }
     }
 }
 
