@@ -66,24 +66,30 @@ func compareKind(t *testing.T, sides [2]*kubeSide, r resource) {
 	k.startWatch(t.Context(), request{verb: "watch", method: "GET", path: collection, query: map[string]string{
 		"watch": "true", "allowWatchBookmarks": "true", "fieldSelector": "metadata.name=none",
 	}})
-	for _, next := range []request{
+	var selections []request
+	for _, label := range allFieldLabels {
+		selector := map[string]string{"fieldSelector": "metadata.name=" + stub.Name + "," + label + "!="}
+		selections = append(selections, request{verb: "list by a field", method: "GET", path: collection, query: selector})
+	}
+	for _, next := range slices.Concat([]request{
 		{verb: "update of a missing object", method: "PUT", path: path, body: merge(manifest, `{"metadata":{"uid":"another"}}`)},
 		{verb: "update of a missing object", method: "PUT", path: path, body: manifest},
 		{verb: "delete", method: "DELETE", path: path},
 		{verb: "dry run", method: "POST", path: collection, query: dryRun, body: merge(manifest, `{"metadata":{"generation":7}}`)},
 		{verb: "create", method: "POST", path: collection, body: manifest},
+	}, selections, []request{
 		{verb: "unchanged update", method: "PUT", path: path, body: manifest, edit: "{}"},
 		{verb: "update without a version", method: "PUT", path: path, body: manifest, edit: `{"metadata":{"resourceVersion":null}}`},
 		{verb: "patch status", method: "PATCH", path: path + "/status", patchType: types.MergePatchType, body: `{"metadata":{"labels":{"a":"b"}}}`},
 		{verb: "delete", method: "DELETE", path: path},
-	} {
+	}) {
 		s.send(next.verb, next.String(), func(ctx context.Context, side int) result {
 			response, body := sides[side].fetch(ctx, next)
 			if r.kind == "CustomResourceDefinition" && next.verb == "create" {
 				// Upstream starts a watch cache on first use. The cleanup after a delete would race with that.
 				sides[side].awaitPath(t, "/apis/webconsole2.operator.openshift.io/v1alpha1/openshiftwebconsoleconfigs")
 			}
-			if slices.Contains(controlledKinds, r.kind) {
+			if slices.Contains(controlledKinds, r.kind) && next.method != "GET" {
 				time.Sleep(time.Second) // Nothing signals that a controller has no more to write.
 			}
 			return sides[side].describe(ctx, response, body)

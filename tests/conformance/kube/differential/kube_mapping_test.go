@@ -38,7 +38,8 @@ var (
 	tokenPattern   = regexp.MustCompile(`("continue":")([\w-]+)`)
 	objectRevision = regexp.MustCompile(`("uid":"[^"]*","resourceVersion":")(\d+)`)
 	customRevision = regexp.MustCompile(`("namespace":"[^"]*",(?:"ownerReferences":[^\]]*\],)?"resourceVersion":")(\d+)`)
-	otherRevision  = regexp.MustCompile(`(resourceVersion\\?":\\?"|resourceVersion:|rv:|ResourceVersion in [a-z ]+(?:\(|: )|current: |version: 1 \(|modRevision=)(\d+)`)
+	otherRevision  = regexp.MustCompile(`(resourceVersion\\?":\\?"|resourceVersion:|rv:|ResourceVersion in [a-z ]+(?:\(|: )|current: |old resource version: |modRevision=)(\d+)`)
+	oldestRevision = regexp.MustCompile(`(too old resource version: \d+ \()(\d+)`)
 	// Upstream collects the conflicts of an apply from a map. Its message has them sorted.
 	conflictCauses = regexp.MustCompile(`("causes":\[\{)("reason":"FieldManagerConflict".*"field":"(?:[^"\\]|\\.)*")`)
 	// Without a watch cache, upstream draws this delay from 1 to 3.
@@ -105,8 +106,9 @@ func (m *mapping) normalize(text string) string {
 		m.token = token
 		return strings.ReplaceAll(string(must(base64.RawURLEncoding.DecodeString(token))), `"`, "")
 	})
-	for _, pattern := range []*regexp.Regexp{objectRevision, customRevision, otherRevision} {
-		text = replace(text, pattern, func(revision string) string { return m.revision(revision, pattern != otherRevision) })
+	for _, pattern := range []*regexp.Regexp{objectRevision, customRevision, oldestRevision, otherRevision} {
+		exact := pattern == objectRevision || pattern == customRevision
+		text = replace(text, pattern, func(revision string) string { return m.revision(revision, exact) })
 	}
 	text = replace(text, uidPattern, m.uid)
 	text = replace(text, timePattern, relativeTime)

@@ -19,6 +19,8 @@ type request struct {
 	query              map[string]string // Empty values are not sent.
 	patchType          types.PatchType
 	body               string
+	protobuf           bool // whether the body is converted before it is sent
+	accept             string
 	// If set, this merge patch is applied to the current object to make the body, or to `body` if there is no object.
 	edit string
 }
@@ -37,6 +39,12 @@ func (r request) String() string {
 	body := r.body
 	if r.edit != "" {
 		body = "the current object with " + r.edit
+	}
+	if r.protobuf {
+		body += " as protobuf"
+	}
+	if r.accept != "" {
+		body += " accepting " + r.accept
 	}
 	target := must(url.QueryUnescape(r.url(strings.Clone)))
 	return strings.Join(strings.Fields(fmt.Sprintln(r.method, target, r.patchType, body)), " ")
@@ -123,6 +131,26 @@ func (g *kubeGenerator) changes(status bool, preconditionsOneIn int) string {
 	return patch
 }
 
+// vary draws what any request can have: protobuf, and a parameter that may be meant for another verb.
+func (g *kubeGenerator) vary(r request) request {
+	hasBuiltInBody := r.method == "DELETE" || r.body != "" && r.patchType == "" && (g.kind != "Widget" || r.verb == "update scale")
+	r.protobuf, r.accept = hasBuiltInBody && oneIn(g.T, 4), sometimes(g.T, 4, acceptProtobuf)
+	if r.protobuf && r.method == "DELETE" {
+		r.body = merge(r.body, object(map[string]any{"kind": "DeleteOptions", "apiVersion": choose(g.T, "v1", "apps/v1")}))
+	}
+	if oneIn(g.T, 8) {
+		parameters := slices.Concat(readParameters, writeParameters)
+		if r.verb == "watch" || strings.HasPrefix(r.verb, "list") {
+			parameters = writeParameters
+		}
+		name, value, _ := strings.Cut(choose(g.T, parameters...), "=")
+		query := map[string]string{}
+		maps.Copy(query, r.query)
+		r.query, query[name] = query, value
+	}
+	return r
+}
+
 func (g *kubeGenerator) writeOptions() map[string]string {
 	return map[string]string{"dryRun": sometimes(g.T, 8, "All"), "fieldManager": sometimes(g.T, 2, "a", "b")}
 }
@@ -130,6 +158,9 @@ func (g *kubeGenerator) writeOptions() map[string]string {
 func (g *kubeGenerator) create() request {
 	g.pick(false)
 	body := merge(g.manifest(g.namespace, g.name), g.changes(false, 16))
+	if g.kind == "Pod" && oneIn(g.T, 2) {
+		body = merge(body, `{"spec":{"nodeName":null}}`) // so that it can be bound
+	}
 	return request{verb: "create", method: "POST", path: g.path(g.namespace, ""), query: g.writeOptions(), body: body}
 }
 
@@ -196,13 +227,17 @@ func (g *kubeGenerator) apply() request {
 
 func (g *kubeGenerator) delete() request {
 	g.pick(true)
-	return request{verb: "delete", method: "DELETE", path: g.path(g.namespace, g.name), body: object(map[string]any{
+	return request{verb: "delete", method: "DELETE", path: g.path(g.namespace, g.name), body: g.deleteOptions(g.preconditions(4))}
+}
+
+func (g *kubeGenerator) deleteOptions(preconditions map[string]any) string {
+	return object(map[string]any{
 		"dryRun":             sometimes[any](g.T, 8, []string{"All"}),
 		"gracePeriodSeconds": sometimes[any](g.T, 2, 0, 3600, 10800, -1),
 		"propagationPolicy":  sometimes(g.T, 2, "Background", "Foreground", "Orphan"),
 		"orphanDependents":   sometimes[any](g.T, 16, false, true),
-		"preconditions":      json.RawMessage(object(g.preconditions(4))),
-	})}
+		"preconditions":      json.RawMessage(object(preconditions)),
+	})
 }
 
 func (g *kubeGenerator) deleteCollection() request {
@@ -235,6 +270,9 @@ func (g *kubeGenerator) get() request {
 func (g *kubeGenerator) collection(verb string) request {
 	namespace := choose(g.T, namespaces[0], "")
 	fields := sometimes(g.T, 2, append([]string{"metadata.name=" + names[0], "metadata.name!=" + names[1]}, g.selectors...)...)
+	if oneIn(g.T, 4) {
+		fields = g.anyFieldLabel() + "!=none"
+	}
 	if namespace == "" && !g.clusterScoped {
 		// The servers keep ConfigMaps and Leases of their own in kube-system.
 		scopes := []string{"metadata.namespace!=kube-system", "metadata.namespace=" + namespaces[0]}
@@ -248,6 +286,14 @@ func (g *kubeGenerator) collection(verb string) request {
 		"labelSelector":   sometimes(g.T, 2, "tier=a", "tier!=b", "tier", "tier in (a,b)", "!other"),
 		"resourceVersion": g.readVersion(),
 	}}
+}
+
+// anyFieldLabel draws a label of another version or another kind, or one of the resource's own.
+func (g *kubeGenerator) anyFieldLabel() string {
+	if labels := fieldLabels(g.versions...); labels != nil && oneIn(g.T, 2) {
+		return choose(g.T, labels...)
+	}
+	return choose(g.T, allFieldLabels...)
 }
 
 func (g *kubeGenerator) list() request {

@@ -2,6 +2,7 @@ package differential
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -86,9 +87,13 @@ var families = []family{
 		},
 		statusEdits: []string{
 			`{"status":{"phase":"Running"}}`, `{"status":{"phase":"Succeeded"}}`, `{"status":{"podIP":"10.0.0.1"}}`,
-			`{"status":{"conditions":[{"type":"Ready","status":"True"}]}}`,
+			`{"status":{"conditions":[{"type":"Ready","status":"True"}]}}`, `{"status":{"nominatedNodeName":"n2"}}`,
 		},
-		selectors: []string{"spec.nodeName=n1", "status.phase=Pending", "status.phase!=Succeeded", "status.podIP="},
+		selectors: []string{
+			"spec.nodeName=n1", "status.phase=Pending", "status.phase!=Succeeded", "status.podIP=", "status.podIPs=", "spec.host=n1",
+			"spec.restartPolicy=Always", "spec.schedulerName=default-scheduler", "spec.serviceAccountName=", "spec.hostNetwork=false",
+			"status.nominatedNodeName=",
+		},
 	}}},
 	{"/registry/example.com/widgets/", []resource{widget("v1"), widget("v2")}},
 	{"/registry/deployments/", []resource{{
@@ -115,12 +120,12 @@ var families = []family{
 		apiVersion: "v1", plural: "events", kind: "Event",
 		base:      merge(eventBase, `{"involvedObject":{"kind":"Pod","name":"p","namespace":"NAMESPACE"},"reportingComponent":"c"}`),
 		edits:     []string{eventSeries, `{"message":"m"}`, `{"count":2}`, `{"reason":"Other"}`},
-		selectors: []string{"reason=Started", "involvedObject.name=p", "source=c"},
+		selectors: eventSelectors("involvedObject", "source=c", "reportingComponent=c"),
 	}, {
 		apiVersion: "events.k8s.io/v1", plural: "events", kind: "Event",
 		base:      merge(eventBase, `{"regarding":{"kind":"Pod","name":"p","namespace":"NAMESPACE"},"reportingController":"c"}`),
 		edits:     []string{eventSeries, `{"series":null}`, `{"note":"n"}`},
-		selectors: []string{"reason=Started", "regarding.name=p", "reportingController=c"},
+		selectors: eventSelectors("regarding", "reportingController=c"),
 	}}},
 	{"/registry/persistentvolumeclaims/", []resource{{
 		apiVersion: "v1", plural: "persistentvolumeclaims", kind: "PersistentVolumeClaim",
@@ -138,34 +143,47 @@ const (
 	eventSeries = `{"series":{"count":2,"lastObservedTime":"2001-02-03T04:05:07.000000Z"}}`
 )
 
+// eventSelectors adds the selectors of both API groups, which have different names for the object of an Event.
+func eventSelectors(object string, selectors ...string) []string {
+	for _, term := range []string{"name=p", "kind=Pod", "namespace=" + namespaces[0], "uid=", "apiVersion=", "resourceVersion=", "fieldPath="} {
+		selectors = append(selectors, object+"."+term)
+	}
+	return append(selectors, "reason=Started", "type=Normal")
+}
+
+// fieldLabels returns the labels that the selectors of these resources use.
+func fieldLabels(resources ...resource) (labels []string) {
+	for _, r := range resources {
+		for _, selector := range r.selectors {
+			labels = append(labels, selector[:strings.IndexAny(selector, "!=")])
+		}
+	}
+	return labels
+}
+
+// allFieldLabels has each label that some kind supports, except for metadata.name.
+var allFieldLabels = func() []string {
+	labels := []string{
+		"metadata.namespace", "spec.unschedulable", "status.replicas", "status.successful", "spec.clusterIP", "spec.type",
+		"spec.signerName", "spec.podName", "spec.driver", "spec.pool.name", "spec.size",
+	}
+	for _, f := range families {
+		labels = append(labels, fieldLabels(f.versions...)...)
+	}
+	return slices.Compact(slices.Sorted(slices.Values(labels)))
+}()
+
 func widget(version string) resource {
 	return resource{
 		apiVersion: "example.com/" + version, plural: "widgets", kind: "Widget", base: `{"spec":{"color":"red"}}`,
 		edits: []string{
 			`{"spec":{"color":"blue"}}`, `{"spec":{"size":2}}`, `{"spec":{"size":null}}`, `{"spec":{"parts":[{"name":"p","count":1}]}}`,
 			`{"spec":{"parts":[{"name":"q"},{"name":"p"}]}}`, `{"spec":{"unknown":1}}`,
-			`{"spec":{"free":{"a":[1.5,"<"]}}}`, `{"spec":null}`,
+			`{"spec":{"free":{"a":[1.5,"<"]}}}`, `{"spec":{"replicas":3}}`, `{"spec":{"size":"large"}}`, `{"spec":null}`,
 		},
-		statusEdits: []string{`{"status":{"ready":true}}`, `{"status":{"ready":false}}`, `{"status":null}`},
+		statusEdits: []string{`{"status":{"ready":true}}`, `{"status":{"ready":false}}`, `{"status":{"replicas":2}}`, `{"status":null}`},
 		selectors:   []string{"spec.color=red"},
 	}
-}
-
-// widgetDefinition returns a CustomResourceDefinition that stores v1. Its versions have different defaults.
-func widgetDefinition() string {
-	const version = `{"name":"v%d","served":true,"storage":%t,"subresources":{"status":{}},
-		"selectableFields":[{"jsonPath":".spec.color"}%s],
-		"schema":{"openAPIV3Schema":{"type":"object","properties":{
-			"status":{"type":"object","properties":{"ready":{"type":"boolean"}}},
-			"spec":{"type":"object","properties":{
-				"color":{"type":"string"},
-				"size":{"type":"integer","default":%[1]d},
-				"free":{"type":"object","x-kubernetes-preserve-unknown-fields":true},
-				"parts":{"type":"array","x-kubernetes-list-type":"map","x-kubernetes-list-map-keys":["name"],"items":
-					{"type":"object","required":["name"],"properties":{"name":{"type":"string"},"count":{"type":"integer"}}}}}}}}}}`
-	return fmt.Sprintf(`{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"widgets.example.com"},
-		"spec":{"group":"example.com","scope":"Namespaced","names":{"plural":"widgets","kind":"Widget"},"versions":[%s,%s]}}`,
-		fmt.Sprintf(version, 1, true, ""), fmt.Sprintf(version, 2, false, `,{"jsonPath":".spec.size"}`))
 }
 
 // metadataEdits are values of `metadata` in a merge patch.
@@ -190,3 +208,15 @@ var jsonPatchOperations = []string{
 	`{"op":"remove","path":"/metadata/finalizers/0"}`, `{"op":"add","path":"/metadata/finalizers/-","value":"example.com/y"}`,
 	`{"op":"remove","path":"/metadata/resourceVersion"}`, `{"op":"remove","path":"/metadata/uid"}`,
 }
+
+// Query parameters, which also go to requests that have no use for them.
+var (
+	readParameters = []string{
+		"watch=1", "limit=1", "labelSelector=tier=b", "fieldSelector=metadata.name=t-b", "resourceVersion=x", "resourceVersionMatch=Exact",
+		"continue=x", "sendInitialEvents=true", "limit=x", "labelSelector==", "fieldSelector=x", "timeoutSeconds=x",
+	}
+	writeParameters = []string{
+		"dryRun=All", "force=true", "fieldManager=c", "gracePeriodSeconds=0", "propagationPolicy=Orphan", "fieldValidation=Strict",
+		"dryRun=x", "gracePeriodSeconds=x", "propagationPolicy=x", "fieldValidation=x",
+	}
+)

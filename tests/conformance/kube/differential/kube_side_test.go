@@ -7,7 +7,6 @@ import (
 	"crypto/aes"
 	"encoding/json"
 	"fmt"
-	"io"
 	"net/http"
 	"regexp"
 	"strings"
@@ -15,19 +14,17 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
-	apiextensionsv1beta1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1beta1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/serializer/protobuf"
 	"k8s.io/apiserver/pkg/storage/value"
 	aestransformer "k8s.io/apiserver/pkg/storage/value/encrypt/aes"
-	"k8s.io/client-go/kubernetes/scheme"
 )
 
 // kubeSide sends requests to one API server, and follows what it writes to etcd.
 type kubeSide struct {
 	*servers
 	mapping
-	stored map[string]storedObject // by key
+	stored           map[string]storedObject // by key
+	definitionEdited bool
 
 	history  stream // a watch of all keys
 	events   pb.Watch_WatchClient
@@ -42,9 +39,9 @@ type storedObject struct {
 	withoutTimes  string           // with managedFields in their stored order
 }
 
-// backgroundKey matches what an API server writes on timers of its own, and the APIService of the
-// CustomResourceDefinition stub, whose controller races with those of the definition.
-var backgroundKey = regexp.MustCompile(`^/registry/(masterleases|peerserverleases|ranges|[a-z]+/kube-system)/|/apiservices/.*webconsole`)
+// backgroundKey matches what an API server writes on timers of its own, and what its controllers write in a race: the
+// APIServices of custom resources, and the definition of widgets.
+var backgroundKey = regexp.MustCompile(`^/registry/(masterleases|peerserverleases|ranges|[a-z]+/kube-system)/|/apiservices/.*(webconsole|example\.com)|/widgets\.example\.com$`)
 
 func startKube(t *testing.T, c configuration) (sides [2]*kubeSide) {
 	for side := range sides {
@@ -52,7 +49,7 @@ func startKube(t *testing.T, c configuration) (sides [2]*kubeSide) {
 		for _, name := range namespaces {
 			k.setUp(t.Context(), namespaceResource.path("", ""), namespaceResource.identity(name))
 		}
-		k.setUp(t.Context(), "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", widgetDefinition())
+		k.setUp(t.Context(), definitionsPath, widgetDefinition())
 		for _, version := range []string{"v1", "v2"} {
 			k.awaitPath(t, widget(version).path("", ""))
 			k.awaitPath(t, "/apis/apiregistration.k8s.io/v1/apiservices/"+version+".example.com")
@@ -85,8 +82,15 @@ func (k *kubeSide) begin(ctx, parent context.Context, first int64) {
 }
 
 func (k *kubeSide) open(ctx context.Context, r request, resolve func(string) string) *http.Response {
-	req := must(http.NewRequestWithContext(ctx, r.method, k.url+r.url(resolve), strings.NewReader(resolve(r.body))))
-	req.Header.Set("Content-Type", cmp.Or(string(r.patchType), "application/json"))
+	body, contentType := resolve(r.body), cmp.Or(string(r.patchType), runtime.ContentTypeJSON)
+	if r.protobuf {
+		body, contentType = toProtobuf(body), runtime.ContentTypeProtobuf
+	}
+	req := must(http.NewRequestWithContext(ctx, r.method, k.url+r.url(resolve), strings.NewReader(body)))
+	req.Header.Set("Content-Type", contentType)
+	if r.accept != "" {
+		req.Header.Set("Accept", r.accept)
+	}
 	return must(k.http.Do(req))
 }
 
@@ -99,7 +103,7 @@ func (k *kubeSide) fetch(ctx context.Context, r request) (*http.Response, string
 	}
 	response := k.open(ctx, r, k.resolve)
 	defer response.Body.Close()
-	return response, string(must(io.ReadAll(response.Body)))
+	return response, readBody(response)
 }
 
 // describe returns the result of a request other than a watch.
@@ -143,15 +147,9 @@ func (k *kubeSide) readWrites(ctx context.Context) (r result) {
 	return r
 }
 
-var (
-	serializer  = protobuf.NewSerializer(scheme.Scheme, scheme.Scheme)
-	transformer = must(aestransformer.NewGCMTransformer(must(aes.NewCipher([]byte(encryptionKey)))))
-)
+var transformer = must(aestransformer.NewGCMTransformer(must(aes.NewCipher([]byte(encryptionKey)))))
 
-func init() { check(apiextensionsv1beta1.AddToScheme(scheme.Scheme)) }
-
-// decodeValue describes how a value is stored, and returns it as JSON. Upstream's encoder must reproduce protobuf
-// byte for byte, so equal results mean equal bytes.
+// decodeValue describes how a value is stored, and returns it as JSON.
 func decodeValue(kv *mvccpb.KeyValue) (format, text string) {
 	data, encrypted := bytes.CutPrefix(kv.Value, []byte(encryptionPrefix))
 	if encrypted {
@@ -163,9 +161,5 @@ func decodeValue(kv *mvccpb.KeyValue) (format, text string) {
 	if json.Valid(data) {
 		return format, string(data)
 	}
-	decoded := must(runtime.Decode(serializer, data))
-	if again := must(runtime.Encode(serializer, decoded)); !bytes.Equal(again, data) {
-		panic(fmt.Errorf("%s is stored as\n%q, which upstream encodes as\n%q", kv.Key, data, again))
-	}
-	return format + "protobuf ", string(must(json.Marshal(decoded)))
+	return format + "protobuf ", fromProtobuf(data)
 }

@@ -1,7 +1,6 @@
 package differential
 
 import (
-	"bufio"
 	"context"
 	"fmt"
 	"io"
@@ -22,6 +21,7 @@ func TestKubernetes(t *testing.T) {
 			explore(t, "Kubernetes", (*requests+2)/3, func(t *rapid.T, s *sequence) {
 				k := &kubeSequence{sequence: s, sides: sides, family: choose(t, families...)}
 				k.cached = c.watchCache && k.versions[0].kind != "Event"
+				k.usesSubresources, k.editsDefinition = oneIn(t, 2), k.versions[0].kind == "Widget" && oneIn(t, 2)
 				k.reset(t.Context())
 				repeat(t, s, k.step)
 				k.finishWatches()
@@ -40,6 +40,9 @@ type kubeSequence struct {
 	sentinels [2][]byte // a stored value of the first object, which every watch selects
 	watches   []*kubeWatch
 	paged     request // the latest list that returned a continue token
+
+	// Only some sequences do these, so that the others reach deep states without them.
+	usesSubresources, editsDefinition bool
 }
 
 func (k *kubeSequence) sentinelKey() []byte { return []byte(k.key(namespaces[0], names[0])) }
@@ -51,6 +54,7 @@ func (k *kubeSequence) reset(parent context.Context) {
 		for _, namespace := range namespaces {
 			must(s.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: []byte(k.key(namespace, names[0])), RangeEnd: []byte(k.key(namespace, "u"))}))
 		}
+		s.restoreDefinition(ctx)
 		created := s.setUp(ctx, r.path(namespaces[0], ""), r.manifest(namespaces[0], names[0]))
 		deleted := must(s.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: k.sentinelKey(), PrevKv: true}))
 		k.sentinels[side] = deleted.PrevKvs[0].Value
@@ -80,12 +84,16 @@ func (k *kubeSequence) step(t *rapid.T) {
 	switch {
 	case oneIn(t, 64):
 		k.compact(g)
+	case k.editsDefinition && oneIn(t, 8):
+		k.editDefinition(definitionEdit(t))
 	case oneIn(t, 32):
-		k.request(g.deleteCollection())
+		k.request(g.vary(g.deleteCollection()))
 	case oneIn(t, 16):
-		k.startWatch(t.Context(), g.watch())
+		k.startWatch(t.Context(), g.vary(g.watch()))
+	case k.usesSubresources && g.subresources() != nil && oneIn(t, 4):
+		k.request(g.vary(choose(t, g.subresources()...)()))
 	default:
-		k.request(choose(t, g.create, g.update, g.apply, g.delete, g.list, g.mergePatch, nextPage, g.strategicPatch, g.jsonPatch, g.get, g.apply)())
+		k.request(g.vary(choose(t, g.create, g.update, g.apply, g.delete, g.list, g.mergePatch, nextPage, g.strategicPatch, g.jsonPatch, g.get, g.apply)()))
 	}
 }
 
@@ -119,7 +127,7 @@ func (k *kubeSequence) compact(g *kubeGenerator) {
 type kubeWatch struct {
 	stream
 	request request
-	events  [2]*bufio.Reader
+	events  [2]eventReader
 }
 
 const initialEventsEnd = `"k8s.io/initial-events-end"`
@@ -130,9 +138,11 @@ func (k *kubeSequence) startWatch(parent context.Context, r request) {
 		s := k.sides[side]
 		w.within(ctx, func() {
 			response := s.open(w, r, s.resolveWatchStart)
-			w.events[side] = bufio.NewReader(response.Body)
+			w.events[side] = newEventReader(response)
 			out = result{status: fmt.Sprint(response.StatusCode), response: headers(response)}
-			if response.StatusCode != http.StatusOK || r.hasInitialEvents() && (future || r.query["allowWatchBookmarks"] != "") {
+			if response.StatusCode != http.StatusOK {
+				out.response += s.normalize(readBody(response))
+			} else if r.hasInitialEvents() && (future || r.query["allowWatchBookmarks"] != "") {
 				out.response += s.readEvents(w.events[side], initialEventsEnd)
 			}
 		})
@@ -144,9 +154,9 @@ func (k *kubeSequence) startWatch(parent context.Context, r request) {
 }
 
 // readEvents reads up to the event that contains `last`, or to the end. It skips the bookmarks that a timer sends.
-func (k *kubeSide) readEvents(events *bufio.Reader, last string) (text string) {
+func (k *kubeSide) readEvents(next eventReader, last string) (text string) {
 	for {
-		line, err := events.ReadString('\n')
+		line, err := next()
 		if err == io.EOF {
 			return text + line + "end of the response"
 		}
