@@ -10,6 +10,7 @@ use crate::request::WriteOptions;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason, aggregate};
 use apimachinery::field::{FieldError, Path};
 use apimachinery::meta;
+use apimachinery::selector::labels::Selector;
 use apimachinery::time::Time;
 use apimachinery::types::OrZero;
 use apimachinery::types::corev1::{Binding, Pod, PodCondition};
@@ -153,8 +154,8 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let exempt = pod.is_terminating() || ["Pending", "Succeeded", "Failed"].contains(&pod.status().phase());
     for pdb in call.deps.registries.list("policy", "poddisruptionbudgets", ns) {
         let Some(pdb) = pdb.downcast::<PodDisruptionBudget>() else { continue };
-        let wanted = pdb.spec().selector().or_zero().match_labels();
-        let matches = !wanted.is_empty() && wanted.iter().all(|(k, v)| pod.label(k) == Some(v));
+        let selector = Selector::from_label_selector(pdb.spec().selector());
+        let matches = selector.is_ok_and(|selector| selector.matches_with(|key| pod.label(key)));
         if matches && !exempt && pdb.status().disruptions_allowed() <= 0 {
             let mut e = ApiError::too_many_requests(
                 "Cannot evict pod as it would violate the pod's disruption budget.",
