@@ -427,6 +427,7 @@ process: string | null, } }
   | { "External": [number, ExternalMessage] }
   | { "DelayWatches": { program: string, delay: number, } };
 export type Fault = { "Crash": { process: string, } }
+  | { "Stop": { process: string, } }
   | { "Restart": { process: string, } }
   | { "Pause": { process: string, } }
   | { "Resume": { process: string, } }
@@ -528,7 +529,7 @@ export enum Op {
   Scenario = 21,
   Transcript = 22,
 }
-export const REPLAY_VERSION = 14;
+export const REPLAY_VERSION = 15;
 export const KUBERNETES = "1.37";
 export const ETCD = "3.7";
 export const DEFAULT_CONFIG: Config = {"seed":1,"members":3,"nodes":1,"hollow":false,"controllers":true,"kube":true,"encryption":null,"apiserver_flags":"","etcd_flags":"","samples":false,"apiservers":1,"profile":"basic","topology":null,"start_date":null,"leader_elect":false};

@@ -2,7 +2,7 @@ use crate::{Advice, Plan, Reached, Step, run, scripts};
 use protocol::{Config, Fault, Profile};
 
 /// Together, these reach every kind of state, and follow every kind of advice but the rarest, which has its own test.
-const SEEDS: [u64; 6] = [80002, 80017, 80027, 80029, 80034, 80052];
+const SEEDS: [u64; 6] = [80002, 80017, 80027, 80029, 80038, 80041];
 
 #[test]
 fn every_view_is_true_on_a_few_walks() {
