@@ -125,7 +125,9 @@ impl Program for ApiServerProgram {
     }
 
     fn stop(&self) {
-        self.server.borrow().iter().for_each(ApiServer::shut_down);
+        // An exit clears the cell.
+        let server = self.server.borrow().clone();
+        server.iter().for_each(ApiServer::shut_down);
     }
 
     fn crash(&self) {

@@ -41,10 +41,15 @@ impl Lifecycle {
 }
 
 impl ApiServer {
-    /// Begins a graceful shutdown, at the end of which the process exits. A second call has no effect.
+    /// Returns whether a graceful shutdown has begun.
+    pub fn is_shutting_down(&self) -> bool {
+        self.health.is_shutting_down.get()
+    }
+
+    /// Begins a graceful shutdown, at the end of which the process exits. A second call ends it at once.
     pub fn shut_down(self: &Rc<Self>) {
         let (server, process) = (self.clone(), &self.deps.env.process);
-        let Some(mut drained) = self.lifecycle.drained.take() else { return };
+        let Some(mut drained) = self.lifecycle.drained.take() else { return process.stop() };
         process.spawn(async move {
             server.health.is_shutting_down.set(true);
             server.control_plane.withdraw().await;
