@@ -19,7 +19,12 @@ impl ClusterChanges {
 
     pub(crate) fn update(&mut self, before: &Cluster, now: &Cluster, time: u64) {
         if !std::mem::take(&mut self.rewound) {
-            self.latest = since(before, now, time).or(self.latest.take());
+            // An election is no longer news once its winner has stepped down.
+            let holds = |event: &ClusterEvent| {
+                !matches!(event.kind, ClusterEventKind::BecameLeader(_))
+                    || now.leader().is_some_and(|leader| leader.name == event.process)
+            };
+            self.latest = since(before, now, time).or(self.latest.take().filter(holds));
         }
     }
 }
