@@ -46,6 +46,8 @@ pub fn standing(cluster: &Cluster, m: &Member) -> Option<Msg> {
 pub fn caption(cluster: &Cluster, m: &Member) -> Msg {
     standing(cluster, m).unwrap_or(if m.is_shutting_down() {
         msg::ROLE_STOPPING
+    } else if m.shutdown.is_some() {
+        msg::ROLE_SHUT_DOWN
     } else if cluster.is_stale_leader(m) {
         msg::RAFT_ROLE_STALE
     } else {

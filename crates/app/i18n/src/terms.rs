@@ -164,6 +164,7 @@ pub fn process_state(state: ProcessState) -> Msg {
         ProcessState::Stopped => msg::PROCESS_STOPPED,
         ProcessState::Paused => msg::PROCESS_PAUSED,
         ProcessState::Starting => msg::PROCESS_STARTING,
+        ProcessState::Stopping => msg::ROLE_STOPPING,
         ProcessState::Ready => msg::PROCESS_READY,
     }
 }

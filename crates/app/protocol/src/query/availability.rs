@@ -116,7 +116,7 @@ pub enum Reason {
     /// etcd requires a user with permission.
     Authentication,
     Stopped(String),
-    /// This member is in a graceful shutdown.
+    /// This member or API server is in a graceful shutdown.
     ShuttingDown(String),
     /// It is stopped because its manifest has been moved away.
     NoManifest(String),

@@ -304,6 +304,8 @@ pub enum ProcessState {
     Starting,
     /// It runs and is ready.
     Ready,
+    /// It is an API server in a graceful shutdown. For a member, see [`Member::shutdown`].
+    Stopping,
 }
 
 /// One direction between two members.

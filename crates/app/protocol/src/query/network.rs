@@ -177,23 +177,18 @@ impl<'a> Network<'a> {
         Some((leader, transfer))
     }
 
-    /// Returns the leader that shuts down gracefully now or because of `faults`, and what becomes of its handover. It
-    /// picks its successor later, so the handover is certain only if a transfer to each running voter would succeed.
-    pub fn handover_after(self, faults: &[Fault]) -> Option<(&'a Member, Transfer)> {
-        let leader = self.cluster.members.iter().find(|m| self.keeps_leadership(m))?;
-        let has = |fault: fn(String) -> Fault| faults.contains(&fault(leader.name.clone()));
-        let is_stopped = leader.is_shutting_down() || has(|process| Fault::Stop { process });
-        if !is_stopped || has(|process| Fault::Crash { process }) || has(|process| Fault::Pause { process }) {
-            return None;
-        }
-        let mut candidates = self.others(leader).filter(|m| m.is_voter() && m.role != RaftRole::Stopped);
-        let takes_over = |m: &'a Member| {
-            !m.is_shutting_down() && self.transfer_to(m).is_some_and(|(_, t)| t == Transfer::Succeeds)
-        };
-        let is_certain = faults.len() + usize::from(leader.is_shutting_down()) == 1
-            && self.holds.is_empty()
-            && candidates.all(takes_over);
-        Some((leader, if is_certain { Transfer::Succeeds } else { Transfer::Uncertain }))
+    /// Names the leader that shuts down gracefully now or because of `faults`, and predicts its handover. It picks its
+    /// successor later, so the handover is certain only if a transfer to each running voter would succeed.
+    pub fn handover_after(self, faults: &[Fault]) -> Option<(String, Transfer)> {
+        let cluster = &self.after(faults);
+        let network = Network { cluster, holds: self.holds };
+        let leader = cluster.members.iter().find(|m| m.is_shutting_down() && network.keeps_leadership(m))?;
+        let mut candidates = network.others(leader).filter(|m| m.is_voter() && m.role != RaftRole::Stopped);
+        let is_certain = self.holds.is_empty()
+            && candidates.all(|m| {
+                !m.is_shutting_down() && matches!(network.transfer_to(m), Some((_, Transfer::Succeeds)))
+            });
+        Some((leader.name.clone(), if is_certain { Transfer::Succeeds } else { Transfer::Uncertain }))
     }
 
     /// Returns a voter that can serve a request, while m1, which has etcdctl's default endpoint, is stopped.
@@ -241,6 +236,13 @@ impl<'a> Network<'a> {
         if self.is_split() {
             return Outlook::Split;
         }
+        let mut cluster = self.after(faults);
+        cluster.members.iter_mut().filter(|m| m.is_shutting_down()).for_each(|m| m.role = RaftRole::Stopped);
+        Network { cluster: &cluster, holds: self.holds }.outlook()
+    }
+
+    /// Returns the members, processes and links immediately after `faults`.
+    fn after(self, faults: &[Fault]) -> Cluster {
         // Every frame previews several faults, so copy only the last entry of each log.
         let copy = |m: &Member| Member {
             name: m.name.clone(),
@@ -253,8 +255,7 @@ impl<'a> Network<'a> {
         let mut cluster =
             Cluster { members, processes: processes.clone(), links: links.clone(), ..Cluster::default() };
         faults.iter().for_each(|fault| apply(&mut cluster, fault));
-        cluster.members.iter_mut().filter(|m| m.is_shutting_down()).for_each(|m| m.role = RaftRole::Stopped);
-        Network { cluster: &cluster, holds: self.holds }.outlook()
+        cluster
     }
 
     /// Reports whether the outlook after `faults` depends on links with added delay or loss, which makes it uncertain.
@@ -296,9 +297,14 @@ pub fn is_degraded(link: &Link) -> bool {
 
 fn apply(cluster: &mut Cluster, fault: &Fault) {
     match fault {
-        Fault::Crash { process } | Fault::Stop { process } | Fault::Restart { process } => {
+        Fault::Stop { process } => {
+            for m in cluster.members.iter_mut().filter(|m| m.name == *process) {
+                m.shutdown = Some(trace::Shutdown::Draining);
+            }
+        }
+        Fault::Crash { process } | Fault::Restart { process } => {
             let role =
-                if matches!(fault, Fault::Restart { .. }) { RaftRole::Follower } else { RaftRole::Stopped };
+                if matches!(fault, Fault::Crash { .. }) { RaftRole::Stopped } else { RaftRole::Follower };
             for m in cluster.members.iter_mut().filter(|m| m.name == *process) {
                 (m.role, m.startup) = (role, Startup::Possible);
             }

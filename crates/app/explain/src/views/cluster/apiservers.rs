@@ -22,6 +22,9 @@ pub(super) fn apiservers(world: &World) -> Vec<query::ApiServer> {
             lagging_caches: Vec::new(),
         };
         supervisor.with_server(|server| {
+            if server.is_shutting_down() && !out.process.paused {
+                out.process.state = query::ProcessState::Stopping;
+            }
             if all.len() > 1 {
                 let lagging = server
                     .registries()

@@ -25,7 +25,7 @@ fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
         Outlook::Election if let Some((leader, transfer)) = network.handover_after(faults) => {
             let is_certain = transfer == Transfer::Succeeds;
             let key = if is_certain { msg::RAFT_THEN_HANDOVER } else { msg::RAFT_THEN_HANDOVER_UNCERTAIN };
-            say!(t, key, leader = leader.name)
+            say!(t, key, leader)
         }
         Outlook::Election if degraded => t.s(msg::RAFT_THEN_ELECTION_DEGRADED).into(),
         Outlook::Election => t.s(msg::RAFT_THEN_ELECTION).into(),
@@ -157,6 +157,20 @@ mod tests {
             assert!(preview(Action::Crash, 1, link).starts_with("a quorum elects a leader"));
             assert!(preview(Action::Lead, 3, link).contains("can fail"));
             assert!(!preview(Action::Lead, 2, link).contains("can fail"));
+        }
+    }
+
+    #[test]
+    fn a_handover_is_promised_only_if_every_successor_can_take_over() {
+        assert!(preview(Action::Stop, 1, (0, 0)).starts_with("m1 hands its leadership over"));
+        assert!(preview(Action::Stop, 1, (0, 700)).starts_with("m1 tries to hand over"));
+        assert_eq!(preview(Action::Stop, 2, (0, 0)), "m1 leads 2 of 3 members and can commit writes.");
+        let mut cluster = cluster();
+        cluster.members[0].shutdown = Some(trace::Shutdown::Draining);
+        for action in [Action::Isolate, Action::Crash] {
+            let network = Network { cluster: &cluster, holds: &[] };
+            let (_, text) = of_action(T(Lang::En), network, &cluster.members[0], action);
+            assert!(text.starts_with("a quorum elects a leader"), "{action:?}: {text}");
         }
     }
 

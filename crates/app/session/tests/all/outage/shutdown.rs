@@ -7,9 +7,9 @@ use crate::operations::run;
 use i18n::T;
 use page_state::views::raft::consequences::of_action;
 use page_state::views::raft::faults::Action;
-use protocol::query::RaftRole;
 use protocol::query::availability::Capability::Writes;
 use protocol::query::network::Network;
+use protocol::query::{ProcessState, RaftRole};
 use protocol::{Config, Fault};
 
 fn headline(page: &mut Page) -> String {
@@ -40,6 +40,7 @@ fn a_stopped_leader_waits_for_the_api_servers_watches_and_then_hands_over() {
         headline(page),
         format!("{name} is shutting down. It waits for open calls, such as watches, and then hands over.")
     );
+    assert!(!cluster(page).availability.is_degraded());
     // No write fails on the way.
     run(page, "set -e; for n in $(seq 16); do kubectl create configmap c$n; sleep 0.5; done");
     let after = cluster(page);
@@ -78,4 +79,14 @@ fn the_kubelet_kills_a_frozen_member_thirty_seconds_after_its_manifest_is_moved(
     assert_eq!(containers(page), "Running\n");
     page.pass(2);
     assert_eq!(cluster(page).members[0].role, RaftRole::Stopped);
+}
+
+#[test]
+fn a_second_signal_ends_an_api_server_that_waits_for_etcd() {
+    let page = &mut Page::new(Config::single_control_plane(), 0);
+    let state = |page: &mut Page| cluster(page).apiservers[0].process.state;
+    run(page, "sleep 5; pkill -STOP -x etcd; pkill -x kube-apiserver; sleep 10");
+    assert_eq!(state(page), ProcessState::Stopping);
+    run(page, "pkill -x kube-apiserver; sleep 0.5");
+    assert_eq!(state(page), ProcessState::Stopped);
 }

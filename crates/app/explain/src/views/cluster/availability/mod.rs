@@ -95,7 +95,7 @@ impl Situation<'_> {
             .map(|process| process.state)
     }
 
-    /// Fails if a process is stopped or paused, or does not exist.
+    /// Fails if a process is stopping, stopped or paused, or does not exist.
     fn require_running(&self, name: &str) -> Result<(), Verdict> {
         let reason = match self.state_of(name) {
             Some(ProcessState::Starting | ProcessState::Ready) => return Ok(()),
@@ -104,6 +104,7 @@ impl Situation<'_> {
                 Reason::NoManifest(name.into())
             }
             Some(ProcessState::Stopped) => Reason::Stopped(name.into()),
+            Some(ProcessState::Stopping) => return Err(uncertain(Reason::ShuttingDown(name.into()))),
             Some(ProcessState::Paused) => Reason::Paused(name.into()),
             None => Reason::Off,
         };

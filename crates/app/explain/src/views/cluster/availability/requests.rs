@@ -5,7 +5,7 @@ use apiserver::ApiServer;
 use cluster::{ApiServerSupervisor, Slot};
 use etcd_client::Connection;
 use protocol::query::availability::{Reason, Verdict, Wait};
-use protocol::query::network::Outlook;
+use protocol::query::network::{Outlook, Transfer};
 use protocol::query::{Member, ProcessState, RaftRole, Standing};
 use sim::Duration;
 use trace::Stage;
@@ -147,9 +147,15 @@ impl Situation<'_> {
             Reason::Held,
         )?;
         let cluster = self.network.cluster;
-        // The leader or the quorum is about to go.
+        // The quorum may be about to go, or the leader without a successor.
         if let Some(member) = cluster.members.iter().find(|m| m.is_shutting_down()) {
-            let lasts = matches!(self.network.outlook_after(&[]), Outlook::Commits { .. });
+            let lasts = match self.network.outlook_after(&[]) {
+                Outlook::Commits { .. } => true,
+                Outlook::Election => {
+                    matches!(self.network.handover_after(&[]), Some((_, Transfer::Succeeds)))
+                }
+                _ => false,
+            };
             doubt(!lasts, Reason::ShuttingDown(member.name.clone()))?;
         }
         let has_slow_link =
