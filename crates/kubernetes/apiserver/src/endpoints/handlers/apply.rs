@@ -107,7 +107,10 @@ impl Apply<'_> {
             let ty = apimachinery::schema::schema().kind(&gvk.group, &gvk.version, &gvk.kind);
             let reason = ty.and_then(|ty| unstructured::conversion_error(ty, &json));
             let reason = reason.unwrap_or_else(|| error.to_string());
-            conversion_failed(&json, &format!("unable to convert unstructured object to {gvk}: {reason}"))
+            conversion_failed(
+                self.manifest,
+                &format!("unable to convert unstructured object to {gvk}: {reason}"),
+            )
         })?;
         typed.set_gvk(gvk);
         Ok(Object::Typed(typed))
@@ -134,7 +137,7 @@ impl Apply<'_> {
         let manager = FieldManager::new(&scope.registry, &version, &call.info.subresource);
         let (json, entries) = manager.apply(&scope.gvk, existing, self.manifest, self.options)?;
         if is_custom_scale && has_changed(existing, &json) {
-            return Err(conversion_failed(&json, &unconvertible()));
+            return Err(conversion_failed(self.manifest, &unconvertible()));
         }
         let (validation, duplicates) = (self.options.field_validation, strict::in_yaml(&call.req.body));
         if let (FieldValidation::Strict, Some(text)) = (validation, duplicates.first()) {
@@ -165,9 +168,12 @@ fn has_changed(existing: Option<&Object>, merged: &Json) -> bool {
     existing.is_none_or(|current| content(current.to_json()) != content(merged.clone()))
 }
 
-/// Builds the 500 for the result of an apply that cannot be converted to its kind.
-fn conversion_failed(merged: &Json, reason: &str) -> ApiError {
-    ApiError::raw(format!("failed to convert new object ({}) to proper version: {reason}", describe(merged)))
+/// Builds the 500 for the result of an apply that cannot be converted to its kind. It names the manifest.
+fn conversion_failed(manifest: &Json, reason: &str) -> ApiError {
+    ApiError::raw(format!(
+        "failed to convert new object ({}) to proper version: {reason}",
+        describe(manifest)
+    ))
 }
 
 fn manifest(call: &Call) -> Result<Json, ApiError> {
