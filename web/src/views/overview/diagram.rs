@@ -2,7 +2,7 @@
 
 use i18n::{msg, say, terms};
 use protocol::explanation::{Endpoint, PhaseState};
-use protocol::query::{Pipeline, RaftRole};
+use protocol::query::{Pipeline, ProcessState, RaftRole};
 use yew::prelude::*;
 
 use super::Scene;
@@ -45,8 +45,8 @@ pub fn diagram_view(props: &Props) -> Html {
             || !explanation.messages.iter().any(|m| matches!(m.from, Endpoint::ApiServer(_)))
     });
     let down = present
-        .filter(|p| !p.alive || p.paused)
-        .map(|p| if p.alive { msg::PROCESS_PAUSED } else { msg::PROCESS_STOPPED });
+        .filter(|p| !matches!(p.state, ProcessState::Starting | ProcessState::Ready))
+        .map(|p| terms::process_state(p.state));
     let mut wires = diagram.wires.clone();
     wires.retain(|(wire, _)| !diagram.lost.contains(wire));
     wires.extend(diagram.lost.iter().map(|wire| (*wire, false)));
