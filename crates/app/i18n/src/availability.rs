@@ -55,6 +55,7 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::NoManifest(process) => say!(t, msg::WORKS_WHY_NO_MANIFEST, process),
         Reason::OtherServer { process, url } => say!(t, msg::WORKS_WHY_OTHER_SERVER, process, url),
         Reason::ShuttingDown(process) => say!(t, msg::WORKS_WHY_SHUTTING_DOWN, process),
+        Reason::QuorumEnding(process) => say!(t, msg::WORKS_WHY_QUORUM_ENDING, process),
         Reason::Paused(process) => say!(t, msg::WORKS_WHY_PAUSED, process),
         Reason::NotReady(process) => say!(t, msg::WORKS_WHY_NOT_READY, process),
         Reason::Disconnected(process) => say!(t, msg::WORKS_WHY_DISCONNECTED, process),

@@ -118,6 +118,8 @@ pub enum Reason {
     Stopped(String),
     /// This member or API server is in a graceful shutdown.
     ShuttingDown(String),
+    /// This member is in a graceful shutdown, and the members that stay are no quorum.
+    QuorumEnding(String),
     /// It is stopped because its manifest has been moved away.
     NoManifest(String),
     /// This API server is down, and the one at `url` is ready.

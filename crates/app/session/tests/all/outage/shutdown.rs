@@ -54,6 +54,18 @@ fn a_stopped_leader_waits_for_the_api_servers_watches_and_then_hands_over() {
 }
 
 #[test]
+fn stopping_a_member_that_the_quorum_needs_is_announced() {
+    let page = &mut Page::new(Config::page(), 0);
+    page.fault(Fault::Crash { process: "m2".into() });
+    page.pass(10);
+    page.fault(Fault::Stop { process: "m3".into() });
+    page.pass(1);
+    assert_eq!(row(page, Writes), "Maybe: m3 is shutting down. etcd is about to lose its quorum.");
+    page.pass(15);
+    assert!(row(page, Writes).starts_with("No: "), "{}", row(page, Writes));
+}
+
+#[test]
 fn a_signalled_member_refuses_requests_until_it_has_exited_and_is_then_restarted() {
     let page = &mut Page::new(Config::single_control_plane(), 0);
     run(page, "sleep 5; pkill -x etcd; sleep 1; pkill -x etcd; sleep 5");

@@ -154,6 +154,7 @@ impl Situation<'_> {
                 Outlook::Election => {
                     matches!(self.network.handover_after(&[]), Some((_, Transfer::Succeeds)))
                 }
+                Outlook::NoQuorum => return Err(uncertain(Reason::QuorumEnding(member.name.clone()))),
                 _ => false,
             };
             doubt(!lasts, Reason::ShuttingDown(member.name.clone()))?;
