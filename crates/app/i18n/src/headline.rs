@@ -246,17 +246,18 @@ pub fn raft(t: T, network: Network) -> Headline {
         Outlook::NoQuorum if n < cluster.quorum() => (Tone::Failure, say!(t, msg::LINE_RAFT_TOO_FEW, n)),
         Outlook::NoQuorum => (Tone::Failure, t.s(msg::LINE_RAFT_DISCONNECTED).into()),
         Outlook::Starting => (Tone::Warning, t.s(msg::LINE_RAFT_STARTING).into()),
+        Outlook::Election if let Some(text) = crate::raft::handing_over(t, cluster) => (Tone::Warning, text),
         Outlook::Election => (Tone::Warning, t.s(msg::LINE_RAFT_ELECTION).into()),
         Outlook::Held { leader } => (Tone::Warning, say!(t, msg::RAFT_THEN_HELD, leader)),
-        _ if let Some(text) = crate::raft::shutdown(t, cluster) => (Tone::Warning, text),
+        _ if let Some(text) = crate::raft::shutdown(t, network) => (Tone::Warning, text),
         _ if network.depends_on_degraded_links(&[]) => (Tone::Warning, t.s(msg::LINE_RAFT_DEGRADED).into()),
         _ if n == cluster.quorum() => (Tone::Plain, say!(t, msg::LINE_RAFT_NO_SPARE, n)),
         Outlook::Commits { leader, reached } => {
             (Tone::Plain, say!(t, msg::LINE_RAFT_COMMITS, leader, n = reached))
         }
     };
-    let rest = match crate::raft::handover(t, cluster) {
-        Some(handover) => format!("{handover} {rest}"),
+    let rest = match crate::raft::handed_over(t, cluster) {
+        Some(handover) => format!("{rest} {handover}"),
         None => rest,
     };
     let member = cluster.configuration_of.as_ref().filter(|_| cluster.separate_clusters().is_empty());

@@ -46,13 +46,18 @@ pub fn standing(cluster: &Cluster, m: &Member) -> Option<Msg> {
 pub fn caption(cluster: &Cluster, m: &Member) -> Msg {
     standing(cluster, m).unwrap_or(if m.is_shutting_down() {
         msg::ROLE_STOPPING
-    } else if m.shutdown.is_some() {
-        msg::ROLE_SHUT_DOWN
-    } else if cluster.is_stale_leader(m) {
-        msg::RAFT_ROLE_STALE
     } else {
-        role(m.role)
+        role_in(cluster, m)
     })
+}
+
+/// Returns a member's role, which it keeps during a shutdown. Also names a stale leader, and a graceful exit.
+pub fn role_in(cluster: &Cluster, m: &Member) -> Msg {
+    match m.shutdown {
+        Some(Shutdown::Finished { .. }) => msg::ROLE_SHUT_DOWN,
+        _ if cluster.is_stale_leader(m) => msg::RAFT_ROLE_STALE,
+        _ => role(m.role),
+    }
 }
 
 /// Gives the number of voters and their quorum, without a full stop.
@@ -65,23 +70,24 @@ pub fn quorum(t: T, cluster: &Cluster) -> String {
 }
 
 /// Says what a member that is shutting down waits for.
-pub fn shutdown(t: T, cluster: &Cluster) -> Option<String> {
-    let m = cluster.members.iter().find(|m| m.is_shutting_down())?;
-    let name = &m.name;
-    Some(match m.shutdown? {
-        Shutdown::HandingOver { to } => {
-            let successor = &cluster.members.iter().find(|m| m.id == to)?.name;
-            say!(t, msg::LINE_RAFT_HANDING_OVER, name, successor)
-        }
-        _ if m.role == RaftRole::Leader && cluster.voters().count() > 1 => {
-            say!(t, msg::LINE_RAFT_DRAINING_LEADER, name)
-        }
-        _ => say!(t, msg::LINE_RAFT_DRAINING, name),
+pub fn shutdown(t: T, network: Network) -> Option<String> {
+    let m = network.cluster.members.iter().find(|m| m.is_shutting_down())?;
+    let will_hand_over = network.keeps_leadership(m) && network.voters() > 1;
+    let draining = if will_hand_over { msg::LINE_RAFT_DRAINING_LEADER } else { msg::LINE_RAFT_DRAINING };
+    handing_over(t, network.cluster).or_else(|| Some(say!(t, draining, name = m.name)))
+}
+
+/// Says that a member that is shutting down has asked another to take over, if one has.
+pub fn handing_over(t: T, cluster: &Cluster) -> Option<String> {
+    cluster.members.iter().find_map(|m| {
+        let Some(Shutdown::HandingOver { to }) = m.shutdown else { return None };
+        let successor = &cluster.members.iter().find(|m| m.id == to)?.name;
+        Some(say!(t, msg::LINE_RAFT_HANDING_OVER, name = m.name, successor))
     })
 }
 
 /// Says that the leader took over from a member that has since stopped, if it did and has led ever since.
-pub fn handover(t: T, cluster: &Cluster) -> Option<String> {
+pub fn handed_over(t: T, cluster: &Cluster) -> Option<String> {
     let leader = cluster.leader()?;
     let finished = Some(Shutdown::Finished { successor: Some(leader.id) });
     let old = cluster.members.iter().find(|m| m.shutdown == finished && m.term == leader.term)?;
@@ -113,6 +119,25 @@ pub fn size(t: T, members: usize) -> String {
 mod tests {
     use super::*;
     use RaftRole::{Candidate, Follower, Leader, Stopped};
+
+    #[test]
+    fn a_handover_is_described_only_while_it_can_happen() {
+        let headline = |shutdown, members: [(RaftRole, u64); 3]| {
+            let member =
+                |(id, (role, term))| Member { name: format!("m{id}"), id, role, term, ..Member::default() };
+            let mut cluster =
+                Cluster { members: (1..).zip(members).map(member).collect(), ..Cluster::default() };
+            cluster.members[0].shutdown = Some(shutdown);
+            crate::headline::raft(T::default(), Network { cluster: &cluster, holds: &[] }).rest
+        };
+        let draining = |members| headline(Shutdown::Draining, members);
+        assert!(draining([(Leader, 2), (Follower, 2), (Follower, 2)]).ends_with("and then hands over."));
+        assert!(draining([(Leader, 2), (Follower, 3), (Leader, 3)]).ends_with("such as watches."));
+        assert_eq!(
+            headline(Shutdown::HandingOver { to: 3 }, [(Leader, 2), (Follower, 2), (Candidate, 3)]),
+            "m1 is shutting down, and has asked m3 to take over."
+        );
+    }
 
     #[test]
     fn an_election_is_described_until_there_is_a_leader() {

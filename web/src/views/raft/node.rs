@@ -46,14 +46,16 @@ pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
     let leads_apart = m.role == RaftRole::Leader && !props.cluster.separate_clusters().is_empty();
     let role = t.s(match m.role {
         RaftRole::PreCandidate => msg::RAFT_ROLE_PRE_CANDIDATE,
-        _ => i18n::raft::caption(&props.cluster, m),
+        _ => i18n::raft::role_in(&props.cluster, m),
     });
     let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
     let detail = if network.is_paused(m) {
         t.s(msg::PROCESS_PAUSED).to_string()
+    } else if m.is_shutting_down() {
+        t.s(msg::ROLE_STOPPING).into()
     } else if m.role == RaftRole::Learner {
         t.s(msg::RAFT_NO_VOTE).into()
-    } else if leads_apart {
+    } else if leads_apart || (m.role == RaftRole::Leader && network.reaches_higher_term(m)) {
         String::new()
     } else if network.keeps_leadership(m) {
         let voters = props.cluster.voters().filter(|peer| (peer.term, peer.vote) == (m.term, m.id));

@@ -117,7 +117,12 @@ impl<'a> Network<'a> {
             && m.is_voter()
             && self.is_running(m)
             && self.support(m, |peer| self.reaches(m, peer)) >= self.quorum()
-            && !self.others(m).any(|peer| peer.term > m.term && self.reaches(m, peer))
+            && !self.reaches_higher_term(m)
+    }
+
+    /// Reports whether a member is about to learn of a higher term, which ends its leadership at once.
+    pub fn reaches_higher_term(self, m: &'a Member) -> bool {
+        self.others(m).any(|peer| peer.term > m.term && self.reaches(m, peer))
     }
 
     /// Reports whether a quorum would vote for the member. A member rejects a candidate whose log is behind its own.

@@ -47,7 +47,7 @@ fn a_stopped_leader_waits_for_the_api_servers_watches_and_then_hands_over() {
     let successor = after.leader().unwrap();
     assert_eq!(successor.term, leader.term + 1);
     assert!(
-        headline(page).starts_with(&format!("{name} handed over to {} before it stopped.", successor.name))
+        headline(page).ends_with(&format!("{name} handed over to {} before it stopped.", successor.name))
     );
     page.pass(60);
     assert_eq!(cluster(page).members.iter().find(|m| m.name == *name).unwrap().role, RaftRole::Stopped);
