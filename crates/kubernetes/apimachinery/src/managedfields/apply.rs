@@ -37,6 +37,8 @@ pub enum ApplyError {
     Conflicts(Conflicts),
     /// The manifest or the live object does not fit the request's version or that of an entry.
     Schema(String),
+    /// The manifest sets `metadata.managedFields`.
+    HasManagedFields,
 }
 
 impl From<String> for ApplyError {
@@ -108,6 +110,9 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), ApplyError> {
         let before = Update { manager: BEFORE_FIRST_APPLY, new: &live, live: &empty, ..*r };
         managers = apply_update(managers, &before)
             .map_err(|e| format!("failed to create manager for existing fields: {e}"))?;
+    }
+    if r.new.at("metadata.managedFields").is_some_and(|entries| !entries.is_null()) {
+        return Err(ApplyError::HasManagedFields);
     }
     validate(r.new, r.shape, Duplicates::Rejected)
         .map_err(|e| format!("failed to create typed patch object ({}): {e}", describe(r.new)))?;

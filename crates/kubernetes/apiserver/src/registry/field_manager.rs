@@ -104,8 +104,8 @@ impl<'a> FieldManager<'a> {
     /// [`store_entries`].
     ///
     /// # Errors
-    /// 409 if another manager owns a changed field and the apply is not forced, and 500 if an object does not fit
-    /// the schema.
+    /// 400 if the manifest has managedFields, 409 if another manager owns a changed field and the apply is not forced,
+    /// and 500 if an object does not fit the schema.
     pub fn apply(
         &self,
         gvk: &Gvk,
@@ -138,6 +138,9 @@ impl<'a> FieldManager<'a> {
             let c = match error {
                 ApplyError::Conflicts(conflicts) => conflicts,
                 ApplyError::Schema(message) => return ApiError::raw(message),
+                ApplyError::HasManagedFields => {
+                    return ApiError::bad_request("metadata.managedFields must be nil");
+                }
             };
             let mut e = ApiError::new(409, StatusReason::Conflict, c.message());
             let cause =

@@ -130,9 +130,6 @@ impl Apply<'_> {
                 unconvertible()
             )));
         }
-        if self.manifest.at("metadata.managedFields").is_some_and(|m| !m.is_null()) {
-            return Err(ApiError::bad_request("metadata.managedFields must be nil"));
-        }
         let version = call.info.group_version();
         let manager = FieldManager::new(&scope.registry, &version, &call.info.subresource);
         let (json, entries) = manager.apply(&scope.gvk, existing, self.manifest, self.options)?;
