@@ -66,6 +66,17 @@ pub fn is_forced_apart(world: &World) -> bool {
     running.iter().any(|slot| !left_behind(world, slot, &running).is_empty())
 }
 
+/// Reports whether `--force-new-cluster` has dropped a member that still runs from the log of `slot`.
+pub(crate) fn has_dropped_a_running_member(world: &World, slot: &Slot) -> bool {
+    !dropped(world, slot, &running(world)).is_empty()
+}
+
+/// Returns those of `running` that `--force-new-cluster` has dropped from the log of `slot`.
+fn dropped<'a>(world: &World, slot: &Slot, running: &'a [Slot]) -> Vec<&'a Slot> {
+    let dropped = world.sim().histories().dropped_members(slot.position());
+    running.iter().filter(|other| other.ids().0 == slot.ids().0 && dropped.contains(&other.ids().1)).collect()
+}
+
 fn running(world: &World) -> Vec<Slot> {
     world.slots().into_iter().filter(Slot::is_running).collect()
 }
@@ -77,11 +88,7 @@ fn running(world: &World) -> Vec<Slot> {
 /// the recovery is about to learn of its removal and exit.
 fn left_behind(world: &World, slot: &Slot, running: &[Slot]) -> Vec<String> {
     let histories = world.sim().histories();
-    let dropped = histories.dropped_members(slot.position());
-    let others: Vec<_> = running
-        .iter()
-        .filter(|other| other.ids().0 == slot.ids().0 && dropped.contains(&other.ids().1))
-        .collect();
+    let others = dropped(world, slot, running);
     let goes_on = |other: &&Slot| {
         let voters = other.etcd.conf_state(other.index).unwrap_or_default().voters;
         others.iter().filter(|peer| voters.contains(&peer.ids().1)).count() > voters.len() / 2

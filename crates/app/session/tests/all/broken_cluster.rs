@@ -305,3 +305,15 @@ fn forcing_a_new_cluster_beside_running_members_splits_it() {
         assert_eq!(matches!(outcome, Outcome::Discarded { .. }), command == force, "{outcome:?}");
     }
 }
+
+#[test]
+fn a_member_that_has_forced_a_new_cluster_is_not_promised_to_rejoin() {
+    let page = &mut Page::new(Config::page(), 0);
+    page.fault(Fault::Cut { from: "m1".into(), to: "m3".into(), both: true });
+    let manifest = "/etc/kubernetes/manifests/etcd.yaml";
+    run(page, &format!("mv {manifest} ~; sleep 15"));
+    run(page, &format!("sed '/--data-dir/a\\    - --force-new-cluster' etcd.yaml > {manifest}; sleep 3"));
+    run(page, &format!("mv etcd.yaml {manifest}; sleep 15"));
+    crash(page, &["m1"]);
+    assert_eq!(page.query(ClusterQuery {}).members[0].startup, Startup::Doubtful);
+}

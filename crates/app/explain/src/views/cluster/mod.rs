@@ -48,6 +48,7 @@ fn startup(world: &World, entry: &RosterEntry) -> Startup {
     let is_intact = matches!(entry.standing, Standing::Voter | Standing::Learner)
         && slot.ids().1 == entry.id
         && slot.etcd.exit_reason(slot.index).is_none()
+        && !crate::source::has_dropped_a_running_member(world, slot)
         && pod.is_none_or(|pod| pod.starts_as_before() && !world.is_wal_removed(slot.index));
     if is_intact { Startup::Possible } else { Startup::Doubtful }
 }
