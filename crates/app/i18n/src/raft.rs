@@ -44,11 +44,13 @@ pub fn standing(cluster: &Cluster, m: &Member) -> Option<Msg> {
 
 /// Returns the word below a member's name.
 pub fn caption(cluster: &Cluster, m: &Member) -> Msg {
-    standing(cluster, m).unwrap_or(if m.is_shutting_down() {
-        msg::ROLE_STOPPING
-    } else {
-        role_in(cluster, m)
-    })
+    standing(cluster, m).or(interruption(cluster, m)).unwrap_or(role_in(cluster, m))
+}
+
+/// Says why a member that has a role may not act on it: it is paused, or is shutting down.
+pub fn interruption(cluster: &Cluster, m: &Member) -> Option<Msg> {
+    let paused = cluster.is_paused(m).then_some(msg::PROCESS_PAUSED);
+    paused.or(m.is_shutting_down().then_some(msg::ROLE_STOPPING))
 }
 
 /// Returns a member's role, which it keeps during a shutdown. Also names a stale leader, and a graceful exit.

@@ -49,10 +49,8 @@ pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
         _ => i18n::raft::role_in(&props.cluster, m),
     });
     let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
-    let detail = if network.is_paused(m) {
-        t.s(msg::PROCESS_PAUSED).to_string()
-    } else if m.is_shutting_down() {
-        t.s(msg::ROLE_STOPPING).into()
+    let detail = if let Some(interruption) = i18n::raft::interruption(&props.cluster, m) {
+        t.s(interruption).to_string()
     } else if m.role == RaftRole::Learner {
         t.s(msg::RAFT_NO_VOTE).into()
     } else if leads_apart || (m.role == RaftRole::Leader && network.reaches_higher_term(m)) {

@@ -73,6 +73,11 @@ impl Cluster {
         self.members.iter().filter(|m| m.role == RaftRole::Leader).max_by_key(|m| m.term)
     }
 
+    /// Reports whether a member's process is suspended. It keeps its role, but does nothing.
+    pub fn is_paused(&self, m: &Member) -> bool {
+        m.role != RaftRole::Stopped && self.processes.iter().any(|p| p.name == m.name && p.paused)
+    }
+
     /// Reports whether a member takes itself for the leader, although its cluster has elected another since.
     pub fn is_stale_leader(&self, m: &Member) -> bool {
         m.role == RaftRole::Leader

@@ -53,14 +53,9 @@ impl<'a> Network<'a> {
         self.cluster.quorum()
     }
 
-    /// Reports whether the member's process is paused and has not crashed.
-    pub fn is_paused(self, m: &Member) -> bool {
-        m.role != RaftRole::Stopped && self.cluster.processes.iter().any(|p| p.name == m.name && p.paused)
-    }
-
     /// Reports whether the member is neither stopped nor paused.
     pub fn is_running(self, m: &Member) -> bool {
-        m.role != RaftRole::Stopped && !self.is_paused(m)
+        m.role != RaftRole::Stopped && !self.cluster.is_paused(m)
     }
 
     /// Counts the voters that are running.

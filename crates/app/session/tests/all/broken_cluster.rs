@@ -242,6 +242,16 @@ fn a_member_that_is_started_by_hand_takes_its_own_place() {
 }
 
 #[test]
+fn a_paused_member_is_not_captioned_by_its_role() {
+    let page = &mut etcd(1);
+    let caption = |cluster: &Cluster| EN.s(i18n::raft::caption(cluster, &cluster.members[0]));
+    page.fault(Fault::Pause { process: "m1".into() });
+    assert_eq!(caption(&page.query(ClusterQuery {})), "paused");
+    page.fault(Fault::Resume { process: "m1".into() });
+    assert_eq!(caption(&page.query(ClusterQuery {})), "leader");
+}
+
+#[test]
 fn a_member_that_waits_for_its_corruption_check_is_starting() {
     let page = &mut etcd(3);
     // A peer that is cut off makes the check wait, whereas a stopped one refuses the connection.

@@ -64,7 +64,7 @@ impl Action {
             RaftRole::Stopped if m.startup == Startup::Impossible => vec![link],
             RaftRole::Stopped if m.startup == Startup::Underway => vec![link, Action::Crash],
             RaftRole::Stopped => vec![Action::Restart, link],
-            _ if network.is_paused(m) => vec![Action::Resume, Action::Crash, link],
+            _ if network.cluster.is_paused(m) => vec![Action::Resume, Action::Crash, link],
             _ if m.is_shutting_down() => vec![link, Action::Crash],
             RaftRole::Follower => vec![link, Action::Crash, Action::Stop, Action::Pause, Action::Lead],
             _ => vec![link, Action::Crash, Action::Stop, Action::Pause],
