@@ -9,15 +9,15 @@ use page_state::views::raft::faults::{Action, host_crashes, restart_members};
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
 use protocol::query::network::{Outlook, Transfer};
 use protocol::query::{
-    CacheQuery, ClusterQuery, DatabaseQuery, EncryptionQuery, OutageCause, ProcessState, Startup,
+    CacheQuery, Cluster, ClusterQuery, DatabaseQuery, EncryptionQuery, OutageCause, ProcessState, Startup,
 };
 use protocol::{Fault, Input};
 use trace::Shutdown;
 
 /// Several election timeouts, in milliseconds.
 const SETTLE: u64 = 8000;
-/// The time that an API server takes to restart, in milliseconds.
-pub const RESTART: u64 = 3000;
+/// The time that an API server takes to restart if its shutdown is not delayed, in milliseconds.
+const RESTART: u64 = 3000;
 
 /// `None` if the page made no prediction. The error says how it was wrong.
 pub type Verdict = Option<Result<(), String>>;
@@ -128,6 +128,20 @@ fn finish_starting(page: &mut Page) {
     }
 }
 
+fn is_an_apiserver_stopping(cluster: &Cluster) -> bool {
+    cluster.apiservers.iter().any(|server| server.process.state == ProcessState::Stopping)
+}
+
+/// Waits for the API servers to restart with a new configuration. A shutdown takes longer while etcd is unreachable.
+pub fn finish_restarting(page: &mut Page) {
+    for _ in 0..20 {
+        page.wait(RESTART);
+        if !is_an_apiserver_stopping(&page.get(ClusterQuery {})) {
+            return;
+        }
+    }
+}
+
 /// Reports whether a member commits and applies an entry. A delete works even while the database is full.
 fn commits(page: &mut Page, url: &str) -> bool {
     page.succeeds(&format!("etcdctl del /probe --command-timeout 2s --endpoints {url}"))
@@ -148,9 +162,7 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     if !has_same_voters || has_split || network.depends_on_degraded_links(faults) {
         return None;
     }
-    let is_paused =
-        |name: &str| after.processes.iter().any(|p| p.name == name && p.state == ProcessState::Paused);
-    let leader = after.leader().filter(|leader| !is_paused(&leader.name));
+    let leader = after.leader().filter(|leader| !after.is_paused(leader));
     let (name, committed) = (leader.map(|m| &m.name), leader.is_some_and(|m| commits(page, &m.client_url)));
     let holds = match &predicted {
         Outlook::Commits { leader, .. } => committed && name == Some(leader),
@@ -170,7 +182,9 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
 }
 
 pub fn is_healthy(screens: &Screens) -> bool {
-    screens.cluster.source.is_current() && screens.network().recovery().is_empty()
+    screens.cluster.source.is_current()
+        && screens.network().recovery().is_empty()
+        && !is_an_apiserver_stopping(&screens.cluster)
 }
 
 fn read_secret(page: &mut Page, screens: &Screens) -> Verdict {
@@ -205,7 +219,7 @@ fn rotate(page: &mut Page, before: &Encryption, kind: Rotation) -> Verdict {
             _ => page.input(Input::Encryption { config: Some(config), server: Some(server) }),
         }
     }
-    page.wait(RESTART);
+    finish_restarting(page);
     let lost = unreadable(&page.get(EncryptionQuery { draft: None }))?.saturating_sub(unreadable(before)?);
     let predicted = if kind == Rotation::Remove { step.values? } else { 0 };
     // The prediction includes values that are already damaged, and the kubelet can replace one in the meantime.

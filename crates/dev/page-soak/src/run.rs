@@ -1,6 +1,6 @@
 //! Takes the steps of a plan, and checks every view after each.
 
-use crate::advice::{self, RESTART};
+use crate::advice;
 use crate::page::Page;
 use crate::{Advice, Plan, Reached, Step};
 use explain_check::Screens;
@@ -128,5 +128,5 @@ fn take(page: &mut Page, screens: &Screens, step: &Step) -> Option<Result<(), St
 
 fn configure(page: &mut Page, config: &str) {
     page.input(Input::Encryption { config: Some(advice::with_secret(page, config)), server: None });
-    page.wait(RESTART);
+    advice::finish_restarting(page);
 }
