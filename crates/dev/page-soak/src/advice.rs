@@ -9,7 +9,8 @@ use page_state::views::raft::faults::{Action, host_crashes, restart_members};
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
 use protocol::query::network::{Outlook, Transfer};
 use protocol::query::{
-    CacheQuery, Cluster, ClusterQuery, DatabaseQuery, EncryptionQuery, OutageCause, ProcessState, Startup,
+    CacheQuery, Cluster, ClusterQuery, DatabaseQuery, EncryptionQuery, OutageCause, ProcessState, RaftRole,
+    Startup,
 };
 use protocol::{Fault, Input};
 use trace::Shutdown;
@@ -159,7 +160,12 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     // Or the kubelet was about to restart a member that `--force-new-cluster` had made a cluster of its own.
     let was_starting = screens.cluster.members.iter().any(|m| m.startup == Startup::Underway);
     let has_split = was_starting && !after.separate_clusters().is_empty();
-    if !has_same_voters || has_split || network.depends_on_degraded_links(faults) {
+    // Or a member was shutting down because its manifest had changed, and the kubelet has started it again.
+    let mut stopping = screens.cluster.members.iter().filter(|m| m.is_shutting_down());
+    let is_back = stopping.any(|m| {
+        after.members.iter().any(|a| a.name == m.name && a.role != RaftRole::Stopped && !a.is_shutting_down())
+    });
+    if !has_same_voters || has_split || is_back || network.depends_on_degraded_links(faults) {
         return None;
     }
     let leader = after.leader().filter(|leader| !after.is_paused(leader));
