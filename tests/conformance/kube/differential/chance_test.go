@@ -10,6 +10,7 @@ var (
 	mappedRevision  = regexp.MustCompile(`@r\d+`)
 	droppedOnRead   = regexp.MustCompile(`"(labels|annotations|finalizers)":(\{\}|\[\]|null)|"(status|deletionTimestamp)":null`)
 	deleteNamespace = regexp.MustCompile(`^DELETE /api/v1/namespaces/[^/ ]+ `)
+	entryTime       = regexp.MustCompile(`\s*"time": ?"(@now)?",`)
 	finalizers      = regexp.MustCompile(`("finalizers": \[)([^\]]*)`)
 )
 
@@ -37,6 +38,13 @@ func decidedByChance(request string, a, b result) string {
 
 // dependsOnClock reports whether a write changed only times in managedFields, where upstream does not detect that:
 // if the entries changed places, or if an applied custom resource has empty fields that a read drops.
+// An update of a Scale can remove an entry's time, which also moves it.
 func dependsOnClock(before, after storedObject) bool {
-	return after.text == before.text && (after.withoutTimes != before.withoutTimes || droppedOnRead.MatchString(after.withoutTimes))
+	sorted := func(o storedObject) string {
+		_, object, _ := strings.Cut(o.text, "\n") // The first line has the size.
+		return entryTime.ReplaceAllString(object, "")
+	}
+	inOrder := func(o storedObject) string { return entryTime.ReplaceAllString(o.withoutTimes, "") }
+	return sorted(after) == sorted(before) && inOrder(after) != inOrder(before) ||
+		after.text == before.text && droppedOnRead.MatchString(after.withoutTimes)
 }

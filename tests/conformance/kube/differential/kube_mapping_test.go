@@ -38,7 +38,7 @@ var (
 	tokenPattern   = regexp.MustCompile(`("continue":")([\w-]+)`)
 	objectRevision = regexp.MustCompile(`("uid":"[^"]*","resourceVersion":")(\d+)`)
 	customRevision = regexp.MustCompile(`("namespace":"[^"]*",(?:"ownerReferences":[^\]]*\],)?"resourceVersion":")(\d+)`)
-	otherRevision  = regexp.MustCompile(`(resourceVersion\\?":\\?"|resourceVersion:|rv:|ResourceVersion in [a-z ]+(?:\(|: )|current: |old resource version: |modRevision=)(\d+)`)
+	otherRevision  = regexp.MustCompile(`(resourceVersion\\*":\\*"|resourceVersion:|rv:|ResourceVersion in [a-z ]+(?:\(|: )|current: |old resource version: |modRevision=)(\d+)`)
 	oldestRevision = regexp.MustCompile(`(too old resource version: \d+ \()(\d+)`)
 	// Upstream collects the conflicts of an apply from a map. Its message has them sorted.
 	conflictCauses = regexp.MustCompile(`("causes":\[\{)("reason":"FieldManagerConflict".*"field":"(?:[^"\\]|\\.)*")`)
