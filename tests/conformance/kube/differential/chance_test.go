@@ -25,8 +25,10 @@ func decidedByChance(request string, a, b result) string {
 	unversioned := func(r result) string {
 		return mappedRevision.ReplaceAllString(sorted(result{response: r.response}), "")
 	}
+	// The response has the time that the write has added or removed.
+	untimed := func(r result) string { return entryTime.ReplaceAllString(unversioned(r), "") }
 	switch {
-	case a.status != b.status || unversioned(a) != unversioned(b):
+	case a.status != b.status || untimed(a) != untimed(b):
 		return ""
 	case a.dependsOnClock && b.writes == "" || b.dependsOnClock && a.writes == "":
 		return "a write of only the times in managedFields depends on when a second begins"
@@ -38,7 +40,7 @@ func decidedByChance(request string, a, b result) string {
 
 // dependsOnClock reports whether a write changed only times in managedFields, where upstream does not detect that:
 // if the entries changed places, or if an applied custom resource has empty fields that a read drops.
-// An update of a Scale can remove an entry's time, which also moves it.
+// An entry also moves when it gains a time, or loses it in an update of a Scale.
 func dependsOnClock(before, after storedObject) bool {
 	sorted := func(o storedObject) string {
 		_, object, _ := strings.Cut(o.text, "\n") // The first line has the size.
