@@ -8,6 +8,7 @@ format: 1
 id: NAME
 title: {en: A new lesson, ko: 새 실습, ja: 新しいレッスン}
 track: storage
+builds_on: [revisions] # the IDs of the lessons to take first
 minutes: 5
 question:
   en: What does a second put do to the first value?

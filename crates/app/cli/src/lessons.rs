@@ -26,7 +26,13 @@ fn check(files: &[String], rules: Rules) -> bool {
     let mut all_valid = true;
     for file in files {
         let text = std::fs::read_to_string(file).inspect_err(|e| println!("{file}: {e}"));
-        let problems = text.as_ref().map(|text| lesson::check::check(text, rules));
+        let problems = text.as_ref().map(|text| {
+            let mut problems = lesson::check::check(text, rules);
+            if rules == Rules::Strict {
+                problems.extend(lesson::vocabulary::check(text, &files_before(file.as_ref())));
+            }
+            problems
+        });
         problems.iter().flatten().for_each(|problem| println!("{file}: {problem}"));
         let valid = problems.is_ok_and(|problems| problems.iter().all(|problem| problem.warning.is_some()));
         if valid {
@@ -35,6 +41,15 @@ fn check(files: &[String], rules: Rules) -> bool {
         all_valid &= valid;
     }
     all_valid
+}
+
+/// Reads the YAML files whose names come before this one's in its folder: the earlier lessons of its course.
+fn files_before(file: &std::path::Path) -> Vec<String> {
+    let file = file.canonicalize().unwrap_or_default();
+    let folder = file.parent().and_then(|folder| folder.read_dir().ok());
+    let paths = folder.into_iter().flatten().flatten().map(|entry| entry.path());
+    let earlier = paths.filter(|path| *path < file && path.extension().is_some_and(|e| e == "yaml"));
+    earlier.filter_map(|path| std::fs::read_to_string(path).ok()).collect()
 }
 
 fn solve(file: &str, learner: Option<String>) -> Result<(), String> {

@@ -15,12 +15,13 @@ type ParseKind = fn(&Node, &Node) -> Option<Kind>;
 
 /// The field that names each kind of action, the other fields that only this kind has, and its parser.
 const KINDS: [(&str, &[&str], ParseKind); 7] = [
-    ("run", &["terminal", "fails", "background", "cel"], |node, line| {
+    ("run", &["terminal", "fails", "background", "typed", "cel"], |node, line| {
         Some(Kind::Run(Run {
             line: line.required_template(),
             terminal: node.get("terminal").number(1, 2, Some(1)) as TermId,
             fails: node.get("fails").boolean(false),
             background: node.get("background").boolean(false),
+            is_typed: node.get("typed").boolean(false),
         }))
     }),
     ("control", &["cel"], |_, moves| {
@@ -33,7 +34,7 @@ const KINDS: [(&str, &[&str], ParseKind); 7] = [
     ("find", &["wrong"], |_, value| targets(value).map(Kind::Find)),
     ("enter", &["wrong"], |_, _| Some(Kind::Enter)),
     ("wait", &[], |_, _| Some(Kind::Wait)),
-    ("goal", &["solution"], |node, _| {
+    ("goal", &["solution", "taps"], |node, _| {
         let moves = node.get("solution").required_if_strict().items();
         Some(Kind::Goal(moves.iter().filter_map(Move::parse).collect()))
     }),
@@ -59,6 +60,8 @@ pub struct Action {
     pub view: Option<ViewSelection>,
     /// The likely wrong answers, each with the reason why it is wrong.
     pub mistakes: Vec<(Mistake, Text)>,
+    /// For a goal: the label and the moves of each button that stands in for a keyboard.
+    pub taps: Vec<(Text, Vec<Move>)>,
     /// For an item of `goals`: what is true now, and the view that shows it.
     pub now: Option<Text>,
     pub show: Option<ViewSelection>,
@@ -101,6 +104,8 @@ pub struct Run {
     pub fails: bool,
     /// It is meant to keep running, as a watch does.
     pub background: bool,
+    /// The learner is asked to type it.
+    pub is_typed: bool,
 }
 
 impl Action {
@@ -137,6 +142,7 @@ impl Action {
             unmet: node.get("unmet").text(),
             hints: node.get("hints").items().iter().map(Node::required_text).collect(),
             view: view(&node.get("stage")),
+            taps: node.get("taps").items().iter().map(tap).collect(),
             now: None,
             show: None,
         })
@@ -159,6 +165,7 @@ impl Action {
             unmet: node.get("unmet").text(),
             hints: Vec::new(),
             view: None,
+            taps: Vec::new(),
             mistakes: mistakes(node, &kind),
             now: now.text(),
             show: view(&node.get("show")),
@@ -169,6 +176,18 @@ impl Action {
     /// Reports whether it is a find action.
     pub fn is_find(&self) -> bool {
         matches!(self.kind, Kind::Find(_))
+    }
+
+    /// Reports whether the learner has to do it, where the other kinds need only a button or a selection.
+    pub fn is_own(&self) -> bool {
+        matches!(self.kind, Kind::Goal(_) | Kind::Enter | Kind::Run(Run { is_typed: true, .. }))
+    }
+
+    /// Returns everything that the learner may read about it.
+    pub fn texts(&self) -> impl Iterator<Item = &Text> {
+        (self.text.iter().chain(&self.unmet).chain(&self.hints).chain(&self.now))
+            .chain(self.mistakes.iter().map(|(_, why)| why))
+            .chain(self.taps.iter().map(|(label, _)| label))
     }
 
     /// Reports whether it is met by a selection, which leaves the cluster as it is.
@@ -224,6 +243,15 @@ fn mistakes(action: &Node, kind: &Kind) -> Vec<(Mistake, Text)> {
     action.get("wrong").items().iter().filter_map(mistake).collect()
 }
 
+fn tap(node: &Node) -> (Text, Vec<Move>) {
+    node.allow_fields(&["text", "moves"]);
+    let moves: Vec<Move> = node.get("moves").items().iter().filter_map(Move::parse).collect();
+    if moves.is_empty() || !moves.iter().all(|m| matches!(m, Move::File { .. } | Move::Line { .. })) {
+        node.get("moves").report("must be files to save and commands to run");
+    }
+    (node.get("text").required_text(), moves)
+}
+
 fn control(node: &Node) -> Option<Move> {
     let parsed = Move::parse(node)?;
     if !matches!(
@@ -262,6 +290,9 @@ fn targets(node: &Node) -> Option<Vec<Target>> {
 /// Returns the fields of an action that affect a grade.
 pub fn graded(action: &Json) -> Json {
     let mut action = action.clone();
-    WORDING.into_iter().chain(["solution", "wrong"]).for_each(|field| _ = action.remove_at(field));
+    WORDING
+        .into_iter()
+        .chain(["solution", "wrong", "typed", "taps"])
+        .for_each(|field| _ = action.remove_at(field));
     action
 }

@@ -1,6 +1,7 @@
 //! Validates a lesson file by playing its actions, its solution, its alternatives, its wrong answers and some variants.
 
 use crate::action;
+use crate::advice;
 use crate::check_offer;
 use crate::check_slips::{self, Slip};
 use crate::format::{Branch, Lesson, Obstacle};
@@ -12,6 +13,7 @@ use crate::reader::{Diagnostics, Rules};
 use crate::replay::Replayer;
 use crate::variables::{Kind, Variable, Variant};
 use indexmap::IndexSet;
+use protocol::lesson::Lang;
 use protocol::teach::{Problem, Warning, exercises};
 use std::collections::BTreeSet;
 
@@ -82,12 +84,17 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
         let path = format!("steps[{step}].goals[{goal}]");
         problems.warn(&path, Warning::MetByDoingNothing, "is met by doing nothing");
     }
+    let mut slips = Vec::new();
     for (name, branches) in [("also", &lesson.alternatives), ("refused", &lesson.refused)] {
         for (i, branch) in branches.iter().enumerate() {
-            if let Err(reason) = play_branch(text, branch, name == "refused") {
-                problems.report(&format!("{name}[{i}]"), reason);
+            match play_branch(text, branch, name == "refused") {
+                Ok(player) => slips.extend(way_forward(&player, branch.step)),
+                Err(reason) => problems.report(&format!("{name}[{i}]"), reason),
             }
         }
+    }
+    if rules == Rules::Strict && !problems.has_errors() {
+        check_ways_forward(lesson, &slips, &problems);
     }
     if is_solved && depth == Depth::Full && !lesson.variables.is_empty() {
         check_variants(lesson, text, player, &problems);
@@ -260,8 +267,45 @@ fn check_references(lesson: &Lesson, player: &Player, problems: &Diagnostics) {
     }
 }
 
+/// What the panel offers after a wrong answer.
+#[derive(PartialEq)]
+enum WayForward {
+    /// To go back to before a keep condition was broken.
+    Undo,
+    /// The reason why a value is wrong.
+    Reason,
+    /// The advice with these indexes of the step and of its `advice`.
+    Advice(usize, usize),
+}
+
+/// Returns what the panel offers now, if the player is stuck in the step with this index.
+fn way_forward(player: &Player, index: usize) -> Option<WayForward> {
+    let (attempt, session) =
+        (player.engine.attempt().filter(|_| player.is_at(index))?, player.engine.session());
+    if attempt.steps[index].is_broken() {
+        return Some(WayForward::Undo);
+    }
+    let advice = advice::due(&attempt.lesson.steps[index].advice, &attempt.scope(session));
+    let shown = attempt.render(session, Lang::En).steps.swap_remove(index);
+    let has_reason = shown.actions.iter().any(|action| action.miss.is_some() && !action.unmet.is_empty());
+    advice.map(|n| WayForward::Advice(index, n)).or(has_reason.then_some(WayForward::Reason))
+}
+
+/// Checks that a wrong answer leads to each advice, and that a challenge helps after two likely slips.
+fn check_ways_forward(lesson: &Lesson, found: &[WayForward], problems: &Diagnostics) {
+    for (index, step) in lesson.steps.iter().enumerate() {
+        for n in (0..step.advice.len()).filter(|n| !found.contains(&WayForward::Advice(index, *n))) {
+            problems.report(&format!("steps[{index}].advice[{n}]"), "is not shown after any of `refused`");
+        }
+    }
+    if lesson.is_challenge && found.len() < 2 {
+        let message = "needs two slips after which `advice`, `keep` or `wrong` names a way forward";
+        problems.report("refused", format!("{message}, but has {}", found.len()));
+    }
+}
+
 /// Solves the steps before a branch's, and plays its moves.
-fn play_branch(text: &str, branch: &Branch, is_wrong: bool) -> Result<(), String> {
+fn play_branch(text: &str, branch: &Branch, is_wrong: bool) -> Result<Player, String> {
     let mut player = Player::new(text)?;
     for index in 0..branch.step {
         if !player.solve_step(index)? {
@@ -278,11 +322,12 @@ fn play_branch(text: &str, branch: &Branch, is_wrong: bool) -> Result<(), String
             index,
         ),
     };
-    match (is_wrong, ended) {
+    let verdict = match (is_wrong, ended) {
         (false, true) => check_offer::check_claims(&player, branch.step).map_err(|(_, reason)| reason),
         (false, false) => Err(stuck(&player)),
         (true, true) => Err("was accepted".to_owned()),
         (true, false) if is_expected => Ok(()),
         (true, false) => Err(format!("should fail at {name} {}, but got {}", index + 1, stuck(&player))),
-    }
+    };
+    verdict.map(|()| player)
 }

@@ -205,6 +205,12 @@ pub fn check_start(index: usize, player: &Player) -> Result<(), (String, String)
     if attempt.steps[index].is_broken() {
         return Err((format!("steps[{index}].keep"), format!("at the start, {}", reason_unmet(player))));
     }
+    if let Some(n) = crate::advice::due(&step.advice, &attempt.scope(session)) {
+        return Err((
+            format!("steps[{index}].advice[{n}]"),
+            "is shown before the learner has done anything".into(),
+        ));
+    }
     let shown = attempt.render(session, Lang::En).steps.swap_remove(index);
     for (n, (goal, shown)) in step.actions.iter().zip(shown.actions).skip(step.ordered).enumerate() {
         let fail = |reason| (format!("steps[{index}].goals[{n}]"), reason);

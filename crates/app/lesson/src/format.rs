@@ -1,6 +1,7 @@
 //! The lesson file format: one YAML document. See `docs/LESSONS.md`.
 
 use crate::action::{Action, Kind};
+use crate::advice::Advice;
 use crate::evidence::Evidence;
 use crate::keep::Keep;
 use crate::markup::Text;
@@ -33,6 +34,11 @@ pub struct Lesson {
     pub question: Text,
     /// The part of the course that a built-in lesson belongs to.
     pub track: Option<Track>,
+    /// Whether it belongs to the first hour: the tour, an essential lesson, or the challenge of one. The page then
+    /// hides what a step does not use, and the strict rules are stricter.
+    pub is_essential: bool,
+    /// The IDs of the built-in lessons that should be taken before it.
+    pub builds_on: Vec<String>,
     /// Whether it is a challenge: its `goals` must all be true at once, and the page gives no advice of its own.
     pub is_challenge: bool,
     /// The virtual seconds after which this challenge may no longer be solvable. The page shows it, and the check's
@@ -77,6 +83,10 @@ pub struct Recap {
     pub points: Vec<Text>,
     /// The commands for a real cluster.
     pub commands: Vec<String>,
+    /// A question about an earlier lesson, without placeholders. It is not graded.
+    pub review: Option<Predict>,
+    /// The view to end on.
+    pub view: Option<ViewSelection>,
 }
 
 /// One step of a lesson.
@@ -100,6 +110,8 @@ pub struct Step {
     pub ordered: usize,
     /// What must stay true.
     pub keep: Vec<Keep>,
+    /// What to do after each likely slip.
+    pub advice: Vec<Advice>,
     /// What the step's texts assert about the cluster when it ends. Only the checker looks at them.
     pub claims: Vec<Program>,
     /// Virtual time passes only when the learner acts.
@@ -124,6 +136,13 @@ pub struct Predict {
     pub right: u16,
     /// The explanation, shown when the step is complete, whatever the answer.
     pub why: Text,
+}
+
+impl Predict {
+    /// Returns the question, the options and the explanation.
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &Text> {
+        [&self.question].into_iter().chain(&self.options).chain([&self.why])
+    }
 }
 
 /// Other moves for one step: an alternative solution or a wrong answer.
@@ -223,7 +242,17 @@ impl Step {
             .chain(self.actions.iter().flat_map(Action::programs))
             .chain(self.evidence.iter().flat_map(Evidence::programs))
             .chain(self.keep.iter().flat_map(Keep::programs))
+            .chain(self.advice.iter().flat_map(Advice::programs))
             .chain(&self.claims)
+    }
+
+    /// Returns everything that the learner may read in the step.
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &Text> {
+        (self.title.iter().chain([&self.text]).chain(&self.after).chain(&self.hints))
+            .chain(self.predict.iter().flat_map(Predict::texts))
+            .chain(self.actions.iter().flat_map(Action::texts))
+            .chain(self.keep.iter().flat_map(|keep| keep.lost.iter().chain([&keep.text])))
+            .chain(self.advice.iter().map(|advice| &advice.text))
     }
 
     /// Reports whether the action with this index is a command that only shows the value that the next one asks for.
@@ -266,11 +295,13 @@ fn digest(lesson: &Json) -> String {
 }
 
 fn lesson(node: &Node) -> Lesson {
-    const FIELDS: [&str; 22] = [
+    const FIELDS: [&str; 24] = [
         "format",
         "id",
         "title",
         "track",
+        "essential",
+        "builds_on",
         "minutes",
         "question",
         "challenge",
@@ -336,6 +367,8 @@ fn lesson(node: &Node) -> Lesson {
     }
     Lesson {
         id,
+        is_essential: node.get("essential").boolean(false),
+        builds_on: node.get("builds_on").items().iter().map(Node::required_string).collect(),
         is_challenge,
         deadline,
         follows,
@@ -380,15 +413,19 @@ fn recap(node: &Node) -> Option<Recap> {
     if node.is_missing() {
         return None;
     }
-    node.allow_fields(&["points", "commands"]);
+    node.allow_fields(&["points", "commands", "review", "stage"]);
     let points: Vec<Text> = node.get("points").items().iter().map(Node::required_text).collect();
     if !(1..=3).contains(&points.len()) {
         node.get("points").report("must be 1 to 3");
     }
-    if points.iter().flat_map(Text::placeholders).next().is_some() {
-        node.get("points").report("cannot have placeholders: a recap is about every cluster");
+    let review = predict(&node.get("review"));
+    let asked: Vec<&Text> = review.iter().flat_map(Predict::texts).collect();
+    for (field, texts) in [("points", points.iter().collect()), ("review", asked)] {
+        if texts.into_iter().flat_map(Text::placeholders).next().is_some() {
+            node.get(field).report("cannot have placeholders: a recap is about every cluster");
+        }
     }
-    Some(Recap { points, commands: commands(&node.get("commands")) })
+    Some(Recap { points, commands: commands(&node.get("commands")), review, view: view(&node.get("stage")) })
 }
 
 /// Reads optional `files`, as (path, contents).
@@ -454,7 +491,7 @@ fn step(node: &Node) -> Step {
     }
     node.allow_fields(&[
         "title", "text", "stage", "stop", "freeze", "remember", "predict", "actions", "goals", "evidence",
-        "after", "hints", "keep", "claims", "sequence",
+        "after", "hints", "keep", "advice", "claims", "sequence",
     ]);
     let mut actions: Vec<Action> = node.get("actions").items().iter().filter_map(Action::parse).collect();
     let ordered = actions.len();
@@ -468,6 +505,7 @@ fn step(node: &Node) -> Step {
         freeze: node.get("freeze").boolean(false),
         sequence: node.get("sequence").boolean(false),
         keep: node.get("keep").items().iter().filter_map(Keep::parse).collect(),
+        advice: node.get("advice").items().iter().filter_map(Advice::parse).collect(),
         claims: node.get("claims").items().iter().filter_map(Node::program).collect(),
         predict: predict(&node.get("predict")),
         remember: node.get("remember").programs(),

@@ -13,6 +13,7 @@
 #![warn(missing_docs)]
 
 mod action;
+mod advice;
 mod attempt;
 pub mod check;
 mod check_offer;
@@ -46,6 +47,7 @@ mod strict;
 mod target;
 mod variables;
 mod view;
+pub mod vocabulary;
 mod worksheet;
 
 pub use attempt::Attempt;

@@ -34,6 +34,8 @@ pub struct ActionState {
     pub error: String,
     /// Why the last try did not meet it.
     pub miss: Option<Miss>,
+    /// For a goal: whether a command has ended, or a fault was injected, since its turn came.
+    pub is_tried: bool,
     /// The number of its own hints that were revealed.
     pub hints: u16,
     /// Whether its solution was requested.
@@ -117,7 +119,14 @@ impl ActionState {
                 self.miss = is_used.then_some(Miss::NoEffect);
                 action.cel.as_ref().map_or(is_used.into(), |cel| scope.judge(cel))
             }
-            Kind::Wait | Kind::Goal(_) => action.cel.as_ref().map_or(false.into(), |cel| scope.judge(cel)),
+            Kind::Wait | Kind::Goal(_) => {
+                self.is_tried |= scope.context.commands_from(tries.first_command).any(|(_, is_new)| is_new)
+                    || tries
+                        .inputs
+                        .iter()
+                        .any(|input| matches!(input, Input::Fault(_) | Input::Encryption { .. }));
+                action.cel.as_ref().map_or(false.into(), |cel| scope.judge(cel))
+            }
         };
         self.conclude(result);
     }

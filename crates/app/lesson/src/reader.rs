@@ -14,7 +14,7 @@ use trace::{Phase, Stage};
 pub enum Rules {
     /// Only an ID, a title and steps are required, in any one language.
     Basic,
-    /// For built-in lessons: three languages, titles, hints, solutions, evidence and a find action.
+    /// For built-in lessons: three languages, titles, hints, solutions, evidence, and work for the learner.
     Strict,
 }
 

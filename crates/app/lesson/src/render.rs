@@ -1,6 +1,7 @@
 //! Renders an attempt for the lesson panel. Nothing that is still to be revealed leaves the engine.
 
 use crate::action::{Action, Kind};
+use crate::advice;
 use crate::attempt::{Attempt, StepState};
 use crate::format::{Lesson, Predict, Step};
 use crate::goal_scope::{GoalScope, Verdict};
@@ -31,6 +32,7 @@ pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
         minutes: lesson.minutes,
         steps: lesson.steps.len() as u16,
         has_variables: !lesson.variables.is_empty(),
+        is_essential: lesson.is_essential,
         is_challenge: lesson.is_challenge,
         follows: lesson.follows.clone(),
     }
@@ -39,8 +41,20 @@ pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
 /// Returns the lesson's recap.
 pub fn recap(lesson: &Lesson, lang: Lang) -> Option<page::Recap> {
     let recap = lesson.recap.as_ref()?;
-    let points = recap.points.iter().map(|point| point.get(lang).line(&|_| UNKNOWN.to_owned())).collect();
-    Some(page::Recap { points, commands: recap.commands.clone() })
+    let line = |text: &Text| text.get(lang).line(&|_| UNKNOWN.to_owned());
+    let review = recap.review.as_ref().map(|review| page::Predict {
+        question: line(&review.question),
+        options: review.options.iter().map(line).collect(),
+        choice: None,
+        right: Some(review.right),
+        why: line(&review.why),
+    });
+    Some(page::Recap {
+        points: recap.points.iter().map(line).collect(),
+        commands: recap.commands.clone(),
+        review,
+        view: recap.view.as_ref().map(|view| view.render(&|_| UNKNOWN.to_owned())),
+    })
 }
 
 /// Returns the text of an action, or else what it does, with `blank` in place of each placeholder.
@@ -143,6 +157,7 @@ impl StepRenderer<'_> {
             actions: (0..step.actions.len()).map(|index| self.action(index)).collect(),
             ordered: step.ordered,
             keep: step.keep.iter().zip(&state.keep).map(|(keep, state)| self.keep(keep, state)).collect(),
+            advice: self.advice().filter(|_| !is_complete && !state.is_asking(step)).unwrap_or_default(),
             request: if self.ended {
                 state.request
             } else {
@@ -169,6 +184,13 @@ impl StepRenderer<'_> {
             self.add_help(&mut rendered, index);
         }
         rendered
+    }
+
+    /// Returns the advice for a slip, unless a broken keep condition already says what to do.
+    fn advice(&self) -> Option<Line> {
+        let index = (!self.ended && !self.state.is_broken())
+            .then(|| advice::due(&self.step.advice, &self.scope))??;
+        Some(self.line(Some(&self.step.advice[index].text), None))
     }
 
     fn keep(&self, keep: &Keep, state: &KeepState) -> page::Keep {
@@ -251,15 +273,20 @@ impl StepRenderer<'_> {
             Kind::Wait => ActionKind::Wait,
             Kind::Goal(_) => ActionKind::Goal,
         };
-        // Guidance for an action that the page offers is of use only after a try.
-        let guides =
-            !state.met && (state.miss.is_some() || matches!(kind, ActionKind::Wait | ActionKind::Goal));
+        // Guidance is of use only after a try, and before one it may give the answer away.
+        let guides = !state.met && (state.miss.is_some() || state.is_tried || kind == ActionKind::Wait);
         let why = state.mistake.filter(|_| !state.met).map(|index| &action.mistakes[index].1);
         let guidance = why.or(action.unmet.as_ref().filter(|_| guides));
         let obstacle = (status == ActionStatus::Current).then(|| self.obstacle(index, &kind)).flatten();
         page::Action {
             text: self.line(action.text.as_ref(), captured),
             status,
+            is_typed: matches!(&action.kind, Kind::Run(run) if run.is_typed),
+            taps: action
+                .taps
+                .iter()
+                .map(|(label, moves)| (self.line(Some(label), None), self.inputs(moves)))
+                .collect(),
             view: action.view.as_ref().map(|view| view.render(&|program| self.value(captured, program))),
             unmet: guidance
                 .filter(|_| obstacle.is_none())

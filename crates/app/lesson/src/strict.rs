@@ -2,8 +2,12 @@
 
 use crate::action::{Action, Kind};
 use crate::format::{Lesson, Step};
+use crate::moves::Move;
 use crate::reader::Node;
 use protocol::lesson::Track;
+
+/// The most steps of the tour or of an essential lesson.
+const ESSENTIAL_STEPS: usize = 4;
 
 /// Reports what a built-in lesson or challenge must not lack or have. `root` is its document.
 pub fn check(lesson: &Lesson, root: &Node) {
@@ -16,6 +20,11 @@ pub fn check(lesson: &Lesson, root: &Node) {
     let has_recap = lesson.recap.as_ref().is_some_and(|recap| !recap.commands.is_empty());
     if lesson.is_challenge || lesson.track == Some(Track::Tour) {
         require(has_recap, "recap", "is missing, or has no commands");
+    }
+    let needs_basis = lesson.follows.is_none() && !lesson.is_essential;
+    require(!needs_basis || !lesson.builds_on.is_empty(), "builds_on", "is missing");
+    if lesson.is_essential {
+        check_essential(lesson, root);
     }
     if lesson.is_challenge {
         let [step] = &lesson.steps[..] else {
@@ -30,9 +39,44 @@ pub fn check(lesson: &Lesson, root: &Node) {
         return;
     }
     require(lesson.solution.is_empty(), "solution", "a built-in lesson has its solutions in its actions");
-    let has_find = lesson.steps.iter().flat_map(|step| &step.actions).any(Action::is_find);
-    require(has_find, "steps", "can be finished without a find action");
+    let needs_thought = lesson.steps.iter().flat_map(|step| &step.actions).any(|a| a.is_find() || a.is_own());
+    require(needs_thought, "steps", "can be finished by pressing buttons");
     lesson.steps.iter().zip(root.get("steps").items()).for_each(|(step, node)| check_step(step, &node));
+}
+
+/// Checks that a lesson of the first hour is short, and that the learner does most of it.
+fn check_essential(lesson: &Lesson, root: &Node) {
+    let actions = || lesson.steps.iter().flat_map(|step| &step.actions);
+    let moves = actions().flat_map(|action| match &action.kind {
+        Kind::Goal(moves) => moves.as_slice(),
+        _ => &[],
+    });
+    let solutions = moves.chain(lesson.solution.iter().flatten()).filter_map(|m| match m {
+        Move::Line { line, .. } => Some(line.clone()),
+        _ => None,
+    });
+    let offered = actions().filter_map(|action| match &action.kind {
+        Kind::Run(run) => run.line.fill(|_| Some(String::new())).ok(),
+        _ => None,
+    });
+    if solutions.chain(offered).any(|line| line.split_whitespace().any(|word| word == "sed")) {
+        root.get("steps").report("an essential lesson changes files in the editor, and not with sed");
+    }
+    if lesson.is_challenge {
+        if lesson.recap.as_ref().is_none_or(|recap| recap.review.is_none()) {
+            root.get("recap").get("review").report("is missing");
+        }
+        return;
+    }
+    if lesson.steps.len() > ESSENTIAL_STEPS {
+        root.get("steps").report(format!("an essential lesson has at most {ESSENTIAL_STEPS} steps"));
+    }
+    let all = actions().count() + lesson.steps.iter().filter(|step| step.predict.is_some()).count();
+    let own = actions().filter(|action| action.is_own()).count();
+    if own * 2 < all {
+        let message = format!("only {own} of {all} actions and predictions are `goal`, `enter` or `typed`");
+        root.get("steps").report(message);
+    }
 }
 
 fn check_step(step: &Step, node: &Node) {

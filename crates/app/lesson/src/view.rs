@@ -4,7 +4,8 @@ use crate::reader::Node;
 use cel::Program;
 use protocol::ViewKind;
 use protocol::lesson::{
-    self as page, BytesTab, CacheTab, EncryptionTab, KeysTab, RaftTab, SizingTab, StorageTab, ViewTab,
+    self as page, BytesTab, CacheTab, EncryptionTab, KeysTab, OverviewTab, RaftTab, SizingTab, StorageTab,
+    ViewTab,
 };
 use protocol::query::metrics::MetricsTab;
 use protocol::sizing::{Parameter, Parameters, Tier};
@@ -29,6 +30,8 @@ pub struct ViewSelection {
     pub cache: String,
     /// A file for the editor.
     pub open: String,
+    /// The line of that file to put the cursor on, from 1.
+    pub line: Option<u32>,
     /// The tab within the view.
     pub tab: Option<ViewTab>,
     /// The index of the API server to select.
@@ -49,6 +52,7 @@ impl ViewSelection {
             field: self.field.clone(),
             cache: self.cache.clone(),
             open: self.open.clone(),
+            line: self.line,
             tab: self.tab,
             server: self.server,
             sizing: self.sizing,
@@ -64,6 +68,12 @@ pub fn view_kind(node: &Node) -> Option<ViewKind> {
 /// Returns the tabs of a view, with their names in lesson files.
 fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
     match view {
+        ViewKind::Overview => &[
+            ("phases", ViewTab::Overview(OverviewTab::Phases)),
+            ("versions", ViewTab::Overview(OverviewTab::Versions)),
+            ("copies", ViewTab::Overview(OverviewTab::Copies)),
+            ("writes", ViewTab::Overview(OverviewTab::Writes)),
+        ],
         ViewKind::Keys => {
             &[("diagram", ViewTab::Keys(KeysTab::Diagram)), ("table", ViewTab::Keys(KeysTab::Table))]
         }
@@ -104,7 +114,7 @@ fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
             ("projected", ViewTab::Sizing(SizingTab::Projected)),
             ("quoted", ViewTab::Sizing(SizingTab::Quoted)),
         ],
-        ViewKind::Overview | ViewKind::Changes => &[],
+        ViewKind::Changes => &[],
     }
 }
 
@@ -153,7 +163,8 @@ pub fn view(node: &Node) -> Option<ViewSelection> {
         return None;
     }
     node.allow_fields(&[
-        "view", "key", "revision", "phase", "stage", "field", "cache", "open", "tab", "server", "sizing",
+        "view", "key", "revision", "phase", "stage", "field", "cache", "open", "line", "tab", "server",
+        "sizing",
     ]);
 
     let (view, revision) = (view_kind(&node.get("view")), node.get("revision"));
@@ -161,8 +172,17 @@ pub fn view(node: &Node) -> Option<ViewSelection> {
     if phase.is_some() && stage.is_some() {
         node.get("phase").report("a step opens either a phase or a stage");
     }
+    let tab = tab(&node.get("tab"), view);
+    let draws_field = matches!(tab, Some(ViewTab::Overview(OverviewTab::Versions | OverviewTab::Copies)));
+    if draws_field && ["key", "field"].iter().any(|name| node.get(name).is_missing()) {
+        node.get("tab").report("requires `key` and `field`");
+    }
+    if node.get("open").is_missing() && !node.get("line").is_missing() {
+        node.get("line").report("requires `open`");
+    }
     Some(ViewSelection {
-        tab: tab(&node.get("tab"), view),
+        tab,
+        line: Some(node.get("line").number(1, 10_000, Some(0)) as u32).filter(|line| *line > 0),
         sizing: sizing(&node.get("sizing")),
         view,
         server: (node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize)

@@ -53,7 +53,7 @@ pub fn solved_worksheet(exercise: &str, lang: Lang) -> Result<Vec<Block>, String
         let explanations = shown.predict.map(|predict| predict.why).into_iter().chain([shown.after]);
         blocks.extend(explanations.filter(|line| !line.is_empty()).map(Block::Explanation));
     }
-    blocks.extend(recap(&lesson, lang).map(Block::Recap));
+    blocks.extend(recap(&lesson, lang).map(|recap| Block::Recap(recap.into())));
     Ok(blocks)
 }
 

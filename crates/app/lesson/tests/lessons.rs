@@ -27,7 +27,10 @@ fn files() -> Vec<PathBuf> {
 fn main() -> ExitCode {
     let lesson = |file: PathBuf| {
         let name = format!("lessons/{}", file.file_stem().expect("a file name").display());
-        Trial::test(name, move || check(&std::fs::read_to_string(file)?))
+        Trial::test(name, move || {
+            let earlier = files().into_iter().take_while(|other| *other != file).map(std::fs::read_to_string);
+            check(&std::fs::read_to_string(&file)?, &earlier.collect::<Result<Vec<_>, _>>()?)
+        })
     };
     let mut tests: Vec<Trial> = files().into_iter().map(lesson).collect();
     assert!(!tests.is_empty(), "static/lessons has no lessons");
@@ -35,18 +38,23 @@ fn main() -> ExitCode {
         Trial::test("correct_options_are_balanced", correct_options_are_balanced),
         Trial::test("the_files_are_in_the_order_of_their_tracks", the_files_are_in_the_order_of_their_tracks),
         Trial::test("each_lesson_is_followed_by_its_challenge", each_lesson_is_followed_by_its_challenge),
+        Trial::test("a_lesson_builds_on_earlier_ones", a_lesson_builds_on_earlier_ones),
         Trial::test("template_is_valid", || {
-            check(&include_str!("../new.yaml").replace("id: NAME", "id: new"))
+            check(&include_str!("../new.yaml").replace("id: NAME", "id: new"), &[])
         }),
     ]);
     libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
 }
 
-/// Plays a lesson under the strict rules.
-fn check(text: &str) -> Result<(), Failed> {
+/// Plays a lesson under the strict rules. `earlier` has the files before it.
+fn check(text: &str, earlier: &[String]) -> Result<(), Failed> {
     let is_full = std::env::var_os("ETCDSCOPE_FULL").is_some();
     let check = if is_full { lesson::check::check } else { lesson::check::check_solutions };
-    let problems: Vec<_> = check(text, Rules::Strict).iter().map(ToString::to_string).collect();
+    let problems: Vec<_> = [check(text, Rules::Strict), lesson::vocabulary::check(text, earlier)]
+        .concat()
+        .iter()
+        .map(ToString::to_string)
+        .collect();
     if problems.is_empty() { Ok(()) } else { Err(problems.join("\n").into()) }
 }
 
@@ -78,8 +86,27 @@ fn each_lesson_is_followed_by_its_challenge() -> Result<(), Failed> {
         if !matches!(lesson.track, Some(Track::Tour | Track::Incidents)) {
             let challenge = all.next().filter(|next| next.follows.as_ref() == Some(&lesson.id));
             let challenge = challenge.ok_or(format!("{} has no challenge", lesson.id))?;
-            assert!(lesson.minutes + challenge.minutes <= 12, "{} takes too long", lesson.id);
+            assert_eq!(challenge.is_essential, lesson.is_essential, "{}", lesson.id);
+            let limit = if lesson.is_essential { 10 } else { 12 };
+            assert!(lesson.minutes + challenge.minutes <= limit, "{} takes too long", lesson.id);
         }
+    }
+    Ok(())
+}
+
+/// The first hour comes before all other lessons, whatever the numbers of its files.
+fn a_lesson_builds_on_earlier_ones() -> Result<(), Failed> {
+    let parse = |file| lesson::Lesson::parse(&std::fs::read_to_string(file).expect("a lesson is text"));
+    let all = files().into_iter().map(|file| parse(file).expect("a valid lesson"));
+    let (essential, others): (Vec<_>, Vec<_>) =
+        all.filter(|l| l.follows.is_none()).partition(|l| l.is_essential);
+    let mut taken: Vec<&str> = essential.iter().map(|lesson| lesson.id.as_str()).collect();
+    assert_eq!(taken, ["tour", "apply", "revisions", "deployment", "encryption", "leader", "cache"]);
+    for lesson in &others {
+        for id in &lesson.builds_on {
+            assert!(taken.contains(&id.as_str()), "{} builds on {id}, which is not before it", lesson.id);
+        }
+        taken.push(&lesson.id);
     }
     Ok(())
 }

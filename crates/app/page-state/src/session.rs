@@ -358,6 +358,11 @@ impl Session {
         }
     }
 
+    /// Reports whether a lesson of the first hour runs. Notices with terms that it does not introduce are left out.
+    pub fn in_first_hour(&self) -> bool {
+        self.lesson.as_ref().is_some_and(|lesson| lesson.about.is_essential)
+    }
+
     /// Whether a challenge and its cluster have both arrived.
     fn shows_challenge(&self) -> bool {
         self.lesson.as_ref().is_some_and(|lesson| lesson.about.is_challenge)

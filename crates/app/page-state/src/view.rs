@@ -28,6 +28,7 @@ use crate::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::views::keys::KeySelection;
 pub use crate::views::keys::KeysAction;
 use crate::views::metrics::{MetricsAction, MetricsSelection};
+use crate::views::overview::picture::PictureSelection;
 use crate::views::presentation::Presentation;
 pub use crate::views::presentation::ValueFormat;
 use crate::views::raft::{RaftAction, RaftState};
@@ -83,6 +84,8 @@ pub struct ClusterView {
     pub presentations: [Presentation; ViewKind::ALL.len()],
     /// The example until its last command is typed, or the Raft scenario until the user exits it.
     pub scenario: Option<Playing>,
+    /// How Overview draws the cluster.
+    pub picture: PictureSelection,
     /// The selection of Changes.
     pub changes: ChangesSelection,
     /// The selection of Keys and Bytes.
@@ -112,6 +115,7 @@ impl Default for ClusterView {
             api_server: 0,
             presentations: Default::default(),
             scenario: None,
+            picture: Default::default(),
             changes: Default::default(),
             keys: Default::default(),
             raft: Default::default(),
@@ -432,6 +436,7 @@ impl View {
             ViewAction::Byte(_) => {}
             ViewAction::FollowNew => {
                 v.bytes.request = RequestSelection::default();
+                v.cluster.picture = PictureSelection::default();
                 v.stepper.apply(StepperAction::Go(None, Position::Move(0, v.stepper.stride)));
                 v.show(ViewKind::Overview);
             }

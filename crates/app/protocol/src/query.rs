@@ -14,6 +14,7 @@ pub mod metrics;
 pub mod network;
 pub mod outline;
 mod overview;
+pub mod picture;
 pub mod raft;
 mod result;
 mod steps;
@@ -118,6 +119,8 @@ queries! {
     Key(KeyQuery { key: Vec<u8>, around: Option<i64>, with_fields: bool }) -> Key;
     /// The difference of a key between two revisions. By default, `from` is the one before `to`.
     Compare(CompareQuery { key: Vec<u8>, from: Option<i64>, to: i64 }) -> Comparison;
+    /// One field of the object at `key`, such as `data.color`, in its versions and on each member.
+    Picture(PictureQuery { key: Vec<u8>, field: String }) -> picture::Picture;
     /// The writes that a command caused, or all writes.
     Changes(ChangesQuery { selection: changes::Selection }) -> changes::Changes;
     /// What the last command of a terminal has written. It is not found if that is nothing.

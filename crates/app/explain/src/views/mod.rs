@@ -37,6 +37,7 @@ pub mod encryption;
 pub mod keys;
 pub mod metrics;
 pub mod overview;
+pub mod picture;
 pub mod raft;
 pub mod storage;
 pub mod watch_cache;

@@ -218,7 +218,7 @@ fn the_checker_plays_what_the_page_offers() {
 /// Returns the problems of a built-in lesson with one step that has these fields. `$` is a text, and `%` a dollar sign.
 pub fn strict(fields: &str) -> String {
     let text = format!(
-        "{{format: 1, id: a, title: $, question: $, track: storage, minutes: 1, world: {{kube: false}}, \
+        "{{format: 1, id: a, title: $, question: $, track: storage, builds_on: [b], minutes: 1, world: {{kube: false}}, \
          steps: [{{title: $, text: $, {fields}}}]}}"
     );
     problems(&text.replace('$', "{en: a, ko: a, ja: a}").replace('%', "$"), Rules::Strict).join("\n")
@@ -231,7 +231,7 @@ fn a_built_in_lesson_needs_a_real_find_and_no_time_limit() {
     assert_eq!(strict(&format!("actions: [{two_keys}, {find}]")), "");
     assert_eq!(
         strict(&format!("actions: [{two_keys}], evidence: {{output: OK}}")),
-        "steps: can be finished without a find action"
+        "steps: can be finished by pressing buttons"
     );
     assert_eq!(
         strict(&format!("actions: [{{run: etcdctl put /a 1, cel: revision > 1}}, {find}]")),
@@ -259,7 +259,7 @@ fn a_built_in_lesson_needs_a_real_find_and_no_time_limit() {
 
 #[test]
 fn a_built_in_lesson_cannot_ask_for_a_write_of_its_set_up() {
-    let text = "{format: 1, id: a, title: $, question: $, track: storage, minutes: 1, world: {kube: false}, \
+    let text = "{format: 1, id: a, title: $, question: $, track: storage, builds_on: [b], minutes: 1, world: {kube: false}, \
         setup: [etcdctl put /a 1; etcdctl put /b 1], \
         steps: [{title: $, text: $, actions: [{find: {write: {key: /a}}, text: $, hints: [$], wrong: []}]}]}";
     assert_eq!(
@@ -385,4 +385,27 @@ fn an_exercise_that_predates_read_accepts_it_for_key_and_for_a_failed_admission(
     assert!(accepts_read("key", "kubectl label configmap a x=1"));
     assert!(accepts_read("admission", "kubectl delete configmap missing"));
     assert!(!accepts_read("admission", "kubectl label configmap a x=1"));
+}
+
+#[test]
+fn an_essential_lesson_is_mostly_the_learners_own_work() {
+    let essential = |actions: &str| {
+        let text = format!(
+            "{{format: 1, id: a, title: $, question: $, track: storage, essential: true, minutes: 1, \
+             world: {{kube: false}}, steps: [{{title: $, text: $, evidence: {{output: OK}}, actions: [{actions}]}}]}}"
+        );
+        problems(&text.replace('$', "{en: a, ko: a, ja: a}"), Rules::Strict)
+    };
+    let put =
+        |key: &str, more: &str| format!("{{run: etcdctl put {key} 1, cel: 'key(\"{key}\") != null'{more}}}");
+    let typed = put("/a", ", typed: true");
+    assert_eq!(essential(&[typed.clone(), put("/b", "")].join(", ")), [""; 0]);
+    assert_eq!(
+        essential(&[typed.clone(), put("/b", ""), put("/c", "")].join(", ")),
+        ["steps: only 1 of 3 actions and predictions are `goal`, `enter` or `typed`"]
+    );
+    assert_eq!(
+        essential(&typed.replace("put /a 1", "put /a 1 | sed s/a/b/")),
+        ["steps: an essential lesson changes files in the editor, and not with sed"]
+    );
 }

@@ -20,6 +20,7 @@ fn a_read_leaves_the_write_on_screen() {
         ["kubectl apply -f pod.yaml; kubectl get pods", "ls"],
     ] {
         let mut player = start("01-apply");
+        player.play(&Move::Choose(1)).unwrap();
         script.into_iter().for_each(|line| run(&mut player, line));
         let shown = last_step(&player).request.into_iter().collect();
         let request = player.engine.session().probe().requests(u64::MAX, &shown, |_| true).remove(0);
@@ -68,11 +69,31 @@ fn the_encryption_lesson_applies_the_configuration_that_the_view_shows() {
 
 #[test]
 fn a_later_write_does_not_change_which_command_a_step_is_about() {
-    let mut player = start("00-tour");
-    assert_eq!([0, 1, 2].map(|index| player.solve_step(index)), [Ok(true), Ok(true), Ok(true)]);
-    run(&mut player, "kubectl apply -f web.yaml; sleep 2");
+    let mut player = start("06-deployment");
+    run(&mut player, "kubectl create deployment web --image=nginx; sleep 10");
     let command = last_step(&player).command;
     run(&mut player, "kubectl create configmap other");
     assert!(command.is_some());
     assert_eq!(last_step(&player).command, command);
+}
+
+#[test]
+fn a_prediction_hides_the_goals_after_it_and_guidance_waits_for_a_try() {
+    let mut player = Player::new(
+        r#"{format: 1, id: a, title: A, world: {kube: false}, steps: [{text: A,
+        predict: {question: Q, options: [x, y], right: 1},
+        actions: [{run: etcdctl get /a}, {goal: 'key("/a") != null', text: Put /a, unmet: 'Not at {revision}.'}],
+        advice: [{when: 'key("/b") != null', text: That was /b.}]}]}"#,
+    )
+    .unwrap();
+    let shown = |player: &Player| {
+        let step = last_step(player);
+        (step.listed_actions().len(), plain(&step.actions[1].unmet), plain(&step.advice))
+    };
+    assert_eq!(shown(&player), (1, String::new(), String::new()));
+    player.play(&Move::Choose(1)).unwrap();
+    run(&mut player, "etcdctl get /a");
+    assert_eq!(shown(&player), (2, String::new(), String::new()));
+    run(&mut player, "etcdctl put /b 1");
+    assert_eq!(shown(&player), (2, "Not at 2.".into(), "That was /b.".into()));
 }

@@ -300,7 +300,7 @@ fn answers_and_hints_are_hidden_until_requested() {
     assert_eq!(step.text, [vec![text("At "), Run::Value("1".into()), text(".")]]);
     let predict = step.predict.as_ref().expect("a question");
     assert_eq!((predict.right, predict.why.len(), step.hints.len(), step.hint_count), (None, 0, 0, 3));
-    assert_eq!(step.actions[0].unmet, [text("Nothing at "), Run::Value("2".into()), text(".")]);
+    assert_eq!(step.actions[0].unmet, [], "nothing has been tried");
     assert_eq!(step.actions[0].error, "key(\"/a\") is not there");
     assert!(step.solution.is_empty() && !step.is_complete);
     let l = query_lesson(Some(LessonAction::Choose { step: 1, option: 1 }));

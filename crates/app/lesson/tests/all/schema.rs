@@ -152,8 +152,12 @@ fn exercise() -> Value {
         "choices": list_of(2, 10, value.clone()),
     });
     let variables = list(object("variables: [{bogus: 1}]", &["name", "default"], &variable));
-    let recap =
-        json!({"points": list_of(1, 3, def("text")), "commands": doc(list(word()), "For a real cluster.")});
+    let recap = json!({
+        "points": list_of(1, 3, def("text")),
+        "commands": doc(list(word()), "For a real cluster."),
+        "review": doc(question(), "A question about an earlier lesson. It is not graded."),
+        "stage": def("view"),
+    });
     let branch =
         json!({"moves": def("moves"), "step": at_least(1), "goal": at_least(1), "keep": at_least(1)});
     let refused = one_of(object("refused: [{bogus: 1}]", &[], &branch), &[&["goal"], &["keep"]]);
@@ -163,6 +167,8 @@ fn exercise() -> Value {
         "id": doc(json!({"type": "string", "pattern": "^[a-z0-9-]+$"}), "Names the exercise in links and results."),
         "title": def("text"),
         "track": values("track: bogus"),
+        "essential": doc(boolean(), "Hides the controls that a step does not use, as in the first hour."),
+        "builds_on": doc(list(word()), "The IDs of the built-in lessons to take before this one."),
         "minutes": integer(1, 240),
         "question": doc(def("text"), "Shown in the list of lessons."),
         "challenge": doc(boolean(), "Makes the goals a live checklist, which must all hold at once."),
@@ -222,6 +228,7 @@ fn view() -> Value {
         "field": string(),
         "cache": string(),
         "open": doc(string(), "A file for the editor."),
+        "line": doc(at_least(1), "The line of that file to put the cursor on."),
         "tab": def("tab"),
         "server": integer(1, MAX_APISERVERS),
         "sizing": doc(
@@ -278,7 +285,11 @@ fn kinds(exercise: &str) -> Vec<String> {
 
 fn action() -> Value {
     let fields = |kind| accepted(&step(&format!("actions: [{{{kind}: a, bogus: 1}}]")));
+    let tap = json!({"text": def("text"), "moves": def("moves")});
+    let tap = object(&step("actions: [{goal: 'true', taps: [{bogus: 1}]}]"), &["text", "moves"], &tap);
     let types = json!({
+        "typed": doc(boolean(), "Asks the learner to type the command."),
+        "taps": doc(list(tap), "Buttons that meet the goal on a screen without a keyboard."),
         "run": doc(def("template"), "A command that the page offers to run."),
         "terminal": {"enum": [1, 2]},
         "fails": doc(boolean(), "Whether the command is meant to fail."),
@@ -303,16 +314,21 @@ fn action() -> Value {
     one_of(action, &[&[&["run"][..], &["control"], &["step"]][..], &with_text].concat())
 }
 
-fn lesson_step() -> Value {
-    let stop =
-        json!({"stage": def("stage"), "verb": values(&step("stop: {verb: bogus}")), "resource": string()});
+fn question() -> Value {
     let predict = json!({
         "question": def("text"),
         "options": list_of(2, 6, def("text")),
         "right": doc(integer(1, 6), "The correct option, counted from 1."),
         "why": def("text"),
     });
-    let predict = object(&step("predict: {bogus: 1}"), &["question", "options", "right"], &predict);
+    object(&step("predict: {bogus: 1}"), &["question", "options", "right"], &predict)
+}
+
+fn lesson_step() -> Value {
+    let stop =
+        json!({"stage": def("stage"), "verb": values(&step("stop: {verb: bogus}")), "resource": string()});
+    let advice = json!({"when": doc(def("cel"), "True after the slip."), "text": def("text")});
+    let advice = object(&step("advice: [{bogus: 1}]"), &["when", "text"], &advice);
     let condition = json!({
         "text": def("text"),
         "cel": def("cel"),
@@ -321,7 +337,7 @@ fn lesson_step() -> Value {
         "wrong": def("wrong"),
         "now": doc(def("text"), "Says what is true now."),
         "show": def("view"),
-        "unmet": doc(def("text"), "Shown while the goal is not met."),
+        "unmet": doc(def("text"), "Shown after a try that has not met the goal."),
     });
     let goal = one_of(
         object(&step("goals: [{bogus: 1}]"), &[], &condition),
@@ -332,13 +348,14 @@ fn lesson_step() -> Value {
         "text": doc(def("text"), "The instructions."),
         "stage": def("view"),
         "stop": doc(object(&step("stop: {bogus: 1}"), &[], &stop), "A breakpoint while the step is current."),
-        "predict": doc(predict, "A multiple-choice question."),
+        "predict": doc(question(), "A multiple-choice question."),
         "actions": doc(list(def("action")), "Met in order, before the goals."),
         "evidence": evidence(),
         "freeze": doc(boolean(), "Pauses the cluster while the learner reads."),
         "sequence": doc(boolean(), "Offers Play and Replay."),
         "claims": doc(list(def("cel")), "What the texts assert; the check verifies it."),
         "keep": doc(list(object(&step("keep: [{bogus: 1}]"), &["text", "cel"], &condition)), "What must stay true."),
+        "advice": doc(list(advice), "What to do after each likely slip."),
         "remember": doc(map(def("cel")), "Evaluated when the step starts, and available as `was.NAME`."),
         "goals": list(goal),
         "after": doc(def("text"), "Shown when the step has ended."),

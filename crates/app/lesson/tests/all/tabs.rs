@@ -29,7 +29,8 @@ fn the_tab_is_optional_and_validated() {
     assert_eq!(tab("{view: encryption, tab: keys}"), Err(unknown.into()));
     assert_eq!(
         tab("{view: changes, tab: values}"),
-        Err("requires view: keys, bytes, raft, cache, encryption, storage, metrics or sizing".into())
+        Err("requires view: overview, keys, bytes, raft, cache, encryption, storage, metrics or sizing"
+            .into())
     );
 }
 

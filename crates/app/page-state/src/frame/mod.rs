@@ -74,6 +74,8 @@ pub struct LessonDock {
     pub rows: [u16; 2],
     /// The height that the learner has chosen, in px.
     pub height: Option<i32>,
+    /// The learner has asked for the controls that an essential lesson hides.
+    pub all_controls: bool,
 }
 
 /// The arrangement around the view.
@@ -154,6 +156,8 @@ pub enum FrameAction {
     Palette(bool),
     /// Starts or ends presenter mode.
     Present(bool),
+    /// Sets [`LessonDock::all_controls`].
+    ShowAllControls,
     /// A lesson shows another step.
     NewStep,
     /// Sets [`LessonDock::needs`].
@@ -193,6 +197,7 @@ impl Frame {
             FrameAction::ToggleWiden => self.widened = !self.widened,
             FrameAction::ToggleTimeline => self.timeline = !self.timeline,
             FrameAction::ToggleEven => self.even = !self.even,
+            FrameAction::ShowAllControls => self.lesson.all_controls = true,
             FrameAction::NewStep => self.lesson = LessonDock::default(),
             FrameAction::Needs(needs) => self.lesson.needs = needs,
             FrameAction::ShowTransport => self.lesson.needs.transport = true,

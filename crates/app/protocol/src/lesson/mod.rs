@@ -109,6 +109,8 @@ pub struct LessonSummary {
     pub steps: u16,
     /// Whether each learner of an assignment gets a variant of their own.
     pub has_variables: bool,
+    /// Whether it belongs to the first hour: the tour, an essential lesson, or the challenge of one.
+    pub is_essential: bool,
     /// Whether it is a task with a live checklist, instead of guided steps.
     pub is_challenge: bool,
     /// The ID of the lesson that this challenge ends.
@@ -118,7 +120,7 @@ pub struct LessonSummary {
 /// A part of the built-in course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Track {
-    /// The three-minute tour, which has no number.
+    /// The tour, which comes before the essential lessons.
     Tour,
     /// How an object becomes a key and a value.
     Storage,
@@ -188,6 +190,10 @@ pub struct Recap {
     pub points: Vec<Line>,
     /// The commands for a real cluster.
     pub commands: Vec<String>,
+    /// A question about an earlier lesson. It is not graded, so it has its correct option from the start.
+    pub review: Option<Predict>,
+    /// The view to end on.
+    pub view: Option<ViewSelection>,
 }
 
 /// A step. Content that has not been revealed yet is empty.
@@ -213,6 +219,8 @@ pub struct Step {
     pub ordered: usize,
     /// What must stay true.
     pub keep: Vec<Keep>,
+    /// What to do after the slip that the learner has just made; empty if there was none.
+    pub advice: Line,
     /// The request whose phases the learner now looks at. Later commands do not replace it on screen.
     pub request: Option<TraceId>,
     /// The ID of the command among whose writes the learner is now to find one.
@@ -247,6 +255,15 @@ impl Step {
     /// Returns the first current action and its index.
     pub fn current(&self) -> Option<(usize, &Action)> {
         self.actions.iter().enumerate().find(|(_, action)| action.status == ActionStatus::Current)
+    }
+
+    /// Returns the actions that the learner may read. Until the prediction is answered, those are only the commands
+    /// and controls that it is about, because a later action may give its answer away.
+    pub fn listed_actions(&self) -> &[Action] {
+        let is_subject =
+            |action: &&Action| matches!(action.kind, ActionKind::Run { .. } | ActionKind::Control(_));
+        let subjects = self.actions.iter().take_while(is_subject).count();
+        if self.is_asking() { &self.actions[..subjects] } else { &self.actions }
     }
 
     /// Returns the keep conditions that are broken.
@@ -295,6 +312,8 @@ pub struct ViewSelection {
     pub cache: String,
     /// A file for the editor.
     pub open: String,
+    /// The line of that file to put the cursor on, from 1.
+    pub line: Option<u32>,
     pub tab: Option<ViewTab>,
     /// The index of the API server.
     pub server: Option<usize>,
@@ -305,6 +324,7 @@ pub struct ViewSelection {
 /// A tab within a view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ViewTab {
+    Overview(OverviewTab),
     Encryption(EncryptionTab),
     Storage(StorageTab),
     Metrics(crate::query::metrics::MetricsTab),
@@ -313,6 +333,21 @@ pub enum ViewTab {
     Bytes(BytesTab),
     Keys(KeysTab),
     Cache(CacheTab),
+}
+
+/// How Overview draws the cluster. All but the first are the simple picture of three boxes, and say what its box for
+/// etcd contains.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum OverviewTab {
+    /// The phases of the followed request.
+    #[default]
+    Phases,
+    /// The versions of one key.
+    Versions,
+    /// Each member's copy of one key, with a button to crash or restart the member.
+    Copies,
+    /// The writes of the last command, and those of the controllers.
+    Writes,
 }
 
 /// A panel of the Watch cache view.

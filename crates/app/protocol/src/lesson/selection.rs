@@ -161,6 +161,8 @@ macro_rules! parts {
 parts! {
     /// The line above the diagram.
     Outcome "outcome" Overview,
+    /// The box for etcd in the simple picture.
+    Picture "picture" Overview,
     /// The numbers of writes.
     Totals "totals" Changes,
     /// The causes, the request and the effects of the selected write.

@@ -35,6 +35,11 @@ pub fn followed_lesson(exercise: &str) -> Option<&str> {
     name_after(exercise, "follows:")
 }
 
+/// Reports whether a built-in lesson has the line `essential: true`.
+pub fn is_essential(exercise: &str) -> bool {
+    name_after(exercise, "essential:") == Some("true")
+}
+
 fn name_after<'a>(exercise: &'a str, field: &str) -> Option<&'a str> {
     let value = exercise.lines().find_map(|line| line.strip_prefix(field))?.split_whitespace().next()?;
     Some(value.trim_matches(['"', '\'']))
@@ -140,7 +145,7 @@ pub enum Block {
     /// In the key: the step has no solution that works, or follows such a step.
     Unsolved,
     /// In the key: the recap.
-    Recap(Recap),
+    Recap(Box<Recap>),
 }
 
 /// A problem in an exercise.

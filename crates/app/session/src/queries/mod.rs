@@ -177,6 +177,7 @@ impl QueryContext<'_> {
                 let values = Values::read(world, &decrypt, &q.key, q.from, q.to);
                 q.found(values.map_or_else(|reason| reason, |v| v.comparison()))
             }
+            AnyQuery::Picture(q) => q.found(views::picture::picture(world, &decrypt, &q.key, &q.field)),
             AnyQuery::Changes(q) => q.found(changes::view(world, &decrypt, &q.selection)),
             AnyQuery::CommandWrites(q) => {
                 let totals = |id| changes::totals(&world.sim().journal().records(), Scope::Command(id));

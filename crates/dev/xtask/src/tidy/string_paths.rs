@@ -10,7 +10,7 @@ const METHODS: &str = "at at_mut bool_at ensure_map ensure_struct has int_at ite
 /// The calls that each crate may have outside its tests. Lower a number when calls are removed.
 const LIMITS: &[(&str, usize)] = &[
     ("app/cluster", 36),
-    ("app/explain", 50),
+    ("app/explain", 51),
     ("app/inspect", 18),
     ("app/lesson", 8),
     ("app/session", 6),

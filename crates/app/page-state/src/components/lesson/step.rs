@@ -49,15 +49,34 @@ pub fn needs(step: &Step) -> LessonNeeds {
         selects,
         two_terminals: any(|kind| matches!(kind, ActionKind::Run { terminal: 2, .. })),
         transport: step.stop.is_some() || matches!(current, Some(ActionKind::Step(_))),
-        terminal_first: in_terminal || matches!(current, Some(ActionKind::Goal | ActionKind::Enter)),
+        terminal_first: in_terminal
+            || typed_terminal(step).is_some()
+            || matches!(current, Some(ActionKind::Goal | ActionKind::Enter)),
         finds_key: any(|kind| *kind == ActionKind::Find(SelectionKind::Key)),
         file: step.actions.iter().flat_map(|a| &a.view).chain(&step.view).any(|view| !view.open.is_empty()),
     }
 }
 
+/// Returns the terminal into which the learner is now to type a command.
+pub fn typed_terminal(step: &Step) -> Option<TermId> {
+    match step.current()?.1 {
+        Action { kind: ActionKind::Run { terminal, .. }, is_typed: true, .. } => Some(*terminal),
+        _ => None,
+    }
+}
+
+/// Reports whether the page can hide the controls that the step being read does not use. A challenge or a recap may
+/// need any view.
+pub fn is_focused(lesson: &Lesson, view: &View) -> bool {
+    let is_guided = !lesson.about.is_challenge && reading(lesson, view) < lesson.steps.len();
+    lesson.about.is_essential && is_guided && view.shows_view() && !view.frame.presenting
+}
+
 /// Reports whether the learner has yet to answer the prediction or to press the first button, and so needs no view.
 pub fn is_unstarted(step: &Step) -> bool {
-    let has_button = |action: &Action| matches!(action.kind, ActionKind::Run { .. } | ActionKind::Control(_));
+    let has_button = |action: &Action| {
+        !action.is_typed && matches!(action.kind, ActionKind::Run { .. } | ActionKind::Control(_))
+    };
     step.is_asking() || step.current().is_some_and(|(index, action)| index == 0 && has_button(action))
 }
 
@@ -92,8 +111,15 @@ pub fn tab_of(evidence: &protocol::lesson::Evidence, width: i32) -> Option<Tab> 
 
 /// Reports whether the drawer is open in a window of this size. It gives way to what needs its height.
 pub fn opens_drawer(step: &Step, window @ (width, height): (i32, i32)) -> bool {
-    let is_needed_by_evidence = width < NARROW && step.evidence.is_some();
-    let is_needed_by_summary = height < SUMMARY_AND_TERMINAL && reads_summary(step);
+    let is_large = |evidence: &Evidence| evidence.mark != Some(Mark::Part(Part::Picture));
+    let is_needed_by_evidence = width < NARROW && step.evidence.as_ref().is_some_and(is_large);
+    // The output of the command that ends a step has only just appeared.
+    let has_new_output = step.is_complete
+        && matches!(
+            step.actions.last(),
+            Some(Action { kind: ActionKind::Run { .. } | ActionKind::Goal, .. })
+        );
+    let is_needed_by_summary = height < SUMMARY_AND_TERMINAL && reads_summary(step) && !has_new_output;
     evidence_tab(step, window).is_some() || !(is_needed_by_evidence || is_needed_by_summary)
 }
 
@@ -238,7 +264,19 @@ mod tests {
             let mut session = Session::default();
             session.terminals.running.extend(running.map(|line| (1, (line.to_owned(), 0))));
             Offer::of(
-                &Action { text, kind, status, view: None, miss: None, unmet, error, now: None, show: None },
+                &Action {
+                    text,
+                    kind,
+                    status,
+                    is_typed: false,
+                    taps: Vec::new(),
+                    view: None,
+                    miss: None,
+                    unmet,
+                    error,
+                    now: None,
+                    show: None,
+                },
                 &session,
             )
         };
@@ -254,7 +292,7 @@ mod tests {
             opens_drawer(&Step { evidence: Some(evidence), ..Step::default() }, (width, 844))
         };
         assert_eq!([390, 1366].map(|width| open(Mark::Part(Part::Diff), width)), [false, true]);
-        assert!(open(Mark::Part(Part::Read), 390));
+        assert!(open(Mark::Part(Part::Read), 390) && open(Mark::Part(Part::Picture), 390));
         assert!(open(Mark::Output { terminal: 1, text: "a".into() }, 390));
     }
 

@@ -15,6 +15,7 @@ use crate::views::changes::ChangesAction;
 use crate::views::encryption::EncryptionAction;
 use crate::views::keys::KeysAction;
 use crate::views::metrics::MetricsAction;
+use crate::views::overview::picture::PictureSelection;
 use crate::views::raft::RaftAction;
 use crate::views::sizing::{Form, SizingAction};
 use crate::views::storage::StorageAction;
@@ -75,7 +76,10 @@ impl View {
     /// Opens the view of a step or an action.
     pub(crate) fn open_for_lesson(&mut self, selection: &ViewSelection) {
         let position = selection.phase.map(Position::Phase).or(selection.stage.map(Position::Stage));
-        position.into_iter().for_each(|position| self.stepper.apply(StepperAction::Go(None, position)));
+        if let Some(position) = position {
+            self.stepper.apply(StepperAction::Go(None, position));
+            self.cluster.picture = PictureSelection::default();
+        }
         if !selection.key.is_empty() {
             self.select_key(&selection.key, selection.revision);
         }
@@ -88,6 +92,10 @@ impl View {
             self.cluster.storage.apply(StorageAction::Page((!selection.key.is_empty()).then_some(row)));
         }
         match selection.tab {
+            Some(ViewTab::Overview(tab)) => {
+                self.cluster.picture =
+                    PictureSelection { tab, key: selection.key.clone(), field: selection.field.clone() }
+            }
             Some(ViewTab::Encryption(tab)) => self.cluster.encryption.apply(EncryptionAction::Tab(tab)),
             Some(ViewTab::Storage(tab)) => self.cluster.storage.apply(StorageAction::Tab(tab)),
             Some(ViewTab::Metrics(tab)) => self.cluster.metrics.apply(MetricsAction::Tab(tab)),
@@ -116,6 +124,7 @@ impl View {
         }
         if !selection.open.is_empty() {
             self.editor.opening = Some(abbreviate(&selection.open));
+            self.editor.line = selection.line.map(|line| (abbreviate(&selection.open), line));
             self.frame.apply(FrameAction::Show(Tab::Editor));
         }
     }
@@ -126,6 +135,7 @@ impl View {
             Selection::Phase(phase) => {
                 self.stepper.apply(StepperAction::Go(None, Position::Phase(*phase)));
                 self.stepper.apply(StepperAction::ShowStages(false));
+                self.cluster.picture = PictureSelection::default();
             }
             Selection::Write(id) => self.cluster.changes.apply(ChangesAction::Reveal(*id)),
             Selection::Key(key) => self.select_key(key, None),

@@ -4,5 +4,6 @@ pub mod diagram;
 pub mod example;
 pub mod following;
 pub mod motion;
+pub mod picture;
 pub mod stages;
 pub mod token;

@@ -1,0 +1,92 @@
+//! When Overview draws the simple picture of three boxes, and what that says about the members.
+
+use i18n::{Msg, T, msg, say};
+use protocol::ViewKind;
+use protocol::lesson::OverviewTab;
+use protocol::query::network::{Network, Outlook};
+use protocol::query::{Member, RaftRole, Startup};
+
+use crate::session::Session;
+use crate::view::View;
+
+/// The picture that a lesson has chosen.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PictureSelection {
+    /// What the box for etcd contains. With the default, Overview draws the phases.
+    pub tab: OverviewTab,
+    /// The key of the object that it follows.
+    pub key: String,
+    /// The field of that object, such as `data.color`.
+    pub field: String,
+}
+
+/// Reports whether Overview is the start screen: no request or command is followed, and no lesson runs.
+pub fn is_start_screen(session: &Session, view: &View) -> bool {
+    view.view_kind == ViewKind::Overview
+        && session.lesson.is_none()
+        && session.following.trace.is_none()
+        && session.path.steps.passed.is_empty()
+        && session.shown_command().is_none()
+}
+
+/// Returns the word after a member's name. A beginner needs none for a follower.
+pub fn role(network: Network, m: &Member) -> Option<Msg> {
+    let caption = i18n::raft::caption(network.cluster, m);
+    [msg::ROLE_FOLLOWER, msg::ROLE_CANDIDATE].iter().all(|plain| *plain != caption).then_some(caption)
+}
+
+/// Says what a member has. Only one that is in contact with a working leader is known to have everything.
+pub fn copy(network: Network, m: &Member) -> Msg {
+    match network.leader_of(m) {
+        Some(_) => msg::PICTURE_COPY,
+        None if m.role == RaftRole::Stopped => msg::PICTURE_COPY_STOPPED,
+        None => msg::PICTURE_COPY_BEHIND,
+    }
+}
+
+/// Says whether the members work together, beside the title of their box. The flag is set if they cannot.
+pub fn state(t: T, network: Network) -> (String, bool) {
+    let (n, running) = (network.voters(), network.running_voters());
+    match network.outlook() {
+        _ if network.cluster.members.is_empty() => (t.s(msg::PICTURE_MEMBERS_UNKNOWN).into(), false),
+        Outlook::Commits { .. } if running == n => {
+            (say!(t, msg::PICTURE_MEMBERS, n = network.cluster.size()), false)
+        }
+        Outlook::Commits { .. } => (say!(t, msg::PICTURE_ENOUGH, running, all = n), false),
+        Outlook::Election | Outlook::Starting => (t.s(msg::PICTURE_ELECTION).into(), false),
+        Outlook::NoQuorum if running < network.quorum() => {
+            (say!(t, msg::PICTURE_TOO_FEW, quorum = network.quorum(), all = n), true)
+        }
+        Outlook::NoQuorum | Outlook::Held { .. } | Outlook::Split => (t.s(msg::PICTURE_APART).into(), true),
+    }
+}
+
+/// Reports whether a stopped member's button can start it.
+pub fn can_restart(m: &Member) -> bool {
+    matches!(m.startup, Startup::Possible | Startup::Doubtful)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::query::Cluster;
+
+    /// Returns the state of members with these roles, and what the last of them is said to have.
+    fn said(roles: [RaftRole; 3]) -> (String, bool, &'static str) {
+        let member = |(n, role)| Member { name: format!("m{n}"), id: n, role, ..Member::default() };
+        let cluster = Cluster { members: (1..).zip(roles).map(member).collect(), ..Cluster::default() };
+        let (t, network) = (T::default(), Network { cluster: &cluster, holds: &[] });
+        let (text, is_stuck) = state(t, network);
+        (text, is_stuck, t.s(copy(network, &cluster.members[2])))
+    }
+
+    #[test]
+    fn the_picture_follows_a_crash_to_the_loss_of_the_quorum() {
+        use RaftRole::{Follower, Leader, Stopped};
+        let (full, behind) = ("a copy of every object", "a copy that may be out of date");
+        assert_eq!(said([Leader, Follower, Follower]), ("3 servers, called members".into(), false, full));
+        assert_eq!(said([Stopped, Follower, Follower]), ("choosing a leader…".into(), false, behind));
+        assert_eq!(said([Stopped, Leader, Follower]), ("2 of 3 run, which is enough".into(), false, full));
+        assert_eq!(said([Stopped, Stopped, Follower]), ("stuck until 2 of 3 run".into(), true, behind));
+    }
+}
