@@ -9,7 +9,7 @@ for (const dark of [false, true]) {
     // The two themes share their markup.
     const scan = (name: string, selector?: string) =>
       test.step(name, () => app.expectAccessible(selector, { contrastOnly: dark }));
-    await app.expectVisible(".key-row, .start-cards");
+    await app.expectVisible(".key-row, .start");
     await scan("first visit");
     await stepTo(app, "storage");
     await scan("key", ".main");

@@ -28,7 +28,7 @@ for (const screen of SCREENS) {
   test(`the application takes over without a jump (${screen.width}, ${screen.locale})`, async ({ newTab }) => {
     const app = await newTab(screen);
     const layout = () =>
-      app.locator(".start :is(h2, h3, p, button, a)").evaluateAll((all) =>
+      app.locator(".start :is(h2, p, button, a, .picture-box > b)").evaluateAll((all) =>
         all.map((element) => {
           const { x, y } = element.getBoundingClientRect();
           return { text: element.textContent, x, y };
@@ -38,7 +38,7 @@ for (const screen of SCREENS) {
     await expect(app.locator("html")).toHaveAttribute("data-theme", screen.dark ? "dark" : "light");
     await app.expectAccessible();
     const before = await layout();
-    expect(before).toHaveLength(21);
+    expect(before).toHaveLength(16);
     await finish();
     // Within a pixel.
     const near = (value: number) => expect.closeTo(value, -0.3);

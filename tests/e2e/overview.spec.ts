@@ -30,7 +30,7 @@ async function walk(app: App) {
 
 test("a first visit reaches the stored bytes and reads them back", JOURNEY, async ({ open }) => {
   const app = await open(LAPTOP);
-  await app.expectVisible(".start-cards");
+  await app.expectVisible(".start");
   await stepTo(app, "storage");
   await expect(app.locator(".key-parts .part")).toHaveText(["/registry", "pods", "default", "dnsutils"]);
 

@@ -1,4 +1,4 @@
-// The start screen: its three cards and its examples.
+// The start screen: its picture, its buttons and its examples.
 
 import { type App, PRIMARY } from "./support/app";
 import { LAPTOP, expect, test } from "./support/fixtures";
@@ -62,11 +62,11 @@ test("the Cluster panel lists the processes, and turns encryption on", async ({ 
   await app.expectAbsent('[data-do="turn-on-encryption"]');
 });
 
-test("the cards start a lesson, continue it, apply the manifest and open the decoder", async ({ open }) => {
+test("the buttons start a lesson, continue it, apply the manifest and open the decoder", async ({ open }) => {
   const app = await open(LAPTOP);
-  await app.expectText('[data-do="start-lesson"]', "Take the 3-minute tour");
+  await app.expectText('[data-do="start-lesson"]', "Take the 5-minute tour");
   await app.do("start-lesson");
-  await app.expectAbsent(".start-cards");
+  await app.expectAbsent(".start");
   await new Learner(app, "tour").solveAll();
   await app.do("next");
   const learner = new Learner(app, "apply");
@@ -74,9 +74,8 @@ test("the cards start a lesson, continue it, apply the manifest and open the dec
   await learner.leave();
   await app.do("home");
   await app.reload();
-  await app.expectText('[data-do="start-lesson"]', "Continue lesson 1");
+  await app.expectText('[data-do="start-lesson"]', "Continue with lesson 1");
   await app.goto("");
-  await app.do("start-open");
   await app.do("start-value");
   await app.expectVisible('[data-do="paste"]');
   await app.showView("overview");
@@ -91,15 +90,26 @@ for (const locale of ["en-US", "ko-KR", "ja-JP"]) {
   test(`the start screen fits a laptop and has one filled button, ${locale}`, async ({ open }) => {
     const app = await open({ ...LAPTOP, locale });
     const overflow = () => app.element(".start").evaluate((e) => e.scrollHeight - e.clientHeight);
-    const background = (selector: string) => app.element(selector).evaluate((e) => getComputedStyle(e).backgroundColor);
     expect(await overflow()).toBe(0);
-    expect(await background(PRIMARY)).toBe(await background('[data-do="start-explore"]'));
+    await expect(app.locator(".btn.primary")).toHaveCount(1);
+    await expect(app.locator(".start :is(button, a)")).toHaveCount(12);
+    await app.expectAbsent('[data-do="back"], [data-do="play"]');
     await app.expectAccessible();
     await app.click('[data-example="secret"]');
     await app.expectText('.start [role="status"]', "kube-apiserver");
     expect(await overflow()).toBe(0);
   });
 }
+
+test("the start screen's picture follows the cluster", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.expectText(".picture .leads", /m1 leader\s*a copy of every object/);
+  await app.showPanel("cluster");
+  await app.click('[data-host="cp1"] button');
+  await app.do("close-panel");
+  await app.advanceTo(".picture-title", /2 of 3 run, which is enough/);
+  await app.expectText('.picture [data-member="m1"]', /stopped\s*its copy stays on its disk/);
+});
 
 test("Metrics and Sizing are under More on a laptop", async ({ open }) => {
   const app = await open(LAPTOP);

@@ -13,7 +13,7 @@ pub mod watch_cache;
 
 use i18n::{Msg, msg};
 use protocol::ViewKind;
-use protocol::lesson::{EncryptionTab, StorageTab};
+use protocol::lesson::{EncryptionTab, OverviewTab, StorageTab};
 use protocol::query::{EncryptionQuery, Value};
 use protocol::worker::ClusterKind;
 use yew::prelude::*;
@@ -23,7 +23,8 @@ use self::changes::ChangesView;
 use self::encryption::{Configuration, EncryptionView};
 use self::keys::KeysView;
 use self::metrics::{Definition, MetricsView};
-use self::overview::start::StartContext;
+use self::overview::picture::SimplePicture;
+use self::overview::start::Start;
 use self::overview::{Overview, Scene};
 use self::raft::{MemberDetail, Raft};
 use self::sizing::SizingView;
@@ -36,6 +37,7 @@ use crate::state::Ptr;
 use crate::state::inspected::Inspected;
 use crate::state::session::Session;
 use crate::state::view::{ValueFormat, View};
+use crate::state::views::overview::picture::is_start_screen;
 use crate::store::Handle;
 use crate::ui::Ui;
 
@@ -54,6 +56,22 @@ pub fn main(
     let not_found =
         if let QueryState::NotFound(reason) = &inspected.value { Some(reason.clone()) } else { None };
     match view.view_kind {
+        ViewKind::Overview if is_start_screen(session, view) => html! {
+            <div class="overview">
+                { for session.now.holds.iter().map(|held| overview::hold_bar(&ui, held)) }
+                <Start ui={ui.clone()} session={session.clone()} view={view.clone()} />
+            </div>
+        },
+        ViewKind::Overview if view.cluster.picture.tab != OverviewTab::Phases => html! {
+            <div
+                class="picture-view scroll"
+                tabindex="0"
+                role="group"
+                aria-label={ui.t.s(msg::OVERVIEW_DIAGRAM)}
+            >
+                <SimplePicture t={ui.t} session={session.clone()} selection={view.cluster.picture.clone()} />
+            </div>
+        },
         ViewKind::Overview => {
             let live = session.trace().is_some() && !session.path.steps.finished && !session.is_rewound();
             let scene = Scene {
@@ -68,12 +86,8 @@ pub fn main(
                 lost: session.following.trace.filter(|_| session.trace().is_none() && !session.is_rewound()),
                 speed: view.cluster.speed,
             };
-            let context = StartContext { session: session.clone(), view: view.clone() };
-            html! {
-                <ContextProvider<StartContext> {context}>
-                    <Overview {scene} holds={session.now.holds.clone()} is_stopped={paused} {size} />
-                </ContextProvider<StartContext>>
-            }
+            let holds = if session.in_first_hour() { Vec::new() } else { session.now.holds.clone() };
+            html! { <Overview {scene} {holds} is_stopped={paused} {size} /> }
         }
         ViewKind::Changes => html! {
             <ChangesView

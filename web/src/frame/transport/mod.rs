@@ -11,6 +11,7 @@ use self::breakpoints::Breakpoints;
 use crate::actions::primary;
 use crate::actions::step;
 use crate::components::popover::use_popover;
+use crate::dom;
 use crate::state::frame::FrameAction;
 use crate::state::frame::transport;
 use crate::state::frame::transport::primary::Primary;
@@ -50,6 +51,14 @@ pub fn transport(props: &Props) -> Html {
         || transport::write_cursor(v).is_some();
     let is_announced = s.trace().is_some() && status.tone != Tone::Idle || !s.in_real_time();
     let has_steps = transport::has_steps(s, v);
+    // The start screen's button gives way to the one here, and takes the focus with it.
+    let was_at_start = use_mut_ref(|| false);
+    use_effect_with(transport::start_screen_has_primary(s, v), move |is_at_start| {
+        let has_left = was_at_start.replace(*is_at_start) && !is_at_start;
+        if has_left && has_steps && (dom::exists(".start-buttons :focus") || !dom::exists("body :focus")) {
+            dom::focus_primary();
+        }
+    });
     let toggle = t.s(if running { msg::CLOCK_PAUSE } else { msg::DO_RESUME });
     html! {
         <section

@@ -9,6 +9,7 @@ mod envelope;
 mod geometry;
 mod outcome;
 mod panel;
+pub mod picture;
 mod stages;
 pub mod start;
 mod summary;
@@ -25,7 +26,6 @@ use self::client::ClientPanel;
 use self::diagram::{DiagramView, client_button, phase_button};
 use self::outcome::OutcomeLine;
 use self::panel::Panel;
-use self::start::Start;
 use self::token::TokenLayer;
 use crate::actions::hold;
 use crate::components::motion::use_motion;
@@ -161,7 +161,7 @@ pub fn overview(props: &Props) -> Html {
     let diagram = moving.map_or(diagram, |moving| moving.frame().diagram.clone());
     let height = if vertical || compact { size.height } else { size.height - top_height };
     let panel = if cursor.screen == Screen::Start && cursor.missing.is_none() {
-        html! { <Start ui={scene.ui.clone()} /> }
+        Html::default()
     } else if cursor.screen == Screen::Client {
         html! { <ClientPanel scene={scene.clone()} zoom={if vertical { 1.0 } else { scale }} /> }
     } else {
@@ -222,7 +222,7 @@ pub fn overview(props: &Props) -> Html {
 }
 
 /// Shows an active hold, with the request that waits at it.
-fn hold_bar(ui: &Ui, held: &Held) -> Html {
+pub fn hold_bar(ui: &Ui, held: &Held) -> Html {
     let (t, release) = (ui.t, held.clone());
     html! {
         <div class="hold-bar" data-cell="held">

@@ -1,4 +1,4 @@
-//! The start screen, shown until a request is followed: what etcd is, three ways in, the examples and some answers.
+//! The start screen, shown until a request is followed: what etcd is, its picture, and the ways in.
 //!
 //! `web/site/templates/first-screen.eta` shows the same while the page is downloaded.
 
@@ -7,14 +7,14 @@ use protocol::ViewKind;
 use protocol::scenario::Example;
 use yew::prelude::*;
 
-use crate::actions::primary;
+use super::picture::SimplePicture;
 use crate::actions::{apply, upload};
 use crate::components::learn_link;
-use crate::components::popover::{MenuHandle, use_menu};
 use crate::host;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::NextLesson;
 use crate::state::frame::transport::primary::Primary;
+use crate::state::frame::transport::start_screen_has_primary;
 use crate::state::learn::{Launch, LearnPage};
 use crate::state::scenario::translate;
 use crate::state::session::Session;
@@ -22,7 +22,7 @@ use crate::state::view::{Subject, View, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::overview::example;
 use crate::store::Handle;
-use crate::ui::{Ui, icon};
+use crate::ui::Ui;
 
 /// The command that the heading names.
 const APPLY: &str = "kubectl apply";
@@ -31,29 +31,19 @@ const PUT: &str = "etcdctl put /demo/greeting hello";
 /// The command that a connected page suggests.
 const CREATE: &str = "kubectl create configmap hello";
 
-/// The state that the start screen acts on. It is a context, so that Overview is not rendered whenever it changes.
-#[derive(Clone, PartialEq)]
-pub struct StartContext {
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
     pub session: Handle<Session>,
     pub view: Handle<View>,
 }
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-}
-
 #[component(Start)]
-pub fn start(Props { ui }: &Props) -> Html {
-    let state = use_context::<StartContext>().expect("the main area provides it");
-    let embedded = use_memo((), |()| host::embedded());
-    let t = ui.t;
-    // A lesson, or the page that embeds the view, has its own instructions.
-    if ui.in_lesson() {
-        return Html::default();
-    }
-    if let Some(relay) = &state.session.relay {
-        return connected(ui, &relay.setup, if state.session.has_api_server() { CREATE } else { PUT });
+pub fn start(props @ Props { ui, session, .. }: &Props) -> Html {
+    // The page that embeds the view has its own instructions.
+    let (t, embedded) = (ui.t, *use_memo((), |()| host::embedded()));
+    if let Some(relay) = &session.relay {
+        return connected(ui, &relay.setup, if session.has_api_server() { CREATE } else { PUT });
     }
     html! {
         <div class="start scroll" tabindex="0" role="group" aria-labelledby="start-title">
@@ -61,18 +51,14 @@ pub fn start(Props { ui }: &Props) -> Html {
                 <h2 id="start-title">
                     { marked(t.s(msg::START_TITLE), APPLY, html! { <code lang="en">{ APPLY }</code> }) }
                 </h2>
-                <p class="start-text">
-                    { marked(t.s(msg::START_TEXT), "etcd", html! { <b lang="en">{ "etcd" }</b> }) }
-                </p>
-                if !*embedded {
-                    <div class="start-cards">
-                        { learn(ui, &state) }
-                        { explore(ui, &state) }
-                        { card(t.s(msg::START_OWN), t.s(msg::START_OWN_TEXT), html! { <OpenMenu ui={ui.clone()} /> }) }
-                    </div>
-                    { examples(ui, &state) }
-                    { answers(ui) }
-                }
+                <p class="start-text">{ t.s(msg::START_TEXT) }</p>
+                <SimplePicture {t} session={session.clone()} />
+                <div class="start-buttons">
+                    if !embedded { { learn(props) } }
+                    { explore(props) }
+                    <span>{ t.s(msg::START_TYPE) }</span>
+                </div>
+                if !embedded { { examples(props) }{ answers(ui) }{ own_data(ui) } }
             </div>
         </div>
     }
@@ -101,108 +87,63 @@ fn marked(text: &str, word: &str, markup: Html) -> Html {
     }
 }
 
-fn card(title: &str, text: &str, button: Html) -> Html {
-    html! { <div class="start-card"><h3>{ title }</h3><p>{ text }</p>{ button }</div> }
-}
-
-/// Renders the card that starts or continues the course.
-fn learn(ui: &Ui, state: &StartContext) -> Html {
-    let (t, view, next) = (ui.t, ui.view.clone(), state.session.course.next_lesson);
-    let (title, text, label) = match next {
-        NextLesson::First | NextLesson::Continue(0) => {
-            (t.s(msg::START_LEARN), t.s(msg::START_LEARN_TEXT), t.s(msg::START_LEARN_FIRST).to_owned())
-        }
-        NextLesson::Continue(n) => {
-            (t.s(msg::START_BACK), t.s(msg::START_BACK_TEXT), say!(t, msg::START_BACK_CONTINUE, n))
-        }
-        NextLesson::Finished => {
-            (t.s(msg::START_BACK), t.s(msg::START_FINISHED_TEXT), t.s(msg::START_FINISHED_LIST).to_owned())
-        }
+/// Renders the button that starts or continues the course.
+fn learn(Props { ui, session, view }: &Props) -> Html {
+    let (t, dispatcher, next) = (ui.t, ui.view.clone(), session.course.next_lesson);
+    let label = match next {
+        NextLesson::First | NextLesson::Continue(0) => t.s(msg::START_TOUR).to_owned(),
+        NextLesson::Continue(n) => say!(t, msg::START_CONTINUE, n),
+        NextLesson::Finished => t.s(msg::START_LESSONS).to_owned(),
     };
-    let onclick = move |_| match next {
-        NextLesson::First => view.dispatch(ViewAction::Launch(Some(Launch::Course(0)))),
-        NextLesson::Continue(number) => view.dispatch(ViewAction::Launch(Some(Launch::Course(number)))),
-        NextLesson::Finished => view.dispatch(ViewAction::Learn(Some(LearnPage::Index))),
-    };
-    let current = matches!(state.view.launch, Some(Launch::Course(_))).then_some("true");
-    card(
-        title,
-        text,
-        html! {
-            <button class="btn primary" data-do="start-lesson" aria-current={current} {onclick}>
-                { label }
-            </button>
-        },
-    )
-}
-
-/// Moves the keyboard focus to the transport, because the first request replaces the start screen.
-fn keep_focus() {
-    crate::dom::focus_primary();
-}
-
-/// Renders the card that repeats the transport's primary button, or writes a key if no manifest can be applied.
-fn explore(ui: &Ui, state: &StartContext) -> Html {
-    let (t, ui, StartContext { session, view }) = (ui.t, ui.clone(), state.clone());
-    let action = Primary::of(&session, &view);
-    let put = action == Primary::NoApiServer;
-    let text =
-        if session.has_api_server() { t.s(msg::START_EXPLORE_TEXT) } else { t.s(msg::START_EXPLORE_ETCD) };
-    let label = if put { t.s(msg::START_EXPLORE_PUT).to_owned() } else { action.label(t, &session, &view) };
-    let disabled = action.is_disabled() && !put;
     let onclick = move |_| {
-        keep_focus();
-        match put {
-            true => apply::run_and_follow(&ui, &session, &view, PUT),
-            false => primary::press(&ui, &session, &view),
-        }
+        dispatcher.dispatch(match next {
+            NextLesson::First => ViewAction::Launch(Some(Launch::Course(0))),
+            NextLesson::Continue(number) => ViewAction::Launch(Some(Launch::Course(number))),
+            NextLesson::Finished => ViewAction::Learn(Some(LearnPage::Index)),
+        })
     };
-    let button =
-        html! { <button class="btn" data-do="start-explore" {disabled} {onclick}>{ label }</button> };
-    card(t.s(msg::START_EXPLORE), text, button)
+    let current = matches!(view.launch, Some(Launch::Course(_))).then_some("true");
+    html! {
+        <button class="btn primary" data-do="start-lesson" aria-current={current} {onclick}>{ label }</button>
+    }
 }
 
-/// The choice between the snapshot viewer and the value decoder.
-#[component(OpenMenu)]
-fn open_menu(Props { ui }: &Props) -> Html {
-    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".start .menu button");
-    let snapshot = upload::on_click(ui, Target::Snapshot).reform(move |_: MouseEvent| close.emit(()));
-    let (t, view, toggle) = (ui.t, ui.view.clone(), open.clone());
+/// Renders the button that follows the editor's manifest, or a write of one key if no manifest can be applied.
+fn explore(Props { ui, session, view }: &Props) -> Html {
+    let (t, ui, session, view) = (ui.t, ui.clone(), session.clone(), view.clone());
+    let put = !session.has_api_server() && !view.editor.doc.is_script();
+    let label = if put { t.s(msg::START_PUT).to_owned() } else { Primary::Apply.label(t, &session, &view) };
+    let (id, disabled) =
+        (start_screen_has_primary(&session, &view).then_some("primary"), !session.is_usable());
+    let onclick = move |_| match put {
+        _ if session.stepping() => {}
+        true => apply::run_and_follow(&ui, &session, &view, PUT),
+        false => apply::apply_and_follow(&ui, &session, &view),
+    };
+    html! { <button class="btn" {id} data-do="start-explore" {disabled} {onclick}>{ label }</button> }
+}
+
+/// Renders the links to the snapshot viewer and to the value decoder.
+fn own_data(ui: &Ui) -> Html {
+    let (t, view) = (ui.t, ui.view.clone());
     let decode = move |_| {
         view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Pasted)));
         view.dispatch(ViewAction::Show(ViewKind::Bytes));
         crate::dom::focus("#region-main");
     };
     html! {
-        <div class="menu" ref={root} {onkeydown}>
-            <button
-                class="btn"
-                ref={button}
-                data-do="start-open"
-                aria-expanded={open.to_string()}
-                onclick={move |_| toggle.set(!*toggle)}
-            >
-                { t.s(msg::START_OWN_OPEN) }
-                { icon("up") }
+        <div class="start-links">
+            <span>{ t.s(msg::START_OWN) }</span>
+            <button class="link" data-do="start-snapshot" onclick={upload::on_click(ui, Target::Snapshot)}>
+                { t.s(msg::START_OWN_SNAPSHOT) }
             </button>
-            if *open {
-                <ul class="menu-items">
-                    <li>
-                        <button data-do="start-snapshot" onclick={snapshot}>
-                            { t.s(msg::SNAPSHOT_OPEN) }
-                        </button>
-                    </li>
-                    <li>
-                        <button data-do="start-value" onclick={decode}>{ t.s(msg::START_OWN_VALUE) }</button>
-                    </li>
-                </ul>
-            }
+            <button class="link" data-do="start-value" onclick={decode}>{ t.s(msg::START_OWN_VALUE) }</button>
         </div>
     }
 }
 
 /// Renders the examples that the cluster can run, and what the running one is waiting for.
-fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
+fn examples(Props { ui, session, view }: &Props) -> Html {
     let (t, running) = (ui.t, view.cluster.scenario.as_ref().filter(|playing| playing.example().is_some()));
     let available: Vec<Example> =
         Example::ALL.into_iter().filter(|e| example::is_available(*e, session)).collect();
@@ -213,7 +154,6 @@ fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
         let idle = running.is_none();
         let onclick = move |_| {
             if idle {
-                keep_focus();
                 ui.view.dispatch(ViewAction::Launch(Some(Launch::Example(example))));
             }
         };
@@ -236,7 +176,7 @@ fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
     let status = running.map(|playing| translate(t, &playing.now.caption.note)).or(queued);
     html! {
         if !available.is_empty() {
-            <div class="start-examples" role="group" aria-labelledby="start-examples">
+            <div class="start-links" role="group" aria-labelledby="start-examples">
                 <span id="start-examples">{ t.s(msg::START_EXAMPLES) }</span>
                 { for available.into_iter().map(button) }
                 <span role="status">{ status.map(String::from) }</span>
@@ -245,15 +185,13 @@ fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
     }
 }
 
-/// Renders links to a few answers, and to all.
+/// Renders links to one answer, and to all.
 fn answers(ui: &Ui) -> Html {
-    let (t, link) = (ui.t, |id, key| learn_link::to_answer(ui, id, ui.t.s(key).into()));
+    let t = ui.t;
     html! {
-        <div class="start-answers">
+        <div class="start-links">
             <span>{ t.s(msg::START_ANSWERS) }</span>
-            { link("what-is-etcd", msg::START_ANSWERS_WHAT_IS_ETCD) }
-            { link("secrets-base64", msg::START_ANSWERS_SECRETS_BASE64) }
-            { link("odd-number-of-members", msg::START_ANSWERS_ODD_NUMBER_OF_MEMBERS) }
+            { learn_link::to_answer(ui, "secrets-base64", t.s(msg::START_ANSWERS_SECRETS).into()) }
             { learn_link::to_page(ui, LearnPage::Answers, t.s(msg::LEARN_ALL).into()) }
         </div>
     }

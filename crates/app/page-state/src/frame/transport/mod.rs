@@ -12,6 +12,7 @@ use trace::{Phase, Stage};
 use crate::session::Session;
 use crate::stepper::{Position, Screen};
 use crate::view::View;
+use crate::views::overview::picture::is_start_screen;
 
 /// Reports whether Back, Play and Next are shown: in the views that they move through, and elsewhere while something is
 /// being stepped, held or rewound.
@@ -25,12 +26,20 @@ pub fn has_steps(session: &Session, view: &View) -> bool {
     };
     let in_request = session.trace().is_some() && (!steps.finished || has_moved);
     matches!(view.view_kind, ViewKind::Overview | ViewKind::Changes | ViewKind::Raft)
+        && !start_screen_has_primary(session, view)
         || !session.in_real_time() && (in_request || session.pending_command().is_some())
         || is_midway
         || session.held().is_some()
         || session.is_rewound()
         || view.stepper.playing
         || view.raft_scenario().is_some()
+}
+
+/// Reports whether the primary button is on the start screen, where there is nothing to step through yet.
+pub fn start_screen_has_primary(session: &Session, view: &View) -> bool {
+    use primary::Primary::{self, Apply, Loading, NoApiServer};
+    let has_buttons = is_start_screen(session, view) && session.relay.is_none() && !view.frame.presenting;
+    has_buttons && matches!(Primary::of(session, view), Apply | NoApiServer | Loading)
 }
 
 /// Returns the position that the transport moves, if Changes is shown and has a write.

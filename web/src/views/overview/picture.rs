@@ -1,0 +1,211 @@
+//! The simple picture: kubectl, the API server and etcd. The start screen has it, and a lesson can choose it.
+//!
+//! `web/site/templates/first-screen.eta` shows the same boxes while the page is downloaded.
+
+use i18n::{T, msg, say, terms};
+use protocol::explanation::changes::Changes;
+use protocol::lesson::{OverviewTab, Part};
+use protocol::query::network::Network;
+use protocol::query::picture::{FieldValue, Picture};
+use protocol::query::{ChangesQuery, Member, PictureQuery, ProcessState, RaftRole};
+use protocol::{Fault, Input};
+use yew::prelude::*;
+
+use crate::host;
+use crate::query::use_query;
+use crate::state::session::Session;
+use crate::state::views::overview::picture::{self, PictureSelection};
+use crate::store::Handle;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub t: T,
+    pub session: Handle<Session>,
+    /// With the default, the box for etcd lists the members.
+    #[prop_or_default]
+    pub selection: PictureSelection,
+}
+
+#[component(SimplePicture)]
+pub fn simple_picture(Props { t, session, selection }: &Props) -> Html {
+    let (t, network) = (*t, session.network());
+    let (state, is_stuck) = picture::state(t, network);
+    // Members that cannot work matter more than what they store, and their buttons are the way out.
+    let tab =
+        if is_stuck && selection.tab != OverviewTab::Phases { OverviewTab::Copies } else { selection.tab };
+    let query = || PictureQuery { key: selection.key.clone().into(), field: selection.field.clone() };
+    let values = use_query((!selection.key.is_empty() && !selection.field.is_empty()).then(query)).found();
+    let changes =
+        use_query((tab == OverviewTab::Writes).then(|| ChangesQuery { selection: Default::default() }))
+            .found();
+    let (note, content) = match tab {
+        OverviewTab::Phases => (state, members(t, network, &|m| label(t.s(picture::copy(network, m))))),
+        OverviewTab::Copies => {
+            (state, members(t, network, &|m| copy(t, network, m, selection, values.as_deref())))
+        }
+        OverviewTab::Versions => {
+            let content = values.map(|values| versions(t, selection, &values));
+            (t.s(msg::PICTURE_DATABASE).into(), content.unwrap_or_default())
+        }
+        OverviewTab::Writes => (
+            t.s(msg::PICTURE_LAST_COMMAND).into(),
+            changes.map(|changes| writes(t, &changes)).unwrap_or_default(),
+        ),
+    };
+    let servers = &session.cluster.apiservers;
+    let is_up = |state| matches!(state, ProcessState::Starting | ProcessState::Ready);
+    let down = servers.first().filter(|_| !servers.iter().any(|server| is_up(server.process.state)));
+    let is_kubernetes = session.has_api_server();
+    html! {
+        <div class={classes!("picture", (!is_kubernetes).then_some("direct"))}>
+            <div class="picture-box picture-client">
+                <b lang="en">{ if is_kubernetes { "kubectl" } else { "etcdctl" } }</b>
+                { label(t.s(if is_kubernetes { msg::PICTURE_KUBECTL } else { msg::PICTURE_ETCDCTL })) }
+            </div>
+            if is_kubernetes {
+                <i class="picture-arrow" />
+                <div class={classes!("picture-box", "picture-server", down.map(|_| "down"))}>
+                    <b>{ t.s(msg::PICTURE_SERVER) }</b>
+                    { label(t.s(down.map_or(msg::PICTURE_SERVER_TEXT, |s| terms::process_state(s.process.state)))) }
+                    if tab == OverviewTab::Writes {
+                        <b class="picture-box picture-controllers">{ t.s(msg::PICTURE_CONTROLLERS) }</b>
+                    }
+                </div>
+            }
+            <i
+                class="picture-arrow last"
+            />
+            <div class="picture-box picture-etcd" data-part={Part::Picture.name()}>
+                <div class="picture-title">
+                    <b lang="en">{ "etcd" }</b>
+                    <span class={classes!("label", is_stuck.then_some("stuck"))} role="status">{ note }</span>
+                </div>
+                <ul class="plain">{ content }</ul>
+            </div>
+        </div>
+    }
+}
+
+fn label(text: &str) -> Html {
+    html! { <span class="label">{ text }</span> }
+}
+
+/// Renders a row for each member. Until they are known, three rows without names keep their place.
+fn members(t: T, network: Network, rest: &dyn Fn(&Member) -> Html) -> Html {
+    let row = |m: &Member| {
+        let (leads, is_down) = (network.keeps_leadership(m), !network.is_running(m));
+        html! {
+            <li
+                class={classes!("picture-row", leads.then_some("leads"), is_down.then_some("down"))}
+                data-member={m.name.clone()}
+            >
+                <span class="picture-name">
+                    <b lang="en">{ &m.name }</b>
+                    { " " }
+                    { picture::role(network, m).map(|role| t.s(role)) }
+                </span>
+                { rest(m) }
+            </li>
+        }
+    };
+    html! {
+        if network.cluster.members.is_empty() {
+            for _ in 0..3 { <li class="picture-row"><span />{ label(t.s(msg::PICTURE_COPY)) }</li> }
+        } else {
+            { for network.cluster.members.iter().filter(|m| m.is_member()).map(row) }
+        }
+    }
+}
+
+/// Renders a member's copy of the field, and the button that crashes or restarts it.
+fn copy(t: T, network: Network, m: &Member, selection: &PictureSelection, values: Option<&Picture>) -> Html {
+    let process = m.name.clone();
+    let (name, text, fault) = match m.role {
+        RaftRole::Stopped => ("restart", t.s(msg::FAULT_RESTART), Fault::Restart { process }),
+        _ => ("crash", t.s(msg::FAULT_CRASH), Fault::Crash { process }),
+    };
+    let own = values.and_then(|values| values.copies.iter().find(|(name, _)| *name == m.name));
+    html! {
+        <>
+            if let Some((_, found)) = own {
+                <span class="picture-copy">{ value(t, selection, found) }</span>
+            } else {
+                { label(t.s(picture::copy(network, m))) }
+            }
+            <button
+                class="btn"
+                data-do={format!("{name}-{}", m.name)}
+                aria-label={format!("{text}: {}", m.name)}
+                disabled={m.role == RaftRole::Stopped && !picture::can_restart(m)}
+                onclick={move |_| host::input(Input::Fault(fault.clone()))}
+            >
+                { text }
+            </button>
+        </>
+    }
+}
+
+fn value(t: T, selection: &PictureSelection, value: &FieldValue) -> Html {
+    let name = selection.field.rsplit('.').next().unwrap_or_default();
+    match value {
+        FieldValue::Text(text) => {
+            let text = if text.is_empty() { "\"\"" } else { text };
+            html! { <b class="mono cut" title={text.to_owned()}>{ format!("{name}: {text}") }</b> }
+        }
+        FieldValue::NoField => label(&say!(t, msg::PICTURE_NO_FIELD, name)),
+        FieldValue::NoKey => label(t.s(msg::PICTURE_NO_KEY)),
+        FieldValue::Unreadable => label(t.s(msg::PICTURE_UNREADABLE)),
+    }
+}
+
+fn card(is_newest: bool, title: &str, content: Html, revision: String) -> Html {
+    html! {
+        <li class={classes!("picture-card", is_newest.then_some("newest"))}>
+            <span class="mono label cut" lang="en">{ title }</span>
+            { content }
+            { label(&revision) }
+        </li>
+    }
+}
+
+fn versions(t: T, selection: &PictureSelection, values: &Picture) -> Html {
+    let Some(all) = &values.versions else { return html! { <li>{ label(t.s(msg::LINE_UNAVAILABLE)) }</li> } };
+    let version = |(index, (revision, found)): (usize, &(i64, FieldValue))| {
+        card(
+            index == 0,
+            &selection.key,
+            value(t, selection, found),
+            say!(t, msg::PICTURE_REVISION, n = revision),
+        )
+    };
+    html! {
+        <>
+            { for all.iter().enumerate().map(version) }
+            if all.is_empty() { <li>{ label(t.s(msg::PICTURE_NOT_YET)) }</li> }
+            if values.older > 0 { <li>{ label(&say!(t, msg::PICTURE_OLDER, n = values.older)) }</li> }
+        </>
+    }
+}
+
+/// Renders the writes of the last command that wrote, and those that followed from them.
+fn writes(t: T, changes: &Changes) -> Html {
+    let Some((totals, first)) = changes.totals.zip(changes.detail.as_ref()) else {
+        return html! { <li>{ label(t.s(msg::PICTURE_NOT_YET)) }</li> };
+    };
+    let mut kinds: Vec<&str> = changes.lanes.iter().map(|lane| lane.target.kind.as_str()).collect();
+    kinds.dedup();
+    let bold = |text: String| html! { <b>{ text }</b> };
+    html! {
+        <>
+            { card(
+                true,
+                &String::from_utf8_lossy(&first.key),
+                bold(say!(t, msg::PICTURE_OWN, n = totals.own)),
+                say!(t, msg::PICTURE_REVISION, n = totals.first),
+            ) }
+            if totals.caused > 0 {
+                { card(false, &kinds.join(", "), bold(say!(t, msg::PICTURE_CAUSED, n = totals.caused)), String::new()) }
+            }
+        </>
+    }
+}
