@@ -349,8 +349,7 @@ test("teaching", async ({ app, page }) => {
   await page.click('[data-do="learn"]');
   await page.waitForSelector("[data-lesson]");
   const times: number[] = [];
-  for (let index = 0; index < readExercises("lessons").size; index++) {
-    const button = page.locator("[data-lesson]").nth(index);
+  for (const button of await page.locator("[data-lesson]").all()) {
     await button.scrollIntoViewIfNeeded();
     const start = performance.now();
     await button.click();
@@ -361,10 +360,10 @@ test("teaching", async ({ app, page }) => {
     await page.waitForSelector(".lesson", { state: "detached" });
   }
   times.sort((a, b) => a - b);
-  row("a lesson or challenge opens, median, ms", times[times.length >> 1], 1000);
-  row("the slowest lesson or challenge opens, ms", times.at(-1)!, 1000);
+  row("a lesson opens, median, ms", times[times.length >> 1], 1000);
+  row("the slowest lesson opens, ms", times.at(-1)!, 1000);
 
-  await page.click('[data-lesson="encryption-challenge"]');
+  await app.goto("#lesson=key-rotation-challenge");
   await app.expectVisible(".lesson.challenge");
   await app.paste("kubectl delete secret db");
   const entered = performance.now();

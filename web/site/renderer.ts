@@ -41,7 +41,7 @@ export class Renderer {
   // Returns the lessons, each with its challenge.
   lessons(): Lesson[] {
     const { lang, sources } = this;
-    const lesson = ({ id, track, title, question, minutes, steps }: LessonFile): Lesson => {
+    const lesson = ({ id, track, title, question, minutes, steps, essential, builds_on }: LessonFile): Lesson => {
       const challenge = sources.lessons.find(({ follows }) => follows === id);
       return {
         kind: "lesson",
@@ -49,7 +49,10 @@ export class Renderer {
         track,
         title: plain(question[lang]),
         summary: plain(title[lang]),
-        keywords: [title.en, ...steps.map((step) => step.title[lang])].join(" "),
+        keywords: title.en,
+        body: steps.map((step) => step.title[lang]).join(" "),
+        isEssential: essential ?? false,
+        buildsOn: builds_on ?? [],
         minutes: minutes + (challenge?.minutes ?? 0),
         challenge: challenge && { id: challenge.id, title: plain(challenge.title[lang]) },
       };

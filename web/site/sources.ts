@@ -18,6 +18,7 @@ export interface AnswerFile {
   keywords: Text;
   errors?: string[];
   scenario?: { steps: { note?: Text }[] };
+  failure?: { steps: number; evidence: object };
   recording?: string;
   marks?: string[];
   figure?: { caption: Text; table?: Text; parts?: { value: string; label: Text; marked?: boolean }[] };
@@ -35,12 +36,14 @@ export interface LessonFile {
   title: Text;
   question: Text;
   minutes: number;
+  essential?: boolean;
+  builds_on?: string[];
   follows?: string;
   steps: { title: Text }[];
 }
 
 const REQUIRED = ["track", "question", "verdict", "reason", "keywords", "advice", "lesson", "related", "upstream"];
-const OPTIONAL = ["errors", "scenario", "recording", "unrecorded", "marks", "figure", "limit", "recaps"];
+const OPTIONAL = ["errors", "scenario", "failure", "recording", "unrecorded", "marks", "figure", "limit", "recaps"];
 
 export const read = (path: string) => readFileSync(path, "utf8");
 

@@ -26,11 +26,18 @@ export interface Answer extends Entry {
   html: string;
   // The document from which the engine plays its scenario.
   scenario?: string;
+  // If that ends at a failure, the document that goes on to repair it.
+  repair?: string;
 }
 
 // Its `title` is the lesson's question, and its `summary` the lesson's title.
 export interface Lesson extends Entry {
   track: string;
+  // The titles of its steps.
+  body: string;
+  isEssential: boolean;
+  // The IDs of the lessons to take before it.
+  buildsOn: string[];
   // Including the challenge.
   minutes: number;
   challenge?: { id: string; title: string };

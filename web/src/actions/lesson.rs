@@ -10,7 +10,7 @@ use protocol::lesson::{
 use protocol::query::Stride;
 use protocol::teach::exercise_id;
 use protocol::worker::NoticeKind;
-use protocol::{View as ViewCommand, ViewKind, view::Breakpoint};
+use protocol::{Input, View as ViewCommand, ViewKind, view::Breakpoint};
 use serde_bytes::ByteBuf;
 
 use super::assignment::{self, start};
@@ -60,15 +60,11 @@ pub fn request_summaries<'a>(first: u32, texts: impl Iterator<Item = &'a String>
     }
 }
 
-/// Starts the built-in lesson with this number, or the last if the course has become shorter.
+/// Starts the essential lesson with this number, or the last if the course has become shorter.
 pub fn begin_numbered(number: usize) {
     load(move |all| {
-        let lessons = course::lessons(&all);
-        lessons
-            .get(number)
-            .or(lessons.last())
-            .iter()
-            .for_each(|files| begin(&all[files.lesson], None, false));
+        let files = course::essentials(&all);
+        files.get(number).or(files.last()).into_iter().for_each(|file| begin(&all[*file], None, false));
     });
 }
 
@@ -197,7 +193,7 @@ pub fn set_learner(ui: &Ui, name: String) {
 
 /// Sends an action to the running lesson, as an input.
 pub fn act(action: LessonAction) {
-    host::input(protocol::Input::Lesson(action));
+    host::input(Input::Lesson(action));
 }
 
 /// Undoes what followed a moment of the attempt, and resumes the cluster.
@@ -220,6 +216,19 @@ pub fn take(offer: &Offer, ui: &Ui, session: &Session, view: &View) {
             super::step::next_phase(ui, session, view);
         }
         Offer::SpeedUp | Offer::Play => {}
+    }
+}
+
+/// Does what a tap stands in for: saves its files, and types its commands.
+pub fn tap(ui: &Ui, inputs: &[Input]) {
+    for input in inputs {
+        match input {
+            Input::TermLine { term, line } => {
+                ui.frame(FrameAction::Show(Tab::Terminal(*term)));
+                terminals::run_line(*term, line, None);
+            }
+            other => host::input(other.clone()),
+        }
     }
 }
 
@@ -292,7 +301,9 @@ pub fn arrange(ui: &Ui, step: &Step) {
     let is_looking = step.is_complete || matches!(current, Some(ActionKind::Find(_) | ActionKind::Step(_)));
     let page = gloo::utils::document_element();
     let window = (page.client_width(), page.client_height());
-    if let Some(tab) = step::evidence_tab(step, window).or(is_looking.then_some(Tab::Terminal(1))) {
+    let typing = step::typed_terminal(step).map(Tab::Terminal);
+    if let Some(tab) = step::evidence_tab(step, window).or(is_looking.then_some(Tab::Terminal(1))).or(typing)
+    {
         ui.frame(FrameAction::Select(tab));
     }
     ui.frame(FrameAction::Drawer(step::opens_drawer(step, window)));

@@ -1,10 +1,12 @@
 //! Learn, which replaces the view: the search, the lessons and the answers.
 
 mod article;
-mod lessons;
+mod assignments;
+mod course;
 mod progress;
 pub mod scenario;
 mod search;
+mod standing;
 
 use i18n::{T, msg, terms};
 use protocol::lesson::Track;
@@ -19,8 +21,9 @@ use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::Course;
 use crate::state::learn::LearnPage;
-use crate::state::learn::catalog::Catalog;
-use crate::ui::Ui;
+use crate::state::learn::catalog::{Catalog, Lesson};
+use crate::state::view::ViewAction;
+use crate::ui::{Seg, Ui};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -74,12 +77,17 @@ fn use_position(page: &LearnPage, query: &AttrValue, is_loaded: bool) {
     use_effect_with((page.clone(), query.clone(), is_loaded), move |(page, query, _)| {
         let is_typing = dom::exists(":is(.search-field, .palette *):focus");
         let has_returned = match previous.replace(page.clone()) {
+            _ if dom::exists("#deeper .segmented :focus") => true,
             LearnPage::Answer(id) if query.is_empty() && !is_typing => {
                 dom::focus(&format!(".learn-tracks [href='#learn={id}']"))
             }
             _ => false,
         };
-        let start = if *page == LearnPage::Answers { "#answers" } else { ".learn-content" };
+        let start = if matches!(page, LearnPage::Answers | LearnPage::Incidents) {
+            "#deeper"
+        } else {
+            ".learn-content"
+        };
         if !has_returned {
             _ = is_typing || dom::focus(start);
             dom::scroll_to_top(start, None);
@@ -87,35 +95,62 @@ fn use_position(page: &LearnPage, query: &AttrValue, is_loaded: bool) {
     });
 }
 
-fn index(Props { ui, page, query, course }: &Props, catalog: &Ptr<Catalog>) -> Html {
+fn index(props @ Props { ui, page, query, course }: &Props, catalog: &Ptr<Catalog>) -> Html {
     let t = ui.t;
-    let answers = catalog.answers.iter().map(|answer| {
-        let link = learn_link::to_answer(ui, &answer.id, answer.title.as_str().into());
-        (answer.track.as_str(), html! { <li>{ link }</li> })
-    });
     html! {
         <>
             if matches!(page, LearnPage::Answer(_)) {
                 <p class="notice warning" role="alert">{ t.s(msg::LEARN_UNKNOWN) }</p>
             }
-            <div
-                class="learn-head"
+            <h2
+                class="visually-hidden"
             >
-                <h2 class="learn-title">{ t.s(msg::LEARN_HEADING) }</h2>
-                { search::answers_link(t) }
-                { lessons::next_button(ui, course, catalog) }
-            </div>
+                { t.s(msg::LEARN_TITLE) }
+            </h2>
+            { course::back_button(ui) }
             { search_field(ui, query, msg::SEARCH_HINT) }
             <search::Results ui={ui.clone()} {query} catalog={catalog.clone()} />
-            { lessons::assignments(ui, course) }
-            { lessons::built_in(ui, course, catalog) }
-            <div class="learn-section" id="answers" tabindex="-1">
-                <h3>{ t.s(msg::LEARN_ANSWERS) }</h3>
-                <p>{ t.s(msg::LEARN_INDEX_DESCRIPTION) }</p>
-            </div>
-            { by_track(t, answers.collect()) }
+            { assignments::list(ui, course) }
+            { course::essentials(ui, course, catalog) }
+            { deeper(props, catalog) }
             { progress::section(ui, course) }
         </>
+    }
+}
+
+/// Renders one of three lists: the other lessons, the incidents or the answers.
+fn deeper(Props { ui, page, course, .. }: &Props, catalog: &Catalog) -> Html {
+    let (t, view) = (ui.t, ui.view.clone());
+    let lessons = |are_incidents: bool| {
+        let is_listed = |l: &&Lesson| !l.is_essential && (l.track == Track::Incidents.id()) == are_incidents;
+        let listed = catalog.lessons.iter().filter(is_listed);
+        listed.map(|lesson| (lesson.track.as_str(), course::item(ui, course, catalog, lesson))).collect()
+    };
+    let answers = catalog.answers.iter().map(|answer| {
+        let link = learn_link::to_answer(ui, &answer.id, answer.title.as_str().into());
+        (answer.track.as_str(), html! { <li>{ link }</li> })
+    });
+    let (chosen, text, items) = match page {
+        LearnPage::Index => (0, msg::COURSE_DEEPER_TEXT, lessons(false)),
+        LearnPage::Incidents => (1, msg::COURSE_INCIDENTS, lessons(true)),
+        LearnPage::Answers | LearnPage::Answer(_) => (2, msg::LEARN_INDEX_DESCRIPTION, answers.collect()),
+    };
+    let pages = [LearnPage::Index, LearnPage::Incidents, LearnPage::Answers];
+    let names = [msg::LESSON_TITLE, msg::COURSE_TRACK_INCIDENTS, msg::LEARN_QUESTIONS];
+    html! {
+        <section class={classes!("deeper", (chosen == 0).then_some("titles"))}>
+            <div class="learn-section" id="deeper" tabindex="-1">
+                <h3>{ t.s(msg::COURSE_DEEPER) }</h3>
+                <p>{ t.s(text) }</p>
+                <Seg
+                    label={t.s(msg::COURSE_DEEPER)}
+                    options={names.map(|name| AttrValue::from(t.s(name))).to_vec()}
+                    {chosen}
+                    choose={move |i: usize| view.dispatch(ViewAction::Learn(Some(pages[i].clone())))}
+                />
+            </div>
+            { by_track(t, items) }
+        </section>
     }
 }
 
@@ -126,11 +161,7 @@ fn by_track(t: T, items: Vec<(&str, Html)>) -> Html {
     html! {
         <div class="learn-tracks">
             for track in Track::ALL.into_iter().filter(|track| of(*track).next().is_some()) {
-                <section>
-                    <h4>{ t.s(terms::track(track)) }</h4>
-                    if track == Track::Incidents { <p class="label">{ t.s(msg::COURSE_INCIDENTS) }</p> }
-                    <ul>{ for of(track) }</ul>
-                </section>
+                <section><h4>{ t.s(terms::track(track)) }</h4><ul>{ for of(track) }</ul></section>
             }
         </div>
     }

@@ -30,6 +30,9 @@ pub fn section(ui: &Ui, course: &Course) -> Html {
                 <button class="btn sm" onclick={upload::on_click(ui, Target::Progress)} data-do="progressed">
                     { t.s(msg::LESSON_IMPORT) }
                 </button>
+                <button class="btn sm" onclick={upload::on_click(ui, Target::Exercise)} data-do="pick">
+                    { t.s(msg::LESSON_FILE) }
+                </button>
             </div>
             if let Some(n) = course.imported {
                 <p class="label" role="status" data-taken={n.to_string()}>

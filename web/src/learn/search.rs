@@ -1,14 +1,14 @@
 //! The results of Learn's search.
 
-use i18n::{T, msg};
+use i18n::msg;
 use yew::prelude::*;
 
 use crate::components::learn_link;
 use crate::dom;
 use crate::host::learn::use_search;
 use crate::state::Ptr;
-use crate::state::learn::Launch;
 use crate::state::learn::catalog::{Catalog, Hit, HitKind};
+use crate::state::learn::{Launch, LearnPage};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
@@ -28,7 +28,10 @@ pub fn results(Props { ui, query, catalog }: &Props) -> Html {
             <p role="status">
                 if hits.as_ref().is_some_and(|hits| hits.is_empty()) {
                     { t.s(msg::SEARCH_NONE) }
-                    { answers_link(t) }
+                    { answers_link(ui) }
+                } else if hits.as_ref().is_some_and(|hits| hits[0].is_weak) {
+                    { t.s(msg::SEARCH_WEAK) }
+                    { answers_link(ui) }
                 } else if hits.is_some() {
                     <span class="visually-hidden">{ t.s(msg::SEARCH_FOUND) }</span>
                 }
@@ -40,14 +43,10 @@ pub fn results(Props { ui, query, catalog }: &Props) -> Html {
     }
 }
 
-/// Renders a link that scrolls down to the list of answers.
-pub fn answers_link(t: T) -> Html {
-    let onclick = |click: MouseEvent| {
-        click.prevent_default();
-        dom::focus("#answers");
-        dom::scroll_to_top("#answers", None);
-    };
-    html! { <a href="#learn=answers" {onclick}>{ t.s(msg::LEARN_ALL) }</a> }
+/// Renders a link to the list of answers, which it scrolls to even if that is the open one.
+fn answers_link(ui: &Ui) -> Html {
+    let link = learn_link::to_page(ui, LearnPage::Answers, ui.t.s(msg::LEARN_ALL).into());
+    html! { <span onclick={|_| dom::scroll_to_top("#deeper", None)}>{ link }</span> }
 }
 
 fn item(ui: &Ui, hit: &Hit, catalog: &Catalog) -> Html {

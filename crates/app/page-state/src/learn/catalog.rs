@@ -7,7 +7,7 @@ use serde::Deserialize;
 pub struct Catalog {
     /// In the order of the index.
     pub answers: Vec<Answer>,
-    /// In the order of their numbers, from the tour.
+    /// In the order of their files, from the tour.
     pub lessons: Vec<Lesson>,
 }
 
@@ -33,10 +33,13 @@ pub struct Answer {
     pub html: String,
     /// The text for [`protocol::worker::Request::StartScenario`], if the simulation can show it.
     pub scenario: Option<String>,
+    /// If that ends at a failure, the text of the whole scenario, which goes on to repair it.
+    pub repair: Option<String>,
 }
 
 /// A built-in lesson or incident.
 #[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Lesson {
     /// The `id` in its file.
     pub id: String,
@@ -46,6 +49,10 @@ pub struct Lesson {
     pub title: String,
     /// Its short title.
     pub summary: String,
+    /// Whether it is the tour or an essential lesson.
+    pub is_essential: bool,
+    /// The IDs of the lessons to take before it.
+    pub builds_on: Vec<String>,
     /// Its duration, including the challenge.
     pub minutes: u16,
     /// The challenge that ends it.
@@ -72,6 +79,9 @@ pub struct Hit {
     pub title: String,
     /// The short answer, the lesson's title or the definition.
     pub summary: String,
+    /// Whether even the best result matches only a small part of the query.
+    #[serde(default, rename = "isWeak")]
+    pub is_weak: bool,
 }
 
 /// What a [`Hit`] refers to.

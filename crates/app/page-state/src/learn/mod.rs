@@ -8,9 +8,11 @@ use protocol::scenario::Example;
 /// What Learn shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LearnPage {
-    /// The search, the lessons and the list of answers.
+    /// The search, the essential lessons and the list of the others.
     Index,
-    /// The same, scrolled to the list of answers.
+    /// The same, with the incidents in that list.
+    Incidents,
+    /// The same, with the answers in that list.
     Answers,
     /// The answer with this ID, or the index if there is none.
     Answer(String),
@@ -21,6 +23,7 @@ impl LearnPage {
     pub fn from_param(value: &str) -> LearnPage {
         match value {
             "" => LearnPage::Index,
+            "incidents" => LearnPage::Incidents,
             "answers" => LearnPage::Answers,
             id => LearnPage::Answer(id.to_owned()),
         }
@@ -30,6 +33,7 @@ impl LearnPage {
     pub fn param(&self) -> &str {
         match self {
             LearnPage::Index => "",
+            LearnPage::Incidents => "incidents",
             LearnPage::Answers => "answers",
             LearnPage::Answer(id) => id,
         }
@@ -58,7 +62,7 @@ pub enum LessonSource {
 /// Something that the user has chosen to start. It waits until the engine runs, and a later choice replaces it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Launch {
-    /// The lesson that the start screen offers, by its number. The tour has 0.
+    /// The essential lesson that the start screen offers, by its number. The tour has 0.
     Course(usize),
     /// An example of the start screen.
     Example(Example),

@@ -325,7 +325,15 @@ fn a_choice_waits_for_the_cluster_and_is_started_once() {
 fn a_link_to_an_answer_starts_its_scenario_or_else_opens_its_article() {
     let open = |mut page: Page, scenario: Option<&str>| {
         let (id, scenario, text) = ("a".into(), scenario.map(String::from), String::new);
-        let answer = Answer { id, scenario, track: text(), title: text(), lessons: Vec::new(), html: text() };
+        let answer = Answer {
+            id,
+            scenario,
+            repair: None,
+            track: text(),
+            title: text(),
+            lessons: Vec::new(),
+            html: text(),
+        };
         page.act(ViewAction::Launch(Some(Launch::Scenario { answer: "a".into(), keep_running: true })));
         assert_eq!(page.render(), []);
         update(&mut page, Message::Catalog(Ptr::new(Catalog { answers: vec![answer], lessons: Vec::new() })));

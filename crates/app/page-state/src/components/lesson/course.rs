@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use protocol::host::Boot;
 use protocol::lesson::LessonSummary;
-use protocol::teach::{exercise_id, exercises, followed_lesson};
+use protocol::teach::{exercise_id, exercises, followed_lesson, is_essential};
 pub use protocol::worker::{LessonProgress, RunningLesson};
 
 use crate::Ptr;
@@ -39,42 +39,34 @@ pub enum Standing {
     Finished,
 }
 
-/// A built-in lesson, by the indexes of its files.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LessonFiles {
-    /// The guided steps, or an incident.
-    pub lesson: usize,
-    /// The challenge that ends it.
-    pub challenge: Option<usize>,
+/// Returns the indexes of the files of the tour and of the essential lessons, without their challenges.
+pub fn essentials(files: &[String]) -> Vec<usize> {
+    (0..files.len())
+        .filter(|index| is_essential(&files[*index]) && followed_lesson(&files[*index]).is_none())
+        .collect()
 }
 
-/// Returns the built-in lessons in the order of their numbers. A challenge's file is the one after its lesson's.
-pub fn lessons(files: &[String]) -> Vec<LessonFiles> {
-    let is_challenge = |index: &usize| files.get(*index).is_some_and(|text| followed_lesson(text).is_some());
-    let lesson = |lesson| LessonFiles { lesson, challenge: Some(lesson + 1).filter(is_challenge) };
-    (0..files.len()).filter(|index| !is_challenge(index)).map(lesson).collect()
-}
-
-/// The built-in lesson that the start screen offers.
+/// The lesson of the first hour that the start screen and Learn offer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum NextLesson {
-    /// The tour: no step of any lesson is done.
+    /// The tour: no step of it or of an essential lesson is done.
     #[default]
     First,
-    /// The lesson with this number. The tour has 0.
+    /// The essential lesson with this number. The tour has 0.
     Continue(usize),
-    /// None: all are finished.
+    /// None: all essential lessons are finished.
     Finished,
 }
 
 impl NextLesson {
     /// Returns the furthest lesson that has been started. If that is finished, returns the next one that is not.
+    /// A tour that was skipped is not offered again.
     fn of(lessons: &[Standing]) -> NextLesson {
         let Some(furthest) = lessons.iter().rposition(|standing| *standing != Standing::New) else {
             return NextLesson::First;
         };
         (furthest..lessons.len())
-            .chain(0..furthest)
+            .chain(1..furthest)
             .find(|number| lessons[*number] != Standing::Finished)
             .map_or(NextLesson::Finished, NextLesson::Continue)
     }
@@ -83,16 +75,18 @@ impl NextLesson {
     pub fn to_pref(self) -> String {
         match self {
             NextLesson::First => String::new(),
-            NextLesson::Continue(index) => index.to_string(),
+            NextLesson::Continue(index) => format!("essential-{index}"),
             NextLesson::Finished => "finished".into(),
         }
     }
 
-    /// Parses the result of [`NextLesson::to_pref`].
+    /// Parses the result of [`NextLesson::to_pref`]. Anything else is from a course with other numbers, whose learner
+    /// is sent to the list.
     pub fn from_pref(text: &str) -> NextLesson {
-        match text {
-            "finished" => NextLesson::Finished,
-            _ => text.parse().map_or(NextLesson::First, NextLesson::Continue),
+        match text.strip_prefix("essential-").and_then(|number| number.parse().ok()) {
+            Some(number) => NextLesson::Continue(number),
+            None if text.is_empty() => NextLesson::First,
+            None => NextLesson::Finished,
         }
     }
 }
@@ -194,10 +188,9 @@ impl Course {
             CourseAction::Progress { lessons: all, finished, running } => {
                 (self.progress, self.finished, self.running) = (Ptr::new(all), Ptr::new(finished), running);
                 if self.knows_progress() {
-                    let standing = |files: LessonFiles| self.built_in_standing(files.lesson);
-                    self.next_lesson = NextLesson::of(
-                        &lessons(&self.built_in).into_iter().map(standing).collect::<Vec<_>>(),
-                    );
+                    let standings =
+                        essentials(&self.built_in).into_iter().map(|file| self.built_in_standing(file));
+                    self.next_lesson = NextLesson::of(&standings.collect::<Vec<_>>());
                 }
             }
         }
@@ -279,8 +272,12 @@ impl Course {
                 .get(index + 1)
                 .map(|_| Next::Exercise(assignment.clone(), index + 1));
         }
-        let index = self.running_built_in(id)? + 1;
-        let is_challenge = followed_lesson(self.built_in.get(index)?).is_some();
+        // The first hour and the other lessons are separate paths, although their files are mixed.
+        let running = self.running_built_in(id)?;
+        let is_on_path =
+            |index: &usize| is_essential(&self.built_in[*index]) == is_essential(&self.built_in[running]);
+        let index = (running + 1..self.built_in.len()).find(is_on_path)?;
+        let is_challenge = followed_lesson(&self.built_in[index]).is_some();
         Some(if is_challenge { Next::Challenge(index) } else { Next::Lesson(index) })
     }
 
@@ -313,7 +310,7 @@ mod tests {
         let next = |done: &[u16]| {
             let mut course = Course {
                 assignments: Ptr::new(vec![of("a")]),
-                built_in: Ptr::new(vec![String::new(); 3]),
+                built_in: Ptr::new(vec!["essential: true".into(); 3]),
                 next_lesson: NextLesson::Continue(9),
                 ..Course::default()
             };
@@ -330,12 +327,15 @@ mod tests {
         assert_eq!(next(&[0, 2, 5, 0]), NextLesson::Continue(2));
         assert_eq!(next(&[0, 5, 0, 5]), NextLesson::Continue(1));
         assert_eq!(next(&[0, 5, 5, 5]), NextLesson::Finished);
+        assert_eq!(next(&[0, 0, 5, 5]), NextLesson::Finished, "the tour was skipped");
+        assert_eq!(NextLesson::from_pref("17"), NextLesson::Finished, "that number meant another lesson");
         assert_eq!(next(&[0]), NextLesson::Continue(9), "the lessons are not in the report");
     }
 
     /// Returns a course with the lessons `c`, which the challenge `x` ends, and `d`.
     fn course() -> Course {
-        let files = ["id: c", "id: x\nfollows: c", "id: d"];
+        let files =
+            ["id: c\nessential: true", "id: x\nfollows: c\nessential: true", "id: d\nessential: true"];
         Course { built_in: Ptr::new(files.map(String::from).into()), ..Course::default() }
     }
 
@@ -349,7 +349,21 @@ mod tests {
         });
         assert_eq!([0, 1].map(|index| course.built_in_standing(index)), [Standing::Finished, Standing::New]);
         assert_eq!(course.next_lesson, NextLesson::Continue(1));
-        assert_eq!(lessons(&course.built_in)[1], LessonFiles { lesson: 2, challenge: None });
+        assert_eq!(essentials(&course.built_in), [0, 2]);
+    }
+
+    #[test]
+    fn the_first_hour_passes_over_the_other_lessons_and_has_an_end() {
+        let files = ["id: a\nessential: true", "id: b", "id: c\nessential: true", "id: d"];
+        let course = Course {
+            built_in: Ptr::new(files.map(String::from).into()),
+            running: Some(RunningLesson::default()),
+            ..Course::default()
+        };
+        assert_eq!(
+            ["a", "b", "c"].map(|id| course.next(id)),
+            [Some(Next::Lesson(2)), Some(Next::Lesson(3)), None]
+        );
     }
 
     #[test]

@@ -1,0 +1,82 @@
+//! The assignments in Learn.
+
+use i18n::{msg, say};
+use protocol::lesson::LessonSummary;
+use yew::prelude::*;
+
+use super::standing::{finished, status};
+use crate::actions::assignment;
+use crate::components::lesson::name::save_form;
+use crate::components::lesson::text::plain;
+use crate::state::components::lesson::assignment::Assignment;
+use crate::state::components::lesson::course::{Course, Standing, request};
+use crate::ui::Ui;
+
+/// Renders the assignments once the engine has summarized all their exercises.
+pub fn list(ui: &Ui, course: &Course) -> Html {
+    let mut skipped = 0;
+    let section = |of: &Assignment| {
+        skipped += of.exercises.len();
+        assigned(ui, course, of, skipped - of.exercises.len())
+    };
+    let sections: Option<Html> = course.assignments.iter().map(section).collect();
+    sections.unwrap_or_else(
+        || html! { <p class="learn-section" role="status">{ ui.t.s(msg::LESSON_LOADING) }</p> },
+    )
+}
+
+/// Renders an assignment that follows `skipped` exercises of others. An invalid exercise is left out.
+fn assigned(ui: &Ui, course: &Course, of: &Assignment, skipped: usize) -> Option<Html> {
+    let (t, indexes) = (ui.t, skipped..skipped + of.exercises.len());
+    let summary = |index| course.summaries.get(&(request::ASSIGNMENT + index as u32));
+    let summaries: Vec<_> = indexes.clone().map(summary).collect::<Option<_>>()?;
+    let standings: Vec<_> = indexes.map(|index| course.standing(index)).collect();
+    let item = |index: usize, about: &LessonSummary| {
+        let (ui, of, standing) = (ui.clone(), of.clone(), Some(standings[index]));
+        let onclick = move |_| assignment::begin(&ui, &of, index, false);
+        html! {
+            <li>
+                { mark(index + 1, standing) }
+                <button class="link" data-lesson={about.id.clone()} {onclick}>
+                    <b>{ plain(&about.title) }</b>
+                    { " " }
+                    { plain(&about.question) }
+                    { status(t, standing) }
+                </button>
+                if about.minutes > 0 {
+                    <span class="label">{ say!(t, msg::LESSON_MINUTES, n = about.minutes) }</span>
+                }
+            </li>
+        }
+    };
+    let items =
+        summaries.iter().enumerate().filter_map(|(index, about)| Some(item(index, about.as_ref().ok()?)));
+    let (remover, removed) = (ui.clone(), of.exercises.clone());
+    let onclick = move |_| assignment::change(&remover, |all| all.retain(|other| other.exercises != removed));
+    Some(html! {
+        <section class="assignment">
+            <div class="learn-section">
+                <h3>{ t.s(msg::ASSIGNMENT_TITLE) }</h3>
+                { finished(t, &standings) }
+            </div>
+            <ol class="learn-tracks">{ for items }</ol>
+            { save_form(ui, course, Some((of, 0)), "assignment-") }
+            <button class="link label" data-do="assignment-remove" {onclick}>
+                { t.s(msg::ASSIGNMENT_REMOVE) }
+            </button>
+        </section>
+    })
+}
+
+/// Renders an exercise's number, or a check mark once it is finished.
+fn mark(number: usize, standing: Option<Standing>) -> Html {
+    html! {
+        <span class="lesson-number label">
+            if standing == Some(Standing::Finished) {
+                <b class="ok" aria-hidden="true">{ "✓" }</b>
+            } else {
+                { number }
+            }
+        </span>
+    }
+}

@@ -1,0 +1,28 @@
+//! Says how far the learner has got, in the course and in assignments.
+
+use i18n::{T, msg, say};
+use yew::prelude::*;
+
+use crate::state::components::lesson::course::Standing;
+
+/// Counts the finished exercises.
+pub fn finished(t: T, standings: &[Standing]) -> Html {
+    let n = standings.iter().filter(|standing| **standing == Standing::Finished).count();
+    html! {
+        <span class="label" data-cell="finished">
+            { say!(t, msg::COURSE_FINISHED, n, all = standings.len()) }
+        </span>
+    }
+}
+
+/// Says where an exercise resumes. That it is finished is said only to a screen reader, since a mark shows it.
+pub fn status(t: T, standing: Option<Standing>) -> Option<Html> {
+    let (class, text) = match standing? {
+        Standing::Finished => ("visually-hidden", t.s(msg::LESSON_FINISHED).into()),
+        Standing::Started { step, of } => {
+            ("lesson-reached", say!(t, msg::LESSON_REACHED, all = of, n = step))
+        }
+        Standing::New => return None,
+    };
+    Some(html! { <>{ " " }<span {class}>{ text }</span></> })
+}
