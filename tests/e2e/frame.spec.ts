@@ -3,6 +3,8 @@
 import type { App } from "./support/app";
 import { LAPTOP, PHONE, expect, test } from "./support/fixtures";
 import { follow } from "./support/stepping";
+import { PANEL_EXERCISE } from "./support/lessons";
+import { pack } from "./support/teaching";
 
 const ROWS = '[data-term="1"] .xterm-rows > div';
 
@@ -69,7 +71,7 @@ test("presenter mode magnifies the view and hides the dock until it is requested
 
 for (const size of [LAPTOP, PHONE]) {
   test(`a lesson keeps a hint in view, and its terminal grows with the output, ${size.width} px`, async ({ open }) => {
-    const app = await open({ ...size, path: "#lesson=tour" });
+    const app = await open({ ...size, path: pack(PANEL_EXERCISE) });
     await app.click('[data-offer="run"]');
     await app.do("hint");
     await expectInside(app, ".lesson .hint", ".lesson-body");

@@ -246,7 +246,8 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
         selection: { anchor: doc.line(Math.min(Math.max(line, 1), doc.lines)).from },
         scrollIntoView: true,
       });
-      view.focus();
+      // On a touch screen, the keyboard would cover the line.
+      if (!matchMedia("(pointer: coarse)").matches) view.focus();
     },
     focus: () => view.focus(),
     dispose() {

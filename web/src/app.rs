@@ -138,8 +138,13 @@ fn frame(props: &Props) -> Html {
         true => Some("always"),
         false => (view.view_kind == protocol::ViewKind::Raft || view.frame.timeline).then_some("visible"),
     };
+    let can_focus = mode == Mode::Lesson
+        && !is_replay
+        && session.lesson.as_ref().is_some_and(|l| step::is_focused(l, &view));
+    let is_focused = can_focus && !view.frame.lesson.all_controls;
     let class = classes!(
         "app",
+        is_focused.then_some("focused"),
         layout.classes(),
         session.is_rewound().then_some("past"),
         session.paused().then_some("paused"),
@@ -188,6 +193,7 @@ fn frame(props: &Props) -> Html {
                             saved={session.saved_revision()}
                             focus={crate::state::share::focus(&session, &view.stepper)}
                             narrow={layout.tools_in_menu}
+                            {is_focused}
                         />
                     }
                     { notice::notices(&ui, &session, extra_notices) }

@@ -168,6 +168,7 @@ export class App {
 
   /** Shows a view through its tab, the More menu or the select, whichever the window's width offers. */
   async showView(name: string) {
+    if (await this.has('[data-do="all-controls"]')) await this.do("all-controls");
     if (this.page.viewportSize()!.width < 860) return this.select(".view-select", name);
     const tab = `[data-view=${name}]`;
     if (await this.locator(tab).isVisible()) return this.click(tab);

@@ -10,6 +10,9 @@ type Move =
   | string
   | { line: string; terminal?: number; wait?: boolean }
   | { fault: string; member: string }
+  | { file: string; text: string }
+  | { hold: "reflector" }
+  | { release: "reflector" }
   | { encryption: string }
   | { safeguard: string; enabled: true }
   | { sleep: string };
@@ -26,6 +29,7 @@ interface Action {
 
 interface Lesson {
   id: string;
+  track: string;
   challenge?: boolean;
   steps: { predict?: { right: number }; actions?: Action[]; goals?: { enter?: string }[] }[];
   solution?: Move[][];
@@ -42,8 +46,11 @@ export function readExercises(folder: "lessons" | "templates") {
   return new Map(names.map((name) => [name, readFileSync(new URL(name, directory), "utf8")]));
 }
 
+/** The exercise `panel`, which does not change with the course. */
+export const PANEL_EXERCISE = readFileSync(new URL("panel-exercise.yaml", import.meta.url), "utf8");
+
 export function lessonText(id: string) {
-  const text = [...readExercises("lessons").values()].find((text) => text.includes(`\nid: ${id}\n`));
+  const text = [...readExercises("lessons").values(), PANEL_EXERCISE].find((text) => text.includes(`\nid: ${id}\n`));
   if (!text) throw new Error(`no lesson has the ID ${id}`);
   return text;
 }
@@ -89,6 +96,7 @@ export class Learner {
   /** Starts the lesson from the list of lessons. */
   async begin() {
     if (!(await this.app.has(".learn [data-lesson]"))) await this.app.press("l", "body");
+    if (this.lesson.track === "incidents") await this.activate("#deeper .segmented button:nth-child(2)");
     await this.activate(`[data-lesson="${this.lesson.id}"]`);
     await (this.lesson.challenge ? expectChallenge(this.app) : expectStep(this.app, 1));
   }
@@ -189,8 +197,17 @@ export class Learner {
     } else if ("line" in move) {
       await app.enter(move.line, move.terminal);
       if (move.wait !== false) await app.finish(move.terminal);
+    } else if ("member" in move && move.member === "kube-scheduler") {
+      if (!(await app.has(".changes"))) await app.showView("changes");
+      await app.do(move.fault === "pause" ? "pause-menu" : "resume-process");
+      if (move.fault === "pause") await app.click(`[data-menu="${move.member}"]`);
     } else if ("member" in move) {
       await (move.member.startsWith("kube-apiserver") ? this.serverFault(move) : this.memberFault(move));
+    } else if ("file" in move) {
+      await this.edit(move.file, move.text);
+    } else if ("hold" in move || "release" in move) {
+      await app.showView("cache");
+      await this.activate('[data-do="hold-reflector"]');
     } else if ("encryption" in move) {
       await this.configureEncryption(move.encryption);
     } else if ("safeguard" in move) {
@@ -198,6 +215,17 @@ export class Learner {
     } else if ("sleep" in move) {
       await app.advance(Number.parseFloat(move.sleep) * (move.sleep.endsWith("ms") ? 1 : 1000));
     } else throw new Error(`no way to do ${JSON.stringify(move)} in the page`);
+  }
+
+  /** Replaces a file in the editor, and saves it. */
+  async edit(path: string, text: string) {
+    const { app } = this;
+    await app.showTab("editor");
+    const name = path.split("/").at(-1)!;
+    if (!(await app.text(".editor-pane")).includes(name)) await app.openFile(name);
+    await app.press("ControlOrMeta+a", ".editor-pane .cm-content");
+    await app.act(app.page.keyboard.insertText(text));
+    await this.activate('.dock [data-do="save"]');
   }
 
   private async serverFault({ fault, member }: { fault: string; member: string }) {
@@ -210,6 +238,10 @@ export class Learner {
   }
 
   private async memberFault({ fault, member }: { fault: string; member: string }) {
+    if (await this.app.has(".picture .btn")) {
+      const name = member === "leader" ? await this.app.attribute(".picture .leads", "data-member") : member;
+      return this.activate(`.picture [data-do="${fault}-${name}"]`);
+    }
     await this.app.showView("raft");
     const name =
       member === "leader" ? await this.app.attribute('.member-card[data-role="leader"]', "data-member") : member;

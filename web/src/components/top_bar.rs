@@ -10,6 +10,7 @@ use super::popover::{MenuHandle, use_menu};
 use super::search_field::search_field;
 use crate::actions::{cluster, page};
 use crate::prefs::Prefs;
+use crate::state::frame::FrameAction;
 use crate::state::learn::LearnPage;
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction};
@@ -42,6 +43,8 @@ pub struct Props {
     pub focus: protocol::view::Focus,
     /// Cluster, Share and the language are in the menu.
     pub narrow: bool,
+    /// Whether the controls that a lesson's step does not use are hidden.
+    pub is_focused: bool,
 }
 
 #[component(TopBar)]
@@ -57,6 +60,11 @@ pub fn top_bar(props: &Props) -> Html {
         let tab = if crate::host::recorder::is_active() { TeachTab::Editor } else { TeachTab::Results };
         view.dispatch(ViewAction::Teach(Some(tab)));
     };
+    let show_all = ui.on_frame(FrameAction::ShowAllControls).reform(|click| {
+        // The button is about to go.
+        crate::dom::focus("[data-do=home]");
+        click
+    });
     let (sender, focus) = (ui.clone(), props.focus);
     let share = Callback::from(move |()| cluster::share(&sender, focus));
     let members = (props.members > 0).then(|| say!(t, msg::CLUSTER_MEMBER_COUNT, n = props.members));
@@ -82,7 +90,14 @@ pub fn top_bar(props: &Props) -> Html {
                 </button>
             </h1>
             { views(props) }
-            <div class="tools">
+            if props.is_focused {
+                <button class="tool" data-do="all-controls" onclick={show_all}>
+                    { t.s(msg::LESSON_ALL_CONTROLS) }
+                </button>
+            }
+            <div
+                class="tools"
+            >
                 { search_field(ui, &props.query, msg::SEARCH_TITLE) }
                 <button
                     class="tab"

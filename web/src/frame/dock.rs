@@ -126,7 +126,11 @@ pub fn dock(props: &Props) -> Html {
     }
     let waiting = |id| view.editor.effects().any(|(_, terminal)| terminal == id);
     let shown_in_editor = |id| visible(Tab::Editor) && view.editor.doc.terminal() == Some(id);
-    let other_endpoint = session.network().other_endpoint().map(|m| (m.name.clone(), m.client_url.clone()));
+    let other_endpoint = session
+        .network()
+        .other_endpoint()
+        .filter(|_| !session.in_first_hour())
+        .map(|m| (m.name.clone(), m.client_url.clone()));
     let file_buttons = visible(Tab::Editor).then(|| {
         html! {
             <FileButtons

@@ -1,6 +1,7 @@
 //! The list of a step's actions. Only the current one has a button, and hints. In a challenge it is the checklist.
 
-use protocol::lesson::{Action, ActionKind, ActionStatus, LessonAction, Miss, Predict, Reading, Step};
+use protocol::Input;
+use protocol::lesson::{Action, ActionKind, ActionStatus, LessonAction, Line, Miss, Predict, Reading, Step};
 use yew::prelude::*;
 
 use super::guide::Guide;
@@ -34,7 +35,7 @@ pub fn list(props: &Props, render: Render, step: &Step, guide: &Guide) -> Html {
                     { guidance(t, render, action) }
                 }
                 if is_open && first == Some(index) && !is_listed_goal {
-                    { help(props, render, step, button(props, action, guide)) }
+                    { help(props, render, step, button(props, render, action, guide)) }
                 }
             </>
         };
@@ -46,15 +47,11 @@ pub fn list(props: &Props, render: Render, step: &Step, guide: &Guide) -> Html {
         };
         item(t, status, content)
     };
-    // What there is to find may answer the prediction.
-    let is_listed = |action: &&Action| {
-        !(step.is_asking() && matches!(action.kind, ActionKind::Find(_) | ActionKind::Enter))
-    };
     html! {
         if step.predict.is_some() || !step.actions.is_empty() {
             <ol class="plain step-actions">
                 { step.predict.as_ref().map(|predict| prediction(props, render, step, predict)) }
-                { for step.actions.iter().take_while(is_listed).enumerate().map(action) }
+                { for step.listed_actions().iter().enumerate().map(action) }
             </ol>
         }
     }
@@ -154,7 +151,11 @@ fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
 /// Renders the action's text, or else says what it does. A current command or control is always shown.
 fn instruction(t: T, render: Render, action: &Action) -> Html {
     let (has_text, is_current) = (!action.text.is_empty(), action.status == ActionStatus::Current);
-    let class = classes!(is_current.then_some("command"), (!has_text).then_some("alone"));
+    let typed_in = match action.kind {
+        ActionKind::Run { terminal, .. } => action.is_typed.then_some(terminal),
+        _ => None,
+    };
+    let class = classes!(is_current.then_some("command"), (!has_text && !action.is_typed).then_some("alone"));
     html! {
         <>
             { render(&action.text) }
@@ -162,6 +163,9 @@ fn instruction(t: T, render: Render, action: &Action) -> Html {
                 ActionKind::Run { line, .. } => html! {
                     <>
                         if !has_text && !is_current { { t.s(msg::LESSON_RUN_TEXT) }{ " " } }
+                        if let Some(n) = typed_in.filter(|_| is_current) {
+                            <div>{ say!(t, msg::LESSON_TYPE, n) }</div>
+                        }
                         if is_current || !has_text {
                             <code lang="en" {class}>{ words(line) }</code>
                         }
@@ -198,14 +202,20 @@ fn guidance(t: T, render: Render, action: &Action) -> Html {
     }
 }
 
-fn button(props: &Props, action: &Action, guide: &Guide) -> Option<Html> {
+fn button(props: &Props, render: Render, action: &Action, guide: &Guide) -> Option<Html> {
     if let ActionKind::Find(kind) = action.kind {
         let (t, step, session, view) =
             (props.ui.t, props.index as u16 + 1, props.session.clone(), props.view.clone());
         return Some(html! { <Confirm {t} {step} {kind} {session} {view} /> });
     }
+    if !action.taps.is_empty() {
+        return Some(taps(props, render, action));
+    }
     let (t, offer) = (props.ui.t, Offer::of(action, &props.session)?);
+    // The button of a command that the learner should type is for those without a keyboard.
+    let is_typed = action.is_typed && matches!(offer, Offer::Run(..));
     let (name, label) = match &offer {
+        Offer::Run(..) if is_typed => ("run", t.s(msg::LESSON_TYPE_FOR_ME).to_owned()),
         Offer::Run(1, _) => ("run", t.s(msg::LESSON_RUN).to_owned()),
         Offer::Run(terminal, _) => ("run", say!(t, msg::LESSON_RUN_IN, n = terminal)),
         Offer::Interrupt(terminal) => ("interrupt", say!(t, msg::LESSON_INTERRUPT, n = terminal)),
@@ -224,7 +234,22 @@ fn button(props: &Props, action: &Action, guide: &Guide) -> Option<Html> {
         Offer::Play => guide.play.clone(),
         offer => Callback::from(move |_| lesson::take(&offer, &ui, &session, &view)),
     };
-    Some(html! { <button class="btn primary" data-offer={name} {onclick}>{ label }</button> })
+    let class = if is_typed { "btn stand-in" } else { "btn primary" };
+    Some(html! { <button {class} data-offer={name} {onclick}>{ label }</button> })
+}
+
+/// Renders the buttons that stand in for a keyboard. The style sheet shows them only where there may be none.
+fn taps(props: &Props, render: Render, action: &Action) -> Html {
+    let tap = |(label, inputs): &(Line, Vec<Input>)| {
+        let (ui, inputs) = (props.ui.clone(), inputs.clone());
+        let disabled = props.session.busy(1);
+        html! {
+            <button class="btn tap" data-offer="tap" {disabled} onclick={move |_| lesson::tap(&ui, &inputs)}>
+                <span>{ render(label) }</span>
+            </button>
+        }
+    };
+    action.taps.iter().map(tap).collect()
 }
 
 /// Renders the action's button, the revealed hints and solution, and the link that reveals more.

@@ -5,6 +5,7 @@ use protocol::lesson::Lesson;
 use yew::prelude::*;
 
 use super::Render;
+use super::review::Review;
 use super::text::commands;
 use crate::actions::{assignment, cluster, lesson};
 use crate::components::learn_link::LessonAnswers;
@@ -37,6 +38,9 @@ pub fn recap(ui: &Ui, render: Render, lesson: &Lesson, course: Option<&Course>) 
             </h3>
             if let Some(recap) = &lesson.recap {
                 <ul class="plain recap">for point in &recap.points { <li>{ render(point) }</li> }</ul>
+                if let Some(question) = recap.review.clone() {
+                    <Review key={lesson.about.id.clone()} ui={ui.clone()} {question} />
+                }
                 if !recap.commands.is_empty() {
                     <h3 class="part-title">{ t.s(msg::LESSON_RECAP_REAL) }</h3>
                     { commands(&recap.commands) }

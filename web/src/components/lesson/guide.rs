@@ -7,11 +7,11 @@ use super::Props;
 use crate::actions::{cluster, lesson};
 use crate::highlight::use_highlight;
 use crate::host::{self, recorder};
-use crate::state::components::lesson::step::{Replay, has_progress, is_measuring};
+use crate::state::components::lesson::step::{Replay, has_progress, is_measuring, typed_terminal};
 use crate::state::components::lesson::views::Pick;
 use crate::state::stepper::Screen;
 use crate::state::view::ViewAction;
-use crate::{dom, evidence};
+use crate::{dom, evidence, terminals};
 
 /// The speed while the learner waits for an action to be met, in thousandths of real time.
 const FAST: u32 = 20_000;
@@ -64,6 +64,11 @@ pub fn use_guide(props: &Props) -> Guide {
     let show = on_step(lesson::arrange);
     use_effect_with((key.clone(), current, step.map(|step| step.is_complete)), move |_| show());
 
+    let (opener, recap) = (ui.clone(), props.lesson.recap.as_ref().filter(|_| step.is_none()));
+    use_effect_with((key.clone(), recap.and_then(|recap| recap.view.clone())), move |(_, view)| {
+        view.iter().for_each(|view| lesson::open_view(&opener, view, Vec::new()));
+    });
+
     use_selections(props, step);
     evidence::use_outline(step.and_then(|step| step.evidence.clone()), &props.view, *shown);
     let additions = step.map(|step| {
@@ -79,7 +84,7 @@ pub fn use_guide(props: &Props) -> Guide {
             step.losses().count(),
         )
     });
-    let is_challenge = props.lesson.about.is_challenge;
+    let (is_challenge, typing) = (props.lesson.about.is_challenge, step.and_then(typed_terminal));
     use_effect_with((key.clone(), additions), move |_| {
         // The goals of a checklist have no order, so none of them is followed. Of two parts that do not both fit, the
         // later has the button.
@@ -94,7 +99,9 @@ pub fn use_guide(props: &Props) -> Guide {
         .into_iter()
         .for_each(dom::reveal);
         // The button that had the focus is gone with its action.
-        if !dom::exists("body :focus") {
+        if let Some(id) = typing.filter(|_| !dom::exists("body :focus, .app.narrow")) {
+            terminals::focus(id);
+        } else if !dom::exists("body :focus") {
             _ = dom::focus(".lesson .btn.primary:enabled") || dom::focus(".lesson [data-status=current]");
         }
     });
@@ -102,6 +109,7 @@ pub fn use_guide(props: &Props) -> Guide {
     use_effect_with(step.is_some_and(|step| step.blocking_command.is_some()), |_| {
         dom::reveal(".lesson [data-cell=blocked]");
     });
+    use_effect_with(step.map(|step| step.advice.is_empty()), |_| dom::reveal(".lesson .advice"));
     let help = step.map(|step| (step.hints.len(), step.solution.len()));
     use_effect_with(help.filter(|help| is_challenge && *help != (0, 0)), |help| {
         help.iter().for_each(|_| dom::reveal(".lesson .lesson-help > :last-child"));

@@ -5,10 +5,11 @@ mod finish;
 mod guide;
 mod keep;
 pub mod name;
+mod review;
 mod submit;
 pub mod text;
 
-use protocol::lesson::{Lesson, LessonAction, Line, Step};
+use protocol::lesson::{Lesson, LessonAction, Line, Predict, Step};
 use yew::prelude::*;
 
 use super::glossary::Glossary;
@@ -16,6 +17,7 @@ use crate::actions::{lesson, terminal};
 use crate::state::Ptr;
 use crate::state::components::lesson::course::{Course, Next};
 use crate::state::components::lesson::step;
+use crate::state::frame::Tab;
 use crate::state::learn::LearnPage;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
@@ -103,13 +105,13 @@ pub fn lesson_panel(props: &Props) -> Html {
                     }
                     { actions::list(props, &render, step, &guide) }
                     { keep::list(props, &render, step) }
-                    <div role="status">{ blocked(t, step) }</div>
+                    <div role="status">{ blocked(t, step) }{ advice(props, &render, step) }</div>
                     { challenge_help(props, &render, step) }
                     <div aria-live="polite">
                         if step::is_measuring(step, &props.view) {
                             <p class="label" data-cell="measuring">{ t.s(msg::LESSON_MEASURING) }</p>
                         } else {
-                            { result(t, &render, step) }
+                            { result(t, &render, step.predict.as_ref().filter(|_| step.is_complete), &step.after) }
                         }
                     </div>
                     <div>
@@ -203,12 +205,22 @@ fn blocked(t: T, step: &Step) -> Option<Html> {
     })
 }
 
-/// Renders the verdict on the prediction and the takeaway, once the step is complete.
-fn result(t: T, render: Render, step: &Step) -> Option<Html> {
-    let predict = step.predict.as_ref().filter(|_| step.is_complete);
+/// Says what to do after a slip. Only the page knows of one: that an edit is out of sight, and has not been saved.
+fn advice(props: &Props, render: Render, step: &Step) -> Option<Html> {
+    let (editor, frame) = (&props.view.editor, &props.view.frame);
+    let is_forgotten = editor.doc.edited && editor.doc.effect.is_none() && frame.drawer_tab != Tab::Editor;
+    let text = match is_forgotten && !step.is_complete && frame.lesson.needs.file {
+        true => say!(props.ui.t, msg::LESSON_UNSAVED, file = editor.doc.path.trim_start_matches("~/")).into(),
+        false => Some(&step.advice).filter(|advice| !advice.is_empty()).map(render)?,
+    };
+    Some(html! { <p class="advice" data-cell="advice">{ text }</p> })
+}
+
+/// Renders the verdict on an answered question, and the takeaway.
+fn result(t: T, render: Render, predict: Option<&Predict>, after: &Line) -> Option<Html> {
     let right =
         predict.filter(|p| p.choice != p.right).and_then(|p| p.options.get(usize::from(p.right?) - 1));
-    (predict.is_some() || !step.after.is_empty()).then(|| {
+    (predict.is_some() || !after.is_empty()).then(|| {
         html! {
             <div class={classes!("lesson-result", right.map(|_| "corrected"))}>
                 if let Some(predict) = predict {
@@ -222,8 +234,8 @@ fn result(t: T, render: Render, step: &Step) -> Option<Html> {
                         { render(&predict.why) }
                     </p>
                 }
-                if !step.after.is_empty() {
-                    <p>{ render(&step.after) }</p>
+                if !after.is_empty() {
+                    <p>{ render(after) }</p>
                 }
             </div>
         }
