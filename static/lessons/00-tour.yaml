@@ -1,290 +1,283 @@
 format: 1
 id: tour
-title: {en: The 3-minute tour, ko: 3분 둘러보기, ja: 3分のツアー}
+title: {en: The 5-minute tour, ko: 5분 둘러보기, ja: 5分のツアー}
 track: tour
-minutes: 3
+essential: true
+minutes: 5
 question:
   en: Where does an object go after kubectl apply?
   ko: kubectl apply 명령으로 만든 오브젝트는 어디에 저장될까요?
   ja: kubectl applyで作ったオブジェクトは、どこに保存されるでしょうか。
 expressions:
-  color: object("configmaps", "default", "hello").data.color
-  next: '(was.color == "blue" ? "green" : "blue")'
-  # The revisions that have the color from the start of step 3.
-  old: >-
-    history("/registry/configmaps/default/hello").filter(v, v.mod_revision == was.revision || v.text.split("color\u0012")
-    .exists(s, s != "" && s.substring(1).startsWith(was.color) && !s.substring(1 + size(was.color)).matches("^[ -~]")))
-    .map(v, v.mod_revision)
-  revisions: history("/registry/configmaps/default/hello").map(v, v.mod_revision)
-world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
+  color: object("configmaps", "default", "shop").data.color
+  colored: objects("configmaps", "default").exists(o, o.metadata.name == "shop" && has(o.data) && has(o.data.color))
+  stored: key("/registry/configmaps/default/shop")
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
+  down: members.filter(m, m.role == "stopped").map(m, m.name)
+world: {members: 3, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
 files:
-  ~/hello.yaml: |
+  ~/shop.yaml: |
     apiVersion: v1
     kind: ConfigMap
     metadata:
-      name: hello
+      name: shop
     data:
       color: red
-  ~/web.yaml: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata:
-      name: web
-    spec:
-      replicas: 1
-      selector:
-        matchLabels: {app: web}
-      template:
-        metadata:
-          labels: {app: web}
-        spec:
-          containers:
-          - name: web
-            image: nginx:1.29
 steps:
-- title: {en: Where does an object go?, ko: 오브젝트는 어디로 갈까요?, ja: オブジェクトの行き先}
+- title: {en: Where does your file go?, ko: 내 파일은 어디로 갈까요?, ja: ファイルの行き先}
   text:
-    en: >-
-      kubectl sends each object that you apply to *kube-apiserver*, the Kubernetes API server. That program keeps it in etcd: a database that stores each value under a name, its *key*.
-
-
-      `hello.yaml` describes a ConfigMap: an object that holds settings, here one color.
-    ko: >-
-      kubectl은 적용할 오브젝트를 쿠버네티스의 API 서버인 *kube-apiserver*에 보내고, kube-apiserver가 이를 etcd에 보관합니다. etcd는 값에 이름을 붙여 저장하는 데이터베이스이고, 그 이름을 *키*(key)라고 합니다.
-
-
-      `hello.yaml` 파일에는 설정을 담는 오브젝트인 컨피그맵이 들어 있습니다. 설정은 색 하나입니다.
-    ja: >-
-      kubectlは、適用するオブジェクトをKubernetesのAPIサーバーである*kube-apiserver*に送り、kube-apiserverがそれをetcdに保管します。etcdは値に名前を付けて保存するデータベースで、この名前を*キー*(key)と呼びます。
-
-
-      `hello.yaml`には、設定を保持するオブジェクトであるConfigMapが書かれています。設定は色が1つだけです。
-  stage: {view: keys, open: ~/hello.yaml}
+    en: You run a small online shop. The file `shop.yaml` sets the color of its website.
+    ko: 작은 온라인 상점을 운영한다고 해 봅시다. `shop.yaml` 파일은 상점 웹사이트의 색을 정합니다.
+    ja: あなたは小さなオンラインショップを運営しています。`shop.yaml`は、そのWebサイトの色を決めるファイルです。
+  stage: &versions
+    {view: overview, tab: versions, key: /registry/configmaps/default/shop, field: data.color, open: ~/shop.yaml, line: 6}
   actions:
-  - run: kubectl apply -f hello.yaml
-    cel: readable("/registry/configmaps/default/hello")
-  - find: {key: /registry/configmaps/default/hello}
+  - goal: <<colored>>
     text:
-      en: Select its key, in the folders of the list. The ConfigMap is named `hello`, and is filed under `default`.
-      ko: 목록의 폴더를 열어 이 컨피그맵의 키를 선택하세요. 이름은 `hello`이고 `default` 아래에 있습니다.
-      ja: 一覧のフォルダーを開き、そのキーを選択してください。ConfigMapの名前は`hello`で、`default`の下にあります。
-    hints:
-    - en: Open `configmaps/`, and then `default/`.
-      ko: "`configmaps/` 그룹을 열고 `default/` 그룹을 여세요."
-      ja: "`configmaps/`を開き、次に`default/`を開いてください。"
-    wrong:
-    - find: {key: /registry/configmaps/default/kube-root-ca.crt}
-      why:
-        en: That is another ConfigMap, which Kubernetes created. A key ends with its object's name.
-        ko: 쿠버네티스가 만든 다른 컨피그맵입니다. 키는 오브젝트의 이름으로 끝납니다.
-        ja: それは、Kubernetesが作成した別のConfigMapです。キーの末尾は、オブジェクトの名前です。
-  keep:
-  - &stored
-    text: {en: "`hello` stays stored, with a color", ko: "`hello` 컨피그맵과 색 설정이 유지됨", ja: "`hello`と色の設定が残っている"}
-    cel: >-
-      history("/registry/configmaps/default/hello") == []
-      || readable("/registry/configmaps/default/hello") && <<color>> != ""
-    lost:
-      en: "`hello` has been deleted or damaged, or has no `color`."
-      ko: "`hello` 컨피그맵이 삭제 또는 손상되었거나 `color` 설정이 없습니다."
-      ja: "`hello`が削除されたか、壊れたか、`color`がありません。"
-  after:
-    en: kube-apiserver chose the key `/registry/configmaps/default/hello`. Between the object's type and its name is its namespace, a named set of objects.
-    ko: kube-apiserver가 정한 키는 `/registry/configmaps/default/hello`입니다. 오브젝트의 종류와 이름 사이에는 오브젝트의 묶음인 네임스페이스가 들어갑니다.
-    ja: kube-apiserverが決めたキーは`/registry/configmaps/default/hello`です。種類と名前の間にあるのは、オブジェクトのまとまりである名前空間です。
-- title: {en: What is stored under the key?, ko: 키에는 무엇이 저장될까요?, ja: キーに保存されるもの}
-  text:
-    en: >-
-      Not your YAML, but {key("/registry/configmaps/default/hello").size} bytes in a compact format.
-      Each row stands for a few of them, and says what they mean.
-    ko: >-
-      YAML이 아니라 간결한 형식의 {key("/registry/configmaps/default/hello").size}바이트가 저장됩니다.
-      각 행은 그중 일부와 그 의미를 보여 줍니다.
-    ja: >-
-      保存されるのはYAMLではなく、コンパクトな形式の{key("/registry/configmaps/default/hello").size}バイトです。各行は、その一部と意味を示します。
-  stage: {view: bytes, key: /registry/configmaps/default/hello}
-  actions:
-  - find: {field: data.color}
+      en: In the editor, replace `red` with a color that you like, and press Apply
+      ko: 편집기에서 `red` 대신 좋아하는 색을 쓰고 ‘적용’을 누르세요
+      ja: エディターで`red`を好きな色に書き換えて、「適用」を押してください
+    hints: &editor
+    - en: The editor is in the tab `shop.yaml`, below the picture. Any word will do.
+      ko: 편집기는 그림 아래의 `shop.yaml` 탭에 있습니다. 어떤 단어든 괜찮습니다.
+      ja: エディターは、図の下の`shop.yaml`タブにあります。どんな単語でもかまいません。
+    solution: &purple
+    - {file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: purple\n"}
+    - &apply kubectl apply -f shop.yaml
+    taps:
+    - {text: {en: Apply `purple`, ko: "`purple` 적용", ja: "`purple`を適用"}, moves: *purple}
+    - text: {en: Apply `green`, ko: "`green` 적용", ja: "`green`を適用"}
+      moves: &green
+      - {file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: green\n"}
+      - *apply
+  advice:
+  - &quotes
+    when: <<last>>.exists(c, c.status != 0 && c.output.matches("cannot unmarshal (bool|number)|unrecognized type|cannot convert"))
     text:
-      en: Select the row that has your setting `color`
-      ko: "`color` 설정이 있는 행을 선택하세요"
-      ja: 設定`color`がある行を選択してください
-    hints:
-    - en: Your own values are underlined in color.
-      ko: 직접 쓴 값에는 색깔 밑줄이 그어져 있습니다.
-      ja: 自分で書いた値には、色付きの下線があります。
-    wrong:
-    - &copy
-      find: {field: metadata.annotations}
-      why:
-        en: That is a copy of your whole file, which kubectl attached. It is not the setting itself.
-        ko: kubectl이 덧붙인 파일 전체의 사본입니다. 설정 자체는 아닙니다.
-        ja: それは、kubectlが付けたファイル全体のコピーです。設定そのものではありません。
-    - find: {field: metadata}
-      why:
-        en: That is metadata, such as the name. It describes the object, and is not one of its settings.
-        ko: 이름처럼 오브젝트를 설명하는 메타데이터입니다. 설정이 아닙니다.
-        ja: それは、名前などオブジェクトを説明するメタデータです。設定ではありません。
-  keep: [*stored]
+      en: A setting must be text, but YAML reads yours as a number, or as true or false. Put it in quotes, as in `"123"`, and apply again.
+      ko: 설정은 문자열이어야 하는데, YAML이 이 값을 숫자나 참·거짓으로 읽었습니다. `"123"`처럼 따옴표로 감싸고 다시 적용하세요.
+      ja: 設定は文字列でなければなりませんが、YAMLはその値を数値か真偽値として読みました。`"123"`のように引用符で囲み、もう一度適用してください。
+  - &damaged
+    when: <<last>>.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || !<<colored>>))
+    text:
+      en: 'The file must keep the name `shop`, and end in two spaces, `color:`, a space and your word. Put a word that starts with `#` in quotes.'
+      ko: '파일의 이름 항목은 `shop` 그대로 두고, 마지막 줄은 공백 2칸, `color:`, 공백, 원하는 단어 순서로 쓰세요. `#`으로 시작하는 값은 따옴표로 감싸세요.'
+      ja: '名前は`shop`のままにして、最後の行は半角スペース2つ、`color:`、半角スペース、好きな単語の順に書いてください。`#`で始まる値は引用符で囲みます。'
+  evidence: {part: picture}
   after:
-    en: These bytes say `color` and `{<<color>>}`. Most of the others are bookkeeping that Kubernetes added.
-    ko: 이 바이트가 `color`, `{<<color>>}`입니다. 나머지는 대부분 쿠버네티스가 추가한 관리 정보입니다.
-    ja: このバイト列が`color`と`{<<color>>}`です。残りの大半は、Kubernetesが追加した管理情報です。
-- title: {en: What happens to the old value?, ko: 이전 값은 어떻게 될까요?, ja: 古い値の行方}
+    en: Your word is now in *etcd*, the database of Kubernetes. etcd stores each object under a path, its *key*.
+    ko: 입력한 단어가 쿠버네티스의 데이터베이스인 *etcd*에 들어갔습니다. etcd는 오브젝트마다 경로를 붙여 저장하는데, 이 경로를 *키*(key)라고 합니다.
+    ja: 入力した単語が、Kubernetesのデータベースである*etcd*に入りました。etcdは各オブジェクトにパスを付けて保存します。このパスが*キー*(key)です。
+- title: {en: Is the first color gone?, ko: 처음 색은 사라질까요?, ja: 最初の色は消えるのか}
   text:
     en: etcd numbers all its writes with one counter. The number of a write is its *revision*.
     ko: etcd는 모든 쓰기에 카운터 하나로 번호를 매깁니다. 이 번호가 그 쓰기의 *리비전*(revision)입니다.
     ja: etcdは、すべての書き込みに1つのカウンターで番号を付けます。この番号が、その書き込みの*リビジョン*(revision)です。
-  stage: {view: keys, key: /registry/configmaps/default/hello}
+  stage: *versions
   remember:
     color: <<color>>
-    revision: key("/registry/configmaps/default/hello").mod_revision
+    revision: <<stored>>.mod_revision
   predict:
     question:
-      en: You change `{was.color}` to `{string(<<next>>)}`. Does etcd still have `{was.color}`?
-      ko: "`{was.color}` 값을 `{string(<<next>>)}` 값으로 바꿉니다. etcd에 `{was.color}` 값이 남아 있을까요?"
-      ja: "`{was.color}`を`{string(<<next>>)}`に変更します。etcdに`{was.color}`は残るでしょうか。"
+      en: When you change the color, what happens to the first one?
+      ko: 색을 바꾸면 처음 색은 어떻게 될까요?
+      ja: 色を変更すると、最初の色はどうなるでしょうか。
     options:
-    - {en: "No, it is overwritten", ko: 덮어써서 사라짐, ja: 上書きされて消える}
-    - {en: "Yes, at the earlier revision", ko: 이전 리비전에 남음, ja: 前のリビジョンに残る}
+    - {en: It is overwritten, ko: 덮어써서 사라짐, ja: 上書きされて消える}
+    - {en: etcd keeps it too, ko: etcd에 함께 남음, ja: etcdに一緒に残る}
     right: 2
     why:
-      en: A write adds a revision of the key. The older ones stay until they are cleaned up.
-      ko: 쓰기는 키에 리비전을 추가합니다. 이전 리비전은 정리될 때까지 남습니다.
-      ja: 書き込みは、キーにリビジョンを追加します。古いリビジョンは、整理されるまで残ります。
+      en: A write adds a revision, and leaves the older ones in place.
+      ko: 쓰기는 리비전을 추가할 뿐, 이전 리비전은 그대로 둡니다.
+      ja: 書き込みはリビジョンを追加するだけで、古いものはそのまま残します。
   actions:
-  - run: sed -i s/{was.color}/{string(<<next>>)}/ hello.yaml && kubectl apply -f hello.yaml
+  - goal: <<color>> != was.color
     text:
-      en: Replace the word in the file with the tool `sed`, and apply the file again
-      ko: 편집 도구인 `sed` 명령으로 파일의 단어를 바꾸고 다시 적용하세요
-      ja: 編集ツール`sed`でファイルの単語を置き換えて、もう一度適用してください
-    cel: <<color>> != was.color
-  - find: {field: data.color}
+      en: Change the color in the editor, and apply the file again
+      ko: 편집기에서 색을 바꾸고 파일을 다시 적용하세요
+      ja: エディターで色を変更し、もう一度適用してください
+    hints: *editor
+    solution: &orange
+    - {file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: orange\n"}
+    - *apply
+    taps:
+    - {text: {en: Apply `orange`, ko: "`orange` 적용", ja: "`orange`を適用"}, moves: *orange}
+    - text: {en: Apply `blue`, ko: "`blue` 적용", ja: "`blue`を適用"}
+      moves: &blue
+      - {file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: blue\n"}
+      - *apply
+  - enter: history("/registry/configmaps/default/shop").map(v, v.mod_revision).filter(r, r < <<stored>>.mod_revision)
     text:
-      en: The two revisions are now compared. Select a line in which the setting `color` changed.
-      ko: 두 리비전의 비교가 표시됩니다. `color` 설정이 바뀐 줄을 선택하세요.
-      ja: 2つのリビジョンの比較が表示されます。設定`color`が変わった行を選択してください。
+      en: Find your earlier color in the picture. Which revision has it?
+      ko: 그림에서 이전 색을 찾아보세요. 몇 번 리비전에 있나요?
+      ja: 図の中から前の色を探してください。どのリビジョンにありますか。
     hints:
-    - en: It starts with a plus or a minus sign.
-      ko: 더하기나 빼기 기호로 시작하는 줄입니다.
-      ja: プラスかマイナスの記号で始まる行です。
-    wrong: [*copy]
-  - find:
-    - {key: /registry/configmaps/default/hello, revision: '{was.revision}'}
-    - {key: /registry/configmaps/default/hello, revision: '{string(<<old>>[0])}'}
-    - {key: /registry/configmaps/default/hello, revision: '{string(<<old>>[1 % size(<<old>>)])}'}
-    - {key: /registry/configmaps/default/hello, revision: '{string(<<old>>[2 % size(<<old>>)])}'}
-    - {key: /registry/configmaps/default/hello, revision: '{string(<<old>>[3 % size(<<old>>)])}'}
-    - {key: /registry/configmaps/default/hello, revision: '{string(<<old>>[4 % size(<<old>>)])}'}
-    - {key: /registry/configmaps/default/hello, revision: '{string(<<old>>[5 % size(<<old>>)])}'}
-    text:
-      en: Select a version of `hello` that still has the old color, `{was.color}`
-      ko: 이전 색인 `{was.color}` 값이 남아 있는 `hello` 버전을 선택하세요
-      ja: 元の色`{was.color}`が残っている`hello`のバージョンを選択してください
-    unmet:
-      en: Go through the versions until `color` is `{was.color}`.
-      ko: "`color` 값이 `{was.color}`인 버전이 나올 때까지 하나씩 살펴보세요."
-      ja: "`color`が`{was.color}`になっているバージョンを、順に探してください。"
-    hints:
-    - en: Look at revision {was.revision}.
-      ko: 리비전 {was.revision}의 값을 보세요.
-      ja: リビジョン{was.revision}を見てください。
+    - en: The number is at the right of each card.
+      ko: 번호는 각 카드의 오른쪽에 있습니다.
+      ja: 番号は、各カードの右側にあります。
     wrong:
-    - find: {key: /registry/configmaps/default/hello, revision: '{key("/registry/configmaps/default/hello").mod_revision}'}
+    - enter: <<stored>>.mod_revision
       why:
-        en: That is the newest version. An older one has a lower revision.
-        ko: 가장 최신 버전입니다. 이전 버전은 리비전이 더 작습니다.
-        ja: それは最新のバージョンです。古いものほど、リビジョンが小さくなります。
-    - find:
-      - {key: /registry/configmaps/default/hello, revision: '{string(<<revisions>>.filter(r, !(r in <<old>>))[0])}'}
-      - {key: /registry/configmaps/default/hello, revision: '{string(<<revisions>>.filter(r, !(r in <<old>>))[1])}'}
-      - {key: /registry/configmaps/default/hello, revision: '{string(<<revisions>>.filter(r, !(r in <<old>>))[2])}'}
-      - {key: /registry/configmaps/default/hello, revision: '{string(<<revisions>>.filter(r, !(r in <<old>>))[3])}'}
-      why:
-        en: In that version, `color` is not `{was.color}`. Each change added a version of its own.
-        ko: 이 버전의 `color` 값은 `{was.color}` 값이 아닙니다. 변경할 때마다 버전이 하나씩 추가되었습니다.
-        ja: そのバージョンの`color`は`{was.color}`ではありません。変更のたびに、バージョンが1つ増えています。
+        en: That revision has your new color. An older one has a lower number.
+        ko: 그 리비전에는 새 색이 있습니다. 이전 리비전은 번호가 더 작습니다.
+        ja: そのリビジョンにあるのは新しい色です。古いものほど、番号が小さくなります。
   keep:
-  - *stored
-  - text: {en: etcd keeps the history of `hello`, ko: etcd에 `hello`의 이력이 남아 있음, ja: etcdに`hello`の履歴が残っている}
-    cel: history("/registry/configmaps/default/hello").exists(v, v.mod_revision == was.revision)
+  - &kept
+    text: {en: "`shop` stays stored", ko: "`shop` 컨피그맵이 유지됨", ja: "`shop`が残っている"}
+    cel: readable("/registry/configmaps/default/shop")
     lost:
-      en: A compaction has removed the old revisions.
-      ko: 컴팩션으로 이전 리비전이 지워졌습니다.
-      ja: コンパクションで、古いリビジョンが削除されました。
-  claims:
-  - key("/registry/configmaps/default/hello", selected.revision).text.contains(was.color)
-  evidence:
-    key: /registry/configmaps/default/hello
-    revision: '{selected.revision}'
-    field: data.color
-  after:
-    en: Revision {selected.revision} still has `{was.color}`.
-    ko: 리비전 {selected.revision}에는 `{was.color}` 값이 그대로 있습니다.
-    ja: リビジョン{selected.revision}には`{was.color}`が残っています。
-- title: {en: Who reacts to a write?, ko: 쓰기에 누가 반응할까요?, ja: 書き込みに反応するもの}
-  text:
-    en: >-
-      Programs called controllers watch the stored objects, and react with writes of their own.
-      `web.yaml` is a Deployment, which asks for one Pod, a running copy of an application.
-    ko: >-
-      컨트롤러라는 프로그램은 저장된 오브젝트를 지켜보다가, 변화에 반응해 직접 쓰기를 합니다.
-      `web.yaml` 파일은 실행 중인 애플리케이션 하나, 곧 파드 1개를 요청하는 디플로이먼트입니다.
-    ja: コントローラーというプログラムが保存されたオブジェクトを監視し、変化に応じて自らも書き込みます。`web.yaml`は、Pod(実行中のアプリケーション)を1個求めるDeploymentです。
-  stage: {view: changes}
-  sequence: true
-  actions:
-  - run: kubectl apply -f web.yaml
-    cel: size(keys("/registry/pods/default/web-")) > 0
-  - find: {write: {key: /registry/pods/default/web-*, verb: created}}
+      en: "`shop` has been deleted or damaged."
+      ko: "`shop` 컨피그맵이 삭제되었거나 손상되었습니다."
+      ja: "`shop`が削除されたか、壊れました。"
+  - text: {en: etcd keeps the old revisions, ko: etcd에 이전 리비전이 남아 있음, ja: etcdに古いリビジョンが残っている}
+    cel: history("/registry/configmaps/default/shop").exists(v, v.mod_revision == was.revision)
+    lost:
+      en: They have been cleaned up.
+      ko: 이전 리비전이 정리되었습니다.
+      ja: 古いリビジョンが整理されました。
+  advice:
+  - *quotes
+  - *damaged
+  - when: <<color>> == was.color && <<last>>.exists(c, c.line.contains("kubectl apply"))
     text:
-      en: These are the writes that followed. Select the one that created the Pod.
-      ko: 뒤이어 일어난 쓰기가 표시됩니다. 파드를 생성한 쓰기를 선택하세요.
-      ja: 続いて起きた書き込みが表示されています。Podを作成した書き込みを選択してください。
-    hints:
-    - en: It is the first write of the Pod.
-      ko: 파드의 첫 번째 쓰기입니다.
-      ja: Podの最初の書き込みです。
-    wrong:
-    - find: {write: {key: /registry/deployments/default/web}}
-      why:
-        en: That is a write of the Deployment, which only asks for a Pod.
-        ko: 디플로이먼트에 대한 쓰기입니다. 디플로이먼트는 파드를 요청할 뿐입니다.
-        ja: それはDeploymentへの書き込みです。DeploymentはPodを求めるだけです。
-    - find: {write: {key: /registry/replicasets/default/web-*}}
-      why:
-        en: That is a write of the ReplicaSet, an object between the Deployment and its Pod.
-        ko: 디플로이먼트와 파드 사이에 있는 오브젝트인 레플리카셋에 대한 쓰기입니다.
-        ja: それは、DeploymentとPodの間にあるオブジェクト、ReplicaSetへの書き込みです。
-  claims:
-  - selected.writer == "replicaset-controller"
+      en: That is the same color as before. Open the tab `shop.yaml`, choose another, and press Apply.
+      ko: 전과 같은 색입니다. `shop.yaml` 탭에서 다른 색을 쓰고 ‘적용’을 누르세요.
+      ja: 前と同じ色です。`shop.yaml`タブで別の色に書き換えて、「適用」を押してください。
+  evidence: {part: picture}
   after:
-    en: You wrote only the Deployment. One controller created a ReplicaSet, which keeps the number of Pods, and another then created the Pod. Like kubectl, they write through kube-apiserver.
-    ko: 직접 쓴 것은 디플로이먼트뿐입니다. 한 컨트롤러가 파드 수를 유지하는 레플리카셋을 만들었고, 이어서 다른 컨트롤러가 파드를 만들었습니다. 컨트롤러도 kubectl처럼 kube-apiserver를 거쳐 씁니다.
-    ja: 自分で書いたのはDeploymentだけです。あるコントローラーがPodの数を保つReplicaSetを作り、続いて別のコントローラーがPodを作りました。どちらもkubectlと同じく、kube-apiserverを通して書き込みます。
+    en: etcd can still read it, until old revisions are cleaned up. A real cluster does that after a few minutes.
+    ko: 오래된 리비전이 정리되기 전까지는 etcd에서 읽을 수 있습니다. 실제 클러스터는 몇 분 뒤에 정리합니다.
+    ja: 古いリビジョンが整理されるまでは、etcdから読み出せます。実際のクラスターは、数分後に整理します。
+- title: {en: What if a server crashes?, ko: 서버 하나가 멈추면 어떻게 될까요?, ja: サーバーが落ちたらどうなるか}
+  text:
+    en: etcd runs on three servers, its *members*, and each has a copy. One of them, the *leader*, puts all writes in order.
+    ko: etcd는 *멤버*(member)라는 서버 3대에서 실행되고, 멤버마다 사본이 있습니다. 그중 하나인 *리더*(leader)가 모든 쓰기의 순서를 정합니다.
+    ja: etcdは*メンバー*(member)と呼ばれる3台のサーバーで動き、それぞれがコピーを持ちます。そのうち1台の*リーダー*(leader)が、すべての書き込みの順序を決めます。
+  stage: {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color}
+  remember:
+    leader: leader
+  actions:
+  - goal: <<down>> != [] && leader != was.leader
+    text:
+      en: Crash the leader, with its button in the picture
+      ko: 그림에 있는 버튼으로 리더를 강제 종료하세요
+      ja: 図のボタンで、リーダーをクラッシュさせてください
+    hints:
+    - en: The word "leader" follows its name.
+      ko: 이름 옆에 ‘리더’라고 적힌 멤버입니다.
+      ja: 名前の横に「リーダー」と書かれたメンバーです。
+    solution: [{fault: crash, member: leader}]
+  - run: kubectl get configmap shop -o yaml
+    typed: true
+    text:
+      en: Is your color still there? Ask for it.
+      ko: 색이 아직 남아 있을까요? 직접 조회해 보세요.
+      ja: 色はまだ残っているでしょうか。問い合わせてみてください。
+    cel: new_requests.exists(r, r.resource == "configmaps" && r.code == 200) && <<last>>.exists(c, c.output.contains("color"))
+  keep: [*kept]
+  advice:
+  - &majority
+    when: size(<<down>>) > 1
+    text:
+      en: etcd works only while two of its three members run. Nothing is lost. Press Restart on one that is down.
+      ko: etcd는 멤버 3개 중 2개가 실행 중일 때만 동작합니다. 잃은 데이터는 없습니다. 멈춘 멤버 하나의 ‘재시작’을 누르세요.
+      ja: etcdは、3台のうち2台が動いている間だけ機能します。データは失われていません。停止中のメンバーの「再起動」を押してください。
+  - when: <<down>> != [] && leader == was.leader
+    text:
+      en: That member was not the leader. Restart it, and then crash {was.leader}.
+      ko: 그 멤버는 리더가 아니었습니다. 재시작한 다음 {was.leader} 멤버를 강제 종료하세요.
+      ja: そのメンバーはリーダーではありませんでした。再起動してから、{was.leader}をクラッシュさせてください。
+  claims:
+  - raft.leader != ""
+  evidence: {part: picture}
+  after:
+    en: The other members chose a new leader, and your color came from their copies.
+    ko: 남은 멤버들이 새 리더를 뽑았고, 그 멤버들의 사본에서 색을 읽어 왔습니다.
+    ja: 残りのメンバーが新しいリーダーを選び、そのコピーから色が返されました。
+- title: {en: Who else writes?, ko: 또 누가 쓸까요?, ja: ほかに書き込むのは誰か}
+  text:
+    en: The shop needs a web server. A Deployment is an object that asks Kubernetes to run one.
+    ko: 상점에는 웹 서버가 필요합니다. 디플로이먼트는 쿠버네티스에 프로그램 실행을 요청하는 오브젝트입니다.
+    ja: ショップにはWebサーバーが必要です。Deploymentは、Kubernetesにプログラムの実行を依頼するオブジェクトです。
+  stage: {view: overview, tab: writes}
+  predict:
+    question:
+      en: How many writes does etcd get, until the web server runs?
+      ko: 웹 서버가 실행될 때까지 etcd에는 쓰기가 몇 번 일어날까요?
+      ja: Webサーバーが動き出すまでに、etcdへの書き込みは何回あるでしょうか。
+    options:
+    - {en: One, ko: 1번, ja: 1回}
+    - {en: Two or three, ko: 2~3번, ja: 2〜3回}
+    - {en: More than ten, ko: 10번 넘게, ja: 10回より多い}
+    right: 3
+    why:
+      en: You made one. Programs called *controllers* saw it, and made the others to start the web server.
+      ko: 직접 한 쓰기는 1번입니다. *컨트롤러*(controller)라는 프로그램들이 그것을 보고, 웹 서버를 시작하려고 나머지를 썼습니다.
+      ja: あなたの書き込みは1回です。*コントローラー*(controller)というプログラムがそれを見て、Webサーバーを起動するために残りを書き込みました。
+  actions:
+  - run: kubectl create deployment web --image=nginx
+    typed: true
+    text:
+      en: Create the Deployment.
+      ko: 디플로이먼트를 생성하세요.
+      ja: Deploymentを作成してください。
+    cel: objects("deployments.apps", "default").exists(d, has(d.status.availableReplicas))
+  advice: [*majority]
+  claims:
+  - size(changes.filter(c, c.key.contains("/default/") && !c.key.contains("configmaps"))) > 10
+  evidence: {part: picture}
+  after:
+    en: Press Finish to unfold the three boxes.
+    ko: "‘마치기’를 누르면 상자 3개가 펼쳐집니다."
+    ja: "「完了」を押すと、3つの箱の中身が表示されます。"
 also:
-# The learner has edited the file before applying it.
-- {step: 1, moves: [sed -i s/red/blue/ hello.yaml, kubectl apply -f hello.yaml]}
-- {step: 3, moves: [kubectl label cm hello a=b, kubectl get cm hello -o yaml | sed s/red/pink/ | kubectl replace -f -]}
-# A typo, and its correction.
+- {step: 1, moves: *green}
+- {step: 1, moves: [*apply]}
+- step: 1
+  moves: [{file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: \"\"\n"}, *apply]
+- step: 2
+  moves: [{file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: 보라색\n"}, *apply]
+- {step: 2, moves: *blue}
+# Two members are crashed, and one is restarted.
 - step: 3
   moves:
-  - kubectl patch cm hello -p '{"data":{"color":"bleu"}}'
-  - kubectl patch cm hello -p '{"data":{"color":"blue"}}'
+  - {fault: crash, member: m2}
+  - {fault: crash, member: m1}
+  - {sleep: 20s}
+  - {fault: restart, member: m2}
+  - {sleep: 10s}
+  - kubectl get cm shop -oyaml
 refused:
-- {step: 3, keep: 1, moves: [kubectl delete configmap hello]}
+- step: 1
+  goal: 1
+  moves: [{file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: true\n"}, *apply]
+- step: 1
+  goal: 1
+  moves: [{file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color:pink\n"}, *apply]
+- step: 2
+  goal: 1
+  moves: [{file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: 123\n"}, *apply]
+- step: 2
+  goal: 1
+  moves: [{file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: #ff0000\n"}, *apply]
+- {step: 2, goal: 1, moves: [*apply]}
+- {step: 2, keep: 1, moves: [kubectl delete configmap shop]}
+- {step: 3, goal: 1, moves: [{fault: crash, member: m3}]}
+- {step: 3, goal: 2, moves: [{fault: crash, member: leader}, {fault: crash, member: m3}]}
+- {step: 4, goal: 1, moves: [{fault: crash, member: m3}]}
 recap:
+  stage: {view: overview, tab: phases}
   points:
-  - en: kube-apiserver stores each object in etcd, as bytes under one key.
-    ko: kube-apiserver는 각 오브젝트를 etcd의 키 하나에 바이트로 저장합니다.
-    ja: kube-apiserverは、各オブジェクトをetcdの1つのキーにバイト列として保存します。
-  - en: Every write gets a new revision. Older ones stay until they are cleaned up.
-    ko: 쓰기마다 새 리비전이 붙습니다. 이전 리비전은 정리될 때까지 남습니다.
-    ja: 書き込みのたびに、新しいリビジョンが付きます。古いものは、整理されるまで残ります。
-  - en: Controllers watch the objects, and react with writes of their own.
-    ko: 컨트롤러는 오브젝트를 지켜보다가, 변화에 반응해 직접 쓰기를 합니다.
-    ja: コントローラーはオブジェクトを監視し、変化に応じて自らも書き込みます。
+  - en: The API server stores each object in etcd, under one key. Every write gets a new revision.
+    ko: API 서버는 각 오브젝트를 etcd의 키 하나에 저장합니다. 쓰기마다 새 리비전이 붙습니다.
+    ja: APIサーバーは、各オブジェクトをetcdの1つのキーに保存します。書き込みのたびに、新しいリビジョンが付きます。
+  - en: Each member has a copy, so etcd survives the crash of one, even the leader.
+    ko: 멤버마다 사본이 있으므로, 리더를 포함해 하나가 멈춰도 etcd는 계속 동작합니다.
+    ja: 各メンバーがコピーを持つため、リーダーを含むどの1台が落ちてもetcdは動き続けます。
+  - en: The picture now shows the same path in nine *phases*. The next lessons go through them.
+    ko: 이제 그림은 같은 경로를 9개의 *단계*(phase)로 보여 줍니다. 다음 실습에서 하나씩 살펴봅니다.
+    ja: 図は、同じ経路を9つの*フェーズ*(phase)で示しています。次のレッスンから順に見ていきます。
   commands:
   - kubectl apply -f FILE
   - kubectl get configmap NAME -o yaml
-  - kubectl get deployments,replicasets,pods

@@ -4,157 +4,150 @@ challenge: true
 follows: apply
 title: {en: Apply a file without losing a label, ko: 레이블을 잃지 않고 파일 적용하기, ja: ラベルを失わずにファイルを適用する}
 track: storage
-minutes: 5
+essential: true
+minutes: 4
 variables:
-# The line that was deleted from the file.
-- {name: line, kind: choice, default: 'region: eu', choices: ['region: eu', 'backup: daily', 'team: shop', 'release: stable']}
+- {name: field, kind: choice, default: dnsPolicy, choices: [dnsPolicy, schedulerName, preemptionPolicy]}
+- {name: team, kind: choice, default: sales, choices: [sales, web, orders]}
 expressions:
-  name: '"<<line>>".split(": ")[0]'
-  labels: object("pods", "default", "api").metadata.labels
-  # Which of the two labels are in the file, apart from comments, quotes and spaces, and which are in kubectl's copy.
-  saved: >-
-    ["<<line>>", "env: prod"].filter(l, file("~/api.yaml") != null && file("~/api.yaml").text.split("\n").exists(s,
-    s.split("#")[0].replace(" ", "").replace("\"", "").replace("'", "").matches("(^|[,{])" + l.replace(" ", "") + "($|[,}])")))
-  applied: >-
-    ["<<line>>", "env: prod"].filter(l, object("pods", "default", "api").metadata
-    .annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("\"" + l.replace(": ", "\":\"") + "\""))
-  lost: >-
-    ["app=api", "backup=daily", "region=eu", "release=stable", "team=shop"].filter(l, readable("/registry/pods/default/api")
-    && !(has(object("pods", "default", "api").metadata.labels) && object("pods", "default", "api").metadata.labels.exists(k,
-    k + "=" + object("pods", "default", "api").metadata.labels[k] == l)))
-world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+  cart: objects("pods", "default").filter(p, p.metadata.name == "cart")
+  labels: >-
+    objects("pods", "default").filter(p, p.metadata.name == "cart" && has(p.metadata.labels)).map(p, p.metadata.labels)
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
+world: {members: 3, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 files:
-  ~/api.yaml: |
+  ~/cart.yaml: |
     apiVersion: v1
     kind: Pod
     metadata:
-      name: api
+      name: cart
       labels:
-        app: api
-        env: staging
+        app: shopping cart
     spec:
       containers:
-      - name: api
+      - name: app
         image: nginx:1.29
 setup:
 - kubectl create serviceaccount default
-- "sed 's/env: staging/&\\n    <<line>>/' api.yaml | kubectl apply -f -"
-- kubectl label pod api --overwrite backup=daily region=eu release=stable team=shop
 commands:
-- kubectl get pod web --show-labels
-- kubectl apply view-last-applied pod web
-- kubectl apply -f pod.yaml
+- kubectl apply -f FILE
+- kubectl label pod NAME LABEL=VALUE
+- kubectl get pods --show-labels
+- kubectl get pod NAME -o yaml | grep WORD
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: >-
-      Use `api.yaml` to change the label `env` of the Pod `api` to `prod`, and lose no other label.
-
-
-      Check before you apply: since the last apply, someone has deleted one label from the file by mistake.
-    ko: >-
-      `api.yaml` 파일로 `api` 파드의 `env` 레이블을 `prod` 값으로 바꾸세요. 다른 레이블은 잃으면 안 됩니다.
-
-
-      적용하기 전에 확인하세요. 마지막 적용 이후 누군가 실수로 파일에서 레이블 하나를 지웠습니다.
-    ja: >-
-      `api.yaml`を使って、Pod `api`のラベル`env`を`prod`に変更してください。ほかのラベルを失ってはいけません。
-
-
-      適用する前に確認してください。前回の適用の後、誰かが誤ってファイルからラベルを1個削除しています。
-  stage: {view: keys, key: /registry/pods/default/api, open: ~/api.yaml}
-  remember:
-    created: key("/registry/pods/default/api").create_revision
+    en: A colleague wrote `cart.yaml` for the shopping cart, but the API server rejects it. Read the error, and correct the file without deleting a line.
+    ko: 동료가 장바구니용으로 쓴 `cart.yaml` 파일을 API 서버가 거부합니다. 오류를 읽고, 줄을 지우지 않으면서 파일을 고치세요.
+    ja: 同僚がカート用に書いた`cart.yaml`が、APIサーバーに拒否されます。エラーを読み、行を削除せずにファイルを直してください。
+  stage: {view: overview, tab: phases, open: ~/cart.yaml}
   goals:
-  - text:
-      en: The name of the label that was deleted from the file
-      ko: 파일에서 지워진 레이블의 이름
-      ja: ファイルから削除されたラベルの名前
-    enter: '[<<name>>, "<<line>>", "<<line>>".replace(": ", "=")]'
+  - text: {en: "The Pod `cart` is stored, with its label `app`", ko: "`cart` 파드가 `app` 레이블과 함께 저장됨", ja: Pod `cart`が、ラベル`app`付きで保存されている}
+    cel: <<labels>>.exists(l, "app" in l)
+    now:
+      en: '{string(<<cart>> == [] ? "it is not stored." : "it is stored.")}'
+      ko: '{string(<<cart>> == [] ? "파드가 없습니다." : "파드가 저장되어 있습니다.")}'
+      ja: '{string(<<cart>> == [] ? "Podがありません。" : "Podは保存されています。")}'
+  - text: {en: It also has the label `team=<<team>>`, ko: "`team=<<team>>` 레이블도 있음", ja: ラベル`team=<<team>>`も付いている}
+    cel: <<labels>>.exists(l, "team" in l && l.team == "<<team>>")
+    now:
+      en: '{string(<<labels>>.exists(l, "team" in l) ? "it has team=" + <<labels>>[0].team + "." : "there is no such label.")}'
+      ko: '{string(<<labels>>.exists(l, "team" in l) ? "team=" + <<labels>>[0].team + " 레이블이 있습니다." : "레이블이 없습니다.")}'
+      ja: '{string(<<labels>>.exists(l, "team" in l) ? "team=" + <<labels>>[0].team + "が付いています。" : "そのラベルはありません。")}'
+  - text: {en: The default value of its field `<<field>>`, ko: "`<<field>>` 필드의 기본값", ja: フィールド`<<field>>`のデフォルト値}
+    enter: <<cart>>.map(p, p.spec.<<field>>)
     wrong:
-    - enter: '["backup", "region", "release", "team"].filter(l, l != <<name>>)'
+    - enter: '"Always"'
       why:
-        en: That label was added without the file, so apply leaves it alone.
-        ko: 파일을 거치지 않고 붙인 레이블이므로 적용해도 그대로 남습니다.
-        ja: それはファイルを使わずに付けたラベルのため、適用しても残ります。
-    - enter: '["app", "env"]'
-      why:
-        en: That label was not deleted from the file.
-        ko: 파일에서 지워진 레이블이 아닙니다.
-        ja: そのラベルは、ファイルから削除されていません。
-  - text:
-      en: "`api.yaml` has that label again, and `env: prod`"
-      ko: "`api.yaml` 파일에 그 레이블과 `env: prod` 레이블이 있음"
-      ja: "`api.yaml`に、そのラベルと`env: prod`がある"
-    cel: size(<<saved>>) == 2
-    now:
-      en: 'the saved file has {size(<<saved>>)} of the 2.{string(size(<<saved>>) == 2 ? "" : " After editing, press Save.")}'
-      ko: '저장된 파일에 2개 중 {size(<<saved>>)}개가 있습니다.{string(size(<<saved>>) == 2 ? "" : " 편집한 뒤에는 ‘저장’을 누르세요.")}'
-      ja: '保存済みのファイルには、2個中{size(<<saved>>)}個があります。{string(size(<<saved>>) == 2 ? "" : "編集したら「保存」を押してください。")}'
-  - text:
-      en: The file has been applied with both labels
-      ko: 두 레이블이 있는 파일이 적용됨
-      ja: 両方のラベルを含むファイルが適用されている
-    cel: <<labels>>.env == "prod" && size(<<applied>>) == 2
-    now:
-      en: 'the last apply had {size(<<applied>>)} of the 2, and the Pod has `env={<<labels>>.env}`.'
-      ko: '마지막 적용에는 2개 중 {size(<<applied>>)}개가 있었고, 파드는 `env={<<labels>>.env}`입니다.'
-      ja: '前回の適用には2個中{size(<<applied>>)}個があり、Podは`env={<<labels>>.env}`です。'
-    show: {view: keys, key: /registry/pods/default/api}
-  keep:
-  - text: {en: The Pod keeps its other labels, ko: 파드의 다른 레이블이 유지됨, ja: Podのほかのラベルが残っている}
-    cel: <<lost>> == []
-    lost:
-      en: 'Removed or changed: {<<lost>>}'
-      ko: '지워졌거나 바뀐 레이블: {<<lost>>}'
-      ja: '削除または変更されたラベル: {<<lost>>}'
-  - text: {en: The Pod is not deleted, ko: 파드가 삭제되지 않음, ja: Podが削除されていない}
-    cel: readable("/registry/pods/default/api") && key("/registry/pods/default/api").create_revision == was.created
-    lost:
-      en: The original Pod has been deleted or damaged.
-      ko: 원래의 파드가 삭제되었거나 손상되었습니다.
-      ja: 元のPodが削除されたか、壊れました。
+        en: That is the default value of `restartPolicy`.
+        ko: "`restartPolicy` 필드의 기본값입니다."
+        ja: それは`restartPolicy`のデフォルト値です。
+  advice:
+  - when: <<cart>> != [] && !<<labels>>.exists(l, "app" in l)
+    text:
+      en: The label `app` is missing. Add it with `kubectl label`.
+      ko: "`app` 레이블이 없습니다. `kubectl label` 명령으로 붙이세요."
+      ja: ラベル`app`がありません。`kubectl label`で付けてください。
+  - when: <<labels>>.exists(l, "team" in l && l.team != "<<team>>")
+    text:
+      en: To change a label, add `--overwrite` to the command.
+      ko: 이미 있는 레이블을 바꾸려면 명령에 `--overwrite` 옵션을 붙이세요.
+      ja: 既存のラベルを変更するには、コマンドに`--overwrite`を付けてください。
+  - when: <<cart>> == [] && <<last>>.exists(c, c.output.contains("NotFound"))
+    text:
+      en: The Pod is not stored yet. Correct and apply the file first.
+      ko: 파드가 아직 저장되지 않았습니다. 먼저 파일을 고쳐서 적용하세요.
+      ja: Podはまだ保存されていません。先にファイルを直して、適用してください。
+  - when: size(new_commands.filter(c, c.line.contains("kubectl apply"))) > 1 && <<last>>.exists(c, c.line.contains("kubectl apply") && c.status != 0)
+    text:
+      en: "A label's value must be one word, as in `app: cart`. Leave the other lines as they were."
+      ko: "레이블의 값은 `app: cart`처럼 공백 없는 영어 단어여야 합니다. 다른 줄은 원래대로 두세요."
+      ja: "ラベルの値は、`app: cart`のように空白のない英単語にします。ほかの行は、元のままにしてください。"
   hints:
-  - en: Apply removes a label only if it is in kubectl's copy of the last applied file, and no longer in the file.
-    ko: 적용할 때 지워지는 것은, kubectl이 저장해 둔 사본에는 있고 파일에는 없는 레이블뿐입니다.
-    ja: applyが削除するのは、kubectlが保存したコピーにあり、ファイルにはないラベルだけです。
-  - en: Print the copy, and compare it with the `api.yaml` tab. Add the missing line under `labels`, indented like the others, and change `env`. Then save and apply.
-    ko: 사본을 출력해 `api.yaml` 탭과 비교하세요. 빠진 줄을 `labels` 아래에 같은 들여쓰기로 추가하고 `env` 값을 바꾼 다음, 저장하고 적용하세요.
-    ja: コピーを出力し、`api.yaml`タブと比べてください。足りない行を同じインデントで`labels`の下に加え、`env`を変更してから、保存して適用します。
-  - en: "`kubectl apply view-last-applied pod api` prints the copy."
-    ko: "`kubectl apply view-last-applied pod api` 명령으로 사본을 출력할 수 있습니다."
-    ja: "`kubectl apply view-last-applied pod api`で、コピーを出力できます。"
+  - en: The error quotes the invalid value, which must not contain a space. Once the Pod is stored, label it, and search it with `grep`.
+    ko: 오류에 나온 값에는 공백을 쓸 수 없습니다. 파드가 저장되면 레이블을 붙이고, `grep` 명령으로 필드를 찾으세요.
+    ja: エラーに示された値には、空白を使えません。Podが保存されたらラベルを付け、`grep`でフィールドを探してください。
+  - en: |-
+      Write `app: cart`, apply, and run:
+      `kubectl label pod cart team=<<team>>`
+      `kubectl get pod cart -o yaml | grep <<field>>`
+    ko: |-
+      그 줄을 `app: cart` 내용으로 고쳐 적용한 다음 실행하세요.
+      `kubectl label pod cart team=<<team>>`
+      `kubectl get pod cart -o yaml | grep <<field>>`
+    ja: |-
+      `app: cart`に直して適用し、次を実行してください。
+      `kubectl label pod cart team=<<team>>`
+      `kubectl get pod cart -o yaml | grep <<field>>`
 solution:
-- - kubectl apply view-last-applied pod api
-  - "sed -i 's/env: staging/env: prod\\n    <<line>>/' api.yaml"
-  - kubectl apply -f api.yaml
+- - &corrected
+    file: ~/cart.yaml
+    text: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: cart\n  labels:\n    app: cart\nspec:\n  containers:\n  - name: app\n    image: nginx:1.29\n"
+  - &apply kubectl apply -f cart.yaml
+  - kubectl label pod cart --overwrite team=<<team>>
+  - kubectl get pod cart -o yaml | grep <<field>>
 also:
-# The copy can replace the damaged file.
+# Both labels are in the file.
 - moves:
-  - kubectl apply view-last-applied pod api | sed s/staging/prod/ > api.yaml
-  - kubectl apply -f api.yaml
-# A label that apply has removed can be put back.
-- moves:
-  - kubectl apply -f api.yaml
-  - "sed -i 's/env: staging/env: \"prod\"\\n    <<line>>/' api.yaml"
-  - kubectl apply -f api.yaml
+  - file: ~/cart.yaml
+    text: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: cart\n  labels:\n    app: shopping-cart\n    team: <<team>>\nspec:\n  containers:\n  - name: app\n    image: nginx:1.29\n"
+  - *apply
 refused:
-# Applying the file without the deleted line removes that label.
-- {keep: 1, moves: [sed -i s/staging/prod/ api.yaml, kubectl apply -f api.yaml]}
-# This changes the Pod, but the next apply would undo it.
-- {goal: 2, moves: [kubectl label pod api env=prod --overwrite]}
+- {goal: 1, moves: [&label kubectl label pod cart team=<<team>>]}
+# Quotes do not make the value valid.
+- goal: 1
+  moves:
+  - *apply
+  - file: ~/cart.yaml
+    text: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: cart\n  labels:\n    app: 'shopping cart'\nspec:\n  containers:\n  - name: app\n    image: nginx:1.29\n"
+  - *apply
+- goal: 1
+  moves:
+  - {file: ~/cart.yaml, text: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: cart\nspec:\n  containers:\n  - name: app\n    image: nginx:1.29\n"}
+  - *apply
+- {goal: 2, moves: [*corrected, *apply, kubectl label pod cart team=shop, *label]}
 recap:
   points:
-  - en: kubectl talks only to kube-apiserver, which fills in what you left out and stores the result in etcd.
-    ko: kubectl은 kube-apiserver하고만 통신합니다. kube-apiserver가 생략된 필드를 채워 etcd에 저장합니다.
-    ja: kubectlが通信する相手は、kube-apiserverだけです。kube-apiserverが、省略されたフィールドを補ってetcdに保存します。
-  - en: Apply removes the fields that have left your file since the last apply. It keeps those that were never in it.
-    ko: 마지막 적용 이후 파일에서 빠진 필드는 적용할 때 지워집니다. 파일에 쓴 적이 없는 필드는 남습니다.
-    ja: applyは、前回の適用の後にファイルから消えたフィールドを削除します。ファイルに書いたことのないものは残します。
-  - en: If there is nothing to change, apply writes nothing.
-    ko: 바꿀 것이 없으면 적용해도 쓰기가 일어나지 않습니다.
-    ja: 変更する点がなければ、applyは何も書き込みません。
+  - en: The API server adds default values, and rejects invalid objects before they reach etcd.
+    ko: API 서버는 기본값을 채우고, 잘못된 오브젝트는 etcd에 닿기 전에 거부합니다.
+    ja: APIサーバーはデフォルト値を補い、不正なオブジェクトはetcdに届く前に拒否します。
+  - en: Apply keeps the fields that were never in your file.
+    ko: 파일에 쓴 적이 없는 필드는 적용해도 남습니다.
+    ja: ファイルに書いたことのないフィールドは、適用しても残ります。
   commands:
-  - kubectl apply -f FILE
-  - kubectl apply view-last-applied TYPE NAME
-  - kubectl get TYPE NAME --show-labels
+  - kubectl get TYPE NAME -o yaml
+  - kubectl label TYPE NAME LABEL=VALUE
+  review:
+    question:
+      en: The leader of three members crashes. What happens to `cart`?
+      ko: 멤버 3개 중 리더가 멈추면 `cart` 파드의 데이터는 어떻게 될까요?
+      ja: 3台のメンバーのうちリーダーが落ちると、`cart`のデータはどうなるでしょうか。
+    options:
+    - {en: It is lost, ko: 사라짐, ja: 失われる}
+    - {en: You can still read it, ko: 계속 읽을 수 있음, ja: 引き続き読み込める}
+    right: 2
+    why:
+      en: The other members have copies, and choose a new leader.
+      ko: 다른 멤버에 사본이 있고, 그 멤버들이 새 리더를 뽑습니다.
+      ja: ほかのメンバーがコピーを持っていて、新しいリーダーを選びます。

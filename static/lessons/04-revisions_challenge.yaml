@@ -4,105 +4,117 @@ challenge: true
 follows: revisions
 title: {en: Undo a faulty script, ko: 잘못된 스크립트 되돌리기, ja: スクリプトの誤りを元に戻す}
 track: storage
-minutes: 5
+essential: true
+minutes: 4
 variables:
-- {name: gone, kind: choice, default: database, choices: [database, queue, cache]}
-- {name: host, kind: name, default: east-7}
-# The releases before the script ran.
-- {name: tags, kind: choice, default: c41e 9b07 e5d2, choices: [c41e 9b07 e5d2, 5e80 c41e, 9b07 e5d2 5e80 38af]}
+# The prices at the time of the last order.
+- {name: mug, kind: choice, default: 16, choices: [16, 13, 18]}
+- {name: shirt, kind: choice, default: 27, choices: [27, 24, 29]}
 expressions:
-  gone-key: key("/app/<<gone>>")
-  image: key("/app/image")
-  old: >-
-    ["/app/<<gone>>", "/app/image"].map(k, size(history(k)) - (key(k) == null ? 0 : 1)).sum()
-  lost: >-
-    [was.gone, was.image].filter(w, !history(w.key).exists(v, v.text.trim() == w.text)).map(w, w.key)
-world: {members: 1, kube: false}
+  mug-now: objects("configmaps", "default").filter(o, o.metadata.name == "prices" && has(o.data) && has(o.data.mug)).map(o, o.data.mug)
+  shirt-now: objects("configmaps", "default").filter(o, o.metadata.name == "prices" && has(o.data) && has(o.data.shirt)).map(o, o.data.shirt)
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
+world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+files:
+  ~/prices.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: prices
+    data:
+      mug: "1"
+      shirt: "2"
 setup:
-- etcdctl put /app/<<gone>> localhost; etcdctl put /app/owner sales; etcdctl put /app/<<gone>> <<host>>
-- for tag in <<tags>>; do etcdctl put /app/image shop:$tag; done
-- etcdctl put /app/port 8080; etcdctl del /app/<<gone>>
-- for tag in 70fd a2c9 d613; do etcdctl put /app/image shop:$tag; done
+- kubectl create configmap prices --from-literal=mug=12 --from-literal=shirt=20
+- kubectl create configmap order-1 --from-literal=item=mug
+- "kubectl patch configmap prices -p 'data: {mug: \"<<mug>>\", shirt: \"<<shirt>>\"}'"
+- kubectl create configmap order-2 --from-literal=item=shirt
+- "kubectl patch configmap prices -p 'data: {mug: \"11\", shirt: \"19\"}'"
+- "kubectl patch configmap prices -p 'data: {mug: \"6\", shirt: \"9\"}'"
+- &apply kubectl apply -f prices.yaml
 commands:
+- kubectl get configmap NAME -o yaml
 - etcdctl get KEY --rev=REVISION
-- etcdctl put KEY VALUE
-- etcdctl compact REVISION
+- kubectl apply -f FILE
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: A faulty script deleted `/app/<<gone>>`, and then overwrote `/app/image` several times. Give both keys the values that they had just before the deletion. Then discard their history.
-    ko: 잘못된 스크립트가 `/app/<<gone>>` 키를 삭제한 뒤 `/app/image` 키를 여러 번 덮어썼습니다. 두 키를 삭제 직전의 값으로 되돌린 다음, 이력을 버리세요.
-    ja: 誤ったスクリプトが`/app/<<gone>>`を削除し、その後`/app/image`を何度か上書きしました。両方のキーを削除直前の値に戻してから、履歴を捨ててください。
-  stage: {view: keys, key: /app/<<gone>>}
+    en: After `order-2` came in, a faulty script cut your prices several times. Find the prices at the time of that order, and put them back with `prices.yaml`.
+    ko: "`order-2` 주문이 들어온 뒤, 잘못된 스크립트가 가격을 여러 번 내렸습니다. 그 주문 당시의 가격을 찾아 `prices.yaml` 파일로 되돌리세요."
+    ja: "`order-2`が入った後、誤ったスクリプトが何度も値下げをしました。その注文の時点の価格を調べ、`prices.yaml`で元に戻してください。"
+  stage: {view: keys, key: /registry/configmaps/default/prices, open: ~/prices.yaml, line: 6}
   remember:
-    gone: key("/app/<<gone>>", key("/app/port").mod_revision)
-    image: key("/app/image", key("/app/port").mod_revision)
-    before: key("/app/port").mod_revision
+    order: key("/registry/configmaps/default/order-2").create_revision
   goals:
-  - text: {en: "`/app/<<gone>>` has its last value again", ko: "`/app/<<gone>>` 키가 마지막 값으로 돌아옴", ja: "`/app/<<gone>>`が最後の値に戻っている"}
-    cel: <<gone-key>>.text.trim() == was.gone.text
-    now:
-      en: '{string(<<gone-key>> == null ? "it does not exist." : <<gone-key>>.text)}'
-      ko: '{string(<<gone-key>> == null ? "키가 없습니다." : <<gone-key>>.text)}'
-      ja: '{string(<<gone-key>> == null ? "キーがありません。" : <<gone-key>>.text)}'
-    show: {view: keys, key: /app/<<gone>>}
-  - text: {en: "`/app/image` has its value from just before the deletion", ko: "`/app/image` 키가 삭제 직전의 값으로 돌아옴", ja: "`/app/image`が削除直前の値に戻っている"}
-    cel: <<image>>.text.trim() == was.image.text
-    now:
-      en: '{string(<<image>> == null ? "it does not exist." : <<image>>.text)}'
-      ko: '{string(<<image>> == null ? "키가 없습니다." : <<image>>.text)}'
-      ja: '{string(<<image>> == null ? "キーがありません。" : <<image>>.text)}'
-    show: {view: keys, key: /app/image}
-  - text: {en: No earlier value of either key can be read, ko: 두 키의 이전 값을 읽을 수 없음, ja: どちらのキーも以前の値を読み込めない}
-    cel: <<old>> == 0
-    now:
-      en: '{string(<<old>>)} can be read.'
-      ko: '{string(<<old>>)}개를 읽을 수 있습니다.'
-      ja: '{string(<<old>>)}個を読み込めます。'
+  - text: {en: The revision at which `order-2` was written, ko: "`order-2` 주문이 기록된 리비전", ja: "`order-2`が書き込まれたリビジョン"}
+    enter: was.order
+    wrong:
+    - enter: '[was.order - 1, was.order + 1]'
+      why:
+        en: That revision changed `prices`. Look where the bar of `order-2` begins.
+        ko: "`prices` 컨피그맵을 바꾼 리비전입니다. `order-2`의 막대가 시작하는 곳을 보세요."
+        ja: それは`prices`を変更したリビジョンです。`order-2`のバーが始まる位置を見てください。
+  - text: {en: The mug has its price from that revision, ko: 머그컵(`mug`)이 그 리비전의 가격으로 돌아옴, ja: マグカップ(`mug`)が、その時点の価格に戻っている}
+    cel: <<mug-now>> == ["<<mug>>"]
+    now: {en: "it costs {<<mug-now>>}.", ko: "가격은 {<<mug-now>>}입니다.", ja: "価格は{<<mug-now>>}です。"}
+  - text: {en: The shirt has its price from that revision, ko: 셔츠(`shirt`)가 그 리비전의 가격으로 돌아옴, ja: シャツ(`shirt`)が、その時点の価格に戻っている}
+    cel: <<shirt-now>> == ["<<shirt>>"]
+    now: {en: "it costs {<<shirt-now>>}.", ko: "가격은 {<<shirt-now>>}입니다.", ja: "価格は{<<shirt-now>>}です。"}
   keep:
-  - text: {en: etcd still has the two values that you need, ko: 필요한 값 2개가 etcd에 남아 있음, ja: 必要な2つの値がetcdに残っている}
-    cel: <<lost>> == []
-    lost:
-      en: 'A compaction has discarded the value to restore for: {<<lost>>}'
-      ko: '되돌릴 값이 컴팩션으로 버려진 키: {<<lost>>}'
-      ja: '戻すべき値がコンパクションで捨てられたキー: {<<lost>>}'
+  - text: {en: etcd still has the right prices, ko: 올바른 가격이 etcd에 남아 있음, ja: 正しい価格がetcdに残っている}
+    cel: compacted <= was.order || <<mug-now>> == ["<<mug>>"] && <<shirt-now>> == ["<<shirt>>"]
+    lost: {en: A compaction has discarded them., ko: 컴팩션으로 버려졌습니다., ja: コンパクションで捨てられました。}
+  advice:
+  - when: <<last>>.exists(c, c.line.contains("kubectl apply") && c.status != 0)
+    text:
+      en: 'Change only the numbers, and keep their quotes, as in `mug: "1"`.'
+      ko: '`mug: "1"`처럼 따옴표는 그대로 두고 숫자만 바꾸세요.'
+      ja: '`mug: "1"`のように、引用符は残して数字だけを変更してください。'
+  - when: <<mug-now>>.exists(p, p in ["12", "11", "6"]) || <<shirt-now>>.exists(p, p in ["20", "19", "9"])
+    text:
+      en: That price is from another time. Move "Read at" to the order's revision, and read the lines with `+`.
+      ko: 다른 시점의 가격입니다. ‘읽을 리비전’을 주문의 리비전으로 옮기고 `+` 표시가 있는 줄을 읽으세요.
+      ja: それは別の時点の価格です。「読み込み位置」を注文のリビジョンに合わせ、`+`の行を読んでください。
   hints:
-  - en: All keys share one counter, so a revision in the history of one key is also a moment in that of every other.
-    ko: 모든 키가 카운터 하나를 함께 쓰므로, 한 키의 이력에서 찾은 리비전으로 다른 키의 같은 시점도 읽을 수 있습니다.
-    ja: すべてのキーが1つのカウンターを共有するため、あるキーの履歴で見つけたリビジョンで、ほかのキーの同じ時点も読み込めます。
-  - en: Find the revision of the tombstone. Read both keys at the revision before it, and write those values again. Only then compact, at the latest revision.
-    ko: 툼스톤의 리비전을 찾으세요. 그 바로 앞 리비전에서 두 키를 읽고 그 값을 다시 씁니다. 그런 다음에야 최신 리비전에서 컴팩션합니다.
-    ja: トゥームストーンのリビジョンを探します。その1つ前のリビジョンで両方のキーを読み込み、その値を書き込み直します。最新のリビジョンでのコンパクションは、その後です。
-  - en: "`etcdctl get --prefix /app/ --rev={was.before}` prints every key as it was just before the deletion."
-    ko: "`etcdctl get --prefix /app/ --rev={was.before}` 명령은 삭제 직전의 모든 키를 출력합니다."
-    ja: "`etcdctl get --prefix /app/ --rev={was.before}`で、削除直前のすべてのキーを表示できます。"
+  - en: The order's `resourceVersion` is its revision. Select `prices`, and move "Read at" there.
+    ko: 주문의 `resourceVersion` 값이 그 리비전입니다. `prices` 키를 선택하고 ‘읽을 리비전’을 그 번호로 옮기세요.
+    ja: 注文の`resourceVersion`が、そのリビジョンです。`prices`を選択し、「読み込み位置」をそこに合わせてください。
+  - en: At revision {was.order}, copy the two prices with `+` into the editor, and press Apply.
+    ko: 리비전 {was.order}에서 `+` 표시가 있는 가격 2개를 편집기에 옮겨 쓰고 ‘적용’을 누르세요.
+    ja: リビジョン{was.order}で`+`の付いた2つの価格をエディターに書き写し、「適用」を押してください。
 solution:
-# The last write before the deletion was that of /app/port.
-- - &before REV=$(etcdctl get /app/port -w json | jq '.kvs[0].mod_revision')
-  - &gone etcdctl put /app/<<gone>> $(etcdctl get /app/<<gone>> --rev=$REV --print-value-only)
-  - etcdctl put /app/image $(etcdctl get /app/image --rev=$REV --print-value-only)
-  - &compact etcdctl compact $(etcdctl get /app/image -w json | jq .header.revision)
-also:
-# Both values, as read in the Keys view, in one transaction.
-- moves:
-  - printf '\nput /app/<<gone>> <<host>>\nput /app/image shop:%s\n\n\n' $(echo <<tags>> | sed 's/.* //') | etcdctl txn
-  - *compact
+- - {file: ~/prices.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: prices\ndata:\n  mug: \"<<mug>>\"\n  shirt: \"<<shirt>>\"\n"}
+  - *apply
 refused:
-# Compacting first discards the values.
-- {keep: 1, moves: [*compact]}
-# The previous value of /app/image is also the script's.
-- {goal: 2, moves: [*before, *gone, "etcdctl put /app/image shop:a2c9"]}
+# The prices before the last change are also the script's.
+- goal: 2
+  moves: [{file: ~/prices.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: prices\ndata:\n  mug: \"6\"\n  shirt: \"9\"\n"}, *apply]
+- goal: 2
+  moves: [{file: ~/prices.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: prices\ndata:\n  mug: <<mug>>\n  shirt: <<shirt>>\n"}, *apply]
+- {keep: 1, moves: ["etcdctl compact $(kubectl get configmap prices -o jsonpath={.metadata.resourceVersion})"]}
 recap:
   points:
-  - en: A revision counts the writes to the whole store. It names one moment, at which you can read any key.
-    ko: 리비전은 스토어 전체의 쓰기를 셉니다. 리비전 하나가 한 시점을 가리키므로 어떤 키든 그 시점으로 읽을 수 있습니다.
-    ja: リビジョンは、ストア全体の書き込みを数えます。1つの時点を指すため、どのキーもその時点で読み込めます。
-  - en: A put or a delete adds to the history. Earlier values stay readable.
-    ko: 쓰기와 삭제는 이력에 추가될 뿐입니다. 이전 값은 계속 읽을 수 있습니다.
-    ja: 書き込みも削除も、履歴に追加されるだけです。以前の値は引き続き読み込めます。
-  - en: A compaction discards replaced and deleted values. Kubernetes compacts every five minutes by default, so history is not a backup.
-    ko: 컴팩션은 덮어쓰거나 삭제한 값을 버립니다. 쿠버네티스는 기본적으로 5분마다 컴팩션하므로 이력은 백업이 아닙니다.
-    ja: コンパクションは、上書きまたは削除された値を捨てます。Kubernetesはデフォルトで5分ごとに実行するため、履歴はバックアップにはなりません。
+  - en: You can read any key at an old revision, until a compaction discards that history.
+    ko: 컴팩션이 이력을 버리기 전까지는 어떤 키든 이전 리비전에서 읽을 수 있습니다.
+    ja: コンパクションで履歴が捨てられるまでは、どのキーも古いリビジョンで読み込めます。
+  - en: To get a value back, write it again. That adds a new revision.
+    ko: 값을 되돌리려면 그 값을 다시 씁니다. 이때도 새 리비전이 생깁니다.
+    ja: 値を元に戻すには、もう一度書き込みます。そのときも、新しいリビジョンが付きます。
   commands:
-  - etcdctl get KEY -w json
+  - kubectl get TYPE NAME -o yaml | grep resourceVersion
   - etcdctl get KEY --rev=REVISION
+  review:
+    question:
+      en: Your file leaves out a Pod's `restartPolicy`. Who fills it in?
+      ko: 파일에서 파드의 `restartPolicy` 필드를 생략하면 누가 채울까요?
+      ja: ファイルでPodの`restartPolicy`を省略すると、補うのはどれでしょうか。
+    options:
+    - {en: kubectl, ko: kubectl, ja: kubectl}
+    - {en: etcd, ko: etcd, ja: etcd}
+    - {en: The API server, ko: API 서버, ja: APIサーバー}
+    right: 3
+    why:
+      en: It adds default values before etcd gets the object.
+      ko: API 서버가 기본값을 채운 뒤에 etcd로 보냅니다.
+      ja: APIサーバーがデフォルト値を補ってから、etcdに渡します。

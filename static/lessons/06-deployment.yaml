@@ -1,261 +1,216 @@
 format: 1
 id: deployment
-title: {en: From a Deployment to running Pods, ko: 디플로이먼트에서 파드 실행까지, ja: DeploymentからPodの起動まで}
+title: {en: Controllers, ko: 컨트롤러, ja: コントローラー}
 track: storage
-minutes: 7
+essential: true
+minutes: 6
 question:
-  en: When you create a Deployment, which component tells the node to start a Pod?
-  ko: 디플로이먼트를 생성하면 어느 컴포넌트가 노드에 파드를 시작하라고 지시할까요?
-  ja: Deploymentを作成すると、どのコンポーネントがノードにPodの起動を指示するでしょうか。
+  en: Who turns a Deployment into Pods?
+  ko: 디플로이먼트를 파드로 만드는 것은 누구일까요?
+  ja: DeploymentからPodを作るのは、誰でしょうか。
 expressions:
-  web: object("deployments.apps", "default", "web")
+  web: objects("deployments.apps", "default").filter(d, d.metadata.name == "web")
   pods: objects("pods", "default").filter(p, p.metadata.name.startsWith("web-") && has(p.metadata.ownerReferences) && !has(p.metadata.deletionTimestamp))
+  pending: objects("pods", "default").filter(p, p.metadata.name.startsWith("web-") && has(p.metadata.ownerReferences) && !has(p.spec.nodeName))
   stopped: processes.filter(p, !p.running).map(p, p.name)
+  listed: new_requests.exists(r, r.resource == "pods" && r.verb == "GET" && r.code == 200)
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
-files:
-  ~/web.yaml: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata:
-      name: web
-    spec:
-      replicas: 2
-      selector:
-        matchLabels: {app: web}
-      template:
-        metadata:
-          labels: {app: web}
-        spec:
-          containers:
-          - name: web
-            image: nginx:1.29
 steps:
-- title: {en: Who reacts first?, ko: 누가 먼저 반응할까요?, ja: 最初に反応するもの}
+- title: {en: Who creates the Pod?, ko: 파드는 누가 만들까요?, ja: Podを作るのは誰か}
   text:
-    en: "`web.yaml` is a Deployment that asks for two Pods. Its `template` has the `spec` that each of them gets."
-    ko: "`web.yaml` 파일은 파드 2개를 요청하는 디플로이먼트입니다. `template` 필드에는 각 파드의 `spec`에 들어갈 내용이 있습니다."
-    ja: "`web.yaml`は、Pod 2個を求めるDeploymentです。`template`には、各Podの`spec`になる内容が書かれています。"
-  stage: {view: changes, open: ~/web.yaml}
-  sequence: true
-  predict:
-    question:
-      en: How does its controller learn of it?
-      ko: 컨트롤러는 이것을 어떻게 알게 될까요?
-      ja: コントローラーは、その作成をどうやって知るでしょうか。
-    options:
-    - {en: It asks every few seconds, ko: 몇 초마다 조회함, ja: 数秒ごとに問い合わせる}
-    - {en: kubectl calls it, ko: kubectl이 호출함, ja: kubectlから呼び出される}
-    - {en: It subscribes to changes, ko: 변경 사항을 구독함, ja: 変更を購読している}
-    right: 3
-    why:
-      en: "It keeps a *watch* open: a request on which kube-apiserver sends each change once it is stored."
-      ko: 컨트롤러는 *워치*(watch) 요청을 열어 두고, kube-apiserver는 저장된 변경을 그리로 보냅니다.
-      ja: コントローラーは*Watch*というリクエストを開いたままにし、kube-apiserverが保存済みの変更をそこへ送ります。
+    en: Your shop needs its web server again. This time, the picture shows each write as a mark, with a row for each object.
+    ko: 상점의 웹 서버를 다시 만듭니다. 이번 그림에서는 행 하나가 오브젝트 하나이고, 표시 하나가 쓰기 하나입니다.
+    ja: ショップのWebサーバーを、もう一度作ります。今回の図では、1つの行が1つのオブジェクト、1つの印が1回の書き込みです。
+  stage: {view: changes}
   actions:
-  - run: kubectl apply -f web.yaml
-    cel: size(keys("/registry/pods/default/web-")) > 1
-  - find: {write: {key: /registry/replicasets/default/web-*, verb: created}}
+  - goal: <<pods>>.exists(p, p.status.phase == "Running")
     text:
-      en: Select the write that links yours to the creation of the Pods
-      ko: 직접 한 쓰기와 파드 생성 사이를 잇는 쓰기를 선택하세요
-      ja: 自分の書き込みとPodの作成をつなぐ書き込みを選択してください
-    wrong:
-    - find: {write: {key: /registry/deployments/default/web, verb: created}}
-      why:
-        en: That is your own write. No Pod names it as its cause.
-        ko: 직접 한 쓰기입니다. 파드가 생성된 직접적인 원인은 아닙니다.
-        ja: それは自分の書き込みです。Podが作成された直接の原因ではありません。
-    - find: {write: {key: /registry/pods/default/web-*, verb: created}}
-      why:
-        en: That is the creation of a Pod. Look at what caused it.
-        ko: 파드를 생성한 쓰기입니다. 그 원인을 살펴보세요.
-        ja: それはPodの作成です。その原因を見てください。
-    - find: {write: {key: /registry/deployments/default/web, verb: updated-status}}
-      why:
-        en: That only reports progress in the Deployment's `status`.
-        ko: 디플로이먼트의 `status` 필드에 진행 상황을 보고한 쓰기일 뿐입니다.
-        ja: Deploymentの`status`に進捗を報告しただけの書き込みです。
+      en: As in the tour, create the Deployment `web` with the image `nginx`
+      ko: 둘러보기에서처럼 `nginx` 이미지로 `web` 디플로이먼트를 생성하세요
+      ja: ツアーと同じように、イメージ`nginx`でDeployment `web`を作成してください
     hints:
-    - en: Select the first write of a Pod, and follow its cause back.
-      ko: 파드의 첫 쓰기를 선택하고 그 원인을 거슬러 올라가세요.
-      ja: Podの最初の書き込みを選択し、その原因をたどってください。
+    - en: Run `kubectl create deployment web --image=nginx`.
+      ko: "`kubectl create deployment web --image=nginx` 명령을 실행하세요."
+      ja: "`kubectl create deployment web --image=nginx`を実行してください。"
+    solution: &create [kubectl create deployment web --image=nginx]
+    taps:
+    - {text: {en: Create `web`, ko: "`web` 생성", ja: "`web`を作成"}, moves: *create}
+  - find: {write: {key: /registry/pods/default/web-*, verb: created}}
+    text:
+      en: Select the write that created the Pod, and read who made it
+      ko: 파드를 생성한 쓰기를 선택하고, 누가 썼는지 읽어 보세요
+      ja: Podを作成した書き込みを選択し、誰が書いたかを見てください
+    hints:
+    - {en: It is the first mark in the Pod's row., ko: 파드 행의 첫 번째 표시입니다., ja: Podの行の最初の印です。}
+    wrong:
+    - find: [{write: {key: /registry/deployments/*}}, {write: {key: /registry/replicasets/*}}]
+      why:
+        en: That is another object. Look in the Pod's row.
+        ko: 다른 오브젝트의 쓰기입니다. 파드의 행을 보세요.
+        ja: それは別のオブジェクトです。Podの行を見てください。
   keep:
   - &running
-    text: {en: Every component is running, ko: 모든 컴포넌트가 실행 중임, ja: すべてのコンポーネントが動いている}
+    text: {en: Every program is running, ko: 모든 프로그램이 실행 중임, ja: すべてのプログラムが動いている}
     cel: <<stopped>> == []
-    lost: &stopped
-      en: 'Paused or stopped: {<<stopped>>}'
-      ko: '일시 정지되었거나 중지됨: {<<stopped>>}'
-      ja: '一時停止中または停止中: {<<stopped>>}'
-  - &web
-    text: {en: "`web` has not been deleted", ko: "`web` 디플로이먼트를 삭제하지 않음", ja: "`web`を削除していない"}
-    cel: <<web>> != null || !changes.exists(c, c.key == "/registry/deployments/default/web")
-    lost: {en: The Deployment `web` has been deleted., ko: "`web` 디플로이먼트가 삭제되었습니다.", ja: Deployment `web`が削除されました。}
-  - &two
-    text: {en: "`web` asks for two Pods", ko: "`web` 디플로이먼트가 파드 2개를 요청함", ja: "`web`がPodを2個求めている"}
-    cel: <<web>> == null || <<web>>.spec.replicas == 2
     lost:
-      en: "`replicas` is no longer 2, and a later step adds the third Pod."
-      ko: "`replicas` 값이 2가 아닙니다. 세 번째 파드는 뒤의 스텝에서 추가합니다."
-      ja: "`replicas`が2ではなくなりました。3個目のPodは、後のステップで追加します。"
-  claims: ['selected.writer == "deployment-controller" && selected.origin == "watch"']
+      en: 'Resume {<<stopped>>}.'
+      ko: '재개해야 할 프로그램: {<<stopped>>}'
+      ja: '{<<stopped>>}を再開してください。'
+  - &web
+    text: {en: "`web` stays stored", ko: "`web` 디플로이먼트가 유지됨", ja: "`web`が残っている"}
+    cel: <<web>> != [] || !changes.exists(c, c.key == "/registry/deployments/default/web")
+    lost: {en: It has been deleted., ko: 디플로이먼트가 삭제되었습니다., ja: Deploymentが削除されました。}
+  claims:
+  - selected.writer == "replicaset-controller" && selected.origin == "watch"
+  - changes.exists(c, c.revision in selected.causes && c.writer == "deployment-controller")
   evidence: {write: {revision: "{selected.revision}"}, part: causes}
   after:
-    en: Its response was a ReplicaSet, which asks for identical Pods. Another controller saw that, and created them.
-    ko: 컨트롤러는 동일한 파드 여러 개를 요청하는 레플리카셋을 만들었습니다. 이를 본 다른 컨트롤러가 파드를 생성했습니다.
-    ja: コントローラーは、同一のPodを複数求めるReplicaSetを作りました。それを見た別のコントローラーが、Podを作成しました。
-- title: {en: Who chooses the node?, ko: 노드는 누가 고를까요?, ja: ノードを選ぶもの}
+    en: One controller saw your Deployment, and wrote a ReplicaSet, which asks for a number of Pods. Another saw that, and created the Pod.
+    ko: 한 컨트롤러가 디플로이먼트를 보고, 파드를 몇 개 둘지 정하는 레플리카셋을 만들었습니다. 다른 컨트롤러가 그것을 보고 파드를 생성했습니다.
+    ja: あるコントローラーがDeploymentを見て、Podの数を指定するReplicaSetを作りました。それを見た別のコントローラーが、Podを作成しました。
+- title: {en: What if you delete the Pod?, ko: 파드를 삭제하면 어떻게 될까요?, ja: Podを削除するとどうなるか}
   text:
-    en: A Pod runs on a node, one of the cluster's machines. But a new Pod is stored without one.
-    ko: 파드는 클러스터의 머신인 노드에서 실행됩니다. 그런데 새 파드는 노드가 정해지지 않은 채 저장됩니다.
-    ja: Podは、クラスターのマシンであるノードで動きます。しかし、新しいPodはノードが未定のまま保存されます。
+    en: Controllers keep watching after their work is done.
+    ko: 컨트롤러는 일을 마친 뒤에도 계속 지켜봅니다.
+    ja: コントローラーは、仕事を終えた後も変更を見続けています。
   stage: {view: changes}
+  remember:
+    names: <<pods>>.map(p, p.metadata.name)
+  predict:
+    question: {en: What follows the deletion?, ko: 삭제한 뒤에는 어떻게 될까요?, ja: 削除の後は、どうなるでしょうか。}
+    options:
+    - {en: The shop stays offline, ko: 상점이 계속 멈춰 있음, ja: ショップは止まったままになる}
+    - {en: The same Pod comes back, ko: 같은 파드가 돌아옴, ja: 同じPodが戻ってくる}
+    - {en: A new Pod appears, ko: 새 파드가 생김, ja: 新しいPodができる}
+    right: 3
+    why:
+      en: The controller counted fewer Pods than you asked for, and created one with a new name.
+      ko: 파드가 요청한 수보다 적어지자 컨트롤러가 새 이름으로 하나를 생성했습니다.
+      ja: Podが指定の数より少なくなったため、コントローラーが新しい名前で1個作成しました。
   actions:
-  - find: {write: {verb: bound}}
-    text:
-      en: Select a write that gives a Pod its node
-      ko: 파드에 노드를 정해 주는 쓰기를 선택하세요
-      ja: Podのノードを決める書き込みを選択してください
-    wrong:
-    - find: {write: {key: /registry/pods/default/web-*, verb: created}}
-      why:
-        en: That write created the Pod, which has no node yet.
-        ko: 파드를 생성한 쓰기입니다. 아직 노드가 정해지지 않았습니다.
-        ja: Podを作成した書き込みです。ノードはまだ決まっていません。
-    - find: {write: {key: /registry/pods/default/web-*, writer: kubelet}}
-      why:
-        en: That is a status report from the node, which had already been chosen.
-        ko: 노드가 보낸 상태 보고입니다. 노드는 그 전에 정해졌습니다.
-        ja: ノードからの状態の報告です。ノードは、その前に決まっています。
-    hints:
-    - en: Go through the writes of one Pod, and look for `nodeName`.
-      ko: 파드 하나의 쓰기를 차례로 보며 `nodeName` 필드를 찾으세요.
-      ja: 1個のPodの書き込みを順に見て、`nodeName`を探してください。
-  keep: [*running, *web, *two]
-  claims: ['selected.writer == "kube-scheduler"']
-  evidence: {write: {revision: "{selected.revision}"}, field: spec.nodeName}
-  after:
-    en: kube-scheduler saw a Pod without a node, and wrote its choice into `spec.nodeName` at revision {selected.revision}. It did not contact the node.
-    ko: kube-scheduler가 노드 없는 파드를 보고, 고른 노드를 리비전 {selected.revision}에서 `spec.nodeName` 필드에 기록했습니다. 노드에는 연락하지 않았습니다.
-    ja: kube-schedulerはノードのないPodを見つけ、選んだノードをリビジョン{selected.revision}で`spec.nodeName`に書き込みました。ノードには連絡していません。
-- title: {en: What if the scheduler is away?, ko: 스케줄러가 멈추면 어떻게 될까요?, ja: スケジューラーが止まったら}
+  - run: kubectl delete pod {was.names[0]}
+    typed: true
+    text: {en: Delete the Pod., ko: 파드를 삭제하세요., ja: Podを削除してください。}
+    cel: <<pods>>.exists(p, !(p.metadata.name in was.names)) && was.names.exists(name, key("/registry/pods/default/" + name) == null)
+  - run: kubectl get pods
+    typed: true
+    text: {en: "List the Pods, and compare the names.", ko: 파드 목록을 조회해 이름을 비교하세요., ja: Podの一覧を表示して、名前を比べてください。}
+    cel: <<listed>> && <<last>>.exists(c, !c.line.contains("delete") && c.output.contains("web-"))
+  keep: [*running, *web]
+  claims: ['size(<<pods>>) == size(was.names)']
+  evidence: {output: web-}
+- title: {en: What if one program stops?, ko: 프로그램 하나가 멈추면 어떻게 될까요?, ja: プログラムが1つ止まったら}
   text:
-    en: kube-scheduler is a separate program, and can stop while the others keep running.
-    ko: kube-scheduler는 별도의 프로그램이라 혼자만 멈출 수도 있습니다.
-    ja: kube-schedulerは独立したプログラムで、単独で止まることがあります。
+    en: A sale begins, and you need more Pods. The *scheduler* is the program that chooses a node, or machine, for each new Pod.
+    ko: 할인 행사가 시작되어 파드가 더 필요합니다. *스케줄러*(scheduler)는 새 파드를 실행할 머신, 즉 노드를 고르는 프로그램입니다.
+    ja: セールが始まり、Podを増やすことになりました。*スケジューラー*(scheduler)は、新しいPodを動かすマシン(ノード)を選ぶプログラムです。
   stage: {view: changes}
   predict:
     question:
-      en: You ask for a third Pod while kube-scheduler is paused. What happens?
-      ko: kube-scheduler가 멈춘 동안 세 번째 파드를 요청하면 어떻게 될까요?
-      ja: kube-schedulerの停止中に3個目のPodを求めると、どうなるでしょうか。
+      en: You ask for more Pods while the scheduler is paused. What happens?
+      ko: 스케줄러가 멈춘 동안 파드를 늘리면 어떻게 될까요?
+      ja: スケジューラーの停止中にPodを増やすと、どうなるでしょうか。
     options:
+    - {en: "They are stored, and wait", ko: 파드가 저장된 뒤 대기함, ja: Podが保存され、待機する}
     - {en: The command fails, ko: 명령이 실패함, ja: コマンドが失敗する}
-    - {en: "The Pod is stored, and waits", ko: 파드가 저장된 뒤 대기함, ja: Podが保存され、待機する}
     - {en: No Pod is created, ko: 파드가 생성되지 않음, ja: Podは作成されない}
-    right: 2
+    right: 1
     why:
-      en: No component calls the scheduler, so nothing fails. The chain stops at a `Pending` Pod.
-      ko: 스케줄러를 호출하는 컴포넌트가 없으니 실패도 없습니다. 파드가 `Pending` 상태로 남을 뿐입니다.
-      ja: スケジューラーを呼び出すものはないため、何も失敗しません。連鎖は`Pending`のPodで止まります。
+      en: Nobody calls the scheduler, so nothing fails. The new Pods stay `Pending`, without a node.
+      ko: 스케줄러를 호출하는 프로그램이 없으니 실패도 없습니다. 새 파드는 노드 없이 `Pending` 상태로 기다립니다.
+      ja: スケジューラーを呼び出すものはないため、何も失敗しません。新しいPodは、ノードがないまま`Pending`で待ちます。
   actions:
-  - control: {fault: pause, member: kube-scheduler}
-    text: {en: Pause kube-scheduler, ko: kube-scheduler를 일시 정지하세요, ja: kube-schedulerを一時停止してください}
-    cel: '"kube-scheduler" in <<stopped>>'
-  - goal: size(<<pods>>) == 3 && <<pods>>.exists(p, !has(p.spec.nodeName)) && "kube-scheduler" in <<stopped>>
-    text: {en: Scale `web` to three replicas, ko: "`web`의 레플리카를 3개로 늘리세요", ja: "`web`のレプリカを3個に増やしてください"}
-    unmet:
-      en: If you have resumed kube-scheduler, pause it again first.
-      ko: kube-scheduler를 재개했다면 먼저 다시 일시 정지하세요.
-      ja: kube-schedulerを再開した場合は、先にもう一度一時停止してください。
+  - goal: '"kube-scheduler" in <<stopped>>'
+    text:
+      en: Pause the scheduler, with the menu "Pause" above the picture
+      ko: 그림 위의 ‘일시 정지’ 메뉴에서 스케줄러를 일시 정지하세요
+      ja: 図の上の「一時停止」メニューで、スケジューラーを一時停止してください
     hints:
-    - en: Change `replicas` in `web.yaml`, and apply the file again.
-      ko: "`web.yaml` 파일의 `replicas` 값을 바꿔 다시 적용하세요."
-      ja: "`web.yaml`の`replicas`を変えて、もう一度適用してください。"
-    - en: Or run `kubectl scale deployment web --replicas=3`.
-      ko: 또는 `kubectl scale deployment web --replicas=3` 명령을 실행하세요.
-      ja: または、`kubectl scale deployment web --replicas=3`を実行してください。
-    solution: [kubectl scale deployment web --replicas=3]
-  - run: kubectl get pods
-    cel: new_requests.exists(r, r.resource == "pods" && r.code == 200) && <<pods>>.exists(p, !has(p.spec.nodeName))
-    unmet:
-      en: List the Pods while the third one has no node.
-      ko: 세 번째 파드에 노드가 없는 동안 파드 목록을 조회하세요.
-      ja: 3個目のPodにノードがない間に、Podの一覧を取得してください。
+    - {en: Its name is `kube-scheduler`., ko: 이름은 `kube-scheduler`입니다., ja: 名前は`kube-scheduler`です。}
+    solution: [&pause {fault: pause, member: kube-scheduler}]
+  - run: kubectl scale deployment web --replicas=3
+    typed: true
+    text: {en: Ask for three Pods., ko: 파드를 3개로 늘리세요., ja: Podを3個に増やしてください。}
+    cel: <<pending>> != [] && "kube-scheduler" in <<stopped>>
+  - goal: <<listed>> && <<last>>.exists(c, c.output.contains("Pending"))
+    text: {en: List the Pods again, ko: 파드 목록을 다시 조회하세요, ja: もう一度、Podの一覧を表示してください}
+    hints:
+    - {en: Run `kubectl get pods`., ko: "`kubectl get pods` 명령을 실행하세요.", ja: "`kubectl get pods`を実行してください。"}
+    solution: &list [kubectl get pods]
+    taps:
+    - {text: {en: List them, ko: 목록 조회, ja: 一覧を表示}, moves: *list}
   keep:
   - &others
-    text: {en: The other components are running, ko: 다른 컴포넌트는 실행 중임, ja: ほかのコンポーネントは動いている}
+    text: {en: The other programs are running, ko: 다른 프로그램은 실행 중임, ja: ほかのプログラムは動いている}
     cel: <<stopped>>.all(name, name == "kube-scheduler")
-    lost: *stopped
-  - *web
-  - text: {en: The third Pod has no node, ko: 세 번째 파드에 노드가 없음, ja: 3個目のPodにノードがない}
-    cel: size(<<pods>>.filter(p, has(p.spec.nodeName))) <= 2
     lost:
-      en: A third Pod already has a node, so it cannot show what happens without kube-scheduler.
-      ko: 세 번째 파드에 이미 노드가 정해져서, kube-scheduler가 없을 때의 동작을 볼 수 없습니다.
-      ja: 3個目のPodのノードがすでに決まったため、kube-schedulerがないときの動作を確かめられません。
-  claims: ['<<pods>>.exists(p, p.status.phase == "Pending")']
+      en: 'Resume {<<stopped>>.filter(name, name != "kube-scheduler")}.'
+      ko: '재개해야 할 프로그램: {<<stopped>>.filter(name, name != "kube-scheduler")}'
+      ja: '{<<stopped>>.filter(name, name != "kube-scheduler")}を再開してください。'
+  - *web
+  - text: {en: The new Pods have no node, ko: 새 파드에 노드가 없음, ja: 新しいPodにノードがない}
+    cel: size(<<pods>>) - size(<<pending>>) <= size(was.names)
+    lost:
+      en: The scheduler was running, and chose one.
+      ko: 스케줄러가 실행 중이어서 노드가 정해졌습니다.
+      ja: スケジューラーが動いていたため、ノードが決まりました。
+  claims: ['<<pending>> != [] && <<pending>>.all(p, p.status.phase == "Pending")']
   evidence: {output: Pending}
-- title: {en: Who tells the node?, ko: 노드에는 누가 알릴까요?, ja: ノードに知らせるもの}
+- title: {en: Who starts the Pods?, ko: 파드는 누가 시작할까요?, ja: Podを起動するのは誰か}
   text:
-    en: On each node, a program called the kubelet starts the containers of its Pods. (In this simulation, no container really runs.)
-    ko: 각 노드에서는 kubelet이라는 프로그램이 파드의 컨테이너를 시작합니다. 이 시뮬레이션에서는 컨테이너가 실제로 실행되지는 않습니다.
-    ja: 各ノードでは、kubeletというプログラムがPodのコンテナを起動します。このシミュレーションでは、コンテナは実際には動きません。
+    en: Each node runs a *kubelet*, the program that starts its Pods and reports their status.
+    ko: 노드마다 *kubelet*이라는 프로그램이 있어서, 그 노드의 파드를 시작하고 상태를 보고합니다.
+    ja: 各ノードでは*kubelet*というプログラムが動き、そのノードのPodを起動して状態を報告します。
   stage: {view: changes}
-  sequence: true
   remember:
-    pod: '"/registry/pods/default/" + <<pods>>.filter(p, !has(p.spec.nodeName))[0].metadata.name'
+    waiting: <<pending>>.map(p, "/registry/pods/default/" + p.metadata.name)
   actions:
-  - control: {fault: resume, member: kube-scheduler}
-    text: {en: Resume kube-scheduler, ko: kube-scheduler를 재개하세요, ja: kube-schedulerを再開してください}
-    cel: changes.exists(c, c.key == was.pod && c.writer == "kubelet")
-  - find: {write: {key: "{was.pod}", revision: '{changes.filter(c, c.key == was.pod && c.writer == "kubelet")[0].revision}'}}
-    text:
-      en: Select the first sign that the node knows of the new Pod
-      ko: 노드가 새 파드를 알게 되었음을 보여 주는 첫 쓰기를 선택하세요
-      ja: ノードが新しいPodを知ったと分かる、最初の書き込みを選択してください
-    wrong:
-    - find: {write: {key: "{was.pod}", verb: bound}}
-      why:
-        en: That is the scheduler's choice. It does not show that the node has received it.
-        ko: 스케줄러가 노드를 고른 쓰기입니다. 노드가 이를 받았는지는 알 수 없습니다.
-        ja: スケジューラーがノードを選んだ書き込みです。ノードに届いたかどうかは分かりません。
-    - find: {write: {key: "{was.pod}", verb: created}}
-      why:
-        en: The Pod had no node then, so no kubelet received it.
-        ko: 이때는 파드에 노드가 없었으므로 어느 kubelet도 받지 않았습니다.
-        ja: この時点ではPodにノードがなく、どのkubeletにも届いていません。
+  - goal: changes.exists(c, c.key in was.waiting && c.writer == "kubelet")
+    text: {en: Resume the scheduler, ko: 스케줄러를 재개하세요, ja: スケジューラーを再開してください}
     hints:
-    - en: It is the Pod's next write after the scheduler's.
-      ko: 그 파드에서 스케줄러의 쓰기 바로 다음 쓰기입니다.
-      ja: そのPodで、スケジューラーの次に行われた書き込みです。
+    - en: Press "Resume kube-scheduler" above the picture.
+      ko: 그림 위의 ‘kube-scheduler 재개’를 누르세요.
+      ja: 図の上の「kube-schedulerを再開」を押してください。
+    solution: [{fault: resume, member: kube-scheduler}]
+  - find: {write: {key: /registry/pods/default/web-*, verb: bound}}
+    text:
+      en: Select the write that a kubelet was waiting for
+      ko: kubelet이 기다리고 있던 쓰기를 선택하세요
+      ja: kubeletが待っていた書き込みを選択してください
+    hints:
+    - en: In a Pod's row, it comes just before the kubelet's first write.
+      ko: 파드의 행에서 kubelet의 첫 쓰기 바로 앞에 있습니다.
+      ja: Podの行で、kubeletの最初の書き込みの直前にあります。
+    wrong:
+    - find: {write: {key: /registry/pods/default/web-*, verb: created}}
+      why:
+        en: The Pod had no node then, so no kubelet saw it.
+        ko: 이때는 파드에 노드가 없어서 어느 kubelet도 보지 못했습니다.
+        ja: この時点ではPodにノードがなく、どのkubeletにも届いていません。
+    - find: {write: {key: /registry/pods/default/web-*, writer: kubelet}}
+      why:
+        en: That is the kubelet's own report. Look earlier.
+        ko: kubelet 자신의 보고입니다. 더 앞을 보세요.
+        ja: それはkubelet自身の報告です。もっと前を見てください。
   keep:
   - *others
-  - text: {en: The new Pod exists, ko: 새 파드가 있음, ja: 新しいPodが存在する}
-    cel: key(was.pod) != null
-    lost:
-      en: The Pod that was waiting for a node has been deleted.
-      ko: 노드를 기다리던 파드가 삭제되었습니다.
-      ja: ノードを待っていたPodが削除されました。
+  - text: {en: A waiting Pod stays stored, ko: 기다리던 파드가 유지됨, ja: 待機していたPodが残っている}
+    cel: was.waiting.exists(k, key(k) != null)
+    lost: {en: They have been deleted., ko: 모두 삭제되었습니다., ja: すべて削除されました。}
   claims:
-  - selected.origin == "watch"
-  - changes.exists(c, c.revision in selected.causes && c.writer == "kube-scheduler")
-  evidence: {write: {revision: "{selected.revision}"}, part: causes}
+  - selected.writer == "kube-scheduler"
+  - changes.exists(c, selected.revision in c.causes && c.writer == "kubelet" && c.origin == "watch")
+  evidence: {write: {revision: "{selected.revision}"}, field: spec.nodeName}
   after:
-    en: Nothing called the kubelet. It watches the Pods whose `nodeName` is its own node, whoever set it. So the scheduler's write reached it as a *watch event*.
-    ko: kubelet을 호출한 컴포넌트는 없습니다. kubelet은 누가 설정했든 `nodeName` 값이 자기 노드인 파드를 워치하므로, 스케줄러의 쓰기를 *워치 이벤트*로 받았습니다.
-    ja: kubeletを呼び出したものはありません。kubeletは、誰が設定したかによらず`nodeName`が自分のノードであるPodをWatchしているため、スケジューラーの書き込みが*Watchイベント*として届きました。
+    en: The scheduler wrote a node's name into the Pod's `spec.nodeName`. That node's kubelet saw the write, and started the Pod.
+    ko: 스케줄러는 파드의 `spec.nodeName` 필드에 노드 이름을 썼을 뿐입니다. 그 노드의 kubelet이 이 쓰기를 보고 파드를 시작했습니다.
+    ja: スケジューラーは、Podの`spec.nodeName`にノードの名前を書き込んだだけです。そのノードのkubeletがこの書き込みを見て、Podを起動しました。
 also:
-- step: 3
-  moves:
-  - {fault: pause, member: kube-scheduler}
-  - "sed -i 's/replicas: 2/replicas: 3/' web.yaml && kubectl apply -f web.yaml"
-  - {sleep: 1s}
-  - kubectl get pods -o wide
+- {step: 2, moves: [kubectl delete pods -l app=web, kubectl get po]}
+- {step: 3, moves: [*pause, kubectl scale deploy/web --replicas 5, {sleep: 1s}, kubectl get pods -o wide]}
 refused:
-# A Pod that does not belong to the Deployment.
-- step: 3
-  goal: 2
-  moves: [{fault: pause, member: kube-scheduler}, kubectl run web-3 --image=nginx]
-# The scheduler is still running.
+- {step: 2, keep: 2, moves: [kubectl delete deployment web]}
+- {step: 3, keep: 1, moves: [{fault: pause, member: kube-controller-manager}]}
 - {step: 3, keep: 3, moves: [kubectl scale deployment web --replicas=3, {sleep: 1s}]}

@@ -4,116 +4,130 @@ challenge: true
 follows: deployment
 title: {en: Run Pods without the scheduler, ko: 스케줄러 없이 파드 실행하기, ja: スケジューラーなしでPodを動かす}
 track: storage
-minutes: 5
+essential: true
+minutes: 4
 variables:
+- {name: sale, kind: choice, default: sale, choices: [sale, coupons, gifts]}
 - {name: node, kind: choice, default: node-2, choices: [node-2, node-1]}
-- {name: count, kind: choice, default: 3, choices: [3, 2, 4]}
 expressions:
-  pods: >-
-    objects("pods", "default").filter(p, !has(p.metadata.deletionTimestamp) && has(p.metadata.ownerReferences)
-    && p.metadata.ownerReferences.exists(o, o.kind == "ReplicaSet" && o.name.startsWith("api-")))
-  placed: >-
-    objects("pods", "default").filter(p, !has(p.metadata.deletionTimestamp) && has(p.metadata.ownerReferences)
-    && p.metadata.ownerReferences.exists(o, o.kind == "ReplicaSet" && o.name.startsWith("api-"))
-    && has(p.spec.nodeName) && p.spec.nodeName == "<<node>>")
-  wanted: objects("deployments.apps", "default").filter(d, d.metadata.name == "api").map(d, d.spec.replicas).sum()
+  checkout: objects("pods", "default").filter(p, p.metadata.name == "checkout")
+  placed: objects("pods", "default").exists(p, p.metadata.name == "checkout" && has(p.spec.nodeName) && p.spec.nodeName == "<<node>>")
+  left: objects("pods", "default").filter(p, p.metadata.name.startsWith("<<sale>>-"))
+  wanted: objects("deployments.apps", "default").filter(d, d.metadata.name == "<<sale>>").map(d, d.spec.replicas).sum()
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 1, nodes: 2, apiserver_flags: --etcd-compaction-interval=0}
 files:
-  ~/api.yaml: |
-    apiVersion: apps/v1
-    kind: Deployment
+  ~/pod.yaml: |
+    apiVersion: v1
+    kind: Pod
     metadata:
-      name: api
+      name: checkout
     spec:
-      replicas: 1
-      selector:
-        matchLabels: {app: api}
-      template:
-        metadata:
-          labels: {app: api}
-        spec:
-          containers:
-          - name: api
-            image: httpd:2.4
+      containers:
+      - name: app
+        image: nginx:1.29
 setup:
+- kubectl create deployment <<sale>> --image=nginx --replicas=2
+- {sleep: 10s}
 - {fault: pause, member: kube-scheduler}
-- kubectl apply -f api.yaml
-- {sleep: 1s}
 commands:
-- kubectl apply -f FILE
+- kubectl get pods
+- kubectl get pod NAME -o yaml | grep WORD
+- kubectl delete pod NAME
 - kubectl scale deployment NAME --replicas=N
-- kubectl get pods -o wide
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: kube-scheduler is out of service, so the Pod of the Deployment `api` is `Pending`. Get <<count>> Pods of `api` running on `<<node>>` anyway. Its manifest is `api.yaml`.
-    ko: kube-scheduler를 쓸 수 없어서 `api` 디플로이먼트의 파드가 `Pending` 상태입니다. 그래도 `api`의 파드 <<count>>개를 `<<node>>` 노드에서 실행하세요. 매니페스트는 `api.yaml` 파일입니다.
-    ja: kube-schedulerが使えないため、Deployment `api`のPodは`Pending`です。この状態のまま、`api`のPod <<count>>個を`<<node>>`で動かしてください。マニフェストは`api.yaml`です。
-  stage: {view: changes, open: ~/api.yaml}
+    en: The sale is over, so remove the Pods of the Deployment `<<sale>>`. Then start the checkout from `pod.yaml`. The scheduler is out of service, so do its work in the file.
+    ko: 할인 행사가 끝났으니 `<<sale>>` 디플로이먼트의 파드를 없애세요. 그리고 `pod.yaml` 파일로 결제 파드를 시작하세요. 스케줄러는 쓸 수 없으므로, 스케줄러가 할 일을 파일에 직접 써야 합니다.
+    ja: セールが終わったため、Deployment `<<sale>>`のPodをなくしてください。次に、`pod.yaml`でレジを起動します。スケジューラーは使えないため、その仕事はファイルの中で代わりに行ってください。
+  stage: {view: changes, open: ~/pod.yaml}
   goals:
-  - text: {en: "`api` asks for <<count>> Pods", ko: "`api` 디플로이먼트가 파드 <<count>>개를 요청함", ja: "`api`がPodを<<count>>個求めている"}
-    cel: <<wanted>> == <<count>>
-    now: {en: "it asks for {string(<<wanted>>)}.", ko: "{string(<<wanted>>)}개를 요청합니다.", ja: "{string(<<wanted>>)}個を求めています。"}
-  - text: {en: All its Pods are assigned to `<<node>>`, ko: 모든 파드가 `<<node>>` 노드에 할당됨, ja: すべてのPodが`<<node>>`に割り当てられている}
-    cel: <<pods>> != [] && size(<<placed>>) == size(<<pods>>)
+  - text: {en: "`<<sale>>` has no Pods, and gets no new ones", ko: "`<<sale>>`의 파드가 없고, 새로 생기지도 않음", ja: "`<<sale>>`のPodがなく、新しく作られることもない"}
+    cel: <<left>> == [] && <<wanted>> == 0
+    now: {en: "it has {size(<<left>>)}.", ko: "파드가 {size(<<left>>)}개 있습니다.", ja: "Podは{size(<<left>>)}個あります。"}
+  - text: {en: "`checkout` runs on `<<node>>`", ko: "`checkout` 파드가 `<<node>>`에서 실행 중임", ja: "`checkout`が`<<node>>`で動いている"}
+    cel: <<placed>> && <<checkout>>[0].status.phase == "Running" && running_pods.exists(r, r.name == "checkout")
     now:
-      en: '{size(<<placed>>)} of {size(<<pods>>)}.'
-      ko: '{size(<<pods>>)}개 중 {size(<<placed>>)}개입니다.'
-      ja: '{size(<<pods>>)}個中{size(<<placed>>)}個です。'
-  - text: {en: <<count>> of them are running there, ko: 그 노드에서 파드 <<count>>개가 실행 중임, ja: そのノードでPodが<<count>>個動いている}
-    cel: size(<<placed>>.filter(p, p.status.phase == "Running" && running_pods.exists(r, r.name == p.metadata.name))) == <<count>>
-    now:
-      en: '{size(<<placed>>.filter(p, p.status.phase == "Running"))} with the status `Running`.'
-      ko: '`Running` 상태인 파드는 {size(<<placed>>.filter(p, p.status.phase == "Running"))}개입니다.'
-      ja: '`Running`のPodは{size(<<placed>>.filter(p, p.status.phase == "Running"))}個です。'
+      en: '{string(<<checkout>> == [] ? "it is not stored." : "it is " + <<checkout>>[0].status.phase + ".")}'
+      ko: '{string(<<checkout>> == [] ? "파드가 없습니다." : <<checkout>>[0].status.phase + " 상태입니다.")}'
+      ja: '{string(<<checkout>> == [] ? "Podがありません。" : "状態は" + <<checkout>>[0].status.phase + "です。")}'
   keep:
-  - text: {en: kube-scheduler assigns no Pod, ko: kube-scheduler가 파드를 할당하지 않음, ja: kube-schedulerがPodを割り当てない}
-    cel: '!changes.exists(c, c.writer == "kube-scheduler" && c.key.startsWith("/registry/pods/"))'
+  - text: {en: "`<<sale>>` is kept for next year", ko: "`<<sale>>` 디플로이먼트는 내년을 위해 남겨 둠", ja: "`<<sale>>`は来年のために残しておく"}
+    cel: readable("/registry/deployments/default/<<sale>>")
     lost:
-      en: kube-scheduler has run again, and has written to a Pod.
-      ko: kube-scheduler가 다시 동작해서 파드에 쓰기를 했습니다.
-      ja: kube-schedulerが再び動き、Podに書き込みました。
+      en: It has been deleted. It could ask for zero Pods instead.
+      ko: 디플로이먼트가 삭제되었습니다. 삭제하지 않고도 파드를 0개로 줄일 수 있습니다.
+      ja: Deploymentが削除されました。削除しなくても、Podは0個にできます。
+  - text: {en: The scheduler stays paused, ko: 스케줄러는 멈춘 채로 둠, ja: スケジューラーは止めたままにする}
+    cel: >-
+      processes.exists(p, p.name == "kube-scheduler" && !p.running)
+      && !changes.exists(c, c.writer == "kube-scheduler" && c.key == "/registry/pods/default/checkout")
+    lost: {en: It has been resumed., ko: 스케줄러가 재개되었습니다., ja: スケジューラーが再開されました。}
+  advice:
+  - when: <<checkout>> != [] && !<<placed>>
+    text:
+      en: "`checkout` is not on `<<node>>`, and apply cannot change a stored Pod's node. Delete the Pod, correct the file, and apply again."
+      ko: "`checkout` 파드가 `<<node>>`에 있지 않습니다. 이미 저장된 파드의 노드는 적용으로 바꿀 수 없습니다. 파드를 삭제하고, 파일을 고쳐 다시 적용하세요."
+      ja: "`checkout`は`<<node>>`にありません。保存済みのPodのノードは、適用では変更できません。Podを削除し、ファイルを直して適用し直してください。"
+  - when: <<last>>.exists(c, c.line.contains("kubectl apply") && c.status != 0)
+    text:
+      en: The field `nodeName` belongs directly below `spec:`, indented like `containers:`.
+      ko: "`nodeName` 필드는 `spec:` 바로 아래에, `containers:` 줄과 같은 들여쓰기로 쓰세요."
+      ja: "`nodeName`は`spec:`のすぐ下に、`containers:`と同じインデントで書いてください。"
+  - when: <<wanted>> > 0 && new_requests.exists(r, r.resource == "pods" && r.verb == "DELETE" && r.name.startsWith("<<sale>>-"))
+    text:
+      en: A controller replaces each Pod that you delete. Change the number that `<<sale>>` asks for.
+      ko: 파드를 삭제하면 컨트롤러가 새로 만듭니다. `<<sale>>` 디플로이먼트가 요청하는 개수를 바꾸세요.
+      ja: Podを削除しても、コントローラーが作り直します。`<<sale>>`が求める数を変更してください。
   hints:
-  - en: The scheduler only writes one field of a Pod. The kubelet watches for that field, whoever set it.
-    ko: 스케줄러는 파드의 필드 하나를 쓸 뿐입니다. kubelet은 누가 설정했든 그 필드를 보고 동작합니다.
-    ja: スケジューラーは、Podのフィールドを1つ書き込むだけです。kubeletは、誰が設定したかによらず、そのフィールドを見て動きます。
-  - en: An update cannot set `spec.nodeName` of an existing Pod, but a new Pod can have it from the start. New Pods get their `spec` from the Deployment's `template`.
-    ko: 이미 있는 파드의 `spec.nodeName` 필드는 업데이트로 설정할 수 없지만, 새 파드에는 처음부터 넣을 수 있습니다. 새 파드의 `spec` 내용은 디플로이먼트의 `template` 필드에서 옵니다.
-    ja: 既存のPodの`spec.nodeName`は更新では設定できませんが、新しいPodには最初から指定できます。新しいPodの`spec`は、Deploymentの`template`から作られます。
-  - en: "In `api.yaml`, set `replicas: <<count>>`, and add `nodeName: <<node>>` above `containers:`, with the same indentation. Then run `kubectl apply -f api.yaml`."
-    ko: "`api.yaml` 파일을 `replicas: <<count>>` 값으로 고치고, `containers:` 줄 위에 같은 들여쓰기로 `nodeName: <<node>>` 줄을 추가하세요. 그런 다음 `kubectl apply -f api.yaml` 명령을 실행합니다."
-    ja: "`api.yaml`を`replicas: <<count>>`に変え、`containers:`の上に同じインデントで`nodeName: <<node>>`を追加します。その後、`kubectl apply -f api.yaml`を実行してください。"
+  - en: You can scale to zero. The scheduler only sets `nodeName` in a Pod's `spec`, and your file can do that too.
+    ko: 파드는 0개로도 줄일 수 있습니다. 스케줄러는 파드의 `spec` 아래에 `nodeName` 필드를 쓸 뿐이며, 이 필드는 파일에도 쓸 수 있습니다.
+    ja: Podは0個にも減らせます。スケジューラーはPodの`spec`に`nodeName`を設定するだけで、これはファイルにも書けます。
+  - en: "Run `kubectl scale deployment <<sale>> --replicas=0`. Add `nodeName: <<node>>` above `containers:`, and apply."
+    ko: "`kubectl scale deployment <<sale>> --replicas=0` 명령을 실행하세요. `containers:` 위에 `nodeName: <<node>>` 줄을 추가하고 적용하세요."
+    ja: "`kubectl scale deployment <<sale>> --replicas=0`を実行します。`containers:`の上に`nodeName: <<node>>`を追加し、適用してください。"
 solution:
-- - "sed -i -e 's/replicas: 1/replicas: <<count>>/' -e 's/^      containers:/      nodeName: <<node>>\\n&/' api.yaml"
-  - kubectl apply -f api.yaml
+- - &zero kubectl scale deployment <<sale>> --replicas=0
+  - &placed
+    file: ~/pod.yaml
+    text: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: checkout\nspec:\n  nodeName: <<node>>\n  containers:\n  - name: app\n    image: nginx:1.29\n"
+  - &apply kubectl apply -f pod.yaml
 also:
-# Bind each Pod, as the scheduler does.
-- moves:
-  - &scale kubectl scale deployment api --replicas=<<count>>
-  - {sleep: 1s}
-  - >-
-    for pod in $(kubectl get pods -o jsonpath='{.items[*].metadata.name}'); do
-    echo '{"apiVersion":"v1","kind":"Binding","metadata":{"name":"'$pod'"},"target":{"kind":"Node","name":"<<node>>"}}'
-    | kubectl create --raw /api/v1/namespaces/default/pods/$pod/binding -f -; done
+- moves: [*apply, *placed, *apply, kubectl delete pod checkout, *apply, *zero]
 refused:
-- {keep: 1, moves: [*scale, {fault: resume, member: kube-scheduler}, {sleep: 1s}]}
-# A node selector does not assign a Pod. It only limits the choice of the scheduler.
+- {goal: 1, moves: [kubectl delete pods -l app=<<sale>>]}
+- {goal: 2, moves: [*zero, *apply, *placed, *apply]}
 - goal: 2
   moves:
-  - *scale
-  - "kubectl patch deployment api -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: <<node>>}}}}'"
+  - *zero
+  - {file: ~/pod.yaml, text: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: checkout\nspec:\n  containers:\n  - name: app\n    image: nginx:1.29\n    nodeName: <<node>>\n"}
+  - *apply
+- {keep: 1, moves: [kubectl delete deployment <<sale>>]}
+- {keep: 2, moves: [{fault: resume, member: kube-scheduler}]}
 recap:
   points:
-  - en: Components do not call each other. Each watches kube-apiserver, and responds to a change with a write of its own.
-    ko: 컴포넌트는 서로를 호출하지 않습니다. 각자 kube-apiserver를 워치하다가 변경을 보면 자신의 쓰기로 반응합니다.
-    ja: コンポーネントは互いを呼び出しません。それぞれがkube-apiserverをWatchし、変更に自分の書き込みで応じます。
-  - en: A Deployment leads to a ReplicaSet, to Pods, to their `nodeName`, and to the kubelet's status. The first missing write shows where to look.
-    ko: 디플로이먼트, 레플리카셋, 파드, `nodeName`, kubelet의 상태 보고 순으로 이어집니다. 처음 빠진 쓰기를 찾으면 어디를 살펴볼지 알 수 있습니다.
-    ja: Deployment、ReplicaSet、Pod、`nodeName`、kubeletの状態報告の順に続きます。最初に欠けている書き込みから、調べる場所が分かります。
-  - en: Setting `nodeName` yourself bypasses the scheduler and its checks, so keep it for emergencies.
-    ko: "`nodeName` 필드를 직접 설정하면 스케줄러와 그 검사를 건너뛰므로 비상시에만 쓰세요."
-    ja: "`nodeName`を自分で設定するとスケジューラーとその検査を通らないため、緊急時だけにしてください。"
+  - en: Controllers, the scheduler and kubelets never call each other. Each watches the API server, and responds with its own writes.
+    ko: 컨트롤러, 스케줄러, kubelet은 서로를 호출하지 않습니다. 각자 API 서버를 지켜보다가 자신의 쓰기로 반응합니다.
+    ja: コントローラー、スケジューラー、kubeletは、互いを呼び出しません。それぞれがAPIサーバーの変更を見て、自分の書き込みで応じます。
+  - en: Choosing a node yourself skips the scheduler's checks, so keep it for emergencies.
+    ko: 노드를 직접 고르면 스케줄러의 검사를 건너뛰므로 비상시에만 쓰세요.
+    ja: ノードを自分で選ぶとスケジューラーの検査を通らないため、緊急時だけにしてください。
   commands:
   - kubectl get deployments,replicasets,pods
-  - kubectl get pods -o wide --watch
-  - kubectl describe pod NAME
+  - kubectl scale deployment NAME --replicas=N
+  review:
+    question:
+      en: Until when can etcdctl read a Pod that was just deleted?
+      ko: 방금 삭제된 파드는 etcdctl로 언제까지 읽을 수 있을까요?
+      ja: 削除されたばかりのPodは、etcdctlでいつまで読み込めるでしょうか。
+    options:
+    - {en: Until a compaction, ko: 컴팩션 전까지, ja: コンパクションまで}
+    - {en: Until the next write, ko: 다음 쓰기 전까지, ja: 次の書き込みまで}
+    - {en: Forever, ko: 언제까지나, ja: いつまでも}
+    right: 1
+    why:
+      en: Its old revisions remain until a compaction discards them.
+      ko: 이전 리비전은 컴팩션으로 버려질 때까지 남습니다.
+      ja: 古いリビジョンは、コンパクションで捨てられるまで残ります。

@@ -1,134 +1,98 @@
 format: 1
 id: encryption
-title:
-  en: Encrypt Secrets and rotate the key
-  ko: 시크릿 암호화와 암호화 키 교체
-  ja: Secretの暗号化と鍵ローテーション
+title: {en: Encryption, ko: 암호화, ja: 暗号化}
 track: encryption
-minutes: 7
+essential: true
+minutes: 6
 question:
-  en: When you enable encryption at rest, what happens to the Secrets that are already stored?
-  ko: 저장 데이터 암호화를 켜면 이미 저장된 시크릿은 어떻게 될까요?
-  ja: 保存時の暗号化を有効にすると、すでに保存されているSecretはどうなるでしょうか。
+  en: Who can read your Secrets?
+  ko: 내 시크릿은 누가 읽을 수 있을까요?
+  ja: Secretを読めるのは誰でしょうか。
 expressions:
-  s1: '"/registry/secrets/default/s1"'
-  s2: '"/registry/secrets/default/s2"'
-  writer: providers("secrets")[0]
-  plain: history("/registry/secrets/default/s1").filter(h, h.provider == "").map(h, h.mod_revision)
-  unreadable: keys("/registry/secrets/").filter(k, !readable(k)).map(k, k.replace("/registry/secrets/", ""))
-  # The names under which the running server has the secret of the first key.
-  stale: >-
-    (apiservers[0].encryption == null ? [] :
-    [apiservers[0].encryption.split("\n").map(line, line.split("#")[0]).join("").replace(" ", "").replace(",", "").replace('"', "").replace("'", "")]
-    .map(text, providers("secrets").map(p, p.key_name).filter(name, name != ""
-    && (text.contains("name:" + name + "secret:c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=")
-    || text.contains("secret:c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=name:" + name))))[0])
+  payment: '"/registry/secrets/default/payment"'
+  # The revisions of `payment` that are not encrypted.
+  plain: history("/registry/secrets/default/payment").filter(h, h.provider == "").map(h, h.mod_revision)
+  others: keys("/registry/secrets/").filter(k, k != "/registry/secrets/default/payment")
+  encrypting: providers("secrets")[0].provider != ""
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
-files:
-  ~/migration.yaml: |
-    apiVersion: storagemigration.k8s.io/v1
-    kind: StorageVersionMigration
-    metadata:
-      name: secrets
-    spec:
-      resource: {group: "", resource: secrets}
 steps:
-- title:
-    en: How secret is a Secret?
-    ko: 시크릿은 얼마나 안전할까요?
-    ja: Secretはどこまで秘密か
+- title: {en: How secret is a Secret?, ko: 시크릿은 얼마나 안전할까요?, ja: Secretはどこまで秘密か}
   text:
-    en: A Secret holds data such as a password. kubectl shows that data in base64.
-    ko: 시크릿은 비밀번호 같은 데이터를 담습니다. kubectl은 이 데이터를 base64로 보여 줍니다.
-    ja: Secretは、パスワードなどのデータを保持します。kubectlは、そのデータをbase64で表示します。
-  stage: {view: bytes, key: /registry/secrets/default/s1}
+    en: Your shop needs a token, a kind of password, to take payments. Keep it in a Secret.
+    ko: 상점에서 결제를 받으려면 비밀번호 역할을 하는 토큰이 필요합니다. 이 토큰을 시크릿에 보관합시다.
+    ja: ショップの決済には、パスワードの役割をするトークンが必要です。これをSecretに保管します。
+  stage: &values {view: encryption, tab: values}
   predict:
     question:
-      en: By default, how does etcd store the password?
-      ko: 기본 설정에서 비밀번호는 etcd에 어떻게 저장될까요?
-      ja: デフォルトでは、パスワードはetcdにどう保存されるでしょうか。
+      en: By default, how does etcd store the token?
+      ko: 기본 설정에서 토큰은 etcd에 어떻게 저장될까요?
+      ja: デフォルトでは、トークンはetcdにどう保存されるでしょうか。
     options:
-    - en: Encrypted
-      ko: 암호화된 상태로
-      ja: 暗号化される
-    - en: In base64
-      ko: base64로
-      ja: base64になる
-    - en: As you typed it
-      ko: 입력한 그대로
-      ja: 入力したまま
-    right: 3
-    why:
-      en: It is *plaintext*. Anyone who can read etcd, or a backup of it, can read the password.
-      ko: "*평문*(plaintext)입니다. etcd나 그 백업을 읽을 수 있으면 누구나 비밀번호를 읽을 수 있습니다."
-      ja: "*平文*(plaintext)です。etcdやそのバックアップを読める人は、パスワードも読めます。"
-  actions:
-  - run: kubectl create secret generic s1 --from-literal=password=hunter2
-    cel: has(object("secrets", "default", "s1").data.password)
-  - find: {field: data.password}
-    text:
-      en: Select the bytes that hold the password
-      ko: 비밀번호가 들어 있는 바이트를 선택하세요
-      ja: パスワードが入っているバイト列を選択してください
-    hints:
-    - en: Read the column Meaning, near the end.
-      ko: 의미 열의 끝부분을 읽어 보세요.
-      ja: 「意味」の列の終わり近くを読んでください。
-    wrong:
-    - find: {field: metadata.managedFields}
-      why:
-        en: That records which client set the field `password`. It does not hold its value.
-        ko: 어느 클라이언트가 `password` 필드를 설정했는지에 대한 기록입니다. 그 값은 들어 있지 않습니다.
-        ja: それは、どのクライアントが`password`を設定したかの記録です。その値は入っていません。
-    - find: {field: type}
-      why:
-        en: That is the type of the Secret. `Opaque` means arbitrary data, not hidden data.
-        ko: 시크릿의 타입입니다. `Opaque` 값은 숨겨진 데이터가 아니라 임의의 데이터라는 뜻입니다.
-        ja: それはSecretのタイプです。`Opaque`は、隠されたデータではなく任意のデータという意味です。
-  keep:
-  - &plain
-    text:
-      en: "`s1` stays as it was first stored"
-      ko: "`s1` 시크릿이 처음 저장된 상태로 유지됨"
-      ja: "`s1`が最初に保存された状態のままである"
-    cel: history(<<s1>>) == [] || key(<<s1>>) != null && key(<<s1>>).provider == "" && key(<<s1>>).text.contains("password")
-    lost:
-      en: "`s1` has been deleted, has no `password`, or was written with encryption on."
-      ko: "`s1` 시크릿이 삭제되었거나, `password` 항목이 없거나, 암호화를 켠 상태에서 저장되었습니다."
-      ja: "`s1`が削除されたか、`password`がないか、暗号化が有効な状態で書き込まれました。"
-  claims: ['key(<<s1>>).provider == ""']
-- title:
-    en: What does encryption change?
-    ko: 암호화를 켜면 무엇이 바뀔까요?
-    ja: 暗号化で変わるもの
-  text:
-    en: "kube-apiserver gets a list of *providers*. The first one writes: here `aescbc`, which encrypts. The second, `identity`, reads plaintext."
-    ko: kube-apiserver에 *공급자*(provider) 목록을 설정합니다. 쓰기는 첫 번째 공급자가 맡으며, 여기서는 값을 암호화하는 `aescbc`입니다. 평문은 두 번째인 `identity` 공급자가 읽습니다.
-    ja: kube-apiserverに*プロバイダー*(provider)の一覧を設定します。書き込みは先頭のプロバイダーが担当し、ここでは暗号化を行う`aescbc`です。平文は2番目の`identity`が読み込みます。
-  stage: {view: encryption, tab: values}
-  predict:
-    question:
-      en: With encryption on, what happens to `s1`?
-      ko: 암호화를 켜면 `s1` 시크릿은 어떻게 될까요?
-      ja: 暗号化を有効にすると、`s1`はどうなるでしょうか。
-    options:
-    - en: It is encrypted at once
-      ko: 바로 암호화됨
-      ja: すぐに暗号化される
-    - en: It stays plaintext
-      ko: 평문으로 남음
-      ja: 平文のまま残る
-    - en: It is encrypted when it is next read
-      ko: 다음에 읽을 때 암호화됨
-      ja: 次の読み込みで暗号化される
+    - {en: Encrypted, ko: 암호화된 상태로, ja: 暗号化される}
+    - {en: As you typed it, ko: 입력한 그대로, ja: 入力したまま}
     right: 2
     why:
-      en: A value is encrypted only when it is written. The prefix of `s2` names its provider and its encryption key.
-      ko: 값은 쓸 때만 암호화됩니다. `s2` 값의 접두사에는 공급자와 암호화 키의 이름이 들어 있습니다.
-      ja: 値が暗号化されるのは、書き込みのときだけです。`s2`のプレフィックスは、プロバイダーと暗号鍵の名前を示します。
+      en: It is *plaintext*, not encrypted. Anyone with access to etcd or its backups can read it.
+      ko: 암호화되지 않은 *평문*(plaintext)입니다. etcd나 그 백업에 접근할 수 있으면 누구나 읽을 수 있습니다.
+      ja: 暗号化されていない*平文*(plaintext)です。etcdやそのバックアップにアクセスできれば、誰でも読めます。
+  actions:
+  - run: kubectl create secret generic payment --from-literal=token=abc123
+    typed: true
+    text:
+      en: Create it, with any made-up token.
+      ko: 토큰을 아무렇게나 지어내 시크릿을 생성하세요.
+      ja: 好きな架空のトークンで、Secretを作成してください。
+    cel: has(object("secrets", "default", "payment").data.token)
+  - goal: new_etcd_requests.exists(r, <<payment>> in r.keys && r.values.exists(v, v != ""))
+    text:
+      en: Read `/registry/secrets/default/payment` with etcdctl, and look for your token
+      ko: etcdctl로 `/registry/secrets/default/payment` 키를 읽고 토큰을 찾아보세요
+      ja: etcdctlで`/registry/secrets/default/payment`を読み込み、トークンを探してください
+    hints:
+    - {en: &get "`etcdctl get /registry/secrets/default/payment`", ko: *get, ja: *get}
+    solution: &read [etcdctl get /registry/secrets/default/payment]
+    taps: [{text: {en: Read it, ko: 읽기, ja: 読み込む}, moves: *read}]
+  keep:
+  - &plain
+    text: {en: "`payment` is still plaintext", ko: "`payment` 시크릿이 아직 평문임", ja: "`payment`がまだ平文である"}
+    cel: history(<<payment>>) == [] || key(<<payment>>) == null || key(<<payment>>).provider == ""
+    lost: {en: It was encrypted too early., ko: 너무 일찍 암호화되었습니다., ja: 暗号化するのが早すぎました。}
+  advice:
+  - when: key(<<payment>>) == null && <<others>> != []
+    text: {en: Name it `payment`., ko: "`payment` 이름으로 생성하세요.", ja: 名前は`payment`にしてください。}
+  - when: key(<<payment>>) != null && objects("secrets", "default").all(s, s.metadata.name != "payment" || !has(s.data) || !has(s.data.token))
+    text:
+      en: "`token=` is missing. Run `kubectl delete secret payment`, and try again."
+      ko: "`token=` 부분이 빠졌습니다. `kubectl delete secret payment` 명령을 실행하고 다시 해 보세요."
+      ja: "`token=`がありません。`kubectl delete secret payment`を実行して、やり直してください。"
+  claims: ['key(<<payment>>).provider == ""']
+  evidence: &evidence {view: encryption, tab: values, part: values}
+- title: {en: What does encryption change?, ko: 암호화를 켜면 무엇이 바뀔까요?, ja: 暗号化で変わるもの}
+  text:
+    en: With *encryption at rest*, the API server scrambles what it sends to etcd. Unscrambling takes its *encryption key*, which etcd does not have.
+    ko: "*저장 데이터 암호화*(encryption at rest)를 켜면 API 서버가 값을 알아볼 수 없게 바꿔 etcd에 보냅니다. 되돌리려면 *암호화 키*(encryption key)가 필요한데, etcd에는 없습니다."
+    ja: "*保存時の暗号化*(encryption at rest)では、APIサーバーが値を読めない形に変えてetcdへ送ります。元に戻すには*暗号鍵*(encryption key)が必要ですが、etcdは持っていません。"
+  stage: *values
+  remember: &created
+    created: key(<<payment>>).create_revision
+  predict:
+    question:
+      en: What happens to `payment` when you turn it on?
+      ko: 암호화를 켜면 `payment` 시크릿은 어떻게 될까요?
+      ja: 暗号化を有効にすると、`payment`はどうなるでしょうか。
+    options:
+    - {en: It stays plaintext, ko: 평문으로 남음, ja: 平文のまま残る}
+    - {en: It is encrypted at once, ko: 바로 암호화됨, ja: すぐに暗号化される}
+    right: 1
+    why:
+      en: Only new writes are encrypted. Your new Secret is *ciphertext*, unreadable without the encryption key.
+      ko: 새로 쓰는 값만 암호화됩니다. 새 시크릿은 암호화 키 없이는 읽을 수 없는 *암호문*(ciphertext)입니다.
+      ja: 暗号化されるのは、新しい書き込みだけです。新しいSecretは、暗号鍵なしでは読めない*暗号文*(ciphertext)です。
   actions:
   # The same text as static/manifests/encryption.yaml, which the view shows as its draft.
-  - control:
+  - control: &on
       encryption: |
         apiVersion: apiserver.config.k8s.io/v1
         kind: EncryptionConfiguration
@@ -143,295 +107,117 @@ steps:
               - name: key1
                 secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
           - identity: {}
+    text: {en: Turn encryption on, ko: 암호화를 켜세요, ja: 暗号化を有効にしてください}
+    cel: <<encrypting>> && apiservers[0].ready
+  - goal: <<others>>.exists(k, key(k).provider != "" && readable(k))
     text:
-      en: Turn encryption on
-      ko: 암호화를 켜세요
-      ja: 暗号化を有効にしてください
-    cel: <<writer>>.provider == "aescbc" && apiservers[0].ready
-  - run: kubectl create secret generic s2 --from-literal=password=hunter2
-    cel: key(<<s2>>).provider != "" && readable(<<s2>>)
-  keep:
-  - *plain
-  - &readable
-    text:
-      en: Every Secret stays readable
-      ko: 모든 시크릿을 계속 읽을 수 있음
-      ja: すべてのSecretを引き続き読み込める
-    cel: <<unreadable>> == []
-    lost:
-      en: kube-apiserver no longer has the provider or key that reads {<<unreadable>>}.
-      ko: "kube-apiserver에 다음 시크릿을 읽을 공급자나 암호화 키가 없습니다: {<<unreadable>>}"
-      ja: "kube-apiserverには、次のSecretを読み込むプロバイダーや暗号鍵がありません: {<<unreadable>>}"
-  - text:
-      en: "`s2` is created with encryption on"
-      ko: "`s2` 시크릿을 암호화를 켠 뒤에 생성함"
-      ja: "`s2`を暗号化の有効化後に作成する"
-    cel: key(<<s2>>) == null || key(<<s2>>).provider != ""
-    lost:
-      en: "`s2` was written while encryption was off, so it is plaintext. No action counts until you run `kubectl delete secret s2`."
-      ko: "`s2` 시크릿이 암호화가 꺼진 상태에서 평문으로 저장되었습니다. `kubectl delete secret s2` 명령을 실행해야 다음으로 진행됩니다."
-      ja: "`s2`は、暗号化が無効な間に平文で保存されました。`kubectl delete secret s2`を実行するまで、先には進めません。"
-  claims: ['key(<<s1>>).provider == "" && key(<<s2>>).provider == "aescbc"']
-  evidence: {view: encryption, tab: values, part: values}
-- title:
-    en: How is a stored value encrypted?
-    ko: 저장된 값은 어떻게 암호화할까요?
-    ja: 保存済みの値を暗号化する方法
-  text:
-    en: kube-apiserver does not encrypt existing values on its own. Watch the bytes of `s1`.
-    ko: kube-apiserver는 이미 저장된 값을 알아서 암호화하지 않습니다. `s1` 시크릿의 바이트를 지켜보세요.
-    ja: kube-apiserverは、保存済みの値を自動では暗号化しません。`s1`のバイト列に注目してください。
-  stage: {view: encryption, tab: values}
-  remember: &created
-    created: key(<<s1>>).create_revision
-  actions:
-  - goal: key(<<s1>>).provider != ""
-    text:
-      en: Get `s1` encrypted, without deleting it
-      ko: "`s1` 시크릿을 삭제하지 말고 암호화되게 하세요"
-      ja: "`s1`を削除せずに、暗号化されるようにしてください"
-    unmet:
-      en: A read encrypts nothing.
-      ko: 읽기만 해서는 암호화되지 않습니다.
-      ja: 読み込むだけでは暗号化されません。
+      en: Create a second Secret, `mail`, and compare the two
+      ko: 두 번째 시크릿 `mail`도 생성하고 둘을 비교하세요
+      ja: 2つ目のSecret`mail`を作成し、2つを比べてください
     hints:
-    - en: Write it again, even unchanged.
-      ko: 내용이 같아도 되니 다시 쓰세요.
-      ja: 内容は同じままで構いません。もう一度書き込んでください。
-    - en: Run `kubectl get secret s1 -o json | kubectl replace -f -`.
-      ko: "`kubectl get secret s1 -o json | kubectl replace -f -` 명령을 실행하세요."
-      ja: "`kubectl get secret s1 -o json | kubectl replace -f -`を実行してください。"
-    solution:
-    - kubectl get secret s1 -o json | kubectl replace -f -
+    - {en: &create "`kubectl create secret generic mail --from-literal=token=xyz789`", ko: *create, ja: *create}
+    solution: &mail [kubectl create secret generic mail --from-literal=token=xyz789]
+    taps: [{text: {en: Create `mail`, ko: "`mail` 생성", ja: "`mail`を作成"}, moves: *mail}]
   keep:
-  - &same
-    text:
-      en: "`s1` is not deleted"
-      ko: "`s1` 시크릿이 삭제되지 않음"
-      ja: "`s1`が削除されていない"
-    cel: key(<<s1>>) != null && key(<<s1>>).create_revision == was.created
+  - &kept
+    text: {en: "`payment` is kept", ko: "`payment` 시크릿이 유지됨", ja: "`payment`が残っている"}
+    cel: key(<<payment>>) != null && key(<<payment>>).create_revision == was.created && <<plain>> != []
     lost:
-      en: "`s1` has been deleted. A new Secret with that name is another object."
-      ko: "`s1` 시크릿이 삭제되었습니다. 같은 이름으로 다시 만들어도 다른 오브젝트입니다."
-      ja: "`s1`が削除されました。同じ名前で作り直しても、別のオブジェクトです。"
-  - *readable
-  - &aescbc
-    text:
-      en: "`aescbc` stays the first provider"
-      ko: "`aescbc` 공급자가 첫 번째로 유지됨"
-      ja: "`aescbc`が先頭のプロバイダーのままである"
-    cel: <<writer>>.provider == "aescbc"
-    lost:
-      en: New Secrets are no longer written with `aescbc`.
-      ko: 새 시크릿이 더 이상 `aescbc` 공급자로 저장되지 않습니다.
-      ja: 新しいSecretは、もう`aescbc`で書き込まれません。
-  - &history
-    text:
-      en: etcd keeps the history of `s1`
-      ko: etcd에 `s1` 시크릿의 이력이 남아 있음
-      ja: etcdに`s1`の履歴が残っている
-    cel: <<plain>> != []
-    lost:
-      en: Compaction has discarded the early revisions of `s1`.
-      ko: 컴팩션으로 `s1` 시크릿의 초기 리비전이 없어졌습니다.
-      ja: コンパクションで`s1`の初期のリビジョンが失われました。
-  evidence: {view: encryption, tab: values, part: values}
-  after:
-    en: Any write stores the value with the first provider. To rewrite every Secret, get `secrets -A` in place of one, or apply a StorageVersionMigration such as `migration.yaml`.
-    ko: 어떤 쓰기든 값을 첫 번째 공급자로 저장합니다. 모든 시크릿을 다시 쓰려면 하나 대신 `secrets -A` 인자로 조회하거나, `migration.yaml` 파일과 같은 StorageVersionMigration을 적용하세요.
-    ja: どの書き込みでも、値は先頭のプロバイダーで保存されます。すべてのSecretを書き込み直すには、1個ではなく`secrets -A`を取得するか、`migration.yaml`のようなStorageVersionMigrationを適用します。
-- title:
-    en: Is the plaintext gone?
-    ko: 평문은 사라졌을까요?
-    ja: 平文は消えたか
+      en: It was deleted, or its history was compacted.
+      ko: 시크릿이 삭제되었거나 그 이력이 컴팩션되었습니다.
+      ja: 削除されたか、履歴がコンパクションされました。
+  - *plain
+  advice:
+  - when: <<last>>.exists(c, c.output.contains("already exists"))
+    text: {en: Choose another name., ko: 다른 이름을 쓰세요., ja: 別の名前にしてください。}
+  claims: ['key(<<payment>>).provider == ""']
+  evidence: *evidence
+- title: {en: How do you protect `payment`?, ko: "`payment` 시크릿은 어떻게 보호할까요?", ja: "`payment`を守るには"}
   text:
-    en: This is the history of `s1` in etcd.
-    ko: etcd에 있는 `s1` 시크릿의 이력입니다.
-    ja: etcdにある`s1`の履歴です。
-  stage: {view: keys, key: /registry/secrets/default/s1}
+    en: It must be written again. Any change will do, even a label.
+    ko: 다시 써야 합니다. 레이블 하나만 붙여도 됩니다.
+    ja: もう一度書き込む必要があります。ラベルを1つ付けるだけでもかまいません。
+  stage: *values
+  remember: *created
+  predict:
+    question:
+      en: Afterwards, can kubectl still get the token?
+      ko: 그 뒤에도 kubectl로 토큰을 가져올 수 있을까요?
+      ja: その後も、kubectlでトークンを取得できるでしょうか。
+    options:
+    - {en: "No", ko: 가져올 수 없음, ja: 取得できない}
+    - {en: "Yes", ko: 가져올 수 있음, ja: 取得できる}
+    right: 2
+    why:
+      en: The API server decrypts for everyone who may read the Secret. kubectl shows the token in base64, which anyone can decode.
+      ko: API 서버는 시크릿을 읽을 권한이 있으면 누구에게나 복호화해 줍니다. kubectl은 토큰을 base64로 보여 주는데, 이는 누구나 되돌릴 수 있습니다.
+      ja: APIサーバーは、Secretを読む権限がある人には復号して返します。kubectlはトークンをbase64で表示しますが、これは誰でも元に戻せます。
+  actions:
+  - goal: key(<<payment>>).provider != ""
+    text:
+      en: Give the Secret `payment` any label
+      ko: "`payment` 시크릿에 아무 레이블이나 붙이세요"
+      ja: Secret`payment`に、好きなラベルを付けてください
+    hints:
+    - {en: &label "`kubectl label secret payment safe=yes`", ko: *label, ja: *label}
+    solution: &labeled [kubectl label secret payment safe=yes]
+    taps: [{text: {en: Label it, ko: 레이블 붙이기, ja: ラベルを付ける}, moves: *labeled}]
+  - goal: new_requests.exists(r, r.resource == "secrets" && r.verb == "GET" && r.code == 200) && <<last>>.exists(c, c.output.contains("token"))
+    text:
+      en: Get it with kubectl, as YAML
+      ko: kubectl로 이 시크릿을 YAML 형식으로 조회하세요
+      ja: kubectlで、YAML形式で取得してください
+    hints:
+    - {en: &yaml "`kubectl get secret payment -o yaml`", ko: *yaml, ja: *yaml}
+    solution: &shown [kubectl get secret payment -o yaml]
+    taps: [{text: {en: Get it, ko: 조회하기, ja: 取得する}, moves: *shown}]
+  keep:
+  - *kept
+  - &encrypting
+    text: {en: Encryption stays on, ko: 암호화가 켜져 있음, ja: 暗号化が有効なままである}
+    cel: <<encrypting>> && readable(<<payment>>)
+    lost: {en: Its configuration has changed., ko: 암호화 설정이 바뀌었습니다., ja: 暗号化の設定が変わりました。}
+  claims: ['key(<<payment>>).provider != ""']
+  evidence: {output: "token:"}
+- title: {en: Is the plaintext gone?, ko: 평문은 사라졌을까요?, ja: 平文は消えたか}
+  text:
+    en: Play a thief who can read etcd, but has no encryption key. Here is the history of `payment`.
+    ko: etcd는 읽을 수 있지만 암호화 키는 없는 도둑이 되어 봅시다. 화면은 `payment` 시크릿의 이력입니다.
+    ja: etcdは読めても暗号鍵は持っていない、泥棒になってみましょう。画面は`payment`の履歴です。
+  stage: {view: keys, key: /registry/secrets/default/payment}
   remember: *created
   actions:
-  # A learner may have written s1 several times before turning encryption on.
-  - find:
-    - {key: /registry/secrets/default/s1, revision: "{string(<<plain>>[0])}"}
-    - {key: /registry/secrets/default/s1, revision: "{string(<<plain>>[size(<<plain>>) / 2])}"}
-    - {key: /registry/secrets/default/s1, revision: "{string(<<plain>>[size(<<plain>>) - 1])}"}
+  - enter: <<plain>>
     text:
-      en: Select a revision that someone without the encryption key could read
-      ko: 암호화 키가 없어도 읽을 수 있는 리비전을 선택하세요
-      ja: 暗号鍵がなくても読めるリビジョンを選択してください
+      en: Which revision could you read?
+      ko: 몇 번 리비전을 읽을 수 있을까요?
+      ja: どのリビジョンなら読めるでしょうか。
     hints:
-    - en: Which one was written before you turned encryption on?
-      ko: 암호화를 켜기 전에 쓴 리비전은 어느 것일까요?
-      ja: 暗号化を有効にする前に書き込まれたのは、どれでしょうか。
+    - {en: Take the oldest., ko: 가장 오래된 리비전을 보세요., ja: いちばん古いものを見てください。}
     wrong:
-    - find: {key: /registry/secrets/default/s1, revision: "{key(<<s1>>).mod_revision}"}
-      why:
-        en: That revision is stored encrypted. Reading it takes the encryption key.
-        ko: 암호화되어 저장된 리비전입니다. 읽으려면 암호화 키가 필요합니다.
-        ja: そのリビジョンは暗号化されています。読むには暗号鍵が必要です。
-  - run: etcdctl get /registry/secrets/default/s1 --rev={selected.revision} | strings | grep -A1 ^password
-    text:
-      en: Read that revision straight from etcd
-      ko: 그 리비전을 etcd에서 직접 읽으세요
-      ja: そのリビジョンをetcdから直接読み込んでください
-    cel: new_etcd_requests.exists(r, r.revision > 0 && <<s1>> in r.keys && key(<<s1>>, r.revision).provider == "")
-  keep: [*same, *readable, *aescbc, *history]
-  claims: ['key(<<s1>>).provider != "" && key(<<s1>>, selected.revision).provider == ""']
+    - enter: key(<<payment>>).mod_revision
+      why: {en: That one is ciphertext., ko: 그 리비전은 암호문입니다., ja: そのリビジョンは暗号文です。}
+  - run: etcdctl get /registry/secrets/default/payment --rev={string(<<plain>>[0])}
+    typed: true
+    text: {en: Read it from etcd., ko: 그 리비전을 etcd에서 읽으세요., ja: そのリビジョンをetcdから読み込んでください。}
+    cel: new_etcd_requests.exists(r, r.revision > 0 && <<payment>> in r.keys && key(<<payment>>, r.revision).provider == "")
+  keep: [*kept, *encrypting]
+  claims: ['key(<<payment>>).provider != "" && <<plain>> != []']
+  evidence: {output: Opaque}
   after:
-    en: The old revision stays readable until etcd compacts its history, and in earlier backups. Change a password that was stored as plaintext.
-    ko: 이전 리비전은 etcd가 이력을 컴팩션할 때까지 읽을 수 있고, 예전 백업에도 남습니다. 평문으로 저장된 적이 있는 비밀번호는 바꾸세요.
-    ja: 古いリビジョンはetcdが履歴をコンパクションするまで読め、以前のバックアップにも残ります。平文で保存されたパスワードは変更してください。
-- title:
-    en: What does a new key change?
-    ko: 새 암호화 키는 무엇을 바꿀까요?
-    ja: 新しい暗号鍵で変わるもの
-  text:
-    en: A *key rotation* starts with a new encryption key. The first key in the list writes, and every key reads. A key has a `name` and a `secret`, which you can make with `head -c 32 /dev/urandom | base64`.
-    ko: "*암호화 키 교체*(key rotation)는 새 암호화 키를 추가하며 시작합니다. 목록의 첫 번째 암호화 키로 쓰고, 모든 암호화 키로 읽습니다. 암호화 키에는 `name`, `secret` 필드가 있고, `secret` 값은 `head -c 32 /dev/urandom | base64` 명령으로 만듭니다."
-    ja: "*鍵ローテーション*(key rotation)は、新しい暗号鍵の追加から始まります。書き込みには一覧の先頭の暗号鍵が、読み込みにはすべての暗号鍵が使われます。暗号鍵には`name`と`secret`があり、`secret`は`head -c 32 /dev/urandom | base64`で作れます。"
-  stage: {view: encryption, tab: values}
-  remember:
-    created: key(<<s1>>).create_revision
-    old: <<writer>>.key_name
-  actions:
-  - goal: <<writer>>.provider != "" && <<writer>>.key_name != was.old && !(<<writer>>.key_name in <<stale>>) && apiservers[0].ready
-    text:
-      en: In Configuration, choose Edit. Add a new key before `{was.old}`, and choose Apply
-      ko: ‘설정’에서 ‘편집’을 누르고, `{was.old}` 앞에 새 암호화 키를 추가한 뒤 ‘적용’을 누르세요
-      ja: 「設定」で「編集」を押し、`{was.old}`の前に新しい暗号鍵を追加して「適用」を押してください
-    unmet:
-      en: '{string(apiservers[0].ready && <<writer>>.key_name != was.old && <<writer>>.key_name in <<stale>> ? "The first key has a new name, but the old secret. Give it a new secret." : "kube-apiserver is not running with a new first key yet.")}'
-      ko: '{string(apiservers[0].ready && <<writer>>.key_name != was.old && <<writer>>.key_name in <<stale>> ? "첫 번째 암호화 키는 이름만 새것이고 secret 값은 그대로입니다. 새 값을 넣으세요." : "kube-apiserver가 아직 새 암호화 키를 첫 번째로 사용하고 있지 않습니다.")}'
-      ja: '{string(apiservers[0].ready && <<writer>>.key_name != was.old && <<writer>>.key_name in <<stale>> ? "先頭の暗号鍵は、名前だけが新しく、secretは古いままです。新しい値にしてください。" : "kube-apiserverは、まだ新しい暗号鍵を先頭にして動いていません。")}'
-    hints:
-    - en: Run `head -c 32 /dev/urandom | base64` in the terminal, and copy its output.
-      ko: 터미널에서 `head -c 32 /dev/urandom | base64` 명령을 실행하고 출력을 복사하세요.
-      ja: ターミナルで`head -c 32 /dev/urandom | base64`を実行し、出力をコピーしてください。
-    - en: Duplicate the two lines of `{was.old}`, with the same indentation. In the upper pair, change the `name`, and paste the new `secret`.
-      ko: "`{was.old}` 항목의 두 줄을 들여쓰기 그대로 복사하세요. 위쪽 항목의 `name` 값을 바꾸고 새 `secret` 값을 붙여 넣습니다."
-      ja: "`{was.old}`の2行を、同じインデントで複製してください。上の組の`name`を変え、新しい`secret`を貼り付けます。"
-    solution:
-    - head -c 32 /dev/urandom | base64
-    - encryption: |
-        apiVersion: apiserver.config.k8s.io/v1
-        kind: EncryptionConfiguration
-        resources:
-        - resources:
-          - secrets
-          - configmaps
-          - pods
-          providers:
-          - aescbc:
-              keys:
-              - name: key2
-                secret: YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXphYmNkZWY=
-              - name: key1
-                secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-          - identity: {}
-  keep: [*readable, *same]
-  claims: ['key(<<s1>>).key_name == was.old']
-  evidence: {view: encryption, tab: values, part: counts}
-  after:
-    en: New writes use `{string(<<writer>>.key_name)}`, but `s1` still needs `{key(<<s1>>).key_name}`. Remove an old key only when no value in this table has its prefix.
-    ko: 새 쓰기에는 `{string(<<writer>>.key_name)}` 암호화 키가 사용되지만, `s1` 시크릿에는 `{key(<<s1>>).key_name}` 암호화 키가 여전히 필요합니다. 이전 암호화 키는 표에 그 접두사의 값이 없을 때만 제거하세요.
-    ja: 新しい書き込みには`{string(<<writer>>.key_name)}`が使われますが、`s1`にはまだ`{key(<<s1>>).key_name}`が必要です。古い暗号鍵は、そのプレフィックスの値が表からなくなってから削除してください。
+    en: Your token stays readable until compaction, and in older backups. Replace any token that was ever plaintext.
+    ko: 토큰은 컴팩션 전까지 읽을 수 있고, 예전 백업에도 남습니다. 평문으로 저장된 적이 있는 토큰은 바꾸세요.
+    ja: トークンはコンパクションまで読め、以前のバックアップにも残ります。一度でも平文で保存したトークンは、交換してください。
 also:
-- step: 3
-  moves: [kubectl apply -f migration.yaml, kubectl wait -f migration.yaml --for=condition=Succeeded --timeout=3m]
-# Deleting an early `s2` lets the step go on.
-- step: 2
-  moves:
-  - kubectl create secret generic s2 --from-literal=password=hunter2
-  - encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - name: key1
-              secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-        - identity: {}
-  - {sleep: 5s}
-  - kubectl delete secret s2
-  - kubectl create secret generic s2 --from-literal=password=hunter2
-- step: 3
-  moves: [kubectl label secret s1 encrypted=yes]
+- {step: 1, moves: [kubectl create secret generic payment --from-literal token=비밀, etcdctl get /registry/secrets/ --prefix]}
+- {step: 1, moves: [kubectl create secret generic payment --from-literal=token=, etcdctl get /registry/secrets/default/payment]}
+- {step: 3, moves: [kubectl annotate secret payment a=b, kubectl get secrets -o json]}
 refused:
-# `s2` came first, and turning encryption on does not change it.
+- {step: 1, goal: 1, moves: [kubectl create secret generic pay --from-literal=token=abc123]}
+- {step: 1, goal: 1, moves: [kubectl create secret generic payment]}
+# `mail` came first, and turning encryption on does not change it.
 - step: 2
-  keep: 3
-  moves:
-  - kubectl create secret generic s2 --from-literal=password=hunter2
-  - encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - name: key1
-              secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-        - identity: {}
-# A new name for the old secret is not a new key.
-- step: 5
-  goal: 1
-  moves:
-  - encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets, configmaps, pods]
-        providers:
-        - aescbc:
-            keys:
-            - name: key2
-              secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-            - name: key1
-              secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-        - identity: {}
-# A new Secret with the same name is another object.
-- step: 3
-  keep: 1
-  moves: [kubectl delete secret s1, kubectl create secret generic s1 --from-literal=password=hunter2]
-# The new key replaces the old one, which the stored Secrets still need.
-- step: 5
-  keep: 1
-  moves:
-  - encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources:
-        - secrets
-        - configmaps
-        - pods
-        providers:
-        - aescbc:
-            keys:
-            - name: key2
-              secret: YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXphYmNkZWY=
-        - identity: {}
-# A key that is not the first one only reads.
-- step: 5
-  goal: 1
-  moves:
-  - encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources:
-        - secrets
-        - configmaps
-        - pods
-        providers:
-        - aescbc:
-            keys:
-            - name: key1
-              secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-            - name: key2
-              secret: YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXphYmNkZWY=
-        - identity: {}
+  goal: 2
+  moves: [kubectl create secret generic mail, *on, {sleep: 5s}, kubectl create secret generic mail]
+- {step: 3, keep: 1, moves: [kubectl delete secret payment, kubectl create secret generic payment --from-literal=token=abc123]}
+- {step: 4, goal: 2, moves: *read}

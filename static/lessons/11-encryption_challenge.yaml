@@ -2,189 +2,108 @@ format: 1
 id: encryption-challenge
 challenge: true
 follows: encryption
-title: {en: Retire an encryption key, ko: 암호화 키 폐기하기, ja: 暗号鍵を廃止する}
+title: {en: Find the exposed token, ko: 노출된 토큰 찾기, ja: 丸見えのトークンを探す}
 track: encryption
-minutes: 5
+essential: true
+minutes: 4
 variables:
-- {name: old, kind: choice, default: march, choices: [march, spring, primary]}
-- {name: token, kind: name, default: api-token}
+- {name: exposed, kind: choice, default: shipping, choices: [mail, payment, shipping]}
+- {name: token, kind: password, default: tulip42}
 expressions:
-  writer: providers("secrets")[0]
-  keys: providers("secrets").filter(p, p.provider != "").map(p, p.key_name)
-  # The names under which the running server has the old secret.
-  stale: >-
-    (apiservers[0].encryption == null ? [] :
-    [apiservers[0].encryption.split("\n").map(line, line.split("#")[0]).join("").replace(" ", "").replace(",", "").replace('"', "").replace("'", "")]
-    .map(text, providers("secrets").map(p, p.key_name).filter(name, name != ""
-    && (text.contains("name:" + name + "secret:c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=")
-    || text.contains("secret:c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=name:" + name))))[0])
-  up: processes.exists(p, p.name == "kube-apiserver" && p.running)
-  legible: keys("/registry/secrets/").all(k, readable(k))
-  stored: keys("/registry/secrets/").map(k, key(k).key_name)
-  lost: >-
-    was.secrets.filter(s, !readable("/registry/secrets/" + s.metadata.namespace + "/" + s.metadata.name)
-    || !has(object("secrets", s.metadata.namespace, s.metadata.name).data)
-    || object("secrets", s.metadata.namespace, s.metadata.name).data != s.data)
-    .map(s, s.metadata.namespace + "/" + s.metadata.name)
-world:
-  members: 1
-  nodes: 0
-  apiserver_flags: --etcd-compaction-interval=0
-  encryption: |
-    apiVersion: apiserver.config.k8s.io/v1
-    kind: EncryptionConfiguration
-    resources:
-    - resources: [secrets]
-      providers:
-      - aescbc:
-          keys:
-          - name: <<old>>
-            secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-      - identity: {}
-files:
-  ~/migration.yaml: |
-    apiVersion: storagemigration.k8s.io/v1
-    kind: StorageVersionMigration
-    metadata:
-      name: secrets
-    spec:
-      resource: {group: "", resource: secrets}
+  plain: keys("/registry/secrets/").filter(k, key(k).provider == "" || !readable(k))
+world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
 setup:
-- kubectl create namespace shop
-- for name in db smtp; do kubectl create secret generic $name --from-literal=password=$name-7f3a; done
-- for name in <<token>> payments tls-key; do kubectl -n shop create secret generic $name --from-literal=value=$name-91c2; done
+- kubectl create secret generic <<exposed>> --from-literal=token=<<token>>
+- {encrypt: secrets}
+- {wait: 'apiservers[0].ready && providers("secrets")[0].provider != ""'}
+- for name in mail payment shipping; do [ $name = <<exposed>> ] || kubectl create secret generic $name --from-literal=token=$name-7f3a; done
+- kubectl get secrets
 commands:
-- head -c 32 /dev/urandom | base64
-- kubectl get secret s1 -o json | kubectl replace -f -
-- etcdctl get /registry/secrets/default/s1 | strings | head -3
+- etcdctl get /registry/secrets/default/NAME
+- kubectl label secret NAME safe=yes
+- kubectl get secret NAME -o yaml
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: The encryption key `<<old>>` is being retired. Move every Secret to a new key, and lose none. Edit the configuration in the Encryption view.
-    ko: "`<<old>>` 암호화 키를 폐기합니다. 시크릿을 하나도 잃지 않고 모두 새 암호화 키로 옮기세요. 설정은 ‘암호화’ 뷰에서 편집합니다."
-    ja: 暗号鍵`<<old>>`を廃止します。Secretを1つも失わずに、すべて新しい暗号鍵へ移してください。設定は「暗号化」ビューで編集します。
-  stage: {view: encryption, tab: providers}
+    en: Encryption is on, and the shop has three Secrets, `mail`, `payment` and `shipping`. One is still plaintext in etcd. Find its token, and get it encrypted.
+    ko: 암호화가 켜져 있고, 상점에는 `mail`, `payment`, `shipping` 시크릿이 있습니다. 그중 하나는 etcd에 아직 평문으로 남아 있습니다. 그 토큰을 찾고, 암호화되게 하세요.
+    ja: 暗号化は有効で、ショップには`mail`、`payment`、`shipping`の3つのSecretがあります。そのうち1つは、etcdに平文のまま残っています。そのトークンを見つけ、暗号化されるようにしてください。
+  stage: {view: overview, tab: phases}
   remember:
-    secrets: objects("secrets", "")
+    secrets: objects("secrets", "default")
   goals:
-  - text: {en: New Secrets are encrypted with another key, ko: 새 시크릿이 다른 암호화 키로 암호화됨, ja: 新しいSecretが別の暗号鍵で暗号化される}
-    cel: <<writer>>.provider != "" && <<writer>>.key_name != "<<old>>" && !(<<writer>>.key_name in <<stale>>)
-    now:
-      en: '{string(<<writer>>.provider == "" ? "no encryption" : <<writer>>.key_name + (<<writer>>.key_name != "<<old>>" && <<writer>>.key_name in <<stale>> ? ", but the old secret is reused" : ""))}'
-      ko: '{string(<<writer>>.provider == "" ? "암호화 안 함" : <<writer>>.key_name + (<<writer>>.key_name != "<<old>>" && <<writer>>.key_name in <<stale>> ? " (이전 secret 값을 재사용함)" : ""))}'
-      ja: '{string(<<writer>>.provider == "" ? "暗号化なし" : <<writer>>.key_name + (<<writer>>.key_name != "<<old>>" && <<writer>>.key_name in <<stale>> ? "(古いsecretを再利用)" : ""))}'
-  - text: {en: "Every Secret is stored encrypted, and none with `<<old>>`", ko: "모든 시크릿이 `<<old>>` 이외의 암호화 키로 저장됨", ja: "すべてのSecretが`<<old>>`以外の暗号鍵で保存されている"}
-    cel: <<stored>>.filter(n, n in ["", "<<old>>"] || n in <<stale>>) == []
-    now:
-      en: '{size(<<stored>>.filter(n, n in ["", "<<old>>"] || n in <<stale>>))} of {size(keys("/registry/secrets/"))} left to move.'
-      ko: '{size(keys("/registry/secrets/"))}개 중 {size(<<stored>>.filter(n, n in ["", "<<old>>"] || n in <<stale>>))}개가 남았습니다.'
-      ja: '{size(keys("/registry/secrets/"))}個中{size(<<stored>>.filter(n, n in ["", "<<old>>"] || n in <<stale>>))}個が残っています。'
-    show: {view: encryption, tab: values}
-  - text: {en: kube-apiserver no longer has `<<old>>`, ko: "kube-apiserver에 `<<old>>` 암호화 키가 없음", ja: kube-apiserverに`<<old>>`がない}
-    cel: apiservers[0].ready && providers("secrets").all(p, p.key_name != "<<old>>") && <<stale>> == []
-    now:
-      en: '{string(!apiservers[0].ready ? (<<up>> ? (<<legible>> ? "it is restarting." : "it is not ready, and cannot read every Secret.") : "it is not running.") : "it has " + (<<keys>> == [] ? "no key" : <<keys>>.map(name, name + (name != "<<old>>" && name in <<stale>> ? " (the secret of <<old>>)" : "")).join(", ")) + ".")}'
-      ko: '{string(!apiservers[0].ready ? (<<up>> ? (<<legible>> ? "재시작하는 중입니다." : "읽을 수 없는 시크릿이 있고, 준비되지 않았습니다.") : "실행 중이 아닙니다.") : "암호화 키 목록: " + (<<keys>> == [] ? "없음" : <<keys>>.map(name, name + (name != "<<old>>" && name in <<stale>> ? " (<<old>>의 secret 값)" : "")).join(", ")))}'
-      ja: '{string(!apiservers[0].ready ? (<<up>> ? (<<legible>> ? "再起動中です。" : "読み込めないSecretがあり、準備ができていません。") : "動いていません。") : "暗号鍵の一覧: " + (<<keys>> == [] ? "なし" : <<keys>>.map(name, name + (name != "<<old>>" && name in <<stale>> ? "(<<old>>のsecret)" : "")).join(", ")))}'
+  - text: {en: The token that a thief could read in etcd, ko: 도둑이 etcd에서 읽을 수 있는 토큰, ja: 泥棒がetcdから読めるトークン}
+    # In the terminal, the Secret's type follows the token without a visible gap.
+    enter: '["<<token>>", "<<token>>Opaque"]'
+    wrong:
+    - enter: was.secrets.map(s, s.data.token)
+      why:
+        en: That is base64, from kubectl. Read the Secret with etcdctl.
+        ko: kubectl이 보여 준 base64 값입니다. etcdctl로 시크릿을 읽으세요.
+        ja: それはkubectlが表示したbase64です。etcdctlでSecretを読み込んでください。
+    - enter: '["mail", "payment", "shipping", "Opaque"]'
+      why:
+        en: The token is between the words `token` and `Opaque`.
+        ko: 토큰은 `token`, `Opaque` 두 단어 사이에 있습니다.
+        ja: トークンは、`token`と`Opaque`の間にあります。
+  - text: {en: Every Secret is ciphertext, ko: 모든 시크릿이 암호문임, ja: すべてのSecretが暗号文である}
+    cel: <<plain>> == []
+    now: {en: "{size(<<plain>>)} left to encrypt.", ko: "암호화할 시크릿 {size(<<plain>>)}개", ja: "暗号化が必要なのは、あと{size(<<plain>>)}個です。"}
   keep:
-  - text: {en: All 5 Secrets keep their contents, ko: 시크릿 5개의 내용이 모두 유지됨, ja: 5個のSecretがすべて内容を保っている}
-    cel: <<lost>> == []
+  - text: {en: No Secret is lost, ko: 시크릿을 하나도 잃지 않음, ja: どのSecretも失わない}
+    cel: >-
+      was.secrets.all(s, readable("/registry/secrets/default/" + s.metadata.name)
+      && object("secrets", "default", s.metadata.name).metadata.uid == s.metadata.uid)
     lost:
-      en: 'Gone, changed or unreadable: {<<lost>>}'
-      ko: '없어졌거나 바뀌었거나 읽을 수 없는 시크릿: {<<lost>>}'
-      ja: '消失、変更、または読み込み不能: {<<lost>>}'
+      en: One was deleted, or cannot be decrypted.
+      ko: 시크릿 하나가 삭제되었거나 복호화할 수 없습니다.
+      ja: Secretが削除されたか、復号できなくなりました。
+  advice:
+  - when: <<plain>> != [] && requests.exists(r, r.resource == "secrets" && r.verb == "PATCH" && r.code == 200 && r.name != "<<exposed>>")
+    text:
+      en: The Secret that you changed was already encrypted. Read the others with etcdctl.
+      ko: 변경한 시크릿은 이미 암호화되어 있었습니다. 나머지를 etcdctl로 읽어 보세요.
+      ja: 変更したSecretは、すでに暗号化されていました。ほかのものをetcdctlで読み込んでください。
   hints:
-  - en: The first key in the list writes, and every key reads. So it takes two changes of the configuration, with something in between.
-    ko: 목록의 첫 번째 암호화 키로 쓰고, 모든 암호화 키로 읽습니다. 따라서 설정을 두 번 바꾸고, 그 사이에 할 일이 하나 있습니다.
-    ja: 書き込みには一覧の先頭の暗号鍵が、読み込みにはすべての暗号鍵が使われます。設定は2回変更し、その間に作業が1つ入ります。
-  - en: Put a new key before `<<old>>`, and apply that. Then write every Secret again, in all namespaces. Only then remove `<<old>>`.
-    ko: 새 암호화 키를 `<<old>>` 앞에 추가해 적용하고, 모든 네임스페이스의 시크릿을 다시 쓰세요. 그런 다음에야 `<<old>>` 암호화 키를 제거합니다.
-    ja: 新しい暗号鍵を`<<old>>`の前に追加して適用し、すべての名前空間のSecretを書き込み直します。`<<old>>`を削除するのは、その後です。
-  - en: "`kubectl get secrets -A -o json | kubectl replace -f -` writes them all again. So does `kubectl apply -f migration.yaml`, within two minutes."
-    ko: "`kubectl get secrets -A -o json | kubectl replace -f -` 명령으로 모두 다시 쓸 수 있습니다. `kubectl apply -f migration.yaml` 명령을 실행해도 2분 안에 다시 씁니다."
-    ja: "`kubectl get secrets -A -o json | kubectl replace -f -`で、すべてを書き込み直せます。`kubectl apply -f migration.yaml`でも、2分以内に書き込み直されます。"
+  - en: Read each Secret with etcdctl. Ciphertext starts with `k8s:enc:`. Note the token in the other one, and then label that Secret.
+    ko: etcdctl로 시크릿을 하나씩 읽으세요. 암호문은 `k8s:enc:` 문자열로 시작합니다. 그렇지 않은 시크릿의 토큰을 확인한 다음 레이블을 붙이세요.
+    ja: etcdctlでSecretを1つずつ読み込みます。暗号文は`k8s:enc:`で始まります。そうでないSecretのトークンを控えてから、ラベルを付けてください。
+  - en: &old "`etcdctl get /registry/secrets/default/<<exposed>> --rev={was.secrets.filter(s, s.metadata.name == '<<exposed>>')[0].metadata.resourceVersion}`"
+    ko: *old
+    ja: *old
 solution:
-- - &both
-    encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - {name: april, secret: YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXphYmNkZWY=}
-            - {name: <<old>>, secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=}
-        - identity: {}
-  - {sleep: 3s}
-  - kubectl get secrets -A -o json | kubectl replace -f -
-  - &new
-    encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - {name: april, secret: YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXphYmNkZWY=}
-        - identity: {}
+- - etcdctl get /registry/secrets/default/<<exposed>>
+  - kubectl label secret <<exposed>> safe=yes
 also:
-# Any write stores the value again.
-- moves: [*both, {sleep: 3s}, kubectl label secrets --all -A rotated=yes, *new]
-- moves: [*both, {sleep: 3s}, kubectl apply -f migration.yaml, kubectl wait -f migration.yaml --for=condition=Succeeded --timeout=3m, *new]
-# The old secret under another name can still be removed.
-- moves:
-  - *both
-  - {sleep: 3s}
-  - kubectl get secrets -A -o json | kubectl replace -f -
-  - &renamed
-    encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - name: april
-              secret: YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXphYmNkZWY=
-            - name: retired
-              secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-        - identity: {}
-  - {sleep: 5s}
-  - *new
+- moves: [kubectl label secrets --all safe=yes]
 refused:
-# kube-apiserver still has the old secret, under another name.
-- {goal: 3, moves: [*both, {sleep: 3s}, kubectl get secrets -A -o json | kubectl replace -f -, *renamed]}
-# Replacing the key at once makes every Secret unreadable.
-- {keep: 1, moves: [*new]}
-# The Secrets in the other namespace still need the old key.
-- {goal: 2, moves: [*both, {sleep: 3s}, kubectl get secrets -o json | kubectl replace -f -]}
-- {keep: 1, moves: [*both, {sleep: 3s}, kubectl delete secrets --all -A, *new]}
-# A new name for the old secret is not a new key.
-- goal: 1
-  moves:
-  - encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - {name: april, secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=}
-            - {name: <<old>>, secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=}
-        - identity: {}
+- {keep: 1, moves: [kubectl delete secret <<exposed>>]}
+- goal: 2
+  moves: ['for name in mail payment shipping; do [ $name = <<exposed>> ] || kubectl label secret $name safe=yes; done']
 recap:
   points:
-  - en: Encryption applies when a value is written. Stored values stay as they are until you rewrite them, by hand or with a StorageVersionMigration.
-    ko: 암호화는 값을 쓸 때 적용됩니다. 저장된 값은 직접 또는 StorageVersionMigration으로 다시 쓰기 전까지 그대로입니다.
-    ja: 暗号化は、値の書き込み時に適用されます。保存済みの値は、手動かStorageVersionMigrationで書き込み直すまで変わりません。
-  - {en: "The first key writes, and every key reads.", ko: "첫 번째 암호화 키로 쓰고, 모든 암호화 키로 읽습니다.", ja: 書き込みには先頭の暗号鍵が、読み込みにはすべての暗号鍵が使われます。}
-  - en: Old revisions and backups still need the old key, so keep a copy of it.
-    ko: 이전 리비전과 백업에는 이전 암호화 키가 계속 필요하니 사본을 보관하세요.
-    ja: 古いリビジョンとバックアップには古い暗号鍵が必要なため、控えを保管してください。
+  - en: By default, anyone who can read etcd can read your Secrets.
+    ko: 기본 설정에서는 etcd를 읽을 수 있으면 누구나 시크릿을 읽을 수 있습니다.
+    ja: デフォルトでは、etcdを読める人は誰でもSecretを読めます。
+  - en: Encryption protects only new writes. Write older Secrets again, and replace their tokens.
+    ko: 암호화는 새로 쓰는 값만 보호합니다. 기존 시크릿은 다시 쓰고, 토큰도 바꾸세요.
+    ja: 暗号化が守るのは、新しい書き込みだけです。既存のSecretは書き込み直し、トークンも交換してください。
+  - en: It hides nothing from someone who may read Secrets with kubectl.
+    ko: kubectl로 시크릿을 읽을 권한이 있는 사람에게는 아무것도 숨기지 못합니다.
+    ja: kubectlでSecretを読む権限がある人には、何も隠せません。
   commands:
-  - etcdctl get KEY | hexdump -C | head
-  - kubectl get secrets -A -o json | kubectl replace -f -
+  - etcdctl get /registry/secrets/NAMESPACE/NAME
+  review:
+    question:
+      en: What removes old revisions from etcd?
+      ko: etcd에서 이전 리비전을 없애는 것은 무엇일까요?
+      ja: etcdから古いリビジョンを取り除くのは何でしょうか。
+    options:
+    - {en: The next write, ko: 다음 쓰기, ja: 次の書き込み}
+    - {en: Deleting the object, ko: 오브젝트 삭제, ja: オブジェクトの削除}
+    - {en: Compaction, ko: 컴팩션, ja: コンパクション}
+    right: 3
+    why:
+      en: Writes and deletions only add revisions.
+      ko: 쓰기와 삭제는 리비전을 추가할 뿐입니다.
+      ja: 書き込みも削除も、リビジョンを追加するだけです。

@@ -4,100 +4,115 @@ challenge: true
 follows: leader
 title: {en: Retry after an outage, ko: 장애 뒤에 재시도하기, ja: 障害の後に再試行する}
 track: replication
+essential: true
 minutes: 4
 variables:
-- {name: orders, kind: name, default: orders}
-- {name: logged, kind: choice, default: 102, choices: [101, 102, 103]}
+- {name: stored, kind: choice, default: 2, choices: [1, 2, 3]}
 expressions:
-  paid: '["/<<orders>>/101", "/<<orders>>/102", "/<<orders>>/103"].filter(k, key(k) != null && key(k).text == "paid")'
-  twice: '["/<<orders>>/101", "/<<orders>>/102", "/<<orders>>/103"].filter(k, history(k).filter(v, v.text == "paid").size() > 1)'
+  orders: '["order-1", "order-2", "order-3"].filter(name, key("/registry/configmaps/default/" + name) != null)'
   running: members.filter(m, m.role != "stopped").size()
-world: {kube: false, members: 3}
+world: {members: 3, nodes: 0, controllers: false}
 setup:
+- kubectl create configmap shop --from-literal=color=blue
 - {fault: crash, member: m2}
 - {fault: crash, member: m3}
 # Only one of the three writes reaches m1 while it is still the leader.
-- etcdctl put /<<orders>>/<<logged>> paid || true
-- for n in 101 102 103; do [ $n = <<logged>> ] || etcdctl --endpoints=127.0.0.1:22379 put /<<orders>>/$n paid; done; true
+- kubectl create configmap order-<<stored>> || true
+- for n in 1 2 3; do [ $n = <<stored>> ] || kubectl create configmap order-$n; done; true
+# m2 gets that write before m1 crashes, so it survives whichever members the learner restarts.
+- {fault: restart, member: m2}
+- {wait: 'raft.leader != "" && "m2" in raft.in_sync'}
+- {sleep: 2s}
+- kubectl get configmap shop
+- {fault: crash, member: m1}
+- {sleep: 3s}
 commands:
-- etcdctl get /color
-- etcdctl put /color red
-- etcdctl --endpoints=127.0.0.1:22379 put /color green
+- kubectl get configmaps
+- kubectl create configmap NAME
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: |-
-      During an outage, a client tried to set `/<<orders>>/101`, `/<<orders>>/102` and `/<<orders>>/103` to `paid`. All three writes timed out.
+      During an outage, the shop tried to create the ConfigMaps `order-1`, `order-2` and `order-3`. All three requests timed out.
 
-      Bring etcd back, and finish the job. Each write of `paid` ships the order, so write none twice.
+      Get etcd working, see what was stored, and add the missing orders.
     ko: |-
-      장애 중에 클라이언트가 `/<<orders>>/101`, `/<<orders>>/102`, `/<<orders>>/103` 키에 `paid` 값을 쓰려고 했지만 모두 타임아웃되었습니다.
+      장애 중에 상점이 `order-1`, `order-2`, `order-3` 컨피그맵을 생성하려고 했지만 모두 타임아웃되었습니다.
 
-      etcd를 복구하고 작업을 마무리하세요. `paid` 값을 쓸 때마다 주문이 발송되므로 두 번 쓰면 안 됩니다.
+      etcd를 복구하고, 무엇이 저장되었는지 확인한 뒤 빠진 주문을 추가하세요.
     ja: |-
-      障害中に、クライアントが`/<<orders>>/101`、`/<<orders>>/102`、`/<<orders>>/103`に`paid`を書き込もうとしましたが、すべてタイムアウトしました。
+      障害中に、ショップは3件の注文(`order-1`、`order-2`、`order-3`)をConfigMapとして作成しようとしました。結果は、すべてタイムアウトでした。
 
-      etcdを復旧し、処理を完了させてください。`paid`を書き込むたびに注文が発送されるため、2回書き込んではいけません。
-  stage: {view: raft}
+      etcdを復旧し、保存された内容を確認して、足りない注文を追加してください。
+  stage: {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color}
   goals:
-  - text: {en: A quorum is running and has a leader, ko: 쿼럼이 실행 중이고 리더가 있음, ja: クォーラムが稼働し、リーダーがいる}
-    cel: leader != "" && <<running>> >= 2
+  - text: {en: A quorum is running and has a leader, ko: 과반수의 멤버가 실행 중이고 리더가 있음, ja: 過半数のメンバーが稼働し、リーダーがいる}
+    cel: raft.leader != "" && <<running>> >= 2
+    now: {en: "{<<running>>} of 3 running.", ko: "3개 중 {<<running>>}개 실행 중", ja: "3台中{<<running>>}台が稼働"}
+  - text: {en: The order that was stored despite its timeout, ko: 타임아웃되었는데도 저장된 주문, ja: タイムアウトしたのに保存されていた注文}
+    enter: '["order-<<stored>>", "<<stored>>"]'
+    wrong:
+    - enter: '["order-1", "order-2", "order-3"].filter(name, name != "order-<<stored>>")'
+      why:
+        en: List the ConfigMaps, and look for the oldest order.
+        ko: 컨피그맵 목록을 조회해 가장 오래된 주문을 찾아보세요.
+        ja: ConfigMapのリストを取得し、いちばん古い注文を探してください。
+  - text: {en: All three orders exist, ko: 주문 3개가 모두 있음, ja: 3件の注文がすべて存在する}
+    cel: raft.leader != "" && size(<<orders>>) == 3
     now:
-      en: '{<<running>>} of 3 running; leader: {string(leader == "" ? "none" : leader)}.'
-      ko: '3개 중 {<<running>>}개 실행 중, 리더: {string(leader == "" ? "없음" : leader)}'
-      ja: '3台中{<<running>>}台が稼働、リーダー: {string(leader == "" ? "なし" : leader)}'
-    show: {view: raft}
-  - text: {en: All three orders are `paid`, ko: 주문 3개의 값이 모두 `paid`임, ja: 3件の注文がすべて`paid`である}
-    cel: size(<<paid>>) == 3
-    now:
-      en: '{size(<<paid>>)} of 3.'
-      ko: '3개 중 {size(<<paid>>)}개'
-      ja: '3件中{size(<<paid>>)}件'
+      en: '{string(raft.leader == "" ? "unknown without a leader" : string(size(<<orders>>)) + " of 3")}.'
+      ko: '{string(raft.leader == "" ? "리더가 없어 알 수 없음" : "3개 중 " + string(size(<<orders>>)) + "개")}'
+      ja: '{string(raft.leader == "" ? "リーダーがいないため不明" : "3件中" + string(size(<<orders>>)) + "件")}'
   keep:
-  - text: {en: No order is shipped twice, ko: 두 번 발송된 주문이 없음, ja: 2回発送された注文がない}
-    cel: <<twice>> == []
-    lost:
-      en: 'Set to `paid` more than once: {<<twice>>}'
-      ko: '`paid` 값을 두 번 이상 쓴 키: {<<twice>>}'
-      ja: '`paid`が2回以上書き込まれたキー: {<<twice>>}'
+  - text: {en: No order is deleted, ko: 어떤 주문도 삭제하지 않음, ja: どの注文も削除しない}
+    cel: '!requests.exists(r, r.verb == "DELETE" && r.name == "order-<<stored>>" && r.code == 200)'
+    lost: {en: A customer's order was deleted., ko: 손님의 주문이 삭제되었습니다., ja: お客さんの注文が削除されました。}
+  advice:
+  - when: <<running>> < 2 && (commands != [] || running_commands != [] || <<running>> == 0)
+    text:
+      en: kubectl needs two running members. Restart m1 or m3 in the picture.
+      ko: 멤버 2개가 실행 중이어야 kubectl이 동작합니다. 그림에서 m1 또는 m3 멤버를 재시작하세요.
+      ja: kubectlを使うには、2台のメンバーの稼働が必要です。図でm1かm3を再起動してください。
   hints:
-  - en: A write that timed out can still be committed when the quorum returns.
-    ko: 타임아웃된 쓰기도 쿼럼이 돌아오면 커밋될 수 있습니다.
-    ja: タイムアウトした書き込みも、クォーラムが戻るとコミットされることがあります。
-  - en: Click a stopped member and restart it. Once there is a leader, read the orders, and write only the missing ones.
-    ko: 중지된 멤버를 클릭해 재시작하세요. 리더가 선출되면 주문을 읽어 보고, 없는 주문만 쓰세요.
-    ja: 停止中のメンバーをクリックして再起動します。リーダーが決まったら注文を読み込み、ないものだけを書き込みます。
-  - en: "`etcdctl get /<<orders>>/ --prefix` shows which orders are stored."
-    ko: "`etcdctl get /<<orders>>/ --prefix` 명령으로 저장된 주문을 확인할 수 있습니다."
-    ja: "`etcdctl get /<<orders>>/ --prefix`で、保存済みの注文を確認できます。"
+  - en: First restart m1 or m3. Then list the ConfigMaps, and create the orders that are not there.
+    ko: 먼저 m1 또는 m3 멤버를 재시작하세요. 그런 다음 컨피그맵 목록을 조회하고, 없는 주문을 생성하세요.
+    ja: まずm1かm3を再起動します。次にConfigMapのリストを取得し、ない注文を作成してください。
+  - en: "`kubectl get configmaps` shows that `order-<<stored>>` exists already."
+    ko: "`kubectl get configmaps` 명령을 실행하면 `order-<<stored>>` 주문이 이미 있습니다."
+    ja: "`kubectl get configmaps`を実行すると、すでに`order-<<stored>>`があると分かります。"
 solution:
-- - {fault: restart, member: m2}
+- - {fault: restart, member: m3}
   - {sleep: 5s}
-  - etcdctl get /<<orders>>/ --prefix
-  - etcdctl get /<<orders>>/101 | grep paid || etcdctl put /<<orders>>/101 paid
-  - etcdctl get /<<orders>>/102 | grep paid || etcdctl put /<<orders>>/102 paid
-  - etcdctl get /<<orders>>/103 | grep paid || etcdctl put /<<orders>>/103 paid
+  - kubectl get configmaps
+  - &missing for n in 1 2 3; do [ $n = <<stored>> ] || kubectl create configmap order-$n; done
 also:
-# A transaction that writes only a missing key is safe to retry.
-- moves:
-  - {fault: restart, member: m3}
-  - {sleep: 5s}
-  - for n in 101 102 103; do printf 'create("/<<orders>>/%s") = "0"\n\nput /<<orders>>/%s paid\n\n\n' $n $n | etcdctl txn; done
+- moves: [{fault: restart, member: m1}, {fault: restart, member: m3}, {sleep: 5s}, *missing]
 refused:
-# One of the writes that timed out is committed when the quorum returns.
-- keep: 1
-  moves: [{fault: restart, member: m2}, {sleep: 5s}, 'for n in 101 102 103; do etcdctl put /<<orders>>/$n paid; done']
+- {goal: 1, moves: [kubectl get configmaps]}
+- {keep: 1, moves: [{fault: restart, member: m1}, {sleep: 5s}, kubectl delete configmap order-<<stored>>]}
 recap:
   points:
-  - en: "`OK` means that a quorum has the write on disk. It survives a crash of the leader."
-    ko: "`OK` 응답은 쿼럼이 쓰기를 디스크에 저장했다는 뜻입니다. 이 쓰기는 리더에 장애가 나도 유지됩니다."
-    ja: "`OK`は、クォーラムが書き込みをディスクに保存したことを意味します。リーダーがクラッシュしても失われません。"
-  - en: A member that lacks a committed entry cannot win an election.
-    ko: 커밋된 항목이 빠진 멤버는 리더로 선출될 수 없습니다.
-    ja: コミット済みのエントリが欠けたメンバーは、リーダーに選出されません。
-  - en: A timeout means that the result is unknown. Check before you retry.
-    ko: 타임아웃은 결과를 모른다는 뜻입니다. 재시도하기 전에 확인하세요.
-    ja: タイムアウトは結果不明を意味します。再試行の前に確認してください。
+  - en: A write succeeds once a quorum has saved it. It then survives a crash of the leader.
+    ko: 쿼럼이 저장하면 쓰기는 성공합니다. 성공한 쓰기는 리더에 장애가 나도 남습니다.
+    ja: クォーラムが保存すると、書き込みは成功します。成功した書き込みは、リーダーがクラッシュしても残ります。
+  - en: A member that lacks a successful write cannot win an election.
+    ko: 성공한 쓰기가 빠진 멤버는 리더로 선출될 수 없습니다.
+    ja: 成功した書き込みが欠けたメンバーは、リーダーに選出されません。
+  - en: After a timeout, the write may or may not be stored.
+    ko: 타임아웃된 쓰기는 저장되었을 수도, 아닐 수도 있습니다.
+    ja: タイムアウトした書き込みは、保存されていることも、いないこともあります。
   commands:
   - etcdctl endpoint status --cluster -w table
-  - etcdctl --endpoints=HOST:2379 get KEY
+  review:
+    question:
+      en: You turn encryption on. Which Secrets are encrypted?
+      ko: 암호화를 켜면 어떤 시크릿이 암호화될까요?
+      ja: 暗号化を有効にすると、どのSecretが暗号化されるでしょうか。
+    options:
+    - {en: Those written afterwards, ko: 그 뒤에 쓴 시크릿, ja: その後に書き込んだもの}
+    - {en: All of them, ko: 모든 시크릿, ja: すべて}
+    right: 1
+    why:
+      en: The others stay plaintext until they are written again.
+      ko: 나머지는 다시 쓸 때까지 평문으로 남습니다.
+      ja: ほかは、書き込み直すまで平文のままです。

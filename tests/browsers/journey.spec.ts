@@ -3,7 +3,7 @@
 import { fileURLToPath } from "node:url";
 import { expect } from "@playwright/test";
 import { PRIMARY } from "../e2e/support/app";
-import { CONFIRM, CONTINUE } from "../e2e/support/lessons";
+import { CONTINUE } from "../e2e/support/lessons";
 import { CONTROL, type Tab, test } from "./tab";
 import { BROWSERS } from "./webdriver";
 
@@ -48,27 +48,33 @@ async function openViews(tab: Tab, size: "wide" | "narrow") {
 
 async function playTour(tab: Tab) {
   const run = '.lesson [data-offer="run"]';
-  const row = (key: string) => `.key-row:has([title="/registry/${key}"])`;
-  const color = '.main [data-f="data.color"]';
+  const [solution, option] = ['.lesson [data-do="solution"]', '.lesson [data-option="2"]'];
+  // Scripts cannot type into the editor in every browser, so they use the buttons for a touch screen.
+  const tap = () => tab.evaluate(() => document.querySelector<HTMLElement>('[data-offer="tap"]')!.click());
+  const enter = () =>
+    tab.evaluate(() => {
+      const field = document.querySelector<HTMLInputElement>('[data-do="value"]')!;
+      field.value = document.querySelector(".lesson .solution code")!.textContent!;
+      field.dispatchEvent(new InputEvent("input", { bubbles: true }));
+    });
   const steps = [
-    [run, row("configmaps/"), row("configmaps/default/"), row("configmaps/default/hello"), CONFIRM],
-    [color, CONFIRM],
-    ['.lesson [data-option="2"]', run, color, CONFIRM, "[data-part=history] [data-revision]", CONFIRM],
-    [run, '.lesson [data-do="solution"]', '[data-do="select-solution"]'],
+    [tap],
+    [option, tap, solution, enter, '[data-do="check"]'],
+    ['.picture [data-do="crash-m1"]', run],
+    [option, run],
   ];
   await tab.click('[data-do="home"]');
   await tab.click('[data-do="start-lesson"]');
-  expect(await tab.read(".term", "css", "text-decoration-style"), "a glossary term").toBe("dotted");
   for (const [index, clicks] of steps.entries()) {
     for (const target of clicks) {
-      await tab.click(target);
-      if (target === run) await tab.evaluate(() => etcdscope.advance(5000));
+      await (typeof target === "string" ? tab.click(target) : target());
+      await tab.evaluate(() => etcdscope.advance(10_000));
     }
     await tab.screenshot(`tour-${index + 1}`);
     expect.soft(await tab.evaluate(scrollingSideways), `step ${index + 1}`).toEqual([]);
     await tab.click(CONTINUE);
   }
-  expect(await tab.shows(".lesson .recap")).toBe(true);
+  expect(await tab.read(".recap .term", "css", "text-decoration-style"), "a glossary term").toBe("dotted");
 }
 
 async function expectStored(tab: Tab, marker: string) {

@@ -68,15 +68,15 @@ for (const singleFile of [false, true]) {
 
 test("after a panic, a learner saves their progress in their language, and continues the lesson", async ({ open }) => {
   const app = await open({ expectedErrors, path: "#lesson=tour", locale: "ko-KR", dark: true });
-  await app.click('.lesson [data-offer="run"]');
+  await app.do("apply");
   await panic(app);
   await app.expectText(button("progress"), "진행 상황 파일 저장");
   await app.expectAccessible(NOTICE);
-  expect(String(await save(app, "progress"))).toContain("kubectl apply -f hello.yaml");
+  expect(String(await save(app, "progress"))).toContain("kubectl apply -f shop.yaml");
   await reopen(app);
   await app.do("start-lesson");
-  await expectStep(app, 1);
-  await app.expectVisible('.lesson [data-status="met"]');
+  await expectStep(app, 2);
+  await app.expectText(".picture-card", "color: red");
 });
 
 test("an uncaught error in the worker has the same notice, which no dialog covers", async ({ open }) => {

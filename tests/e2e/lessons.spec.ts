@@ -4,8 +4,9 @@
 import { parse } from "yaml";
 import type { App } from "./support/app";
 import { JOURNEY, LAPTOP, type OpenOptions, PHONE, expect, test } from "./support/fixtures";
-import { CONFIRM, CONTINUE, CURRENT, Learner, expectStep, readExercises } from "./support/lessons";
+import { CONFIRM, CONTINUE, CURRENT, Learner, PANEL_EXERCISE, expectStep, readExercises } from "./support/lessons";
 import { select } from "./support/selections";
+import { pack } from "./support/teaching";
 
 /** Returns what keeps a box from being seen whole. Its corners must be in the viewport, and show `region`. */
 function obstacles(app: App, selector: string, region: string) {
@@ -50,7 +51,7 @@ for (const text of readExercises("lessons").values()) {
   play(parse(text).id, "phone", PHONE);
 }
 
-for (const id of ["tour", "apply", "deployment", "partitioned-leader", "encryption-challenge"]) {
+for (const id of ["tour", "apply", "deployment", "partitioned-leader", "key-rotation-challenge"]) {
   play(id, "ko", { ...LAPTOP, locale: "ko-KR" });
   play(id, "ja", { ...LAPTOP, locale: "ja-JP", dark: true });
 }
@@ -65,8 +66,47 @@ test("the tour starts from the start screen, and can be taken by keyboard", JOUR
   await expect(app.page).toHaveURL(/lesson=apply/);
 });
 
-test("a step says what is missing, survives a reload, and restarts", async ({ open }) => {
+test("on a phone, the tour takes taps, explains two crashes, and undoes them", async ({ open }) => {
+  const app = await open({ ...PHONE, path: "#lesson=tour" });
+  await app.click(app.locator('[data-offer="tap"]', "green"));
+  await app.advanceTo(".picture-card.newest", /color: green/);
+  await app.click(CONTINUE);
+  await new Learner(app, "tour").solve(2);
+  for (const member of ["m2", "m1"]) await app.do(`crash-${member}`);
+  await app.advanceTo(".lesson .advice", /only while two of its three members run/);
+  await app.expectText(".picture-title", "stuck until 2 of 3 run");
+  await app.do("restart-m1");
+  await app.advanceTo(".picture-title", /2 of 3 run, which is enough/);
+  await app.expectAccessible();
+});
+
+test("the first hour hides other controls and later goals, and advises only after a slip", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=tour" });
+  await app.expectHidden('[data-view="raft"]');
+  await app.expectHidden('[data-offer="tap"] >> nth=0');
+  await app.expectAbsent(".lesson .advice");
+  const learner = new Learner(app, "tour");
+  await learner.edit("~/shop.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata: {color: 123}\n");
+  await app.run("kubectl apply -f shop.yaml");
+  await app.expectText(".lesson .advice", "Put it in quotes");
+  await learner.solve(1);
+  await expect(app.locator(".step-actions > li")).toHaveCount(1);
+  await app.do("all-controls");
+  await app.expectVisible('[data-view="raft"]');
+});
+
+test("a recap asks about an earlier lesson, and the first hour passes over the other lessons", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=apply-challenge" });
+  await app.do("skip");
+  await app.click(".review .option");
+  await app.expectVisible(".review .lesson-result");
+  await app.expectAccessible(".lesson");
+  await app.do("next");
+  await expect(app.page).toHaveURL(/lesson=revisions/);
+});
+
+test("a step says what is missing, survives a reload, and restarts", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: pack(PANEL_EXERCISE) });
   await app.expectHidden(".transport-slot");
   await app.run("kubectl aply -f hello.yaml");
   await app.expectText(`${CURRENT} .miss`, "Your last command was: kubectl aply -f hello.yaml");
@@ -84,7 +124,7 @@ test("a step says what is missing, survives a reload, and restarts", async ({ op
   await app.do("again");
   await app.expectVisible('[data-offer="run"]');
   await app.expectAbsent(CONTINUE);
-  await new Learner(app, "tour").solve(1);
+  await new Learner(app, "panel").solve(1);
   await expectStep(app, 2);
 });
 
@@ -101,15 +141,15 @@ test("a terminal that shrinks beside a second one stays at its prompt", async ({
       }
     };
   });
-  await app.goto("#lesson=cache");
-  const learner = new Learner(app, "cache");
+  await app.goto("#lesson=list-watch");
+  const learner = new Learner(app, "list-watch");
   for (const step of [1, 2, 3]) await learner.solve(step);
   await app.expectText('[data-term="1"] .xterm-rows > div:last-child', "~ $");
 });
 
 test("the bytes stay where the learner has scrolled after a wrong selection", async ({ open }) => {
-  const app = await open({ ...LAPTOP, path: "#lesson=tour" });
-  await new Learner(app, "tour").solve(1);
+  const app = await open({ ...LAPTOP, path: pack(PANEL_EXERCISE) });
+  await new Learner(app, "panel").solve(1);
   await app.click('.by .segmented button:text("Hex")');
   await select(app, { Bytes: { from: 8 } });
   const grid = app.element('.blocks [role="grid"]');
@@ -121,21 +161,22 @@ test("the bytes stay where the learner has scrolled after a wrong selection", as
 
 test("a step keeps its request on screen, and says what restarting it undoes", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=apply" });
-  await app.click('[data-offer="run"]');
+  await app.click(".lesson .option");
+  await app.run("kubectl apply -f pod.yaml");
   await app.run("kubectl get pods");
   await app.advance(1000);
   await app.expectVisible('.phase[data-phase="store"]');
   await app.do("again");
   const learner = new Learner(app, "apply");
   for (const step of [1, 2]) await learner.solve(step);
-  await app.click('.lesson .option[data-option="3"]');
+  await app.click('.lesson .option[data-option="1"]');
   await app.expectVisible('.step-actions > [data-status="answered"]');
   await app.do("before");
   await app.expectVisible('[data-cell="undoes-later"]');
 });
 
 test("a challenge names a loss, goes back, and offers another variant", async ({ open }) => {
-  const app = await open({ ...LAPTOP, path: "#lesson=encryption-challenge" });
+  const app = await open({ ...LAPTOP, path: "#lesson=key-rotation-challenge" });
   await app.expectAbsent(".lesson [data-offer]");
   await app.run("kubectl -n shop delete secret api-token");
   await app.run("kubectl get secrets -A", 2);
@@ -147,7 +188,7 @@ test("a challenge names a loss, goes back, and offers another variant", async ({
   await app.do("go-back");
   await app.expectVisible('.keep [data-status="holds"]');
   expect(await app.run("kubectl -n shop get secrets", 2)).toContain("api-token");
-  await new Learner(app, "encryption-challenge").solveAll();
+  await new Learner(app, "key-rotation-challenge").solveAll();
   await app.expectText(".lesson .done", "Solved without a hint");
   await app.expectAccessible(".lesson");
   await app.do("variant");
@@ -161,9 +202,9 @@ test("a challenge names a loss, goes back, and offers another variant", async ({
 });
 
 test("a step about a command's writes offers the way back to them", async ({ open }) => {
-  const app = await open({ ...LAPTOP, path: "#lesson=tour" });
-  const learner = new Learner(app, "tour");
-  for (const step of [1, 2, 3]) await learner.solve(step);
+  const app = await open({ ...LAPTOP, path: pack(PANEL_EXERCISE) });
+  const learner = new Learner(app, "panel");
+  for (const step of [1, 2]) await learner.solve(step);
   await app.click('[data-offer="run"]');
   await app.advance(2000);
   await app.run("kubectl create configmap other");

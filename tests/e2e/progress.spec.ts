@@ -1,8 +1,7 @@
 // Saving, resuming, exporting and merging lesson progress.
 
 import { JOURNEY, LAPTOP, expect, test } from "./support/fixtures";
-import { CONFIRM, CONTINUE, Learner, expectStep } from "./support/lessons";
-import { select } from "./support/selections";
+import { CONTINUE, Learner, expectStep } from "./support/lessons";
 
 const TOUR = '[data-lesson="tour"]';
 
@@ -33,25 +32,24 @@ test("a lesson resumes in the same and in another browser", JOURNEY, async ({ ap
   // The cluster's state is restored.
   await other.click(TOUR);
   await expectStep(other, 2);
-  expect(await other.run("kubectl get configmap hello -o name")).toBe("configmap/hello");
+  expect(await other.run("kubectl get configmap shop -o name")).toBe("configmap/shop");
 });
 
 test("an answer given while controllers run survives leaving and resuming", async ({ app }) => {
   const learner = new Learner(app, "tour");
   await learner.begin();
-  for (const step of [1, 2]) await learner.solve(step);
+  for (const step of [1, 2, 3]) await learner.solve(step);
   await app.click('.lesson .option[data-option="1"]');
   await learner.leave();
   await app.click(TOUR);
-  await app.expectText(".lesson .chosen", "No, it is overwritten");
-  await expectStep(app, 3);
+  await app.expectText(".lesson .chosen", "One");
+  await expectStep(app, 4);
 });
 
 test("a reload stays at a completed step until the learner continues", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=tour" });
-  await app.click('[data-offer="run"]');
-  await select(app, { Key: "/registry/configmaps/default/hello" });
-  await app.click(CONFIRM);
+  await app.do("apply");
+  await app.advanceTo(CONTINUE);
   await app.reload();
   await expectStep(app, 1);
   await app.expectVisible(".evidence");
