@@ -1,7 +1,8 @@
 format: 1
 id: registry-keys
-title: {en: Registry keys and their exceptions, ko: 레지스트리 키의 규칙과 예외, ja: レジストリのキーの規則と例外}
+title: {en: Registry keys, ko: 레지스트리 키, ja: レジストリのキー}
 track: storage
+builds_on: [apply]
 minutes: 6
 question:
   en: Can you work out an object's key from what kubectl calls it?
@@ -20,28 +21,29 @@ steps:
     ja: 名前空間は、オブジェクトをまとめて名前を付けたグループです。名前空間`shop-dev`にはConfigMap `prices`があり、そのキーが選択されています。
   stage: {view: keys, key: /registry/configmaps/shop-dev/prices}
   actions:
-  - run: kubectl create configmap prices --namespace shop
+  - run: kubectl -n shop create cm prices
     text:
       en: Create another `prices`, in the namespace `shop`
       ko: "`shop` 네임스페이스에도 `prices` 컨피그맵을 생성하세요"
       ja: 名前空間`shop`にも`prices`を作成してください
     cel: readable("/registry/configmaps/shop/prices")
-  - find: {key: /registry/configmaps/shop/prices}
+  - enter: '"/registry/configmaps/shop/prices"'
     text:
-      en: Select the new ConfigMap's key
-      ko: 새 컨피그맵의 키를 선택하세요
-      ja: 新しいConfigMapのキーを選択してください
+      en: Work out the key of the new ConfigMap, and enter it
+      ko: 새 컨피그맵의 키를 추측해 입력하세요
+      ja: 新しいConfigMapのキーを考えて、入力してください
     hints:
-    - en: A new group has appeared in `configmaps/`. Open it.
-      ko: "`configmaps/` 아래에 새로 생긴 그룹을 여세요."
-      ja: "`configmaps/`の下に新しくできたグループを開いてください。"
+    - en: It differs from the selected key in one part.
+      ko: 선택된 키와 한 부분만 다릅니다.
+      ja: 選択中のキーと、1か所だけ違います。
     wrong:
-    - find: {key: /registry/configmaps/shop-dev/prices}
+    - enter: '"/registry/configmaps/shop-dev/prices"'
       why:
-        en: That is the `prices` in `shop-dev`, which was there before.
-        ko: 원래 있던 `shop-dev` 네임스페이스의 `prices` 컨피그맵입니다.
-        ja: それは、もとからあった`shop-dev`の`prices`です。
+        en: That is the `prices` in `shop-dev`.
+        ko: "`shop-dev` 네임스페이스에 있는 `prices`의 키입니다."
+        ja: それは、`shop-dev`にある`prices`のキーです。
   - find: {key: /registry/namespaces/shop}
+    stage: {view: keys, key: /registry/configmaps/shop/prices}
     text:
       en: A namespace is an object too. Select the key of `shop` itself, outside `configmaps/`.
       ko: 네임스페이스도 오브젝트입니다. `configmaps/` 밖에 있는 `shop` 자체의 키를 선택하세요.
@@ -74,13 +76,19 @@ steps:
       en: The `prices` in `shop` or in `shop-dev` has been deleted.
       ko: "`shop` 또는 `shop-dev` 네임스페이스의 `prices` 컨피그맵이 삭제되었습니다."
       ja: "`shop`または`shop-dev`の`prices`が削除されました。"
+  advice:
+  - when: key("/registry/configmaps/default/prices") != null && key("/registry/configmaps/shop/prices") == null
+    text:
+      en: That created `prices` in the namespace `default`. Add `-n shop`.
+      ko: "`default` 네임스페이스에 생성되었습니다. `-n shop` 옵션을 붙이세요."
+      ja: 名前空間`default`に作成されました。`-n shop`を付けてください。
   after:
     en: A key is usually `/registry/TYPE/NAMESPACE/NAME`, so the two `prices` do not collide. An object that is in no namespace, like `shop` itself, leaves that part out.
     ko: 키는 보통 `/registry/종류/네임스페이스/이름` 형식이므로 두 `prices` 컨피그맵은 겹치지 않습니다. `shop` 자체처럼 네임스페이스에 속하지 않는 오브젝트는 그 부분이 빠집니다.
     ja: キーは通常`/registry/種類/名前空間/名前`の形のため、2つの`prices`は衝突しません。`shop`自体のように名前空間に属さないオブジェクトでは、その部分がありません。
 - title: {en: "Does etcd have folders?", ko: "etcd에 폴더가 있을까요?", ja: etcdにフォルダーはあるか}
   text:
-    en: etcdctl is a command that talks to etcd directly. It can list every key that starts with a given text, which is called a *prefix*.
+    en: etcdctl talks to etcd directly. It can list every key that starts with a given text, a *prefix*.
     ko: etcdctl은 etcd와 직접 통신하는 명령입니다. 지정한 문자열, 즉 *접두사*로 시작하는 키를 모두 나열할 수 있습니다.
     ja: etcdctlは、etcdと直接通信するコマンドです。指定した文字列(*プレフィックス*)で始まるキーをすべて表示できます。
   stage: {view: keys, key: /registry/configmaps/shop/prices}
@@ -94,10 +102,6 @@ steps:
       en: That also listed `shop-dev`. Add one character to the prefix, so that only `shop` is listed. In the terminal, ↑ brings back the command.
       ko: "`shop-dev`의 키도 나왔습니다. 접두사에 한 글자를 덧붙여 `shop`의 키만 나열하세요. 터미널에서 ↑ 키를 누르면 명령이 다시 나옵니다."
       ja: "`shop-dev`のキーも表示されました。プレフィックスに1文字足して、`shop`のキーだけを表示してください。ターミナルで↑キーを押すと、コマンドを呼び出せます。"
-    unmet:
-      en: The prefix must match the key in `shop`, but not the one in `shop-dev`. Look at where the two start to differ.
-      ko: "접두사가 `shop`의 키에는 맞고 `shop-dev`의 키에는 맞지 않아야 합니다. 두 키가 어디서부터 다른지 보세요."
-      ja: "`shop`のキーに一致し、`shop-dev`のキーには一致しないプレフィックスにします。2つのキーがどこから違うかを見てください。"
     hints:
     - en: "`shop-dev` also starts with `shop`."
       ko: "`shop-dev`도 `shop`까지는 같습니다."
@@ -119,9 +123,9 @@ steps:
   actions:
   - run: etcdctl get --keys-only --prefix /registry/nodes/
     text:
-      en: Look where the usual pattern would put it
-      ko: 일반 규칙대로라면 있어야 할 곳을 조회하세요
-      ja: 通常の規則どおりの場所を調べてください
+      en: List the keys under `nodes/`
+      ko: "`nodes/` 아래의 키를 나열하세요"
+      ja: "`nodes/`の下のキーを表示してください"
     cel: new_etcd_requests.exists(r, r.verb == "get" && r.status == "OK" && r.target.startsWith("/registry/nodes"))
   - find: {key: /registry/minions/node-1}
     text:
@@ -153,14 +157,14 @@ steps:
   - keys("/registry/nodes/") == []
   evidence: {output: /registry/minions/node-1}
   after:
-    en: Nothing is under `nodes/`. The type was renamed, but its keys were not, so that stored data stayed readable. A few other types have unusual keys too, so search by name.
+    en: Nothing is under `nodes/`. The keys kept the old name, so that stored data stayed readable. A few other types have unusual keys too, so search by name.
     ko: "`nodes/` 아래에는 아무것도 없습니다. 종류의 이름은 바뀌었지만, 저장된 데이터를 계속 읽을 수 있도록 키는 그대로 두었습니다. 키가 규칙과 다른 종류가 더 있으니 이름으로 검색하세요."
     ja: "`nodes/`の下には何もありません。種類の名前は変わりましたが、保存済みのデータを読み込めるよう、キーはそのまま残されました。例外はほかの種類にもあるため、名前で検索してください。"
-- title: {en: "One object, one write?", ko: "오브젝트 하나에 쓰기도 하나일까요?", ja: オブジェクト1つに書き込みは1件か}
+- title: {en: "What does a Service write?", ko: "서비스는 무엇을 쓸까요?", ja: Serviceの作成で書き込まれるもの}
   text:
-    en: A Service gives Pods one IP address. This one also opens a port, a numbered entrance, on every Node. No other Service may get the same address or port.
-    ko: 서비스는 여러 파드에 IP 주소 하나를 부여합니다. 이번 서비스는 모든 노드에 포트(번호가 붙은 입구)도 엽니다. 이 주소와 포트는 다른 서비스와 겹치면 안 됩니다.
-    ja: Serviceは、Podに1つのIPアドレスを与えます。今回は、全ノードにポート(番号付きの入口)も開きます。このアドレスとポートは、ほかのServiceと重複できません。
+    en: A Service gives Pods one IP address. Yours will also open a port on every Node. No other Service may get that address or port.
+    ko: 서비스는 여러 파드에 IP 주소 하나를 부여합니다. 이번 서비스는 모든 노드에 포트도 엽니다. 이 주소와 포트는 다른 서비스와 겹치면 안 됩니다.
+    ja: Serviceは、Podに1つのIPアドレスを与えます。今回は、全ノードにポートも開きます。このアドレスとポートは、ほかのServiceと重複できません。
   stage: {view: changes}
   predict:
     question:
@@ -207,7 +211,7 @@ steps:
   - text: {en: No other kind of Service is named `web`, ko: "`web` 이름을 쓰는 다른 유형의 서비스가 없음", ja: "`web`という名前の別タイプのServiceがない"}
     cel: key("/registry/services/specs/default/web") == null || object("services", "default", "web").spec.ports[0].nodePort > 0
     lost:
-      en: The Service `web` opens no port on the Nodes, and it has taken the name.
+      en: Another kind of Service has taken the name `web`.
       ko: 노드에 포트를 열지 않는 서비스가 `web` 이름을 차지했습니다.
       ja: ノードにポートを開かないServiceが、`web`という名前を使っています。
   claims:
@@ -222,5 +226,6 @@ also:
   - etcdctl get --prefix /registry/configmaps/ -w json
   - etcdctl get /registry/configmaps/shop/ /registry/configmaps/shop0 -w json
 refused:
+- {step: 1, goal: 1, moves: [kubectl create cm prices]}
 - {step: 2, goal: 2, moves: [etcdctl get --keys-only --prefix /registry/configmaps/shop, etcdctl get --keys-only --prefix /registry/configmaps/shop-]}
 - {step: 4, keep: 1, moves: [kubectl create service clusterip web --tcp=80]}

@@ -22,13 +22,13 @@ setup:
 commands:
 - etcdctl get --keys-only --prefix /registry/configmaps/shop/
 - etcdctl get --keys-only --prefix /registry/ | grep node-1
-- kubectl create configmap prices --namespace shop
+- kubectl -n shop create cm prices
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: A team is taking stock of what its namespace `<<team>>` has in etcd. Answer its two questions. Then use kubectl to create the object that belongs under the key below.
-    ko: 한 팀이 `<<team>>` 네임스페이스의 데이터가 etcd에 어떻게 저장되어 있는지 조사하고 있습니다. 두 질문에 답한 다음, 아래 키에 해당하는 오브젝트를 kubectl로 생성하세요.
-    ja: あるチームが、名前空間`<<team>>`のデータをetcdで調べています。2つの質問に答えてから、下のキーに対応するオブジェクトをkubectlで作成してください。
+    en: A team wants to know what etcd holds for its namespace `<<team>>`. Answer the two questions. Then use kubectl to create the object that the third goal names.
+    ko: 한 팀이 `<<team>>` 네임스페이스의 데이터가 etcd에 어떻게 저장되어 있는지 조사하고 있습니다. 두 질문에 답한 다음, 세 번째 목표의 오브젝트를 kubectl로 생성하세요.
+    ja: あるチームが、名前空間`<<team>>`のデータをetcdで調べています。2つの質問に答えてから、3番目の目標のオブジェクトをkubectlで作成してください。
   stage: {view: keys}
   remember:
     keys: keys("/registry/configmaps/<<team>>") + keys("/registry/services/specs/<<team>>")
@@ -67,7 +67,7 @@ steps:
         ja: 名前は同じですが、別の名前空間のServiceです。
     - enter: '["registry/", "/", ""].map(p, p + "services/specs/<<team>>/<<service>>")'
       why:
-        en: The start is missing. Enter the key from `/registry/` on.
+        en: The start is missing. A key begins with `/registry/`.
         ko: 앞부분이 빠졌습니다. `/registry/`부터 입력하세요.
         ja: 先頭が欠けています。`/registry/`から入力してください。
   - text:
@@ -101,6 +101,12 @@ steps:
       en: A namespace is gone or is being deleted, so nothing can be created in it.
       ko: 네임스페이스가 없어졌거나 삭제 중이어서 그 안에 오브젝트를 생성할 수 없습니다.
       ja: 名前空間がなくなったか削除中のため、その中には何も作成できません。
+  advice:
+  - when: <<absent>> && keys("/registry/configmaps/").exists(k, k.endsWith("/flags"))
+    text:
+      en: That `flags` is in another namespace. Read the namespace from the key, and pass it with `-n`.
+      ko: "`flags` 컨피그맵이 다른 네임스페이스에 생성되었습니다. 키에서 네임스페이스를 확인해 `-n` 옵션으로 지정하세요."
+      ja: "`flags`が別の名前空間に作成されました。キーから名前空間を読み取り、`-n`で指定してください。"
   hints:
   - en: A key is usually `/registry/TYPE/NAMESPACE/NAME`, but not for every type. A prefix matches any key that starts with it.
     ko: 키는 보통 `/registry/종류/네임스페이스/이름` 형식이지만 예외도 있습니다. 접두사는 그 문자열로 시작하는 모든 키에 맞습니다.
@@ -132,6 +138,8 @@ also:
     echo '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "flags", "namespace": "<<team>>-test"}}'
     | kubectl apply -f -
 refused:
+# The object is created in the namespace of the questions.
+- {goal: 3, moves: [kubectl -n <<team>> create configmap flags]}
 # Without the final slash, the prefix also matches the other namespace.
 - {goal: 1, moves: [{enter: '{size(keys("/registry/configmaps/<<team>>"))}', goal: 1}]}
 # The usual pattern does not hold for a Service.

@@ -1,7 +1,8 @@
 format: 1
 id: bytes
-title: {en: One key and its bytes, ko: 키 하나와 값의 바이트, ja: 1つのキーと値のバイト列}
+title: {en: Protobuf bytes, ko: Protobuf 바이트, ja: Protobufのバイト列}
 track: storage
+builds_on: [apply]
 minutes: 6
 question:
   en: Does etcd store what `kubectl get -o yaml` prints?
@@ -19,9 +20,9 @@ setup:
 steps:
 - title: {en: "Is the value encrypted?", ko: "값은 암호화되어 있을까요?", ja: 値は暗号化されているか}
   text:
-    en: kube-apiserver has stored the ConfigMap `hello`. `hexdump` prints each byte as two hexadecimal digits, from `00` to `ff`, and as a letter if it is one.
-    ko: kube-apiserver가 `hello` 컨피그맵을 저장했습니다. `hexdump` 명령은 각 바이트를 `00`부터 `ff`까지의 16진수로 출력하고, 글자에 해당하면 글자로도 보여 줍니다.
-    ja: kube-apiserverがConfigMap `hello`を保存しました。`hexdump`は、各バイトを`00`〜`ff`の16進数で出力し、文字に当たるものは文字でも表示します。
+    en: etcd holds the ConfigMap `hello`. `hexdump` prints each byte as a number from `00` to `ff`, and on the right as a character.
+    ko: etcd에 `hello` 컨피그맵이 저장되어 있습니다. `hexdump` 명령은 각 바이트를 `00`부터 `ff`까지의 16진수로 출력하고, 오른쪽에는 문자로 보여 줍니다.
+    ja: etcdには、ConfigMap `hello`が保存されています。`hexdump`は、各バイトを`00`〜`ff`の16進数で出力し、右側には文字で表示します。
   stage: {view: keys}
   remember: {revision: <<hello>>.mod_revision}
   predict:
@@ -41,7 +42,7 @@ steps:
       ko: "`color`, `red` 글자가 그대로 보입니다."
       ja: "`color`と`red`がそのまま見えています。"
   actions:
-  - run: etcdctl get /registry/configmaps/default/hello --print-value-only | hexdump -C | tail -n 3
+  - run: etcdctl get /registry/configmaps/default/hello | hexdump -C | tail -n 3
     text:
       en: Print the end of the value
       ko: 값의 끝부분을 출력하세요
@@ -58,9 +59,9 @@ steps:
   - <<hello>>.form == "protobuf" && <<hello>>.text.contains("color\u0012\u0003red")
   evidence: {output: red}
   after:
-    en: The bytes around them belong to protobuf, a binary format. Encoding is not encryption.
-    ko: 그 주변의 바이트는 바이너리 형식인 protobuf의 일부입니다. 인코딩은 암호화가 아닙니다.
-    ja: 周りのバイトは、バイナリ形式であるprotobufの一部です。エンコードは暗号化ではありません。
+    en: The bytes around them are *protobuf*, a compact binary format. Encoding is not encryption.
+    ko: 그 주변의 바이트는 간결한 바이너리 형식인 *protobuf*입니다. 인코딩은 암호화가 아닙니다.
+    ja: 周りのバイトは、コンパクトなバイナリ形式の*protobuf*です。エンコードは暗号化ではありません。
 - title: {en: "How does a value start?", ko: "값은 어떻게 시작할까요?", ja: 値の先頭にあるもの}
   text:
     en: The first four bytes, `k8s` and a zero, announce protobuf. To decode the rest, kube-apiserver must also know what type of object it is.
@@ -96,7 +97,7 @@ steps:
     ja: "*エンベロープ*には、APIバージョンとkind(`v1`と`ConfigMap`)が記録されます。オブジェクト本体は、その中に続きます。"
 - title: {en: "Where are the field names?", ko: "필드 이름은 어디에 있을까요?", ja: フィールド名のありか}
   text:
-    en: "Protobuf stores a text as a tag, a length and the letters. The tag numbers the field. `name: hello` is the tag `0a`, the length `05`, and five letters."
+    en: "Protobuf stores a string as a tag, a length and the letters. The tag holds the field's number. `name: hello` becomes the tag `0a`, the length `05`, and five letters."
     ko: "protobuf는 문자열을 태그, 길이, 글자 순으로 저장합니다. 태그에는 필드 번호가 들어 있습니다. `name: hello` 필드는 태그 `0a`, 길이 `05`, 글자 5개입니다."
     ja: "protobufは、文字列をタグ、長さ、文字の順に保存します。タグにはフィールドの番号が入ります。`name: hello`は、タグ`0a`、長さ`05`、文字5個です。"
   stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello, field: metadata.name}
@@ -118,7 +119,7 @@ steps:
         ja: それは、どのフィールドかを示すタグです。
     - find: {bytes: {from: 38, to: 44}}
       why:
-        en: Those are the letters of `default`, not their number.
+        en: Those are the letters of `default`, not its length.
         ko: 글자 수가 아니라 `default` 값의 글자 자체입니다.
         ja: それは文字数ではなく、`default`の文字そのものです。
     - find: {bytes: {from: 27, to: 33}}
@@ -131,12 +132,12 @@ steps:
   - <<hello>>.text.contains("\n\u0005hello") && <<hello>>.text.contains("\u001a\u0007default")
   evidence: {field: metadata.namespace}
   after:
-    en: The word `namespace` is not stored. The tag `1a` stands for field 3, and only a program that has the type's definition knows its name.
+    en: The word `namespace` is not stored. The tag `1a` means field 3; only the definition of the type names that field.
     ko: "`namespace` 단어는 저장되지 않습니다. 태그 `1a`의 뜻은 3번 필드이고, 그 이름은 타입 정의를 가진 프로그램만 압니다."
     ja: "`namespace`という語は保存されません。タグ`1a`は3番のフィールドを表し、その名前は型の定義を持つプログラムだけが知っています。"
 - title: {en: "Is every field stored?", ko: "모든 필드가 저장될까요?", ja: すべてのフィールドが保存されるか}
   text:
-    en: "An empty text takes just two bytes: a tag and a length of zero."
+    en: "An empty string takes just two bytes: a tag and a length of zero."
     ko: 빈 문자열은 태그와 길이 `00`, 이렇게 2바이트만 차지합니다.
     ja: 空の文字列は、タグと長さ`00`の2バイトだけです。
   stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
@@ -205,7 +206,7 @@ steps:
   - <<hello>>.create_revision < was.revision && was.revision < revision
   evidence: {output: '{was.revision}'}
   after:
-    en: kube-apiserver clears *resourceVersion* before it stores an object. When it reads one, it fills in the key's *mod_revision*, the revision of its last write.
+    en: "kube-apiserver stores *resourceVersion* empty. On each read, it fills in the key's *mod_revision*: the revision of its last write."
     ko: kube-apiserver는 오브젝트를 저장하기 전에 *resourceVersion* 필드를 비웁니다. 읽을 때는 키의 *mod_revision*, 즉 마지막 쓰기의 리비전으로 채웁니다.
     ja: kube-apiserverは、保存する前に*resourceVersion*を空にします。読み込むときに、キーの*mod_revision*(最後の書き込みのリビジョン)を入れます。
 also:

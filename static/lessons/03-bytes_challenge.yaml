@@ -58,7 +58,7 @@ steps:
         ja: それは、kubectlがSecretの出力に使うbase64の形です。保存されたバイト列には、パスワードがそのまま入っています。
     - enter: '["Opaque", "<<password>>Opaque", "<<password>>..Opaque"]'
       why:
-        en: "`Opaque` is the next field, the Secret's type. The byte before a text gives its length."
+        en: "`Opaque` is the next field, the Secret's type. The byte before a string gives its length."
         ko: "`Opaque` 값은 다음 필드인 시크릿의 타입입니다. 문자열 바로 앞의 바이트가 그 길이입니다."
         ja: "`Opaque`は次のフィールドで、Secretのタイプです。文字列の直前のバイトが、その長さを示します。"
   - text:
@@ -103,7 +103,7 @@ steps:
       ko: '바뀌었거나 삭제됨: `{string(file("~/value.bin") == was.file ? "db" : "value.bin")}`'
       ja: '`{string(file("~/value.bin") == was.file ? "db" : "value.bin")}`が変更または削除されました。'
   hints:
-  - en: A value starts with its envelope, and its texts are readable. `resourceVersion` is not in the value; etcd keeps that number beside it.
+  - en: A value starts with its envelope, and its strings are readable. `resourceVersion` is not in the value; etcd keeps that number beside it.
     ko: 값은 엔벨로프로 시작하고, 문자열은 그대로 읽을 수 있습니다. `resourceVersion` 번호는 값 안에 없고 etcd가 따로 보관합니다.
     ja: 値はエンベロープで始まり、文字列はそのまま読めます。`resourceVersion`は値の中にはなく、etcdが別に保持しています。
   - en: The Secret's key follows the usual pattern. Read the end of its value, and its `ModRevision`. Then read the start of the file. In a hexdump, a word can continue on the next line.

@@ -11,6 +11,8 @@ variables:
 # The number of unrelated writes after the copy was made.
 - {name: gap, kind: choice, default: 2, choices: [2, 4, 1]}
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   data: object("configmaps", "default", "checkout").data
   lost: >-
     was.entries.filter(k, !readable("/registry/configmaps/default/checkout")
@@ -27,8 +29,7 @@ setup:
 - "kubectl patch configmap checkout -p 'data: {currency: USD, region: west}'"
 commands:
 - grep resourceVersion FILE
-- kubectl get configmap NAME -o yaml
-- kubectl edit configmap NAME
+- kubectl get cm NAME -o yaml > FILE
 - kubectl replace -f FILE
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
@@ -43,9 +44,9 @@ steps:
     entries: <<data>>.filter(k, k != "<<mine>>")
   goals:
   - text:
-      en: The revision of the first write that made your copy outdated
-      ko: 사본을 오래된 것으로 만든 첫 쓰기의 리비전
-      ja: コピーが古くなる原因となった、最初の書き込みのリビジョン
+      en: The first revision that changed `checkout` after you saved your copy
+      ko: 사본을 저장한 뒤 `checkout` 컨피그맵이 처음 변경된 리비전
+      ja: コピーを保存した後、`checkout`が最初に変更されたリビジョン
     enter: was.revisions[2]
     wrong:
     - enter: was.revisions[1]
@@ -56,7 +57,7 @@ steps:
     - enter: was.revisions[1] + 1
       why:
         en: That revision wrote another key. Only a write of `checkout` makes your copy outdated.
-        ko: 다른 키를 쓴 리비전입니다. `checkout` 컨피그맵에 대한 쓰기만 사본을 오래된 것으로 만듭니다.
+        ko: 다른 키를 쓴 리비전입니다. `checkout` 컨피그맵이 바뀐 리비전을 찾으세요.
         ja: それは別のキーへの書き込みです。コピーが古くなるのは、`checkout`への書き込みがあったときだけです。
     - enter: was.revisions[3]
       why:
@@ -83,24 +84,31 @@ steps:
       en: "`checkout` has been deleted, or its history has been compacted."
       ko: "`checkout` 컨피그맵이 삭제되었거나 그 이력이 컴팩션되었습니다."
       ja: "`checkout`が削除されたか、その履歴がコンパクションされました。"
+  advice:
+  - when: <<last>>.exists(c, c.output.contains("has been modified"))
+    text:
+      en: Your copy is outdated. Save a new one under another name, and repeat only your change in it.
+      ko: 사본이 오래되었습니다. 새 사본을 다른 이름으로 저장하고, 직접 고친 값만 다시 고치세요.
+      ja: コピーが古くなっています。新しいコピーを別の名前で保存し、自分の変更だけを加え直してください。
   hints:
-  - en: Your file differs from the stored object by your change and by theirs. From the revision that you copied, it differs only by yours.
+  - en: Compare your file with the revision that you copied, not with the latest. The only difference is your change.
     ko: 파일을 지금 저장된 오브젝트와 비교하면 양쪽의 변경이 섞여 보입니다. 복사한 리비전과 비교하면 직접 고친 값만 다릅니다.
     ja: ファイルを現在のオブジェクトと比べると、自分とチームの変更が混ざります。コピーしたリビジョンと比べれば、違いは自分の変更だけです。
   - en: Read `resourceVersion` in `mine.yaml`, and select that revision in the key's history. The later rows are your team's. Then make your change again, on a new copy.
     ko: "`mine.yaml` 파일의 `resourceVersion` 값을 확인하고 키의 이력에서 그 리비전을 선택하세요. 그 뒤의 행이 팀원들의 변경입니다. 그런 다음 새 사본에서 같은 값을 다시 고칩니다."
     ja: "`mine.yaml`の`resourceVersion`を確認し、キーの履歴でそのリビジョンを選択します。それより後の行がチームの変更です。その後、新しいコピーに自分の変更を加え直します。"
-  - en: You set `<<mine>>` to `"45"`. `kubectl edit configmap checkout` opens a new copy.
-    ko: 직접 고친 값은 `<<mine>>` 필드의 `"45"`입니다. `kubectl edit configmap checkout` 명령으로 새 사본을 열 수 있습니다.
-    ja: 自分の変更は、`<<mine>>`を`"45"`にしたことです。`kubectl edit configmap checkout`で、新しいコピーを開けます。
+  - en: 'You set `<<mine>>` to `"45"`. To send only that, run `kubectl patch cm checkout -p ''data: { <<mine>>: "45" }''`.'
+    ko: '직접 고친 값은 `<<mine>>` 필드의 `"45"`입니다. 이 값만 보내려면 `kubectl patch cm checkout -p ''data: { <<mine>>: "45" }''` 명령을 실행하세요.'
+    ja: '自分の変更は、`<<mine>>`を`"45"`にしたことです。これだけを送るには、`kubectl patch cm checkout -p ''data: { <<mine>>: "45" }''`を実行します。'
 solution:
 - - grep resourceVersion mine.yaml
   - etcdctl get /registry/configmaps/default/checkout -w json --rev=$(($(etcdctl get /registry/configmaps/default/checkout -w json | jq '.kvs[0].mod_revision') - 1)) | jq '.kvs[0].mod_revision'
   - "kubectl get configmap checkout -o yaml | sed '/ <<mine>>:/s/10/45/' | kubectl replace -f -"
 also:
-- moves: ["kubectl patch configmap checkout -p 'data: {<<mine>>: \"45\"}'"]
+- moves: ["kubectl patch configmap checkout -p 'data: { <<mine>>: \"45\" }'"]
 refused:
 # The outdated copy is rejected.
+- {goal: 2, moves: [kubectl apply -f mine.yaml]}
 - {goal: 2, moves: [kubectl replace -f mine.yaml]}
 # Without its resourceVersion, it overwrites the team's changes.
 - {keep: 1, moves: [grep -v resourceVersion mine.yaml | kubectl replace -f -]}

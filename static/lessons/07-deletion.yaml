@@ -1,13 +1,16 @@
 format: 1
 id: deletion
-title: {en: How objects are deleted, ko: 오브젝트가 삭제되는 과정, ja: オブジェクトが削除されるまで}
+title: {en: Deletion and finalizers, ko: 삭제와 파이널라이저, ja: 削除とファイナライザー}
 track: storage
+builds_on: [revisions, deployment]
 minutes: 7
 question:
   en: When kubectl says “deleted”, is the object gone?
   ko: kubectl이 ‘deleted’라고 출력하면 오브젝트는 사라진 것일까요?
   ja: kubectlが「deleted」と表示したら、オブジェクトは消えているでしょうか。
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   report: object("configmaps", "default", "report").metadata
   removal: changes.filter(c, c.key == "/registry/configmaps/default/report" && c.type == "delete")
   ended: history("/registry/pods/default/solo").filter(v, v.text.contains("Succeeded")).map(v, v.mod_revision)
@@ -28,7 +31,7 @@ setup:
 - kubectl create deployment web --image=nginx
 - {sleep: 5s}
 steps:
-- title: {en: Does a DELETE delete?, ko: DELETE 요청은 곧 삭제일까요?, ja: DELETEで消えるのか}
+- title: {en: "What does a DELETE do?", ko: "DELETE 요청은 무엇을 할까요?", ja: DELETEで起きること}
   text:
     en: "The ConfigMap `report` has a *finalizer*: an entry in `metadata.finalizers` that names a cleanup task for some controller."
     ko: "`report` 컨피그맵에는 *파이널라이저*(finalizer)가 있습니다. 컨트롤러가 할 정리 작업의 이름을 `metadata.finalizers`에 적어 둔 것입니다."
@@ -45,33 +48,12 @@ steps:
     - {en: "Nothing: the request is refused", ko: 요청이 거부되어 그대로임, ja: リクエストが拒否され、変わらない}
     right: 2
     why:
-      en: kubectl said “deleted”, but etcd stored an update. The object is only marked, and stays while it has a finalizer.
-      ko: kubectl은 ‘deleted’라고 했지만 etcd에는 업데이트가 저장되었습니다. 오브젝트는 삭제 표시만 되고, 파이널라이저가 있는 동안 남습니다.
-      ja: kubectlは「deleted」と表示しましたが、etcdに保存されたのは更新です。オブジェクトは削除の印が付くだけで、ファイナライザーがある間は残ります。
+      en: kubectl said “deleted”, but etcd stored an update that adds `deletionTimestamp`. The object stays while it has a finalizer.
+      ko: kubectl은 ‘deleted’라고 했지만 etcd에는 `deletionTimestamp` 필드를 추가하는 업데이트가 저장되었습니다. 오브젝트는 파이널라이저가 있는 동안 남습니다.
+      ja: kubectlは「deleted」と表示しましたが、etcdに保存されたのは`deletionTimestamp`を追加する更新です。ファイナライザーがある間、オブジェクトは残ります。
   actions:
-  - run: kubectl delete cm report --wait=false
-    text:
-      en: Delete it. Without `--wait=false`, kubectl would wait until it is gone
-      ko: 삭제하세요. `--wait=false` 플래그가 없으면 kubectl은 오브젝트가 사라질 때까지 기다립니다
-      ja: 削除してください。`--wait=false`がないと、kubectlはオブジェクトが消えるまで待ちます
+  - run: kubectl delete --wait=false cm report
     cel: has(<<report>>.deletionTimestamp)
-  - find: {field: metadata.deletionTimestamp}
-    text:
-      en: Find the time of your request, and select it
-      ko: 요청한 시각을 찾아 선택하세요
-      ja: リクエストした時刻を探して選択してください
-    wrong:
-    - find: {field: metadata.creationTimestamp}
-      why: {en: That is when the object was created., ko: 오브젝트가 생성된 시각입니다., ja: それはオブジェクトが作成された時刻です。}
-    - find: {field: metadata.deletionGracePeriodSeconds}
-      why:
-        en: Your request added that too, but it is a duration.
-        ko: 같은 요청으로 추가된 필드이지만, 시각이 아니라 기간입니다.
-        ja: 同じリクエストで追加されたフィールドですが、時刻ではなく期間です。
-    hints:
-    - en: Look at the green lines of the decoded value.
-      ko: 디코딩한 값의 초록색 줄을 보세요.
-      ja: デコード後の値にある緑の行を見てください。
   keep:
   - text: {en: "`report` has its finalizer", ko: "`report`에 파이널라이저가 있음", ja: "`report`にファイナライザーがある"}
     cel: <<report>>.finalizers != [] && <<removal>> == []
@@ -84,14 +66,14 @@ steps:
     cel: '!has(object("pods", "default", "solo").metadata.deletionTimestamp) && <<ended>> == []'
     lost:
       en: "`solo` has been deleted, and a later step needs it."
-      ko: 뒤의 스텝에 필요한 `solo` 파드가 삭제되었습니다.
+      ko: 뒤에서 사용할 `solo` 파드가 삭제되었습니다.
       ja: 後のステップで使う`solo`が削除されました。
   - &web
     text: {en: The Deployment `web` exists, ko: "`web` 디플로이먼트가 있음", ja: Deployment `web`が存在する}
     cel: '!has(object("deployments.apps", "default", "web").metadata.deletionTimestamp)'
     lost:
       en: "`web` has been deleted, and a later step needs it."
-      ko: 뒤의 스텝에 필요한 `web` 디플로이먼트가 삭제되었습니다.
+      ko: 뒤에서 사용할 `web` 디플로이먼트가 삭제되었습니다.
       ja: 後のステップで使う`web`が削除されました。
   - &history
     text: {en: The history is complete, ko: 이력이 모두 남아 있음, ja: 履歴がすべて残っている}
@@ -101,59 +83,30 @@ steps:
       ko: 컴팩션으로 리비전 {compacted}보다 앞선 이력이 버려졌습니다.
       ja: コンパクションで、リビジョン{compacted}より前の履歴が捨てられました。
   claims: ['key("/registry/configmaps/default/report").version > 1']
+  evidence: {field: metadata.deletionTimestamp}
+  after:
+    en: Without `--wait=false`, kubectl would still be waiting.
+    ko: "`--wait=false` 플래그가 없었다면 kubectl은 아직 기다리고 있을 것입니다."
+    ja: "`--wait=false`がなければ、kubectlはまだ待ち続けています。"
 - title: {en: What removes the key?, ko: 키는 언제 없어질까요?, ja: キーが消えるとき}
   text:
     en: The controller would now archive `report`, and then remove its finalizer with an ordinary update. This cluster has no such controller, so take its place.
     ko: 이제 컨트롤러가 `report` 컨피그맵을 아카이브하고, 일반적인 업데이트로 파이널라이저를 제거할 차례입니다. 이 클러스터에는 그런 컨트롤러가 없으니 대신해 보세요.
     ja: 次は、コントローラーが`report`をアーカイブし、通常の更新でファイナライザーを外す番です。このクラスターにはそのコントローラーがないため、代わりを務めてください。
-  stage: {view: keys, key: /registry/configmaps/default/report, open: ~/report.yaml}
-  remember:
-    marked: key("/registry/configmaps/default/report").mod_revision
+  stage: {view: keys, key: /registry/configmaps/default/report, open: ~/report.yaml, line: 5}
   actions:
   - goal: <<removal>> != []
     text:
-      en: Remove the `finalizers` line from `report.yaml`, and apply the file
-      ko: "`report.yaml` 파일에서 `finalizers` 줄을 지우고 적용하세요"
-      ja: "`report.yaml`から`finalizers`の行を消して、適用してください"
-    unmet:
-      en: The stored object still has a finalizer. Deleting it again does not remove that.
-      ko: 저장된 오브젝트에 아직 파이널라이저가 있습니다. 다시 삭제해도 파이널라이저는 없어지지 않습니다.
-      ja: 保存されたオブジェクトには、まだファイナライザーがあります。もう一度削除しても外れません。
+      en: In the editor, delete the `finalizers` line, and press Apply
+      ko: 편집기에서 `finalizers` 줄을 지우고 ‘적용’을 누르세요
+      ja: エディターで`finalizers`の行を消して、「適用」を押してください
     hints:
-    - en: Delete the line in the editor and save the file. Then run `kubectl apply -f report.yaml`.
-      ko: 편집기에서 그 줄을 지우고 저장한 뒤, `kubectl apply -f report.yaml` 명령을 실행하세요.
-      ja: エディターでその行を消して保存し、`kubectl apply -f report.yaml`を実行してください。
-    - en: "This does both: `sed -i /finalizers/d report.yaml && kubectl apply -f report.yaml`"
-      ko: "한 번에 하려면: `sed -i /finalizers/d report.yaml && kubectl apply -f report.yaml`"
-      ja: "まとめて行うには: `sed -i /finalizers/d report.yaml && kubectl apply -f report.yaml`"
-    solution: [sed -i /finalizers/d report.yaml && kubectl apply -f report.yaml]
-  - find: {key: /registry/configmaps/default/report, revision: "{string(<<removal>>[0].revision)}"}
-    text:
-      en: In the history, select the revision that removing the finalizer produced
-      ko: 이력에서 파이널라이저를 제거할 때 생긴 리비전을 선택하세요
-      ja: 履歴から、ファイナライザーを外したときにできたリビジョンを選択してください
-    wrong:
-    - find: {key: /registry/configmaps/default/report, revision: "{was.marked}"}
-      why:
-        en: That value is marked for deletion, but still has the finalizer.
-        ko: 삭제 표시는 되었지만 아직 파이널라이저가 있는 값입니다.
-        ja: 削除の印は付いていますが、まだファイナライザーがある値です。
-    # The revision that created `report` again, if any. Otherwise this is the marked one, which has the reason above.
-    - find:
-        key: /registry/configmaps/default/report
-        revision: '{string((history("/registry/configmaps/default/report").map(v, v.mod_revision).filter(r, r > <<removal>>[0].revision) + [was.marked])[0])}'
-      why:
-        en: That revision created a new `report`. The finalizer had been removed before it.
-        ko: "`report` 컨피그맵을 새로 생성한 리비전입니다. 파이널라이저는 그 전에 제거되었습니다."
-        ja: それは、`report`を新しく作成したリビジョンです。ファイナライザーは、その前に外されています。
-    unmet:
-      en: Look for what came next after the last value that had the finalizer.
-      ko: 파이널라이저가 있던 마지막 값의 바로 다음을 보세요.
-      ja: ファイナライザーがあった最後の値の、すぐ次を見てください。
-    hints:
-    - en: It is not a new value. Look at the rows after revision {was.marked}.
-      ko: 새 값이 아닙니다. 리비전 {was.marked} 뒤의 행을 보세요.
-      ja: 新しい値ではありません。リビジョン{was.marked}より後の行を見てください。
+    - en: The editor is in the tab `report.yaml`.
+      ko: 편집기는 `report.yaml` 탭에 있습니다.
+      ja: エディターは`report.yaml`タブにあります。
+    solution:
+    - {file: ~/report.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: report\ndata:\n  total: \"42\"\n"}
+    - kubectl apply -f report.yaml
   keep:
   - &api
     text: {en: No key is deleted with etcdctl, ko: etcdctl로 키를 삭제하지 않음, ja: etcdctlでキーを削除しない}
@@ -165,20 +118,32 @@ steps:
   - *solo
   - *web
   - *history
-  claims: ['key("/registry/configmaps/default/report", selected.revision) == null']
+  advice:
+  - when: (running_commands + <<last>>).exists(c, c.line.matches("kubectl.* delete ")) && <<removal>> == []
+    text:
+      en: Deleting it again does not remove the finalizer. If kubectl is waiting, press Ctrl-C. Then edit the file.
+      ko: 다시 삭제해도 파이널라이저는 없어지지 않습니다. kubectl이 기다리고 있다면 Ctrl-C를 누른 뒤 파일을 고치세요.
+      ja: もう一度削除しても、ファイナライザーは外れません。kubectlが待っている場合はCtrl-Cを押し、ファイルを編集してください。
+  - when: <<last>>.exists(c, c.line.contains("kubectl apply")) && <<removal>> == []
+    text:
+      en: "`report` still has its finalizer. Delete that whole line and nothing else, and apply again."
+      ko: "`report`에 아직 파이널라이저가 있습니다. 그 줄만 통째로 지우고 다시 적용하세요."
+      ja: "`report`には、まだファイナライザーがあります。その行だけを丸ごと消して、もう一度適用してください。"
+  claims: ['key("/registry/configmaps/default/report", <<removal>>[0].revision) == null']
+  evidence: {key: /registry/configmaps/default/report, revision: "{string(<<removal>>[0].revision)}"}
   after:
     en: |-
-      This time, your update became a deletion: etcd stored a tombstone.
+      This time, your update became a deletion. etcd stored a *tombstone*: a revision that marks the key as deleted.
 
-      Without a manifest, use `kubectl edit`, or `kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'`. Either way, the cleanup is skipped.
+      Without a manifest, use `kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'`. Both ways skip the cleanup.
     ko: |-
-      이번에는 업데이트가 삭제로 처리되어 etcd에 툼스톤이 저장되었습니다.
+      이번에는 업데이트가 삭제로 처리되었습니다. etcd에는 키가 삭제되었음을 나타내는 리비전인 *툼스톤*(tombstone)이 저장되었습니다.
 
-      매니페스트가 없으면 `kubectl edit` 또는 `kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'` 명령을 씁니다. 어느 쪽이든 정리 작업은 생략됩니다.
+      매니페스트가 없으면 `kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'` 명령을 씁니다. 어느 쪽이든 정리 작업은 생략됩니다.
     ja: |-
-      今度は更新が削除になり、etcdにトゥームストーンが保存されました。
+      今度は、更新が削除になりました。etcdには、キーの削除を示すリビジョンである*トゥームストーン*(tombstone)が保存されました。
 
-      マニフェストがなければ、`kubectl edit`か`kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'`を使います。いずれの場合も、後始末は行われません。
+      マニフェストがなければ、`kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'`を使います。いずれの場合も、後始末は行われません。
 - title: {en: Who deletes a running Pod?, ko: 실행 중인 파드는 누가 삭제할까요?, ja: 実行中のPodを消すもの}
   text:
     en: "The Pod `solo` has no finalizer, but its containers get time to stop: a *grace period*."
@@ -188,9 +153,9 @@ steps:
   sequence: true
   predict:
     question:
-      en: It is 30 seconds. When is the key deleted?
-      ko: 유예 기간은 30초입니다. 키는 언제 삭제될까요?
-      ja: 猶予期間は30秒です。キーはいつ削除されるでしょうか。
+      en: You delete the Pod, whose grace period is 30 seconds. When is its key deleted?
+      ko: 유예 기간이 30초인 이 파드를 삭제하면 키는 언제 없어질까요?
+      ja: 猶予期間が30秒のこのPodを削除すると、キーはいつ消えるでしょうか。
     options:
     - {en: At once, ko: 즉시, ja: すぐに}
     - {en: After exactly 30 seconds, ko: 정확히 30초 뒤, ja: ちょうど30秒後}
@@ -254,7 +219,7 @@ steps:
     en: The grace period is a limit, not a delay. These containers stopped early, so the kubelet did not wait for it to end.
     ko: 유예 기간은 대기 시간이 아니라 상한입니다. 컨테이너가 일찍 종료되었으므로 kubelet은 유예 기간이 끝나기를 기다리지 않았습니다.
     ja: 猶予期間は待ち時間ではなく上限です。コンテナが早く停止したため、kubeletは期間の終わりを待ちませんでした。
-- title: {en: What happens to what it owns?, ko: 소유된 오브젝트는 어떻게 될까요?, ja: 所有されていたものの行方}
+- title: {en: "What about owned objects?", ko: "소유된 오브젝트는 어떻게 될까요?", ja: 所有されていたものの行方}
   text:
     en: The Deployment `web` owns a ReplicaSet, which owns a Pod. Each names its owner in `metadata.ownerReferences`.
     ko: "`web` 디플로이먼트는 레플리카셋을, 레플리카셋은 파드를 소유합니다. 소유자는 `metadata.ownerReferences`에 적혀 있습니다."
@@ -263,7 +228,7 @@ steps:
   sequence: true
   predict:
     question:
-      en: You delete `web`. Which key goes first?
+      en: You delete `web`. Which key is deleted first?
       ko: "`web` 디플로이먼트를 삭제하면 어느 키가 먼저 없어질까요?"
       ja: "`web`を削除すると、どのキーが先に消えるでしょうか。"
     options:
@@ -272,9 +237,9 @@ steps:
     - {en: All three at one revision, ko: 한 리비전에서 3개 모두, ja: 1つのリビジョンで3個とも}
     right: 1
     why:
-      en: With no finalizer or grace period, it went at once. By default, the *garbage collector* then deletes each object whose owners are gone.
-      ko: 파이널라이저도 유예 기간도 없어 즉시 삭제되었습니다. 기본적으로 소유자가 사라진 오브젝트는 그 뒤에 *가비지 컬렉터*가 삭제합니다.
-      ja: ファイナライザーも猶予期間もないため、すぐに消えました。デフォルトでは、所有者を失ったオブジェクトを*ガベージコレクター*があとから削除します。
+      en: The Deployment has no finalizer or grace period, so it went at once. By default, the *garbage collector* then deletes each object whose owners are gone.
+      ko: 디플로이먼트는 파이널라이저도 유예 기간도 없어 즉시 삭제되었습니다. 기본적으로 소유자가 사라진 오브젝트는 그 뒤에 *가비지 컬렉터*가 삭제합니다.
+      ja: Deploymentにはファイナライザーも猶予期間もないため、すぐに消えました。デフォルトでは、所有者を失ったオブジェクトを*ガベージコレクター*があとから削除します。
   actions:
   - run: kubectl delete deployment web
     cel: key("/registry/deployments/default/web") == null && size(keys("/registry/pods/default/web-")) == 0
@@ -320,6 +285,7 @@ also:
 - step: 2
   moves: [sed -i /finalizers/d report.yaml && kubectl apply -f report.yaml && kubectl apply -f report.yaml]
 refused:
+- {step: 2, goal: 1, moves: [kubectl apply -f report.yaml]}
 # Another DELETE changes nothing, even with --force.
 - step: 2
   goal: 1

@@ -9,6 +9,8 @@ variables:
 - {name: stuck, kind: choice, default: orders, choices: [orders, refunds, invoices]}
 - {name: app, kind: choice, default: exporter, choices: [exporter, mailer, indexer]}
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   pods: keys("/registry/pods/default/<<app>>-")
   owners: keys("/registry/deployments/default/<<app>>") + keys("/registry/replicasets/default/<<app>>-")
   marked: key("/registry/configmaps/default/<<stuck>>")
@@ -37,7 +39,6 @@ setup:
 commands:
 - kubectl get KIND NAME -o yaml
 - kubectl delete KIND NAME --wait=false
-- kubectl edit KIND NAME
 - kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
@@ -84,6 +85,19 @@ steps:
       en: etcdctl deleted a key directly, which bypasses the deletion in kube-apiserver.
       ko: etcdctl로 키를 직접 삭제해서 kube-apiserver의 삭제 절차를 건너뛰었습니다.
       ja: etcdctlでキーを直接削除したため、kube-apiserverの削除手順を通っていません。
+  advice:
+  - when: >-
+      (running_commands + <<last>>).exists(c, c.line.matches("delete .*<<stuck>>") && <<marked>> != null
+      || c.line.matches("delete .*pods?[ /]") && <<owners>> == [] && <<pods>> != [])
+    text:
+      en: Deleting again does not remove a finalizer, even with `--force`. If kubectl is waiting, press Ctrl-C. Then patch the object.
+      ko: 다시 삭제하거나 `--force` 플래그를 붙여도 파이널라이저는 없어지지 않습니다. kubectl이 기다리고 있다면 Ctrl-C를 누른 뒤 오브젝트를 패치하세요.
+      ja: もう一度削除しても、`--force`を付けても、ファイナライザーは外れません。kubectlが待っている場合はCtrl-Cを押し、オブジェクトにパッチを当ててください。
+  - when: (running_commands + commands).exists(c, c.line.matches("delete .*pods?[ /]")) && <<owners>> != []
+    text:
+      en: The ReplicaSet replaces a deleted Pod. Delete the Deployment first. If kubectl is waiting, press Ctrl-C.
+      ko: 파드를 삭제하면 레플리카셋이 새로 만듭니다. 디플로이먼트부터 삭제하세요. kubectl이 기다리고 있다면 Ctrl-C를 누르세요.
+      ja: Podを削除しても、ReplicaSetが作り直します。先にDeploymentを削除してください。kubectlが待っている場合は、Ctrl-Cを押します。
   hints:
   - en: An object that was deleted but is still there has a `deletionTimestamp`. Its `metadata` also says what it is waiting for.
     ko: 삭제했는데도 남아 있는 오브젝트에는 `deletionTimestamp` 필드가 있습니다. 무엇을 기다리는지도 `metadata`에 적혀 있습니다.
@@ -115,6 +129,8 @@ also:
   - kubectl get pods -o json | jq 'del(.items[].metadata.finalizers)' | kubectl replace -f -
   - kubectl delete deployment <<app>> --cascade=foreground
 refused:
+# A second DELETE waits for the finalizer.
+- {goal: 1, moves: [{terminal: 1, line: kubectl delete configmap <<stuck>>, wait: false}]}
 # --force ends the grace period, but does not remove a finalizer.
 - {goal: 3, moves: [*finish, *delete, kubectl delete pods --all --force --grace-period=0 --wait=false]}
 # The ReplicaSet replaces a Pod that is deleted on its own.
@@ -135,4 +151,4 @@ recap:
   commands:
   - kubectl delete KIND NAME --wait=false
   - kubectl get KIND NAME -o jsonpath='{.metadata.finalizers}'
-  - kubectl edit KIND NAME
+  - kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'

@@ -1,13 +1,16 @@
 format: 1
 id: custom-resource
-title: {en: How custom resources are stored, ko: 사용자 정의 리소스의 저장 방식, ja: カスタムリソースの保存方法}
+title: {en: Custom resources, ko: 사용자 정의 리소스, ja: カスタムリソース}
 track: versions
+builds_on: [registry-keys, bytes]
 minutes: 6
 question:
   en: Is an object of your own kind stored like a built-in one?
   ko: 직접 정의한 종류의 오브젝트도 내장 오브젝트와 똑같이 저장될까요?
   ja: 自分で定義した種類のオブジェクトも、組み込みのものと同じように保存されるでしょうか。
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   crd: '"/registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com"'
   cron: '"/registry/example.com/crontabs/default/my-cron"'
 world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
@@ -52,21 +55,6 @@ steps:
   actions:
   - run: kubectl apply -f crd.yaml
     cel: key(<<crd>>) != null
-  - find: {key: /registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com}
-    text:
-      en: Select the key that holds the definition
-      ko: 정의가 저장된 키를 선택하세요
-      ja: 定義が保存されたキーを選択してください
-    hints:
-    - en: Search the keys for `crontabs`.
-      ko: 키 검색란에 `crontabs` 문자열을 입력하세요.
-      ja: キーを`crontabs`で検索してください。
-    wrong:
-    - find: {key: /registry/apiregistration.k8s.io/apiservices/*}
-      why:
-        en: That is an APIService. It registers one version of an API group, and describes no kind.
-        ko: APIService입니다. API 그룹의 버전 하나를 등록할 뿐, 종류를 기술하지는 않습니다.
-        ja: それはAPIServiceです。APIグループのバージョンを1つ登録するだけで、種類は記述しません。
   keep:
   - &crd
     text:
@@ -78,6 +66,7 @@ steps:
       en: The definition has been deleted, and every CronTab with it.
       ko: 정의가 삭제되어 모든 CronTab도 함께 없어졌습니다.
       ja: 定義が削除され、すべてのCronTabも一緒になくなりました。
+  evidence: {key: /registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com}
   after:
     en: The definition is itself an object in etcd. kube-apiserver watches these keys, and serves the new kind without a restart.
     ko: 정의도 etcd에 저장되는 오브젝트입니다. kube-apiserver는 이 키들을 워치하다가 재시작 없이 새 종류를 제공합니다.
@@ -90,7 +79,7 @@ steps:
   stage: {view: keys, open: ~/my-cron.yaml}
   predict:
     question:
-      en: Which of them is in its key?
+      en: Which of the two becomes part of its key?
       ko: 둘 중 무엇이 키에 들어갈까요?
       ja: キーに入るのはどちらでしょうか。
     options:
@@ -99,14 +88,14 @@ steps:
     - {en: Both, ko: 둘 다, ja: 両方}
     right: 2
     why:
-      en: Two groups may both define `crontabs`, so the key needs the group. An object keeps one key, in whichever version you request it.
+      en: Two groups may both define `crontabs`, so the key needs the group. All versions of an object share one key.
       ko: 여러 그룹이 같은 `crontabs` 이름을 쓸 수 있어 키에 그룹이 필요합니다. 어느 버전으로 요청하든 오브젝트의 키는 하나입니다.
       ja: 複数のグループが`crontabs`を定義できるため、キーにはグループが必要です。どのバージョンでリクエストしても、キーは1つです。
   actions:
   - run: kubectl apply -f my-cron.yaml
     cel: key(<<cron>>) != null
   - find: {key: /registry/example.com/crontabs/default/my-cron}
-    text: {en: Select its key, ko: 그 키를 선택하세요, ja: そのキーを選択してください}
+    text: {en: "Find its key, and select it", ko: 키를 찾아 선택하세요, ja: そのキーを探して選択してください}
     hints:
     - en: Search the keys for `my-cron`.
       ko: 키 검색란에 `my-cron` 문자열을 입력하세요.
@@ -171,12 +160,12 @@ steps:
     en: By default, a custom resource is stored as plain JSON, with every field name spelled out. Its version is part of the value.
     ko: 사용자 정의 리소스는 기본적으로 필드 이름을 모두 적은 일반 JSON으로 저장됩니다. 버전은 값에 들어 있습니다.
     ja: カスタムリソースは、デフォルトではフィールド名をすべて書いた通常のJSONで保存されます。バージョンは値の一部です。
-- title: {en: Does anything run?, ko: 무언가 실행될까요?, ja: 何かが動くのか}
+- title: {en: "What do its fields do?", ko: "필드는 어떤 역할을 할까요?", ja: フィールドの働き}
   text:
     en: Like a Deployment, a CronTab has an `image` and `replicas`.
     ko: CronTab에도 디플로이먼트처럼 `image`, `replicas` 필드가 있습니다.
     ja: CronTabにも、Deploymentと同じく`image`と`replicas`があります。
-  stage: {view: changes, open: ~/my-cron.yaml}
+  stage: {view: changes, open: ~/my-cron.yaml, line: 7}
   predict:
     question:
       en: You set `replicas` to 3 in `my-cron`. How many Pods does that create?
@@ -193,20 +182,21 @@ steps:
       ja: 定義が追加するのは、APIと保存場所だけです。CronTabをWatchして処理するコントローラーを動かすまで、フィールドに意味はありません。
   actions:
   - goal: object("crontabs.example.com", "default", "my-cron").spec.replicas == 3
-    text: {en: Store `my-cron` with three replicas, ko: "`my-cron`의 레플리카를 3개로 바꿔 저장하세요", ja: "`my-cron`のレプリカを3個にして保存してください"}
-    unmet:
-      en: The stored `spec.replicas` is not 3 yet.
-      ko: 저장된 `spec.replicas` 값이 아직 3이 아닙니다.
-      ja: 保存された`spec.replicas`は、まだ3ではありません。
+    text: {en: "In the editor, set `replicas` to 3, and press Apply", ko: 편집기에서 `replicas` 값을 3으로 바꾸고 ‘적용’을 누르세요, ja: エディターで`replicas`を3にして、「適用」を押してください}
     hints:
-    - en: Change `my-cron.yaml` in the editor, and apply it. `kubectl scale` does not work for this kind.
-      ko: 편집기에서 `my-cron.yaml` 파일을 고쳐 적용하세요. 이 종류에는 `kubectl scale` 명령을 쓸 수 없습니다.
-      ja: エディターで`my-cron.yaml`を書き換えて適用してください。この種類には`kubectl scale`は使えません。
     - en: "Change the last line to `replicas: 3`."
       ko: "마지막 줄을 이렇게 바꾸세요: `replicas: 3`"
       ja: "最後の行を`replicas: 3`にしてください。"
-    solution: ["sed -i 's/: 1/: 3/' my-cron.yaml && kubectl apply -f my-cron.yaml"]
+    solution:
+    - {file: ~/my-cron.yaml, text: "apiVersion: example.com/v1\nkind: CronTab\nmetadata:\n  name: my-cron\nspec:\n  image: busybox\n  replicas: 3\n"}
+    - kubectl apply -f my-cron.yaml
   keep: [*crd, *cron]
+  advice:
+  - when: <<last>>.exists(c, c.line.contains("kubectl scale"))
+    text:
+      en: This definition does not support `kubectl scale`. Edit the file instead.
+      ko: 이 정의는 `kubectl scale` 명령을 지원하지 않습니다. 파일을 고치세요.
+      ja: この定義は`kubectl scale`に対応していません。ファイルを編集してください。
   claims: ['objects("pods", "") == []']
   evidence: {view: changes, part: totals}
 also:

@@ -10,6 +10,8 @@ variables:
 - {name: version, kind: choice, default: v1beta1, choices: [v1beta1, v2, v1alpha1]}
 - {name: worker, kind: name, default: linux}
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   crd: object("customresourcedefinitions.apiextensions.k8s.io", "", "workers.<<group>>")
   key: '"/registry/<<group>>/workers/builds/<<worker>>"'
 world: {members: 1, nodes: 0, controllers: false}
@@ -54,13 +56,13 @@ commands:
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: The cluster does not know the kind in `worker.yaml`. Define it with the plural `workers`, and store that object as it is. `crd.yaml` still defines CronTab; use it as a starting point.
-    ko: 클러스터는 `worker.yaml` 파일의 종류를 모릅니다. 복수형 이름을 `workers` 값으로 지정해 이 종류를 정의하고, 오브젝트를 그대로 저장하세요. CronTab을 정의한 `crd.yaml` 파일을 고쳐 써도 됩니다.
-    ja: クラスターは、`worker.yaml`の種類を知りません。複数形を`workers`としてこの種類を定義し、オブジェクトをそのまま保存してください。CronTabを定義した`crd.yaml`をひな形に使えます。
+    en: The cluster does not know the kind Worker. Define it, with the plural `workers`, by editing `crd.yaml`. Then apply `worker.yaml` unchanged.
+    ko: 클러스터는 Worker라는 종류를 모릅니다. `crd.yaml` 파일을 고쳐 이 종류를 정의하세요. 복수형 이름은 `workers`입니다. 그런 다음 `worker.yaml` 파일을 그대로 적용하세요.
+    ja: クラスターは、Workerという種類を知りません。`crd.yaml`を書き換え、複数形を`workers`として定義してください。その後、`worker.yaml`をそのまま適用します。
   stage: {view: keys, open: ~/worker.yaml}
   goals:
   - text:
-      en: The kind is defined as `worker.yaml` needs it
+      en: A definition matches `worker.yaml`
       ko: "`worker.yaml` 파일에 맞는 종류가 정의됨"
       ja: "`worker.yaml`に合う種類が定義されている"
     cel: <<crd>> != null && <<crd>>.spec.names.kind == "Worker" && <<crd>>.spec.scope == "Namespaced" && <<crd>>.spec.versions.exists(v, v.name == "<<version>>" && v.served)
@@ -68,6 +70,7 @@ steps:
       en: '{string(<<crd>> == null ? "no definition of workers in that group" : <<crd>>.spec.names.kind + ", " + <<crd>>.spec.scope + ", " + <<crd>>.spec.versions.filter(v, v.served).map(v, v.name).join(", "))}'
       ko: '{string(<<crd>> == null ? "해당 그룹에 workers 정의 없음" : <<crd>>.spec.names.kind + ", " + <<crd>>.spec.scope + ", " + <<crd>>.spec.versions.filter(v, v.served).map(v, v.name).join(", "))}'
       ja: '{string(<<crd>> == null ? "そのグループにworkersの定義なし" : <<crd>>.spec.names.kind + ", " + <<crd>>.spec.scope + ", " + <<crd>>.spec.versions.filter(v, v.served).map(v, v.name).join(", "))}'
+    show: {view: keys, open: ~/crd.yaml, line: 6}
   - text:
       en: The Worker is stored, with both of its fields
       ko: Worker 오브젝트가 두 필드와 함께 저장됨
@@ -108,13 +111,31 @@ steps:
       en: "`builds` is being deleted, and accepts no new object."
       ko: "`builds` 네임스페이스가 삭제 대상이 되어 새 오브젝트를 만들 수 없습니다."
       ja: "`builds`が削除対象になり、新しいオブジェクトを作成できません。"
+  advice:
+  - when: >-
+      <<crd>> != null && !(<<crd>>.spec.names.kind == "Worker" && <<crd>>.spec.scope == "Namespaced"
+      && <<crd>>.spec.versions.exists(v, v.name == "<<version>>" && v.served))
+    text:
+      en: The definition's version, kind or scope does not match the Worker. Run `kubectl delete crd workers.<<group>>` first, and then apply the corrected file.
+      ko: 정의의 버전, 종류 또는 범위가 Worker 오브젝트와 맞지 않습니다. 먼저 `kubectl delete crd workers.<<group>>` 명령을 실행한 뒤, 고친 파일을 적용하세요.
+      ja: 定義のバージョン、種類、スコープのいずれかが、Workerと合っていません。先に`kubectl delete crd workers.<<group>>`を実行してから、修正したファイルを適用してください。
+  - when: <<last>>.exists(c, c.output.contains("must be spec.names.plural"))
+    text:
+      en: "`metadata.name` must be the plural, a dot and the group. Make all three agree."
+      ko: "`metadata.name` 값은 복수형 이름과 그룹을 점으로 이은 것이어야 합니다. 세 값을 서로 맞추세요."
+      ja: "`metadata.name`は、複数形とグループをドットでつないだ名前にします。この3か所をそろえてください。"
+  - when: <<crd>> == null && <<last>>.exists(c, c.output.contains("no matches for kind"))
+    text:
+      en: No definition matches yet. Put the Worker's group, version and kind into `crd.yaml`, and apply that first.
+      ko: 아직 맞는 정의가 없습니다. Worker 오브젝트의 그룹, 버전, 종류를 `crd.yaml` 파일에 적고 먼저 적용하세요.
+      ja: 一致する定義がまだありません。Workerのグループ、バージョン、種類を`crd.yaml`に書き、先に適用してください。
   hints:
   - en: The definition must match the object. Its `apiVersion` has the group and the version.
     ko: 정의는 오브젝트와 맞아야 합니다. 그룹과 버전은 오브젝트의 `apiVersion` 필드에 있습니다.
     ja: 定義はオブジェクトと一致する必要があります。グループとバージョンは、オブジェクトの`apiVersion`にあります。
-  - en: In `crd.yaml`, change `metadata.name`, `group`, `names` and the version's `name`. Apply it, and then `worker.yaml`. To start over, use `kubectl delete crd NAME`.
-    ko: "`crd.yaml` 파일에서 `metadata.name`, `group`, `names` 필드와 버전의 `name` 필드를 고쳐 적용한 뒤 `worker.yaml` 파일을 적용하세요. 잘못 만든 정의는 `kubectl delete crd NAME` 명령으로 삭제합니다."
-    ja: "`crd.yaml`の`metadata.name`、`group`、`names`とバージョンの`name`を書き換えて適用し、次に`worker.yaml`を適用します。誤った定義は`kubectl delete crd NAME`で削除できます。"
+  - en: In `crd.yaml`, change `metadata.name`, `group`, `names` and the version's `name`. Apply it, and then `worker.yaml`.
+    ko: "`crd.yaml` 파일에서 `metadata.name`, `group`, `names` 필드와 버전의 `name` 필드를 고쳐 적용한 뒤 `worker.yaml` 파일을 적용하세요."
+    ja: "`crd.yaml`の`metadata.name`、`group`、`names`とバージョンの`name`を書き換えて適用し、次に`worker.yaml`を適用します。"
   - en: Name the definition `workers.<<group>>`. Once the Worker is stored, `etcdctl get --keys-only --prefix /registry/ | grep workers` lists its key.
     ko: 정의의 이름은 `workers.<<group>>`입니다. Worker 오브젝트를 저장한 뒤 `etcdctl get --keys-only --prefix /registry/ | grep workers` 명령으로 키를 찾으세요.
     ja: 定義の名前は`workers.<<group>>`です。Workerを保存した後、`etcdctl get --keys-only --prefix /registry/ | grep workers`でキーを確認できます。
@@ -144,11 +165,26 @@ also:
   - kubectl create -f worker.yaml
 # A wrong definition can be deleted.
 - moves:
+  - sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g' crd.yaml | kubectl apply -f -
+  - *define
+  - kubectl delete crd workers.<<group>>
+  - *define
+  - kubectl apply -f worker.yaml
+- moves:
   - "sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g; s/name: v1$/name: <<version>>/; s/Namespaced/Cluster/' crd.yaml | kubectl apply -f -"
   - kubectl delete crd workers.<<group>>
   - *define
   - kubectl apply -f worker.yaml
 refused:
+# The version stays `v1`, and cannot be corrected by applying again.
+- goal: 1
+  moves:
+  - sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g' crd.yaml | kubectl apply -f -
+  - *define
+# The name of the definition is not changed.
+- goal: 1
+  moves: ["sed '5,$s/example.com/<<group>>/; s/CronTab/Worker/; 5,$s/crontab/worker/g' crd.yaml | kubectl apply -f -"]
+- {goal: 1, moves: [kubectl apply -f worker.yaml]}
 # The object is changed to fit the old definition.
 - goal: 1
   moves:

@@ -1,16 +1,16 @@
 format: 1
 id: formats
-title:
-  en: Protobuf, JSON and CBOR
-  ko: protobuf, JSON, CBOR 형식
-  ja: protobuf、JSON、CBOR
+title: {en: Storage formats, ko: 저장 형식, ja: 保存形式}
 track: versions
+builds_on: [custom-resource]
 minutes: 7
 question:
   en: If you send an object as JSON, is it stored as JSON?
   ko: 오브젝트를 JSON으로 보내면 JSON으로 저장될까요?
   ja: オブジェクトをJSONで送ると、JSONで保存されるでしょうか。
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   hello: '"/registry/configmaps/default/hello"'
   bear: '"/registry/example.com/toys/default/bear"'
   # The last of these flags counts.
@@ -55,9 +55,9 @@ setup:
 - kubectl create -f toys.yaml
 steps:
 - title:
-    en: Who chooses the format?
-    ko: 형식은 누가 정할까요?
-    ja: 形式を決めるもの
+    en: What becomes of the JSON?
+    ko: 보낸 JSON은 어떻게 될까요?
+    ja: 送ったJSONの行方
   text:
     en: kubectl sends the ConfigMap in `hello.json` to kube-apiserver as JSON.
     ko: kubectl은 `hello.json` 파일의 컨피그맵을 kube-apiserver에 JSON으로 보냅니다.
@@ -86,26 +86,6 @@ steps:
   actions:
   - run: kubectl create -f hello.json
     cel: key(<<hello>>) != null
-  - find: {phase: encode}
-    text:
-      en: Select the phase that turns the object into bytes
-      ko: 오브젝트를 바이트로 바꾸는 단계를 선택하세요
-      ja: オブジェクトをバイト列に変えるフェーズを選択してください
-    hints:
-    - en: It comes after the key is chosen.
-      ko: 키를 정한 다음의 단계입니다.
-      ja: キーが決まったあとのフェーズです。
-    wrong:
-    - find: {phase: request}
-      why:
-        en: Here kube-apiserver receives the JSON that kubectl sent. Those are not the bytes that it stores.
-        ko: kubectl이 보낸 JSON을 받는 단계입니다. 이 바이트가 그대로 저장되지는 않습니다.
-        ja: kubectlが送ったJSONを受け取るフェーズです。このバイト列がそのまま保存されるわけではありません。
-    - find: {phase: store}
-      why:
-        en: etcd stores the bytes that it is given. They were made earlier.
-        ko: etcd는 받은 바이트를 그대로 저장합니다. 바이트는 그 전에 만들어집니다.
-        ja: etcdは、受け取ったバイト列をそのまま保存します。バイト列はその前に作られています。
   keep:
   - &first
     text:
@@ -118,15 +98,16 @@ steps:
       ko: "`hello` 컨피그맵이 삭제되었거나 기본값이 아닌 형식으로 저장되었습니다."
       ja: "`hello`が削除されたか、デフォルト以外の形式で書き込まれました。"
   claims: ['key(<<hello>>).form == "protobuf"']
+  evidence: {phase: encode}
 - title:
     en: What if the format changes?
     ko: 형식을 바꾸면 어떻게 될까요?
     ja: 形式を変更すると
   text:
-    en: The flag `--storage-media-type` sets the format. The flags of kube-apiserver are in its manifest, which is open in the editor. Saving that file restarts it.
+    en: The flag `--storage-media-type` sets the format. The editor shows the manifest with the flags of kube-apiserver, which restarts when you save it.
     ko: 저장 형식은 `--storage-media-type` 플래그로 정합니다. kube-apiserver의 플래그는 편집기에 열린 매니페스트에 있으며, 이 파일을 저장하면 kube-apiserver가 재시작됩니다.
     ja: 保存形式はフラグ`--storage-media-type`で決まります。kube-apiserverのフラグは、エディターで開いているマニフェストにあります。このファイルを保存すると、kube-apiserverは再起動します。
-  stage: {view: overview, open: /etc/kubernetes/manifests/kube-apiserver.yaml}
+  stage: {view: overview, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 11}
   predict:
     question:
       en: You switch to JSON. What happens to `hello`?
@@ -150,13 +131,9 @@ steps:
   actions:
   - goal: size(<<flags>>) > 0 && <<flags>>[size(<<flags>>) - 1].contains("application/json") && <<starts>> > 1 && apiservers[0].ready
     text:
-      en: Add the flag `--storage-media-type=application/json`, and save the file
-      ko: "`--storage-media-type=application/json` 플래그를 추가하고 파일을 저장하세요"
-      ja: フラグ`--storage-media-type=application/json`を追加し、ファイルを保存してください
-    unmet:
-      en: After you save, wait for kube-apiserver to restart. If it does not, check the spelling and the indentation.
-      ko: 저장한 뒤 kube-apiserver가 재시작할 때까지 기다리세요. 시작되지 않으면 철자와 들여쓰기를 확인하세요.
-      ja: 保存したら、kube-apiserverの再起動を待ってください。起動しない場合は、つづりとインデントを確認してください。
+      en: Add the flag `--storage-media-type=application/json`, and press Save
+      ko: "`--storage-media-type=application/json` 플래그를 추가하고 ‘저장’을 누르세요"
+      ja: フラグ`--storage-media-type=application/json`を追加し、「保存」を押してください
     hints:
     - en: Add a line below `- kube-apiserver`. Indent it like the other flags, and start it with a dash and a space.
       ko: "`- kube-apiserver` 아래에 줄을 추가하세요. 다른 플래그와 똑같이 들여 쓰고, 하이픈과 공백으로 시작합니다."
@@ -165,26 +142,6 @@ steps:
     - sed -i '/storage-media-type/d; s|- kube-apiserver$|&\n    - --storage-media-type=application/json|' /etc/kubernetes/manifests/kube-apiserver.yaml && sleep 3
   - run: kubectl get configmap hello
     cel: new_requests.exists(r, r.verb == "GET" && r.resource == "configmaps" && r.name == "hello" && r.code == 200)
-  - find: {phase: decode}
-    text:
-      en: Select the phase that has to know the stored format
-      ko: 저장된 형식을 알아야 하는 단계를 선택하세요
-      ja: 保存された形式を知る必要があるフェーズを選択してください
-    hints:
-    - en: It turns the bytes back into an object.
-      ko: 바이트를 다시 오브젝트로 바꾸는 단계입니다.
-      ja: バイト列をオブジェクトに戻すフェーズです。
-    wrong:
-    - find: {phase: range}
-      why:
-        en: etcd returns the bytes without interpreting them.
-        ko: etcd는 바이트를 해석하지 않고 그대로 반환합니다.
-        ja: etcdは、バイト列を解釈せずに返します。
-    - find: {phase: respond}
-      why:
-        en: The response has the format that the client requested, whatever was stored.
-        ko: 응답은 저장 형식과 상관없이 클라이언트가 요청한 형식입니다.
-        ja: 応答は、保存形式に関係なく、クライアントがリクエストした形式です。
   keep:
   - *first
   - text:
@@ -196,7 +153,16 @@ steps:
       en: The manifest is gone, and kube-apiserver cannot run without it.
       ko: 매니페스트가 없어져 kube-apiserver를 실행할 수 없습니다.
       ja: マニフェストがなくなり、kube-apiserverを実行できません。
+  advice:
+  - when: >-
+      [file("/etc/kubernetes/manifests/kube-apiserver.yaml").text].exists(t, t.matches("media|json")
+      && !t.matches("\n    - .?--storage-media-type=application/json.? *\n"))
+    text:
+      en: The new line must be `- --storage-media-type=application/json`, indented like the other flags. Correct it, and save again.
+      ko: 새 줄은 `- --storage-media-type=application/json` 형태로, 다른 플래그와 똑같이 들여 써야 합니다. 고친 뒤 다시 저장하세요.
+      ja: 追加する行は`- --storage-media-type=application/json`で、インデントはほかのフラグと同じです。修正して、もう一度保存してください。
   claims: ['key(<<hello>>).form == "protobuf" && readable(<<hello>>)']
+  evidence: {phase: decode}
 - title:
     en: How is a value converted?
     ko: 값은 어떻게 변환할까요?
@@ -211,13 +177,9 @@ steps:
   actions:
   - goal: key(<<hello>>).form == "json" && readable(<<hello>>)
     text:
-      en: Get `hello` stored as JSON, without deleting it
+      en: Convert the stored `hello` to JSON, without deleting it
       ko: "`hello` 컨피그맵을 삭제하지 말고 JSON으로 저장되게 하세요"
       ja: "`hello`を削除せずに、JSONで保存されるようにしてください"
-    unmet:
-      en: A read converts nothing. It takes a write, while the flag is set.
-      ko: 읽기만 해서는 변환되지 않습니다. 플래그가 설정된 상태에서 써야 합니다.
-      ja: 読み込むだけでは変換されません。フラグを設定した状態での書き込みが必要です。
     hints:
     - en: Any update encodes the whole object again.
       ko: 어떤 업데이트든 오브젝트 전체를 다시 인코딩합니다.
@@ -229,9 +191,9 @@ steps:
     - kubectl get configmap hello -o json | kubectl replace -f -
   - find: {bytes: {from: 0, to: 0}}
     text:
-      en: Select the row that tells a reader that this is JSON, and then its bytes in the panel
-      ko: JSON임을 알려 주는 행을 선택한 뒤, 패널에서 그 바이트를 선택하세요
-      ja: JSONであることを示す行を選択し、パネルでそのバイト列を選択してください
+      en: Which byte marks the value as JSON? Select its row, and then the byte in the panel
+      ko: 어느 바이트가 JSON임을 나타낼까요? 그 행을 선택한 뒤 패널에서 바이트를 선택하세요
+      ja: JSONであることを示すのは、どのバイトでしょうか。その行を選択し、パネルでバイトを選択してください
     hints:
     - en: Look where protobuf had `k8s`.
       ko: protobuf에서 `k8s` 글자가 있던 자리를 보세요.
@@ -239,7 +201,7 @@ steps:
     wrong:
     - find: {bytes: {from: 1, to: "{key(<<hello>>).size - 1}"}}
       why:
-        en: A reader has to know the format before it gets this far.
+        en: kube-apiserver must know the format before it reads this far.
         ko: 여기까지 읽기 전에 이미 형식을 알아야 합니다.
         ja: ここまで読む前に、形式が分かっている必要があります。
   keep:
@@ -261,6 +223,12 @@ steps:
       en: "`hello` is no longer stored as JSON."
       ko: "`hello` 컨피그맵이 더 이상 JSON으로 저장되어 있지 않습니다."
       ja: "`hello`は、もうJSONで保存されていません。"
+  advice:
+  - when: key(<<hello>>).form != "json" && <<last>>.exists(c, c.line.contains("kubectl get") && c.status == 0)
+    text:
+      en: A read converts nothing. Write the object again.
+      ko: 읽기만 해서는 변환되지 않습니다. 오브젝트를 다시 쓰세요.
+      ja: 読み込むだけでは変換されません。オブジェクトを書き込み直してください。
   claims: ['was.hello.form == "protobuf" && key(<<hello>>).form == "json"']
   after:
     en: "JSON starts with an opening brace, and protobuf with `k8s`. `hello` had {was.hello.size} bytes as protobuf, and has {key(<<hello>>).size} now: JSON spells out every field name."
@@ -289,9 +257,9 @@ steps:
       ja: protobufと同じく番号
     right: 1
     why:
-      en: The name `color` comes before its value. Unlike protobuf, CBOR needs no compiled schema, which custom resources lack.
-      ko: 값 앞에 필드 이름 `color` 자체가 저장됩니다. 그래서 protobuf와 달리 컴파일된 스키마가 필요 없습니다. 사용자 정의 리소스에는 그런 스키마가 없습니다.
-      ja: 値の前に`color`という名前が入っています。そのため、protobufと違ってコンパイル済みのスキーマが不要です。カスタムリソースには、そのスキーマがありません。
+      en: The name `color` comes before its value. So CBOR works without field numbers, which custom resources lack.
+      ko: 값 앞에 필드 이름 `color` 자체가 저장됩니다. 그래서 필드 번호가 없는 사용자 정의 리소스에도 쓸 수 있습니다.
+      ja: 値の前に`color`という名前が入っています。そのため、フィールド番号のないカスタムリソースにも使えます。
   actions:
   - run: kubectl create -f bear.yaml
     cel: key(<<bear>>).form == "cbor"
@@ -328,6 +296,10 @@ also:
 - step: 3
   moves: [kubectl label configmap hello app=web]
 refused:
+# The flag lacks the dash of a list item.
+- step: 2
+  goal: 1
+  moves: ['sed -i ''s|- kube-apiserver$|&\n    --storage-media-type=application/json|'' /etc/kubernetes/manifests/kube-apiserver.yaml']
 # A read converts nothing.
 - step: 3
   goal: 1

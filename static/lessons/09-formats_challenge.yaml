@@ -32,10 +32,10 @@ commands:
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: Someone switched kube-apiserver to JSON for debugging, and left it so. Since then, one ConfigMap in the namespace `<<ns>>` has been written. Find it, and then go back to protobuf.
+    en: Someone switched kube-apiserver to JSON for debugging, and forgot it. Since then, one ConfigMap in the namespace `<<ns>>` has been written. Find it, and then go back to protobuf.
     ko: 누군가 디버깅을 위해 kube-apiserver의 저장 형식을 JSON으로 바꾼 채 두었습니다. 그 뒤 `<<ns>>` 네임스페이스의 컨피그맵 하나에 쓰기가 있었습니다. 그 컨피그맵을 찾은 다음 protobuf로 되돌리세요.
     ja: 誰かがデバッグのためにkube-apiserverの保存形式をJSONに変え、そのままにしました。その後、名前空間`<<ns>>`のConfigMapが1個書き込まれています。それを見つけてから、protobufに戻してください。
-  stage: {view: keys, open: /etc/kubernetes/manifests/kube-apiserver.yaml}
+  stage: {view: keys, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 11}
   remember:
     maps: objects("configmaps", "<<ns>>")
     starts: <<starts>>
@@ -60,7 +60,7 @@ steps:
       en: '{string(!apiservers[0].ready ? "it is not ready" : <<flags>> == [] ? "the default format" : <<flags>>[size(<<flags>>) - 1].trim().replace("- --", "--"))}'
       ko: '{string(!apiservers[0].ready ? "준비되지 않음" : <<flags>> == [] ? "기본 형식" : <<flags>>[size(<<flags>>) - 1].trim().replace("- --", "--"))}'
       ja: '{string(!apiservers[0].ready ? "準備未完了" : <<flags>> == [] ? "デフォルトの形式" : <<flags>>[size(<<flags>>) - 1].trim().replace("- --", "--"))}'
-    show: {view: keys, open: /etc/kubernetes/manifests/kube-apiserver.yaml}
+    show: {view: keys, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 11}
   - text:
       en: Every ConfigMap in `<<ns>>` is stored as protobuf
       ko: "`<<ns>>` 네임스페이스의 모든 컨피그맵이 protobuf로 저장됨"
@@ -89,6 +89,12 @@ steps:
       en: The manifest is gone, and kube-apiserver cannot run without it.
       ko: 매니페스트가 없어져 kube-apiserver를 실행할 수 없습니다.
       ja: マニフェストがなくなり、kube-apiserverを実行できません。
+  advice:
+  - when: requests.exists(r, r.resource == "configmaps" && r.verb in ["PUT", "PATCH"] && r.code == 200) && <<left>> != []
+    text:
+      en: Some values are still JSON. Remove the flag, wait for the restart, and only then write them again.
+      ko: 아직 JSON인 값이 있습니다. 플래그를 지우고 재시작이 끝난 뒤에 다시 써야 합니다.
+      ja: JSONのままの値があります。フラグを削除し、再起動が終わってから書き込み直してください。
   hints:
   - en: The first bytes of a value show its format. The flag affects only later writes.
     ko: 형식은 값의 맨 앞 바이트로 알 수 있습니다. 플래그는 이후의 쓰기에만 적용됩니다.
@@ -120,6 +126,8 @@ also:
 # A rewrite that came too early can be repeated.
 - moves: [*rewrite, *default, *rewrite]
 refused:
+# kubectl prints every ConfigMap as JSON.
+- {goal: 1, moves: [{enter: banners, goal: 1}]}
 # The flag converts nothing that is already stored.
 - {goal: 3, moves: [*default]}
 # In this order, every ConfigMap ends up as JSON.

@@ -1,10 +1,8 @@
 format: 1
 id: storage-versions
-title:
-  en: Storage versions and migration
-  ko: 스토리지 버전과 마이그레이션
-  ja: ストレージバージョンと移行
+title: {en: Storage versions, ko: 스토리지 버전, ja: ストレージバージョン}
 track: versions
+builds_on: [custom-resource]
 minutes: 7
 question:
   en: Can you remove an API version as soon as no client uses it?
@@ -83,13 +81,13 @@ steps:
     ko: 어느 버전이 저장될까요?
     ja: 保存されるバージョン
   text:
-    en: kube-apiserver serves autoscalers as both `autoscaling/v1` and `v2`. `hpa.yaml` uses `v1`, and aims for 60% CPU.
-    ko: kube-apiserver는 오토스케일러를 `autoscaling/v1`, `v2` 두 버전으로 제공합니다. `hpa.yaml` 파일은 `v1` 버전이고, 목표는 CPU 60%입니다.
-    ja: kube-apiserverは、オートスケーラーを`autoscaling/v1`と`v2`の両方で提供します。`hpa.yaml`は`v1`で、目標はCPU 60%です。
+    en: An autoscaler adds Pods under load. Its API has two versions, `autoscaling/v1` and `v2`. `hpa.yaml` uses `v1`, and sets a target of 60% CPU.
+    ko: 오토스케일러는 부하가 늘면 파드를 늘립니다. API 버전은 `autoscaling/v1`, `v2` 두 가지입니다. `hpa.yaml` 파일은 `v1` 버전이고, 목표는 CPU 60%입니다.
+    ja: オートスケーラーは、負荷に応じてPodを増やします。APIには`autoscaling/v1`と`v2`があります。`hpa.yaml`は`v1`で、目標はCPU 60%です。
   stage: {view: bytes, key: /registry/horizontalpodautoscalers/default/web, open: ~/hpa.yaml}
   predict:
     question:
-      en: What does etcd get?
+      en: Which version does etcd store?
       ko: etcd에는 무엇이 저장될까요?
       ja: etcdには何が保存されるでしょうか。
     options:
@@ -104,7 +102,7 @@ steps:
       ja: 両方が、2個のキーに
     right: 2
     why:
-      en: Each resource has one *storage version*. kube-apiserver converts every write to it, and `v2` keeps the target in `metrics`.
+      en: Each resource has one *storage version*, and kube-apiserver converts every write to it. In `v2`, the target is under `metrics`.
       ko: 리소스마다 *스토리지 버전*(storage version)이 하나 있고, kube-apiserver는 모든 쓰기를 그 버전으로 변환합니다. `v2` 버전에서 목표는 `metrics` 필드에 들어갑니다.
       ja: リソースごとに*ストレージバージョン*(storage version)が1つあり、kube-apiserverはすべての書き込みをそれに変換します。`v2`では、目標は`metrics`に入ります。
   actions:
@@ -177,14 +175,14 @@ steps:
     ko: 읽을 때는 값이 클라이언트가 요청한 버전으로 변환됩니다. 그래서 kubectl로는 저장된 버전을 알 수 없습니다.
     ja: 読み込みでは、クライアントがリクエストしたバージョンに値が変換されます。そのため、kubectlでは保存されたバージョンは分かりません。
 - title:
-    en: Can an unused version go?
+    en: Can you remove an unused version?
     ko: 쓰지 않는 버전은 없애도 될까요?
     ja: 使われていないバージョンの削除
   text:
-    en: "A definition marks one version with `storage: true`. For Toy, that mark has moved from `v1alpha1` to `v1`, and the old version is no longer served. `toys-v1.yaml` removes it altogether."
-    ko: "정의에서는 버전 하나에 `storage: true` 표시를 합니다. Toy는 이 표시를 `v1alpha1` 버전에서 `v1` 버전으로 옮겼고, 이전 버전은 이제 제공하지 않습니다. `toys-v1.yaml` 파일은 이전 버전을 아예 제거합니다."
-    ja: "定義では、1つのバージョンに`storage: true`を付けます。Toyではこれを`v1alpha1`から`v1`に移し、古いバージョンはもう提供していません。`toys-v1.yaml`は、それを完全に削除します。"
-  stage: {view: keys, key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com, open: ~/toys-both.yaml}
+    en: "The custom resource Toy has two versions. Its definition has moved `storage: true` to `v1`, and no longer serves `v1alpha1`. `toys-v1.yaml` removes that old version."
+    ko: "사용자 정의 리소스 Toy에는 버전이 2개 있습니다. 정의에서 `storage: true` 표시를 `v1` 버전으로 옮겼고, `v1alpha1` 버전은 이제 제공하지 않습니다. `toys-v1.yaml` 파일은 이 옛 버전을 아예 제거합니다."
+    ja: "カスタムリソースToyには、バージョンが2つあります。定義では`storage: true`を`v1`に移し、`v1alpha1`はもう提供していません。`toys-v1.yaml`は、この古いバージョンを削除します。"
+  stage: {view: keys, key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com, open: ~/toys-both.yaml, line: 13}
   remember: {revision: revision}
   predict:
     question:
@@ -237,7 +235,7 @@ steps:
     ko: 저장된 값 마이그레이션
     ja: 保存された値の移行
   text:
-    en: A write stores an object in the current storage version, even if no field changes. You can write the Toys yourself, or apply `migration.yaml`. Its StorageVersionMigration has a controller write them, within two minutes.
+    en: Any write stores an object in the current storage version, even if no field changes. Write the Toys again yourself, or apply `migration.yaml`. That StorageVersionMigration asks a controller to do it, within two minutes.
     ko: 바뀌는 필드가 없어도, 오브젝트를 다시 쓰면 현재 스토리지 버전으로 저장됩니다. 직접 다시 써도 되고, `migration.yaml` 파일의 StorageVersionMigration을 적용해도 됩니다. 그러면 컨트롤러가 2분 안에 다시 씁니다.
     ja: フィールドに変更がなくても、書き込めばオブジェクトは現在のストレージバージョンで保存されます。自分で書き込み直すことも、`migration.yaml`のStorageVersionMigrationを適用することもできます。後者では、コントローラーが2分以内に書き込み直します。
   stage: {view: keys, key: /registry/example.com/toys/default/bear}
@@ -245,13 +243,9 @@ steps:
   actions:
   - goal: <<old>> == []
     text:
-      en: Get every Toy in the cluster stored as `v1`, without deleting any
+      en: Convert every stored Toy to `v1`, without deleting any
       ko: 아무것도 삭제하지 말고 클러스터의 모든 Toy 오브젝트가 `v1` 버전으로 저장되게 하세요
       ja: 何も削除せずに、クラスター内のすべてのToyが`v1`で保存されるようにしてください
-    unmet:
-      en: Check every namespace.
-      ko: 모든 네임스페이스를 확인하세요.
-      ja: すべての名前空間を確認してください。
     hints:
     - en: "`kubectl get toys -A` lists them all."
       ko: "`kubectl get toys -A` 명령으로 모두 조회할 수 있습니다."
@@ -262,19 +256,25 @@ steps:
     solution:
     - kubectl get toys -A -o json | kubectl replace -f -
   keep: [*toys, *listed]
+  advice:
+  - when: size(<<old>>) == 1 && requests.exists(r, r.resource.startsWith("toys") && r.verb in ["PUT", "PATCH"])
+    text:
+      en: One Toy is left, in another namespace. Use `-A`.
+      ko: 다른 네임스페이스에 Toy 오브젝트가 1개 남았습니다. `-A` 플래그를 쓰세요.
+      ja: 別の名前空間に、Toyが1個残っています。`-A`を付けてください。
   evidence: {key: /registry/example.com/toys/default/bear, revision: '{key("/registry/example.com/toys/default/bear").mod_revision}', field: apiVersion}
   after:
     en: "This is a storage version migration: each object is written again. Only the stored form has to change."
     ko: 이것이 스토리지 버전 마이그레이션입니다. 오브젝트를 하나씩 다시 써서 저장된 형태만 바꾸면 됩니다.
     ja: これがストレージバージョンの移行です。各オブジェクトを書き込み直し、保存された形だけを変えれば済みます。
 - title:
-    en: How does kube-apiserver know?
-    ko: kube-apiserver는 어떻게 알까요?
-    ja: kube-apiserverの判断材料
+    en: When may the old version go?
+    ko: 옛 버전은 언제 제거할 수 있을까요?
+    ja: 古いバージョンを削除できる条件
   text:
-    en: It does not examine the Toys. It trusts a list in the definition. A StorageVersionMigration updates that list; after writing the Toys yourself, you have to.
-    ko: kube-apiserver는 Toy 오브젝트를 조사하지 않고 정의에 있는 목록을 믿습니다. StorageVersionMigration은 이 목록도 갱신하지만, 직접 다시 썼다면 목록도 직접 갱신해야 합니다.
-    ja: kube-apiserverはToyを調べず、定義の中の一覧を信用します。StorageVersionMigrationはこの一覧も更新しますが、自分で書き込み直した場合は一覧も自分で更新します。
+    en: kube-apiserver does not examine the Toys. It trusts the list `storedVersions` in the definition. A StorageVersionMigration updates that list. If you wrote the Toys yourself, update it now.
+    ko: kube-apiserver는 Toy 오브젝트를 조사하지 않고 정의의 `storedVersions` 목록을 믿습니다. StorageVersionMigration은 이 목록도 갱신하지만, 직접 다시 썼다면 목록도 직접 갱신해야 합니다.
+    ja: kube-apiserverはToyを調べず、定義の中の一覧`storedVersions`を信用します。StorageVersionMigrationはこの一覧も更新しますが、自分で書き込み直した場合は一覧も自分で更新します。
   stage: {view: keys, key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com}
   remember: {revision: revision}
   actions:
@@ -286,25 +286,6 @@ steps:
     cel: <<definition>>.status.storedVersions == ["v1"]
   - run: kubectl apply -f toys-v1.yaml
     cel: <<definition>>.spec.versions.all(v, v.name == "v1")
-  - find:
-      key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com
-      revision: '{string(<<edits>>.filter(h, h.text.contains("\"storedVersions\":[\"v1\"]"))[0].mod_revision)}'
-    text:
-      en: In the history, select the revision that made the removal possible
-      ko: 이력에서 버전 제거를 가능하게 한 리비전을 선택하세요
-      ja: 履歴から、バージョンの削除を可能にしたリビジョンを選択してください
-    hints:
-    - en: Its diff changes `storedVersions`.
-      ko: "`storedVersions` 필드가 바뀐 리비전입니다."
-      ja: "`storedVersions`が変わったリビジョンです。"
-    wrong:
-    - find:
-        key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com
-        revision: '{string(<<edits>>.filter(h, !h.text.contains("\"name\":\"v1alpha1\""))[0].mod_revision)}'
-      why:
-        en: That is the removal itself. An earlier write allowed it.
-        ko: 버전을 제거한 리비전입니다. 이를 가능하게 한 쓰기는 그 전에 있습니다.
-        ja: それは削除そのものです。これを可能にした書き込みは、その前にあります。
   keep:
   - *toys
   - text:
@@ -316,11 +297,14 @@ steps:
       en: Compaction has discarded the history of the definition.
       ko: 컴팩션으로 정의의 이력이 없어졌습니다.
       ja: コンパクションで定義の履歴が失われました。
-  evidence: {key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com, revision: "{selected.revision}", part: diff}
+  evidence:
+    key: /registry/apiextensions.k8s.io/customresourcedefinitions/toys.example.com
+    revision: '{string(<<edits>>.filter(h, h.text.contains("\"storedVersions\":[\"v1\"]"))[0].mod_revision)}'
+    part: diff
   after:
-    en: The order matters. Had you shortened this list and removed the version before migrating, the old Toys would be unreadable.
-    ko: 순서가 중요합니다. 마이그레이션 전에 이 목록을 줄이고 버전을 제거했다면 이전 Toy 오브젝트를 읽을 수 없게 되었을 것입니다.
-    ja: 順序が重要です。移行の前にこの一覧を縮めてバージョンを削除すると、古いToyは読み込めなくなります。
+    en: Always migrate first. Otherwise, removing the version makes the old Toys unreadable.
+    ko: 반드시 마이그레이션부터 하세요. 그 전에 버전을 제거하면 이전 Toy 오브젝트를 읽을 수 없게 됩니다.
+    ja: 必ず先に移行してください。その前にバージョンを削除すると、古いToyは読み込めなくなります。
 also:
 - step: 3
   moves: [kubectl annotate toys --all -A migrated=yes]

@@ -9,6 +9,8 @@ variables:
 - {name: old, kind: choice, default: v1beta1, choices: [v1beta1, v1alpha2, v1beta3]}
 - {name: new, kind: choice, default: v2, choices: [v2, v3, v1]}
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   crd: object("customresourcedefinitions.apiextensions.k8s.io", "", "backups.acme.io")
   all: keys("/registry/acme.io/backups/")
   left: keys("/registry/acme.io/backups/").filter(k, !key(k).text.startsWith('{"apiVersion":"acme.io/<<new>>"'))
@@ -59,7 +61,7 @@ steps:
     en: All clients of the custom resource Backup now use `<<new>>`. Remove `<<old>>` from its definition, which is in `backups.yaml`, and lose no Backup.
     ko: 사용자 정의 리소스 Backup의 클라이언트는 이제 모두 `<<new>>` 버전을 사용합니다. Backup 오브젝트를 하나도 잃지 않고 정의에서 `<<old>>` 버전을 제거하세요. 정의는 `backups.yaml` 파일에 있습니다.
     ja: カスタムリソースBackupのクライアントは、すべて`<<new>>`を使うようになりました。Backupを1つも失わずに、定義から`<<old>>`を削除してください。定義は`backups.yaml`にあります。
-  stage: {view: keys, key: /registry/acme.io/backups/default/daily, open: ~/backups.yaml}
+  stage: {view: keys, key: /registry/acme.io/backups/default/daily, open: ~/backups.yaml, line: 12}
   remember:
     backups: <<all>>.map(k, key(k))
   goals:
@@ -102,6 +104,17 @@ steps:
       en: "Deleted or unreadable: {<<lost>>}"
       ko: "삭제되었거나 읽을 수 없는 오브젝트: {<<lost>>}"
       ja: "削除済み、または読み込み不能: {<<lost>>}"
+  advice:
+  - when: <<last>>.exists(c, c.status != 0 && c.line.contains("kubectl") && c.output.contains("status.storedVersions["))
+    text:
+      en: "`storedVersions` still lists `<<old>>`, so keep it in the file for now. First move `storage: true`, migrate the Backups, and shorten that list."
+      ko: "`storedVersions` 목록에 아직 `<<old>>` 버전이 있으므로 파일에도 남겨 두세요. 먼저 `storage: true` 표시를 옮기고, Backup 오브젝트를 마이그레이션한 뒤 목록을 줄여야 합니다."
+      ja: "`storedVersions`にまだ`<<old>>`があるため、ファイルにも残しておきます。先に`storage: true`を移し、Backupを移行してから、この一覧を縮めてください。"
+  - when: <<left>> != [] && requests.exists(r, r.resource.startsWith("backups") && r.verb in ["PUT", "PATCH"])
+    text:
+      en: Some Backups are still `<<old>>`. Once `<<new>>` is the storage version, write them again, in all namespaces.
+      ko: 아직 `<<old>>` 버전인 Backup 오브젝트가 있습니다. `<<new>>` 버전을 스토리지 버전으로 만든 뒤 모든 네임스페이스에서 다시 쓰세요.
+      ja: "`<<old>>`のままのBackupがあります。`<<new>>`をストレージバージョンにしてから、すべての名前空間で書き込み直してください。"
   hints:
   - en: "A write stores an object in the version that has `storage: true`. Check which one that is before you migrate."
     ko: "오브젝트는 `storage: true` 표시가 있는 버전으로 저장됩니다. 마이그레이션 전에 어느 버전인지 확인하세요."
@@ -127,6 +140,8 @@ also:
 # A StorageVersionMigration writes the objects, and shortens the list.
 - moves: [*switch, kubectl apply -f migration.yaml, kubectl wait -f migration.yaml --for=condition=Succeeded --timeout=3m, {sleep: 1s}, *remove]
 refused:
+# The old version is removed first.
+- {goal: 1, moves: ["sed '10,14d; 17s/false/true/' backups.yaml | kubectl apply -f -"]}
 # Without the migration, the version is removed while every value still needs it.
 - {keep: 1, moves: [*switch, *declare, *remove]}
 # A rewrite before the switch stores the old version again.
@@ -138,8 +153,8 @@ recap:
   - en: A new storage version rewrites nothing. Each value keeps its version until it is written again.
     ko: 스토리지 버전을 바꿔도 기존 값은 그대로입니다. 값은 다시 쓸 때까지 이전 버전으로 남습니다.
     ja: ストレージバージョンを変えても、既存の値はそのままです。値は、書き込み直すまで元のバージョンで残ります。
-  - en: "To retire a version, move `storage: true`, rewrite every object, shorten `storedVersions`, and only then remove it. A StorageVersionMigration does the two middle steps."
-    ko: "버전을 폐기하려면 `storage: true` 표시를 옮기고, 모든 오브젝트를 다시 쓰고, `storedVersions` 목록을 줄인 다음에 제거합니다. 가운데 두 단계는 StorageVersionMigration에 맡길 수 있습니다."
+  - en: "To retire a version, move `storage: true`, rewrite every object, shorten `storedVersions`, and only then remove it. A StorageVersionMigration does the second and third for you."
+    ko: "버전을 폐기하려면 `storage: true` 표시를 옮기고, 모든 오브젝트를 다시 쓰고, `storedVersions` 목록을 줄인 다음에 제거합니다. 가운데 두 작업은 StorageVersionMigration에 맡길 수 있습니다."
     ja: "バージョンを廃止するには、`storage: true`を移し、全オブジェクトを書き込み直し、`storedVersions`を縮めてから削除します。中の2つの手順は、StorageVersionMigrationに任せられます。"
   - en: kubectl shows the version that it requested, not the stored one.
     ko: kubectl이 보여 주는 것은 저장된 버전이 아니라 요청한 버전입니다.

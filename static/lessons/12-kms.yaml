@@ -1,10 +1,8 @@
 format: 1
 id: kms
-title:
-  en: Envelope encryption with KMS v2
-  ko: KMS v2 엔벨로프 암호화
-  ja: KMS v2によるエンベロープ暗号化
+title: {en: KMS, ko: KMS, ja: KMS}
 track: encryption
+builds_on: [key-rotation]
 minutes: 7
 question:
   en: Does kube-apiserver call the KMS for every Secret that it reads or writes?
@@ -34,9 +32,9 @@ steps:
     ko: 시크릿은 무엇으로 암호화할까요?
     ja: Secretを暗号化する鍵
   text:
-    en: Here a key management service (KMS) holds a key, called the KEK. kube-apiserver never gets it, and calls the KMS through a plugin.
-    ko: 이 클러스터에서는 키 관리 서비스(KMS)가 KEK라는 암호화 키를 보관합니다. kube-apiserver는 KEK를 받지 않고 플러그인으로 KMS를 호출합니다.
-    ja: ここでは、鍵管理サービス(KMS)がKEKという暗号鍵を保管します。kube-apiserverはKEKを受け取らず、プラグイン経由でKMSを呼び出します。
+    en: Here a key management service (KMS) holds a key, the KEK, and never hands it out. kube-apiserver calls the KMS through a plugin.
+    ko: 이 클러스터에서는 키 관리 서비스(KMS)가 KEK라는 암호화 키를 보관하며 밖으로 내주지 않습니다. kube-apiserver는 플러그인으로 KMS를 호출합니다.
+    ja: ここでは、鍵管理サービス(KMS)がKEKという暗号鍵を保管し、外には渡しません。kube-apiserverは、プラグイン経由でKMSを呼び出します。
   stage: {view: overview}
   predict:
     question:
@@ -55,32 +53,12 @@ steps:
       ja: この書き込み専用の暗号鍵
     right: 3
     why:
-      en: kube-apiserver derives this data encryption key (DEK) from a random seed in its memory.
-      ko: kube-apiserver는 메모리에 있는 무작위 시드에서 이 데이터 암호화 키(DEK)를 파생합니다.
-      ja: kube-apiserverは、メモリ上のランダムなシードからこのデータ暗号化鍵(DEK)を導出します。
+      en: "kube-apiserver derives this data encryption key (DEK) from a *seed*: random bytes that it keeps in memory."
+      ko: kube-apiserver는 메모리에 보관하는 무작위 바이트인 *시드*(seed)에서 이 데이터 암호화 키(DEK)를 만듭니다.
+      ja: kube-apiserverは、メモリ上に持つランダムなバイト列(*シード*)から、このデータ暗号化鍵(DEK)を導出します。
   actions:
-  - run: kubectl create secret generic s1 --from-literal=password=hunter2
+  - run: kubectl create secret generic --from-literal=password=hunter2 s1
     cel: key(<<s1>>).key_id != ""
-  - find: {phase: encrypt}
-    text:
-      en: Select the phase in which the password stops being plaintext
-      ko: 비밀번호가 평문이 아니게 되는 단계를 선택하세요
-      ja: パスワードが平文でなくなるフェーズを選択してください
-    hints:
-    - en: It is the last one before etcd.
-      ko: etcd로 가기 직전의 단계입니다.
-      ja: etcdに届く直前のフェーズです。
-    wrong:
-    - find: {phase: encode}
-      why:
-        en: That turns the object into bytes. The password is still readable in them.
-        ko: 오브젝트를 바이트로 바꾸는 단계입니다. 비밀번호는 아직 그대로 읽힙니다.
-        ja: オブジェクトをバイト列に変えるフェーズです。パスワードはまだそのまま読めます。
-    - find: {phase: store}
-      why:
-        en: etcd stores the bytes that it is given, and has no encryption key.
-        ko: etcd는 받은 바이트를 그대로 저장하며, 암호화 키를 갖고 있지 않습니다.
-        ja: etcdは受け取ったバイト列をそのまま保存し、暗号鍵は持っていません。
   keep:
   - &s1
     text:
@@ -112,6 +90,7 @@ steps:
       en: New Secrets are no longer written with the KMS provider.
       ko: 새 시크릿이 더 이상 KMS 공급자로 저장되지 않습니다.
       ja: 新しいSecretは、もうKMSプロバイダーで書き込まれません。
+  evidence: {phase: encrypt}
   after:
     en: The KEK, or key encryption key, encrypts only the seed, which is stored with the value. This is *envelope encryption*.
     ko: KEK(키 암호화 키)는 시드만 암호화하고, 그 결과가 값과 함께 저장됩니다. 이것이 *엔벨로프 암호화*(envelope encryption)입니다.
@@ -121,7 +100,7 @@ steps:
     ko: 새 KEK는 무엇을 바꿀까요?
     ja: 新しいKEKで変わるもの
   text:
-    en: kube-apiserver polls the plugin for the current KEK once a minute. Watch the number of values under each.
+    en: Once a minute, kube-apiserver asks the plugin which KEK is current. Watch how many values each KEK protects.
     ko: kube-apiserver는 1분마다 플러그인에서 현재 KEK를 확인합니다. KEK별 값의 개수를 지켜보세요.
     ja: kube-apiserverは、1分ごとに現在のKEKをプラグインに確認します。KEKごとの値の数に注目してください。
   stage: {view: encryption, tab: kms}
@@ -131,17 +110,13 @@ steps:
   actions:
   - goal: keys("/registry/secrets/").exists(k, key(k).mod_revision > was.revision && !(key(k).key_id in ["", was.kek]) && readable(k))
     text:
-      en: Run `kms-plugin rotate`, choose Skip ahead 60 s, and then create another Secret
+      en: Run `kms-plugin rotate`, press Skip ahead 60 s, and then create another Secret
       ko: "`kms-plugin rotate` 명령을 실행하고 ‘60초 건너뛰기’를 누른 뒤, 시크릿을 하나 더 생성하세요"
       ja: "`kms-plugin rotate`を実行し、「60秒進める」を押してから、Secretをもう1個作成してください"
-    unmet:
-      en: A write before the next poll still uses the old KEK. If yours did, wait and create another Secret.
-      ko: 다음 확인 전의 쓰기에는 이전 KEK가 사용됩니다. 그 전에 썼다면 기다렸다가 시크릿을 하나 더 생성하세요.
-      ja: 次の確認より前の書き込みには、古いKEKが使われます。その場合は、待ってからSecretをもう1個作成してください。
     hints:
-    - en: The view says which KEK encrypted the seed that writes use. Wait until it names the new one.
-      ko: 쓰기에 쓰는 시드를 어느 KEK가 암호화했는지 뷰에 표시됩니다. 새 KEK로 바뀔 때까지 기다리세요.
-      ja: 書き込み用のシードをどのKEKが暗号化したかは、ビューに表示されます。新しいKEKに変わるまで待ってください。
+    - en: Wait until the picture shows that writes use the new KEK.
+      ko: 쓰기에 새 KEK가 사용된다고 그림에 표시될 때까지 기다리세요.
+      ja: 書き込みに新しいKEKが使われると図に表示されるまで、待ってください。
     - en: Then run `kubectl create secret generic s2`, or use another name if that one exists.
       ko: 그런 다음 `kubectl create secret generic s2` 명령을 실행하세요. 이미 있다면 다른 이름을 쓰세요.
       ja: その後、`kubectl create secret generic s2`を実行します。すでにある場合は、別の名前にしてください。
@@ -150,19 +125,25 @@ steps:
   - *s1
   - *plugin
   - *provider
+  advice:
+  - when: keys("/registry/secrets/").exists(k, key(k).mod_revision > was.revision && key(k).key_id == was.kek)
+    text:
+      en: That write still used the old KEK. After rotating, skip ahead, and create another Secret.
+      ko: 그 쓰기에는 아직 이전 KEK가 사용되었습니다. KEK를 교체하고 시간을 건너뛴 뒤 시크릿을 하나 더 생성하세요.
+      ja: その書き込みには、まだ古いKEKが使われました。ローテーションの後に時間を進め、Secretをもう1個作成してください。
   evidence: {view: encryption, tab: kms, part: kms}
   after:
-    en: A new KEK needs no restart, but applies only to new writes. Before you destroy `{was.kek}`, rewrite the other values, by hand or with a StorageVersionMigration. Earlier backups still need it.
-    ko: 새 KEK는 재시작 없이 사용되지만 새 쓰기에만 적용됩니다. `{was.kek}` KEK를 폐기하기 전에 나머지 값을 직접 또는 StorageVersionMigration으로 다시 쓰세요. 예전 백업에는 이 KEK가 계속 필요합니다.
-    ja: 新しいKEKに再起動は不要ですが、対象は新しい書き込みだけです。`{was.kek}`を破棄する前に、残りの値を手動またはStorageVersionMigrationで書き込み直してください。以前のバックアップには、このKEKが引き続き必要です。
+    en: A new KEK needs no restart, but applies only to new writes. Before you destroy `{was.kek}`, rewrite the other values. Earlier backups still need it.
+    ko: 새 KEK는 재시작 없이 사용되지만 새 쓰기에만 적용됩니다. `{was.kek}` KEK를 폐기하기 전에 나머지 값을 다시 쓰세요. 예전 백업에는 이 KEK가 계속 필요합니다.
+    ja: 新しいKEKに再起動は不要ですが、対象は新しい書き込みだけです。`{was.kek}`を破棄する前に、残りの値を書き込み直してください。以前のバックアップには、このKEKが引き続き必要です。
 - title:
     en: What if the KMS is down?
     ko: KMS가 멈추면 어떻게 될까요?
     ja: KMSが停止すると
   text:
-    en: kube-apiserver regularly requests the plugin's status.
-    ko: kube-apiserver는 플러그인의 상태를 주기적으로 조회합니다.
-    ja: kube-apiserverは、プラグインのステータスを定期的に確認します。
+    en: kube-apiserver needs the plugin to reach the KMS. You will now stop the plugin.
+    ko: kube-apiserver는 플러그인이 있어야 KMS를 호출할 수 있습니다. 이제 플러그인을 중지해 봅니다.
+    ja: kube-apiserverがKMSを呼び出すには、プラグインが必要です。このプラグインを停止してみます。
   stage: {view: encryption, tab: kms}
   freeze: true
   sequence: true
@@ -172,9 +153,9 @@ steps:
     revision: revision
   predict:
     question:
-      en: For how long do writes still work?
-      ko: 쓰기는 얼마 동안 계속 성공할까요?
-      ja: 書き込みは、いつまで成功するでしょうか。
+      en: For how long can you still create Secrets?
+      ko: 시크릿 생성은 얼마 동안 계속 성공할까요?
+      ja: Secretの作成は、いつまで成功するでしょうか。
     options:
     - en: Not at all
       ko: 바로 실패함
@@ -187,17 +168,17 @@ steps:
       ja: kube-apiserverが再起動するまで
     right: 2
     why:
-      en: A write does not call the plugin, but its seed expires three minutes after the last status response. Reads go on with the seeds in memory.
-      ko: 쓰기는 플러그인을 호출하지 않지만, 시드는 마지막 상태 응답 후 3분이 지나면 만료됩니다. 읽기는 메모리의 시드로 계속됩니다.
-      ja: 書き込みはプラグインを呼び出しませんが、シードは最後のステータス応答から3分で期限切れになります。読み込みは、メモリ上のシードで続けられます。
+      en: Writes need only the seed, but it expires three minutes after the plugin last responded. Reads go on, with the seeds in memory.
+      ko: 쓰기에는 시드만 있으면 되지만, 시드는 플러그인의 마지막 응답 후 3분이 지나면 만료됩니다. 읽기는 메모리의 시드로 계속됩니다.
+      ja: 書き込みに必要なのはシードだけですが、シードはプラグインの最後の応答から3分で期限切れになります。読み込みは、メモリ上のシードで続けられます。
   actions:
   - run: kms-plugin stop
     cel: "!<<plugin>>.running"
   - run: while kubectl create secret generic t$(date +%s); do sleep 30; done
     text:
-      en: Create a Secret every 30 seconds
-      ko: 30초마다 시크릿을 생성하세요
-      ja: 30秒ごとにSecretを作成してください
+      en: Keep trying to create Secrets
+      ko: 시크릿 생성을 계속 시도하세요
+      ja: Secretの作成を繰り返し試してください
     background: true
     cel: new_requests.exists(r, r.resource == "secrets" && r.verb in ["POST", "PUT", "PATCH"] && r.code in [200, 201])
   - wait: new_requests.exists(r, r.resource == "secrets" && r.message.contains("expired"))
@@ -205,10 +186,6 @@ steps:
       en: Let time pass, and watch the seed and the terminal
       ko: 시간을 진행하며 시드와 터미널을 지켜보세요
       ja: 時間を進めて、シードとターミナルに注目してください
-    unmet:
-      en: If the loop is not running, start it again.
-      ko: 반복 명령이 실행 중이 아니면 다시 실행하세요.
-      ja: ループが動いていない場合は、もう一度実行してください。
   keep:
   - *s1
   - *provider
@@ -239,6 +216,14 @@ steps:
       en: Too much time passed before the first write.
       ko: 첫 쓰기 전에 시간이 너무 많이 지났습니다.
       ja: 最初の書き込みまでに時間が経ちすぎました。
+  advice:
+  - when: >-
+      running_commands == [] && !<<plugin>>.running && !requests.exists(r, r.message.contains("expired"))
+      && keys("/registry/secrets/").exists(k, key(k).mod_revision > was.revision)
+    text:
+      en: Nothing is writing now. Start the loop again.
+      ko: 지금은 쓰기가 일어나지 않습니다. 반복 명령을 다시 실행하세요.
+      ja: 現在、書き込みは行われていません。ループをもう一度実行してください。
   evidence: {output: expired}
 - title:
     en: Would a restart help?
@@ -281,27 +266,6 @@ steps:
   - run: kubectl get secret s1
     fails: true
     cel: new_requests.exists(r, r.resource == "secrets" && r.verb == "GET" && r.name != "" && r.code == 500)
-  - find: {phase: decrypt}
-    stage: {view: overview}
-    text:
-      en: Select the phase that explains the response
-      ko: 이 응답의 이유를 보여 주는 단계를 선택하세요
-      ja: この応答の理由が分かるフェーズを選択してください
-    hints:
-    - en: etcd returned the value. What came next?
-      ko: etcd는 값을 반환했습니다. 그다음은 무엇일까요?
-      ja: etcdは値を返しました。その次は何でしょうか。
-    wrong:
-    - find: {phase: range}
-      why:
-        en: etcd returned the value without an error.
-        ko: etcd는 오류 없이 값을 반환했습니다.
-        ja: etcdは、エラーなしで値を返しました。
-    - find: {phase: respond}
-      why:
-        en: That only reports the error. It occurred earlier.
-        ko: 오류를 전달할 뿐입니다. 오류는 그 전에 발생했습니다.
-        ja: それはエラーを伝えるだけです。エラーはその前に起きています。
   keep:
   - *s1
   - text:
@@ -313,6 +277,7 @@ steps:
       en: The plugin runs again, so the outage is over.
       ko: 플러그인이 다시 실행되어 장애가 끝났습니다.
       ja: プラグインが再び動作し、障害が終わりました。
+  evidence: {view: overview, phase: decrypt}
   after:
     en: The repair is to bring the plugin back, here with `kms-plugin start`. kube-apiserver then recovers without another restart.
     ko: 플러그인을 복구해야 해결됩니다. 여기서는 `kms-plugin start` 명령을 씁니다. 그러면 kube-apiserver는 재시작 없이 회복됩니다.
@@ -327,6 +292,10 @@ also:
   - echo '{"apiVersion":"storagemigration.k8s.io/v1","kind":"StorageVersionMigration","metadata":{"name":"secrets"},"spec":{"resource":{"resource":"secrets"}}}' | kubectl create -f -
   - kubectl wait storageversionmigration secrets --for=condition=Succeeded --timeout=3m
 refused:
+# The write comes before the next poll.
+- {step: 2, goal: 1, moves: [kms-plugin rotate, kubectl create secret generic s2]}
+# A single write does not show when writes begin to fail.
+- {step: 3, goal: 3, moves: [kms-plugin stop, kubectl create secret generic once]}
 # Waiting changes no stored value, and neither does a read.
 - step: 2
   goal: 1

@@ -71,7 +71,7 @@ steps:
       ko: '{size(keys("/registry/secrets/"))}개 중 {size(<<secrets>>)}개가 남았습니다.'
       ja: '{size(keys("/registry/secrets/"))}個中{size(<<secrets>>)}個が残っています。'
   - text:
-      en: So is every other value that the KMS provider encrypts
+      en: Every other encrypted value is stored under a new KEK
       ko: KMS 공급자가 암호화하는 나머지 값도 모두 새 KEK로 저장됨
       ja: KMSプロバイダーが暗号化する他の値も、すべて新しいKEKで保存されている
     cel: <<others>> == []
@@ -90,16 +90,27 @@ steps:
       en: "Deleted or unreadable: {<<lost>>}. After a restart, kube-apiserver needs the plugin and the KEK to read a value."
       ko: "삭제되었거나 읽을 수 없는 오브젝트: {<<lost>>}. 재시작한 kube-apiserver가 값을 읽으려면 플러그인과 KEK가 필요합니다."
       ja: "削除済み、または読み込み不能: {<<lost>>}。再起動したkube-apiserverが値を読むには、プラグインとKEKが必要です。"
+  advice:
+  - when: <<secrets>> != [] && requests.exists(r, r.resource == "secrets" && r.verb in ["PUT", "PATCH"])
+    text:
+      en: Some Secrets still use `key-1`. Rotate the KEK, wait until writes use the new one, and then rewrite all namespaces.
+      ko: 아직 `key-1` KEK를 쓰는 시크릿이 있습니다. KEK를 교체하고, 쓰기에 새 KEK가 사용될 때까지 기다린 뒤 모든 네임스페이스에서 다시 쓰세요.
+      ja: まだ`key-1`を使っているSecretがあります。KEKをローテーションし、書き込みが新しいKEKを使うまで待ってから、すべての名前空間で書き込み直してください。
+  - when: <<secrets>> == [] && <<others>> != [] && running_commands == []
+    text:
+      en: The configuration encrypts another resource besides Secrets. Find it, and rewrite it too.
+      ko: 설정에는 시크릿 외에 암호화하는 리소스가 하나 더 있습니다. 찾아서 함께 다시 쓰세요.
+      ja: 設定では、Secretのほかにもう1つのリソースが暗号化されています。それを探して、同じく書き込み直してください。
   hints:
   - en: A new KEK applies only to writes, and only once kube-apiserver has polled the plugin. Secrets are not the only encrypted resource here.
     ko: 새 KEK는 kube-apiserver가 플러그인을 확인한 뒤의 쓰기에만 적용됩니다. 이 클러스터는 시크릿 외의 리소스도 암호화합니다.
     ja: 新しいKEKは、kube-apiserverがプラグインを確認した後の書き込みにだけ適用されます。ここでは、Secret以外のリソースも暗号化されています。
-  - en: Start the plugin, rotate the KEK, and choose Skip ahead 60 s. Then rewrite each resource that the configuration lists, in all namespaces.
+  - en: Start the plugin, rotate the KEK, and press Skip ahead 60 s. Then rewrite each resource that the configuration lists, in all namespaces.
     ko: 플러그인을 시작하고 KEK를 교체한 뒤 ‘60초 건너뛰기’를 누르세요. 그런 다음 설정에 나열된 리소스를 모든 네임스페이스에서 다시 씁니다.
     ja: プラグインを起動してKEKをローテーションし、「60秒進める」を押します。その後、設定にある各リソースを、すべての名前空間で書き込み直します。
-  - en: Once writes use the new KEK, run `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`, or create a StorageVersionMigration for each of the two.
-    ko: 쓰기에 새 KEK가 사용되면 `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -` 명령을 실행하거나, 두 리소스에 각각 StorageVersionMigration을 만드세요.
-    ja: 書き込みが新しいKEKを使うようになったら、`kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`を実行するか、2つのリソースそれぞれにStorageVersionMigrationを作成します。
+  - en: Once writes use the new KEK, run `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`.
+    ko: 쓰기에 새 KEK가 사용되면 `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -` 명령을 실행하세요.
+    ja: 書き込みが新しいKEKを使うようになったら、`kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`を実行します。
 solution:
 - - kms-plugin start
   - kms-plugin rotate

@@ -1,7 +1,8 @@
 format: 1
 id: partitioned-leader
-title: {en: A partitioned leader, ko: 네트워크에서 고립된 리더, ja: 分断されたリーダー}
+title: {en: A partitioned leader, ko: 고립된 리더, ja: 分断されたリーダー}
 track: replication
+builds_on: [leader]
 minutes: 7
 question:
   en: A network partition cuts off the leader, and clients write on both sides. Does etcd end up with two versions of the data?
@@ -12,6 +13,8 @@ world: {kube: false, members: 3, etcd_flags: --election-timeout=20000 --heartbea
 setup:
 - etcdctl put /owner alice
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   # Whether `bob` has reached a leader's log.
   logged: etcd_requests.exists(r, r.target == "/owner bob" && "append" in r.stages)
   elected: members.filter(m, m.role == "leader" && m.term > members[0].term)
@@ -20,11 +23,11 @@ expressions:
     [history("/owner").filter(v, v.text != "carol" && v.mod_revision < was.carol)]
     .map(before, before[size(before) - 1].mod_revision)[0]
 steps:
-- title: {en: Can a leader write alone?, ko: 리더 혼자서 쓸 수 있을까요?, ja: 孤立したリーダーへの書き込み}
+- title: {en: "What if the leader is cut off?", ko: "리더가 고립되면 어떻게 될까요?", ja: 孤立したリーダーへの書き込み}
   text:
-    en: A *network partition* cuts the links between members. Clients can still reach the leader, m1.
-    ko: "*네트워크 파티션*으로 멤버 사이의 링크가 끊깁니다. 클라이언트는 리더인 m1에 계속 접속할 수 있습니다."
-    ja: "*ネットワーク分断*で、メンバー間のリンクが切れます。クライアントは、リーダーのm1に引き続き接続できます。"
+    en: Each member records writes as *entries* in its *Raft log*. An entry is *committed*, or final, once a quorum has it. Now a *network partition* cuts the leader, m1, off from the others. Clients can still reach it.
+    ko: 각 멤버는 쓰기를 *Raft 로그*에 *항목*(entry)으로 기록합니다. 항목은 쿼럼이 저장하면 *커밋*, 즉 확정됩니다. 이제 *네트워크 파티션*으로 리더인 m1 멤버가 나머지와 끊깁니다. 클라이언트는 계속 접속할 수 있습니다.
+    ja: 各メンバーは、書き込みを*Raftログ*に*エントリ*として記録します。エントリは、過半数が保存すると*コミット*(確定)されます。ここで*ネットワーク分断*が起き、リーダーのm1がほかのメンバーから切り離されます。クライアントは引き続き接続できます。
   stage: {view: raft}
   freeze: true
   sequence: true
@@ -44,7 +47,7 @@ steps:
       ja: リーダーは先にエントリを追加し、それからクォーラムを待ちます。`bob`はどのフォロワーにも届かず、etcdctlはタイムアウトしました。
   actions:
   - control: {fault: isolate, member: m1}
-    text: {en: Isolate m1, ko: m1 멤버를 격리하세요, ja: m1を隔離してください}
+    text: {en: "Select m1 in the picture, and press Isolate", ko: 그림에서 m1 멤버를 선택하고 ‘격리’를 누르세요, ja: 図でm1を選択し、「隔離」を押してください}
   - run: etcdctl put /owner bob
     fails: true
     cel: <<logged>> && new_etcd_requests.exists(r, r.target == "/owner bob" && !(r.status in ["", "OK"]))
@@ -52,7 +55,10 @@ steps:
   - &no-bob
     text: {en: "`bob` is not committed", ko: "`bob` 값이 커밋되지 않음", ja: "`bob`がコミットされていない"}
     cel: history("/owner").all(v, v.text != "bob")
-    lost: {en: "`bob` reached a quorum, and was committed.", ko: "`bob` 값이 쿼럼에 전달되어 커밋되었습니다.", ja: "`bob`がクォーラムに届き、コミットされました。"}
+    lost:
+      en: m1 still reached a quorum, so `bob` was committed. Isolate m1 first.
+      ko: m1 멤버가 쿼럼과 연결되어 있어 `bob` 값이 커밋되었습니다. m1 멤버부터 격리하세요.
+      ja: m1が過半数と通信できたため、`bob`がコミットされました。先にm1を隔離してください。
   - text: {en: m1 leads until it gets `bob`, ko: "`bob` 값을 받을 때까지 m1 멤버가 리더임", ja: "`bob`を受け取るまでm1がリーダーである"}
     cel: members[0].role == "leader" || <<logged>>
     lost:
@@ -62,7 +68,7 @@ steps:
   - &running
     text: {en: All three members are running, ko: 멤버 3개가 모두 실행 중임, ja: 3台すべてが稼働している}
     cel: members.all(m, m.role != "stopped")
-    lost: {en: "A member has stopped, and this step needs all three.", ko: 멤버가 중지되었습니다. 이 스텝에는 3개가 모두 필요합니다., ja: メンバーが停止しました。このステップには3台すべてが必要です。}
+    lost: {en: "A member has stopped, and this step needs all three.", ko: 멤버가 중지되었습니다. 여기서는 3개가 모두 필요합니다., ja: メンバーが停止しました。このステップには3台すべてが必要です。}
   - &history
     text: {en: "`/owner` keeps its history", ko: "`/owner` 키의 이력이 유지됨", ja: "`/owner`の履歴が残っている"}
     cel: key("/owner") != null && key("/owner").version == size(history("/owner")) && history("/owner")[0].text == "alice"
@@ -74,9 +80,9 @@ steps:
   evidence: {part: logs}
 - title: {en: What does the other side do?, ko: 반대쪽에서는 어떻게 될까요?, ja: 反対側で起きること}
   text:
-    en: A follower that stops hearing from the leader starts an election. By default it waits 1 to 2 seconds; here, 20 times as long.
-    ko: 리더의 메시지가 끊긴 팔로워는 리더 선출을 시작합니다. 기본 설정에서는 1~2초를 기다리지만 여기서는 20배로 늘렸습니다.
-    ja: リーダーからの連絡が途絶えたフォロワーは、リーダー選出を始めます。待ち時間はデフォルトで1〜2秒ですが、ここでは20倍にしてあります。
+    en: A follower that stops hearing from the leader starts an election. By default it waits 1 to 2 seconds; here, 20 times as long. The winner leads a new, higher-numbered *term*.
+    ko: 리더의 메시지가 끊긴 팔로워는 리더 선출을 시작합니다. 기본 설정에서는 1~2초를 기다리지만 여기서는 20배로 늘렸습니다. 선출된 리더는 번호가 더 큰 새 *임기*(term)를 시작합니다.
+    ja: リーダーからの連絡が途絶えたフォロワーは、リーダー選出を始めます。待ち時間はデフォルトで1〜2秒ですが、ここでは20倍です。選ばれたリーダーは、番号がより大きい新しい*任期*(term)を始めます。
   stage: {view: raft}
   freeze: true
   sequence: true
@@ -84,10 +90,10 @@ steps:
   actions:
   - wait: <<elected>> != []
     text: {en: Watch the election, ko: 리더 선출을 지켜보세요, ja: リーダー選出の様子を見てください}
-    unmet:
-      en: If you have cut the link between m2 and m3, restore it.
-      ko: m2, m3 멤버 사이의 링크를 끊었다면 다시 연결하세요.
-      ja: m2とm3の間のリンクを切断した場合は、つなぎ直してください。
+    hints:
+    - en: m2 and m3 need the link between them.
+      ko: m2, m3 멤버 사이의 링크는 연결되어 있어야 합니다.
+      ja: m2とm3の間のリンクは、つながっている必要があります。
   - find: {member: '{<<elected>>[0].name}'}
     text:
       en: Select the leader that can commit a write
@@ -114,9 +120,6 @@ steps:
       ko: "`--endpoints=127.0.0.1:32379` 플래그로 과반수 쪽에 접속해 `/owner` 키에 `carol` 값을 쓰세요"
       ja: "`--endpoints=127.0.0.1:32379`で多数派の側に接続し、`/owner`に`carol`を書き込んでください"
     hints:
-    - en: Without that flag, etcdctl connects to m1.
-      ko: 이 플래그가 없으면 etcdctl은 m1에 접속합니다.
-      ja: このフラグがないと、etcdctlはm1に接続します。
     - en: "`etcdctl --endpoints=127.0.0.1:32379 put /owner carol`"
       ko: "`etcdctl --endpoints=127.0.0.1:32379 put /owner carol`"
       ja: "`etcdctl --endpoints=127.0.0.1:32379 put /owner carol`"
@@ -128,6 +131,12 @@ steps:
   - text: {en: m1 stays isolated, ko: m1 멤버가 계속 격리되어 있음, ja: m1が隔離されたままである}
     cel: members[0].term <= was.term
     lost: {en: m1 has reached another member again., ko: m1 멤버가 다른 멤버와 다시 연결되었습니다., ja: m1がほかのメンバーと再びつながりました。}
+  advice:
+  - when: <<last>>.exists(c, c.line.contains("carol") && !c.line.matches("[23]2379") && c.output.contains("deadline"))
+    text:
+      en: That write went to m1, which is cut off. Add the `--endpoints` flag.
+      ko: 그 쓰기는 고립된 m1에 전달되었습니다. `--endpoints` 플래그를 붙이세요.
+      ja: その書き込みは、孤立したm1に送られました。`--endpoints`フラグを付けてください。
   claims: ['members[0].revision < revision', 'key("/owner").text == "carol"']
   evidence: {part: logs}
   after:
@@ -136,33 +145,18 @@ steps:
     ja: 古いリーダーが気付いて退くまでは、2台がリーダーを名乗ることがあります。それでもクォーラムは片側にしかなく、コミットできるのも片側だけです。
 - title: {en: Which log wins?, ko: 어느 로그가 남을까요?, ja: どちらのログが残るか}
   text:
-    en: The two sides now have different entries at the same position, or index, of the log.
-    ko: 이제 양쪽 로그의 같은 위치(인덱스)에 서로 다른 항목이 있습니다.
-    ja: 両側のログには、同じ位置(番号)に異なるエントリがあります。
+    en: The two sides now have different entries at the same position of the log. A dashed border means that an entry is not committed.
+    ko: 이제 양쪽 로그의 같은 위치에 서로 다른 항목이 있습니다. 테두리가 점선인 항목은 커밋되지 않은 항목입니다.
+    ja: 両側のログには、同じ位置に異なるエントリがあります。枠が破線のエントリは、コミットされていません。
   stage: {view: raft}
   freeze: true
   sequence: true
   actions:
-  - find: {member: m1}
-    text:
-      en: Committed entries are final. Select the member that must give up an entry.
-      ko: 커밋된 항목은 바뀌지 않습니다. 항목을 포기해야 하는 멤버를 선택하세요.
-      ja: コミット済みのエントリは変わりません。エントリを捨てることになるメンバーを選択してください。
-    hints:
-    - en: An entry with a dashed border is not committed.
-      ko: 테두리가 점선인 항목은 커밋되지 않은 항목입니다.
-      ja: 枠が破線のエントリは、コミットされていません。
-    wrong:
-    - find: [{member: m2}, {member: m3}]
-      why:
-        en: This member is on the majority side, whose entries are committed.
-        ko: 이 멤버는 과반수 쪽에 있고, 그쪽의 항목은 커밋되었습니다.
-        ja: このメンバーは多数派の側にあり、そのエントリはコミット済みです。
   - control: {fault: reconnect, member: m1}
     text:
-      en: End the partition, and watch the logs
-      ko: 파티션을 끝내고 로그를 지켜보세요
-      ja: 分断を解消し、ログを見てください
+      en: Select m1, press Reconnect, and watch the logs
+      ko: m1 멤버를 선택하고 ‘다시 연결’을 누른 뒤 로그를 지켜보세요
+      ja: m1を選択して「再接続」を押し、ログを見てください
     cel: members.all(m, m.role in ["leader", "follower"] && m.term == members[0].term && m.applied == members[0].applied)
   keep:
   - *no-bob
@@ -202,13 +196,9 @@ steps:
     # `alice`, if another write followed it. Otherwise this is `carol` again, which has the reason above.
     - find: {key: /owner, revision: '{string((history("/owner").map(v, v.mod_revision).filter(r, r < <<replaced>>) + [was.carol])[0])}'}
       why:
-        en: That is the first value, but the key was written again between it and the latest `carol`.
+        en: That is the first value, but another one came before the latest `carol`.
         ko: 첫 번째 값이지만, 이 값과 마지막 `carol` 값 사이에 다른 쓰기가 있었습니다.
         ja: それは最初の値ですが、最後の`carol`との間に別の書き込みがあります。
-    unmet:
-      en: Start at the latest `carol`, and go back to the nearest different value.
-      ko: 마지막 `carol` 값에서 거슬러 올라가 가장 가까운 다른 값을 찾으세요.
-      ja: 最後の`carol`からさかのぼり、最も近い異なる値を探してください。
   keep: [*no-bob, *history]
   claims:
   - key("/owner", selected.revision).text != "carol"
@@ -227,6 +217,8 @@ also:
 - step: 2
   moves: [etcdctl --endpoints=127.0.0.1:22379 put /owner carl, etcdctl --endpoints=127.0.0.1:22379 put /owner carol]
 refused:
+# Another member is isolated.
+- {step: 1, keep: 1, moves: [{fault: isolate, member: m2}, etcdctl put /owner bob]}
 # Before the partition, m1 has a quorum.
 - {step: 1, keep: 1, moves: [etcdctl put /owner bob]}
 # The default endpoint is the isolated m1.

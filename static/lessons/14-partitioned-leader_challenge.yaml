@@ -9,6 +9,8 @@ variables:
 - {name: peer, kind: choice, default: m3, choices: [m3, m2, m4]}
 - {name: site, kind: choice, default: lima, choices: [lima, pune, kobe, cork]}
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   minority: members.filter(m, m.name in ["m1", "<<peer>>"])
 world: {kube: false, members: 5}
 setup:
@@ -24,15 +26,15 @@ steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: |-
-      A partition has split these five members, and cannot be repaired yet. A failover tool wrote a new site to `/primary`, timed out and exited. Finish its job.
+      A partition has split these five members, and cannot be repaired yet. A tool tried to write the name of a new site to `/primary`, and timed out. Finish its job.
 
       The port of m1 is 2379. Those of m2 to m5 are 22379, 32379, 42379 and 52379.
     ko: |-
-      멤버 5개가 파티션으로 나뉘었고 아직 복구할 수 없습니다. 장애 조치 도구가 `/primary` 키에 새 사이트를 쓰다가 타임아웃되어 종료되었습니다. 이 작업을 마무리하세요.
+      멤버 5개가 파티션으로 나뉘었고 아직 복구할 수 없습니다. 도구가 `/primary` 키에 새 사이트의 이름을 쓰려다 타임아웃되었습니다. 이 작업을 마무리하세요.
 
       m1의 포트는 2379번이고, m2~m5의 포트는 차례로 22379, 32379, 42379, 52379번입니다.
     ja: |-
-      5台のメンバーが分断され、まだ復旧できません。フェイルオーバーのツールが`/primary`に新しいサイトを書き込み、タイムアウトして終了しました。この処理を完了させてください。
+      5台のメンバーが分断され、まだ復旧できません。ツールが`/primary`に新しいサイトの名前を書き込もうとして、タイムアウトしました。この処理を完了させてください。
 
       m1のポートは2379で、m2〜m5は順に22379、32379、42379、52379です。
   stage: {view: raft}
@@ -43,9 +45,9 @@ steps:
     wrong:
     - enter: '"oslo"'
       why:
-        en: That value was committed before the partition. The tool's write never was, so no read returns it.
-        ko: 파티션 전에 커밋된 값입니다. 도구의 쓰기는 커밋되지 않아 읽기로는 볼 수 없습니다.
-        ja: それは分断の前にコミットされた値です。ツールの書き込みはコミットされていないため、読み込みでは見えません。
+        en: That is the old value. The tool's write was never committed, so no read returns it. Look at the logs.
+        ko: 파티션 전의 값입니다. 도구의 쓰기는 커밋되지 않아 읽기로는 볼 수 없습니다. 로그를 살펴보세요.
+        ja: それは分断前の値です。ツールの書き込みはコミットされていないため、読み込みでは見えません。ログを見てください。
   - text: {en: That site is committed to `/primary`, ko: 그 사이트가 `/primary` 키에 커밋됨, ja: そのサイトが`/primary`にコミットされている}
     cel: key("/primary").text == "<<site>>"
     now:
@@ -66,6 +68,12 @@ steps:
       en: A write that the tool did not intend has been committed.
       ko: 도구가 의도하지 않은 쓰기가 커밋되었습니다.
       ja: ツールが意図していない書き込みがコミットされました。
+  advice:
+  - when: <<last>>.exists(c, c.status != 0 && c.output.contains("deadline"))
+    text:
+      en: That member has no quorum. Use `--endpoints` to reach one on the larger side.
+      ko: 그 멤버 쪽에는 쿼럼이 없습니다. `--endpoints` 플래그로 멤버가 더 많은 쪽에 접속하세요.
+      ja: そのメンバーの側には、過半数がいません。`--endpoints`で、台数の多い側に接続してください。
   hints:
   - en: The old leader added the write to its log. It will never be committed there, because only one side has a quorum.
     ko: 이전 리더는 그 쓰기를 로그에 추가했습니다. 쿼럼은 한쪽에만 있으므로 그 항목은 끝내 커밋되지 않습니다.
@@ -84,6 +92,8 @@ also:
   - export ETCDCTL_ENDPOINTS=127.0.0.1:52379
   - printf 'value("/primary") = "oslo"\n\nput /primary <<site>>\n\n\n' | etcdctl txn
 refused:
+# A read returns only the committed value.
+- {goal: 1, moves: [{enter: oslo, goal: 1}]}
 # m1 still reaches another member, but two of five are not a quorum.
 - {goal: 2, moves: [etcdctl put /primary <<site>>]}
 - {keep: 1, moves: [{fault: reconnect, member: m1}, {sleep: 3s}, etcdctl put /primary <<site>>]}

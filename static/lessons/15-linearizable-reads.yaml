@@ -1,7 +1,8 @@
 format: 1
 id: linearizable-reads
-title: {en: Linearizable and serializable reads, ko: 선형화 가능 읽기와 직렬화 가능 읽기, ja: 線形化可能な読み込みと直列化可能な読み込み}
+title: {en: Linearizable reads, ko: 선형화 가능 읽기, ja: 線形化可能な読み込み}
 track: replication
+builds_on: [partitioned-leader]
 minutes: 6
 question:
   en: Every etcd member has a copy of the data. Does a read from a follower risk an old value?
@@ -10,13 +11,16 @@ question:
 world: {kube: false, members: 3}
 setup:
 - etcdctl put /color blue
+expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 steps:
 - title: {en: How does a follower serve a read?, ko: 팔로워는 읽기를 어떻게 처리할까요?, ja: フォロワーからの読み込み}
   text:
     en: Every member has a copy of `/color`. The follower m3 listens on port 32379.
     ko: 모든 멤버에 `/color` 키의 사본이 있습니다. 팔로워인 m3의 포트는 32379번입니다.
     ja: どのメンバーにも`/color`のコピーがあります。フォロワーのm3は、ポート32379で待ち受けています。
-  stage: {view: raft}
+  stage: {view: overview}
   remember: {reads: 'metric("m3", "etcd_mvcc_range_total")'}
   predict:
     question: {en: What does m3 do with a read?, ko: m3 멤버는 읽기 요청을 받으면 어떻게 할까요?, ja: m3は読み込みをどう処理するでしょうか。}
@@ -26,7 +30,7 @@ steps:
     - {en: Gets the value from the leader, ko: 리더로부터 값을 받아 옴, ja: リーダーから値を受け取る}
     right: 1
     why:
-      en: m3 asks the leader how far the log is committed, and reads once its own copy is that far. This check is *ReadIndex*.
+      en: m3 asks the leader which entry was committed last, and waits until its own copy includes it. This check is *ReadIndex*.
       ko: m3 멤버는 로그가 어디까지 커밋되었는지 리더에 확인하고, 거기까지 반영한 뒤 자기 사본을 읽습니다. 이 확인이 *ReadIndex*입니다.
       ja: m3はログがどこまでコミット済みかをリーダーに確認し、そこまで反映してから自分のコピーを読み込みます。この確認が*ReadIndex*です。
   actions:
@@ -34,20 +38,6 @@ steps:
     cel: >-
       metric("m3", "etcd_mvcc_range_total") != was.reads
       && new_etcd_requests.exists(r, "/color" in r.keys && !r.serializable)
-  - find: {phase: read-index}
-    stage: {view: overview, phase: request}
-    text:
-      en: Select the phase that makes sure the value is current
-      ko: 값이 최신임을 보장하는 단계를 선택하세요
-      ja: 値が最新であることを保証するフェーズを選択してください
-    hints:
-    - {en: It comes before the key is looked up., ko: 키를 조회하기 전의 단계입니다., ja: キーを検索する前のフェーズです。}
-    wrong:
-    - find: {phase: range}
-      why:
-        en: Range looks up the key in m3's own copy. It cannot tell whether that copy is current.
-        ko: Range 단계는 m3의 사본에서 키를 조회합니다. 그 사본이 최신인지는 알 수 없습니다.
-        ja: Rangeは、m3自身のコピーからキーを検索します。そのコピーが最新かどうかは分かりません。
   keep:
   - &m3-runs
     text: {en: m3 is running, ko: m3 멤버가 실행 중임, ja: m3が稼働している}
@@ -63,6 +53,7 @@ steps:
       en: m3 has received a change of `/color`, so it no longer has `blue`.
       ko: m3 멤버가 `/color` 키의 변경을 받아 더 이상 `blue` 값을 가지고 있지 않습니다.
       ja: m3が`/color`の変更を受け取ったため、値はもう`blue`ではありません。
+  evidence: {phase: read-index}
 - title: {en: Can a follower fall behind?, ko: 팔로워가 뒤처질 수 있을까요?, ja: フォロワーを遅れさせる}
   text:
     en: An isolated member loses its links to the other members. Clients can still reach it.
@@ -71,10 +62,16 @@ steps:
   stage: {view: raft}
   actions:
   - control: {fault: isolate, member: m3}
-    text: {en: Isolate m3, ko: m3 멤버를 격리하세요, ja: m3を隔離してください}
+    text: {en: "Select m3 in the picture, and press Isolate", ko: 그림에서 m3 멤버를 선택하고 ‘격리’를 누르세요, ja: 図でm3を選択し、「隔離」を押してください}
   - run: etcdctl put /color green
     cel: key("/color").text == "green" && members[2].revision < revision
   keep: [*m3-runs, *m3-blue]
+  advice:
+  - when: members.exists(m, m.name != "m3" && m.role == "pre-candidate") && leader != ""
+    text:
+      en: Another member is isolated. Select it and press Reconnect. Only m3 should be cut off.
+      ko: 다른 멤버가 격리되었습니다. 그 멤버를 선택하고 ‘다시 연결’을 누르세요. m3 멤버만 격리해야 합니다.
+      ja: 別のメンバーが隔離されています。そのメンバーを選択し、「再接続」を押してください。隔離するのはm3だけです。
   claims: ['key("/color", members[2].revision).text == "blue"', 'key("/color").text == "green"']
   evidence: {part: logs}
   after:
@@ -123,30 +120,13 @@ steps:
   stage: {view: raft}
   remember: {reads: 'metric("m3", "etcd_mvcc_range_total")'}
   actions:
-  - find: {member: m3}
-    text:
-      en: Select the member on which such a read would return an old value
-      ko: 이렇게 읽으면 오래된 값이 나올 멤버를 선택하세요
-      ja: この読み込みで古い値を返すメンバーを選択してください
-    hints:
-    - {en: Compare the last entries of the logs., ko: 각 로그의 마지막 항목을 비교하세요., ja: 各ログの最後のエントリを比べてください。}
-    wrong:
-    - find: [{member: m1}, {member: m2}]
-      why:
-        en: This member has applied `green`, so its own copy is current.
-        ko: 이 멤버는 `green` 값을 반영했으므로 사본이 최신입니다.
-        ja: このメンバーは`green`を反映済みで、コピーは最新です。
   - goal: >-
       new_etcd_requests.exists(r, r.serializable && r.revision == 0 && "blue" in r.values)
       || metric("m3", "etcd_mvcc_range_total") > was.reads && new_commands.exists(c, c.line.contains("/v3/kv/range") && c.output.contains("Ymx1ZQ=="))
     text:
-      en: Send it a serializable read of `/color`
-      ko: 그 멤버에서 `/color` 키를 직렬화 가능 읽기로 조회하세요
-      ja: そのメンバーに、`/color`の直列化可能な読み込みを送ってください
-    unmet:
-      en: Its port is 32379.
-      ko: 포트는 32379번입니다.
-      ja: ポートは32379です。
+      en: Send m3 a serializable read of `/color`
+      ko: m3에서 `/color` 키를 직렬화 가능 읽기로 조회하세요
+      ja: m3に、`/color`の直列化可能な読み込みを送ってください
     hints:
     - en: Press ↑ in the terminal for the last command, and add the flag.
       ko: 터미널에서 ↑ 키로 이전 명령을 불러와 플래그를 붙이세요.
@@ -156,22 +136,33 @@ steps:
       ja: "`etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s`"
     solution: [etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s]
   keep: [*m3-runs, *m3-blue, *green]
+  advice:
+  - when: <<last>>.exists(c, c.output.contains("green"))
+    text:
+      en: That read went to an up-to-date member. For m3, add `--endpoints=127.0.0.1:32379`.
+      ko: 최신 값을 가진 멤버에서 읽었습니다. m3에서 읽으려면 `--endpoints=127.0.0.1:32379` 플래그를 붙이세요.
+      ja: 最新の値を持つメンバーから読み込みました。m3から読むには、`--endpoints=127.0.0.1:32379`を付けてください。
   claims: ['key("/color").text == "green"', 'members[2].revision < revision']
   evidence: {output: '{string(commands[size(commands) - 1].output.contains("Ymx1ZQ==") ? "Ymx1ZQ==" : "blue")}'}
   after:
-    en: m3 returned `blue` with no warning, although `green` is committed. The kind of read decides whether a value can be old, not the member's role. kube-apiserver uses linearizable reads, so any member will do.
-    ko: "`green` 값이 커밋되었는데도 m3 멤버는 경고 없이 `blue` 값을 반환했습니다. 오래된 값이 나올지는 멤버의 역할이 아니라 읽기 방식에 달렸습니다. kube-apiserver는 선형화 가능 읽기를 쓰므로 어느 멤버에 연결해도 됩니다."
-    ja: "`green`がコミット済みなのに、m3は警告なしで`blue`を返しました。古い値が返るかどうかは、メンバーの役割ではなく読み込みの種類で決まります。kube-apiserverは線形化可能な読み込みを使うため、どのメンバーに接続しても構いません。"
+    en: m3 returned `blue` with no warning, although `green` is committed. Only a serializable read can do that. kube-apiserver uses linearizable reads, so it can read from any member.
+    ko: "`green` 값이 커밋되었는데도 m3 멤버는 경고 없이 `blue` 값을 반환했습니다. 직렬화 가능 읽기에서만 생기는 일입니다. kube-apiserver는 선형화 가능 읽기를 쓰므로 어느 멤버에서 읽어도 됩니다."
+    ja: "`green`がコミット済みなのに、m3は警告なしで`blue`を返しました。これが起きるのは、直列化可能な読み込みだけです。kube-apiserverは線形化可能な読み込みを使うため、どのメンバーから読んでも構いません。"
 also:
+- step: 2
+  moves: [{fault: isolate, member: m1}, {sleep: 5s}, {fault: reconnect, member: m1}, {sleep: 3s}, {fault: isolate, member: m3}, {sleep: 5s}, etcdctl put /color green]
 - {step: 4, moves: [ETCDCTL_ENDPOINTS=127.0.0.1:32379 etcdctl get / --prefix --consistency s -w json]}
 - step: 4
   moves:
   - >-
     curl -s 127.0.0.1:32379/v3/kv/range -d '{"key": "L2NvbG9y", "serializable": true}'
 refused:
+# The wrong member is isolated.
+- {step: 2, goal: 1, moves: [{fault: isolate, member: m1}, {sleep: 5s}]}
+- {step: 2, goal: 1, moves: [{fault: isolate, member: m2}, {sleep: 5s}]}
 # m3 must miss the write.
 - {step: 2, keep: 2, moves: [etcdctl put /color green]}
 # An old revision is not a stale read.
-- {step: 4, goal: 2, moves: [etcdctl get /color --consistency=s --rev=2]}
+- {step: 4, goal: 1, moves: [etcdctl get /color --consistency=s --rev=2]}
 # The default endpoint, m1, has the current value.
-- {step: 4, goal: 2, moves: [etcdctl get /color --consistency=s]}
+- {step: 4, goal: 1, moves: [etcdctl get /color --consistency=s]}

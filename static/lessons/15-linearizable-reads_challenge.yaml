@@ -22,19 +22,22 @@ setup:
 commands:
 - etcdctl --endpoints=127.0.0.1:32379 get /color
 - etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s
+expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: |-
-      A proxy loads the keys under `/routes/` from <<member>>, with serializable reads. It sends traffic to the wrong pools. Find out what it sees, and change nothing.
+      A proxy loads the keys under `/routes/` from <<member>>, with serializable reads. Some of its routes are out of date. Find out what it sees, and change nothing.
 
       The ports of m1, m2 and m3 are 2379, 22379 and 32379.
     ko: |-
-      프록시가 <<member>>에서 `/routes/` 아래의 키를 직렬화 가능 읽기로 가져오는데, 트래픽을 엉뚱한 풀로 보냅니다. 아무것도 바꾸지 말고 프록시가 보는 값을 알아내세요.
+      프록시가 <<member>>에서 `/routes/` 아래의 키를 직렬화 가능 읽기로 가져오는데, 일부 라우트가 최신이 아닙니다. 아무것도 바꾸지 말고 프록시가 보는 값을 알아내세요.
 
       m1, m2, m3의 포트는 차례로 2379, 22379, 32379번입니다.
     ja: |-
-      プロキシが、<<member>>から`/routes/`以下のキーを直列化可能な読み込みで取得しており、トラフィックを誤ったプールに送っています。何も変更せずに、プロキシに見えている値を調べてください。
+      プロキシが、<<member>>から`/routes/`以下のキーを直列化可能な読み込みで取得しており、一部のルートが古いままです。何も変更せずに、プロキシに見えている値を調べてください。
 
       m1、m2、m3のポートは、順に2379、22379、32379です。
   stage: {view: raft}
@@ -82,6 +85,12 @@ steps:
       en: A key under `/routes/` has been added, changed or deleted.
       ko: "`/routes/` 아래의 키가 추가, 변경 또는 삭제되었습니다."
       ja: "`/routes/`以下のキーが追加、変更、または削除されました。"
+  advice:
+  - when: <<last>>.exists(c, c.status != 0 && c.output.contains("deadline"))
+    text:
+      en: <<member>> is cut off, so a default read fails there. Add `--consistency=s`, or read from another member.
+      ko: <<member>> 멤버는 고립되어 기본 읽기가 실패합니다. `--consistency=s` 플래그를 붙이거나 다른 멤버에서 읽으세요.
+      ja: <<member>>は孤立しているため、デフォルトの読み込みは失敗します。`--consistency=s`を付けるか、別のメンバーから読み込んでください。
   hints:
   - en: A serializable read returns the member's own copy. A linearizable read returns the current data, but only from a member that reaches a quorum.
     ko: 직렬화 가능 읽기는 그 멤버의 사본을 반환합니다. 선형화 가능 읽기는 최신 데이터를 반환하지만, 쿼럼에 닿는 멤버에서만 됩니다.
@@ -102,6 +111,10 @@ also:
   - etcdctl --endpoints=127.0.0.1:32379 get /routes/ --prefix --rev=8
   - etcdctl --endpoints=127.0.0.1:32379 get /routes/ --prefix
 refused:
+# Another member has the current value.
+- {goal: 1, moves: [{enter: <<new>>, goal: 1}]}
+# A default read fails on the isolated member.
+- {goal: 1, moves: [{enter: <<new>>, goal: 1}, etcdctl get /routes/shop]}
 # The proxy is more than one write behind.
 - {goal: 1, moves: [{enter: pool-m9, goal: 1}]}
 # A serializable read from the isolated member does not give the current value.

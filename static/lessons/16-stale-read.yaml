@@ -1,8 +1,9 @@
 format: 1
 id: stale-read
-title: {en: Remove ReadIndex, ko: ReadIndex 없애 보기, ja: ReadIndexを外す}
+title: {en: A stale read, ko: 오래된 값 읽기, ja: 古い値の読み込み}
 track: replication
-minutes: 7
+builds_on: [linearizable-reads]
+minutes: 6
 question:
   en: By default, every read waits for a round trip to a quorum. What goes wrong if a member skips it?
   ko: 기본적으로 모든 읽기는 쿼럼과 메시지를 한 번 주고받아야 합니다. 멤버가 이 절차를 건너뛰면 무엇이 잘못될까요?
@@ -10,6 +11,9 @@ question:
 world: {kube: false, members: 3}
 setup:
 - etcdctl put /lock alice
+expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 steps:
 - title: {en: Does etcd keep its promises?, ko: etcd는 보장을 지킬까요?, ja: etcdは保証を守るか}
   text:
@@ -30,19 +34,21 @@ steps:
       ja: クォーラムと通信できないメンバーでは、リクエストが失敗します。エラーは保証に違反しませんが、古い値は違反です。
   actions:
   - control: {workload: start-with-faults}
-    text: {en: Start the test, ko: 테스트를 시작하세요, ja: テストを開始してください}
+    text: {en: Press “Run with random faults”, ko: ‘무작위 장애로 실행’을 누르세요, ja: 「ランダムな障害で実行」を押してください}
   - wait: verdicts.size() > 0 && verdicts.all(v, v.result == "passed")
     text: {en: Wait for the verdicts, ko: 판정이 나올 때까지 기다리세요, ja: 判定が出るまで待ってください}
-    unmet:
-      en: If you have switched a safeguard off, switch it on and run the test again.
-      ko: 안전장치를 껐다면 다시 켜고 테스트를 다시 실행하세요.
-      ja: 安全機構をオフにした場合は、オンに戻してテストをもう一度実行してください。
+  advice:
+  - when: disabled_safeguards != []
+    text:
+      en: A safeguard is off. Switch it on, and run the test again.
+      ko: 안전장치가 꺼져 있습니다. 다시 켜고 테스트를 실행하세요.
+      ja: 安全機構がオフになっています。オンに戻して、テストをもう一度実行してください。
   evidence: {part: verdicts}
 - title: {en: Who holds the lock?, ko: 락은 누가 가지고 있을까요?, ja: ロックを持っているのは誰か}
   text:
-    en: The key `/lock` says that `alice` holds a lock. You hand it to `bob` in an etcd without ReadIndex. Real etcd has no such switch.
-    ko: "`/lock` 키에 따르면 락은 `alice`에게 있습니다. ReadIndex가 없는 etcd에서 락을 `bob`에게 넘겨 봅니다. 실제 etcd에는 이런 스위치가 없습니다."
-    ja: キー`/lock`によると、ロックを持っているのは`alice`です。ReadIndexのないetcdで、これを`bob`に渡します。実際のetcdに、このスイッチはありません。
+    en: The key `/lock` says that `alice` holds a lock. You will switch off ReadIndex, which real etcd does not allow, and hand the lock to `bob`.
+    ko: "`/lock` 키에 따르면 락은 `alice`에게 있습니다. ReadIndex를 끄고 락을 `bob`에게 넘겨 봅니다. 실제 etcd에서는 ReadIndex를 끌 수 없습니다."
+    ja: キー`/lock`によると、ロックを持っているのは`alice`です。ReadIndexをオフにして、ロックを`bob`に渡します。実際のetcdでは、ReadIndexはオフにできません。
   stage: {view: raft, tab: guarantees}
   actions:
   - control: {safeguard: read-index, enabled: false}
@@ -50,7 +56,7 @@ steps:
     text: {en: Switch off ReadIndex, ko: ReadIndex를 끄세요, ja: ReadIndexをオフにしてください}
   - control: {fault: isolate, member: m3}
     stage: {view: raft, tab: topology}
-    text: {en: Isolate m3, ko: m3 멤버를 격리하세요, ja: m3を隔離してください}
+    text: {en: "Select m3 in the picture, and press Isolate", ko: 그림에서 m3 멤버를 선택하고 ‘격리’를 누르세요, ja: 図でm3を選択し、「隔離」を押してください}
     cel: members[2].role == "pre-candidate" && leader != ""
   - run: etcdctl put /lock bob
     cel: key("/lock").text == "bob" && members[2].revision < revision
@@ -61,10 +67,6 @@ steps:
       en: With etcdctl, read `/lock` from m3, on port 32379
       ko: etcdctl로 32379번 포트의 m3에서 `/lock` 키를 읽으세요
       ja: etcdctlで、ポート32379のm3から`/lock`を読み込んでください
-    unmet:
-      en: Read without `--consistency` or `--rev`, and leave ReadIndex switched off.
-      ko: ReadIndex를 끈 채로 `--consistency`, `--rev` 옵션 없이 읽으세요.
-      ja: ReadIndexをオフにしたまま、`--consistency`も`--rev`も付けずに読み込んでください。
     hints:
     - en: The endpoint is `127.0.0.1:32379`. Keep m3 isolated and ReadIndex off.
       ko: 엔드포인트는 `127.0.0.1:32379`입니다. m3 멤버는 격리하고 ReadIndex는 끈 채로 두세요.
@@ -83,41 +85,33 @@ steps:
       en: m3 has received a change of `/lock`, so it cannot return `alice`.
       ko: m3 멤버가 `/lock` 키의 변경을 받아 `alice` 값을 반환할 수 없습니다.
       ja: m3が`/lock`の変更を受け取ったため、`alice`を返せません。
+  advice:
+  - when: members.exists(m, m.name != "m3" && m.role == "pre-candidate") && leader != ""
+    text:
+      en: Another member is isolated. Select it and press Reconnect. Only m3 should be cut off.
+      ko: 다른 멤버가 격리되었습니다. 그 멤버를 선택하고 ‘다시 연결’을 누르세요. m3 멤버만 격리해야 합니다.
+      ja: 別のメンバーが隔離されています。そのメンバーを選択し、「再接続」を押してください。隔離するのはm3だけです。
+  - when: <<last>>.exists(c, c.line.matches("--consistency|--rev"))
+    text:
+      en: That flag allows an old value anyway. Read without it.
+      ko: 그 플래그는 원래 오래된 값을 허용합니다. 플래그 없이 읽으세요.
+      ja: そのフラグは、もともと古い値を許容します。付けずに読み込んでください。
+  - when: <<last>>.exists(c, c.line.contains(" get ") && c.output.contains("bob"))
+    text:
+      en: That read went to an up-to-date member. For m3, add `--endpoints=127.0.0.1:32379`.
+      ko: 최신 값을 가진 멤버에서 읽었습니다. m3에서 읽으려면 `--endpoints=127.0.0.1:32379` 플래그를 붙이세요.
+      ja: 最新の値を持つメンバーから読み込みました。m3から読むには、`--endpoints=127.0.0.1:32379`を付けてください。
   claims: ['key("/lock").text == "bob"', '"read-index" in disabled_safeguards']
   evidence: {output: '{string(commands[size(commands) - 1].output.contains("YWxpY2U=") ? "YWxpY2U=" : "alice")}'}
   after:
-    en: This is a *stale read*. If alice reads from m3, she and bob both believe that they hold the lock.
-    ko: "*오래된 읽기*(stale read)입니다. alice가 m3에서 읽는다면 alice와 bob 모두 자신이 락을 가졌다고 믿게 됩니다."
-    ja: これが*古い読み込み*(stale read)です。aliceがm3から読み込むと、aliceもbobも自分がロックを持っていると考えます。
-- title: {en: Where did the read go wrong?, ko: 읽기는 어디서 잘못되었을까요?, ja: 読み込みはどこで誤ったか}
-  text:
-    en: This was a default read, and it succeeded. Nothing told the client that the value is old.
-    ko: 기본 방식의 읽기였고 성공했습니다. 클라이언트는 값이 오래되었다는 것을 알 수 없습니다.
-    ja: これはデフォルトの読み込みで、成功しています。クライアントには、値が古いことが分かりません。
-  stage: {view: overview, phase: request}
-  actions:
-  - find: {phase: read-index}
-    text:
-      en: Select the phase in which this read should have failed
-      ko: 이 읽기가 실패했어야 하는 단계를 선택하세요
-      ja: この読み込みが失敗するはずだったフェーズを選択してください
-    hints:
-    - {en: It is the only one that needs other members., ko: 다른 멤버가 필요한 유일한 단계입니다., ja: ほかのメンバーを必要とする唯一のフェーズです。}
-    wrong:
-    - find: {phase: range}
-      why:
-        en: Range correctly returned what m3 has stored. It cannot tell that this copy is old.
-        ko: Range 단계는 m3에 저장된 값을 올바르게 반환했습니다. 그 사본이 오래되었는지는 알 수 없습니다.
-        ja: Rangeは、m3に保存されている値を正しく返しました。そのコピーが古いかどうかは分かりません。
-  after:
-    en: m3 went straight to its own copy. With ReadIndex, it would have waited for a leader until the read timed out.
-    ko: m3 멤버는 곧바로 자기 사본을 읽었습니다. ReadIndex가 있었다면 리더를 기다리다가 타임아웃되었을 것입니다.
-    ja: m3は、すぐに自分のコピーを読み込みました。ReadIndexがあれば、リーダーを待ったままタイムアウトしたはずです。
+    en: "This is a *stale read*: an old value, with no error. If alice reads from m3, she and bob both believe that they hold the lock."
+    ko: 오류 없이 옛 값이 나오는 *오래된 읽기*(stale read)입니다. alice가 m3에서 읽는다면 alice와 bob 모두 자신이 락을 가졌다고 믿게 됩니다.
+    ja: エラーなしで古い値が返る、*古い読み込み*(stale read)です。aliceがm3から読み込むと、aliceもbobも自分がロックを持っていると考えます。
 - title: {en: Does the test notice?, ko: 테스트로 찾아낼 수 있을까요?, ja: テストで見つかるか}
   text:
-    en: Run the same test without ReadIndex. The verdicts on screen are those of the previous run.
-    ko: 같은 테스트를 ReadIndex 없이 실행해 보세요. 화면의 판정은 이전 테스트의 결과입니다.
-    ja: 同じテストを、ReadIndexなしで実行してください。画面の判定は、前回のテストのものです。
+    en: The verdicts on screen are from the earlier test, with ReadIndex on.
+    ko: 화면의 판정은 ReadIndex를 켜고 실행한 이전 테스트의 결과입니다.
+    ja: 画面の判定は、ReadIndexがオンだった前回のテストのものです。
   stage: {view: raft, tab: guarantees}
   predict:
     question: {en: Which guarantee will be violated now?, ko: 어느 보장이 위반될까요?, ja: 破られるのは、どの保証でしょうか。}
@@ -132,11 +126,11 @@ steps:
       ja: 書き込みは引き続きRaftを通るため失われず、メンバーのデータも最終的に一致します。このバグは、クライアントの見た結果にしか現れません。
   actions:
   - control: {workload: start-with-faults}
-    text: {en: Run the test again, ko: 테스트를 다시 실행하세요, ja: テストをもう一度実行してください}
+    text: {en: Press “Run with random faults” again, ko: ‘무작위 장애로 실행’을 다시 누르세요, ja: もう一度「ランダムな障害で実行」を押してください}
   - wait: verdicts.exists(v, v.guarantee == "linearizability" && v.result == "violated")
     text: {en: Wait for the verdicts, ko: 판정이 나올 때까지 기다리세요, ja: 判定が出るまで待ってください}
-    unmet:
-      en: The faults are random. If nothing is violated, run it once more.
+    hints:
+    - en: The faults are random. If nothing is violated, run it once more.
       ko: 장애는 무작위입니다. 위반이 없으면 테스트를 다시 실행하세요.
       ja: 障害はランダムです。違反がなければ、テストをもう一度実行してください。
   keep:
@@ -150,6 +144,13 @@ steps:
   - verdicts.all(v, !(v.guarantee in ["durability", "replica-equality"]) || v.result == "passed")
   evidence: {part: violation}
 refused:
+- {step: 1, goal: 2, moves: [{safeguard: read-index, enabled: false}, {workload: start-with-faults}]}
+# The wrong member is isolated.
+- {step: 2, goal: 2, moves: [{safeguard: read-index, enabled: false}, {fault: isolate, member: m1}, {sleep: 5s}]}
+# The default endpoint, m1, has the current value.
+- step: 2
+  goal: 4
+  moves: [{safeguard: read-index, enabled: false}, {fault: isolate, member: m3}, {sleep: 5s}, etcdctl put /lock bob, etcdctl get /lock]
 # A serializable read is allowed to be stale.
 - step: 2
   goal: 4

@@ -8,6 +8,8 @@ minutes: 5
 variables:
 - {name: user, kind: choice, default: dana, choices: [dana, erik, farah]}
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   # The requests in order: W revokes the access, S is a default read that grants it, and F is one that fails.
   # Reads of m2 and m3 are left out.
   story: >-
@@ -28,7 +30,7 @@ steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: |-
-      ReadIndex is off. A login service reads `/access/<<user>>` from the leader, m1. A colleague says that reading from the leader is safe. Disprove it with etcdctl, and then show the fix.
+      ReadIndex is off. A login service reads `/access/<<user>>` from the leader, m1. A colleague says that reading from the leader is safe. Prove that wrong with etcdctl, and then show the fix.
 
       The ports of m2 and m3 are 22379 and 32379.
     ko: |-
@@ -47,7 +49,7 @@ steps:
       ja: "キーに`denied`をコミットした後も、m1へのデフォルトの読み込みが`allowed`を返す"
     cel: key("/access/<<user>>").text == "denied" && <<story>>.matches("W.*S")
     now:
-      en: '{string(<<story>>.matches("W.*S") ? "it has happened" : <<story>>.contains("W") ? "set, but no such read yet" : "not set yet")}.'
+      en: '{string(<<story>>.matches("W.*S") ? "reproduced" : <<story>>.contains("W") ? "the key is set, but no read was stale" : "the key is not set to denied")}.'
       ko: '{string(<<story>>.matches("W.*S") ? "재현됨" : <<story>>.contains("W") ? "커밋되었지만 그런 읽기는 아직 없음" : "아직 커밋되지 않음")}'
       ja: '{string(<<story>>.matches("W.*S") ? "再現済み" : <<story>>.contains("W") ? "コミット済みですが、該当する読み込みはまだありません" : "未コミット")}'
   - text:
@@ -71,9 +73,9 @@ steps:
   - text: {en: m1 keeps `allowed` until that read, ko: 그 읽기 전까지 m1에 `allowed` 값이 남아 있음, ja: その読み込みまでm1が`allowed`を保っている}
     cel: <<story>>.matches("W.*S") || members[0].role == "stopped" || key("/access/<<user>>", members[0].revision).text == "allowed"
     lost:
-      en: m1 has received the change, so it has no old value to return.
-      ko: m1 멤버가 변경을 받아, 반환할 오래된 값이 없습니다.
-      ja: m1が変更を受け取ったため、返せる古い値がありません。
+      en: m1 has received the change, so it has no old value. Cut it off before you write.
+      ko: m1 멤버가 변경을 받아 오래된 값이 없습니다. 쓰기 전에 m1 멤버를 격리하세요.
+      ja: m1が変更を受け取ったため、古い値がありません。書き込む前にm1を隔離してください。
   - text: {en: "`allowed` is not written again", ko: "`allowed` 값을 다시 쓰지 않음", ja: "`allowed`を再び書き込まない"}
     cel: history("/access/<<user>>").filter(v, v.text == "allowed").size() <= 1
     lost:
@@ -87,6 +89,17 @@ steps:
       ko: m1 멤버가 중지되었습니다. 이때는 ReadIndex와 관계없이 읽기가 실패합니다.
       ja: m1が停止しました。この場合、ReadIndexの有無にかかわらず読み込みは失敗します。
   remember: {starts: 'processes.filter(p, p.name == "m1")[0].starts'}
+  advice:
+  - when: <<last>>.exists(c, c.line.contains(" put ") && c.output.matches("deadline|timed out"))
+    text:
+      en: That write reached no leader with a quorum. Wait for the election, and write through m2 or m3.
+      ko: 그 쓰기는 쿼럼이 있는 리더에 닿지 못했습니다. 리더 선출을 기다린 뒤 m2 또는 m3에 쓰세요.
+      ja: その書き込みは、過半数と通信できるリーダーに届きませんでした。リーダー選出を待ち、m2かm3に書き込んでください。
+  - when: <<last>>.exists(c, c.line.matches("--consistency.s|--rev"))
+    text:
+      en: That flag allows an old value anyway. Read without it.
+      ko: 그 플래그는 원래 오래된 값을 허용합니다. 플래그 없이 읽으세요.
+      ja: そのフラグは、もともと古い値を許容します。付けずに読み込んでください。
   hints:
   - en: A leader that is cut off does not learn what the other two commit.
     ko: 고립된 리더는 나머지 두 멤버가 무엇을 커밋하는지 알지 못합니다.
@@ -126,6 +139,8 @@ also:
   - etcdctl get /access/ --prefix -w json
   - *reconnect
 refused:
+# The write goes to the isolated m1.
+- {goal: 1, moves: [*isolate, {sleep: 5s}, etcdctl put /access/<<user>> denied]}
 # Isolating a follower leaves m1 up to date.
 - {keep: 1, moves: [{fault: isolate, member: m3}, etcdctl put /access/<<user>> denied, *read]}
 # A serializable read is allowed to be stale.

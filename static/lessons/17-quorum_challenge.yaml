@@ -9,6 +9,8 @@ variables:
 - {name: first, kind: choice, default: m2, choices: [m2, m3]}
 - {name: second, kind: choice, default: m5, choices: [m5, m4]}
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   others: membership.filter(m, m.name != "m1" && members.exists(p, p.name == m.name && p.role != "stopped")).size()
   quorum: membership.filter(m, !m.learner).size() / 2 + 1
   # Whether the quorum is lost, and m1 alone would restore it.
@@ -31,30 +33,30 @@ steps:
     en: |-
       Two of these five members have lost their machines for good. Now the machine of m1 needs maintenance.
 
-      Prepare the cluster so that it can commit writes without m1. Then stop m1 with Crash in the Raft view.
+      Prepare the cluster so that it can commit writes without m1. Then select m1, and press Crash.
     ko: |-
       멤버 5개 중 2개의 머신이 완전히 고장 났습니다. 이제 m1의 머신도 점검해야 합니다.
 
-      m1 없이도 쓰기를 커밋할 수 있게 클러스터를 준비한 뒤, ‘Raft’ 뷰의 ‘강제 종료’ 버튼으로 m1 멤버를 중지하세요.
+      m1 없이도 쓰기를 커밋할 수 있게 클러스터를 준비한 뒤, m1 멤버를 선택하고 ‘강제 종료’를 누르세요.
     ja: |-
       5台のメンバーのうち2台は、マシンが完全に故障しました。さらに、m1のマシンにもメンテナンスが必要です。
 
-      m1なしでも書き込みをコミットできるようにクラスターを準備し、「Raft」ビューの「クラッシュ」でm1を停止してください。
+      m1なしでも書き込みをコミットできるようにクラスターを準備し、m1を選択して「クラッシュ」を押してください。
   stage: {view: raft}
   goals:
-  - text: {en: "Without m1, the running members are a quorum", ko: m1 없이도 실행 중인 멤버가 쿼럼을 이룸, ja: m1を除いても稼働中のメンバーでクォーラムになる}
+  - text: {en: "Without m1, the running members are a quorum", ko: m1 없이도 실행 중인 멤버가 쿼럼을 이룸, ja: m1を除いても、過半数のメンバーが稼働している}
     cel: <<others>> >= <<quorum>>
     now:
       en: '{<<others>>} running besides m1; the quorum is {<<quorum>>}.'
-      ko: 'm1 외에 {<<others>>}개 실행 중, 쿼럼은 {<<quorum>>}개'
+      ko: 'm1 외에 {<<others>>}개 실행 중, 쿼럼은 {<<quorum>>}'
       ja: 'm1以外に{<<others>>}台が稼働、クォーラムは{<<quorum>>}台'
     show: {view: raft}
   - text: {en: "m1 is stopped, and another member leads", ko: m1 멤버가 중지되고 다른 멤버가 리더임, ja: m1が停止し、別のメンバーがリーダーである}
     cel: members.exists(m, m.name == "m1" && m.role == "stopped") && leader != ""
     now:
-      en: '{string(<<early>> ? "m1 is stopped and there is no quorum, so no member can be removed. Restart m1 to bring the quorum back." : "m1 is " + (members[0].role == "stopped" ? "stopped" : "running") + "; leader: " + (leader == "" ? "none" : leader) + ".")}'
-      ko: '{string(<<early>> ? "m1 멤버가 중지되어 쿼럼이 없으므로 멤버를 제거할 수 없습니다. m1 멤버를 재시작하면 쿼럼이 돌아옵니다." : "m1 " + (members[0].role == "stopped" ? "중지됨" : "실행 중") + ", 리더: " + (leader == "" ? "없음" : leader))}'
-      ja: '{string(<<early>> ? "m1が停止してクォーラムがないため、メンバーを削除できません。m1を再起動すると、クォーラムが戻ります。" : "m1は" + (members[0].role == "stopped" ? "停止中" : "稼働中") + "、リーダー: " + (leader == "" ? "なし" : leader))}'
+      en: '{string("m1 is " + (members[0].role == "stopped" ? "stopped" : "running") + "; leader: " + (leader == "" ? "none" : leader) + ".")}'
+      ko: '{string("m1 " + (members[0].role == "stopped" ? "중지됨" : "실행 중") + ", 리더: " + (leader == "" ? "없음" : leader))}'
+      ja: '{string("m1は" + (members[0].role == "stopped" ? "停止中" : "稼働中") + "、リーダー: " + (leader == "" ? "なし" : leader))}'
   keep:
   - text: {en: "<<first>> and <<second>> stay down", ko: "<<first>>, <<second>> 멤버가 계속 중지되어 있음", ja: "<<first>>と<<second>>が停止したままである"}
     cel: processes.all(p, !(p.name in ["<<first>>", "<<second>>"]) || !p.running)
@@ -68,6 +70,17 @@ steps:
       en: 'Removed, and unable to rejoin with its data: {<<removed>>}'
       ko: '제거되어 기존 데이터로는 다시 참여할 수 없는 멤버: {<<removed>>}'
       ja: '削除され、既存のデータでは再参加できないメンバー: {<<removed>>}'
+  advice:
+  - when: <<early>>
+    text:
+      en: Without m1 there is no quorum, so no member can be removed. Select m1, and press its Restart button.
+      ko: m1 없이는 쿼럼이 없어 멤버를 제거할 수 없습니다. m1 멤버를 선택하고 ‘재시작’을 누르세요.
+      ja: m1がいないと過半数に届かず、メンバーを削除できません。m1を選択し、「再起動」を押してください。
+  - when: <<last>>.exists(c, c.line.matches("member remove +m[1-5]"))
+    text:
+      en: Use the ID, not the name. It is the first column of `etcdctl member list`.
+      ko: 이름이 아니라 ID를 쓰세요. `etcdctl member list` 출력의 첫 번째 열입니다.
+      ja: 名前ではなくIDを指定してください。`etcdctl member list`の最初の列です。
   hints:
   - en: The quorum is a majority of the member list, whether the members run or not. For which size are two members enough?
     ko: 쿼럼은 실행 여부와 관계없이 멤버 목록의 과반수입니다. 멤버가 몇 개일 때 2개로 충분할까요?
@@ -88,6 +101,8 @@ also:
 # Stopping m1 too early can be undone.
 - moves: [*stop, {sleep: 5s}, {fault: restart, member: m1}, {sleep: 10s}, *first, *second, *stop]
 refused:
+# A member is removed by its ID, not its name.
+- {goal: 1, moves: [etcdctl member remove <<first>>]}
 # Four members have the same quorum as five.
 - {goal: 1, moves: [*first, *stop]}
 # Without m1, a removal has no quorum.

@@ -1,10 +1,8 @@
 format: 1
 id: read-path
-title:
-  en: The read path
-  ko: 읽기 경로
-  ja: 読み込みの経路
+title: {en: The read path, ko: 읽기 경로, ja: 読み込みの経路}
 track: reads
+builds_on: [cache]
 minutes: 6
 question:
   en: Does `kubectl get` simply return what is stored in etcd?
@@ -75,9 +73,9 @@ steps:
       ja: 1台
     right: 3
     why:
-      en: This is a *linearizable read*. ReadIndex involves a majority, but carries no value. One member then reads its own copy.
-      ko: "*선형화 가능 읽기*입니다. ReadIndex에는 과반수가 참여하지만 값은 오가지 않습니다. 그 뒤 멤버 하나가 자신의 사본을 읽습니다."
-      ja: これは*線形化可能な読み込み*です。ReadIndexには過半数が関わりますが、値は運びません。その後、1台のメンバーが自分のコピーを読み込みます。
+      en: One member checks with a majority that it is up to date (*ReadIndex*), and then reads its own copy. This is a *linearizable read*.
+      ko: 멤버 하나가 자신이 최신 상태인지 과반수에 확인한 뒤(*ReadIndex*) 자신의 사본을 읽습니다. 이것이 *선형화 가능 읽기*입니다.
+      ja: 1台のメンバーが、自分が最新であることを過半数に確認してから(*ReadIndex*)、自分のコピーを読み込みます。これが*線形化可能な読み込み*です。
   actions:
   - run: kubectl get secret db
     cel: new_requests.exists(r, r.verb == "GET" && r.resource == "secrets" && r.name == "db" && r.code == 200 && r.served_by == "etcd")
@@ -92,7 +90,7 @@ steps:
     ko: 어느 리비전을 읽을까요?
     ja: 読み込まれるリビジョン
   text:
-    en: A key can have many revisions, and a get names none of them.
+    en: A key can have many revisions, but `kubectl get` does not say which one it wants.
     ko: 키에는 리비전이 여러 개 있을 수 있지만 get 요청은 리비전을 지정하지 않습니다.
     ja: キーには複数のリビジョンがありえますが、getはどれも指定しません。
   stage: {view: overview}
@@ -105,10 +103,6 @@ steps:
       en: Give `db` a second revision
       ko: "`db` 시크릿에 두 번째 리비전을 만드세요"
       ja: "`db`に2つ目のリビジョンを作ってください"
-    unmet:
-      en: Only a write that changes something adds a revision.
-      ko: 무언가를 바꾸는 쓰기만 리비전을 추가합니다.
-      ja: リビジョンが増えるのは、何かを変更する書き込みだけです。
     hints:
     - en: Any change will do, such as a label.
       ko: 레이블 추가 등 어떤 변경이든 괜찮습니다.
@@ -140,6 +134,12 @@ steps:
         en: Route chooses where to read. It knows nothing of the key's revisions.
         ko: ‘경로 선택’은 어디서 읽을지 정합니다. 키의 리비전은 알지 못합니다.
         ja: 「経路選択」は、読み込み先を決めます。キーのリビジョンは知りません。
+  advice:
+  - when: key("/registry/secrets/default/db").mod_revision == was.revision && new_requests.exists(r, r.verb in ["PUT", "PATCH"] && r.code == 200)
+    text:
+      en: That update changed nothing, so it added no revision. Add a label.
+      ko: 바뀐 내용이 없어 리비전이 추가되지 않았습니다. 레이블을 붙여 보세요.
+      ja: 何も変わらなかったため、リビジョンは増えていません。ラベルを付けてください。
   after:
     en: 'etcd finds the revisions in an index in memory, and fetches only the newest. The value is still encrypted: etcd has no encryption key.'
     ko: etcd는 메모리의 인덱스에서 키의 리비전을 찾아 최신 리비전만 가져옵니다. etcd에는 암호화 키가 없으므로 값은 아직 암호문입니다.
@@ -171,12 +171,12 @@ steps:
       ja: どこにもない
     right: 1
     why:
-      en: kube-apiserver adds defaults whenever it decodes a value, which is how old objects gain new fields after an upgrade. They reach etcd only with the object's next write.
-      ko: kube-apiserver는 값을 디코딩할 때마다 기본값을 채웁니다. 업그레이드 뒤 기존 오브젝트에 새 필드가 보이는 이유입니다. etcd에는 그 오브젝트를 다음에 쓸 때 비로소 저장됩니다.
-      ja: kube-apiserverはデコードのたびにデフォルト値を補います。アップグレード後に既存のオブジェクトに新しいフィールドが現れるのは、このためです。etcdに保存されるのは、そのオブジェクトを次に書き込むときです。
+      en: kube-apiserver adds defaults whenever it decodes a value. They reach etcd only with the object's next write.
+      ko: kube-apiserver는 값을 디코딩할 때마다 기본값을 채웁니다. etcd에는 그 오브젝트를 다음에 쓸 때 비로소 저장됩니다.
+      ja: kube-apiserverはデコードのたびにデフォルト値を補います。etcdに保存されるのは、そのオブジェクトを次に書き込むときです。
   actions:
   - run: kubectl get secret legacy -o yaml | grep type
-    cel: new_requests.exists(r, r.verb == "GET" && r.name == "legacy" && r.code == 200 && r.served_by == "etcd")
+    cel: new_requests.exists(r, r.verb == "GET" && r.name == "legacy" && r.code == 200 && r.served_by == "etcd") && new_commands.exists(c, c.output.contains("Opaque"))
   - find: {phase: decode}
     text:
       en: Select the phase in which the bytes become an object
@@ -237,27 +237,8 @@ steps:
       ja: kube-apiserverは、復号とデコードを済ませたオブジェクトをメモリ上の*Watchキャッシュ*(watch cache)に保持します。高速ですが、古いことがあります。
   actions:
   - run: kubectl get --raw '/api/v1/namespaces/default/secrets/db?resourceVersion=0' | jq -c .data
-    cel: new_requests.exists(r, r.name == "db" && r.code == 200 && r.served_by == "cache")
-  - find: {phase: cache}
-    text:
-      en: Select the phase that supplied the Secret
-      ko: 시크릿을 제공한 단계를 선택하세요
-      ja: Secretを取り出したフェーズを選択してください
-    hints:
-    - en: It is the one that the earlier reads did not have.
-      ko: 앞의 읽기에는 없던 단계입니다.
-      ja: これまでの読み込みにはなかったフェーズです。
-    wrong:
-    - find: {phase: route}
-      why:
-        en: Route only decides where to read. It holds no objects.
-        ko: ‘경로 선택’은 어디서 읽을지 정할 뿐 오브젝트를 보관하지 않습니다.
-        ja: 「経路選択」は読み込み先を決めるだけで、オブジェクトは保持しません。
-    - find: {phase: respond}
-      why:
-        en: Respond sends the Secret, which an earlier phase supplied.
-        ko: ‘응답’은 앞 단계에서 받은 시크릿을 보냅니다.
-        ja: 「応答」は、前のフェーズから受け取ったSecretを送ります。
+    cel: new_requests.exists(r, r.name == "db" && r.code == 200 && r.served_by == "cache") && new_commands.exists(c, c.status == 0 && c.line.contains("resourceVersion"))
+  evidence: {phase: cache}
 refused:
 # An update that changes nothing adds no revision.
 - step: 2

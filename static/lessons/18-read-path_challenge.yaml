@@ -8,6 +8,8 @@ minutes: 5
 variables:
 - {name: bare, kind: choice, default: metrics, choices: [metrics, billing, search]}
 expressions:
+  # The last request, as a list that is empty before the first.
+  last: '(requests == [] ? [] : [requests[size(requests) - 1]])'
   stored: key("/registry/services/specs/shop/<<bare>>")
   cached: >-
     requests.exists(r, r.resource == "services" && r.name == "<<bare>>" && r.code == 200 && r.served_by == "cache")
@@ -48,9 +50,9 @@ steps:
         ko: 이 서비스에는 스크립트가 그 필드를 저장했습니다.
         ja: そのServiceには、スクリプトがフィールドを保存しています。
   - text:
-      en: You have read it by name, without a request to etcd
-      ko: etcd에 요청이 가지 않는 방법으로 그 서비스 하나를 읽음
-      ja: etcdへのリクエストなしで、そのServiceを名前で読み込んだ
+      en: You have read that Service from the watch cache, by name
+      ko: 그 서비스 하나를 워치 캐시에서 이름으로 읽음
+      ja: そのServiceを、Watchキャッシュから名前で読み込んだ
     cel: <<cached>>
     now:
       en: '{string(<<cached>> ? "the watch cache has served it." : "the watch cache has not served it yet.")}'
@@ -82,6 +84,17 @@ steps:
       en: A compaction has removed what the script wrote.
       ko: 스크립트가 쓴 값이 컴팩션으로 사라졌습니다.
       ja: スクリプトが書いた値は、コンパクションで削除されました。
+  advice:
+  - when: <<last>>.exists(r, r.resource == "services" && r.code == 404 && r.target.contains("/default/"))
+    text:
+      en: That looked in the namespace `default`. The Services are in `shop`.
+      ko: "`default` 네임스페이스에서 찾았습니다. 서비스는 `shop` 네임스페이스에 있습니다."
+      ja: 名前空間`default`を探しました。Serviceは`shop`にあります。
+  - when: '!<<cached>> && requests.exists(r, r.resource == "services" && r.name != "" && r.served_by == "etcd" && r.command.contains(" get "))'
+    text:
+      en: A plain get reads from etcd. Request the URL with `--raw` and `?resourceVersion=0`.
+      ko: 일반 get 요청은 etcd에서 읽습니다. `--raw` 플래그로 URL에 `?resourceVersion=0` 조건을 붙여 요청하세요.
+      ja: 通常のgetはetcdから読み込みます。`--raw`を使い、URLに`?resourceVersion=0`を付けてください。
   hints:
   - en: kube-apiserver adds defaults to what it reads, so only etcd can show the difference. A read stores nothing.
     ko: kube-apiserver는 읽은 값에 기본값을 채우므로 차이는 etcd에서만 보입니다. 읽기는 아무것도 저장하지 않습니다.
@@ -104,6 +117,7 @@ also:
 refused:
 # A plain get reads from etcd.
 - {goal: 2, moves: [kubectl -n shop get service <<bare>> -o yaml, kubectl -n shop label service <<bare>> checked=yes]}
+- {goal: 2, moves: [kubectl get service <<bare>> -o yaml]}
 # The default is in the response, but a read does not store it.
 - {goal: 3, moves: [*cached, kubectl -n shop get service <<bare>> -o yaml]}
 recap:

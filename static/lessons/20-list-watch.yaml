@@ -2,6 +2,7 @@ format: 1
 id: list-watch
 title: {en: List and watch, ko: 목록 조회와 워치, ja: リストとWatch}
 track: reads
+builds_on: [cache]
 minutes: 7
 question:
   en: A controller lists the objects, and then starts to watch them. Does it miss what changes in between?
@@ -35,7 +36,7 @@ setup:
 steps:
 - title: {en: "First, list", ko: 먼저 목록 조회하기, ja: まずリストを取得する}
   text:
-    en: Do by hand what a controller does to keep its copy of the ConfigMaps up to date. `kubectl get` drops the metadata of a list, so use `--raw`.
+    en: A controller keeps a copy of the ConfigMaps up to date. Do the same by hand. `--raw` shows the list's metadata, which `kubectl get` otherwise drops.
     ko: 컨트롤러가 컨피그맵의 사본을 최신으로 유지하는 과정을 직접 따라 해 보세요. `kubectl get` 명령은 목록의 메타데이터를 버리므로 `--raw` 플래그를 사용합니다.
     ja: コントローラーがConfigMapのコピーを最新に保つ手順を、手作業でたどってください。`kubectl get`はリストのメタデータを捨てるため、`--raw`を使います。
   stage: {view: cache, cache: configmaps, tab: store}
@@ -50,10 +51,6 @@ steps:
   actions:
   - run: kubectl get --raw /api/v1/namespaces/default/configmaps > list.json
     cel: size(<<lists>>) > 0 && file("~/list.json").text.contains("ConfigMapList") && <<listed>> > 0
-    unmet:
-      en: Save the unchanged response in `~/list.json`.
-      ko: 응답을 그대로 `~/list.json` 파일에 저장하세요.
-      ja: 応答をそのまま`~/list.json`に保存してください。
   - run: jq -c '.metadata, (.items[].metadata | [.name, .resourceVersion])' list.json
   - enter: <<listed>>
     text:
@@ -86,18 +83,18 @@ steps:
     listed: <<listed>>
   predict:
     question:
-      en: What does a watch from the list's `resourceVersion` report of it?
-      ko: 목록의 `resourceVersion`부터 시작한 워치는 이 컨피그맵에 대해 무엇을 보낼까요?
-      ja: リストの`resourceVersion`から始めたWatchは、これについて何を送るでしょうか。
+      en: You watch from the list's `resourceVersion`. Which events do you get?
+      ko: 목록의 `resourceVersion`부터 워치하면 어떤 이벤트를 받을까요?
+      ja: リストの`resourceVersion`からWatchすると、どのイベントが届くでしょうか。
     options:
-    - {en: Nothing, ko: 아무것도 보내지 않음, ja: 何も送らない}
+    - {en: None, ko: 아무것도 받지 않음, ja: 何も届かない}
     - {en: Only the deletion, ko: 삭제만, ja: 削除だけ}
     - {en: The creation and the deletion, ko: 생성과 삭제 모두, ja: 作成と削除の両方}
     right: 3
     why:
-      en: The cache's ring buffer supplies every event after that revision, in order. A second list would have shown neither.
-      ko: 캐시의 링 버퍼가 그 리비전 뒤의 모든 이벤트를 순서대로 보내 줍니다. 목록을 다시 조회했다면 둘 다 보이지 않았을 것입니다.
-      ja: キャッシュのリングバッファーが、そのリビジョンより後のイベントをすべて順に送ります。リストを取得し直しても、どちらも分かりません。
+      en: The watch cache keeps recent events in a *ring buffer*, and sends all those after that revision. A second list would have shown neither.
+      ko: 워치 캐시는 최근 이벤트를 *링 버퍼*(ring buffer)에 보관했다가 그 리비전 뒤의 것을 모두 보냅니다. 목록을 다시 조회했다면 둘 다 보이지 않았을 것입니다.
+      ja: Watchキャッシュは最近のイベントを*リングバッファー*(ring buffer)に保持し、そのリビジョンより後のものをすべて送ります。リストを取得し直しても、どちらも分かりません。
   actions:
   - run: kubectl create configmap temp; kubectl delete configmap temp
     cel: <<deletions>>.exists(d, changes.exists(c, c.key == d.key && c.type == "create"))
@@ -106,35 +103,36 @@ steps:
       en: Watch from revision {was.listed}, for one second
       ko: 리비전 {was.listed}부터 1초 동안 워치하세요
       ja: リビジョン{was.listed}から1秒間Watchしてください
-    cel: was.listed in <<starts>>
-  - find: {write: {revision: "{<<deletions>>[size(<<deletions>>) - 1].revision}"}}
+    cel: was.listed in <<starts>> && new_commands.exists(c, c.output.contains("DELETED"))
+  - enter: <<deletions>>[size(<<deletions>>) - 1].revision
     text:
-      en: Select the write that the last `DELETED` event reported
-      ko: 마지막 `DELETED` 이벤트가 알려 준 쓰기를 선택하세요
-      ja: 最後の`DELETED`イベントが伝えた書き込みを選択してください
+      en: The watch has ended. From which `resourceVersion` should the next one start?
+      ko: 워치가 끝났습니다. 다음 워치는 어느 `resourceVersion`부터 시작해야 할까요?
+      ja: Watchが終わりました。次のWatchは、どの`resourceVersion`から始めればよいでしょうか。
     hints:
-    - en: The event's `resourceVersion` is the revision of its write.
-      ko: 이벤트의 `resourceVersion` 값이 그 쓰기의 리비전입니다.
-      ja: イベントの`resourceVersion`が、その書き込みのリビジョンです。
+    - en: Each event ends with the revision of its write.
+      ko: 각 이벤트의 끝에 그 쓰기의 리비전이 있습니다.
+      ja: 各イベントの末尾に、その書き込みのリビジョンがあります。
     wrong:
-    - find: {write: {verb: created}}
+    - enter: '[was.listed] + changes.filter(c, c.key.startsWith("/registry/configmaps/default/") && c.type == "create").map(c, c.revision)'
       why:
-        en: A watch reports that write as `ADDED`.
-        ko: 이 쓰기는 워치에서 `ADDED` 이벤트로 나타납니다.
-        ja: この書き込みは、Watchでは`ADDED`として届きます。
+        en: From there, you would get an event again.
+        ko: 거기서 시작하면 이미 받은 이벤트를 또 받습니다.
+        ja: そこから始めると、受信済みのイベントがもう一度届きます。
+  evidence: {output: DELETED}
   after:
-    en: A client remembers the `resourceVersion` of its last event, such as {selected.revision}. When the watch ends, it resumes from there.
-    ko: "클라이언트는 마지막 이벤트의 `resourceVersion` 값(예: {selected.revision})을 기억했다가, 워치가 끝나면 거기서부터 재개합니다."
-    ja: クライアントは、最後のイベントの`resourceVersion`({selected.revision}など)を覚えておきます。Watchが終わったら、そこから再開します。
+    en: A client resumes from its last event, so it misses nothing and gets nothing twice.
+    ko: 클라이언트는 마지막 이벤트부터 재개하므로 빠뜨리거나 두 번 받는 이벤트가 없습니다.
+    ja: クライアントは最後のイベントから再開するため、見逃しも重複もありません。
 - title: {en: "What if nothing changes?", ko: "아무것도 바뀌지 않는다면?", ja: 何も変更されないとき}
   text:
-    en: Changes in other namespaces fill the same ring buffer, while the `resourceVersion` of a quiet watch gets old. So clients add `allowWatchBookmarks=true`.
-    ko: 다른 네임스페이스의 변경도 같은 링 버퍼를 채우는데, 이벤트가 없는 워치의 `resourceVersion` 값은 점점 오래됩니다. 그래서 클라이언트는 `allowWatchBookmarks=true` 조건을 붙입니다.
-    ja: ほかの名前空間の変更も同じリングバッファーを埋めるため、イベントのないWatchの`resourceVersion`は古くなっていきます。そこで、クライアントは`allowWatchBookmarks=true`を付けます。
+    en: Changes in other namespaces can push your last event out of the ring buffer. To keep up anyway, clients add `allowWatchBookmarks=true`.
+    ko: 다른 네임스페이스의 변경이 쌓이면 마지막으로 받은 이벤트가 링 버퍼에서 밀려날 수 있습니다. 그래도 뒤처지지 않도록 클라이언트는 `allowWatchBookmarks=true` 조건을 붙입니다.
+    ja: ほかの名前空間の変更が続くと、最後に受け取ったイベントがリングバッファーから押し出されることがあります。それでも遅れないように、クライアントは`allowWatchBookmarks=true`を付けます。
   stage: {view: cache, cache: configmaps, tab: ring}
   keep: [*running]
   remember:
-    last: selected.revision
+    last: <<deletions>>[size(<<deletions>>) - 1].revision
     sent: <<sent>>
   actions:
   - run: kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion={was.last}&allowWatchBookmarks=true' | tee watch.log
@@ -157,10 +155,12 @@ steps:
       en: Wait for a bookmark, a minute or two
       ko: 북마크가 올 때까지 1~2분 기다리세요
       ja: ブックマークが届くまで、1〜2分待ってください
-    unmet:
-      en: '{string(<<watching>> ? "Leave the watch running, with its output going to watch.log." : "No watch is running. In terminal 2, recall it with the up arrow key, and run it again.")}'
-      ko: '{string(<<watching>> ? "워치가 watch.log 파일에 기록하도록 계속 실행해 두세요." : "실행 중인 워치가 없습니다. 터미널 2에서 ↑ 키로 불러와 다시 실행하세요.")}'
-      ja: '{string(<<watching>> ? "watch.logに出力したまま、Watchを動かしておいてください。" : "動いているWatchがありません。ターミナル2で↑キーを押して呼び出し、再実行してください。")}'
+  advice:
+  - when: '!<<watching>> && commands.exists(c, c.line.contains("allowWatchBookmarks"))'
+    text:
+      en: The watch has ended. In terminal 2, press the up arrow key and run it again.
+      ko: 워치가 끝났습니다. 터미널 2에서 ↑ 키로 불러와 다시 실행하세요.
+      ja: Watchが終了しています。ターミナル2で↑キーを押して呼び出し、再実行してください。
   claims: ['<<bookmarks>>.all(b, b > was.last)']
   evidence: {output: BOOKMARK, terminal: 2}
   after:
@@ -178,9 +178,9 @@ steps:
     boots: processes.filter(p, p.name == "kube-apiserver")[0].starts
   predict:
     question:
-      en: What does a watch from an older revision get?
-      ko: 그보다 오래된 리비전부터 워치하면 무엇을 받을까요?
-      ja: それより古いリビジョンからWatchすると、何を受け取るでしょうか。
+      en: After a restart of kube-apiserver, you resume your watch. What do you get?
+      ko: kube-apiserver가 재시작한 뒤 워치를 재개하면 무엇을 받을까요?
+      ja: kube-apiserverの再起動後にWatchを再開すると、何を受け取るでしょうか。
     options:
     - {en: "The events, read from etcd", ko: etcd에서 읽은 이벤트, ja: etcdから読み込んだイベント}
     - {en: An error, ko: 오류, ja: エラー}
@@ -205,13 +205,9 @@ steps:
     cel: size(<<starts>>) > 0 && new_commands.exists(c, c.output.matches("too old resource version|ERROR"))
   - goal: size(<<lists>>) > 0 && file("~/new.json").text.contains("ConfigMapList") && <<relisted>> >= was.before
     text:
-      en: Start over. Save a new list in `~/new.json`
-      ko: 처음부터 다시 합니다. 새 목록을 `~/new.json` 파일에 저장하세요
-      ja: 最初からやり直します。新しいリストを`~/new.json`に保存してください
-    unmet:
-      en: Request the list from kube-apiserver again, with `--raw`. A copy of an earlier list has an old `resourceVersion`.
-      ko: "`--raw` 플래그로 kube-apiserver에 목록을 다시 요청하세요. 이전 목록의 사본에는 오래된 `resourceVersion` 값이 들어 있습니다."
-      ja: "`--raw`を付けて、kube-apiserverからリストを取得し直してください。以前のリストのコピーでは、`resourceVersion`が古いままです。"
+      en: Save a new list in `~/new.json`
+      ko: 새 목록을 `~/new.json` 파일에 저장하세요
+      ja: 新しいリストを`~/new.json`に保存してください
     hints:
     - en: "`kubectl get --raw /api/v1/namespaces/default/configmaps > new.json`"
       ko: "`kubectl get --raw /api/v1/namespaces/default/configmaps > new.json`"
@@ -223,21 +219,25 @@ steps:
       en: Watch from the new list's `resourceVersion`
       ko: 새 목록의 `resourceVersion`부터 워치하세요
       ja: 新しいリストの`resourceVersion`からWatchしてください
-    unmet:
-      en: Take the number from `new.json`. The watch prints nothing while nothing changes.
-      ko: 숫자는 `new.json` 파일에서 가져오세요. 변경이 없으면 워치는 아무것도 출력하지 않습니다.
-      ja: 数値は`new.json`から取ってください。変更がなければ、Watchは何も表示しません。
     hints:
     - en: "`jq .metadata new.json` prints it. Recall the last watch with the up arrow key, and change its number."
       ko: "`jq .metadata new.json` 명령으로 확인할 수 있습니다. ↑ 키로 마지막 워치를 불러와 숫자를 바꾸세요."
       ja: "`jq .metadata new.json`で確認できます。↑キーで最後のWatchを呼び出し、数値を変えてください。"
     solution:
     - kubectl get --raw "/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=$(jq -r .metadata.resourceVersion new.json)&timeoutSeconds=1"
+  advice:
+  - when: >-
+      new_commands.exists(c, c.line.contains("new.json")) && file("~/new.json") != null
+      && !(file("~/new.json").text.contains("ConfigMapList") && <<relisted>> >= was.before)
+    text:
+      en: "`new.json` is not a current list. Request one with `--raw`."
+      ko: "`new.json` 파일이 최신 목록이 아닙니다. `--raw` 플래그로 다시 요청하세요."
+      ja: "`new.json`は最新のリストではありません。`--raw`で取得し直してください。"
   evidence: {part: window, cache: configmaps}
   after:
-    en: No event reports what happened in the gap. The client finds that out by comparing the new list with its old copy. An *informer* does all this for a controller.
-    ko: 그 사이에 일어난 일을 알려 주는 이벤트는 없습니다. 클라이언트는 새 목록을 이전 사본과 비교해서 알아냅니다. 컨트롤러에서는 *informer*가 이 모든 일을 합니다.
-    ja: その間の出来事を伝えるイベントはありません。クライアントは、新しいリストを古いコピーと比べて把握します。コントローラーでは、*informer*がこのすべてを行います。
+    en: The client learns what it missed by comparing the new list with its old copy. In a controller, an *informer* does all this.
+    ko: 클라이언트는 새 목록을 이전 사본과 비교해서 놓친 변경을 알아냅니다. 컨트롤러에서는 *informer*가 이 모든 일을 합니다.
+    ja: クライアントは、新しいリストを古いコピーと比べて、見逃した変更を把握します。コントローラーでは、*informer*がこのすべてを行います。
 refused:
 # Without a resourceVersion, a watch starts from the present, and never reports `temp`.
 - step: 2

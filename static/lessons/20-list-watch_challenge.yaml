@@ -9,6 +9,8 @@ variables:
 - {name: brief, kind: choice, default: migration, choices: [migration, rollout, import]}
 - {name: gone, kind: choice, default: payments, choices: [payments, smtp, backup]}
 expressions:
+  # The last request, as a list that is empty before the first.
+  last: '(requests == [] ? [] : [requests[size(requests) - 1]])'
   # The resourceVersions from which the learner has started a watch that covers `shop`.
   configmaps: >-
     requests.filter(r, r.resource == "configmaps" && r.code == 200 && r.target.matches("^/api/v1/(namespaces/shop/)?configmaps[?]")
@@ -19,6 +21,9 @@ expressions:
     && r.target.matches("[?&]watch=(1|true)") && r.target.matches("[?&]resourceVersion=[0-9]"))
     .map(r, int(r.target.split("resourceVersion=")[1].split("&")[0]))
   listed: requests.exists(r, r.verb == "GET" && r.code == 200 && r.target.matches("^/api/v1/(namespaces/shop/)?secrets([?]|$)") && !r.target.contains("watch="))
+files:
+  ~/event.jq: |
+    [.type, .object.metadata.name, .object.metadata.resourceVersion]
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 setup:
 - kubectl create namespace shop
@@ -36,7 +41,7 @@ setup:
 commands:
 - kubectl get --raw /api/v1/namespaces/NAMESPACE/RESOURCE > new.json
 - jq -c '.metadata, (.items[].metadata | [.name, .resourceVersion])' FILE
-- kubectl get --raw '/api/v1/namespaces/NAMESPACE/RESOURCE?watch=1&resourceVersion=REVISION&timeoutSeconds=1' | jq -c '[.type, .object.metadata.name, .object.metadata.resourceVersion]'
+- kubectl get --raw '/api/v1/namespaces/NAMESPACE/RESOURCE?watch=1&resourceVersion=REVISION&timeoutSeconds=1' | jq -cf event.jq
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
@@ -50,9 +55,9 @@ steps:
     names: objects("secrets", "shop").map(o, o.metadata.name)
   goals:
   - text:
-      en: A watch on the ConfigMaps has started without a gap after their list
-      ko: 컨피그맵 워치가 저장된 목록에 빈틈없이 이어서 시작됨
-      ja: ConfigMapのWatchが、保存済みのリストから途切れなく始まった
+      en: A watch on the ConfigMaps continues from their saved list
+      ko: 컨피그맵 워치가 저장된 목록에 이어서 시작됨
+      ja: ConfigMapのWatchが、保存済みのリストの続きから始まった
     cel: was.saved in <<configmaps>>
     now:
       en: '{string(<<configmaps>> == [] ? "no watch from a revision in the namespace shop." : "the last one started from " + string(<<configmaps>>[size(<<configmaps>>) - 1]) + ".")}'
@@ -67,11 +72,11 @@ steps:
     - enter: '"theme"'
       why: {en: That one was already in the saved list., ko: 저장된 목록에 이미 있던 컨피그맵입니다., ja: それは保存済みのリストにすでにありました。}
     - enter: '"banner"'
-      why: {en: That one was created while the client was offline and was not deleted then., ko: 그 사이에 생성되었지만 삭제되지는 않았습니다., ja: それはその間に作成されましたが、削除はされていません。}
+      why: {en: "That one was created, but not deleted.", ko: 그 사이에 생성되었지만 삭제되지는 않았습니다., ja: それはその間に作成されましたが、削除はされていません。}
   - text:
-      en: A watch on the Secrets has started without a gap or an error
-      ko: 시크릿 워치가 빈틈이나 오류 없이 시작됨
-      ja: SecretのWatchが、途切れもエラーもなく始まった
+      en: A watch on the Secrets continues from a list, without an error
+      ko: 시크릿 워치가 목록에 이어서 오류 없이 시작됨
+      ja: SecretのWatchが、リストの続きからエラーなく始まった
     # Any new list is newer than the saved list of ConfigMaps, which the cache can still serve.
     cel: <<listed>> && <<secrets>>.exists(v, v > was.saved && v <= revision)
     now:
@@ -91,7 +96,7 @@ steps:
     enter: '["<<gone>>", "shop/<<gone>>"]'
     wrong:
     - enter: was.names
-      why: {en: That Secret was not deleted while the client was offline., ko: 그 사이에 삭제된 시크릿이 아닙니다., ja: そのSecretは、その間には削除されていません。}
+      why: {en: That Secret was not deleted., ko: 그 사이에 삭제된 시크릿이 아닙니다., ja: そのSecretは、その間には削除されていません。}
   keep:
   - text: {en: The two saved lists are unchanged, ko: 저장된 목록 2개가 그대로임, ja: 保存済みの2つのリストが変更されていない}
     cel: file("~/configmaps.json") != null && file("~/secrets.json") != null && [file("~/configmaps.json").text, file("~/secrets.json").text] == was.files
@@ -105,6 +110,17 @@ steps:
       en: kube-apiserver has been stopped, so its cache has lost the recent events.
       ko: kube-apiserver가 중지되어 캐시의 최근 이벤트가 사라졌습니다.
       ja: kube-apiserverが停止したため、キャッシュの最近のイベントが失われました。
+  advice:
+  - when: '!(was.saved in <<configmaps>>) && <<last>>.exists(r, r.resource == "configmaps" && r.target.contains("watch="))'
+    text:
+      en: That watch does not continue the saved list. Use the namespace `shop`, and the list's own `resourceVersion`.
+      ko: 저장된 목록에 이어지는 워치가 아닙니다. `shop` 네임스페이스에서 목록 자체의 `resourceVersion`부터 워치하세요.
+      ja: そのWatchは、保存済みのリストの続きではありません。名前空間`shop`と、リスト自体の`resourceVersion`を指定してください。
+  - when: <<secrets>> != [] && <<secrets>>.all(v, v < was.saved)
+    text:
+      en: The cache no longer has those events (410). Save a new list of Secrets, and watch from that.
+      ko: 캐시에 그 이벤트가 더 이상 없습니다(410). 시크릿 목록을 새로 저장하고, 그 목록에 이어서 워치하세요.
+      ja: そのイベントは、もうキャッシュにありません(410)。Secretのリストを新しく保存し、その続きからWatchしてください。
   hints:
   - en: Each file has the `resourceVersion` from which its client resumes. The cache may no longer have the events for both.
     ko: 각 파일에는 클라이언트가 재개할 `resourceVersion` 값이 있습니다. 캐시에 양쪽의 이벤트가 모두 남아 있다는 보장은 없습니다.

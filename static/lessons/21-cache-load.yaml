@@ -1,7 +1,8 @@
 format: 1
 id: cache-load
-title: {en: What the watch cache saves etcd, ko: 워치 캐시가 덜어 주는 etcd의 부하, ja: Watchキャッシュが減らすetcdの負荷}
+title: {en: Load on the cache, ko: 캐시가 받는 부하, ja: キャッシュが受ける負荷}
 track: reads
+builds_on: [list-watch]
 minutes: 7
 question:
   en: A list returns one small object. How much work is that for etcd, with and without the watch cache?
@@ -9,6 +10,7 @@ question:
   ja: リストが小さなオブジェクトを1個返します。Watchキャッシュの有無で、etcdの仕事量はどれだけ変わるでしょうか。
 expressions:
   manifest: file("/etc/kubernetes/manifests/kube-apiserver.yaml").text
+  uncached: file("/etc/kubernetes/manifests/kube-apiserver.yaml").text.matches("(?m)^    - --watch-cache(-sizes=configmaps#0|=false) *$")
   sent: metric("m1", "etcd_network_client_grpc_sent_bytes_total")
   watchers: metric("m1", "etcd_debugging_mvcc_watcher_total")
   open: metric("kube-apiserver", "apiserver_longrunning_requests")
@@ -55,7 +57,7 @@ steps:
     cel: '!<<manifest>>.matches("configmaps#0|--watch-cache=false")'
     lost:
       en: The watch cache has been turned off. This step needs it.
-      ko: 워치 캐시가 꺼졌습니다. 이 스텝에는 캐시가 필요합니다.
+      ko: 워치 캐시가 꺼졌습니다. 여기서는 캐시가 필요합니다.
       ja: Watchキャッシュが無効になりました。このステップには必要です。
   freeze: true
   remember:
@@ -90,9 +92,9 @@ steps:
     ja: Watchキャッシュがメモリ上で一致するものを選びました。etcdが送信したのは、合計{format_size(int(<<sent>> - was.sent))}だけです。
 - title: {en: "What does a watch cost etcd?", ko: "워치는 etcd에 얼마나 부담이 될까요?", ja: Watchがetcdにかける負荷}
   text:
-    en: Every kubelet and controller keeps watches open.
-    ko: kubelet과 컨트롤러는 모두 워치를 열어 둡니다.
-    ja: kubeletやコントローラーは、どれもWatchを開いたままにします。
+    en: Every kubelet and controller keeps watches open. etcd calls each watch that it serves a *watcher*.
+    ko: kubelet과 컨트롤러는 모두 워치를 열어 둡니다. etcd는 자신이 처리하는 워치를 *워처*(watcher)라고 부릅니다.
+    ja: kubeletやコントローラーは、どれもWatchを開いたままにします。etcdは、自分が処理するWatchを*watcher*と呼びます。
   stage: {view: metrics, tab: cache}
   keep: [*one, *counters, *cached]
   freeze: true
@@ -101,9 +103,9 @@ steps:
     before: <<watchers>>
   predict:
     question:
-      en: How many watchers do 20 watches add in etcd?
-      ko: 워치 20개를 열면 etcd의 워처는 몇 개 늘어날까요?
-      ja: Watchを20個開くと、etcdのwatcherは何個増えるでしょうか。
+      en: You start 20 watches with kubectl. How many watchers does etcd gain?
+      ko: kubectl로 워치 20개를 열면 etcd의 워처는 몇 개 늘어날까요?
+      ja: kubectlでWatchを20個開くと、etcdのwatcherは何個増えるでしょうか。
     options:
     - {en: None, ko: 늘지 않음, ja: 増えない}
     - {en: "One, which they share", ko: 함께 쓰는 1개, ja: 共有する1個}
@@ -140,19 +142,20 @@ steps:
   claims: [<<watchers>> == was.before]
   evidence: {metric: etcd_debugging_mvcc_watcher_total}
   after:
-    en: etcd's line stays at {int(<<watchers>>)}. It follows the number of resources, not of clients.
+    en: etcd still has {int(<<watchers>>)} watchers. That number depends on the resources, not on the clients.
     ko: etcd의 워처는 그대로 {int(<<watchers>>)}개입니다. 이 수는 클라이언트가 아니라 리소스의 수를 따릅니다.
     ja: etcdのwatcherは{int(<<watchers>>)}個のままです。この数は、クライアントではなくリソースの数で決まります。
 - title: {en: "The same lists, without the cache", ko: 캐시 없이 같은 목록 조회하기, ja: キャッシュなしで同じリスト}
   text:
-    en: The flag `--watch-cache-sizes=configmaps#0` turns off the cache of ConfigMaps. When its manifest changes, kube-apiserver restarts, which ends your watches.
-    ko: "`--watch-cache-sizes=configmaps#0` 플래그는 컨피그맵의 캐시를 끕니다. 매니페스트가 바뀌면 kube-apiserver가 재시작되므로 열어 둔 워치는 끝납니다."
-    ja: フラグ`--watch-cache-sizes=configmaps#0`は、ConfigMapのキャッシュを無効にします。マニフェストを変更するとkube-apiserverが再起動するため、開いていたWatchは終了します。
-  stage: {view: metrics, tab: cache}
+    en: Now turn off the watch cache of ConfigMaps. kube-apiserver restarts when its manifest changes, which ends your watches.
+    ko: 이제 컨피그맵의 워치 캐시를 끕니다. 매니페스트가 바뀌면 kube-apiserver가 재시작되므로 열어 둔 워치는 끝납니다.
+    ja: 次に、ConfigMapのWatchキャッシュを無効にします。マニフェストを変更するとkube-apiserverが再起動するため、開いていたWatchは終了します。
+  stage: {view: metrics, tab: cache, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 11}
   keep: [*one, *counters]
   freeze: true
   remember:
     sent_uncached: <<sent>>
+    manifest: <<manifest>>
     starts: processes.filter(p, p.name == "kube-apiserver")[0].starts
   predict:
     question:
@@ -169,44 +172,33 @@ steps:
       ko: etcd는 레이블을 알지 못하므로 kube-apiserver가 모든 오브젝트를 가져와 디코딩해야 합니다.
       ja: etcdにはラベルが分からないため、kube-apiserverがすべてのオブジェクトを取得してデコードします。
   actions:
-  - run: sed -i 's/- kube-apiserver$/&\n    - --watch-cache-sizes=configmaps#0/' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 8
-    text: {en: Add the flag to its manifest, ko: 매니페스트에 플래그를 추가하세요, ja: マニフェストにフラグを追加してください}
-    cel: >-
-      <<manifest>>.matches("configmaps#0|--watch-cache=false") && apiservers[0].ready
-      && processes.exists(p, p.name == "kube-apiserver" && p.starts > was.starts)
+  - goal: <<uncached>>
+    text:
+      en: Below `- kube-apiserver`, add the line `- --watch-cache-sizes=configmaps#0`, and press Save
+      ko: "`- kube-apiserver` 줄 아래에 `- --watch-cache-sizes=configmaps#0` 줄을 추가하고 ‘저장’을 누르세요"
+      ja: "`- kube-apiserver`の下に`- --watch-cache-sizes=configmaps#0`という行を追加し、「保存」を押してください"
+    hints:
+    - en: Indent it like its neighbors.
+      ko: 위아래 줄과 똑같이 들여쓰세요.
+      ja: 前後の行と同じ字下げにしてください。
+    solution:
+    - sed -i 's/- kube-apiserver$/&\n    - --watch-cache-sizes=configmaps#0/' /etc/kubernetes/manifests/kube-apiserver.yaml
+  - wait: apiservers[0].ready && processes.exists(p, p.name == "kube-apiserver" && p.starts > was.starts)
+    text: {en: Wait for kube-apiserver to restart, ko: kube-apiserver가 재시작할 때까지 기다리세요, ja: kube-apiserverの再起動を待ってください}
   - run: for i in $(seq 20); do kubectl get cm -l app=web; sleep 0.3; done; sleep 1
     text: {en: List it 20 times again, ko: 목록을 다시 20회 조회하세요, ja: リストをもう一度20回取得してください}
     cel: <<lists>>.filter(r, r.served_by == "etcd").size() >= 20
-    unmet:
-      en: Let all 20 lists finish. If you have removed the flag from the manifest, put it back.
-      ko: 목록 조회 20회가 끝날 때까지 기다리세요. 매니페스트에서 플래그를 지웠다면 다시 넣으세요.
-      ja: 20回のリスト取得が終わるまで待ってください。マニフェストからフラグを消した場合は、元に戻してください。
-  - find: {metric: apiserver_storage_list_fetched_objects_total}
+  advice:
+  - when: <<manifest>> != was.manifest && !<<uncached>>
     text:
-      en: Select the chart that shows how many ConfigMaps etcd returned
-      ko: etcd가 반환한 컨피그맵의 수를 보여 주는 차트를 선택하세요
-      ja: etcdが返したConfigMapの数を示すグラフを選択してください
-    hints:
-    - en: It counts objects, not lists or bytes.
-      ko: 목록이나 바이트가 아니라 오브젝트를 세는 차트입니다.
-      ja: リストやバイトではなく、オブジェクトを数えるグラフです。
-    wrong:
-    - find: {metric: apiserver_storage_list_total}
-      why:
-        en: That counts each list once, however many objects it read.
-        ko: 읽은 오브젝트 수와 상관없이 목록 조회 횟수를 세는 차트입니다.
-        ja: 読み込んだオブジェクトの数によらず、リストの回数を数えるグラフです。
-    - find: {metric: etcd_network_client_grpc_sent_bytes_total}
-      why:
-        en: That rose too, but it counts bytes.
-        ko: 이 차트도 올라갔지만 바이트를 셉니다.
-        ja: これも増えましたが、数えているのはバイト数です。
+      en: The new line must be four spaces, and then exactly `- --watch-cache-sizes=configmaps#0`.
+      ko: 새 줄은 공백 4칸 뒤에 정확히 `- --watch-cache-sizes=configmaps#0` 형태로 써야 합니다.
+      ja: 新しい行は、半角スペース4つに続けて、正確に`- --watch-cache-sizes=configmaps#0`と書いてください。
   evidence: {metric: etcd_network_client_grpc_sent_bytes_total}
   after:
-    en: >-
-      etcd sent {format_size(int(<<sent>> - was.sent_uncached))} in this step, and {format_size(int(was.sent_cached - was.sent))} in the first.
-    ko: etcd가 보낸 양은 이번 스텝에서 {format_size(int(<<sent>> - was.sent_uncached))}, 첫 스텝에서 {format_size(int(was.sent_cached - was.sent))}입니다.
-    ja: etcdの送信量は、このステップでは{format_size(int(<<sent>> - was.sent_uncached))}、最初のステップでは{format_size(int(was.sent_cached - was.sent))}でした。
+    en: etcd sent {format_size(int(<<sent>> - was.sent_uncached))} without the cache, and {format_size(int(was.sent_cached - was.sent))} with it.
+    ko: etcd가 보낸 양은 캐시가 없을 때 {format_size(int(<<sent>> - was.sent_uncached))}, 있을 때 {format_size(int(was.sent_cached - was.sent))}입니다.
+    ja: etcdの送信量は、キャッシュなしでは{format_size(int(<<sent>> - was.sent_uncached))}、ありでは{format_size(int(was.sent_cached - was.sent))}でした。
 - title: {en: "The same watches, without the cache", ko: 캐시 없이 같은 워치 열기, ja: キャッシュなしで同じWatch}
   text:
     en: The up arrow key in the terminal recalls earlier commands.
@@ -232,14 +224,7 @@ steps:
       en: Start 20 watches on ConfigMaps again
       ko: 컨피그맵 워치 20개를 한 번 더 시작하세요
       ja: ConfigMapのWatchをもう一度20個開始してください
-    unmet:
-      en: Keep all 20 open at the same time.
-      ko: 20개를 동시에 열어 두세요.
-      ja: 20個を同時に開いたままにしてください。
     hints:
-    - en: Use the loop that has `-w` and `&`.
-      ko: "`-w` 플래그와 `&` 기호가 든 루프를 사용하세요."
-      ja: "`-w`と`&`を含むループを使ってください。"
     - en: "`for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3`"
       ko: "`for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3`"
       ja: "`for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3`"
@@ -266,6 +251,10 @@ steps:
     ko: 이제 워치마다 etcd에 워처가 생기고, 변경도 워처마다 따로 전송됩니다. 캐시가 있으면 클라이언트가 아무리 많아도 etcd는 API 서버마다 한 번만 보냅니다.
     ja: 今度はWatchごとにetcdのwatcherができ、変更もそれぞれに送られます。キャッシュがあれば、クライアントの数によらず、etcdはAPIサーバーごとに1回送るだけです。
 refused:
+- step: 3
+  goal: 1
+  moves:
+  - sed -i 's/- kube-apiserver$/&\n- --watch-cache-sizes=configmaps#0/' /etc/kubernetes/manifests/kube-apiserver.yaml
 - step: 4
   goal: 1
   moves:

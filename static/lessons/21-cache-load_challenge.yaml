@@ -20,14 +20,13 @@ setup:
 commands:
 - kubectl get cm -l app=web
 - for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3
-- sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/kube-apiserver.yaml
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: A gateway polls with `kubectl -n shop get secrets -l app=gateway`, and etcd serves every one of its lists. Find out what that costs, and take the load off etcd.
     ko: 게이트웨이가 `kubectl -n shop get secrets -l app=gateway` 명령을 반복하는데, 매번 etcd가 목록을 처리합니다. 비용이 얼마인지 알아내고 etcd의 부하를 덜어 주세요.
     ja: ゲートウェイが`kubectl -n shop get secrets -l app=gateway`を繰り返し実行しており、毎回etcdがリストを処理しています。そのコストを調べ、etcdの負荷を下げてください。
-  stage: {view: metrics, tab: cache}
+  stage: {view: metrics, tab: cache, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 11}
   remember:
     secrets: keys("/registry/secrets/shop/")
     everywhere: size(keys("/registry/secrets/"))
@@ -57,11 +56,11 @@ steps:
       en: '{string(<<lists>> == [] ? "you have not listed them." : <<lists>>[size(<<lists>>) - 1].served_by == "cache" ? "the cache served it." : "etcd served it.")}'
       ko: '{string(<<lists>> == [] ? "아직 조회하지 않았습니다." : <<lists>>[size(<<lists>>) - 1].served_by == "cache" ? "캐시가 처리했습니다." : "etcd가 처리했습니다.")}'
       ja: '{string(<<lists>> == [] ? "まだ取得していません。" : <<lists>>[size(<<lists>>) - 1].served_by == "cache" ? "キャッシュが処理しました。" : "etcdが処理しました。")}'
-    show: {view: cache, cache: secrets, tab: reads, open: /etc/kubernetes/manifests/kube-apiserver.yaml}
+    show: {view: cache, cache: secrets, tab: reads, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 24}
   - text:
-      en: 10 watches on Secrets are open, and add no watcher in etcd
-      ko: 시크릿 워치 10개가 열려 있고, etcd의 워처는 늘지 않음
-      ja: SecretのWatchが10個開いていて、etcdのwatcherを増やしていない
+      en: The watch cache serves 10 open watches on Secrets
+      ko: 열려 있는 시크릿 워치 10개를 워치 캐시가 처리함
+      ja: 開いている10個のSecretのWatchを、Watchキャッシュが処理している
     cel: <<cached>> >= 10 && <<open>> >= 10
     now:
       en: 'the cache serves {string(<<cached>> < <<open>> ? <<cached>> : <<open>>)} of {<<open>>} open.'
@@ -81,6 +80,12 @@ steps:
       en: The manifest is gone, or no longer names etcd.
       ko: 매니페스트가 없어졌거나 etcd의 주소가 빠졌습니다.
       ja: マニフェストが消えたか、etcdのアドレスがなくなりました。
+  advice:
+  - when: <<cached>> == 0 && requests.exists(r, r.resource == "secrets" && r.target.contains("watch=") && r.served_by == "etcd")
+    text:
+      en: Those watches went to etcd. Turn the cache on in the manifest, and then start them again.
+      ko: 그 워치는 etcd가 처리했습니다. 매니페스트에서 캐시를 켠 다음 워치를 다시 시작하세요.
+      ja: そのWatchはetcdが処理しました。マニフェストでキャッシュを有効にしてから、Watchを開き直してください。
   hints:
   - en: etcd can select by namespace, but not by label. It serves every list of a resource that has no watch cache.
     ko: etcd는 네임스페이스로는 고를 수 있지만 레이블로는 고를 수 없습니다. 워치 캐시가 없는 리소스의 목록은 모두 etcd가 처리합니다.
@@ -104,6 +109,7 @@ also:
 refused:
 # Without a cache, etcd also serves a list that accepts stale data.
 - {goal: 2, moves: ["kubectl get --raw '/api/v1/namespaces/shop/secrets?labelSelector=app%3Dgateway&resourceVersion=0'", *watch]}
+- {goal: 1, moves: [{enter: "2", goal: 1}]}
 - {keep: 1, moves: ["kubectl -n shop delete secrets -l 'app!=gateway'", *list]}
 recap:
   points:

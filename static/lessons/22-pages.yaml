@@ -1,7 +1,8 @@
 format: 1
 id: pages
-title: {en: From value to database page, ko: 값에서 데이터베이스 페이지까지, ja: 値からデータベースのページへ}
+title: {en: Database pages, ko: 데이터베이스 페이지, ja: データベースのページ}
 track: operations
+builds_on: [revisions]
 minutes: 5
 question:
   en: Does an update overwrite the old value on disk?
@@ -26,7 +27,7 @@ steps:
     cel: key("/registry/secrets/default/db").version == 1 && key("/registry/secrets/default/db").text.contains("tangerine42")
     lost:
       en: The Secret `db` has been changed or deleted. The last step needs it.
-      ko: "`db` 시크릿이 바뀌었거나 삭제되었습니다. 마지막 스텝에 필요합니다."
+      ko: "`db` 시크릿이 바뀌었거나 삭제되었습니다. 실습 마지막에 필요합니다."
       ja: Secret `db`が変更または削除されました。最後のステップで必要です。
   - &history
     text: {en: etcd has its old revisions, ko: etcd에 이전 리비전이 남아 있음, ja: etcdに古いリビジョンが残っている}
@@ -52,37 +53,25 @@ steps:
   actions:
   - run: kubectl create configmap big --from-file=data.txt
     text:
-      en: Store a large ConfigMap, and watch the map
-      ko: 큰 컨피그맵을 저장하면서 페이지 맵을 지켜보세요
-      ja: 大きなConfigMapを保存し、ページマップを見ていてください
+      en: Store a large ConfigMap, and watch the squares
+      ko: 큰 컨피그맵을 저장하면서 네모들을 지켜보세요
+      ja: 大きなConfigMapを保存し、四角の変化を見てください
     cel: page("/registry/configmaps/default/big").overflow > 1
-    unmet:
-      en: If you created `big` without `data.txt`, delete it first.
-      ko: "`data.txt` 파일 없이 `big` 컨피그맵을 만들었다면 먼저 삭제하세요."
-      ja: "`data.txt`を入れずに`big`を作成した場合は、先に削除してください。"
-  - find: {page: {key: /registry/configmaps/default/big}}
-    text: {en: Select a page that holds `big`, ko: "`big` 컨피그맵이 든 페이지를 선택하세요", ja: "`big`が入っているページを選択してください"}
-    hints:
-    - en: The file had no room for it, so it grew at the end.
-      ko: 들어갈 자리가 없어서 파일의 끝이 늘어났습니다.
-      ja: 入る場所がなかったため、ファイルの末尾が伸びました。
-    wrong:
-    - &meta
-      find: [{page: 0}, {page: 1}]
-      why:
-        en: A meta page only says where the data starts. It holds no values.
-        ko: 메타 페이지는 데이터가 시작되는 위치만 가리킵니다. 값은 들어 있지 않습니다.
-        ja: メタページは、データの起点を示すだけです。値は入っていません。
+  advice:
+  - when: key("/registry/configmaps/default/big") != null && key("/registry/configmaps/default/big").size < 8192
+    text:
+      en: This `big` lacks `data.txt`. Delete it, and create it again.
+      ko: "`big` 컨피그맵에 `data.txt` 파일이 빠졌습니다. 삭제하고 다시 만드세요."
+      ja: この`big`には`data.txt`が入っていません。削除して作り直してください。
+  evidence: {page: {key: /registry/configmaps/default/big}}
   claims: ['page("/registry/configmaps/default/big").overflow > 1']
   after:
-    en: >-
-      The {format_size(key("/registry/configmaps/default/big").size)} are one row, in page {page("/registry/configmaps/default/big").id} and its {page("/registry/configmaps/default/big").overflow} overflow pages.
-    ko: >-
-      {format_size(key("/registry/configmaps/default/big").size)} 전체가 행 하나로 {page("/registry/configmaps/default/big").id}번 페이지와 오버플로 페이지 {page("/registry/configmaps/default/big").overflow}개에 들어 있습니다.
-    ja: '{format_size(key("/registry/configmaps/default/big").size)}が1個の行として、ページ{page("/registry/configmaps/default/big").id}と{page("/registry/configmaps/default/big").overflow}個のオーバーフローページに入っています。'
+    en: etcd stores the whole value as one *row*. It fills page {page("/registry/configmaps/default/big").id} and the {page("/registry/configmaps/default/big").overflow} *overflow pages* after it.
+    ko: etcd는 값 전체를 *행*(row) 하나로 저장합니다. 이 행은 {page("/registry/configmaps/default/big").id}번 페이지와 그 뒤의 *오버플로 페이지* {page("/registry/configmaps/default/big").overflow}개를 차지합니다.
+    ja: etcdは値全体を1個の*行*(row)として保存します。この行は、ページ{page("/registry/configmaps/default/big").id}と、続く{page("/registry/configmaps/default/big").overflow}個の*オーバーフローページ*を占めます。
 - title: {en: "What does an update overwrite?", ko: "업데이트는 무엇을 덮어쓸까요?", ja: 更新は何を上書きするか}
   text:
-    en: Before the update, `big` is in the pages from {page("/registry/configmaps/default/big").id} on.
+    en: Before the update, `big` starts at page {page("/registry/configmaps/default/big").id}.
     ko: 업데이트 전의 `big` 컨피그맵은 {page("/registry/configmaps/default/big").id}번 페이지부터 들어 있습니다.
     ja: 更新前の`big`は、ページ{page("/registry/configmaps/default/big").id}以降に入っています。
   stage: {view: storage, tab: pages}
@@ -128,12 +117,16 @@ steps:
         en: "`big` started here before the update. The update did not write to this page."
         ko: 업데이트 전에 `big` 컨피그맵이 시작되던 페이지입니다. 업데이트는 이 페이지에 쓰지 않았습니다.
         ja: 更新前の`big`の先頭ページです。更新では、このページに書き込んでいません。
-    - *meta
+    - find: [{page: 0}, {page: 1}]
+      why:
+        en: A meta page only says where the data starts. It holds no values.
+        ko: 메타 페이지는 데이터가 시작되는 위치만 가리킵니다. 값은 들어 있지 않습니다.
+        ja: メタページは、データの起点を示すだけです。値は入っていません。
   claims: ['size(history("/registry/configmaps/default/big")) > 1']
   after:
-    en: etcd does not change a data page in place. It writes a copy, and then switches a meta page (M) to it. Select any page to see its rows.
-    ko: etcd는 데이터 페이지를 제자리에서 고치지 않습니다. 사본을 쓴 뒤 메타 페이지(M)가 사본을 가리키게 합니다. 페이지를 선택하면 그 안의 행이 보입니다.
-    ja: etcdはデータのページをその場で書き換えません。コピーを書き込んでから、メタページ(M)をそちらに切り替えます。ページを選択すると、中の行を確認できます。
+    en: etcd never changes a data page in place. It writes a copy, and then points a *meta page* (M) at the new data.
+    ko: etcd는 데이터 페이지를 제자리에서 고치지 않습니다. 사본을 쓴 뒤 *메타 페이지*(M)가 새 데이터를 가리키게 합니다.
+    ja: etcdはデータのページをその場で書き換えません。コピーを書き込んでから、*メタページ*(M)が新しいデータを指すようにします。
 - title: {en: "Is a deleted Secret gone?", ko: "삭제한 시크릿은 사라질까요?", ja: 削除したSecretは消えるか}
   text:
     en: The selected page holds the Secret `db`. Its password starts with `tangerine`.
@@ -152,9 +145,9 @@ steps:
     - {en: Fills it with zeros, ko: 0으로 채워짐, ja: ゼロで上書きされる}
     right: 1
     why:
-      en: A delete only adds a row, the *tombstone*.
-      ko: 삭제는 *툼스톤*(tombstone)이라는 행을 추가할 뿐입니다.
-      ja: 削除は、*トゥームストーン*(tombstone)という行を追加するだけです。
+      en: A delete only adds a row that marks the key as deleted, a *tombstone*.
+      ko: 삭제는 키가 삭제되었다고 표시하는 행인 *툼스톤*(tombstone)을 추가할 뿐입니다.
+      ja: 削除は、キーが削除されたことを示す行、*トゥームストーン*(tombstone)を追加するだけです。
   actions:
   - run: kubectl delete secret db; sleep 1
     cel: key("/registry/secrets/default/db") == null
@@ -176,3 +169,5 @@ steps:
     en: The password stays in the file, and in backups of it, at least until old revisions are cleaned up. Use encryption at rest.
     ko: 비밀번호는 적어도 이전 리비전이 정리될 때까지 파일과 그 백업에 남습니다. 저장 데이터 암호화를 사용하세요.
     ja: パスワードは、少なくとも古いリビジョンが整理されるまで、ファイルとそのバックアップに残ります。保存時の暗号化を使ってください。
+refused:
+- {step: 1, goal: 1, moves: [kubectl create configmap big]}

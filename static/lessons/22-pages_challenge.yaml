@@ -40,9 +40,9 @@ steps:
     wrong:
     - enter: was.others
       why:
-        en: That token belongs to one of the two Secrets that were kept.
-        ko: 삭제되지 않은 시크릿 2개 중 하나의 토큰입니다.
-        ja: それは、削除されていない2個のSecretのどちらかのトークンです。
+        en: That token's Secret was not deleted.
+        ko: 삭제되지 않은 시크릿의 토큰입니다.
+        ja: それは、削除されていないSecretのトークンです。
   - text: {en: "The number of rows that hold a value of `<<large>>`", ko: "`<<large>>` 컨피그맵의 값이 든 행의 수", ja: "`<<large>>`の値を持つ行の数"}
     enter: <<rows>>
     wrong:
@@ -52,7 +52,7 @@ steps:
         ko: kubectl에는 값이 하나만 보이지만 업데이트는 행을 대체하지 않습니다.
         ja: kubectlに見える値は1個ですが、更新は行を置き換えません。
     - enter: <<rows>> - 1
-      why: {en: That counts only the updates., ko: 업데이트만 센 값입니다., ja: それは更新だけを数えた値です。}
+      why: {en: Count the creation too., ko: 처음 생성한 쓰기도 세어야 합니다., ja: 作成時の書き込みも数えてください。}
   - text: {en: The number of a page that holds its current value, ko: 현재 값이 든 페이지의 번호, ja: 現在の値が入っているページの番号}
     enter: "[0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12].filter(i, i <= <<page>>.overflow).map(i, <<page>>.id + i)"
     wrong:

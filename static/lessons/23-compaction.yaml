@@ -1,16 +1,15 @@
 format: 1
 id: compaction
-title: {en: Compaction and defragmentation, ko: 컴팩션과 조각 모음, ja: コンパクションとデフラグ}
+title: {en: Compaction, ko: 컴팩션, ja: コンパクション}
 track: operations
+builds_on: [pages]
 minutes: 7
 question:
-  en: Kubernetes compacts etcd every five minutes. Why does the database file not shrink?
-  ko: 쿠버네티스는 5분마다 etcd를 컴팩션합니다. 그런데 왜 데이터베이스 파일은 줄지 않을까요?
-  ja: Kubernetesは5分ごとにetcdをコンパクションします。なぜデータベースファイルは小さくならないのでしょうか。
+  en: Kubernetes compacts etcd every five minutes. What does that do to the database file?
+  ko: 쿠버네티스는 5분마다 etcd를 컴팩션합니다. 그러면 데이터베이스 파일은 어떻게 될까요?
+  ja: Kubernetesは5分ごとにetcdをコンパクションします。データベースファイルはどうなるのでしょうか。
 expressions:
   previous: history("/registry/configmaps/default/big")[size(history("/registry/configmaps/default/big")) - 2].mod_revision
-  # The revisions of `big`, except the newest.
-  old: history("/registry/configmaps/default/big").filter(v, v.mod_revision != key("/registry/configmaps/default/big").mod_revision).map(v, v.mod_revision)
 world: {nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 setup:
 - seq 4000 > data.txt && kubectl create configmap big --from-file=data.txt
@@ -38,15 +37,15 @@ steps:
     cel: history("/registry/configmaps/default/big").exists(v, v.mod_revision == was.created)
     lost:
       en: A compaction has already dropped old revisions that this step needs.
-      ko: 이 스텝에 필요한 이전 리비전이 이미 컴팩션으로 사라졌습니다.
+      ko: 여기서 필요한 이전 리비전이 이미 컴팩션으로 사라졌습니다.
       ja: このステップに必要な古いリビジョンが、すでにコンパクションで消えました。
   - &running
     text: {en: All three members are running, ko: 멤버 3개가 모두 실행 중임, ja: 3台のメンバーがすべて動いている}
     cel: members.all(m, m.role != "stopped")
     lost:
-      en: A member is stopped. Restart it in the Raft view.
-      ko: 중지된 멤버가 있습니다. ‘Raft’ 뷰에서 재시작하세요.
-      ja: 停止中のメンバーがあります。「Raft」ビューで再起動してください。
+      en: In the Raft view, restart {members.filter(m, m.role == "stopped").map(m, m.name).join(", ")}.
+      ko: ‘Raft’ 뷰에서 {members.filter(m, m.role == "stopped").map(m, m.name).join(", ")} 멤버를 재시작하세요.
+      ja: 「Raft」ビューで{members.filter(m, m.role == "stopped").map(m, m.name).join(", ")}を再起動してください。
   predict:
     question:
       en: You change one label 40 times. How much more does etcd store?
@@ -64,55 +63,7 @@ steps:
   actions:
   - run: seq 40 | xargs -I% kubectl label cm big n=% --overwrite | tail -1
     cel: key("/registry/configmaps/default/big").version > 40 && page("/registry/configmaps/default/big") != null
-  - find: {page: {key: /registry/configmaps/default/big}}
-    text:
-      en: Select a page that holds the newest revision of `big`
-      ko: "`big` 컨피그맵의 최신 리비전이 든 페이지를 선택하세요"
-      ja: "`big`の最新のリビジョンが入っているページを選択してください"
-    hints:
-    - en: Solid blue means current data. Look for it among the new pages.
-      ko: 파란색으로 채워진 부분이 현재 데이터입니다. 새로 생긴 페이지에서 찾아보세요.
-      ja: 青の塗りつぶしが現在のデータです。増えたページの中から探してください。
-    wrong:
-    - find: {page: {key: /registry/configmaps/default/big, revision: "{was.created}"}}
-      why:
-        en: This page holds `big` as it was created, before the updates.
-        ko: 업데이트하기 전, 처음 만들었을 때의 `big` 컨피그맵이 든 페이지입니다.
-        ja: 更新前、作成した時点の`big`が入っているページです。
-    # A page holds at least two rows, so every second revision reaches them all.
-    - find:
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 2 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 4 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 6 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 8 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 10 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 12 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 14 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 16 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 18 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 20 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 22 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 24 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 26 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 28 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 30 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 32 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 34 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 36 / 40]}"}}
-      - {page: {key: /registry/configmaps/default/big, revision: "{<<old>>[size(<<old>>) * 38 / 40]}"}}
-      why:
-        en: This page holds `big`, but only old revisions that later updates have replaced.
-        ko: "`big` 컨피그맵이 들어 있지만, 이후 업데이트로 대체된 이전 리비전뿐입니다."
-        ja: "`big`は入っていますが、後の更新で置き換えられた古いリビジョンだけです。"
-    - find: [{page: 0}, {page: 1}]
-      why:
-        en: This is a meta page. It says where the tree starts, and holds no values.
-        ko: 메타 페이지입니다. 트리가 시작되는 위치를 가리킬 뿐 값은 들어 있지 않습니다.
-        ja: メタページです。ツリーの開始位置を示すだけで、値は入っていません。
-    unmet:
-      en: "`big` fills several pages in a row. Look for such a run with solid blue, which means current data."
-      ko: "`big` 컨피그맵은 연속된 여러 페이지를 차지합니다. 그중 현재 데이터를 뜻하는 파란색으로 채워진 곳을 찾으세요."
-      ja: "`big`は、連続する複数のページを占めます。その中から、現在のデータを表す青の塗りつぶしがあるものを探してください。"
+  evidence: {part: sizes}
   claims: ['members[0].db_size > was.file + 700000']
   after:
     en: One object made the file grow from {format_size(was.file)} to {format_size(members[0].db_size)}.
@@ -143,9 +94,9 @@ steps:
   - *running
   predict:
     question:
-      en: You compact at the revision that wrote a version. Can you still read that version?
-      ko: 어떤 버전을 쓴 리비전에서 컴팩션하면 그 버전을 계속 읽을 수 있을까요?
-      ja: あるバージョンを書き込んだリビジョンでコンパクションすると、そのバージョンは読めるでしょうか。
+      en: A version was written at revision 100, and you compact at 100. Can you still read it?
+      ko: 리비전 100에서 쓴 버전이 있습니다. 리비전 100에서 컴팩션해도 이 버전을 읽을 수 있을까요?
+      ja: リビジョン100で書き込んだバージョンがあります。100でコンパクションしても、それは読めるでしょうか。
     options:
     - {en: "No, only later ones", ko: "없음: 그 이후 버전만 남음", ja: "読めない: それより後だけが残る"}
     - {en: "Yes, and all later ones", ko: "있음: 그 이후 버전도 남음", ja: "読める: それより後も残る"}
@@ -212,12 +163,12 @@ steps:
       ja: 数秒待ちながら、斜線のページを見ていてください
   evidence: {part: sizes}
   after:
-    en: Only {format_size(members[0].db_size_in_use)} is in use, but all {format_size(members[0].db_size)} count against the *quota*, at which etcd rejects writes.
-    ko: 사용 중인 것은 {format_size(members[0].db_size_in_use)}뿐이지만 {format_size(members[0].db_size)} 전체가 *쿼터*(quota)에 포함됩니다. 쿼터에 이르면 etcd는 쓰기를 거부합니다.
-    ja: 使用中は{format_size(members[0].db_size_in_use)}だけですが、{format_size(members[0].db_size)}全体が*クォータ*(quota)の対象です。クォータに達すると、etcdは書き込みを拒否します。
+    en: Only {format_size(members[0].db_size_in_use)} is in use, but the file still takes {format_size(members[0].db_size)}. When it reaches its *quota*, etcd rejects writes.
+    ko: 사용 중인 것은 {format_size(members[0].db_size_in_use)}뿐이지만 파일은 여전히 {format_size(members[0].db_size)}입니다. 파일이 *쿼터*(quota)에 이르면 etcd는 쓰기를 거부합니다.
+    ja: 使用中は{format_size(members[0].db_size_in_use)}だけですが、ファイルは{format_size(members[0].db_size)}のままです。ファイルが*クォータ*(quota)に達すると、etcdは書き込みを拒否します。
 - title: {en: "How does the file shrink?", ko: "파일은 어떻게 줄일까요?", ja: ファイルを小さくする方法}
   text:
-    en: That takes *defragmentation*, which copies the rows into a new file without free pages. etcdctl is connected to m1.
+    en: "*Defragmentation* copies the rows into a new file without free pages. etcdctl is connected to m1."
     ko: "*조각 모음*(defragmentation)은 행을 빈 페이지가 없는 새 파일로 복사합니다. etcdctl은 m1 멤버에 연결되어 있습니다."
     ja: "*デフラグ*(defragmentation)は、行を空きページのない新しいファイルにコピーします。etcdctlの接続先はm1です。"
   stage: {view: storage, tab: pages}
@@ -230,22 +181,26 @@ steps:
       ko: 컴팩션은 세 멤버 모두에 반영되었습니다. 이번에는 어느 파일이 줄어들까요?
       ja: コンパクションは3台すべてに反映されました。今度はどのファイルが小さくなるでしょうか。
     options:
-    - {en: "All three, through Raft", ko: Raft를 통해 3개 모두, ja: Raft経由で3台すべて}
+    - {en: All three, ko: 3개 모두, ja: 3台すべて}
     - {en: Only m1's, ko: m1 멤버의 파일만, ja: m1のファイルだけ}
     right: 2
     why:
-      en: Compaction changes what can be read, so it goes through the Raft log. Defragmentation is local.
-      ko: 컴팩션은 읽을 수 있는 내용을 바꾸므로 Raft 로그를 거칩니다. 조각 모음은 그 멤버 안에서만 일어납니다.
-      ja: コンパクションは読める内容を変えるため、Raftログを通ります。デフラグは、そのメンバーの中だけの処理です。
+      en: Compaction changes what can be read, so every member must do it. Defragmentation is local.
+      ko: 컴팩션은 읽을 수 있는 내용을 바꾸므로 모든 멤버가 함께 해야 합니다. 조각 모음은 그 멤버 안에서만 일어납니다.
+      ja: コンパクションは読める内容を変えるため、全メンバーで行う必要があります。デフラグは、そのメンバーの中だけの処理です。
   actions:
   - run: etcdctl defrag
     cel: members[0].role != "stopped" && members[0].db_size < was.large - 400000
-  - run: etcdctl defrag --cluster
+  - goal: members.all(m, m.role != "stopped" && m.db_size < was.large - 400000)
     text:
       en: The files now take {format_size(members[0].db_size)}, {format_size(members[1].db_size)} and {format_size(members[2].db_size)}. Defragment every member
       ko: 이제 세 파일의 크기는 {format_size(members[0].db_size)}, {format_size(members[1].db_size)}, {format_size(members[2].db_size)}입니다. 모든 멤버에서 조각 모음을 실행하세요
       ja: 3台のファイルは、{format_size(members[0].db_size)}、{format_size(members[1].db_size)}、{format_size(members[2].db_size)}になりました。すべてのメンバーをデフラグしてください
-    cel: members.all(m, m.role != "stopped" && m.db_size < was.large - 400000)
+    hints:
+    - en: Add `--cluster` to the command.
+      ko: 명령에 `--cluster` 플래그를 붙이세요.
+      ja: コマンドに`--cluster`を付けてください。
+    solution: [etcdctl defrag --cluster]
   evidence: {part: sizes}
   after:
     en: A member serves no reads or writes while it is defragmented. Do one at a time, and only when much of the file is free.

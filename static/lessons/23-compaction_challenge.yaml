@@ -61,6 +61,17 @@ steps:
       en: Too much has been written since the start, and a compaction must keep all of it.
       ko: 시작한 뒤로 쓰기가 너무 많았습니다. 이 쓰기는 컴팩션해도 모두 남습니다.
       ja: 開始後の書き込みが多すぎます。それらはコンパクションしてもすべて残ります。
+  advice:
+  - when: <<older>> > 0 && commands.exists(c, c.line.contains("defrag") && c.status == 0)
+    text:
+      en: Defragmentation drops no versions. Compact at the revision of `<<release>>`, and defragment again.
+      ko: 조각 모음은 버전을 버리지 않습니다. `<<release>>` 버전의 리비전에서 컴팩션한 뒤 다시 조각 모음을 하세요.
+      ja: デフラグではバージョンは消えません。`<<release>>`のリビジョンでコンパクションしてから、もう一度デフラグしてください。
+  - when: running_commands == [] && members.exists(m, m.role != "stopped" && m.db_size < 1200000) && members.exists(m, m.db_size >= 1200000)
+    text:
+      en: "`etcdctl defrag` shrinks only one member's file. Add `--cluster`."
+      ko: "`etcdctl defrag` 명령은 멤버 하나의 파일만 줄입니다. `--cluster` 플래그를 붙이세요."
+      ja: "`etcdctl defrag`で小さくなるのは、1台のファイルだけです。`--cluster`を付けてください。"
   hints:
   - en: A compaction keeps the version that was current at its revision, and all later ones. It shrinks no file.
     ko: 컴팩션은 그 리비전 시점의 버전과 이후 버전을 모두 남깁니다. 파일은 줄이지 않습니다.

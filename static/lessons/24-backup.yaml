@@ -2,12 +2,18 @@ format: 1
 id: backup
 title: {en: Backup and restore, ko: 백업과 복원, ja: バックアップと復元}
 track: operations
+builds_on: [leader, cache]
 minutes: 7
 question:
   en: Is the cluster back once `etcdutl snapshot restore` has succeeded?
   ko: "`etcdutl snapshot restore` 명령이 성공하면 클러스터는 복원된 것일까요?"
   ja: "`etcdutl snapshot restore`が成功すれば、クラスターは元に戻るのでしょうか。"
 expressions:
+  manifest: file("/etc/kubernetes/manifests/etcd.yaml").text
+  # The volume is the restored directory, and etcd still uses the volume.
+  pointed: >-
+    [file("/etc/kubernetes/manifests/etcd.yaml").text].all(t, t.matches("(?m)path: .?/var/lib/restored/?.?$")
+    && t.contains("--data-dir=/var/lib/etcd\n") == t.contains("mountPath: /var/lib/etcd\n"))
   # A snapshot is whole pages and a SHA-256 checksum.
   saved: (file("~/backup.db") != null && file("~/backup.db").size % 4096 == 32)
   starts: processes.filter(p, p.name == "kube-apiserver")[0].starts
@@ -33,9 +39,9 @@ steps:
       && history("/registry/deployments/default/web").all(v, v.mod_revision <= was.saved)
       && (<<saved>> || key("/registry/deployments/default/web") != null && key("/registry/configmaps/default/later") == null)
     lost:
-      en: "`web` has been changed, or the accident came without a snapshot in `backup.db`."
-      ko: "`web` 디플로이먼트가 바뀌었거나, `backup.db` 스냅샷이 없는 상태에서 사고가 일어났습니다."
-      ja: "`web`が変更されたか、`backup.db`にスナップショットがない状態で事故が起きました。"
+      en: "`web` has been changed, or you went on without a snapshot in `backup.db`."
+      ko: "`web` 디플로이먼트가 바뀌었거나, `backup.db` 스냅샷 없이 다음으로 넘어갔습니다."
+      ja: "`web`が変更されたか、`backup.db`にスナップショットがないまま先へ進みました。"
   # Only the order of the commands tells what a binary file contains.
   - &older
     text: {en: "`backup.db` is older than the delete", ko: "`backup.db` 파일이 삭제 전에 저장됨", ja: "`backup.db`が削除より前のものである"}
@@ -47,13 +53,11 @@ steps:
       ko: "`web` 디플로이먼트가 없는 스냅샷으로 `backup.db` 파일을 덮어썼습니다."
       ja: "`web`を含まないスナップショットで、`backup.db`を上書きしました。"
   actions:
-  - run: etcdctl snapshot save backup.db && etcdutl snapshot status backup.db -w table
-    text: {en: "Save a snapshot, and show its revision", ko: 스냅샷을 저장하고 리비전을 확인하세요, ja: スナップショットを保存し、そのリビジョンを表示してください}
+  - run: etcdctl snapshot save backup.db
     cel: <<saved>>
-    unmet:
-      en: Use `etcdctl snapshot save`, and name the file `~/backup.db`.
-      ko: "`etcdctl snapshot save` 명령으로 `~/backup.db` 파일에 저장하세요."
-      ja: "`etcdctl snapshot save`で、`~/backup.db`に保存してください。"
+  - run: etcdutl snapshot status backup.db -w table
+    text: {en: Show the snapshot's revision, ko: 스냅샷의 리비전을 확인하세요, ja: スナップショットのリビジョンを表示してください}
+    cel: new_commands.exists(c, c.status == 0 && c.line.matches("(^|&& )(sudo )?etcdutl .*status"))
   - run: kubectl create configmap later; kubectl delete deployment web
     cel: key("/registry/configmaps/default/later") != null && key("/registry/deployments/default/web") == null
   - find: {key: /registry/deployments/default/web, revision: "{was.saved}"}
@@ -80,11 +84,11 @@ steps:
     en: "The snapshot has `web` as of revision {was.saved}, and nothing that you wrote afterwards. It has no certificates or encryption keys: back those up separately."
     ko: 스냅샷에는 리비전 {was.saved}의 `web` 디플로이먼트가 있고, 그 뒤에 쓴 내용은 없습니다. 인증서와 암호화 키도 없으므로 따로 백업하세요.
     ja: スナップショットにはリビジョン{was.saved}の`web`があり、その後の書き込みはありません。証明書と暗号鍵も含まれないため、別にバックアップしてください。
-- title: {en: "Does one command restore it?", ko: "명령 하나로 복원될까요?", ja: コマンド1つで戻るか}
+- title: {en: "What does etcdutl do?", ko: "etcdutl은 무엇을 할까요?", ja: etcdutlがすること}
   text:
-    en: etcdutl unpacks a snapshot into a data directory, where a member keeps its database and WAL.
-    ko: etcdutl은 스냅샷을 데이터 디렉터리로 풉니다. 멤버가 데이터베이스와 WAL을 보관하는 디렉터리입니다.
-    ja: etcdutlは、スナップショットをデータディレクトリに展開します。メンバーがデータベースとWALを置くディレクトリです。
+    en: A member keeps its database in a *data directory*. etcdutl makes one from a snapshot.
+    ko: 멤버는 데이터베이스를 *데이터 디렉터리*에 보관합니다. etcdutl은 스냅샷으로 이 디렉터리를 만듭니다.
+    ja: メンバーは、データベースを*データディレクトリ*に置きます。etcdutlは、スナップショットからそれを作ります。
   stage: {view: keys, key: /registry/deployments/default/web}
   freeze: true
   keep:
@@ -118,16 +122,25 @@ steps:
   - run: kubectl get deployment web
     fails: true
     cel: new_requests.exists(r, r.resource.startsWith("deployments") && (r.name == "web" && r.code == 404 || r.verb == "GET" && r.name == "" && r.code == 200))
-  evidence: {output: NotFound}
+  - run: ls -lh backup.db /var/lib/*/member/snap/db
+    text: {en: List the database files, ko: 데이터베이스 파일을 나열하세요, ja: データベースファイルを一覧表示してください}
+    cel: new_commands.exists(c, c.status == 0 && c.line.matches("^(sudo )?(ls|du) ") && c.output.contains("restored"))
+  claims: ['file("/var/lib/etcd/member/snap/db") != null']
+  evidence: {output: /var/lib/restored/member/snap/db}
+  after:
+    en: "There are three: the one in use, the restored one, and the snapshot."
+    ko: 사용 중인 파일, 복원한 파일, 스냅샷까지 3개가 있습니다.
+    ja: 使用中のファイル、復元したファイル、スナップショットの3つがあります。
 - title: {en: "What comes back?", ko: "무엇이 돌아올까요?", ja: 何が戻るか}
   text:
-    en: Here etcd runs as a static Pod, which restarts when its manifest file changes.
-    ko: 이 클러스터의 etcd는 스태틱 파드로 실행되며, 매니페스트 파일이 바뀌면 재시작합니다.
-    ja: ここではetcdがStatic Podとして動いており、マニフェストのファイルが変わると再起動します。
-  stage: {view: keys, key: /registry/deployments/default/web}
+    en: The file `etcd.yaml` tells the kubelet how to run etcd. When it changes, etcd restarts.
+    ko: kubelet은 `etcd.yaml` 파일에 적힌 대로 etcd를 실행합니다. 이 파일이 바뀌면 etcd가 재시작합니다.
+    ja: kubeletは、`etcd.yaml`の内容に従ってetcdを動かします。このファイルが変わると、etcdは再起動します。
+  stage: {view: keys, key: /registry/deployments/default/web, open: /etc/kubernetes/manifests/etcd.yaml, line: 92}
   freeze: true
   remember:
     starts: <<starts>>
+    manifest: <<manifest>>
   keep:
   - text: {en: The restored directory exists, ko: 복원한 디렉터리가 있음, ja: 復元したディレクトリが存在する}
     cel: file("/var/lib/restored/member/snap/db") != null
@@ -139,7 +152,7 @@ steps:
     cel: <<starts>> == was.starts && compacted == 0
     lost:
       en: A restart or a compaction can reload kube-apiserver's cache. The last step needs the old one.
-      ko: 재시작이나 컴팩션을 하면 kube-apiserver가 캐시를 다시 채울 수 있습니다. 마지막 스텝에는 이전 캐시가 필요합니다.
+      ko: 재시작이나 컴팩션을 하면 kube-apiserver가 캐시를 다시 채울 수 있습니다. 실습 마지막에는 이전 캐시가 필요합니다.
       ja: 再起動やコンパクションで、kube-apiserverがキャッシュを読み直すことがあります。最後のステップには古いキャッシュが必要です。
   predict:
     question:
@@ -156,32 +169,39 @@ steps:
       ko: 복원은 병합이 아닙니다. 스냅샷 이후의 쓰기는 모두 사라집니다.
       ja: 復元はマージではありません。スナップショットより後の書き込みはすべて失われます。
   actions:
-  - run: sed -i '/path:/s|lib/etcd$|lib/restored|' /etc/kubernetes/manifests/etcd.yaml
+  - goal: <<pointed>>
     text:
-      en: Point etcd's volume at the new directory
-      ko: etcd의 볼륨을 새 디렉터리로 바꾸세요
-      ja: etcdのボリュームを新しいディレクトリに変更してください
-    cel: 'file("/etc/kubernetes/manifests/etcd.yaml").text.matches("path: .?/var/lib/restored")'
-    unmet:
-      en: In `etcd.yaml`, change the `hostPath` of the volume `etcd-data`. `--data-dir` is a path inside the container.
-      ko: "`etcd.yaml` 파일에서 `etcd-data` 볼륨의 `hostPath` 값을 바꾸세요. `--data-dir` 값은 컨테이너 안의 경로입니다."
-      ja: "`etcd.yaml`で、ボリューム`etcd-data`の`hostPath`を変更してください。`--data-dir`はコンテナ内のパスです。"
+      en: In line 92, change the `path` to `/var/lib/restored`, and press Save
+      ko: 92번째 줄의 `path` 값을 `/var/lib/restored` 경로로 바꾸고 ‘저장’을 누르세요
+      ja: 92行目の`path`を`/var/lib/restored`に変更し、「保存」を押してください
+    hints:
+    - en: It is the last `hostPath`, at the end of `etcd.yaml`.
+      ko: "`etcd.yaml` 파일 끝에 있는 마지막 `hostPath` 항목입니다."
+      ja: "`etcd.yaml`の末尾にある、最後の`hostPath`です。"
+    solution:
+    - &point sed -i '/path:/s|lib/etcd$|lib/restored|' /etc/kubernetes/manifests/etcd.yaml
   - wait: leader != "" && key("/registry/deployments/default/web") != null && key("/registry/configmaps/default/later") == null
     text: {en: Wait for etcd to restart, ko: etcd가 재시작할 때까지 기다리세요, ja: etcdの再起動を待ってください}
   - run: kubectl get deployment/web configmap/later
     fails: true
     cel: new_requests.exists(r, r.resource.startsWith("deployments") && r.name == "web" && r.code == 200)
+  advice:
+  - when: <<manifest>> != was.manifest && !<<pointed>>
+    text:
+      en: "Line 92 must be `path: /var/lib/restored`. `--data-dir` and `mountPath` are inside the container. Leave both at `/var/lib/etcd`."
+      ko: "`--data-dir`, `mountPath` 값은 컨테이너 안의 경로입니다. 둘 다 `/var/lib/etcd` 그대로 두고 92번째 줄만 `path: /var/lib/restored` 형태로 바꾸세요."
+      ja: "`--data-dir`と`mountPath`は、コンテナ内のパスです。どちらも`/var/lib/etcd`のままにして、92行目だけを`path: /var/lib/restored`にしてください。"
   claims: ['key("/registry/deployments/default/web").mod_revision == was.saved', 'key("/registry/configmaps/default/later") == null']
   evidence: {key: /registry/deployments/default/web, part: history}
   after:
     en: The delete has vanished from the history. etcd went back to the snapshot's revision, and counts on from there.
     ko: 이력에서 삭제 기록이 없어졌습니다. etcd는 스냅샷의 리비전으로 돌아가 거기서부터 다시 셉니다.
     ja: 履歴から削除が消えました。etcdはスナップショットのリビジョンに戻り、そこから数え直します。
-- title: {en: "Does the watch cache know?", ko: "워치 캐시도 알고 있을까요?", ja: Watchキャッシュは気付くか}
+- title: {en: "What does a list show?", ko: "목록에는 무엇이 나올까요?", ja: リストには何が出るか}
   text:
-    en: That read by name went to etcd. Lists, and the watches of controllers, are served by kube-apiserver's watch cache. From Kubernetes 1.38, so is a read by name, unless encryption is configured.
-    ko: 방금 이름으로 조회한 것은 etcd에서 읽었습니다. 목록과 컨트롤러의 워치는 kube-apiserver의 워치 캐시가 처리합니다. 쿠버네티스 1.38부터는 암호화를 설정하지 않았다면 이름으로 조회할 때도 캐시가 처리합니다.
-    ja: 今の名前を指定した読み込みは、etcdに届きました。リストとコントローラーのWatchは、kube-apiserverのWatchキャッシュが処理します。Kubernetes 1.38以降は、暗号化を設定していなければ、名前を指定した読み込みもキャッシュが処理します。
+    en: Your read by name went to etcd. A list comes from kube-apiserver's watch cache.
+    ko: 방금 이름으로 조회한 것은 etcd에서 읽었습니다. 목록은 kube-apiserver의 워치 캐시가 처리합니다.
+    ja: 名前を指定した今の読み込みは、etcdに届きました。リストは、kube-apiserverのWatchキャッシュから返されます。
   stage: {view: keys, key: /registry/deployments/default/web}
   freeze: true
   remember:
@@ -213,21 +233,25 @@ steps:
   actions:
   - run: kubectl get deployments
     cel: <<listed>>
-  - run: pkill kube-apiserver
+  - goal: <<starts>> > was.starts || !apiservers[0].ready
     text:
-      en: The list lacks `web`. End kube-apiserver, so that the kubelet starts it again
-      ko: 목록에 `web` 항목이 없습니다. kubelet이 다시 시작하도록 kube-apiserver를 종료하세요
-      ja: リストに`web`がありません。kubeletが起動し直すように、kube-apiserverを終了してください
-    cel: <<starts>> > was.starts || !apiservers[0].ready
+      en: The list lacks `web`. To refill the cache, restart kube-apiserver with `pkill kube-apiserver`
+      ko: 목록에 `web` 항목이 없습니다. 캐시를 다시 채우도록 `pkill kube-apiserver` 명령으로 kube-apiserver를 재시작하세요
+      ja: リストに`web`がありません。キャッシュを読み直させるため、`pkill kube-apiserver`でkube-apiserverを再起動してください
+    hints:
+    - en: The kubelet starts it again.
+      ko: 종료하면 kubelet이 다시 시작합니다.
+      ja: 終了させると、kubeletが起動し直します。
+    solution: [pkill kube-apiserver]
   - wait: <<starts>> > was.starts && apiservers[0].ready
     text: {en: Wait until it is ready, ko: 준비될 때까지 기다리세요, ja: 準備ができるまで待ってください}
   - run: kubectl get deployments
     cel: <<listed>>
   evidence: {output: "web "}
   after:
-    en: "After a restore, restart every API server and controller. Or restore with `--bump-revision` and `--mark-compacted`: old watches then fail as compacted, and their clients list again."
-    ko: 복원 후에는 모든 API 서버와 컨트롤러를 재시작하세요. 또는 `--bump-revision`, `--mark-compacted` 플래그로 복원하면 기존 워치가 컴팩션 오류로 끝나고 클라이언트가 목록을 다시 읽습니다.
-    ja: 復元後は、すべてのAPIサーバーとコントローラーを再起動してください。`--bump-revision`と`--mark-compacted`を付けて復元する方法もあります。古いWatchがコンパクション済みのエラーで終わり、クライアントがリストを取得し直します。
+    en: After a restore, restart every API server and controller. Or restore with `--bump-revision` and `--mark-compacted`, which make every cache list again.
+    ko: 복원 후에는 모든 API 서버와 컨트롤러를 재시작하세요. `--bump-revision`, `--mark-compacted` 플래그로 복원해도 모든 캐시가 목록을 다시 읽습니다.
+    ja: 復元後は、すべてのAPIサーバーとコントローラーを再起動してください。`--bump-revision`と`--mark-compacted`を付けて復元しても、すべてのキャッシュがリストを取得し直します。
 refused:
 # A copy of the file has no checksum.
 - step: 1
@@ -236,5 +260,20 @@ refused:
   - cp /var/lib/etcd/member/snap/db backup.db
 # The snapshot is saved again after the delete.
 - {step: 2, keep: 2, moves: [etcdctl snapshot save backup.db]}
+# `--data-dir` is a path inside the container.
+- step: 3
+  goal: 1
+  moves:
+  - &inside sed -i '/--data-dir/s|lib/etcd|lib/restored|' /etc/kubernetes/manifests/etcd.yaml
 # Waiting does not refresh the cache.
 - {step: 4, goal: 2, moves: [kubectl get deployments, sleep 10; kubectl get deployments]}
+also:
+# That slip can be corrected.
+- step: 3
+  moves:
+  - *inside
+  - {sleep: 15s}
+  - sed -i '/--data-dir/s|lib/restored|lib/etcd|' /etc/kubernetes/manifests/etcd.yaml
+  - *point
+  - {sleep: 30s}
+  - kubectl get deployment web

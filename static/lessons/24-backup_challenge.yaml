@@ -9,6 +9,10 @@ variables:
 - {name: last, kind: choice, default: wed, choices: [wed, tue, thu]}
 - {name: app, kind: name, default: checkout}
 expressions:
+  # The last command, as a list that is empty before the first.
+  previous: '(commands == [] ? [] : [commands[size(commands) - 1]])'
+  manifest: file("/etc/kubernetes/manifests/etcd.yaml").text
+  etcd_starts: processes.filter(p, p.name == "m1")[0].starts
   stored: key("/registry/deployments/default/<<app>>")
   original: (readable("/registry/deployments/default/<<app>>") && key("/registry/deployments/default/<<app>>").create_revision == was.newest.create_revision)
   # A kubectl or curl command that prints the name without being given it has listed it.
@@ -28,7 +32,6 @@ setup:
 commands:
 - etcdutl snapshot status FILE -w table
 - etcdutl snapshot restore FILE --data-dir /var/lib/restored
-- sed -i '/path:/s|lib/etcd$|lib/restored|' /etc/kubernetes/manifests/etcd.yaml
 - pkill kube-apiserver
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
@@ -36,11 +39,12 @@ steps:
     en: The Deployment `<<app>>` was deleted at some time this week. `/var/backups` has a snapshot from each night. Restore the cluster from the newest one that still contains `<<app>>`.
     ko: 이번 주 어느 시점에 `<<app>>` 디플로이먼트가 삭제되었습니다. `/var/backups` 디렉터리에 매일 밤 저장한 스냅샷이 있습니다. 이 디플로이먼트가 들어 있는 가장 최신 스냅샷으로 클러스터를 복원하세요.
     ja: 今週のどこかで、Deployment `<<app>>`が削除されました。`/var/backups`に毎晩のスナップショットがあります。`<<app>>`を含む最新のものから、クラスターを復元してください。
-  stage: {view: keys, key: /registry/deployments/default/<<app>>}
+  stage: {view: keys, key: /registry/deployments/default/<<app>>, open: /etc/kubernetes/manifests/etcd.yaml, line: 92}
   remember:
     newest: history("/registry/deployments/default/<<app>>")[size(history("/registry/deployments/default/<<app>>")) - 1]
     report: key("/registry/configmaps/default/report-<<last>>").create_revision
     starts: processes.filter(p, p.name == "kube-apiserver")[0].starts
+    etcd_starts: <<etcd_starts>>
   goals:
   - text: {en: "etcd has `<<app>>`, from the newest snapshot that contains it", ko: "etcd에 가장 최신 스냅샷의 `<<app>>` 디플로이먼트가 있음", ja: "etcdに、残っている中で最新の`<<app>>`がある"}
     cel: <<original>> && key("/registry/configmaps/default/report-<<last>>").create_revision == was.report
@@ -64,6 +68,22 @@ steps:
       en: A snapshot in `/var/backups` has been moved, deleted or overwritten.
       ko: "`/var/backups` 디렉터리의 스냅샷을 옮겼거나 삭제했거나 덮어썼습니다."
       ja: "`/var/backups`のスナップショットが、移動、削除、または上書きされました。"
+  advice:
+  - when: '<<manifest>>.contains("--data-dir=/var/lib/etcd\n") != <<manifest>>.contains("mountPath: /var/lib/etcd\n")'
+    text:
+      en: "`--data-dir` and `mountPath` are inside the container. Leave both at `/var/lib/etcd`, and change the `path` in line 92."
+      ko: "`--data-dir`, `mountPath` 값은 컨테이너 안의 경로입니다. 둘 다 `/var/lib/etcd` 그대로 두고 92번째 줄의 `path` 값을 바꾸세요."
+      ja: "`--data-dir`と`mountPath`は、コンテナ内のパスです。どちらも`/var/lib/etcd`のままにして、92行目の`path`を変更してください。"
+  - when: <<etcd_starts>> > was.etcd_starts && leader != "" && !(<<original>> && key("/registry/configmaps/default/report-<<last>>") != null)
+    text:
+      en: etcd does not have the right snapshot. The delete came just after revision {was.report}. Restore into a new directory, such as `/var/lib/second`, and put that in line 92 of `etcd.yaml`.
+      ko: etcd의 데이터가 알맞은 스냅샷이 아닙니다. 삭제는 리비전 {was.report} 직후에 일어났습니다. `/var/lib/second` 같은 새 디렉터리에 복원하고, `etcd.yaml` 파일의 92번째 줄에 그 경로를 쓰세요.
+      ja: etcdのデータは、正しいスナップショットのものではありません。削除はリビジョン{was.report}の直後でした。`/var/lib/second`などの新しいディレクトリに復元し、`etcd.yaml`の92行目をそのパスにしてください。
+  - when: <<original>> && <<previous>>.exists(c, c.line.contains("get deploy") && c.output.contains("No resources"))
+    text:
+      en: The watch cache has not seen the restore. Restart kube-apiserver, and list again.
+      ko: 워치 캐시는 복원된 것을 모릅니다. kube-apiserver를 재시작하고 목록을 다시 조회하세요.
+      ja: Watchキャッシュは復元に気付いていません。kube-apiserverを再起動してから、リストを取得し直してください。
   hints:
   - en: A snapshot contains the writes up to its revision. The Keys view shows the revision of the delete.
     ko: 스냅샷에는 그 리비전까지의 쓰기가 들어 있습니다. 삭제된 리비전은 ‘키’ 뷰에서 확인할 수 있습니다.
@@ -99,6 +119,8 @@ refused:
 - {goal: 1, moves: [etcdutl snapshot restore /var/backups/fri.db --data-dir /var/lib/restored, *point, *restart, *list]}
 # The oldest loses more than necessary.
 - {goal: 1, moves: [*oldest, *point, *restart, *list]}
+- goal: 1
+  moves: [*restore, "sed -i '/--data-dir/s|lib/etcd|lib/restored|' /etc/kubernetes/manifests/etcd.yaml"]
 # The watch cache still has the delete.
 - {goal: 2, moves: [*restore, *point, kubectl get deployment <<app>>, *list]}
 - {goal: 1, moves: [kubectl create deployment <<app>> --image=nginx, *list]}

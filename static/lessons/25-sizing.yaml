@@ -1,12 +1,13 @@
 format: 1
 id: sizing
-title: {en: Size a cluster, ko: 클러스터 사이징, ja: クラスターのサイジング}
+title: {en: Sizing, ko: 사이징, ja: サイジング}
 track: operations
+builds_on: [compaction]
 minutes: 6
 question:
-  en: Which objects write the most to etcd, and how long does the 2.1 GB quota last?
-  ko: etcd에 쓰기를 가장 많이 일으키는 오브젝트는 무엇이고, 2.1 GB 쿼터는 얼마나 버틸까요?
-  ja: etcdに最も多く書き込むオブジェクトはどれで、2.1 GBのクォータはどのくらいもつでしょうか。
+  en: Which objects are written most often, and how long does the 2.1 GB quota last?
+  ko: 가장 자주 저장되는 오브젝트는 무엇이고, 2.1 GB 쿼터는 얼마나 버틸까요?
+  ja: 最も頻繁に書き込まれるオブジェクトはどれで、2.1 GBのクォータはどのくらいもつでしょうか。
 world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
 setup:
 - {sleep: 12s}
@@ -48,9 +49,9 @@ steps:
         ja: それはNodeです。kubeletがステータスを書き込むのは、変化したときか、約5分ごとだけです。
   evidence: {key: /registry/leases/kube-node-lease/node-1, part: history}
   after:
-    en: The kubelet renews this *Lease* every 10 seconds, to show that its node is alive. Each renewal stores all {key("/registry/leases/kube-node-lease/node-1").size} bytes again, so a key writes about its size times its `version`.
-    ko: kubelet은 노드가 살아 있음을 알리려고 이 *리스(Lease)* 오브젝트를 10초마다 갱신합니다. 그때마다 {key("/registry/leases/kube-node-lease/node-1").size}바이트 전체가 다시 저장되므로, 키 하나의 쓰기량은 대략 크기에 `version` 값을 곱한 만큼입니다.
-    ja: kubeletはノードの生存を知らせるため、この*Lease*を10秒ごとに更新します。そのたびに{key("/registry/leases/kube-node-lease/node-1").size}バイト全体が保存されるため、キーの書き込み量は、およそサイズと`version`の積です。
+    en: The kubelet rewrites this *Lease* every 10 seconds, to show that its node is alive. Each write stores all {key("/registry/leases/kube-node-lease/node-1").size} bytes again, and adds 1 to the key's `version`.
+    ko: kubelet은 노드가 살아 있음을 알리려고 이 *리스(Lease)* 오브젝트를 10초마다 다시 씁니다. 그때마다 {key("/registry/leases/kube-node-lease/node-1").size}바이트 전체가 다시 저장되고 키의 `version` 값이 1씩 늘어납니다.
+    ja: kubeletはノードの生存を知らせるため、この*Lease*を10秒ごとに書き直します。そのたびに{key("/registry/leases/kube-node-lease/node-1").size}バイト全体が保存され、キーの`version`が1増えます。
 - title: {en: "How long does the quota last?", ko: "쿼터는 얼마나 버틸까요?", ja: クォータはどのくらいもつか}
   text:
     en: "Sizing measures a separate cluster: 50 nodes, 1,000 Pods, no compaction. The run starts when you answer."
@@ -95,6 +96,6 @@ steps:
       ja: 新しいリビジョンは、空いたページを再利用します。
   evidence: {part: answer}
   after:
-    en: Each compaction goes up to the revision of one interval ago, so one to two intervals of history remain. Plan for the objects plus two intervals of changes, and leave a margin.
-    ko: 컴팩션은 매번 한 주기 전의 리비전까지 하므로 이력은 1~2주기만큼 남습니다. 오브젝트에 두 주기만큼의 변경량을 더하고 여유를 두어 계획하세요.
-    ja: コンパクションは毎回、間隔1回分前のリビジョンまで行われるため、履歴は間隔1〜2回分残ります。オブジェクトに間隔2回分の変更量を加え、余裕を持って見積もってください。
+    en: Each compaction keeps the last interval, so the history is one to two intervals long. Plan for the objects plus two intervals of changes.
+    ko: 컴팩션은 매번 마지막 한 주기를 남기므로 이력의 길이는 1~2주기입니다. 오브젝트에 두 주기만큼의 변경량을 더해 계획하세요.
+    ja: コンパクションは毎回、直近の間隔1回分を残すため、履歴の長さは間隔1〜2回分です。オブジェクトに間隔2回分の変更量を加えて見積もってください。

@@ -30,14 +30,14 @@ commands:
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: This database only grows. Find the ConfigMap that wrote the most, and turn compaction on in kube-apiserver's manifest. Clients need at least <<least>> s of history, and there is room for {<<most>>} s.
-    ko: 이 데이터베이스는 커지기만 합니다. 쓰기량이 가장 많은 컨피그맵을 찾고, kube-apiserver 매니페스트에서 컴팩션을 켜세요. 클라이언트에는 이력이 <<least>>초 이상 필요하고, 공간은 {<<most>>}초 분량까지 있습니다.
-    ja: このデータベースは増える一方です。書き込み量が最も多いConfigMapを見つけ、kube-apiserverのマニフェストでコンパクションを有効にしてください。クライアントには<<least>>秒以上の履歴が必要で、容量は{<<most>>}秒分まであります。
-  stage: {view: keys, key: /registry/configmaps/default/dashboards, open: /etc/kubernetes/manifests/kube-apiserver.yaml}
+    en: This database only grows. Find the ConfigMap whose writes took the most bytes. Then turn compaction on in kube-apiserver's manifest, so that <<least>> to {<<most>>} s of history always remain.
+    ko: 이 데이터베이스는 커지기만 합니다. 쓰기량이 가장 많은 컨피그맵을 찾으세요. 그런 다음 이력이 항상 <<least>>~{<<most>>}초 남도록 kube-apiserver 매니페스트에서 컴팩션을 켜세요.
+    ja: このデータベースは増える一方です。書き込み量が最も多いConfigMapを見つけてください。次に、履歴が常に<<least>>〜{<<most>>}秒分残るように、kube-apiserverのマニフェストでコンパクションを有効にします。
+  stage: {view: keys, key: /registry/configmaps/default/dashboards, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 23}
   remember:
     configmaps: keys("/registry/configmaps/default/")
   goals:
-  - text: {en: The name of the ConfigMap that had written the most bytes, ko: 지금까지 가장 많은 바이트를 쓴 컨피그맵의 이름, ja: これまでに最も多くのバイトを書き込んだConfigMapの名前}
+  - text: {en: The name of that ConfigMap, ko: 그 컨피그맵의 이름, ja: そのConfigMapの名前}
     enter: '["<<heavy>>", "default/<<heavy>>", "/registry/configmaps/default/<<heavy>>"]'
     wrong:
     - enter: '"dashboards"'
@@ -66,13 +66,21 @@ steps:
       en: "Deleted: {was.configmaps.filter(k, key(k) == null)}"
       ko: "삭제됨: {was.configmaps.filter(k, key(k) == null)}"
       ja: "削除済み: {was.configmaps.filter(k, key(k) == null)}"
+  advice:
+  - when: >-
+      [<<interval>>[size(<<interval>>) - 1]].all(d, d != "0"
+      && [d.matches("^(0m)?[0-9]+s$") ? int(d.replace("0m", "").replace("s", "")) : d == "0.5m" ? 30 : d == "0.25m" ? 15 : 0].all(s, s < <<least>> || s * 2 > <<most>>))
+    text:
+      en: One interval must be at least <<least>> s, and two at most {<<most>>} s. Write it with the unit `s`.
+      ko: 한 주기는 <<least>>초 이상, 두 주기는 {<<most>>}초 이하여야 합니다. 값에는 단위 `s` 문자를 붙이세요.
+      ja: 間隔1回分は<<least>>秒以上、2回分は{<<most>>}秒以下にします。値には単位の`s`を付けてください。
   hints:
   - en: A key has written about its size times its `version`. The history is between one and two compaction intervals long.
     ko: 키의 쓰기량은 대략 크기에 `version` 값을 곱한 만큼입니다. 이력의 길이는 컴팩션 주기의 1~2배입니다.
     ja: キーの書き込み量は、およそサイズと`version`の積です。履歴の長さは、コンパクションの間隔の1〜2倍です。
-  - en: Compare the ConfigMaps in the Keys view. Then set `--etcd-compaction-interval`, so that one interval is at least <<least>> s and two are at most {<<most>>} s. Save the manifest and wait.
-    ko: ‘키’ 뷰에서 컨피그맵을 비교하세요. 그런 다음 한 주기가 <<least>>초 이상, 두 주기가 {<<most>>}초 이하가 되도록 `--etcd-compaction-interval` 값을 정하고, 매니페스트를 저장한 뒤 기다립니다.
-    ja: 「キー」ビューでConfigMapを比べてください。次に、間隔1回分が<<least>>秒以上、2回分が{<<most>>}秒以下になるように`--etcd-compaction-interval`を設定し、マニフェストを保存して待ちます。
+  - en: Compare the ConfigMaps in the Keys view. Then set `--etcd-compaction-interval`, press Save, and wait.
+    ko: ‘키’ 뷰에서 컨피그맵을 비교하세요. 그런 다음 `--etcd-compaction-interval` 값을 정하고 ‘저장’을 누른 뒤 기다립니다.
+    ja: 「キー」ビューでConfigMapを比べてください。次に`--etcd-compaction-interval`を設定し、「保存」を押して待ちます。
   - en: "`sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml`"
     ko: "`sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml`"
     ja: "`sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml`"

@@ -1,7 +1,8 @@
 format: 1
 id: without-etcd
-title: {en: Pods without etcd, ko: etcd가 없을 때의 파드, ja: etcdがないときのPod}
+title: {en: Without etcd, ko: etcd가 없을 때, ja: etcdがないとき}
 track: operations
+builds_on: [deployment, leader]
 minutes: 7
 question:
   en: Do your Pods stop when etcd is down?
@@ -16,11 +17,11 @@ setup:
 - mkdir -p /var/backups && cp /etc/kubernetes/manifests/etcd.yaml /var/backups/
 - {sleep: 5s}
 steps:
-- title: {en: "What keeps running?", ko: "무엇이 계속 실행될까요?", ja: 動き続けるもの}
+- title: {en: "What happens to the Pods?", ko: "파드는 어떻게 될까요?", ja: Podはどうなるか}
   text:
-    en: The Deployment `web` is running, and etcd has one member. `crictl` asks the container runtime, so it needs neither kube-apiserver nor etcd.
-    ko: "`web` 디플로이먼트가 실행 중이고 etcd 멤버는 하나입니다. `crictl` 명령은 컨테이너 런타임에 직접 요청하므로 kube-apiserver나 etcd가 필요 없습니다."
-    ja: Deployment `web`が動いており、etcdのメンバーは1台です。`crictl`はコンテナランタイムに直接問い合わせるため、kube-apiserverもetcdも必要ありません。
+    en: The Deployment `web` is running. etcd has one member, which runs while its manifest is in `/etc/kubernetes/manifests`.
+    ko: "`web` 디플로이먼트가 실행 중입니다. etcd 멤버는 하나이며, 매니페스트가 `/etc/kubernetes/manifests` 디렉터리에 있는 동안 실행됩니다."
+    ja: Deployment `web`が動いています。etcdのメンバーは1台で、マニフェストが`/etc/kubernetes/manifests`にある間だけ動きます。
   stage: {view: overview}
   freeze: true
   remember:
@@ -58,38 +59,42 @@ steps:
   - run: mv /etc/kubernetes/manifests/etcd.yaml ~
     text: {en: Stop etcd by moving its manifest away, ko: 매니페스트를 옮겨 etcd를 중지하세요, ja: マニフェストを移動して、etcdを停止してください}
     cel: file("/etc/kubernetes/manifests/etcd.yaml") == null
-    unmet:
-      en: Move the file to any directory outside `/etc/kubernetes/manifests`.
-      ko: 파일을 `/etc/kubernetes/manifests` 밖의 디렉터리로 옮기세요.
-      ja: ファイルを`/etc/kubernetes/manifests`の外のディレクトリに移動してください。
   - wait: members[0].role == "stopped"
     text:
-      en: Wait until it has exited. It gives open watches seven seconds
-      ko: 종료될 때까지 기다리세요. etcd는 열려 있는 워치를 7초 동안 기다립니다
-      ja: 終了するまで待ってください。etcdは開いているウォッチを7秒間待ちます
-  - run: kubectl get pods --request-timeout=5s; crictl ps
-    text: {en: "Ask kube-apiserver, and then the runtime", ko: kube-apiserver와 런타임에 차례로 조회하세요, ja: kube-apiserverとランタイムに順に問い合わせてください}
+      en: Wait about seven seconds, until etcd has exited
+      ko: etcd가 종료될 때까지 7초쯤 기다리세요
+      ja: etcdが終了するまで、7秒ほど待ってください
+  - run: kubectl get pods --request-timeout=5s
+    fails: true
     cel: new_requests.exists(r, r.resource == "pods" && r.code >= 500)
+  - run: crictl ps
+    text: {en: Ask the node's container runtime instead, ko: 대신 노드의 컨테이너 런타임에 조회하세요, ja: 代わりに、ノードのコンテナランタイムに問い合わせてください}
   - enter: size(<<pods>>)
     text:
-      en: The line `not modelled here:` is not an error. It is where the simulator names the Pods that a real `crictl` lists as rows. Enter how many Pods of `web` are running
-      ko: "`not modelled here:` 줄은 오류가 아닙니다. 실제 `crictl` 명령이 표의 행으로 보여 주는 파드를 시뮬레이터는 이 줄에 나열합니다. 실행 중인 `web` 파드의 수를 입력하세요"
-      ja: "`not modelled here:`の行はエラーではありません。実際の`crictl`が表の行として示すPodを、シミュレーターはこの行に並べます。動いている`web`のPodの数を入力してください"
+      en: How many Pods of `web` are running? The simulator lists them below the table, after `not modelled here:`
+      ko: 실행 중인 `web` 파드는 몇 개인가요? 시뮬레이터는 표 아래의 `not modelled here:` 줄에 파드를 나열합니다
+      ja: 動いている`web`のPodは何個でしょうか。シミュレーターは、表の下の`not modelled here:`の行にPodを並べます
     hints:
-    - en: Here `crictl ps` names them below its table, after `also running`.
-      ko: 여기서는 `crictl ps` 출력의 표 아래, `also running` 뒤에 이름이 나옵니다.
-      ja: ここでは、`crictl ps`の表の下の`also running`に続いて名前が表示されます。
+    - en: Count the names after `also running`.
+      ko: "`also running` 뒤의 이름을 세어 보세요."
+      ja: "`also running`に続く名前を数えてください。"
     wrong:
     - enter: "0"
       why:
         en: kubectl listed none because its request failed. That says nothing about the containers.
         ko: kubectl은 요청이 실패해서 아무것도 표시하지 못했습니다. 컨테이너의 상태와는 관계없습니다.
         ja: kubectlが何も表示しないのは、リクエストが失敗したためです。コンテナの状態とは関係ありません。
+  advice:
+  - when: file("/etc/kubernetes/manifests/etcd.yaml") != null && new_commands.exists(c, c.line.matches("cp .*etcd.yaml"))
+    text:
+      en: A copy leaves the manifest in place. Use `mv`.
+      ko: 복사하면 매니페스트가 제자리에 남습니다. `mv` 명령을 사용하세요.
+      ja: コピーでは、マニフェストが元の場所に残ります。`mv`を使ってください。
   evidence: {output: also running}
   after:
-    en: A failed `kubectl get` does not mean that your application is down. To see both sides, choose Cluster in the top bar, and read “What works now”.
-    ko: "`kubectl get` 명령이 실패해도 애플리케이션이 중단된 것은 아닙니다. 상단 바의 ‘클러스터’를 누르면 ‘지금 동작하는 기능’에서 양쪽을 모두 볼 수 있습니다."
-    ja: "`kubectl get`が失敗しても、アプリケーションが止まったとは限りません。上部のバーの「クラスター」を押すと、「現在使える機能」で、両方を確認できます。"
+    en: A failed `kubectl get` does not mean that your application is down. Cluster, in the top bar, lists “What works now”.
+    ko: "`kubectl get` 명령이 실패해도 애플리케이션이 중단된 것은 아닙니다. 상단 바의 ‘클러스터’를 누르면 ‘지금 동작하는 기능’을 볼 수 있습니다."
+    ja: "`kubectl get`が失敗しても、アプリケーションが止まったとは限りません。上部のバーの「クラスター」を押すと、「現在使える機能」を確認できます。"
 - title: {en: "Can you add a Pod?", ko: "파드를 추가할 수 있을까요?", ja: Podを追加できるか}
   text:
     en: kube-apiserver and the kubelet are still running, and the node has room.
@@ -103,7 +108,7 @@ steps:
     cel: members[0].role == "stopped"
     lost:
       en: etcd is running again. This step needs the outage.
-      ko: etcd가 다시 실행 중입니다. 이 스텝에서는 중지되어 있어야 합니다.
+      ko: etcd가 다시 실행 중입니다. 여기서는 중지되어 있어야 합니다.
       ja: etcdが再び動いています。このステップでは、停止している必要があります。
   - *data
   predict:
@@ -121,21 +126,7 @@ steps:
   - run: kubectl run extra --image=nginx --request-timeout=5s
     fails: true
     cel: new_requests.exists(r, r.verb == "POST" && r.resource == "pods" && r.code >= 500)
-  - find: {phase: replicate}
-    text: {en: Select the phase at which the write stops, ko: 쓰기가 멈춘 단계를 선택하세요, ja: 書き込みが止まったフェーズを選択してください}
-    hints:
-    - {en: It is the first phase that needs etcd., ko: etcd가 필요한 첫 번째 단계입니다., ja: etcdを必要とする最初のフェーズです。}
-    wrong:
-    - find: {phase: store}
-      why:
-        en: The write never got that far. A member stores only what has been committed.
-        ko: 쓰기는 여기까지 오지 못했습니다. 멤버는 커밋된 것만 저장합니다.
-        ja: 書き込みはそこまで届いていません。メンバーが保存するのは、コミット済みのものだけです。
-    - find: {phase: respond}
-      why:
-        en: This phase only reports the timeout. The cause is earlier.
-        ko: 이 단계는 타임아웃을 알릴 뿐입니다. 원인은 그 앞에 있습니다.
-        ja: このフェーズはタイムアウトを伝えるだけです。原因はその前にあります。
+  evidence: {phase: replicate}
   claims: ['!running_pods.exists(p, p.name == "extra")']
   after:
     en: "Every change is a write: nothing can be scaled or rolled out, and the Pods of a failed node are not replaced. The same holds when etcd has no quorum."
@@ -143,9 +134,9 @@ steps:
     ja: 変更はすべて書き込みです。スケールもロールアウトもできず、故障したノードのPodも置き換えられません。etcdがクォーラムを失った場合も同じです。
 - title: {en: "What about the controllers?", ko: "컨트롤러는 어떻게 될까요?", ja: コントローラーはどうなるか}
   text:
-    en: The scheduler and the controller manager may work only while they hold a Lease, which they renew every 2 seconds.
-    ko: 스케줄러와 컨트롤러 매니저는 리스(Lease)를 보유한 동안에만 동작할 수 있으며, 2초마다 리스를 갱신합니다.
-    ja: スケジューラーとコントローラーマネージャーは、Leaseを保持している間だけ動作でき、2秒ごとにそれを更新します。
+    en: The scheduler and the controller manager each hold a *Lease*, a lock that is stored in etcd. They renew it every 2 seconds.
+    ko: 스케줄러와 컨트롤러 매니저는 etcd에 저장되는 잠금인 *리스(Lease)* 오브젝트를 하나씩 보유하고, 2초마다 갱신합니다.
+    ja: スケジューラーとコントローラーマネージャーは、etcdに保存されるロックである*Lease*をそれぞれ保持し、2秒ごとに更新します。
   stage: {view: overview}
   freeze: true
   sequence: true
@@ -225,13 +216,13 @@ steps:
   claims: ['was.pods.all(name, object("pods", "default", name).status.containerStatuses[0].restartCount == 0)']
   evidence: {output: "web-"}
   after:
-    en: The same Pods are running, with no restarts. The control plane recovers by itself, after its back-offs and the 15 seconds until the old Leases expire.
-    ko: 같은 파드가 재시작 없이 실행 중입니다. 컨트롤 플레인은 백오프가 끝나고 이전 리스가 만료되는 15초가 지나면 스스로 복구됩니다.
-    ja: 同じPodが、再起動なしで動いています。コントロールプレーンは、バックオフと、古いLeaseが切れるまでの15秒の後に、自動で復旧します。
+    en: The same Pods are running, with no restarts. The control plane has recovered by itself.
+    ko: 같은 파드가 재시작 없이 실행 중입니다. 컨트롤 플레인은 스스로 복구되었습니다.
+    ja: 同じPodが、再起動なしで動いています。コントロールプレーンは自動で復旧しました。
 also:
 # Any place outside the directory will do.
 - step: 1
-  moves: [mv /etc/kubernetes/manifests/etcd.yaml /tmp/, {sleep: 8s}, kubectl get pods --request-timeout=5s; crictl ps]
+  moves: [mv /etc/kubernetes/manifests/etcd.yaml /tmp/, {sleep: 8s}, kubectl get pods --request-timeout=5s, crictl ps]
 - step: 4
   moves: [mv ~/etcd.yaml /tmp/, cp /var/backups/etcd.yaml /etc/kubernetes/manifests/, sleep 120, kubectl get pods]
 refused:

@@ -30,7 +30,7 @@ commands:
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: Since a change on the control plane, kubectl times out. Report how much of the Deployment `cart` is still running, and repair the cluster. Then scale `cart` to 8 replicas.
+    en: Since a change on the control plane, kubectl times out. Count the running Pods of the Deployment `cart`, and repair the cluster. Then scale `cart` to 8 replicas.
     ko: 컨트롤 플레인을 변경한 뒤로 kubectl이 타임아웃됩니다. `cart` 디플로이먼트의 파드가 몇 개나 실행 중인지 보고하고 클러스터를 복구하세요. 그런 다음 레플리카를 8개로 늘리세요.
     ja: コントロールプレーンを変更してから、kubectlがタイムアウトします。Deployment `cart`のPodがいくつ動いているかを報告し、クラスターを復旧してください。その後、レプリカを8個に増やします。
   stage: {view: overview}
@@ -58,6 +58,7 @@ steps:
       en: '{string(leader != "" ? "it is running." : members[0].role == "stopped" ? (<<placed>> ? "it is stopped." : "it is stopped, and its manifest is not in place. /var/backups has a copy of the faulty one.") : "it is starting.")}'
       ko: '{string(leader != "" ? "실행 중입니다." : members[0].role == "stopped" ? (<<placed>> ? "중지되어 있습니다." : "중지되어 있고 매니페스트가 제자리에 없습니다. 수정 전 사본은 /var/backups에 있습니다.") : "시작하는 중입니다.")}'
       ja: '{string(leader != "" ? "動いています。" : members[0].role == "stopped" ? (<<placed>> ? "停止しています。" : "停止しており、マニフェストが元の場所にありません。修正前のコピーは/var/backupsにあります。") : "起動中です。")}'
+    show: {view: overview, open: /etc/kubernetes/manifests/etcd.yaml, line: 14}
   - text: {en: "`cart` has 8 running Pods", ko: "`cart` 파드 8개가 실행 중임", ja: "`cart`のPodが8個動いている"}
     cel: size(<<cart>>) == 8 && object("deployments.apps", "default", "cart").spec.replicas == 8
     now:
@@ -80,6 +81,14 @@ steps:
       en: "`etcd.yaml` is in neither `/etc/kubernetes/manifests` nor `/var/backups`. If you moved it, move it back."
       ko: "`/etc/kubernetes/manifests`, `/var/backups` 어디에도 `etcd.yaml` 파일이 없습니다. 옮겼다면 되돌려 놓으세요."
       ja: "`/etc/kubernetes/manifests`にも`/var/backups`にも`etcd.yaml`がありません。移動した場合は、元に戻してください。"
+  advice:
+  - when: >-
+      <<placed>> && file("/etc/kubernetes/manifests/etcd.yaml").text.contains("--<<flag>>x=")
+      && commands.exists(c, c.line.matches("systemctl restart|(cp|mv) /var/backups/etcd.yaml"))
+    text:
+      en: The cause is still there. Find the exited container with `crictl ps -a`, and read its log.
+      ko: 원인이 그대로 남아 있습니다. `crictl ps -a` 명령으로 종료된 컨테이너를 찾아 로그를 읽으세요.
+      ja: 原因はまだ残っています。`crictl ps -a`で終了したコンテナを探し、そのログを読んでください。
   hints:
   - en: "`crictl` works without kube-apiserver. It shows what has exited, and why. Its line `not modelled here:` names the running Pods of the Deployments."
     ko: "`crictl` 명령은 kube-apiserver 없이도 동작합니다. 무엇이 왜 종료되었는지 보여 주며, 실행 중인 디플로이먼트의 파드는 `not modelled here:` 줄에 나옵니다."
@@ -121,6 +130,8 @@ also:
 refused:
 # A restart does not correct the manifest.
 - {goal: 2, moves: [sudo systemctl restart kubelet]}
+# The copy has the same fault.
+- {goal: 2, moves: [cp /var/backups/etcd.yaml /etc/kubernetes/manifests/]}
 # The data was never the problem.
 - {keep: 2, moves: [rm -rf /var/lib/etcd, *fix]}
 # The Pods need no restart.

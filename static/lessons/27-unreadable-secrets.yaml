@@ -3,6 +3,7 @@ id: unreadable-secrets
 challenge: true
 title: {en: Secrets cannot be read, ko: 읽을 수 없는 시크릿, ja: Secretが読めない}
 track: incidents
+builds_on: [key-rotation]
 minutes: 10
 question:
   en: Since last night's maintenance, an application cannot load its Secrets. Can you get them all back?
@@ -98,9 +99,9 @@ steps:
       + ["mail", "cart", "search"].map(n, ["<<namespace>>", n, "bTVIZDZr"])
   goals:
   - text:
-      en: What do the failing Secrets depend on that the others do not? Enter its name.
-      ko: 읽히지 않는 시크릿만 의존하는 것은 무엇일까요? 그 이름을 입력하세요.
-      ja: 読めないSecretだけが依存しているものは何でしょうか。その名前を入力してください。
+      en: The failing Secrets need something that the others do not. Enter its name.
+      ko: 읽히지 않는 시크릿에만 필요한 것이 있습니다. 그 이름을 입력하세요.
+      ja: 読めないSecretだけが必要としているものがあります。その名前を入力してください。
     enter: '["<<old>>", "k8s:enc:aescbc:v1:<<old>>:", "k8s:enc:aescbc:v1:<<old>>"]'
     wrong:
     - enter: '"maple"'
@@ -120,9 +121,9 @@ steps:
     wrong:
     - enter: '"22:25"'
       why:
-        en: The failures began then. That step would have been harmless if an earlier one had been complete.
-        ko: 그때부터 실패하기 시작했습니다. 하지만 앞선 작업이 온전했다면 문제가 없었을 작업입니다.
-        ja: 失敗が始まったのはその時点です。ただし、それより前の作業が完全なら無害でした。
+        en: The failures began then, but only because an earlier step was incomplete.
+        ko: 그때부터 실패했지만, 원인은 앞선 작업이 덜 끝난 데 있습니다.
+        ja: 失敗はその時点で始まりましたが、原因はそれより前の作業が不完全だったことです。
     - enter: '"22:05"'
       why:
         en: Every Secret could still be read after that step.
@@ -147,6 +148,19 @@ steps:
       en: A Secret is stored without encryption, or the next one would be.
       ko: 암호화 없이 저장된 시크릿이 있거나, 다음 시크릿부터 그렇게 저장됩니다.
       ja: 暗号化なしで保存されたSecretがあるか、次のSecretからそうなります。
+  advice:
+  - when: >-
+      file("/etc/kubernetes/enc/encryption.yaml").text.contains("pkg+jc1SvE1/KuLAomCEWlXLSYaZwBMQewpNbw0O9g8=")
+      && apiservers[0].encryption != null && !apiservers[0].encryption.contains("pkg+jc1SvE1/KuLAomCEWlXLSYaZwBMQewpNbw0O9g8=")
+    text:
+      en: kube-apiserver reads that file only at startup. Restart it with `pkill kube-apiserver`.
+      ko: kube-apiserver는 이 파일을 시작할 때만 읽습니다. `pkill kube-apiserver` 명령으로 재시작하세요.
+      ja: kube-apiserverがこのファイルを読むのは起動時だけです。`pkill kube-apiserver`で再起動してください。
+  - when: <<failing>> != [] && commands.exists(c, c.line.contains("kubectl replace"))
+    text:
+      en: kube-apiserver cannot rewrite what it cannot read. First find out what it lacks.
+      ko: kube-apiserver는 읽지 못하는 값을 다시 쓸 수 없습니다. 무엇이 없어서 읽지 못하는지 먼저 찾으세요.
+      ja: kube-apiserverは、読めない値を書き込み直せません。まず、何が足りないのかを調べてください。
   hints:
   - en: Run `kubectl -n <<namespace>> get secret db`. In Overview, see whether etcd returns the value, and which phase fails.
     ko: "`kubectl -n <<namespace>> get secret db` 명령을 실행하세요. etcd가 값을 반환하는지, 어느 단계가 실패하는지 ‘개요’에서 확인하세요."
@@ -177,11 +191,14 @@ solution:
 also:
 # Edit the file in the terminal, restart kube-apiserver, and finish the rotation.
 - moves:
-  - grep <<old>> /var/backups/encryption.yaml >> /tmp/key
-  - sed -i '/maple/r /tmp/key' /etc/kubernetes/enc/encryption.yaml
+  - &copy grep <<old>> /var/backups/encryption.yaml >> /tmp/key
+  - &insert sed -i '/maple/r /tmp/key' /etc/kubernetes/enc/encryption.yaml
   - mv /etc/kubernetes/manifests/kube-apiserver.yaml ~; sleep 1; mv ~/kube-apiserver.yaml /etc/kubernetes/manifests; sleep 5
   - kubectl get secrets -A -o json | kubectl replace -f -
+- moves: [*copy, *insert, pkill kube-apiserver, {sleep: 15s}]
 refused:
+# The file is read only at startup.
+- {goal: 3, moves: [*copy, *insert]}
 # The old configuration alone cannot read the values that were written with the new key.
 - {keep: 1, moves: [{encryption: *before}, {sleep: 3s}]}
 # Deleting the values ends the errors, and loses the passwords.

@@ -3,11 +3,12 @@ id: corrupt-value
 challenge: true
 title: {en: A list that always fails, ko: 항상 실패하는 목록 조회, ja: 必ず失敗するリスト}
 track: incidents
+builds_on: [bytes]
 minutes: 10
 question:
-  en: etcd is healthy, but one object makes every list of ConfigMaps fail, and kubectl can neither read nor repair it. How do you get it back?
-  ko: etcd는 정상인데 오브젝트 하나 때문에 컨피그맵 목록 조회가 모두 실패하고, kubectl로는 읽을 수도 고칠 수도 없습니다. 어떻게 되살릴까요?
-  ja: etcdは正常なのに、1個のオブジェクトのせいでConfigMapのリストが必ず失敗し、kubectlでは読むことも直すこともできません。どうすれば取り戻せるでしょうか。
+  en: One object makes every list of ConfigMaps fail, and kubectl cannot repair it. How do you get it back?
+  ko: 오브젝트 하나 때문에 컨피그맵 목록 조회가 모두 실패하고, kubectl로는 고칠 수도 없습니다. 어떻게 되살릴까요?
+  ja: 1個のオブジェクトのせいでConfigMapのリストが必ず失敗し、kubectlでは直せません。どうすれば取り戻せるでしょうか。
 variables:
 - {name: namespace, kind: name, default: shop}
 - {name: victim, kind: choice, default: payments, choices: [payments, cart, search]}
@@ -95,6 +96,17 @@ steps:
       en: '{string(<<differing>> == ["<<victim>>"] ? "Compaction has removed the last copy of some settings." : "Deleted or changed: " + <<differing>>.filter(n, n != "<<victim>>").join(", "))}'
       ko: '{string(<<differing>> == ["<<victim>>"] ? "컴팩션으로 일부 설정의 마지막 사본이 사라졌습니다." : "삭제되었거나 바뀐 컨피그맵: " + <<differing>>.filter(n, n != "<<victim>>").join(", "))}'
       ja: '{string(<<differing>> == ["<<victim>>"] ? "コンパクションで、一部の設定の最後のコピーが消えました。" : "削除または変更されたConfigMap: " + <<differing>>.filter(n, n != "<<victim>>").join(", "))}'
+  advice:
+  - when: key(<<path>>) != null && key(<<path>>).mod_revision > was.bad && !readable(<<path>>)
+    text:
+      en: The new value cannot be decoded either. Use `--print-value-only`, and cut off its final newline with `head -c -1`.
+      ko: 새 값도 디코딩할 수 없습니다. `--print-value-only` 플래그를 쓰고, 끝의 줄 바꿈은 `head -c -1` 명령으로 빼세요.
+      ja: 新しい値もデコードできません。`--print-value-only`を使い、末尾の改行を`head -c -1`で除いてください。
+  - when: <<listed>> && <<differing>> == ["<<victim>>"]
+    text:
+      en: "`<<victim>>` lacks its latest settings. Find them in its key's history."
+      ko: "`<<victim>>` 컨피그맵에 최신 설정이 없습니다. 키의 이력에서 찾으세요."
+      ja: "`<<victim>>`に最新の設定がありません。キーの履歴から探してください。"
   hints:
   - en: Run the pipeline's command. In Overview, see whether etcd returns the values, and which phase fails.
     ko: 파이프라인의 명령을 실행하세요. etcd가 값을 반환하는지, 어느 단계가 실패하는지 ‘개요’에서 확인하세요.
@@ -108,9 +120,18 @@ steps:
   - en: kube-apiserver decodes an object before it updates it, so use etcdctl. Read the old value with `--rev`, and pipe it to `etcdctl put` without the newline that etcdctl adds.
     ko: kube-apiserver는 수정하기 전에 오브젝트를 디코딩하므로 etcdctl을 사용하세요. `--rev` 플래그로 이전 값을 읽고, etcdctl이 덧붙이는 줄 바꿈을 뺀 뒤 `etcdctl put` 명령에 전달합니다.
     ja: kube-apiserverは更新の前にオブジェクトをデコードするため、etcdctlを使います。`--rev`で古い値を読み、etcdctlが付ける改行を除いて`etcdctl put`に渡してください。
-  - en: "Undo revision {was.bad}: `K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
-    ko: "{was.bad}번 리비전의 쓰기를 되돌리세요: `K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
-    ja: "リビジョン{was.bad}の書き込みを元に戻します: `K=/registry/configmaps/<<namespace>>/<<victim>>; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
+  - en: |-
+      Undo revision {was.bad}:
+      `K=/registry/configmaps/<<namespace>>/<<victim>>`
+      `etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`
+    ko: |-
+      {was.bad}번 리비전의 쓰기를 되돌리세요.
+      `K=/registry/configmaps/<<namespace>>/<<victim>>`
+      `etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`
+    ja: |-
+      リビジョン{was.bad}の書き込みを元に戻してください。
+      `K=/registry/configmaps/<<namespace>>/<<victim>>`
+      `etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`
 solution:
 - - kubectl -n <<namespace>> get configmaps
   - &key K=/registry/configmaps/<<namespace>>/<<victim>>
@@ -129,6 +150,11 @@ also:
 refused:
 # Deleting the key makes the list work, but loses the ConfigMap.
 - {goal: 4, moves: [*key, etcdctl del $K]}
+# etcdctl prints a newline after the value.
+- goal: 3
+  moves:
+  - *key
+  - etcdctl get $K --rev=$(($(etcdctl get $K -w json | jq '.kvs[0].mod_revision') - 1)) --print-value-only | etcdctl put $K
 # The first revision is intact, but out of date.
 - goal: 4
   moves:

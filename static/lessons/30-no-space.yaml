@@ -3,6 +3,7 @@ id: no-space
 challenge: true
 title: {en: The cluster rejects writes, ko: 쓰기를 거부하는 클러스터, ja: クラスターが書き込みを拒否する}
 track: incidents
+builds_on: [compaction]
 minutes: 10
 question:
   en: Reads work, but nothing can be created or changed. Can you restore writes without losing data?
@@ -59,9 +60,9 @@ steps:
     wrong:
     - enter: '["catalog", "default/catalog", "configmap/catalog", "/registry/configmaps/default/catalog"]'
       why:
-        en: That is the largest object, but etcd had only one revision of it. A key's `version` counts its writes, even after a compaction.
-        ko: 가장 큰 오브젝트이지만 etcd에 있던 리비전은 하나뿐입니다. 키의 `version` 필드는 쓰기 횟수이며, 컴팩션 후에도 남습니다.
-        ja: 最大のオブジェクトですが、etcdにあったリビジョンは1個だけです。キーの`version`は書き込み回数で、コンパクションの後も残ります。
+        en: That is the largest object, but it was written only once.
+        ko: 가장 큰 오브젝트이지만 한 번만 저장되었습니다.
+        ja: 最大のオブジェクトですが、書き込みは1回だけです。
     unmet:
       en: Compare the keys. A key's `version` counts its writes, even after a compaction.
       ko: 키를 서로 비교하세요. 키의 `version` 필드는 쓰기 횟수이며, 컴팩션 후에도 남습니다.
@@ -85,6 +86,17 @@ steps:
       en: '{string(<<lost>> == [] ? "An etcd member has been removed." : "Deleted or changed: " + <<lost>>.join(", "))}'
       ko: '{string(<<lost>> == [] ? "etcd 멤버가 제거되었습니다." : "삭제되었거나 바뀐 컨피그맵: " + <<lost>>.join(", "))}'
       ja: '{string(<<lost>> == [] ? "etcdメンバーが削除されました。" : "削除または変更されたConfigMap: " + <<lost>>.join(", "))}'
+  advice:
+  - when: <<risky>> != [] && etcd_requests.exists(r, r.command.contains("disarm"))
+    text:
+      en: A member's file is still too large. Compact, run `etcdctl defrag --cluster`, and then disarm the alarm.
+      ko: 아직 파일이 너무 큰 멤버가 있습니다. 컴팩션하고 `etcdctl defrag --cluster` 명령을 실행한 다음 알람을 해제하세요.
+      ja: ファイルがまだ大きすぎるメンバーがあります。コンパクションと`etcdctl defrag --cluster`の後で、アラームを解除してください。
+  - when: <<risky>> == [] && alarms != [] && commands[size(commands) - 1].status != 0
+    text:
+      en: There is room now, but the alarm is still on. Run `etcdctl alarm disarm`.
+      ko: 공간은 생겼지만 알람이 남아 있습니다. `etcdctl alarm disarm` 명령을 실행하세요.
+      ja: 空きはできましたが、アラームが残っています。`etcdctl alarm disarm`を実行してください。
   hints:
   - en: |-
       The error of a write comes from etcd. Look at its status and its alarms:

@@ -3,6 +3,7 @@ id: dead-member
 challenge: true
 title: {en: An etcd endpoint is unhealthy, ko: 비정상 etcd 엔드포인트, ja: etcdのエンドポイントが異常}
 track: incidents
+builds_on: [quorum]
 minutes: 10
 question:
   en: Kubernetes works, but an etcd alert has been firing since last night's maintenance. Can you clear it?
@@ -11,6 +12,7 @@ question:
 variables:
 - {name: member, kind: choice, default: 3, choices: [2, 3]}
 expressions:
+  manifest: file("/etc/kubernetes/manifests/etcd-<<member>>.yaml")
   # The members of the cluster that run, know a leader and have the data.
   healthy: >-
     membership.filter(v, members.exists(m, m.id == v.id && m.role in ["leader", "follower"] && m.revision >= was.revision
@@ -84,9 +86,9 @@ steps:
   - text: {en: Kubernetes can still write if one more member fails, ko: 멤버 하나가 더 멈춰도 쿠버네티스가 쓰기를 처리함, ja: メンバーがもう1台止まってもKubernetesが書き込める}
     cel: apiservers[0].ready && leader != "" && (size(<<healthy>>.filter(v, !v.learner)) - 1) * 2 > size(<<voters>>)
     now:
-      en: '{string(apiservers[0].ready ? "" : "kube-apiserver is not ready. ")}{size(<<healthy>>.filter(v, !v.learner))} healthy and voting, and the quorum is {size(<<voters>>) / 2 + 1}.'
-      ko: '{string(apiservers[0].ready ? "" : "kube-apiserver가 준비되지 않았습니다. ")}정상인 투표 멤버는 {size(<<healthy>>.filter(v, !v.learner))}개, 쿼럼은 {size(<<voters>>) / 2 + 1}개입니다.'
-      ja: '{string(apiservers[0].ready ? "" : "kube-apiserverの準備ができていません。")}正常な投票メンバーは{size(<<healthy>>.filter(v, !v.learner))}台、クォーラムは{size(<<voters>>) / 2 + 1}台です。'
+      en: '{string(apiservers[0].ready ? "" : "kube-apiserver is not ready. ")}{size(<<healthy>>.filter(v, !v.learner))} voting members are healthy, and the quorum is {size(<<voters>>) / 2 + 1}.'
+      ko: '{string(apiservers[0].ready ? "" : "kube-apiserver가 준비되지 않았습니다. ")}정상인 투표 멤버는 {size(<<healthy>>.filter(v, !v.learner))}개, 쿼럼은 {size(<<voters>>) / 2 + 1}입니다.'
+      ja: '{string(apiservers[0].ready ? "" : "kube-apiserverの準備ができていません。")}正常な投票メンバーは{size(<<healthy>>.filter(v, !v.learner))}台、クォーラムは{size(<<voters>>) / 2 + 1}です。'
   keep:
   - text: {en: etcd keeps its quorum, ko: etcd의 쿼럼이 유지됨, ja: etcdがクォーラムを保っている}
     # An election among running members is no loss.
@@ -110,6 +112,17 @@ steps:
       en: A healthy member's data files are gone. It may keep running, but cannot restart with its data.
       ko: 정상이던 멤버의 데이터 파일이 없어졌습니다. 당장은 실행되더라도 재시작하면 데이터를 잃습니다.
       ja: 正常だったメンバーのデータファイルがなくなりました。今は動いていても、再起動するとデータを失います。
+  advice:
+  - when: membership.exists(m, m.id == was.id) && <<manifest>> != null && <<manifest>>.text.contains("state=existing")
+    text:
+      en: m<<member>> cannot return under its old ID. Remove it from the cluster, and add it again.
+      ko: m<<member>> 멤버는 이전 ID로 돌아올 수 없습니다. 클러스터에서 제거한 뒤 다시 추가하세요.
+      ja: m<<member>>は、古いIDのままでは戻れません。クラスターから削除し、追加し直してください。
+  - when: '!membership.exists(m, m.id == was.id) && size(membership) > size(<<healthy>>) && size(membership) == 3 && <<manifest>> != null && <<manifest>>.text.contains("state=new")'
+    text:
+      en: "`etcd-<<member>>.yaml` still starts a new cluster. Set `--initial-cluster-state=existing`, and empty the data directory."
+      ko: "`etcd-<<member>>.yaml` 파일은 여전히 새 클러스터를 시작합니다. `--initial-cluster-state=existing` 플래그로 바꾸고 데이터 디렉터리를 비우세요."
+      ja: "`etcd-<<member>>.yaml`は、新規のクラスターを起動する設定のままです。`--initial-cluster-state=existing`に変更し、データディレクトリを空にしてください。"
   hints:
   - en: |-
       Find the unhealthy endpoint and its member:
@@ -129,11 +142,11 @@ steps:
   - en: "`has already been bootstrapped` means that m<<member>> starts as if the cluster were new, while the others already know its ID. To see why, compare the members with `du -sh /var/lib/etcd*`."
     ko: "`has already been bootstrapped` 오류는 m<<member>> 멤버가 새 클러스터인 것처럼 시작하는데 다른 멤버는 이미 그 ID를 알고 있다는 뜻입니다. `du -sh /var/lib/etcd*` 명령으로 멤버를 비교해 이유를 확인하세요."
     ja: "`has already been bootstrapped`は、m<<member>>が新規のクラスターとして起動しようとしているのに、ほかのメンバーがそのIDをすでに知っているという意味です。`du -sh /var/lib/etcd*`でメンバーを比べると、理由が分かります。"
-  - en: m<<member>> has lost its data, including entries that it acknowledged, so it must join as a new member. Stop it, remove it from the cluster, and add it again. Then start it with an empty data directory and `--initial-cluster-state=existing`.
-    ko: m<<member>> 멤버는 저장했다고 응답한 로그 항목까지 모두 잃었으므로 새 멤버로 합류해야 합니다. 멤버를 중지하고 클러스터에서 제거한 뒤 다시 추가하세요. 그런 다음 데이터 디렉터리를 비우고 `--initial-cluster-state=existing` 플래그로 시작하세요.
-    ja: m<<member>>は保存済みと応答したエントリも含めてデータを失ったため、新しいメンバーとして参加する必要があります。停止してクラスターから削除し、追加し直してください。その後、データディレクトリを空にして`--initial-cluster-state=existing`で起動します。
+  - en: m<<member>> has lost its data, including writes that it had confirmed, so it must join as a new member. Stop it, remove it from the cluster, and add it again. Then start it with an empty data directory and `--initial-cluster-state=existing`.
+    ko: m<<member>> 멤버는 저장했다고 응답한 쓰기까지 모두 잃었으므로 새 멤버로 합류해야 합니다. 멤버를 중지하고 클러스터에서 제거한 뒤 다시 추가하세요. 그런 다음 데이터 디렉터리를 비우고 `--initial-cluster-state=existing` 플래그로 시작하세요.
+    ja: m<<member>>は保存済みと応答した書き込みも含めてデータを失ったため、新しいメンバーとして参加する必要があります。停止してクラスターから削除し、追加し直してください。その後、データディレクトリを空にして`--initial-cluster-state=existing`で起動します。
   - en: |-
-      Stop it, and replace it with a learner, which does not count toward the quorum yet:
+      Stop m<<member>>, and replace it with a *learner*, which does not count toward the quorum yet:
 
       `mv /etc/kubernetes/manifests/etcd-<<member>>.yaml ~`
 
@@ -231,8 +244,8 @@ recap:
     ko: 원인은 m<<member>> 멤버의 데이터 디렉터리 유실이었습니다. 이런 멤버는 새 ID로 다시 합류해야 합니다. 쿼럼이 남아 있으면 리더가 데이터를 보내 주므로 백업은 필요 없습니다.
     ja: 原因は、m<<member>>のデータディレクトリの消失でした。このようなメンバーは、新しいIDで参加し直す必要があります。クォーラムが残っていればリーダーがデータを送るため、バックアップは不要です。
   - en: Remove first, then add. A fourth voting member would raise the quorum to three, with only two running.
-    ko: 먼저 제거한 다음 추가하세요. 네 번째 투표 멤버를 추가하면 실행 중인 멤버는 2개인데 쿼럼은 3개가 됩니다.
-    ja: 先に削除してから追加します。4台目の投票メンバーを追加すると、稼働中は2台なのにクォーラムが3台になります。
+    ko: 먼저 제거한 다음 추가하세요. 네 번째 투표 멤버를 추가하면 실행 중인 멤버는 2개인데 쿼럼은 3이 됩니다.
+    ja: 先に削除してから追加します。4台目の投票メンバーを追加すると、稼働中は2台なのにクォーラムが3になります。
   - en: Users do not notice the first failure, but the second stops all writes. Alert on every member, and check them all after maintaining each host.
     ko: 첫 번째 장애는 사용자가 느끼지 못하지만 두 번째 장애는 모든 쓰기를 멈춥니다. 멤버마다 알림을 설정하고, 호스트 하나를 작업할 때마다 모든 멤버를 확인하세요.
     ja: 1台目の障害に利用者は気付きませんが、2台目で書き込みがすべて止まります。メンバーごとにアラートを設定し、ホストを1台メンテナンスするたびに全メンバーを確認してください。

@@ -3,6 +3,7 @@ id: slow-disk
 challenge: true
 title: {en: Every write is slow, ko: 모든 쓰기가 느려진 클러스터, ja: すべての書き込みが遅い}
 track: incidents
+builds_on: [leader]
 minutes: 8
 question:
   en: Nothing is down, but writes have become slow. Can you find the cause, and make them fast again?
@@ -102,16 +103,27 @@ steps:
       en: Too few voting members are running and connected to tolerate a failure.
       ko: 실행 중이고 연결된 투표 멤버가 부족해 장애를 견딜 수 없습니다.
       ja: 稼働中で接続されている投票メンバーが足りず、障害に耐えられません。
+  advice:
+  - when: <<serving>> && !<<commits_wait>> && <<requests_wait>>
+    text:
+      en: kube-apiserver still sends requests to the slow member. See `--etcd-servers` in its manifest.
+      ko: kube-apiserver가 아직 느린 멤버로 요청을 보냅니다. 매니페스트의 `--etcd-servers` 플래그를 확인하세요.
+      ja: kube-apiserverは、まだ遅いメンバーにリクエストを送っています。マニフェストの`--etcd-servers`を確認してください。
+  - when: leader == "m<<member>>" && !<<requests_wait>>
+    text:
+      en: Every write still goes through the leader. Use `etcdctl move-leader`.
+      ko: 모든 쓰기는 여전히 리더를 거칩니다. `etcdctl move-leader` 명령을 사용하세요.
+      ja: すべての書き込みは、今もリーダーを通ります。`etcdctl move-leader`を使ってください。
   hints:
   - en: In the Metrics view, the latency rose but the load did not, and kube-apiserver spends the time waiting for etcd. Compare the members in the other tabs.
     ko: ‘메트릭’ 뷰를 보면 지연 시간은 늘었지만 부하는 그대로이고, kube-apiserver는 etcd를 기다리고 있습니다. 다른 탭에서 멤버끼리 비교해 보세요.
     ja: 「メトリクス」ビューでは、レイテンシーは増えていますが負荷は変わらず、kube-apiserverはetcdを待っています。ほかのタブでメンバー同士を比べてください。
-  - en: In the Disk tab, a WAL fsync on m<<member>> takes far longer than the recommended 10 ms. The other two are a quorum, but m<<member>> is the leader, which handles their responses only after its own fsync.
-    ko: ‘디스크’ 탭을 보면 m<<member>> 멤버의 WAL fsync가 권장치 10 ms보다 훨씬 오래 걸립니다. 나머지 두 멤버로도 쿼럼이 되지만, 리더인 m<<member>> 멤버는 자신의 fsync가 끝난 뒤에야 이들의 응답을 처리합니다.
-    ja: 「ディスク」タブを見ると、m<<member>>のWALのfsyncが推奨値の10 msを大きく超えています。残りの2台でクォーラムを満たせますが、リーダーのm<<member>>は、自分のfsyncが終わってから2台の応答を処理します。
-  - en: Make another member the leader, since a slow follower does not delay a commit. But kube-apiserver uses its endpoints in turn, and m<<member>> responds to a write only after applying it. So also take m<<member>> out of `--etcd-servers`.
-    ko: 느린 팔로워는 커밋을 늦추지 않으므로 다른 멤버를 리더로 만드세요. 다만 kube-apiserver는 엔드포인트를 번갈아 사용하고, m<<member>> 멤버는 쓰기를 직접 반영한 뒤에야 응답합니다. 따라서 `--etcd-servers` 플래그에서도 m<<member>> 멤버를 빼세요.
-    ja: 遅いフォロワーはコミットを遅らせないため、別のメンバーをリーダーにしてください。ただし、kube-apiserverはエンドポイントを順に使い、m<<member>>は書き込みを自分で反映してから応答します。そのため、`--etcd-servers`からもm<<member>>を外します。
+  - en: "Each write is flushed to a log on disk: a *WAL fsync*. The Disk tab shows that on m<<member>>, this takes far longer than the recommended 10 ms. As the leader, it delays every write."
+    ko: 모든 쓰기는 디스크의 로그에 기록되는데, 이를 *WAL fsync*라고 합니다. ‘디스크’ 탭을 보면 m<<member>> 멤버는 여기에 권장치 10 ms보다 훨씬 오래 걸립니다. 이 멤버가 리더라서 모든 쓰기가 늦어집니다.
+    ja: 書き込みは毎回、ディスク上のログに記録されます。これが*WALのfsync*です。「ディスク」タブを見ると、m<<member>>では推奨値の10 msを大きく超えています。このメンバーがリーダーのため、すべての書き込みが遅れます。
+  - en: Make another member the leader. kube-apiserver also sends some requests straight to m<<member>>, so take m<<member>> out of `--etcd-servers`.
+    ko: 다른 멤버를 리더로 만드세요. kube-apiserver는 일부 요청을 m<<member>> 멤버로 직접 보내므로 `--etcd-servers` 플래그에서도 이 멤버를 빼세요.
+    ja: 別のメンバーをリーダーにしてください。kube-apiserverは一部のリクエストをm<<member>>に直接送るため、`--etcd-servers`からもm<<member>>を外します。
   - en: |-
       Send the transfer to the current leader:
 
@@ -159,12 +171,12 @@ recap:
   - en: The disk of m<<member>> was slow. A slow leader delays every write, and a slow follower only the requests that are sent to it.
     ko: 원인은 m<<member>> 멤버의 느린 디스크였습니다. 리더가 느리면 모든 쓰기가, 팔로워가 느리면 그 멤버로 보낸 요청만 느려집니다.
     ja: 原因は、m<<member>>のディスクの遅さでした。リーダーが遅いとすべての書き込みが、フォロワーが遅いとそのメンバー宛てのリクエストだけが遅くなります。
-  - en: Replace the disk anyway. While it is in use, its member can be elected again, and every commit waits for it if another member fails.
-    ko: 그래도 디스크는 교체하세요. 그대로 두면 그 멤버가 다시 리더로 선출될 수 있고, 다른 멤버에 장애가 나면 모든 커밋이 그 디스크를 기다립니다.
-    ja: それでもディスクは交換してください。使い続けると、そのメンバーが再びリーダーに選ばれることがあり、別のメンバーが故障すればすべてのコミットがそのディスクを待ちます。
-  - en: Give etcd a fast disk of its own, and alert when the p99 of WAL fsync exceeds 10 ms. A health check does not notice a disk like this.
-    ko: etcd에는 빠른 전용 디스크를 쓰고, WAL fsync의 p99 값이 10 ms를 넘으면 알림을 받으세요. 헬스 체크로는 이런 디스크를 발견하지 못합니다.
-    ja: etcdには高速な専用ディスクを使い、WALのfsyncのp99が10 msを超えたらアラートを出してください。ヘルスチェックでは、このようなディスクを検出できません。
+  - en: Replace the disk anyway. Its member can be elected again, and every write waits for it if another member fails.
+    ko: 그래도 디스크는 교체하세요. 그 멤버가 다시 리더로 선출될 수 있고, 다른 멤버에 장애가 나면 모든 쓰기가 그 디스크를 기다립니다.
+    ja: それでもディスクは交換してください。そのメンバーが再びリーダーに選ばれることがあり、別のメンバーが故障すればすべての書き込みがそのディスクを待ちます。
+  - en: Give etcd a fast disk of its own, and alert when 1% of its log flushes (WAL fsync) exceed 10 ms. A health check does not notice a disk like this.
+    ko: etcd에는 빠른 전용 디스크를 쓰고, 로그 기록(WAL fsync)의 1%가 10 ms를 넘으면 알림을 받으세요. 헬스 체크로는 이런 디스크를 발견하지 못합니다.
+    ja: etcdには高速な専用ディスクを使い、ログの記録(WALのfsync)の1%が10 msを超えたらアラートを出してください。ヘルスチェックでは、このようなディスクを検出できません。
   commands:
   - curl -s http://127.0.0.1:2381/metrics | grep wal_fsync
   - etcdctl endpoint status --cluster -w table

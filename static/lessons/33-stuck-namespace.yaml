@@ -3,6 +3,7 @@ id: stuck-namespace
 challenge: true
 title: {en: A namespace is stuck in Terminating, ko: 네임스페이스가 Terminating에서 멈춤, ja: 名前空間がTerminatingのまま消えない}
 track: incidents
+builds_on: [deletion, custom-resource]
 minutes: 8
 question:
   en: You deleted a namespace, and it is still there. What do you do?
@@ -13,6 +14,8 @@ variables:
 - {name: object, kind: choice, default: orders, choices: [orders, carts, reviews]}
 - {name: finalizer, kind: choice, default: release-disk, choices: [release-disk, drop-replicas, delete-backups]}
 expressions:
+  # The last command, as a list that is empty before the first.
+  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   # A namespace that was created again is another one.
   gone: key("/registry/namespaces/<<namespace>>") == null || key("/registry/namespaces/<<namespace>>").create_revision > was.revision
   left: keys("/registry/example.com/databases/<<namespace>>/").exists(k, key(k).create_revision <= was.revision)
@@ -90,9 +93,9 @@ steps:
         ko: 이 디플로이먼트도 관련이 있지만 이미 삭제되었습니다. 남겨진 오브젝트를 찾으세요.
         ja: そのDeploymentも関係しますが、すでに削除されています。残されたオブジェクトを探してください。
   - text:
-      en: Which value in that object is the reason? Enter it.
-      ko: 그 오브젝트의 어느 값 때문일까요? 값을 입력하세요.
-      ja: そのオブジェクトのどの値が理由でしょうか。値を入力してください。
+      en: Which value in that object blocks its deletion? Enter it.
+      ko: 그 오브젝트의 어느 값이 삭제를 막고 있을까요? 값을 입력하세요.
+      ja: そのオブジェクトのどの値が、削除を止めているでしょうか。値を入力してください。
     enter: '["example.com/<<finalizer>>", "<<finalizer>>", "- example.com/<<finalizer>>", "[\"example.com/<<finalizer>>\"]"]'
     wrong:
     - enter: '"kubernetes"'
@@ -135,6 +138,17 @@ steps:
       en: "`billing/invoices` is still in use, but it has been deleted, is being deleted, or has lost its finalizer."
       ko: 아직 사용 중인 `billing/invoices` 오브젝트가 삭제되었거나, 삭제 중이거나, 파이널라이저를 잃었습니다.
       ja: 使用中の`billing/invoices`が、削除済みか削除中であるか、ファイナライザーを失っています。
+  advice:
+  - when: <<left>> && <<last>>.exists(c, c.line.contains("--force"))
+    text:
+      en: "`--force` removes no finalizer. Read the conditions in `kubectl describe ns <<namespace>>`."
+      ko: "`--force` 플래그는 파이널라이저를 제거하지 않습니다. `kubectl describe ns <<namespace>>` 출력의 Conditions 항목을 읽으세요."
+      ja: "`--force`ではファイナライザーは外れません。`kubectl describe ns <<namespace>>`のConditionsを読んでください。"
+  - when: <<last>>.exists(c, c.status != 0 && c.line.matches("patch (database|db)") && !c.line.contains("--type"))
+    text:
+      en: To patch a custom resource, add `--type=merge`.
+      ko: 사용자 정의 리소스를 패치하려면 `--type=merge` 플래그를 붙이세요.
+      ja: カスタムリソースにパッチを当てるには、`--type=merge`を付けてください。
   hints:
   - en: A controller reports its progress in the `status` of its object. Read the conditions in `kubectl describe ns <<namespace>>`.
     ko: 컨트롤러는 담당 오브젝트의 `status`에 진행 상황을 기록합니다. `kubectl describe ns <<namespace>>` 출력에서 Conditions 항목을 읽으세요.
@@ -170,6 +184,10 @@ also:
 refused:
 # `--force` only skips a grace period.
 - {goal: 3, moves: [kubectl delete ns <<namespace>> --force --wait=false, kubectl delete database <<object>> -n <<namespace>> --force --wait=false]}
+# A custom resource has no strategic merge patch.
+- goal: 3
+  moves:
+  - kubectl patch database <<object>> -n <<namespace>> -p '{"metadata":{"finalizers":null}}'
 # Both remove the namespace, and orphan its contents.
 - {keep: 1, moves: [etcdctl del /registry/namespaces/<<namespace>>]}
 - keep: 1
