@@ -11,6 +11,11 @@ import { read, readSources } from "../../web/site/sources";
 const sources = readSources();
 const searches = Object.fromEntries(LANGUAGES.map((lang) => [lang, new Search(buildCatalog(sources, lang))]));
 const find = (query: string, lang = "en") => searches[lang].find(query).map(({ kind, id }) => `${kind} ${id}`);
+const isWeak = (query: string, lang = "en") => searches[lang].find(query).every((result) => result.isWeak);
+const rows = read("tests/site/queries.tsv")
+  .split("\n")
+  .filter((line) => /^\w/.test(line))
+  .map((line) => line.split("\t"));
 
 test("words are stemmed, and Korean and Japanese are split into pairs", () => {
   assert.deepEqual(tokenize("When is the resourceVersion expiring?"), ["resourcevers", "resourc", "version", "expir"]);
@@ -19,10 +24,6 @@ test("words are stemmed, and Korean and Japanese are split into pairs", () => {
 });
 
 test("nine in ten queries have their answer among the first three results", (t) => {
-  const rows = read("tests/site/queries.tsv")
-    .split("\n")
-    .filter((line) => /^\w/.test(line))
-    .map((line) => line.split("\t"));
   const missed = rows.filter(([lang, id, query]) => !find(query, lang).slice(0, 3).includes(`answer ${id}`));
   t.diagnostic(`${rows.length - missed.length} of ${rows.length}`);
   assert(rows.length >= 30 && missed.length * 10 <= rows.length, missed.join("\n"));
@@ -50,10 +51,45 @@ test("a wrapped error message is found at the end of 100 kB", () => {
 
 test("lessons and glossary terms are found, also with a typing error", () => {
   assert.equal(find("tombstone")[0], "term tombstone");
-  assert(find("CBOR").includes("lesson formats"));
+  assert(find("sizing").includes("lesson sizing"));
   assert(find("defragmantation").includes("answer database-space-exceeded"));
 });
 
 test("text about something else has no result", () => {
   for (const query of ["", "?!", "banana smoothie", "x".repeat(100_000)]) assert.deepEqual(find(query), []);
+});
+
+test("one typing error is tolerated, also in a short word", () => {
+  for (const query of ["etcd bakup", "etcd bcakup", "etcd backuup", "etcd bavkup"])
+    assert.equal(find(query)[0], "answer backup-and-restore", query);
+  assert.equal(find("what is rfat")[0], "answer what-is-raft");
+  assert.equal(find("etcd 백엄", "ko")[0], "answer backup-and-restore");
+  assert.equal(find("etcd バクアップ", "ja")[0], "answer backup-and-restore");
+});
+
+test("the first half of the conflict error is enough", () => {
+  for (const lang of LANGUAGES)
+    for (const query of ["Operation cannot be fulfilled", 'Operation cannot be fulfilled on deployments.apps "web"'])
+      assert.equal(find(query, lang)[0], "answer object-has-been-modified", `${lang}: ${query}`);
+});
+
+test("a question without an answer has only weak results", () => {
+  for (const [lang, query] of [
+    ["en", "I deleted a deployment by accident"],
+    ["en", "horizontal pod autoscaler"],
+    ["ko", "실수로 디플로이먼트를 삭제했어요"],
+    ["ko", "우분투에 도커 설치"],
+    ["ja", "Deploymentを誤って削除した"],
+    ["ja", "ラーメンの作り方"],
+  ])
+    assert(isWeak(query, lang), query);
+});
+
+test("a query whose answer is found is not weak, even after a weak one", () => {
+  assert(isWeak("horizontal pod autoscaler"));
+  const found = rows.filter(([lang, id, query]) => find(query, lang).slice(0, 3).includes(`answer ${id}`));
+  assert.deepEqual(
+    found.filter(([lang, , query]) => searches[lang].find(query).some((result) => result.isWeak)),
+    [],
+  );
 });

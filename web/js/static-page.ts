@@ -23,7 +23,7 @@ async function update() {
   const search = await loadSearch(page.lang as Lang).catch(() => undefined);
   const found = search?.find(field.value) ?? [];
   list.replaceChildren(...found.map(item));
-  const state = !search ? "failed" : found.length > 0 ? "found" : "none";
+  const state = !search ? "failed" : found.length === 0 ? "none" : found[0].isWeak ? "weak" : "found";
   status.replaceChildren(field.value.trim() && template(state));
 }
 

@@ -30,9 +30,10 @@ function withParts(word: string): string[] {
 
 const normalize = (term: string) => (NUMBERS.includes(term) ? String(NUMBERS.indexOf(term)) : stemmer(term));
 
+export const splitWords = (text: string): string[] => text.normalize("NFKC").match(WORD) ?? [];
+
 export function tokenize(text: string): string[] {
-  const words = text.normalize("NFKC").match(WORD) ?? [];
-  const terms = words.flatMap((word) => (/^\w/.test(word) ? withParts(word) : pairs(word)));
+  const terms = splitWords(text).flatMap((word) => (/^\w/.test(word) ? withParts(word) : pairs(word)));
   // Anything longer is data, such as a hash.
   return terms.filter((term) => term.length < 32 && !STOP_WORDS.has(term)).map(normalize);
 }
