@@ -22,6 +22,7 @@ errors:
 - Some resources are remaining
 - Discovery failed for some groups
 - NamespaceDeletionDiscoveryFailure
+failure: {steps: 1, evidence: {view: keys, key: /registry/configmaps/shop/orders, output: finalizers remaining}}
 scenario:
   world: {members: 1, nodes: 0}
   setup:

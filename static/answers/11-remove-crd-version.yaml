@@ -19,6 +19,7 @@ errors:
 - was previously a storage version, and must remain in spec.versions
 - "is invalid: status.storedVersions"
 - request to convert CR from an invalid group/version
+failure: {steps: 1, evidence: {view: overview, part: outcome}}
 scenario:
   world: {members: 1, nodes: 0}
   files:

@@ -24,6 +24,7 @@ errors:
 - no matching prefix found
 - invalid padding on input
 - "cipher: message authentication failed"
+failure: {steps: 1, evidence: {view: overview, part: outcome}}
 scenario:
   world:
     members: 1
@@ -151,7 +152,7 @@ advice:
     復号に失敗する場合は、プレフィックスが示すプロバイダーと鍵を戻してください。別のコントロールプレーンのホストに残っていることがあります。平文にはプロバイダー`identity`が必要です。パディングや認証のエラーは、名前が同じで`secret`が違うか、データが壊れていることを示します。
 
     鍵を完全に失うと、データも戻りません。バックアップの後、読めない値を`etcdctl del`で1個ずつ削除します。そのオブジェクトは消えるため、作り直してください。Kubernetes 1.37以降は、削除オプション`ignoreStoreReadErrorWithClusterBreakingPotential`を使えば、etcdに接続せずに削除できます。
-lesson: encryption
+lesson: key-rotation
 recaps: [unreadable-secrets, one-server-fails]
 related: [enable-encryption, kms-key-rotation, backup-and-restore]
 upstream:

@@ -22,6 +22,7 @@ errors:
 - error getting data from etcd
 - "Timeout: request did not complete within"
 - the server was unable to return a response in the time allotted
+failure: {steps: 1, evidence: {view: raft, output: context deadline exceeded}}
 scenario:
   world: {members: 3, nodes: 1}
   setup:

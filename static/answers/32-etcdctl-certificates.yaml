@@ -22,6 +22,7 @@ errors:
 - "tls: first record does not look like a TLS handshake"
 - error reading server preface
 - rejected connection on client endpoint
+failure: {steps: 1, evidence: {view: raft, output: first record}}
 scenario:
   world: {profile: kubeadm, members: 1, kube: false}
   steps:

@@ -18,6 +18,7 @@ keywords:
 errors:
 - "x509: certificate has expired or is not yet valid"
 - "tls: expired certificate"
+failure: {steps: 1, evidence: {view: raft, output: certificate has expired}}
 scenario:
   world: {profile: kubeadm, members: 1, kube: false}
   files:

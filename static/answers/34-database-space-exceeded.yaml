@@ -19,6 +19,7 @@ errors:
 - "mvcc: database space exceeded"
 - "alarm:NOSPACE"
 - "Active Alarm(s): NOSPACE"
+failure: {steps: 1, evidence: {view: storage, tab: pages, part: sizes}}
 scenario:
   world: {members: 1, kube: false, etcd_flags: --quota-backend-bytes=2000000}
   setup:
@@ -33,7 +34,15 @@ scenario:
     claims:
     - new_commands[0].output.contains("database space exceeded")
   - note:
-      en: Deleting keys frees nothing until compaction permanently discards the history before a revision, etcd's count of changes. That frees space inside the file, but does not shrink it.
+      en: Take a backup first. It works even while the alarm is raised.
+      ko: 먼저 백업합니다. 알람이 발생한 상태에서도 백업할 수 있습니다.
+      ja: まずバックアップを取ります。アラームの発生中でも実行できます。
+    moves:
+    - etcdctl snapshot save backup.db 2> save.log
+    claims:
+    - new_commands[0].status == 0 && file("~/backup.db").size > 1800000 && alarms == ["NOSPACE"]
+  - note:
+      en: etcd keeps old values, even those of deleted keys. A compaction discards that history for good. It frees space inside the file, but does not shrink it.
       ko: 키를 삭제하는 것만으로는 공간이 생기지 않습니다. 컴팩션은 지정한 리비전(etcd의 변경 번호)보다 오래된 이력을 영구히 버립니다. 파일 안에 빈 공간이 생기지만 파일 크기는 줄지 않습니다.
       ja: キーを削除しただけでは空きはできません。コンパクションは、指定したリビジョン(etcdの変更の通し番号)より前の履歴を完全に捨てます。ファイル内に空きはできますが、ファイルは縮みません。
     moves:

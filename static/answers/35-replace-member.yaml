@@ -22,6 +22,7 @@ errors:
 - "etcdserver: Peer URLs already exists"
 - the member has been permanently removed from the cluster
 - Was the raft log corrupted, truncated, or lost?
+failure: {steps: 1, evidence: {view: raft, member: m3}}
 scenario:
   world: {profile: kubeadm, members: 3, kube: false}
   setup:

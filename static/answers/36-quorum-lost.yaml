@@ -19,6 +19,7 @@ errors:
 - "etcdserver: no leader"
 - failed to publish local member to cluster through raft
 - RAFT NO LEADER
+failure: {steps: 1, evidence: {view: raft, member: m1}}
 scenario:
   world: {profile: kubeadm, members: 3, kube: false}
   setup:

@@ -21,6 +21,7 @@ errors:
 - Failed to renew lease
 - Error retrieving lease lock
 - error retrieving resource lock
+failure: {steps: 1, evidence: {view: overview, output: Leaderelection lost}}
 scenario:
   world: {profile: kubeadm, leader_elect: true, members: 1, nodes: 0}
   setup:

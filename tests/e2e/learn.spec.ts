@@ -8,17 +8,29 @@ const ANSWERS = readAnswers();
 const SECRETS = /Are Secrets encrypted/;
 const SECRET_NAMES = "kubectl get secrets -o name";
 
-for (const { id, output } of ANSWERS.filter(({ scenario }) => scenario)) {
+for (const { id, output, failure } of ANSWERS.filter(({ scenario }) => scenario)) {
   test(`answer ${id} opens at its evidence, with the output of its page`, async ({ open }) => {
     const app = await open({ ...LAPTOP, path: `#answer=${id}` });
     await app.expectVisible(".scenario-bar");
     await app.expectAbsent(".notice.err");
     if (process.env.ANSWER_SHOTS) await app.page.screenshot({ path: `${process.env.ANSWER_SHOTS}/${id}.png` });
     await app.expectVisible(".evidence");
+    if (failure) {
+      await app.do("repair");
+      await app.expectAbsent('[data-do="repair"]');
+      await app.expectVisible(".evidence");
+    }
     const screen = (await app.terminal()).replace(/\s/g, "");
     for (const command of output.flat()) expect(screen).toContain(command.output.join("").replace(/\s/g, ""));
   });
 }
+
+test("an answer about a failure opens while the cluster is still broken", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#answer=database-space-exceeded" });
+  expect(await app.run("etcdctl alarm list")).toContain("NOSPACE");
+  await app.do("repair");
+  expect(await app.run("etcdctl alarm list")).toBe("");
+});
 
 test("an answer's cluster is a guest, which survives a reload and can be shared", async ({ app, open }) => {
   await app.run("kubectl create secret generic mine");
@@ -102,11 +114,31 @@ test("Back returns from a cluster to its answer, and from there to the results",
 });
 
 test("Back returns to an answer's place in the list", async ({ open }) => {
-  const app = await open({ path: "#learn" });
+  const app = await open({ path: "#learn=answers" });
   const link = app.locator('[href="#learn=expired-certificates"]');
   await app.click(link);
   await app.act(app.page.goBack());
   await expect(link).toBeInViewport();
+});
+
+test("Learn offers the tour until an essential lesson is begun, and says what the others build on", async ({
+  open,
+}) => {
+  const app = await open({ ...LAPTOP, path: "#learn" });
+  await app.expectText(".tour-offer .primary", "Take the 5-minute tour");
+  await app.expectText('[data-lesson="kms"]', /Builds on: Key rotation/);
+  await app.expectAccessible();
+  const learner = new Learner(app, "revisions");
+  await learner.begin();
+  await learner.solve(1);
+  await learner.leave();
+  await app.expectAbsent(".tour-offer");
+  await app.expectText(".essentials .next", /2\s*Revisions.*Continue/s);
+});
+
+test("a search that matches nothing well says so", async ({ app }) => {
+  await app.fill(".top .search-field", "I deleted a deployment by accident");
+  await app.expectText(".search-results", "Nothing matches well");
 });
 
 test("etcdctl's timeouts without a quorum link to an answer", async ({ open }) => {
@@ -141,10 +173,10 @@ test("an embed waits for a click, and has none of its author's inputs", async ({
 test("an unknown answer opens Learn, and pasted text stays out of the URL and storage", async ({ open }) => {
   const app = await open({ path: "#answer=%3Cimg%20src=x%3E" });
   await app.expectText(".learn [role=alert]", "does not exist");
-  await app.fill(".learn .search-field", "<zzz onzzz=zzz>".repeat(7000));
+  await app.fill(".top .search-field", "<zzz onzzz=zzz>".repeat(7000));
   await app.expectText(".search-results", "No results");
   await app.click(".search-results a");
-  await expect(app.locator("#answers")).toBeInViewport();
+  await expect(app.locator("#deeper")).toBeInViewport();
   expect(await app.page.evaluate(() => location.href + JSON.stringify([localStorage, sessionStorage]))).not.toContain(
     "zzz",
   );

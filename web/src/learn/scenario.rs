@@ -1,4 +1,4 @@
-//! The bar above the cluster of an answer. It also opens and outlines the evidence.
+//! The bar above the cluster of an answer. It also opens and outlines the evidence, and offers the repair of a failure.
 
 use i18n::msg;
 use protocol::ViewKind;
@@ -50,10 +50,20 @@ pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
             dom::focus(".scenario-bar");
         }
     });
-    let (id, text) = (scenario.answer.clone(), answer.and_then(|answer| answer.scenario.clone()));
-    let restart = text.map(|text| {
-        move |_| host::post(Request::StartScenario { answer: &id, text: &text, keep_edited: false })
-    });
+    let repaired = use_state(|| None);
+    let start = |text: Option<String>, is_repair: bool| {
+        let (id, repaired) = (scenario.answer.clone(), repaired.setter());
+        text.map(|text| {
+            move |_| {
+                repaired.set(is_repair.then(|| id.clone()));
+                host::post(Request::StartScenario { answer: &id, text: &text, keep_edited: false });
+                dom::focus(".scenario-bar");
+            }
+        })
+    };
+    let restart = start(answer.and_then(|answer| answer.scenario.clone()), false);
+    let is_repaired = repaired.as_ref() == Some(&scenario.answer);
+    let repair = start(answer.filter(|_| !is_repaired).and_then(|answer| answer.repair.clone()), true);
     let dispatcher = ui.view.clone();
     let leave = move |_| {
         // The view was chosen for the answer's evidence.
@@ -69,6 +79,9 @@ pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
                 if let Some(id) = answer.and_then(|answer| answer.lessons.first()) {
                     { learn_link::to_lesson(ui, id, t.s(msg::LEARN_TAKE_LESSON).into()) }
                 }
+            }
+            if let Some(onclick) = repair {
+                <button class="btn sm strong" data-do="repair" {onclick}>{ t.s(msg::LEARN_REPAIR) }</button>
             }
             if let Some(onclick) = restart {
                 <button class="btn sm" data-do="restart-scenario" {onclick}>

@@ -41,8 +41,25 @@ fn check(file: &Path) -> Result<(), Failed> {
         return Err("the advice cannot be tried in the scenario: a migration needs controllers".into());
     }
     let steps = scenario.play()?.commands;
+    check_failure(&answer)?;
     check_output(&file.with_extension("output.json"), &steps)?;
     check_recording(&answer, &steps.concat())
+}
+
+/// Plays the scenario as far as its `failure`, where the playground opens it.
+fn check_failure(answer: &Json) -> Result<(), Failed> {
+    let Some(failure) = answer.get("failure") else { return Ok(()) };
+    let steps = answer.items_at("scenario.steps");
+    let count = failure.get("steps").and_then(Json::as_int).filter(|n| (1..steps.len() as i64).contains(n));
+    let count = count.ok_or("`failure.steps` must leave a step for the repair")?;
+    let mut shortened = answer.clone();
+    shortened.set_at("scenario.steps", steps.iter().take(count as usize).cloned().collect::<Json>());
+    shortened
+        .set_at("scenario.evidence", failure.get("evidence").ok_or("`failure.evidence` is missing")?.clone());
+    Scenario::parse(&shortened.to_text())?
+        .play()
+        .map(drop)
+        .map_err(|reason| format!("failure: {reason}").into())
 }
 
 /// Compares the commands with the committed file, which is written first if `ETCDSCOPE_GENERATE` is set.
