@@ -13,7 +13,7 @@ reason:
   ja: PodやSecretなどのオブジェクトごとに、キーと呼ばれる名前を付けて1個の値として保存します。
 keywords:
   en: introduction, basics, beginner, explained, purpose, role, used for, what does etcd do, distributed key-value store, where is cluster state saved, what data is stored, source of truth, k8s DB
-  ko: etcd란, 엣시디, 뭔가요, 입문, 기초, 개념, 역할, 용도, 하는 일, 분산 키-값 저장소, 키 밸류, 클러스터 상태, 어떤 데이터, Kubernetes, k8s DB
+  ko: etcd란, 엣시디, 뭔가요, 뭐하는, 입문, 기초, 개념, 역할, 용도, 하는 일, 분산 키-값 저장소, 키 밸류, 클러스터 상태, 어떤 데이터, Kubernetes, k8s DB
   ja: etcdって何, エトセディー, 入門, 基礎, 初心者, 概要, 役割, 用途, 分散キーバリューストア, KVS, クラスターの状態, どんなデータ, クバネティス, k8s DB
 scenario:
   world: {members: 3, nodes: 0, controllers: false}

@@ -16,6 +16,7 @@ keywords:
   ko: 409 충돌, conflict, 낙관적 동시성 제어, 낙관적 락, 잠금, 동시 수정, 동시에 업데이트, 업데이트 실패, 덮어쓰기, 재시도, 오퍼레이터 에러
   ja: 409 競合, コンフリクト, 衝突, 楽観的並行性制御, 楽観ロック, 排他制御, 同時更新, 同時に編集, 更新 失敗, 上書き, リトライ, オペレーター エラー
 errors:
+- Operation cannot be fulfilled on
 - the object has been modified
 - please apply your changes to the latest version and try again
 scenario:

@@ -14,7 +14,7 @@ reason:
 keywords:
   en: multi-region, cross region, two data centers, datacenter, DC, sites, stretched cluster, availability zones, multi-AZ, geo-distributed, WAN, maximum network latency, RTT, ping, tuning, heartbeat interval, election timeout
   ko: 멀티 리전, 데이터센터, 데이터 센터 이중화, IDC, 가용 영역, 멀티 AZ, 지역 분산, 원거리, 네트워크 지연, 레이턴시, RTT, WAN, 튜닝, 하트비트 간격, region, election timeout
-  ja: マルチリージョン, データセンター またぐ, 2拠点, DC, アベイラビリティゾーン, マルチAZ, 地理分散, 遠隔地, ネットワーク遅延, レイテンシ, RTT, WAN, チューニング, ハートビート間隔, region, election timeout
+  ja: マルチリージョン, データセンター またぐ, 2拠点, 東京と大阪, DC, アベイラビリティゾーン, マルチAZ, 地理分散, 遠隔地, ネットワーク遅延, レイテンシ, RTT, WAN, チューニング, ハートビート間隔, region, election timeout
 errors:
 - should be at least as 5 times as --heartbeat-interval
 scenario:

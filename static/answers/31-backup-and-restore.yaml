@@ -12,9 +12,9 @@ reason:
   ko: 스냅샷은 클러스터 데이터베이스 전체의 사본이므로, 복원하면 그 뒤의 변경은 모두 사라집니다.
   ja: スナップショットはクラスターのデータベース全体のコピーであるため、復元するとそれ以降の変更はすべて失われます。
 keywords:
-  en: backup, snapshot save, snapshot restore, disaster recovery, CKA exam, undo, roll back, deleted by accident, restore has no effect, unknown flag --data-dir
-  ko: backup, restore, snapshot, 복구, 리스토어, 재해 복구, CKA 시험, 되돌리기, 롤백, 실수로 삭제, 복원해도 그대로
-  ja: backup, restore, snapshot, リストア, 復旧, 災害対策, CKA 試験, 元に戻す, ロールバック, 誤って削除, 復元が反映されない
+  en: backup, snapshot save, snapshot restore, disaster recovery, CKA exam, undo, roll back, restore has no effect, unknown flag --data-dir
+  ko: 백업, backup, restore, snapshot, 복구, 리스토어, 재해 복구, CKA 시험, 되돌리기, 롤백, 복원해도 그대로
+  ja: backup, restore, snapshot, リストア, 復旧, 災害対策, CKA 試験, 元に戻す, ロールバック, 復元が反映されない
 errors:
 - snapshot must be requested to one selected node
 - not empty or could not be read
