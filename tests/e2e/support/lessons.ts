@@ -95,7 +95,7 @@ export class Learner {
 
   /** Starts the lesson from the list of lessons. */
   async begin() {
-    if (!(await this.app.has(".learn [data-lesson]"))) await this.app.press("l", "body");
+    if (!(await this.app.has(".learn [data-lesson]"))) await this.activate('[data-do="learn"]');
     if (this.lesson.track === "incidents") await this.activate("#deeper .segmented button:nth-child(2)");
     await this.activate(`[data-lesson="${this.lesson.id}"]`);
     await (this.lesson.challenge ? expectChallenge(this.app) : expectStep(this.app, 1));

@@ -39,7 +39,10 @@ fn the_smallest_exercise_is_valid() {
         ["line 5: warning: steps[0]: has no solution, so this step and later ones were not played"]
     );
     let strict: Vec<_> = check(SMALLEST, Rules::Strict).iter().map(ToString::to_string).collect();
-    assert!(strict.contains(&"line 4: steps: can be finished by pressing buttons".to_owned()), "{strict:?}");
+    assert!(
+        strict.contains(&"line 6: steps[0].goals: a built-in lesson has `actions` instead".to_owned()),
+        "{strict:?}"
+    );
 }
 
 #[test]
