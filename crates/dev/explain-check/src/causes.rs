@@ -143,9 +143,15 @@ fn view(journal: &Records, scope: Scope, changes: &Changes) -> Verdict {
     }
     let Some(detail) = &changes.detail else { return Ok(()) };
     let is_readable = detail.stored.is_some_and(|(version, _)| version > 1) && !detail.fields.is_empty();
+    // A repeated deletion can leave the marks as they are, and only convert the object.
+    let is_earlier_mark = |change: &Change| {
+        change.id < detail.write.id
+            && change.subject.key == detail.key
+            && explain::views::changes::describe(change).verb == Verb::Marked
+    };
     let expected = match detail.write.verb {
         Verb::Bound => Some("spec.nodeName"),
-        Verb::Marked => Some("metadata."),
+        Verb::Marked if !journal.changes().iter().any(is_earlier_mark) => Some("metadata."),
         _ => None,
     };
     let has_field = |field| detail.fields.iter().any(|changed| changed.starts_with(field));

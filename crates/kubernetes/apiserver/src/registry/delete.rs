@@ -209,7 +209,8 @@ impl Registry {
         let (group, resource, name) = (&self.info.group, &self.info.resource, params.name);
         let found = self.storage.store.get(params.ctx, &self.key(params.namespace, name)?).await;
         let found = found.map_err(|e| self.api_error(e, Operation::Delete, name))?;
-        found.map(Rc::unwrap_or_clone).ok_or_else(|| ApiError::not_found(group, resource, name))
+        let found = found.ok_or_else(|| ApiError::not_found(group, resource, name))?;
+        Ok(Rc::unwrap_or_clone(self.to_hub(found)?))
     }
 
     /// Removes the object from storage and releases its allocations.
@@ -221,7 +222,7 @@ impl Registry {
         let ctx = params.ctx;
         let key = self.key(params.namespace, params.name)?;
         let cached = self.storage.cached_for_write(ctx, &key).await;
-        let validate = async |old: Rc<Object>| params.admit(&old).await.map_err(StorageError::from);
+        let validate = async |old: Rc<Object>| Ok(params.admit(&*self.to_hub(old)?).await?);
         let removed = self
             .storage
             .store

@@ -25,7 +25,8 @@ impl Registry {
         }
     }
 
-    /// Runs [`storage::etcd3::Store::guaranteed_update`], or one attempt of it without the write.
+    /// Runs [`storage::etcd3::Store::guaranteed_update`], or one attempt of it without the write. `try_update`
+    /// receives the stored object in the hub version.
     pub(super) async fn store_update(
         &self,
         ctx: Option<Ctx>,
@@ -35,6 +36,9 @@ impl Registry {
         mut try_update: impl AsyncFnMut(Option<Rc<Object>>, u32) -> Result<UpdatedObject, StorageError>,
     ) -> Result<Object, StorageError> {
         let store = &self.storage.store;
+        let mut try_update = async |stored: Option<Rc<Object>>, attempt: u32| {
+            try_update(stored.map(|stored| self.to_hub(stored)).transpose()?, attempt).await
+        };
         if !dry_run {
             return store.guaranteed_update(ctx, key, options, try_update).await;
         }

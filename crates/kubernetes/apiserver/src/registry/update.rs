@@ -71,7 +71,6 @@ impl Registry {
             let api = StorageError::from;
             outdated.set(false);
             created.set(existing.is_none());
-            let existing = existing.map(|old| self.to_hub(old)).transpose()?;
             let obj = new.updated_object(existing.as_deref(), attempt).await.map_err(api)?;
             rbac_escalation::check(&hooks.authorizer, params.attributes, &obj, existing.as_deref())
                 .await
