@@ -12,8 +12,6 @@ expressions:
   color: object("configmaps", "default", "shop").data.color
   colored: objects("configmaps", "default").exists(o, o.metadata.name == "shop" && has(o.data) && has(o.data.color))
   stored: key("/registry/configmaps/default/shop")
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   down: members.filter(m, m.role == "stopped").map(m, m.name)
 world: {members: 3, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
 files:
@@ -53,13 +51,13 @@ steps:
       - *apply
   advice:
   - &quotes
-    when: <<last>>.exists(c, c.status != 0 && c.output.matches("cannot unmarshal (bool|number)|unrecognized type|cannot convert"))
+    when: last_command.exists(c, c.status != 0 && c.output.matches("cannot unmarshal (bool|number)|unrecognized type|cannot convert"))
     text:
       en: A setting must be text, but YAML reads yours as a number, or as true or false. Put it in quotes, as in `"123"`, and apply again.
       ko: 설정은 문자열이어야 하는데, YAML이 이 값을 숫자나 참·거짓으로 읽었습니다. `"123"`처럼 따옴표로 감싸고 다시 적용하세요.
       ja: 設定は文字列でなければなりませんが、YAMLはその値を数値か真偽値として読みました。`"123"`のように引用符で囲み、もう一度適用してください。
   - &damaged
-    when: <<last>>.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || !<<colored>>))
+    when: last_command.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || !<<colored>>))
     text:
       en: 'The file must keep the name `shop`, and end in two spaces, `color:`, a space and your word. Put a word that starts with `#` in quotes.'
       ko: '파일의 이름 항목은 `shop` 그대로 두고, 마지막 줄은 공백 2칸, `color:`, 공백, 원하는 단어 순서로 쓰세요. `#`으로 시작하는 값은 따옴표로 감싸세요.'
@@ -139,7 +137,7 @@ steps:
   advice:
   - *quotes
   - *damaged
-  - when: <<color>> == was.color && <<last>>.exists(c, c.line.contains("kubectl apply"))
+  - when: <<color>> == was.color && last_command.exists(c, c.line.contains("kubectl apply"))
     text:
       en: That is the same color as before. Open the tab `shop.yaml`, choose another, and press Apply.
       ko: 전과 같은 색입니다. `shop.yaml` 탭에서 다른 색을 쓰고 ‘적용’을 누르세요.
@@ -174,7 +172,7 @@ steps:
       en: Is your color still there? Ask for it.
       ko: 색이 아직 남아 있을까요? 직접 조회해 보세요.
       ja: 色はまだ残っているでしょうか。問い合わせてみてください。
-    cel: new_requests.exists(r, r.resource == "configmaps" && r.code == 200) && <<last>>.exists(c, c.output.contains("color"))
+    cel: new_requests.exists(r, r.resource == "configmaps" && r.code == 200) && last_command.exists(c, c.output.contains("color"))
   keep: [*kept]
   advice:
   - &majority

@@ -11,8 +11,6 @@ question:
 expressions:
   pod: object("pods", "default", "checkout")
   labeled: objects("pods", "default").exists(p, p.metadata.name == "checkout" && has(p.metadata.labels) && "team" in p.metadata.labels)
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 3, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/pod.yaml: |
@@ -84,7 +82,7 @@ steps:
       readable("/registry/pods/default/checkout") || !changes.exists(c, c.key == "/registry/pods/default/checkout")
     lost: {en: It has been deleted or damaged., ko: 파드가 삭제되었거나 손상되었습니다., ja: Podが削除されたか、壊れました。}
   advice:
-  - when: '!readable("/registry/pods/default/checkout") && <<last>>.exists(c, c.line.contains("apply -f pod.yaml"))'
+  - when: '!readable("/registry/pods/default/checkout") && last_command.exists(c, c.line.contains("apply -f pod.yaml"))'
     text:
       en: Undo your edits, and apply the original file.
       ko: 편집한 내용을 되돌리고 원래 파일을 적용하세요.
@@ -108,7 +106,7 @@ steps:
       en: Print the stored Pod. `| grep restart` keeps only the lines with that word.
       ko: 저장된 파드를 출력하세요. `| grep restart` 부분은 그 단어가 있는 줄만 남깁니다.
       ja: 保存されたPodを表示してください。`| grep restart`は、その単語を含む行だけを残します。
-    cel: new_requests.exists(r, r.resource == "pods" && r.code == 200) && <<last>>.exists(c, c.output.contains("restartPolicy"))
+    cel: new_requests.exists(r, r.resource == "pods" && r.code == 200) && last_command.exists(c, c.output.contains("restartPolicy"))
   - enter: '[<<pod>>.spec.restartPolicy, "restartPolicy: " + <<pod>>.spec.restartPolicy]'
     text: {en: Which value was stored?, ko: 어떤 값이 저장되었나요?, ja: どの値が保存されていますか。}
     hints:
@@ -208,10 +206,10 @@ steps:
   - run: kubectl get pods --show-labels
     typed: true
     text: {en: Check the labels., ko: 레이블을 확인하세요., ja: ラベルを確認してください。}
-    cel: new_requests.exists(r, r.resource == "pods" && r.code == 200) && <<last>>.exists(c, c.output.matches("team[=:]"))
+    cel: new_requests.exists(r, r.resource == "pods" && r.code == 200) && last_command.exists(c, c.output.matches("team[=:]"))
   keep: [*stored]
   advice:
-  - when: <<last>>.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || c.output.contains("unchanged")))
+  - when: last_command.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || c.output.contains("unchanged")))
     text:
       en: Change only the text after `image:`, and keep the space before it.
       ko: "`image:` 뒤의 공백은 그대로 두고, 그 뒤의 값만 바꾸세요."

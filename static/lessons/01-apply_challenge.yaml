@@ -13,8 +13,6 @@ expressions:
   cart: objects("pods", "default").filter(p, p.metadata.name == "cart")
   labels: >-
     objects("pods", "default").filter(p, p.metadata.name == "cart" && has(p.metadata.labels)).map(p, p.metadata.labels)
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 3, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/cart.yaml: |
@@ -74,12 +72,12 @@ steps:
       en: To change a label, add `--overwrite` to the command.
       ko: 이미 있는 레이블을 바꾸려면 명령에 `--overwrite` 옵션을 붙이세요.
       ja: 既存のラベルを変更するには、コマンドに`--overwrite`を付けてください。
-  - when: <<cart>> == [] && <<last>>.exists(c, c.output.contains("NotFound"))
+  - when: <<cart>> == [] && last_command.exists(c, c.output.contains("NotFound"))
     text:
       en: The Pod is not stored yet. Correct and apply the file first.
       ko: 파드가 아직 저장되지 않았습니다. 먼저 파일을 고쳐서 적용하세요.
       ja: Podはまだ保存されていません。先にファイルを直して、適用してください。
-  - when: size(new_commands.filter(c, c.line.contains("kubectl apply"))) > 1 && <<last>>.exists(c, c.line.contains("kubectl apply") && c.status != 0)
+  - when: size(new_commands.filter(c, c.line.contains("kubectl apply"))) > 1 && last_command.exists(c, c.line.contains("kubectl apply") && c.status != 0)
     text:
       en: "A label's value must be one word, as in `app: cart`. Leave the other lines as they were."
       ko: "레이블의 값은 `app: cart`처럼 공백 없는 영어 단어여야 합니다. 다른 줄은 원래대로 두세요."

@@ -11,8 +11,6 @@ question:
 expressions:
   prices: key("/registry/configmaps/default/prices")
   mug: objects("configmaps", "default").filter(o, o.metadata.name == "prices" && has(o.data) && has(o.data.mug)).map(o, o.data.mug)
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/prices.yaml: |
@@ -53,7 +51,7 @@ steps:
     - *apply
     taps:
     - {text: {en: Apply `14`, ko: "`14` 적용", ja: "`14`を適用"}, moves: *dearer}
-  - goal: new_requests.exists(r, r.resource == "configmaps" && r.code == 200) && <<last>>.exists(c, c.output.contains("resourceVersion"))
+  - goal: new_requests.exists(r, r.resource == "configmaps" && r.code == 200) && last_command.exists(c, c.output.contains("resourceVersion"))
     text:
       en: Print `prices` as YAML with kubectl
       ko: kubectl로 `prices` 컨피그맵을 YAML 형식으로 출력하세요
@@ -82,7 +80,7 @@ steps:
     cel: compacted == 0
     lost: {en: They have been discarded., ko: 이전 리비전이 버려졌습니다., ja: 古いリビジョンが捨てられました。}
   advice:
-  - when: <<last>>.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || !<<mug>>.exists(price, price != "12")))
+  - when: last_command.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || !<<mug>>.exists(price, price != "12")))
     text:
       en: 'Change only the number, and keep its quotes, as in `mug: "14"`.'
       ko: '`mug: "14"`처럼 따옴표는 그대로 두고 숫자만 바꾸세요.'
@@ -169,7 +167,7 @@ steps:
     - {en: It is in the last line., ko: 마지막 줄에 있습니다., ja: 最後の行にあります。}
   keep: [*stored, *history]
   advice:
-  - when: <<last>>.exists(c, c.line.contains("etcdctl get") && c.status == 0 && c.output == "")
+  - when: last_command.exists(c, c.line.contains("etcdctl get") && c.status == 0 && c.output == "")
     text:
       en: No output means no such key at that revision. Check both.
       ko: 출력이 없으면 그 리비전에 그 키가 없다는 뜻입니다. 키와 리비전을 확인하세요.

@@ -13,8 +13,6 @@ variables:
 expressions:
   mug-now: objects("configmaps", "default").filter(o, o.metadata.name == "prices" && has(o.data) && has(o.data.mug)).map(o, o.data.mug)
   shirt-now: objects("configmaps", "default").filter(o, o.metadata.name == "prices" && has(o.data) && has(o.data.shirt)).map(o, o.data.shirt)
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/prices.yaml: |
@@ -66,7 +64,7 @@ steps:
     cel: compacted <= was.order || <<mug-now>> == ["<<mug>>"] && <<shirt-now>> == ["<<shirt>>"]
     lost: {en: A compaction has discarded them., ko: 컴팩션으로 버려졌습니다., ja: コンパクションで捨てられました。}
   advice:
-  - when: <<last>>.exists(c, c.line.contains("kubectl apply") && c.status != 0)
+  - when: last_command.exists(c, c.line.contains("kubectl apply") && c.status != 0)
     text:
       en: 'Change only the numbers, and keep their quotes, as in `mug: "1"`.'
       ko: '`mug: "1"`처럼 따옴표는 그대로 두고 숫자만 바꾸세요.'

@@ -9,8 +9,6 @@ question:
   ko: 두 사용자가 같은 오브젝트의 서로 다른 필드를 동시에 수정하면 누구의 변경이 남을까요?
   ja: 2人のユーザーが同じオブジェクトの別々のフィールドを同時に変更すると、どちらの変更が残るでしょうか。
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   stored: key("/registry/configmaps/default/shirt")
   shirt: object("configmaps", "default", "shirt").data
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
@@ -168,7 +166,7 @@ steps:
       ko: "Bob이 쓴 `size: large` 값을 덮어썼습니다."
       ja: "Bobの`size: large`が上書きされました。"
   advice:
-  - when: <<last>>.exists(c, c.output.contains("has been modified"))
+  - when: last_command.exists(c, c.output.contains("has been modified"))
     text:
       en: That copy is outdated. Save a new one, and make your change there.
       ko: 오래된 사본입니다. 새 사본을 저장해 거기서 고치세요.

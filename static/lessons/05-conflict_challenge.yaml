@@ -11,8 +11,6 @@ variables:
 # The number of unrelated writes after the copy was made.
 - {name: gap, kind: choice, default: 2, choices: [2, 4, 1]}
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   data: object("configmaps", "default", "checkout").data
   lost: >-
     was.entries.filter(k, !readable("/registry/configmaps/default/checkout")
@@ -85,7 +83,7 @@ steps:
       ko: "`checkout` 컨피그맵이 삭제되었거나 그 이력이 컴팩션되었습니다."
       ja: "`checkout`が削除されたか、その履歴がコンパクションされました。"
   advice:
-  - when: <<last>>.exists(c, c.output.contains("has been modified"))
+  - when: last_command.exists(c, c.output.contains("has been modified"))
     text:
       en: Your copy is outdated. Save a new one under another name, and repeat only your change in it.
       ko: 사본이 오래되었습니다. 새 사본을 다른 이름으로 저장하고, 직접 고친 값만 다시 고치세요.

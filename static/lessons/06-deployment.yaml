@@ -14,8 +14,6 @@ expressions:
   pending: objects("pods", "default").filter(p, p.metadata.name.startsWith("web-") && has(p.metadata.ownerReferences) && !has(p.spec.nodeName))
   stopped: processes.filter(p, !p.running).map(p, p.name)
   listed: new_requests.exists(r, r.resource == "pods" && r.verb == "GET" && r.code == 200)
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
 steps:
 - title: {en: Who creates the Pod?, ko: 파드는 누가 만들까요?, ja: Podを作るのは誰か}
@@ -97,7 +95,7 @@ steps:
   - run: kubectl get pods
     typed: true
     text: {en: "List the Pods, and compare the names.", ko: 파드 목록을 조회해 이름을 비교하세요., ja: Podの一覧を表示して、名前を比べてください。}
-    cel: <<listed>> && <<last>>.exists(c, !c.line.contains("delete") && c.output.contains("web-"))
+    cel: <<listed>> && last_command.exists(c, !c.line.contains("delete") && c.output.contains("web-"))
   keep: [*running, *web]
   claims: ['size(<<pods>>) == size(was.names)']
   evidence: {output: web-}
@@ -134,7 +132,7 @@ steps:
     typed: true
     text: {en: Ask for three Pods., ko: 파드를 3개로 늘리세요., ja: Podを3個に増やしてください。}
     cel: <<pending>> != [] && "kube-scheduler" in <<stopped>>
-  - goal: <<listed>> && <<last>>.exists(c, c.output.contains("Pending"))
+  - goal: <<listed>> && last_command.exists(c, c.output.contains("Pending"))
     text: {en: List the Pods again, ko: 파드 목록을 다시 조회하세요, ja: もう一度、Podの一覧を表示してください}
     hints:
     - {en: Run `kubectl get pods`., ko: "`kubectl get pods` 명령을 실행하세요.", ja: "`kubectl get pods`を実行してください。"}

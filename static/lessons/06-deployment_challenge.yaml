@@ -14,8 +14,6 @@ expressions:
   placed: objects("pods", "default").exists(p, p.metadata.name == "checkout" && has(p.spec.nodeName) && p.spec.nodeName == "<<node>>")
   left: objects("pods", "default").filter(p, p.metadata.name.startsWith("<<sale>>-"))
   wanted: objects("deployments.apps", "default").filter(d, d.metadata.name == "<<sale>>").map(d, d.spec.replicas).sum()
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 1, nodes: 2, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/pod.yaml: |
@@ -71,7 +69,7 @@ steps:
       en: "`checkout` is not on `<<node>>`, and apply cannot change a stored Pod's node. Delete the Pod, correct the file, and apply again."
       ko: "`checkout` 파드가 `<<node>>`에 있지 않습니다. 이미 저장된 파드의 노드는 적용으로 바꿀 수 없습니다. 파드를 삭제하고, 파일을 고쳐 다시 적용하세요."
       ja: "`checkout`は`<<node>>`にありません。保存済みのPodのノードは、適用では変更できません。Podを削除し、ファイルを直して適用し直してください。"
-  - when: <<last>>.exists(c, c.line.contains("kubectl apply") && c.status != 0)
+  - when: last_command.exists(c, c.line.contains("kubectl apply") && c.status != 0)
     text:
       en: The field `nodeName` belongs directly below `spec:`, indented like `containers:`.
       ko: "`nodeName` 필드는 `spec:` 바로 아래에, `containers:` 줄과 같은 들여쓰기로 쓰세요."

@@ -9,8 +9,6 @@ question:
   ko: kubectl이 ‘deleted’라고 출력하면 오브젝트는 사라진 것일까요?
   ja: kubectlが「deleted」と表示したら、オブジェクトは消えているでしょうか。
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   report: object("configmaps", "default", "report").metadata
   removal: changes.filter(c, c.key == "/registry/configmaps/default/report" && c.type == "delete")
   ended: history("/registry/pods/default/solo").filter(v, v.text.contains("Succeeded")).map(v, v.mod_revision)
@@ -119,12 +117,12 @@ steps:
   - *web
   - *history
   advice:
-  - when: (running_commands + <<last>>).exists(c, c.line.matches("kubectl.* delete ")) && <<removal>> == []
+  - when: (running_commands + last_command).exists(c, c.line.matches("kubectl.* delete ")) && <<removal>> == []
     text:
       en: Deleting it again does not remove the finalizer. If kubectl is waiting, press Ctrl-C. Then edit the file.
       ko: 다시 삭제해도 파이널라이저는 없어지지 않습니다. kubectl이 기다리고 있다면 Ctrl-C를 누른 뒤 파일을 고치세요.
       ja: もう一度削除しても、ファイナライザーは外れません。kubectlが待っている場合はCtrl-Cを押し、ファイルを編集してください。
-  - when: <<last>>.exists(c, c.line.contains("kubectl apply")) && <<removal>> == []
+  - when: last_command.exists(c, c.line.contains("kubectl apply")) && <<removal>> == []
     text:
       en: "`report` still has its finalizer. Delete that whole line and nothing else, and apply again."
       ko: "`report`에 아직 파이널라이저가 있습니다. 그 줄만 통째로 지우고 다시 적용하세요."

@@ -9,8 +9,6 @@ variables:
 - {name: stuck, kind: choice, default: orders, choices: [orders, refunds, invoices]}
 - {name: app, kind: choice, default: exporter, choices: [exporter, mailer, indexer]}
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   pods: keys("/registry/pods/default/<<app>>-")
   owners: keys("/registry/deployments/default/<<app>>") + keys("/registry/replicasets/default/<<app>>-")
   marked: key("/registry/configmaps/default/<<stuck>>")
@@ -87,7 +85,7 @@ steps:
       ja: etcdctlでキーを直接削除したため、kube-apiserverの削除手順を通っていません。
   advice:
   - when: >-
-      (running_commands + <<last>>).exists(c, c.line.matches("delete .*<<stuck>>") && <<marked>> != null
+      (running_commands + last_command).exists(c, c.line.matches("delete .*<<stuck>>") && <<marked>> != null
       || c.line.matches("delete .*pods?[ /]") && <<owners>> == [] && <<pods>> != [])
     text:
       en: Deleting again does not remove a finalizer, even with `--force`. If kubectl is waiting, press Ctrl-C. Then patch the object.

@@ -9,8 +9,6 @@ question:
   ko: 직접 정의한 종류의 오브젝트도 내장 오브젝트와 똑같이 저장될까요?
   ja: 自分で定義した種類のオブジェクトも、組み込みのものと同じように保存されるでしょうか。
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   crd: '"/registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com"'
   cron: '"/registry/example.com/crontabs/default/my-cron"'
 world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
@@ -192,7 +190,7 @@ steps:
     - kubectl apply -f my-cron.yaml
   keep: [*crd, *cron]
   advice:
-  - when: <<last>>.exists(c, c.line.contains("kubectl scale"))
+  - when: last_command.exists(c, c.line.contains("kubectl scale"))
     text:
       en: This definition does not support `kubectl scale`. Edit the file instead.
       ko: 이 정의는 `kubectl scale` 명령을 지원하지 않습니다. 파일을 고치세요.

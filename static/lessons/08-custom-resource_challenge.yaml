@@ -10,8 +10,6 @@ variables:
 - {name: version, kind: choice, default: v1beta1, choices: [v1beta1, v2, v1alpha1]}
 - {name: worker, kind: name, default: linux}
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   crd: object("customresourcedefinitions.apiextensions.k8s.io", "", "workers.<<group>>")
   key: '"/registry/<<group>>/workers/builds/<<worker>>"'
 world: {members: 1, nodes: 0, controllers: false}
@@ -119,12 +117,12 @@ steps:
       en: The definition's version, kind or scope does not match the Worker. Run `kubectl delete crd workers.<<group>>` first, and then apply the corrected file.
       ko: 정의의 버전, 종류 또는 범위가 Worker 오브젝트와 맞지 않습니다. 먼저 `kubectl delete crd workers.<<group>>` 명령을 실행한 뒤, 고친 파일을 적용하세요.
       ja: 定義のバージョン、種類、スコープのいずれかが、Workerと合っていません。先に`kubectl delete crd workers.<<group>>`を実行してから、修正したファイルを適用してください。
-  - when: <<last>>.exists(c, c.output.contains("must be spec.names.plural"))
+  - when: last_command.exists(c, c.output.contains("must be spec.names.plural"))
     text:
       en: "`metadata.name` must be the plural, a dot and the group. Make all three agree."
       ko: "`metadata.name` 값은 복수형 이름과 그룹을 점으로 이은 것이어야 합니다. 세 값을 서로 맞추세요."
       ja: "`metadata.name`は、複数形とグループをドットでつないだ名前にします。この3か所をそろえてください。"
-  - when: <<crd>> == null && <<last>>.exists(c, c.output.contains("no matches for kind"))
+  - when: <<crd>> == null && last_command.exists(c, c.output.contains("no matches for kind"))
     text:
       en: No definition matches yet. Put the Worker's group, version and kind into `crd.yaml`, and apply that first.
       ko: 아직 맞는 정의가 없습니다. Worker 오브젝트의 그룹, 버전, 종류를 `crd.yaml` 파일에 적고 먼저 적용하세요.

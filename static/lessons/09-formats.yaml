@@ -9,8 +9,6 @@ question:
   ko: 오브젝트를 JSON으로 보내면 JSON으로 저장될까요?
   ja: オブジェクトをJSONで送ると、JSONで保存されるでしょうか。
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   hello: '"/registry/configmaps/default/hello"'
   bear: '"/registry/example.com/toys/default/bear"'
   # The last of these flags counts.
@@ -224,7 +222,7 @@ steps:
       ko: "`hello` 컨피그맵이 더 이상 JSON으로 저장되어 있지 않습니다."
       ja: "`hello`は、もうJSONで保存されていません。"
   advice:
-  - when: key(<<hello>>).form != "json" && <<last>>.exists(c, c.line.contains("kubectl get") && c.status == 0)
+  - when: key(<<hello>>).form != "json" && last_command.exists(c, c.line.contains("kubectl get") && c.status == 0)
     text:
       en: A read converts nothing. Write the object again.
       ko: 읽기만 해서는 변환되지 않습니다. 오브젝트를 다시 쓰세요.

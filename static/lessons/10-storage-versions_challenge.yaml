@@ -9,8 +9,6 @@ variables:
 - {name: old, kind: choice, default: v1beta1, choices: [v1beta1, v1alpha2, v1beta3]}
 - {name: new, kind: choice, default: v2, choices: [v2, v3, v1]}
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   crd: object("customresourcedefinitions.apiextensions.k8s.io", "", "backups.acme.io")
   all: keys("/registry/acme.io/backups/")
   left: keys("/registry/acme.io/backups/").filter(k, !key(k).text.startsWith('{"apiVersion":"acme.io/<<new>>"'))
@@ -105,7 +103,7 @@ steps:
       ko: "삭제되었거나 읽을 수 없는 오브젝트: {<<lost>>}"
       ja: "削除済み、または読み込み不能: {<<lost>>}"
   advice:
-  - when: <<last>>.exists(c, c.status != 0 && c.line.contains("kubectl") && c.output.contains("status.storedVersions["))
+  - when: last_command.exists(c, c.status != 0 && c.line.contains("kubectl") && c.output.contains("status.storedVersions["))
     text:
       en: "`storedVersions` still lists `<<old>>`, so keep it in the file for now. First move `storage: true`, migrate the Backups, and shorten that list."
       ko: "`storedVersions` 목록에 아직 `<<old>>` 버전이 있으므로 파일에도 남겨 두세요. 먼저 `storage: true` 표시를 옮기고, Backup 오브젝트를 마이그레이션한 뒤 목록을 줄여야 합니다."

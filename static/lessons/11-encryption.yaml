@@ -14,8 +14,6 @@ expressions:
   plain: history("/registry/secrets/default/payment").filter(h, h.provider == "").map(h, h.mod_revision)
   others: keys("/registry/secrets/").filter(k, k != "/registry/secrets/default/payment")
   encrypting: providers("secrets")[0].provider != ""
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
 steps:
 - title: {en: How secret is a Secret?, ko: 시크릿은 얼마나 안전할까요?, ja: Secretはどこまで秘密か}
@@ -128,7 +126,7 @@ steps:
       ja: 削除されたか、履歴がコンパクションされました。
   - *plain
   advice:
-  - when: <<last>>.exists(c, c.output.contains("already exists"))
+  - when: last_command.exists(c, c.output.contains("already exists"))
     text: {en: Choose another name., ko: 다른 이름을 쓰세요., ja: 別の名前にしてください。}
   claims: ['key(<<payment>>).provider == ""']
   evidence: *evidence
@@ -162,7 +160,7 @@ steps:
     - {en: &label "`kubectl label secret payment safe=yes`", ko: *label, ja: *label}
     solution: &labeled [kubectl label secret payment safe=yes]
     taps: [{text: {en: Label it, ko: 레이블 붙이기, ja: ラベルを付ける}, moves: *labeled}]
-  - goal: new_requests.exists(r, r.resource == "secrets" && r.verb == "GET" && r.code == 200) && <<last>>.exists(c, c.output.contains("token"))
+  - goal: new_requests.exists(r, r.resource == "secrets" && r.verb == "GET" && r.code == 200) && last_command.exists(c, c.output.contains("token"))
     text:
       en: Get it with kubectl, as YAML
       ko: kubectl로 이 시크릿을 YAML 형식으로 조회하세요

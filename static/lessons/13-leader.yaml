@@ -14,8 +14,6 @@ expressions:
   color: object("configmaps", "default", "shop").data.color
   order: '"/registry/configmaps/default/order-1"'
   down: members.filter(m, m.role == "stopped").map(m, m.name)
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 files:
   ~/shop.yaml: |
     apiVersion: v1
@@ -63,7 +61,7 @@ steps:
   - when: size(<<down>>) > 1
     text: {en: "One is enough. Restart {string(<<down>>[0])}.", ko: "하나면 됩니다. {string(<<down>>[0])} 멤버를 재시작하세요.", ja: "1台で十分です。{string(<<down>>[0])}を再起動してください。"}
   - when: >-
-      <<last>>.exists(c, c.line.contains("kubectl apply")
+      last_command.exists(c, c.line.contains("kubectl apply")
       && (c.status != 0 || key("/registry/configmaps/default/shop") != null && !has(object("configmaps", "default", "shop").data.color)))
     text:
       en: 'Put your word in quotes, as in `color: "blue"`.'

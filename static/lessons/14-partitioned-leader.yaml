@@ -13,8 +13,6 @@ world: {kube: false, members: 3, etcd_flags: --election-timeout=20000 --heartbea
 setup:
 - etcdctl put /owner alice
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
   # Whether `bob` has reached a leader's log.
   logged: etcd_requests.exists(r, r.target == "/owner bob" && "append" in r.stages)
   elected: members.filter(m, m.role == "leader" && m.term > members[0].term)
@@ -132,7 +130,7 @@ steps:
     cel: members[0].term <= was.term
     lost: {en: m1 has reached another member again., ko: m1 멤버가 다른 멤버와 다시 연결되었습니다., ja: m1がほかのメンバーと再びつながりました。}
   advice:
-  - when: <<last>>.exists(c, c.line.contains("carol") && !c.line.matches("[23]2379") && c.output.contains("deadline"))
+  - when: last_command.exists(c, c.line.contains("carol") && !c.line.matches("[23]2379") && c.output.contains("deadline"))
     text:
       en: That write went to m1, which is cut off. Add the `--endpoints` flag.
       ko: 그 쓰기는 고립된 m1에 전달되었습니다. `--endpoints` 플래그를 붙이세요.

@@ -9,8 +9,6 @@ variables:
 - {name: peer, kind: choice, default: m3, choices: [m3, m2, m4]}
 - {name: site, kind: choice, default: lima, choices: [lima, pune, kobe, cork]}
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   minority: members.filter(m, m.name in ["m1", "<<peer>>"])
 world: {kube: false, members: 5}
 setup:
@@ -69,7 +67,7 @@ steps:
       ko: 도구가 의도하지 않은 쓰기가 커밋되었습니다.
       ja: ツールが意図していない書き込みがコミットされました。
   advice:
-  - when: <<last>>.exists(c, c.status != 0 && c.output.contains("deadline"))
+  - when: last_command.exists(c, c.status != 0 && c.output.contains("deadline"))
     text:
       en: That member has no quorum. Use `--endpoints` to reach one on the larger side.
       ko: 그 멤버 쪽에는 쿼럼이 없습니다. `--endpoints` 플래그로 멤버가 더 많은 쪽에 접속하세요.

@@ -11,9 +11,6 @@ question:
 world: {kube: false, members: 3}
 setup:
 - etcdctl put /color blue
-expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 steps:
 - title: {en: How does a follower serve a read?, ko: 팔로워는 읽기를 어떻게 처리할까요?, ja: フォロワーからの読み込み}
   text:
@@ -137,7 +134,7 @@ steps:
     solution: [etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s]
   keep: [*m3-runs, *m3-blue, *green]
   advice:
-  - when: <<last>>.exists(c, c.output.contains("green"))
+  - when: last_command.exists(c, c.output.contains("green"))
     text:
       en: That read went to an up-to-date member. For m3, add `--endpoints=127.0.0.1:32379`.
       ko: 최신 값을 가진 멤버에서 읽었습니다. m3에서 읽으려면 `--endpoints=127.0.0.1:32379` 플래그를 붙이세요.

@@ -22,9 +22,6 @@ setup:
 commands:
 - etcdctl --endpoints=127.0.0.1:32379 get /color
 - etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s
-expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
@@ -86,7 +83,7 @@ steps:
       ko: "`/routes/` 아래의 키가 추가, 변경 또는 삭제되었습니다."
       ja: "`/routes/`以下のキーが追加、変更、または削除されました。"
   advice:
-  - when: <<last>>.exists(c, c.status != 0 && c.output.contains("deadline"))
+  - when: last_command.exists(c, c.status != 0 && c.output.contains("deadline"))
     text:
       en: <<member>> is cut off, so a default read fails there. Add `--consistency=s`, or read from another member.
       ko: <<member>> 멤버는 고립되어 기본 읽기가 실패합니다. `--consistency=s` 플래그를 붙이거나 다른 멤버에서 읽으세요.

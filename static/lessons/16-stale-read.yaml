@@ -11,9 +11,6 @@ question:
 world: {kube: false, members: 3}
 setup:
 - etcdctl put /lock alice
-expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(new_commands == [] ? [] : [new_commands[size(new_commands) - 1]])'
 steps:
 - title: {en: Does etcd keep its promises?, ko: etcd는 보장을 지킬까요?, ja: etcdは保証を守るか}
   text:
@@ -91,12 +88,12 @@ steps:
       en: Another member is isolated. Select it and press Reconnect. Only m3 should be cut off.
       ko: 다른 멤버가 격리되었습니다. 그 멤버를 선택하고 ‘다시 연결’을 누르세요. m3 멤버만 격리해야 합니다.
       ja: 別のメンバーが隔離されています。そのメンバーを選択し、「再接続」を押してください。隔離するのはm3だけです。
-  - when: <<last>>.exists(c, c.line.matches("--consistency|--rev"))
+  - when: last_command.exists(c, c.line.matches("--consistency|--rev"))
     text:
       en: That flag allows an old value anyway. Read without it.
       ko: 그 플래그는 원래 오래된 값을 허용합니다. 플래그 없이 읽으세요.
       ja: そのフラグは、もともと古い値を許容します。付けずに読み込んでください。
-  - when: <<last>>.exists(c, c.line.contains(" get ") && c.output.contains("bob"))
+  - when: last_command.exists(c, c.line.contains(" get ") && c.output.contains("bob"))
     text:
       en: That read went to an up-to-date member. For m3, add `--endpoints=127.0.0.1:32379`.
       ko: 최신 값을 가진 멤버에서 읽었습니다. m3에서 읽으려면 `--endpoints=127.0.0.1:32379` 플래그를 붙이세요.

@@ -8,8 +8,6 @@ minutes: 5
 variables:
 - {name: user, kind: choice, default: dana, choices: [dana, erik, farah]}
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   # The requests in order: W revokes the access, S is a default read that grants it, and F is one that fails.
   # Reads of m2 and m3 are left out.
   story: >-
@@ -90,12 +88,12 @@ steps:
       ja: m1が停止しました。この場合、ReadIndexの有無にかかわらず読み込みは失敗します。
   remember: {starts: 'processes.filter(p, p.name == "m1")[0].starts'}
   advice:
-  - when: <<last>>.exists(c, c.line.contains(" put ") && c.output.matches("deadline|timed out"))
+  - when: last_command.exists(c, c.line.contains(" put ") && c.output.matches("deadline|timed out"))
     text:
       en: That write reached no leader with a quorum. Wait for the election, and write through m2 or m3.
       ko: 그 쓰기는 쿼럼이 있는 리더에 닿지 못했습니다. 리더 선출을 기다린 뒤 m2 또는 m3에 쓰세요.
       ja: その書き込みは、過半数と通信できるリーダーに届きませんでした。リーダー選出を待ち、m2かm3に書き込んでください。
-  - when: <<last>>.exists(c, c.line.matches("--consistency.s|--rev"))
+  - when: last_command.exists(c, c.line.matches("--consistency.s|--rev"))
     text:
       en: That flag allows an old value anyway. Read without it.
       ko: 그 플래그는 원래 오래된 값을 허용합니다. 플래그 없이 읽으세요.

@@ -9,8 +9,6 @@ variables:
 - {name: first, kind: choice, default: m2, choices: [m2, m3]}
 - {name: second, kind: choice, default: m5, choices: [m5, m4]}
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   others: membership.filter(m, m.name != "m1" && members.exists(p, p.name == m.name && p.role != "stopped")).size()
   quorum: membership.filter(m, !m.learner).size() / 2 + 1
   # Whether the quorum is lost, and m1 alone would restore it.
@@ -76,7 +74,7 @@ steps:
       en: Without m1 there is no quorum, so no member can be removed. Select m1, and press its Restart button.
       ko: m1 없이는 쿼럼이 없어 멤버를 제거할 수 없습니다. m1 멤버를 선택하고 ‘재시작’을 누르세요.
       ja: m1がいないと過半数に届かず、メンバーを削除できません。m1を選択し、「再起動」を押してください。
-  - when: <<last>>.exists(c, c.line.matches("member remove +m[1-5]"))
+  - when: last_command.exists(c, c.line.matches("member remove +m[1-5]"))
     text:
       en: Use the ID, not the name. It is the first column of `etcdctl member list`.
       ko: 이름이 아니라 ID를 쓰세요. `etcdctl member list` 출력의 첫 번째 열입니다.

@@ -10,8 +10,6 @@ variables:
 - {name: missed, kind: choice, default: 34, choices: [19, 34, 46]}
 expressions:
   runs: commands.filter(c, c.line.contains("dashboard.sh") && !c.line.contains("kubectl"))
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   fixed: >-
     commands.exists(c, c.line.contains("dashboard.sh") && c.output.contains("order-<<missed>>") && c.output.contains("order-12"))
     && requests.exists(r, r.resource == "configmaps" && r.verb == "GET" && r.name == "" && r.code == 200 && r.served_by == "etcd")
@@ -65,12 +63,12 @@ steps:
       ko: 캐시가 따라잡았습니다. 대시보드의 문제는 가려졌을 뿐입니다.
       ja: キャッシュが追いつきました。これでは、ダッシュボードの問題が隠れるだけです。
   advice:
-  - when: <<last>>.exists(c, c.line.contains("kubectl apply"))
+  - when: last_command.exists(c, c.line.contains("kubectl apply"))
     text:
       en: Apply is for manifests. Press Save, and run `sh dashboard.sh`.
       ko: ‘적용’은 매니페스트용입니다. ‘저장’을 누르고 `sh dashboard.sh` 명령을 실행하세요.
       ja: 「適用」はマニフェスト用です。「保存」を押して、`sh dashboard.sh`を実行してください。
-  - when: <<last>>.exists(c, c.line.contains("sh dashboard.sh") && !c.output.contains("order-12"))
+  - when: last_command.exists(c, c.line.contains("sh dashboard.sh") && !c.output.contains("order-12"))
     text:
       en: Line 2 must end in `/configmaps'`, with its quote.
       ko: 2번째 줄의 끝은 따옴표까지 포함해 `/configmaps'` 형태여야 합니다.

@@ -14,8 +14,6 @@ variables:
 - {name: object, kind: choice, default: orders, choices: [orders, carts, reviews]}
 - {name: finalizer, kind: choice, default: release-disk, choices: [release-disk, drop-replicas, delete-backups]}
 expressions:
-  # The last command, as a list that is empty before the first.
-  last: '(commands == [] ? [] : [commands[size(commands) - 1]])'
   # A namespace that was created again is another one.
   gone: key("/registry/namespaces/<<namespace>>") == null || key("/registry/namespaces/<<namespace>>").create_revision > was.revision
   left: keys("/registry/example.com/databases/<<namespace>>/").exists(k, key(k).create_revision <= was.revision)
@@ -139,12 +137,12 @@ steps:
       ko: 아직 사용 중인 `billing/invoices` 오브젝트가 삭제되었거나, 삭제 중이거나, 파이널라이저를 잃었습니다.
       ja: 使用中の`billing/invoices`が、削除済みか削除中であるか、ファイナライザーを失っています。
   advice:
-  - when: <<left>> && <<last>>.exists(c, c.line.contains("--force"))
+  - when: <<left>> && last_command.exists(c, c.line.contains("--force"))
     text:
       en: "`--force` removes no finalizer. Read the conditions in `kubectl describe ns <<namespace>>`."
       ko: "`--force` 플래그는 파이널라이저를 제거하지 않습니다. `kubectl describe ns <<namespace>>` 출력의 Conditions 항목을 읽으세요."
       ja: "`--force`ではファイナライザーは外れません。`kubectl describe ns <<namespace>>`のConditionsを読んでください。"
-  - when: <<last>>.exists(c, c.status != 0 && c.line.matches("patch (database|db)") && !c.line.contains("--type"))
+  - when: last_command.exists(c, c.status != 0 && c.line.matches("patch (database|db)") && !c.line.contains("--type"))
     text:
       en: To patch a custom resource, add `--type=merge`.
       ko: 사용자 정의 리소스를 패치하려면 `--type=merge` 플래그를 붙이세요.

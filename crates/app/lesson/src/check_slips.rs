@@ -258,7 +258,7 @@ pub fn check(text: &str, slip: Slip, problems: &Diagnostics) {
 /// Reports the first goal that an `echo` meets. `solved` has played the lesson to its end.
 pub fn check_echo(text: &str, solved: &Player, problems: &Diagnostics) {
     let names = solved.engine.attempt().map(|attempt| attempt.lesson.names()).unwrap_or_default();
-    let sees_output = names.contains("commands") || names.contains("new_commands");
+    let sees_output = ["commands", "new_commands", "last_command"].iter().any(|name| names.contains(*name));
     let Some(player) = sees_output.then(|| Player::new(text).ok()).flatten() else { return };
     let (commands, skipped) = (solved.engine.commands(), BTreeSet::new());
     let deviation = Deviation::Echo(&commands);

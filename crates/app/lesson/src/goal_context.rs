@@ -68,7 +68,7 @@ impl GoalContext {
         context
     }
 
-    /// Empties `new_commands`, `new_requests` and `new_etcd_requests`.
+    /// Empties `new_commands`, `last_command`, `new_requests` and `new_etcd_requests`.
     pub fn mark(&mut self, session: &Session) {
         self.marked = (self.commands.len(), session.probe().newest_trace());
     }
@@ -107,6 +107,9 @@ impl GoalContext {
             "changes" => self.changes.list.clone(),
             "commands" => self.list.clone(),
             "new_commands" => Value::list(self.commands[self.marked.0..].iter().map(|(_, v)| v.clone())),
+            "last_command" => {
+                Value::list(self.commands[self.marked.0..].last().map(|(_, value)| value.clone()))
+            }
             "new_requests" => self.requests.after(self.marked.1),
             "new_etcd_requests" => self.etcd_requests.after(self.marked.1),
             "selected" => self.selected.clone(),

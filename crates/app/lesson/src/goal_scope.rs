@@ -25,7 +25,7 @@ const STORE_NAMES: [&str; 11] = [
 
 /// The names that read the history of an attempt, separated by white space.
 const HISTORY_NAMES: &str = "requests etcd_requests all_requests commands new_requests new_etcd_requests \
-    new_commands selected changes answers was";
+    new_commands last_command selected changes answers was";
 
 /// All other valid names, separated by white space.
 const OTHER_NAMES: &str = "members leader apiservers processes running_pods disabled_safeguards verdicts \
