@@ -41,7 +41,24 @@ pub fn check(lesson: &Lesson, root: &Node) {
     require(lesson.solution.is_empty(), "solution", "a built-in lesson has its solutions in its actions");
     let needs_thought = lesson.steps.iter().flat_map(|step| &step.actions).any(|a| a.is_find() || a.is_own());
     require(needs_thought, "steps", "can be finished by pressing buttons");
-    lesson.steps.iter().zip(root.get("steps").items()).for_each(|(step, node)| check_step(step, &node));
+    for (index, (step, node)) in lesson.steps.iter().zip(root.get("steps").items()).enumerate() {
+        check_step(step, &node);
+        check_taps(lesson, index, &node);
+    }
+}
+
+/// Checks that each tap of a step is played, as its goal's solution or in `also`.
+fn check_taps(lesson: &Lesson, index: usize, node: &Node) {
+    let others = || lesson.alternatives.iter().filter(|branch| branch.step == index);
+    for (action, node) in lesson.steps[index].actions.iter().zip(node.get("actions").items()) {
+        let is_played = |moves: &Vec<Move>| {
+            matches!(&action.kind, Kind::Goal(solution) if solution == moves)
+                || others().any(|branch| branch.moves == *moves)
+        };
+        if !action.taps.iter().all(|(_, moves)| is_played(moves)) {
+            node.get("taps").report("has moves that are neither the solution nor in `also`");
+        }
+    }
 }
 
 /// Checks that a lesson of the first hour is short, and that the learner does most of it.
