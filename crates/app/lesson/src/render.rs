@@ -127,6 +127,12 @@ impl StepRenderer<'_> {
         text.map(|text| text.get(self.lang).line(&|p| self.value(captured, p))).unwrap_or_default()
     }
 
+    /// Renders the text of an action whose turn has not come. Only what the step remembers will be the same by then.
+    fn preview(&self, text: &Text) -> Line {
+        let is_settled = |program: &Program| program.names().iter().all(|name| name == "was");
+        text.get(self.lang).line(&|p| if is_settled(p) { self.value(None, p) } else { "…".to_owned() })
+    }
+
     fn late(&self) -> Option<&Placeholders> {
         self.ended.then_some(&self.state.at_end)
     }
@@ -279,7 +285,10 @@ impl StepRenderer<'_> {
         let guidance = why.or(action.unmet.as_ref().filter(|_| guides));
         let obstacle = (status == ActionStatus::Current).then(|| self.obstacle(index, &kind)).flatten();
         page::Action {
-            text: self.line(action.text.as_ref(), captured),
+            text: match (&action.text, status) {
+                (Some(text), ActionStatus::Later) if captured.is_none() => self.preview(text),
+                (text, _) => self.line(text.as_ref(), captured),
+            },
             status,
             is_typed: matches!(&action.kind, Kind::Run(run) if run.is_typed),
             taps: action
