@@ -228,8 +228,8 @@ impl ActionState {
 /// The number of characters of an entered value that count.
 const MAX_VALUE: usize = 2000;
 
-/// Reports whether an entered text is a value, apart from case, quotes, full-width characters and the commas of a
-/// number.
+/// Reports whether an entered text is a value, apart from case, quotes, full-width characters, the commas of a number,
+/// and a label that was copied with it, as in `revision 12` or `dnsPolicy: Default`.
 fn is_same_value(value: &str, text: &str) -> bool {
     // Korean and Japanese input methods can type ASCII in its full-width form.
     let narrow = |c: char| match c {
@@ -242,7 +242,14 @@ fn is_same_value(value: &str, text: &str) -> bool {
         let is_number = text.chars().all(|c| c.is_ascii_digit() || c == ',');
         if is_number { text.replace(',', "") } else { text }
     };
-    plain(value) == plain(text)
+    let (value, text) = (plain(value), plain(text));
+    let unlabelled = match text.trim_start_matches(char::is_alphabetic) {
+        rest if rest.starts_with(": ") => &rest[1..],
+        // In `v1` or `m2`, the letter is part of a name.
+        rest if value.parse::<u64>().is_ok() && (rest.starts_with(' ') || !text.is_ascii()) => rest,
+        _ => &text,
+    };
+    value == text || value == plain(unlabelled)
 }
 
 /// Evaluates the expression of an enter action to the values that it names, of which there is at least one.
@@ -274,5 +281,19 @@ pub fn solution(action: &Action, scope: &GoalScope) -> Result<Selection, String>
             .find(Result::is_ok)
             .unwrap_or_else(|| targets[0].resolve(scope)),
         _ => Err("it is not met by a selection".to_owned()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_number_can_have_a_label_but_not_be_part_of_a_name() {
+        let is_right = |text| super::is_same_value("1200", text);
+        assert!(
+            ["1,200", "Revision 1200", "resourceVersion: \"1200\"", "리비전 1200", "リビジョン１２００"]
+                .into_iter()
+                .all(is_right)
+        );
+        assert!(!["v1200", "order-1200", "1200 kB", "1199 1200", "revision 12000"].into_iter().any(is_right));
     }
 }

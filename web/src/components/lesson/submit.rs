@@ -63,15 +63,18 @@ pub struct ValueProps {
 #[component(ValueForm)]
 pub fn value_form(ValueProps { t, step, action, label }: &ValueProps) -> Html {
     let (text, step, action) = (use_state(String::new), *step, *action);
-    let (value, setter) = (text.trim().to_owned(), text.setter());
-    let disabled = value.is_empty();
+    let (input, setter, disabled) = (use_node_ref(), text.setter(), text.trim().is_empty());
+    // Enter can come before the last letters have been rendered, so the field is read.
+    let field = input.clone();
     let onsubmit = move |e: SubmitEvent| {
         e.prevent_default();
-        lesson::act(LessonAction::Enter { step, action, value: value.clone() });
+        let Some(field) = field.cast::<web_sys::HtmlInputElement>() else { return };
+        lesson::act(LessonAction::Enter { step, action, value: field.value().trim().to_owned() });
     };
     html! {
         <form class="row value-form" {onsubmit}>
             <input
+                ref={input}
                 class="mono"
                 data-do="value"
                 aria-label={label.clone()}
