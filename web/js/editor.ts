@@ -47,7 +47,7 @@ export interface Editor {
   mark(list: [number, number, number, number, number, number][]): void;
   suggestions(from: number, words: [string, string][]): void;
   show(byte: number): void;
-  // Moves the focus to the start of a line, counted from 1.
+  // Moves the focus to a line, counted from 1, and selects the value after its key, if it has one.
   goToLine(line: number): void;
   focus(): void;
   dispose(): void;
@@ -165,9 +165,9 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       { key: "Mod-Enter", run: () => true },
       { key: "F6", run: handled(() => hooks.leave(true)) },
       { key: "Shift-F6", run: handled(() => hooks.leave(false)) },
-      // Tab indents only a selection. Otherwise it moves focus, to avoid a keyboard trap.
-      { key: "Tab", run: (v) => !v.state.selection.main.empty && indentMore(v) },
-      { key: "Shift-Tab", run: (v) => !v.state.selection.main.empty && indentLess(v) },
+      // Tab indents only a selection of lines. Otherwise it moves focus, to avoid a keyboard trap.
+      { key: "Tab", run: (v) => selectsLines(v.state) && indentMore(v) },
+      { key: "Shift-Tab", run: (v) => selectsLines(v.state) && indentLess(v) },
       ...defaultKeymap.filter((b) => b.key !== "Mod-Enter"),
       ...historyKeymap,
       ...lintKeymap,
@@ -242,10 +242,10 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     },
     goToLine(line) {
       const { doc } = view.state;
-      view.dispatch({
-        selection: { anchor: doc.line(Math.min(Math.max(line, 1), doc.lines)).from },
-        scrollIntoView: true,
-      });
+      const { from, text } = doc.line(Math.min(Math.max(line, 1), doc.lines));
+      const [, key = "", value = ""] = /^([^#:]+: +["']?)(.*?)["']?$/.exec(text) ?? [];
+      const anchor = from + key.length;
+      view.dispatch({ selection: { anchor, head: anchor + value.length }, scrollIntoView: true });
       // On a touch screen, the keyboard would cover the line.
       if (!matchMedia("(pointer: coarse)").matches) view.focus();
     },
@@ -255,6 +255,11 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       setPending(host, false);
     },
   };
+}
+
+// Reports whether the selection includes the start of a line.
+function selectsLines({ doc, selection: { main } }: EditorState): boolean {
+  return !main.empty && main.from <= doc.lineAt(main.to).from;
 }
 
 // Returns a command that runs `action` and consumes the key.

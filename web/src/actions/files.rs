@@ -52,10 +52,7 @@ pub fn open(ui: &Ui, path: &str) {
 /// Opens a file in the editor, with the cursor on a line.
 pub fn open_at(ui: &Ui, path: &str, line: u32) {
     open(ui, path);
-    ui.view.dispatch(ViewAction::Editor(crate::state::view::DocumentAction::ShowLine(Some((
-        path.into(),
-        line,
-    )))));
+    ui.view.dispatch(ViewAction::Editor(crate::state::view::DocumentAction::ShowLine(path.into(), line)));
 }
 
 /// Writes a file, replacing any other at that path, and opens it in the editor.

@@ -144,12 +144,12 @@ pub fn manifest_editor(props: &Props) -> Html {
             }
         }
     });
-    use_effect_with((props.line, (*editor).is_some()), {
-        let (editor, view) = (editor.clone(), props.ui.view.clone());
-        move |(line, _)| {
+    // A new text has moved the cursor to its start.
+    use_effect_with((props.line, props.doc.version, (*editor).is_some()), {
+        let editor = editor.clone();
+        move |(line, ..)| {
             if let (Some(editor), Some(line)) = (&*editor, line) {
                 editor.go_to_line(*line);
-                view.dispatch(ViewAction::Editor(DocumentAction::ShowLine(None)));
             }
         }
     });

@@ -51,7 +51,7 @@ pub struct Documents {
     pub drafts: Drafts,
     /// The path of a file that has been requested from the engine.
     pub opening: Option<String>,
-    /// The file and the line to move the cursor to, once that file is open.
+    /// The file and the line to move the cursor to, from when that file is open until the user edits it.
     pub line: Option<(String, u32)>,
     /// The file that was open when a command took over the editor.
     pub aside: Option<Doc>,
@@ -64,7 +64,7 @@ pub struct Documents {
 /// A change to the [`Documents`].
 pub enum DocumentAction {
     /// Sets [`Documents::line`].
-    ShowLine(Option<(String, u32)>),
+    ShowLine(String, u32),
     /// The user has typed.
     Text(Rc<str>),
     /// The text was saved to its file.
@@ -120,7 +120,9 @@ impl Documents {
     pub fn apply(&mut self, action: DocumentAction) {
         match action {
             DocumentAction::Text(text) => {
-                self.doc.edited |= self.doc.text != text;
+                if self.doc.text != text {
+                    (self.doc.edited, self.line) = (true, None);
+                }
                 self.doc.text = text;
             }
             DocumentAction::Replace(mut documents) => {
@@ -144,7 +146,7 @@ impl Documents {
                 let edited = draft.is_some();
                 self.switch_to(Doc { path, text: draft.unwrap_or(text), version: 0, effect, edited });
             }
-            DocumentAction::ShowLine(line) => self.line = line,
+            DocumentAction::ShowLine(path, line) => self.line = Some((path, line)),
             DocumentAction::EffectDone => self.close_effect(),
             DocumentAction::Idle(terminals) => {
                 let ended = |doc: &Doc| doc.terminal().is_some_and(|id| terminals.contains(&id));
