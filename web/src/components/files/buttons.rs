@@ -39,9 +39,9 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
             >
                 { t.s(msg::FILES_OPEN) }
             </button>
-            if doc.edited {
+            if doc.edited || doc.is_configuration() {
                 <button
-                    class="tool"
+                    class={if doc.is_configuration() { "btn" } else { "tool" }}
                     data-do="save"
                     title={t.s(msg::EDITOR_HINT)}
                     onclick={on(|ui, doc, _| edit::save(ui, doc))}
@@ -49,14 +49,11 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
                     { t.s(msg::EDITOR_SAVE) }
                 </button>
             }
-            <button
-                class="btn"
-                data-do="apply"
-                disabled={!ready}
-                onclick={on(apply::apply)}
-            >
-                { t.s(if doc.is_script() { msg::EDITOR_RUN } else { msg::EDITOR_APPLY }) }
-            </button>
+            if !doc.is_configuration() {
+                <button class="btn" data-do="apply" disabled={!ready} onclick={on(apply::apply)}>
+                    { t.s(if doc.is_script() { msg::EDITOR_RUN } else { msg::EDITOR_APPLY }) }
+                </button>
+            }
         </div>
     }
 }

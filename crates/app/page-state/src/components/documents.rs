@@ -36,6 +36,11 @@ impl Doc {
         self.path.ends_with(".sh")
     }
 
+    /// Reports whether it configures the control plane, as a static Pod's manifest does. That is saved, not applied.
+    pub fn is_configuration(&self) -> bool {
+        self.path.starts_with("/etc/kubernetes/") && !self.is_script()
+    }
+
     /// Returns the terminal whose command is waiting for this document.
     pub fn terminal(&self) -> Option<TermId> {
         self.effect.map(|(_, terminal)| terminal)
