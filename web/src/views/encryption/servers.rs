@@ -8,7 +8,7 @@ use crate::ui::Ui;
 use i18n::explain::provider;
 use i18n::{msg, num, say};
 
-/// Names the servers that cannot read some of the stored values.
+/// Names the servers that cannot read some of the stored values. In an incident, that is the learner's task.
 pub fn alerts(ui: &Ui, e: &Encryption) -> Html {
     let alert = |(s, n): (&ServerKeys, u32)| {
         html! {
@@ -20,6 +20,7 @@ pub fn alerts(ui: &Ui, e: &Encryption) -> Html {
     };
     e.servers
         .iter()
+        .filter(|_| !ui.in_incident())
         .filter_map(|server| Some((server, server.unreadable.filter(|n| *n > 0)?)))
         .map(alert)
         .collect()
