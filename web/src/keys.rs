@@ -104,6 +104,10 @@ impl Keys {
         if self.view.teach.is_some() || typing(e) || command || e.alt_key() || e.key() == " " && pressing(e) {
             return;
         }
+        // The first hour hides what these keys do, and a beginner who misses the terminal types them by accident.
+        if exists(".app.focused") && e.key().chars().count() == 1 && e.key() != "?" {
+            return;
+        }
         // In Learn, the other keys scroll the text, and likewise in the list of commands.
         let navigates = VIEW_KEYS.iter().chain(&["l", "L", "?"]).any(|key| *key == e.key());
         let scrolls = self.view.learn.is_some() || within(e, ".commands:has(.command-list)");
