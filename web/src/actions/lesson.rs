@@ -5,7 +5,7 @@ use protocol::explanation::changes::Scope;
 use protocol::host::Boot;
 use protocol::lesson::{
     Action, ActionKind, Lang as Language, LessonAction, Mark, Part, Position as Moment, Selection, Step,
-    Variant, ViewSelection,
+    Variant, ViewSelection, ViewTab,
 };
 use protocol::query::Stride;
 use protocol::teach::exercise_id;
@@ -240,7 +240,9 @@ pub fn select_solution(ui: &Ui, step: u16, selection: &Selection) {
 
 /// Opens a view, and selects these items in it.
 pub fn open_view(ui: &Ui, view: &ViewSelection, selections: Vec<Selection>) {
-    let field = (!view.field.is_empty()).then(|| Selection::Field(view.field.clone()));
+    // A listing reads the field of other objects than the one in the editor.
+    let is_listing = matches!(view.tab, Some(ViewTab::Overview(tab)) if tab.is_listing());
+    let field = (!view.field.is_empty() && !is_listing).then(|| Selection::Field(view.field.clone()));
     ui.highlight.dispatch(HighlightAction::Lesson(selections.iter().cloned().chain(field).collect()));
     ui.view.dispatch(ViewAction::Lesson(Box::new(view.clone()), selections));
 }

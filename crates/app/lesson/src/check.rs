@@ -250,11 +250,13 @@ fn check_references(lesson: &Lesson, player: &Player, problems: &Diagnostics) {
             of_actions.map(move |(n, action)| (format!("steps[{i}].actions[{n}]"), &action.view));
         [(format!("steps[{i}]"), &step.view)].into_iter().chain(of_actions)
     });
-    for (path, view) in views.filter_map(|(path, view)| Some((path, view.as_ref()?))) {
-        if !view.key.is_empty() && !probe.had_key(&view.key) {
+    let recap = lesson.recap.iter().map(|recap| ("recap".to_owned(), &recap.view));
+    for (path, view) in views.chain(recap).filter_map(|(path, view)| Some((path, view.as_ref()?))) {
+        let keys = if view.key.ends_with('/') { probe.key_names(&view.key) } else { vec![view.key.clone()] };
+        if !view.key.is_empty() && !keys.iter().any(|key| probe.had_key(key)) {
             problems.report(&format!("{path}.stage.key"), format!("there was no {}", view.key));
         }
-        if !view.field.is_empty() && !probe.has_field(&view.key, &view.field) {
+        if !view.field.is_empty() && !keys.iter().any(|key| probe.has_field(key, &view.field)) {
             problems.report(&format!("{path}.stage.field"), format!("no object has {}", view.field));
         }
         if !view.cache.is_empty() && !probe.has_resource(&view.cache) {

@@ -34,7 +34,5 @@ pub fn raft(session: &Session) -> Value {
 
 /// Returns the running members whose latest entries include one for `key` that they do not know to be committed.
 pub fn pending(session: &Session, key: &str) -> Value {
-    let has_entry =
-        |m: &&Member| m.log.iter().any(|entry| entry.index > m.commit && entry.key.as_deref() == Some(key));
-    names(session.probe().cluster(None).members.iter().filter(has_entry))
+    names(session.probe().cluster(None).members.iter().filter(|m| m.has_pending(key)))
 }

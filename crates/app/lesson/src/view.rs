@@ -73,6 +73,8 @@ fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
             ("versions", ViewTab::Overview(OverviewTab::Versions)),
             ("copies", ViewTab::Overview(OverviewTab::Copies)),
             ("writes", ViewTab::Overview(OverviewTab::Writes)),
+            ("keys", ViewTab::Overview(OverviewTab::Keys)),
+            ("history", ViewTab::Overview(OverviewTab::History)),
         ],
         ViewKind::Keys => {
             &[("diagram", ViewTab::Keys(KeysTab::Diagram)), ("table", ViewTab::Keys(KeysTab::Table))]
@@ -176,6 +178,10 @@ pub fn view(node: &Node) -> Option<ViewSelection> {
     let draws_field = matches!(tab, Some(ViewTab::Overview(OverviewTab::Versions | OverviewTab::Copies)));
     if draws_field && ["key", "field"].iter().any(|name| node.get(name).is_missing()) {
         node.get("tab").report("requires `key` and `field`");
+    }
+    let lists_keys = matches!(tab, Some(ViewTab::Overview(tab)) if tab.is_listing());
+    if lists_keys && !node.get("key").string().ends_with('/') {
+        node.get("tab").report("requires a `key` that is a prefix, and ends in `/`");
     }
     if node.get("open").is_missing() && !node.get("line").is_missing() {
         node.get("line").report("requires `open`");

@@ -121,6 +121,8 @@ queries! {
     Compare(CompareQuery { key: Vec<u8>, from: Option<i64>, to: i64 }) -> Comparison;
     /// One field of the object at `key`, such as `data.color`, in its versions and on each member.
     Picture(PictureQuery { key: Vec<u8>, field: String }) -> picture::Picture;
+    /// One field of each object below `prefix`, at a revision or now. `cache` names a resource, or is empty.
+    Listing(ListingQuery { prefix: String, field: String, at: Option<i64>, cache: String }) -> picture::Listing;
     /// The writes that a command caused, or all writes.
     Changes(ChangesQuery { selection: changes::Selection }) -> changes::Changes;
     /// What the last command of a terminal has written. It is not found if that is nothing.

@@ -6,16 +6,17 @@ use i18n::{T, msg, say, terms};
 use protocol::explanation::changes::Changes;
 use protocol::lesson::{OverviewTab, Part};
 use protocol::query::network::Network;
-use protocol::query::picture::{FieldValue, Picture};
-use protocol::query::{ChangesQuery, Member, PictureQuery, ProcessState, RaftRole};
+use protocol::query::picture::{FieldValue, ListedKey, Listing, Picture};
+use protocol::query::{ChangesQuery, ListingQuery, Member, PictureQuery, ProcessState, RaftRole};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 
 use crate::host;
-use crate::query::use_query;
+use crate::query::{QueryState, use_query};
 use crate::state::session::Session;
 use crate::state::views::overview::picture::{self, PictureSelection};
 use crate::store::Handle;
+use crate::ui::Seg;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -34,7 +35,16 @@ pub fn simple_picture(Props { t, session, selection }: &Props) -> Html {
     let tab =
         if is_stuck && selection.tab != OverviewTab::Phases { OverviewTab::Copies } else { selection.tab };
     let query = || PictureQuery { key: selection.key.clone().into(), field: selection.field.clone() };
-    let values = use_query((!selection.key.is_empty() && !selection.field.is_empty()).then(query)).found();
+    let lists = selection.tab.is_listing();
+    let values = use_query((!lists && !selection.field.is_empty()).then(query)).found();
+    // A write to the listed keys, or another step, returns the cursor to the present.
+    let cursor = use_state(|| None);
+    let PictureSelection { key: prefix, field, cache, .. } = selection.clone();
+    let listed = use_query(lists.then(|| ListingQuery { prefix, field, at: *cursor, cache }));
+    let listing = listed.found();
+    let (move_to, newest) =
+        (cursor.setter(), listing.as_ref().and_then(|listing| listing.stops.last().copied()));
+    use_effect_with((selection.clone(), newest), move |_| move_to.set(None));
     let changes =
         use_query((tab == OverviewTab::Writes).then(|| ChangesQuery { selection: Default::default() }))
             .found();
@@ -50,6 +60,14 @@ pub fn simple_picture(Props { t, session, selection }: &Props) -> Html {
         OverviewTab::Writes => (
             t.s(msg::PICTURE_LAST_COMMAND).into(),
             changes.map(|changes| writes(t, &changes)).unwrap_or_default(),
+        ),
+        OverviewTab::Keys | OverviewTab::History => (
+            selection.key.clone(),
+            match &listing {
+                Some(listing) => keys(t, selection, listing, cursor.setter()),
+                None if listed == QueryState::Loading => Html::default(),
+                None => html! { <li>{ label(t.s(msg::LINE_UNAVAILABLE)) }</li> },
+            },
         ),
     };
     let servers = &session.cluster.apiservers;
@@ -67,6 +85,7 @@ pub fn simple_picture(Props { t, session, selection }: &Props) -> Html {
                 <div class={classes!("picture-box", "picture-server", down.map(|_| "down"))}>
                     <b>{ t.s(msg::PICTURE_SERVER) }</b>
                     { label(t.s(down.map_or(msg::PICTURE_SERVER_TEXT, |s| terms::process_state(s.process.state)))) }
+                    if !selection.cache.is_empty() && lists { { watch_cache(t, session, listing.as_deref()) } }
                     if tab == OverviewTab::Writes {
                         <b class="picture-box picture-controllers">{ t.s(msg::PICTURE_CONTROLLERS) }</b>
                     }
@@ -120,21 +139,29 @@ fn members(t: T, network: Network, rest: &dyn Fn(&Member) -> Html) -> Html {
 /// Renders a member's copy of the field, and the button that crashes or restarts it.
 fn copy(t: T, network: Network, m: &Member, selection: &PictureSelection, values: Option<&Picture>) -> Html {
     let process = m.name.clone();
-    let (name, text, fault) = match m.role {
+    let (action, text, fault) = match m.role {
         RaftRole::Stopped => ("restart", t.s(msg::FAULT_RESTART), Fault::Restart { process }),
         _ => ("crash", t.s(msg::FAULT_CRASH), Fault::Crash { process }),
     };
     let own = values.and_then(|values| values.copies.iter().find(|(name, _)| *name == m.name));
+    let name = selection.key.rsplit('/').next().unwrap_or_default();
     html! {
         <>
-            if let Some((_, found)) = own {
+            if own.is_some_and(|(_, found)| *found == FieldValue::NoKey) {
+                <span class="picture-copy">
+                    { label(&match m.has_pending(&selection.key) {
+                        true => say!(t, msg::PICTURE_PENDING, name),
+                        false => say!(t, msg::PICTURE_NO_FIELD, name),
+                    }) }
+                </span>
+            } else if let Some((_, found)) = own {
                 <span class="picture-copy">{ value(t, selection, found) }</span>
             } else {
                 { label(t.s(picture::copy(network, m))) }
             }
             <button
                 class="btn"
-                data-do={format!("{name}-{}", m.name)}
+                data-do={format!("{action}-{}", m.name)}
                 aria-label={format!("{text}: {}", m.name)}
                 disabled={m.role == RaftRole::Stopped && !picture::can_restart(m)}
                 onclick={move |_| host::input(Input::Fault(fault.clone()))}
@@ -148,10 +175,15 @@ fn copy(t: T, network: Network, m: &Member, selection: &PictureSelection, values
 fn value(t: T, selection: &PictureSelection, value: &FieldValue) -> Html {
     let name = selection.field.rsplit('.').next().unwrap_or_default();
     match value {
-        FieldValue::Text(text) => {
-            let text = if text.is_empty() { "\"\"" } else { text };
-            html! { <b class="mono cut" title={text.to_owned()}>{ format!("{name}: {text}") }</b> }
+        FieldValue::Entries(all) => {
+            let entry = |(name, text): &(String, String)| match text.as_str() {
+                "" => format!("{name}: \"\""),
+                _ => format!("{name}: {text}"),
+            };
+            let text = all.iter().map(entry).collect::<Vec<_>>().join(", ");
+            html! { <b class="mono cut" title={text.clone()}>{ text }</b> }
         }
+        FieldValue::Encrypted => html! { <b>{ t.s(msg::PICTURE_ENCRYPTED) }</b> },
         FieldValue::NoField => label(&say!(t, msg::PICTURE_NO_FIELD, name)),
         FieldValue::NoKey => label(t.s(msg::PICTURE_NO_KEY)),
         FieldValue::Unreadable => label(t.s(msg::PICTURE_UNREADABLE)),
@@ -184,6 +216,69 @@ fn versions(t: T, selection: &PictureSelection, values: &Picture) -> Html {
             if all.is_empty() { <li>{ label(t.s(msg::PICTURE_NOT_YET)) }</li> }
             if values.older > 0 { <li>{ label(&say!(t, msg::PICTURE_OLDER, n = values.older)) }</li> }
         </>
+    }
+}
+
+/// Renders a row for each listed key, and in the history the revisions to read at.
+fn keys(t: T, selection: &PictureSelection, listing: &Listing, move_to: UseStateSetter<Option<i64>>) -> Html {
+    let is_history = selection.tab == OverviewTab::History;
+    let row = |key: &ListedKey| {
+        let is_stored = key.value != FieldValue::NoKey;
+        let when = match key.revision {
+            Some(n) if is_stored => say!(t, msg::PICTURE_WRITTEN, n),
+            Some(n) => say!(t, msg::PICTURE_DELETED, n),
+            None => t.s(msg::PICTURE_LATER).into(),
+        };
+        let is_newest = is_history && key.revision == Some(listing.at);
+        (is_stored || is_history).then(|| html! {
+            <li
+                class={classes!("picture-key", is_newest.then_some("newest"), (!is_stored).then_some("absent"))}
+            >
+                <span class="mono cut" lang="en" title={key.name.clone()}>{ &key.name }</span>
+                if is_stored && !selection.field.is_empty() { { value(t, selection, &key.value) } }
+                { label(&when) }
+            </li>
+        })
+    };
+    let (rows, stops): (Vec<_>, _) = (listing.keys.iter().filter_map(row).collect(), listing.stops.clone());
+    html! {
+        <>
+            if is_history && !stops.is_empty() {
+                <li class="picture-cursor">
+                    <b>{ t.s(msg::PICTURE_READ_AT) }</b>
+                    <Seg
+                        label={t.s(msg::PICTURE_READ_AT)}
+                        options={stops.iter().map(|stop| stop.to_string().into()).collect::<Vec<AttrValue>>()}
+                        chosen={stops.iter().position(|stop| *stop == listing.at).unwrap_or_default()}
+                        choose={move |index: usize| move_to.set(stops.get(index).copied())}
+                    />
+                    if listing.compacted > 0 {
+                        { label(&say!(t, msg::PICTURE_COMPACTED, n = listing.compacted)) }
+                    }
+                </li>
+            }
+            if rows.is_empty() {
+                <li>{ label(t.s(msg::PICTURE_NOT_YET)) }</li>
+            }
+            { for rows }
+            if listing.more > 0 { <li>{ label(&say!(t, msg::CHANGES_MORE, n = listing.more)) }</li> }
+        </>
+    }
+}
+
+/// Renders the names in the watch cache, inside the API server.
+fn watch_cache(t: T, session: &Session, listing: Option<&Listing>) -> Html {
+    let is_held = session.now.holds.iter().any(|held| held.stage == trace::Stage::Reflector);
+    html! {
+        <div class="picture-cache">
+            <b>{ t.s(msg::VIEW_CACHE) }</b>
+            if is_held { <span class="label stuck">{ t.s(msg::PICTURE_CACHE_HELD) }</span> }
+            if let Some(names) = listing.and_then(|listing| listing.cached.as_ref()) {
+                for name in names { <span class="mono cut" lang="en">{ name }</span> }
+            } else if listing.is_some() {
+                { label(t.s(msg::PICTURE_UNREADABLE)) }
+            }
+        </div>
     }
 }
 

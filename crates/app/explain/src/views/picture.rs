@@ -1,42 +1,110 @@
-//! Reads one field of one object for the simple picture of Overview.
+//! Reads single fields for the simple picture of Overview.
 
 use crate::compare::Decrypt;
-use cluster::World;
+use crate::store::prefix_range;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::proto::MAGIC;
+use apimachinery::json::Json;
+use base64::prelude::{BASE64_STANDARD, Engine};
+use bytes::Bytes;
+use cluster::{ApiServerSupervisor, World};
 use inspect::decode::object_json;
 use mvcc::Store;
-use protocol::query::picture::{FieldValue, Picture};
+use protocol::query::ListingQuery;
+use protocol::query::picture::{FieldValue, ListedKey, Listing, Picture};
 
-/// The number of versions that the picture has room for.
+/// The numbers of versions, of keys and of revisions that the picture has room for.
 const VERSIONS: usize = 3;
+const KEYS: usize = 8;
+const STOPS: usize = 40;
 
 /// Reads `field`, such as `data.color`, from the latest versions of `key`, and from each running member.
 pub fn picture(world: &World, decrypt: Decrypt, key: &[u8], field: &str) -> Picture {
-    let history = |store: &Store| {
-        let revisions = store.key_index(key).into_iter().flat_map(|i| i.generations()).flat_map(|g| &g.revs);
-        let rows = revisions.rev().filter_map(|revision| Some((revision.main, store.row(*revision)?)));
-        rows.map(|(revision, row)| (revision, (!row.tombstone).then(|| row.kv.value.clone())))
-            .collect::<Vec<_>>()
-    };
-    let read = |stored: Option<bytes::Bytes>| {
-        let Some(stored) = stored else { return FieldValue::NoKey };
-        let object = decrypt(key, &stored).ok().and_then(|plain| object_json(&plain).ok()?);
-        match object.as_ref().map(|object| object.at(field)) {
-            None => FieldValue::Unreadable,
-            Some(None) => FieldValue::NoField,
-            Some(Some(value)) => {
-                FieldValue::Text(value.as_str().map_or_else(|| value.to_text(), str::to_owned))
-            }
-        }
+    let read = |stored: Option<Bytes>| match stored.map(|stored| decrypt(key, &stored)) {
+        Some(Err(_)) => FieldValue::Unreadable,
+        plain => field_value(plain.and_then(Result::ok).as_ref(), field),
     };
     let copy = |slot: &cluster::Slot| {
-        let newest = slot.with_store(history)?.into_iter().next();
+        let newest = slot.with_store(|store| history(store, key))?.into_iter().next();
         Some((slot.name(), read(newest.and_then(|(_, stored)| stored))))
     };
-    let all = world.with_store(history);
+    let all = world.with_store(|store| history(store, key));
     Picture {
         older: all.as_ref().map_or(0, |all| all.len().saturating_sub(VERSIONS)),
         versions: all
             .map(|all| all.into_iter().take(VERSIONS).map(|(at, stored)| (at, read(stored))).collect()),
         copies: world.slots().iter().filter_map(copy).collect(),
     }
+}
+
+/// Lists the keys below a prefix. Returns `None` while no member is running.
+pub fn listing(world: &World, server: Option<&ApiServerSupervisor>, query: &ListingQuery) -> Option<Listing> {
+    world.with_store(|store| {
+        let all: Vec<&[u8]> = store.key_indexes(&prefix_range(&query.prefix)).map(|(key, _)| key).collect();
+        let histories: Vec<_> = all.iter().take(KEYS).map(|key| (key, history(store, key))).collect();
+        let compacted = store.compact_revision().max(0);
+        let revisions = histories.iter().flat_map(|(_, versions)| versions).map(|(at, _)| compacted.max(*at));
+        let mut stops: Vec<i64> = revisions.collect();
+        stops.sort_unstable();
+        stops.dedup();
+        stops.drain(..stops.len().saturating_sub(STOPS));
+        let at = stops.iter().rfind(|stop| query.at.is_none_or(|at| **stop <= at)).or(stops.first());
+        let at = at.copied().unwrap_or_default();
+        let listed = |(key, versions): &(&&[u8], Vec<(i64, Option<Bytes>)>)| {
+            let version = versions.iter().find(|(revision, _)| *revision <= at);
+            ListedKey {
+                name: String::from_utf8_lossy(&key[query.prefix.len()..]).into_owned(),
+                revision: version.map(|(revision, _)| *revision),
+                value: field_value(version.and_then(|(_, stored)| stored.as_ref()), &query.field),
+            }
+        };
+        Listing {
+            keys: histories.iter().map(listed).collect(),
+            more: all.len().saturating_sub(KEYS),
+            stops,
+            at,
+            compacted,
+            cached: server.and_then(|server| cached(server, query)),
+        }
+    })
+}
+
+/// Returns the names that the watch cache has below the prefix, if it is ready.
+fn cached(server: &ApiServerSupervisor, query: &ListingQuery) -> Option<Vec<String>> {
+    let (resource, group) = query.cache.split_once('.').unwrap_or((&query.cache, ""));
+    let registry = server.with_server(|server| server.registry(group, resource))??;
+    let cacher = registry.storage.cacher.as_ref().filter(|cacher| cacher.ready())?;
+    let prefix = query.prefix.strip_prefix(&registry.storage.store.etcd_key(""))?;
+    Some(cacher.peek_all(prefix).iter().map(|object| object.name().to_owned()).collect())
+}
+
+/// Returns the versions of a key with their revisions, newest first. A deletion has no value.
+fn history(store: &Store, key: &[u8]) -> Vec<(i64, Option<Bytes>)> {
+    let revisions = store.key_index(key).into_iter().flat_map(|i| i.generations()).flat_map(|g| &g.revs);
+    let rows = revisions.rev().filter_map(|revision| Some((revision.main, store.row(*revision)?)));
+    rows.map(|(revision, row)| (revision, (!row.tombstone).then(|| row.kv.value.clone()))).collect()
+}
+
+fn field_value(stored: Option<&Bytes>, field: &str) -> FieldValue {
+    let Some(stored) = stored else { return FieldValue::NoKey };
+    if stored.starts_with(inspect::ENCRYPTED_PREFIX) {
+        return FieldValue::Encrypted;
+    }
+    let Ok(Some(object)) = object_json(stored) else { return FieldValue::Unreadable };
+    // Only JSON needs base64. Protobuf stores a Secret's data as it is.
+    let is_bytes = stored.starts_with(&MAGIC)
+        && Gvk::of_json(&object).kind == "Secret"
+        && field.split('.').next() == Some("data");
+    let text = |value: &Json| match value.as_str() {
+        Some(text) if is_bytes => {
+            String::from_utf8_lossy(&BASE64_STANDARD.decode(text).unwrap_or_default()).into_owned()
+        }
+        Some(text) => text.to_owned(),
+        None => value.to_text(),
+    };
+    let Some(value) = object.at(field).filter(|_| !field.is_empty()) else { return FieldValue::NoField };
+    FieldValue::Entries(match value.as_obj() {
+        Some(map) => map.iter().map(|(name, value)| (name.clone(), text(value))).collect(),
+        None => vec![(field.rsplit('.').next().unwrap_or_default().to_owned(), text(value))],
+    })
 }

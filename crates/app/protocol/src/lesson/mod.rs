@@ -348,6 +348,17 @@ pub enum OverviewTab {
     Copies,
     /// The writes of the last command, and those of the controllers.
     Writes,
+    /// The keys below a prefix.
+    Keys,
+    /// The keys below a prefix, at a revision that the learner chooses.
+    History,
+}
+
+impl OverviewTab {
+    /// Reports whether it lists the keys below a prefix.
+    pub fn is_listing(self) -> bool {
+        matches!(self, OverviewTab::Keys | OverviewTab::History)
+    }
 }
 
 /// A panel of the Watch cache view.

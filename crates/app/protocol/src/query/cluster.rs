@@ -205,6 +205,11 @@ pub struct Member {
 }
 
 impl Member {
+    /// Reports whether its latest entries include one for `key` that it does not know to be committed.
+    pub fn has_pending(&self, key: &str) -> bool {
+        self.log.iter().any(|entry| entry.index > self.commit && entry.key.as_deref() == Some(key))
+    }
+
     /// Reports whether it counts in a quorum.
     pub fn is_voter(&self) -> bool {
         self.standing == Standing::Voter

@@ -178,6 +178,7 @@ impl QueryContext<'_> {
                 q.found(values.map_or_else(|reason| reason, |v| v.comparison()))
             }
             AnyQuery::Picture(q) => q.found(views::picture::picture(world, &decrypt, &q.key, &q.field)),
+            AnyQuery::Listing(q) => q.found_if_available(views::picture::listing(world, server, q)),
             AnyQuery::Changes(q) => q.found(changes::view(world, &decrypt, &q.selection)),
             AnyQuery::CommandWrites(q) => {
                 let totals = |id| changes::totals(&world.sim().journal().records(), Scope::Command(id));

@@ -327,25 +327,3 @@ fn a_member_that_has_forced_a_new_cluster_is_not_promised_to_rejoin() {
     crash(page, &["m1"]);
     assert_eq!(page.query(ClusterQuery {}).members[0].startup, Startup::Doubtful);
 }
-
-#[test]
-fn the_simple_picture_has_each_running_members_own_copy() {
-    use protocol::query::picture::FieldValue::Text;
-    let page = &mut etcd(3);
-    let put = |color| {
-        let object = format!(r#"{{"apiVersion":"v1","kind":"ConfigMap","data":{{"color":"{color}"}}}}"#);
-        format!("etcdctl put /registry/configmaps/default/shop '{object}'; sleep 1")
-    };
-    assert_eq!(page.enter(1, &put("red")), "OK\n");
-    page.fault(Fault::Pause { process: "m3".into() });
-    page.pass(5);
-    assert_eq!(page.enter(1, &put("blue")), "OK\n");
-    let query =
-        || PictureQuery { key: "/registry/configmaps/default/shop".into(), field: "data.color".into() };
-    let (picture, red, blue) = (page.query(query()), Text("red".into()), Text("blue".into()));
-    let versions: Vec<_> = picture.versions.unwrap().into_iter().map(|(_, value)| value).collect();
-    assert_eq!(versions, [blue.clone(), red.clone()]);
-    assert_eq!(picture.copies, [("m1".into(), blue.clone()), ("m2".into(), blue), ("m3".into(), red)]);
-    crash(page, &["m1", "m2", "m3"]);
-    assert_eq!(page.query(query()), Default::default(), "unknown is not an empty history");
-}

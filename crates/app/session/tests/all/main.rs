@@ -16,6 +16,7 @@ mod leader_crash;
 mod metrics;
 mod operations;
 mod outage;
+mod picture;
 mod protobuf_clients;
 mod queries;
 mod script;

@@ -93,8 +93,8 @@ impl View {
         }
         match selection.tab {
             Some(ViewTab::Overview(tab)) => {
-                self.cluster.picture =
-                    PictureSelection { tab, key: selection.key.clone(), field: selection.field.clone() }
+                let ViewSelection { key, field, cache, .. } = selection.clone();
+                self.cluster.picture = PictureSelection { tab, key, field, cache };
             }
             Some(ViewTab::Encryption(tab)) => self.cluster.encryption.apply(EncryptionAction::Tab(tab)),
             Some(ViewTab::Storage(tab)) => self.cluster.storage.apply(StorageAction::Tab(tab)),

@@ -14,10 +14,12 @@ use crate::view::View;
 pub struct PictureSelection {
     /// What the box for etcd contains. With the default, Overview draws the phases.
     pub tab: OverviewTab,
-    /// The key of the object that it follows.
+    /// The key of the object that it follows, or the prefix of those that it lists.
     pub key: String,
     /// The field of that object, such as `data.color`.
     pub field: String,
+    /// The resource whose watch cache is listed beside the keys, or nothing.
+    pub cache: String,
 }
 
 /// Reports whether Overview is the start screen: no request or command is followed, and no lesson runs.

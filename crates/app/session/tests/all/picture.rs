@@ -1,0 +1,55 @@
+//! What the simple picture of Overview is told.
+
+use crate::common::Page;
+use protocol::query::picture::FieldValue::{Encrypted, Entries, NoKey};
+use protocol::query::picture::Listing;
+use protocol::query::{ListingQuery, PictureQuery};
+use protocol::{Config, Fault, Profile};
+
+fn list(page: &mut Page, at: Option<i64>) -> Listing {
+    let prefix = "/registry/secrets/default/".into();
+    page.query(ListingQuery { prefix, field: "data".into(), at, cache: "secrets".into() })
+}
+
+#[test]
+fn a_listing_has_what_etcd_had_at_a_revision() {
+    let page = &mut Page::new(Config::default(), 1);
+    page.enter(1, "kubectl create secret generic a --from-literal=token=abc; sleep 1");
+    assert_eq!(list(page, None).cached.unwrap(), ["a"]);
+    page.enter(1, "kubectl delete secret a");
+    page.enter(1, "etcdctl put /registry/secrets/default/b k8s:enc:aescbc:v1:key1:x");
+    let [created, deleted, put] = list(page, None).stops[..] else { panic!("three writes") };
+    let mut read =
+        |at| list(page, at).keys.into_iter().map(|key| (key.revision, key.value)).collect::<Vec<_>>();
+    let token = Entries(vec![("token".into(), "abc".into())]);
+    assert_eq!(read(Some(deleted - 1)), [(Some(created), token), (None, NoKey)]);
+    assert_eq!(read(None), [(Some(deleted), NoKey), (Some(put), Encrypted)]);
+
+    page.enter(1, &format!("etcdctl compact {put}; sleep 1"));
+    let listing = list(page, Some(created));
+    assert_eq!((listing.stops, listing.at, listing.compacted), (vec![put], put, put));
+    assert_eq!(listing.keys.iter().map(|key| &*key.name).collect::<Vec<_>>(), ["b"]);
+}
+
+#[test]
+fn each_running_member_has_its_own_copy() {
+    let page =
+        &mut Page::new(Config { kube: false, members: 3, profile: Profile::Kubeadm, ..Config::default() }, 1);
+    let put = |color| {
+        let object = format!(r#"{{"apiVersion":"v1","kind":"ConfigMap","data":{{"color":"{color}"}}}}"#);
+        format!("etcdctl put /registry/configmaps/default/shop '{object}'; sleep 1")
+    };
+    assert_eq!(page.enter(1, &put("red")), "OK\n");
+    page.fault(Fault::Pause { process: "m3".into() });
+    page.pass(5);
+    assert_eq!(page.enter(1, &put("blue")), "OK\n");
+    let query =
+        || PictureQuery { key: "/registry/configmaps/default/shop".into(), field: "data.color".into() };
+    let [red, blue] = ["red", "blue"].map(|color| Entries(vec![("color".into(), color.into())]));
+    let picture = page.query(query());
+    let versions: Vec<_> = picture.versions.unwrap().into_iter().map(|(_, value)| value).collect();
+    assert_eq!(versions, [blue.clone(), red.clone()]);
+    assert_eq!(picture.copies, [("m1".into(), blue.clone()), ("m2".into(), blue), ("m3".into(), red)]);
+    ["m1", "m2", "m3"].into_iter().for_each(|name| page.fault(Fault::Crash { process: name.into() }));
+    assert_eq!(page.query(query()), Default::default(), "unknown is not an empty history");
+}
