@@ -32,6 +32,7 @@ use crate::state::Ptr;
 use crate::state::components::api_server::SelectedServer;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::step;
+use crate::state::frame::Tab;
 use crate::state::frame::layout::{Layout, Mode};
 use crate::state::highlight::{Highlight, Slots};
 use crate::state::page::Page;
@@ -215,6 +216,7 @@ fn frame(props: &Props) -> Html {
                             index={reading(&lesson)}
                             {lesson}
                             {course}
+                            shows_editor={layout.editor_beside || view.frame.drawer_tab == Tab::Editor}
                             session={session.clone()}
                             view={view.clone()}
                         />

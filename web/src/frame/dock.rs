@@ -1,7 +1,7 @@
 //! The dock: the editor, the view's detail panel and the terminals.
 //!
-//! As a side column it shows a panel above a terminal, each with its own tabs. As a drawer it shows one of them. The
-//! editor and the terminals stay mounted in both forms, so they keep their history.
+//! As a side column it shows a panel above a terminal, each with its own tabs. As a drawer it shows one of them, or
+//! in some lessons the editor beside a terminal. The editor and the terminals stay mounted, so they keep their history.
 
 use i18n::{msg, say};
 use protocol::ViewKind;
@@ -54,6 +54,8 @@ pub fn dock(props: &Props) -> Html {
             layout.two_terminals && [front, tab].iter().all(|tab| matches!(tab, Tab::Terminal(1 | 2)));
         if column {
             tab == side_tab || tab == terminal
+        } else if layout.editor_beside {
+            frame.drawer_open && (tab == Tab::Editor || tab == terminal)
         } else {
             frame.drawer_open && (tab == front || beside)
         }
@@ -89,7 +91,10 @@ pub fn dock(props: &Props) -> Html {
     });
 
     let detail_title = t.s(views::detail_title(view.view_kind));
-    let file = view.editor.doc.path.rsplit('/').next().unwrap_or_default();
+    // Until a step's file has arrived, the one before it would pass for it.
+    let awaited =
+        view.editor.opening.as_deref().filter(|path| ui.in_lesson() && !view.editor.doc.is_file(path));
+    let file = awaited.unwrap_or(&view.editor.doc.path).rsplit('/').next().unwrap_or_default();
     let editor = TabItem {
         tab: Tab::Editor,
         title: if column || frame.lesson.needs.file && !layout.narrow {
@@ -122,7 +127,7 @@ pub fn dock(props: &Props) -> Html {
         })
         .collect();
     if !column {
-        tabs.extend(panels.iter().cloned());
+        tabs.extend(panels.iter().filter(|item| !layout.editor_beside || item.tab != Tab::Editor).cloned());
     }
     let waiting = |id| view.editor.effects().any(|(_, terminal)| terminal == id);
     let shown_in_editor = |id| visible(Tab::Editor) && view.editor.doc.terminal() == Some(id);
@@ -143,9 +148,10 @@ pub fn dock(props: &Props) -> Html {
     });
     let editor_value =
         inspected.value.found().filter(|_| !inspected.is_other_object()).or_else(|| inspected.text.clone());
+    let is_closed = !column && !frame.drawer_open;
     html! {
         <aside
-            class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))}
+            class={classes!("dock", is_closed.then_some("closed"), awaited.map(|_| "awaits-file"))}
             aria-label={t.s(msg::DOCK_LABEL)}
             inert={session.lifecycle == Lifecycle::Reopening}
         >
@@ -194,7 +200,7 @@ pub fn dock(props: &Props) -> Html {
                         ui={ui.clone()}
                         label={t.s(if column { msg::TERMINALS } else { msg::DOCK_LABEL })}
                         items={tabs}
-                        selected={if column { terminal } else { front }}
+                        selected={if column || layout.editor_beside { terminal } else { front }}
                     />
                     { buttons(props, visible(terminal)) }
                 </div>

@@ -17,7 +17,6 @@ use crate::actions::{lesson, terminal};
 use crate::state::Ptr;
 use crate::state::components::lesson::course::{Course, Next};
 use crate::state::components::lesson::step;
-use crate::state::frame::Tab;
 use crate::state::learn::LearnPage;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
@@ -35,6 +34,8 @@ pub struct Props {
     pub course: Option<Course>,
     pub session: Handle<Session>,
     pub view: Handle<View>,
+    /// The drawer is turned to the editor.
+    pub shows_editor: bool,
 }
 
 impl Props {
@@ -208,7 +209,7 @@ fn blocked(t: T, step: &Step) -> Option<Html> {
 /// Says what to do after a slip. Only the page knows of one: that an edit is out of sight, and has not been saved.
 fn advice(props: &Props, render: Render, step: &Step) -> Option<Html> {
     let (editor, frame) = (&props.view.editor, &props.view.frame);
-    let is_forgotten = editor.doc.edited && editor.doc.effect.is_none() && frame.drawer_tab != Tab::Editor;
+    let is_forgotten = editor.doc.edited && editor.doc.effect.is_none() && !props.shows_editor;
     let text = match is_forgotten && !step.is_complete && frame.lesson.needs.file {
         true => say!(props.ui.t, msg::LESSON_UNSAVED, file = editor.doc.path.trim_start_matches("~/")).into(),
         false => Some(&step.advice).filter(|advice| !advice.is_empty()).map(render)?,

@@ -19,10 +19,14 @@ const FULL_TOP_BAR: i32 = 1220;
 const LESSON_HEIGHT: i32 = 40 + 440;
 /// The fewest and the most terminal rows under a lesson.
 const LESSON_ROWS: RangeInclusive<i32> = 4..=12;
+/// The rows of the editor on a phone, below the simple picture.
+const PHONE_EDITOR_ROWS: i32 = 8;
 /// The height of the transport.
 const TRANSPORT: i32 = 48;
 /// The width of a dock that shows 80 terminal columns.
 const WIDE_TERMINAL: i32 = 724;
+/// The width of a drawer that has room for the editor beside the terminal.
+const EDITOR_AND_TERMINAL: i32 = 900;
 /// The height of a bar above the view.
 const BAR: i32 = 37;
 /// The main area and transport that presenter mode scales to the screen.
@@ -60,6 +64,8 @@ pub struct Layout {
     pub transport: bool,
     /// Terminals 1 and 2 are side by side, or on a narrow screen one above the other.
     pub two_terminals: bool,
+    /// The drawer shows the editor beside the terminal.
+    pub editor_beside: bool,
     /// In px.
     pub side_width: i32,
     /// The range of its splitter.
@@ -93,6 +99,11 @@ impl Layout {
         };
         let transport = !lesson || frame.presenting || frame.lesson.needs.transport || controls_clock;
         let two_terminals = lesson && frame.lesson.needs.two_terminals;
+        let editor_beside = lesson
+            && frame.lesson.needs.file_beside
+            && !two_terminals
+            && width - lesson_width >= EDITOR_AND_TERMINAL
+            && matches!(frame.drawer_tab, Tab::Editor | Tab::Terminal(_));
 
         let side_range = 330..=(width - lesson_width - 480).max(330);
         let side_width = match (frame.widened, large) {
@@ -105,7 +116,7 @@ impl Layout {
         let terminal_height = if lesson {
             let above = if narrow { height * 36 / 100 } else { 0 };
             let spare = height - above - LESSON_HEIGHT - bars * BAR - if transport { TRANSPORT } else { 0 };
-            frame.lesson.height.unwrap_or_else(|| lesson_dock(frame, spare, large, narrow))
+            frame.lesson.height.unwrap_or_else(|| lesson_dock(frame, spare, large, narrow, editor_beside))
         } else {
             frame.terminal_height.unwrap_or(match (side_column, large) {
                 (true, true) if height >= 900 => 534,
@@ -125,6 +136,7 @@ impl Layout {
             mode,
             transport,
             two_terminals,
+            editor_beside,
             side_width: clamp(side_width, &side_range),
             terminal_height: clamp(terminal_height, &terminal_range),
             side_range,
@@ -148,6 +160,7 @@ impl Layout {
             self.presenting.then_some("presenting"),
             (self.mode == Mode::Lesson).then_some("in-lesson"),
             self.two_terminals.then_some("two-terminals"),
+            self.editor_beside.then_some("editor-beside"),
             (self.mode == Mode::Embed).then_some("embed"),
         ];
         classes.into_iter().flatten().collect()
@@ -163,15 +176,16 @@ impl Layout {
 }
 
 /// Returns the height of the dock under a lesson: what the output needs, as far as `spare` px allow.
-fn lesson_dock(frame: &Frame, spare: i32, large: bool, narrow: bool) -> i32 {
+fn lesson_dock(frame: &Frame, spare: i32, large: bool, narrow: bool, editor_beside: bool) -> i32 {
     let (tab_bar, row) = (if narrow { 52 } else { 42 }, if large { 23 } else { 20 });
     let (dock, (fewest, most)) = (frame.lesson, LESSON_ROWS.into_inner());
     let stacked = if narrow && dock.needs.two_terminals { 2 } else { 1 };
     let rows = match frame.drawer_tab {
-        Tab::Terminal(_) => {
+        Tab::Terminal(_) if !editor_beside => {
             let room = if dock.needs.terminal_first { most } else { (spare - tab_bar) / row };
             i32::from(dock.rows[0].max(dock.rows[1])).min(room).max(fewest) * stacked
         }
+        _ if narrow && dock.needs.file_beside => PHONE_EDITOR_ROWS,
         _ => most,
     };
     tab_bar + rows.min(most) * row
@@ -204,6 +218,14 @@ mod tests {
         };
         assert_eq!([0, 5, 50].map(|output| rows(900, output, false)), [4, 5, 12]);
         assert_eq!([rows(650, 50, false), rows(650, 50, true), rows(400, 50, false)], [6, 12, 4]);
+    }
+
+    #[test]
+    fn below_the_simple_picture_the_editor_is_beside_the_terminal_if_both_fit() {
+        let mut frame = Frame::default();
+        frame.lesson.needs.file_beside = true;
+        let is_beside = |width| Layout::new((width, 650), Mode::Lesson, &frame, 0, false).editor_beside;
+        assert_eq!([390, 1024, 1280, 1366].map(is_beside), [false, false, true, true]);
     }
 
     #[test]

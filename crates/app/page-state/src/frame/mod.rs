@@ -63,6 +63,8 @@ pub struct LessonNeeds {
     pub selects: Option<protocol::lesson::SelectionKind>,
     /// The step opens a file, which names the editor's tab.
     pub file: bool,
+    /// It does so below the simple picture, which leaves room for the editor beside the terminal.
+    pub file_beside: bool,
 }
 
 /// The dock under a lesson's step. Each step starts with the default.

@@ -1,8 +1,8 @@
 //! What the lesson panel shows: the step being read, its one button, and the outcome at the end.
 
 use protocol::lesson::{
-    Action, ActionKind, ActionStatus, Evidence, Lesson, LessonAction, Mark, Miss, Part, Position,
-    SelectionKind, Step,
+    Action, ActionKind, ActionStatus, Evidence, Lesson, LessonAction, Mark, Miss, OverviewTab, Part,
+    Position, SelectionKind, Step, ViewTab,
 };
 use protocol::teach::FirstTry;
 use protocol::{Input, TermId, ViewKind};
@@ -54,6 +54,10 @@ pub fn needs(step: &Step) -> LessonNeeds {
             || matches!(current, Some(ActionKind::Goal | ActionKind::Enter)),
         finds_key: any(|kind| *kind == ActionKind::Find(SelectionKind::Key)),
         file: step.actions.iter().flat_map(|a| &a.view).chain(&step.view).any(|view| !view.open.is_empty()),
+        file_beside: step.view.as_ref().is_some_and(|view| {
+            !view.open.is_empty()
+                && matches!(view.tab, Some(ViewTab::Overview(tab)) if tab != OverviewTab::Phases)
+        }),
     }
 }
 
