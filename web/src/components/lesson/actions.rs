@@ -109,6 +109,7 @@ fn reading(props: &Props, render: Render, action: &Action) -> Option<Html> {
             { match now {
                 Reading::Known(value) if action.kind == ActionKind::Enter => render(value),
                 Reading::Known(text) => html! { <>{ t.s(msg::LESSON_NOW) }{ " " }{ render(text) }</> },
+                Reading::Unknown if action.kind == ActionKind::Enter => t.s(msg::LESSON_NOW_NO_VALUE).into(),
                 Reading::Unknown => html! { <>{ t.s(msg::LESSON_NOW) }{ " " }{ t.s(msg::LESSON_NOW_UNKNOWN) }</> },
             } }
             { show }
@@ -173,7 +174,7 @@ fn instruction(t: T, render: Render, action: &Action) -> Html {
                 },
                 ActionKind::Control(inputs) if is_current || !has_text => html! {
                     for each in i18n::lesson::controls(t, inputs) {
-                        <div class={has_text.then_some("label")}>{ each.path() }</div>
+                        <div class={has_text.then_some("label control-path")}>{ each.path() }</div>
                     }
                 },
                 ActionKind::Step(phase) if !has_text => {
@@ -219,6 +220,8 @@ fn button(props: &Props, render: Render, action: &Action, guide: &Guide) -> Opti
         Offer::Run(1, _) => ("run", t.s(msg::LESSON_RUN).to_owned()),
         Offer::Run(terminal, _) => ("run", say!(t, msg::LESSON_RUN_IN, n = terminal)),
         Offer::Interrupt(terminal) => ("interrupt", say!(t, msg::LESSON_INTERRUPT, n = terminal)),
+        // The first hour does not show the control whose label it would have.
+        Offer::Control(_) if props.lesson.about.is_essential => ("control", t.s(msg::LESSON_RUN).to_owned()),
         Offer::Control(inputs) => {
             let mut labels: Vec<_> = i18n::lesson::controls(t, inputs).into_iter().map(|c| c.label).collect();
             labels.dedup();
@@ -232,7 +235,14 @@ fn button(props: &Props, render: Render, action: &Action, guide: &Guide) -> Opti
     let onclick = match offer {
         Offer::SpeedUp => guide.speed_up.clone(),
         Offer::Play => guide.play.clone(),
-        offer => Callback::from(move |_| lesson::take(&offer, &ui, &session, &view)),
+        offer => Callback::from(move |_| {
+            lesson::take(&offer, &ui, &session, &view);
+            // The instruction ends in Enter, which must not press Continue.
+            if let (Offer::Run(terminal, _), true) = (&offer, is_typed && !crate::dom::exists(".app.narrow"))
+            {
+                crate::terminals::focus(*terminal);
+            }
+        }),
     };
     let class = if is_typed { "btn stand-in" } else { "btn primary" };
     Some(html! { <button {class} data-offer={name} {onclick}>{ label }</button> })

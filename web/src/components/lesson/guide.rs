@@ -85,7 +85,7 @@ pub fn use_guide(props: &Props) -> Guide {
         )
     });
     let (is_challenge, typing) = (props.lesson.about.is_challenge, step.and_then(typed_terminal));
-    use_effect_with((key.clone(), additions), move |_| {
+    use_effect_with((key.clone(), additions.clone()), move |_| {
         // The goals of a checklist have no order, so none of them is followed. Of two parts that do not both fit, the
         // later has the button.
         match dom::exists(".lesson [data-do=go-back]") {
@@ -109,7 +109,8 @@ pub fn use_guide(props: &Props) -> Guide {
     use_effect_with(step.is_some_and(|step| step.blocking_command.is_some()), |_| {
         dom::reveal(".lesson [data-cell=blocked]");
     });
-    use_effect_with(step.map(|step| step.advice.is_empty()), |_| dom::reveal(".lesson .advice"));
+    let advice = step.map(|step| (step.advice.clone(), step.blocking_command.is_some()));
+    use_effect_with((advice, additions), |_| dom::reveal(".lesson .advice"));
     let help = step.map(|step| (step.hints.len(), step.solution.len()));
     use_effect_with(help.filter(|help| is_challenge && *help != (0, 0)), |help| {
         help.iter().for_each(|_| dom::reveal(".lesson .lesson-help > :last-child"));

@@ -257,11 +257,12 @@ impl Step {
         self.actions.iter().enumerate().find(|(_, action)| action.status == ActionStatus::Current)
     }
 
-    /// Returns the actions that the learner may read. Until the prediction is answered, those are only the commands
-    /// and controls that it is about, because a later action may give its answer away.
+    /// Returns the actions that the learner may read. Until the prediction is answered, those are only the buttons
+    /// that it is about, because a later action, or the learner's own, may give its answer away.
     pub fn listed_actions(&self) -> &[Action] {
-        let is_subject =
-            |action: &&Action| matches!(action.kind, ActionKind::Run { .. } | ActionKind::Control(_));
+        let is_subject = |action: &&Action| {
+            !action.is_typed && matches!(action.kind, ActionKind::Run { .. } | ActionKind::Control(_))
+        };
         let subjects = self.actions.iter().take_while(is_subject).count();
         if self.is_asking() { &self.actions[..subjects] } else { &self.actions }
     }

@@ -69,11 +69,10 @@ pub fn typed_terminal(step: &Step) -> Option<TermId> {
     }
 }
 
-/// Reports whether the page can hide the controls that the step being read does not use. A challenge or a recap may
-/// need any view.
+/// Reports whether the page can hide the controls that the step being read does not use. A recap shows them all.
 pub fn is_focused(lesson: &Lesson, view: &View) -> bool {
-    let is_guided = !lesson.about.is_challenge && reading(lesson, view) < lesson.steps.len();
-    lesson.about.is_essential && is_guided && view.shows_view() && !view.frame.presenting
+    let is_step = reading(lesson, view) < lesson.steps.len();
+    lesson.about.is_essential && is_step && view.shows_view() && !view.frame.presenting
 }
 
 /// Reports whether the learner has yet to answer the prediction or to press the first button, and so needs no view.
