@@ -33,13 +33,13 @@ steps:
   actions:
   - goal: <<colored>>
     text:
-      en: In the editor, replace `red` with a color that you like, and press Apply
-      ko: 편집기에서 `red` 대신 좋아하는 색을 쓰고 ‘적용’을 누르세요
-      ja: エディターで`red`を好きな色に書き換えて、「適用」を押してください
+      en: In the editor, choose a color that you like, and press Apply
+      ko: 편집기에서 좋아하는 색을 쓰고 ‘적용’을 누르세요
+      ja: エディターで好きな色を書いて、「適用」を押してください
     hints: &editor
-    - en: The editor is in the tab `shop.yaml`, below the picture. Any word will do.
-      ko: 편집기는 그림 아래의 `shop.yaml` 탭에 있습니다. 어떤 단어든 괜찮습니다.
-      ja: エディターは、図の下の`shop.yaml`タブにあります。どんな単語でもかまいません。
+    - en: The editor is below the picture. Any word will do.
+      ko: 편집기는 그림 아래에 있습니다. 어떤 단어든 괜찮습니다.
+      ja: エディターは図の下にあります。どんな単語でもかまいません。
     solution: &purple
     - {file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: purple\n"}
     - &apply kubectl apply -f shop.yaml
@@ -59,9 +59,9 @@ steps:
   - &damaged
     when: last_command.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || !<<colored>>))
     text:
-      en: 'The file must keep the name `shop`, and end in two spaces, `color:`, a space and your word. Put a word that starts with `#` in quotes.'
-      ko: '파일의 이름 항목은 `shop` 그대로 두고, 마지막 줄은 공백 2칸, `color:`, 공백, 원하는 단어 순서로 쓰세요. `#`으로 시작하는 값은 따옴표로 감싸세요.'
-      ja: '名前は`shop`のままにして、最後の行は半角スペース2つ、`color:`、半角スペース、好きな単語の順に書いてください。`#`で始まる値は引用符で囲みます。'
+      en: 'Change only the word in `color: red`. A code needs quotes, as in `"#ff0000"`. Restart step brings the file back.'
+      ko: "`color: red`에서 단어만 바꾸세요. `#`으로 시작하는 값은 따옴표로 감쌉니다. ‘스텝 다시 시작’ 버튼을 누르면 파일이 원래대로 돌아옵니다."
+      ja: "`color: red`の単語だけを変更してください。`#`で始まる値は引用符で囲みます。「やり直す」で、ファイルは元に戻ります。"
   evidence: {part: picture}
   after:
     en: Your word is now in *etcd*, the database of Kubernetes. etcd stores each object under a path, its *key*.
@@ -69,9 +69,9 @@ steps:
     ja: 入力した単語が、Kubernetesのデータベースである*etcd*に入りました。etcdは各オブジェクトにパスを付けて保存します。このパスが*キー*(key)です。
 - title: {en: Is the first color gone?, ko: 처음 색은 사라질까요?, ja: 最初の色は消えるのか}
   text:
-    en: etcd numbers all its writes with one counter. The number of a write is its *revision*.
-    ko: etcd는 모든 쓰기에 카운터 하나로 번호를 매깁니다. 이 번호가 그 쓰기의 *리비전*(revision)입니다.
-    ja: etcdは、すべての書き込みに1つのカウンターで番号を付けます。この番号が、その書き込みの*リビジョン*(revision)です。
+    en: etcd numbers the writes of all programs with one counter. The number of a write is its *revision*.
+    ko: etcd는 모든 프로그램의 쓰기에 카운터 하나로 번호를 매깁니다. 이 번호가 그 쓰기의 *리비전*(revision)입니다.
+    ja: etcdは、どのプログラムの書き込みにも1つのカウンターで番号を付けます。この番号が、その書き込みの*リビジョン*(revision)です。
   stage: *versions
   remember:
     color: <<color>>
@@ -139,14 +139,14 @@ steps:
   - *damaged
   - when: <<color>> == was.color && last_command.exists(c, c.line.contains("kubectl apply"))
     text:
-      en: That is the same color as before. Open the tab `shop.yaml`, choose another, and press Apply.
-      ko: 전과 같은 색입니다. `shop.yaml` 탭에서 다른 색을 쓰고 ‘적용’을 누르세요.
-      ja: 前と同じ色です。`shop.yaml`タブで別の色に書き換えて、「適用」を押してください。
+      en: That is the same color as before. Choose another in the editor, and press Apply.
+      ko: 전과 같은 색입니다. 편집기에서 다른 색을 쓰고 ‘적용’을 누르세요.
+      ja: 前と同じ色です。エディターで別の色に書き換えて、「適用」を押してください。
   evidence: {part: picture}
   after:
-    en: etcd can still read it, until old revisions are cleaned up. A real cluster does that after a few minutes.
-    ko: 오래된 리비전이 정리되기 전까지는 etcd에서 읽을 수 있습니다. 실제 클러스터는 몇 분 뒤에 정리합니다.
-    ja: 古いリビジョンが整理されるまでは、etcdから読み出せます。実際のクラスターは、数分後に整理します。
+    en: etcd can still read the old color, until old revisions are cleaned up. A real cluster does that after a few minutes.
+    ko: 오래된 리비전이 정리되기 전까지는 이전 색을 etcd에서 읽을 수 있습니다. 실제 클러스터는 몇 분 뒤에 정리합니다.
+    ja: 古いリビジョンが整理されるまでは、前の色もetcdから読み出せます。実際のクラスターは、数分後に整理します。
 - title: {en: What if a server crashes?, ko: 서버 하나가 멈추면 어떻게 될까요?, ja: サーバーが落ちたらどうなるか}
   text:
     en: etcd runs on three servers, its *members*, and each has a copy. One of them, the *leader*, puts all writes in order.
@@ -188,11 +188,11 @@ steps:
       ja: そのメンバーはリーダーではありませんでした。再起動してから、{was.leader}をクラッシュさせてください。
   claims:
   - raft.leader != ""
-  evidence: {part: picture}
+  evidence: {output: "color:"}
   after:
-    en: The other members chose a new leader, and your color came from their copies.
-    ko: 남은 멤버들이 새 리더를 뽑았고, 그 멤버들의 사본에서 색을 읽어 왔습니다.
-    ja: 残りのメンバーが新しいリーダーを選び、そのコピーから色が返されました。
+    en: The running members chose a leader again, and your color came from their copies.
+    ko: 실행 중인 멤버들이 리더를 다시 뽑았고, 그 멤버들의 사본에서 색을 읽어 왔습니다.
+    ja: 稼働中のメンバーがリーダーを選び直し、そのコピーから色が返されました。
 - title: {en: Who else writes?, ko: 또 누가 쓸까요?, ja: ほかに書き込むのは誰か}
   text:
     en: The shop needs a web server. A Deployment is an object that asks Kubernetes to run one.
@@ -226,9 +226,9 @@ steps:
   - size(changes.filter(c, c.key.contains("/default/") && !c.key.contains("configmaps"))) > 10
   evidence: {part: picture}
   after:
-    en: Press Finish to unfold the three boxes.
-    ko: "‘마치기’를 누르면 상자 3개가 펼쳐집니다."
-    ja: "「完了」を押すと、3つの箱の中身が表示されます。"
+    en: Press Finish to see the full picture.
+    ko: ‘마치기’를 누르면 전체 그림이 나옵니다.
+    ja: 「完了」を押すと、詳しい図が表示されます。
 also:
 - {step: 1, moves: *green}
 - {step: 1, moves: [*apply]}
@@ -273,9 +273,9 @@ recap:
   - en: Each member has a copy, so etcd survives the crash of one, even the leader.
     ko: 멤버마다 사본이 있으므로, 리더를 포함해 하나가 멈춰도 etcd는 계속 동작합니다.
     ja: 各メンバーがコピーを持つため、リーダーを含むどの1台が落ちてもetcdは動き続けます。
-  - en: The picture now shows the same path in nine *phases*. The next lessons go through them.
-    ko: 이제 그림은 같은 경로를 9개의 *단계*(phase)로 보여 줍니다. 다음 실습에서 하나씩 살펴봅니다.
-    ja: 図は、同じ経路を9つの*フェーズ*(phase)で示しています。次のレッスンから順に見ていきます。
+  - en: The full picture divides this path into nine *phases*. The next lesson starts there.
+    ko: 전체 그림은 이 경로를 9개의 *단계*(phase)로 나눕니다. 다음 실습은 그 그림에서 시작합니다.
+    ja: 詳しい図では、この経路を9つの*フェーズ*(phase)に分けます。次のレッスンは、その図から始まります。
   commands:
   - kubectl apply -f FILE
   - kubectl get configmap NAME -o yaml

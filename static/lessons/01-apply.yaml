@@ -24,6 +24,7 @@ files:
         image: nginx:1.28
 setup:
 - kubectl create serviceaccount default
+- kubectl create configmap shop --from-literal=color=blue
 steps:
 - title: {en: What happens on the way?, ko: 가는 길에 무슨 일이 생길까요?, ja: 途中で何が起きるか}
   text:
@@ -54,27 +55,12 @@ steps:
     solution: [&apply kubectl apply -f pod.yaml]
     taps:
     - {text: {en: Apply the file, ko: 파일 적용, ja: ファイルを適用}, moves: [*apply]}
-  - find: {phase: admission}
+  - step: admission
     stage: {view: overview, phase: request}
     text:
-      en: Select the box in which the Pod gains fields
-      ko: 파드에 필드가 늘어나는 상자를 선택하세요
-      ja: Podのフィールドが増える箱を選択してください
-    hints:
-    - en: Select the boxes in order, and look for lines with `+` below.
-      ko: 상자를 차례로 선택하면서 아래에 `+` 표시가 있는 줄을 찾으세요.
-      ja: 箱を順に選択して、下に`+`の行が出るものを探してください。
-    wrong:
-    - find: {phase: request}
-      why:
-        en: There the Pod is still as kubectl sent it.
-        ko: 아직 kubectl이 보낸 그대로입니다.
-        ja: そこでは、まだkubectlが送ったままです。
-    - find: [{phase: encode}, {phase: store}]
-      why:
-        en: By then its fields are final. Look earlier.
-        ko: 그때는 필드가 이미 확정되어 있습니다. 더 앞을 보세요.
-        ja: その時点で、フィールドは確定しています。もっと前を見てください。
+      en: Follow the Pod to the second box
+      ko: 파드를 따라 두 번째 상자로 가세요
+      ja: Podを追って、2つ目の箱に進んでください
   keep:
   - &stored
     text: {en: "`checkout` stays stored", ko: "`checkout` 파드가 유지됨", ja: "`checkout`が残っている"}
@@ -98,7 +84,7 @@ steps:
     en: Your file does not say whether a stopped checkout should restart. That is the field `restartPolicy`.
     ko: 결제 프로그램이 멈췄을 때 재시작할지는 `restartPolicy` 필드가 정합니다. 파일에는 이 필드가 없습니다.
     ja: レジが止まったときに再起動するかどうかは、`restartPolicy`で決まります。ファイルには、このフィールドがありません。
-  stage: {view: overview, tab: phases}
+  stage: {view: overview, tab: keys, key: /registry/pods/default/}
   actions:
   - run: kubectl get pod checkout -o yaml | grep restart
     typed: true
@@ -107,7 +93,7 @@ steps:
       ko: 저장된 파드를 출력하세요. `| grep restart` 부분은 그 단어가 있는 줄만 남깁니다.
       ja: 保存されたPodを表示してください。`| grep restart`は、その単語を含む行だけを残します。
     cel: new_requests.exists(r, r.resource == "pods" && r.code == 200) && last_command.exists(c, c.output.contains("restartPolicy"))
-  - enter: '[<<pod>>.spec.restartPolicy, "restartPolicy: " + <<pod>>.spec.restartPolicy]'
+  - enter: <<pod>>.spec.restartPolicy
     text: {en: Which value was stored?, ko: 어떤 값이 저장되었나요?, ja: どの値が保存されていますか。}
     hints:
     - en: It follows `restartPolicy:` in the terminal.
@@ -125,7 +111,7 @@ steps:
     en: Your first order arrives, and you record it as a ConfigMap. Names must be in lower case.
     ko: 첫 주문이 들어와서 컨피그맵으로 기록하려고 합니다. 이름에는 대문자를 쓸 수 없습니다.
     ja: 最初の注文が入ったため、ConfigMapとして記録します。名前に大文字は使えません。
-  stage: {view: overview, tab: phases}
+  stage: {view: overview, tab: keys, key: /registry/configmaps/default/}
   predict:
     question:
       en: You name it `Order-1`. What does etcd get?
@@ -144,33 +130,21 @@ steps:
   - run: kubectl create configmap Order-1
     typed: true
     fails: true
-    text: {en: "Try it, with the capital `O`.", ko: 대문자 `O` 그대로 실행해 보세요., ja: 大文字の`O`のまま、試してください。}
+    text: {en: "Try it, with the capital letter.", ko: 대문자 그대로 실행해 보세요., ja: 大文字のまま、試してください。}
     cel: new_requests.exists(r, r.resource == "configmaps" && r.code == 422)
-  - goal: new_requests.exists(r, r.resource == "configmaps" && r.code in [201, 409])
-    text:
-      en: See where the request stopped. Then create the order with a valid name.
-      ko: 요청이 어디서 멈췄는지 보세요. 그런 다음 올바른 이름으로 주문을 생성하세요.
-      ja: リクエストが止まった場所を見てから、正しい名前で注文を作成してください。
-    hints:
-    - en: Run `kubectl create configmap order-1`.
-      ko: "`kubectl create configmap order-1` 명령을 실행하세요."
-      ja: "`kubectl create configmap order-1`を実行してください。"
-    solution: &order [kubectl create configmap order-1]
-    taps:
-    - {text: {en: Create `order-1`, ko: "`order-1` 생성", ja: "`order-1`を作成"}, moves: *order}
   keep: [*stored]
-  claims: ['key("/registry/configmaps/default/Order-1") == null', 'keys("/registry/configmaps/default/") != []']
-  evidence: {phase: store}
+  claims: ['key("/registry/configmaps/default/Order-1") == null']
+  evidence: {phase: admission}
   after:
-    en: Only the valid order reached etcd.
-    ko: 이름이 올바른 주문만 etcd에 저장되었습니다.
-    ja: etcdに保存されたのは、名前が正しい注文だけです。
+    en: The request stopped in the red box, and never reached etcd.
+    ko: 요청은 빨간 상자에서 멈췄고, etcd에는 닿지 않았습니다.
+    ja: リクエストは赤い箱で止まり、etcdには届きませんでした。
 - title: {en: Does apply replace everything?, ko: 적용하면 전부 바뀔까요?, ja: 適用ですべて置き換わるのか}
   text:
     en: A label is a tag on an object. You add one without the file, and then apply the file again.
     ko: 레이블은 오브젝트에 붙이는 꼬리표입니다. 파일을 거치지 않고 레이블을 붙인 다음, 파일을 다시 적용해 봅니다.
     ja: ラベルは、オブジェクトに付ける目印です。ファイルを使わずにラベルを付けてから、ファイルをもう一度適用します。
-  stage: {view: overview, tab: versions, key: /registry/pods/default/checkout, field: metadata.labels.team}
+  stage: {view: overview, tab: versions, key: /registry/pods/default/checkout, field: metadata.labels, open: ~/pod.yaml}
   remember:
     image: <<pod>>.spec.containers[0].image
   predict:
@@ -189,9 +163,9 @@ steps:
     text: {en: Add the label `team`., ko: "`team` 레이블을 붙이세요.", ja: ラベル`team`を付けてください。}
     cel: <<labeled>>
   - goal: >-
-      <<pod>>.spec.containers[0].image != was.image
+      new_requests.exists(r, r.resource == "pods" && r.command.contains("apply")) && <<pod>>.spec.containers[0].image != was.image
       && <<pod>>.metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains('"' + <<pod>>.spec.containers[0].image + '"')
-    stage: {view: overview, tab: versions, key: /registry/pods/default/checkout, field: metadata.labels.team, open: ~/pod.yaml, line: 8}
+    stage: {open: ~/pod.yaml, line: 8}
     text:
       en: In the editor, change the image to `nginx:1.29`, and apply
       ko: 편집기에서 이미지를 `nginx:1.29` 버전으로 바꾸고 적용하세요
@@ -209,7 +183,7 @@ steps:
     cel: new_requests.exists(r, r.resource == "pods" && r.code == 200) && last_command.exists(c, c.output.matches("team[=:]"))
   keep: [*stored]
   advice:
-  - when: last_command.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || c.output.contains("unchanged")))
+  - when: <<labeled>> && last_command.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || c.output.contains("unchanged")))
     text:
       en: Change only the text after `image:`, and keep the space before it.
       ko: "`image:` 뒤의 공백은 그대로 두고, 그 뒤의 값만 바꾸세요."
@@ -217,13 +191,13 @@ steps:
   claims: [<<labeled>>]
   evidence: {part: picture}
   after:
-    en: The stored Pod combines your file, the API server's additions and your label.
-    ko: 저장된 파드에는 파일의 내용, API 서버가 추가한 필드, 직접 붙인 레이블이 모두 들어 있습니다.
-    ja: 保存されたPodには、ファイルの内容、APIサーバーが加えたフィールド、後から付けたラベルがすべて入っています。
+    en: The file has no label, but the newest revision still has yours.
+    ko: 파일에는 레이블이 없지만, 가장 최근 리비전에는 직접 붙인 레이블이 남아 있습니다.
+    ja: ファイルにラベルはありませんが、最新のリビジョンには付けたラベルが残っています。
 also:
 - {step: 1, moves: [kubectl create -f pod.yaml]}
 - {step: 2, moves: [kubectl get po/checkout -oyaml]}
-- {step: 3, moves: [kubectl create cm ORDER, kubectl create cm first]}
+- {step: 3, moves: [kubectl create cm ORDER]}
 - step: 4
   moves:
   - kubectl label po checkout team=123

@@ -36,10 +36,10 @@ commands:
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: A colleague wrote `cart.yaml` for the shopping cart, but the API server rejects it. Read the error, and correct the file without deleting a line.
-    ko: 동료가 장바구니용으로 쓴 `cart.yaml` 파일을 API 서버가 거부합니다. 오류를 읽고, 줄을 지우지 않으면서 파일을 고치세요.
-    ja: 同僚がカート用に書いた`cart.yaml`が、APIサーバーに拒否されます。エラーを読み、行を削除せずにファイルを直してください。
-  stage: {view: overview, tab: phases, open: ~/cart.yaml}
+    en: A colleague wrote `cart.yaml` for the shopping cart. Apply it, read the error, and correct the file without deleting a line.
+    ko: 동료가 장바구니용으로 `cart.yaml` 파일을 썼습니다. 적용해서 오류를 읽고, 줄을 지우지 않으면서 파일을 고치세요.
+    ja: 同僚がカート用に`cart.yaml`を書きました。適用してエラーを読み、行を削除せずにファイルを直してください。
+  stage: {view: overview, tab: keys, key: /registry/pods/default/, field: metadata.labels, open: ~/cart.yaml}
   goals:
   - text: {en: "The Pod `cart` is stored, with its label `app`", ko: "`cart` 파드가 `app` 레이블과 함께 저장됨", ja: Pod `cart`が、ラベル`app`付きで保存されている}
     cel: <<labels>>.exists(l, "app" in l)
@@ -77,11 +77,16 @@ steps:
       en: The Pod is not stored yet. Correct and apply the file first.
       ko: 파드가 아직 저장되지 않았습니다. 먼저 파일을 고쳐서 적용하세요.
       ja: Podはまだ保存されていません。先にファイルを直して、適用してください。
+  - when: last_command.exists(c, c.line.contains("kubectl apply") && c.output.matches("error (parsing|converting)"))
+    text:
+      en: "In YAML, a label is written `team: <<team>>`, indented like `app`."
+      ko: "YAML에서 레이블은 `team: <<team>>`처럼 쓰고, `app` 줄과 똑같이 들여 씁니다."
+      ja: "YAMLでは、ラベルは`team: <<team>>`のように書き、`app`と同じインデントにします。"
   - when: size(new_commands.filter(c, c.line.contains("kubectl apply"))) > 1 && last_command.exists(c, c.line.contains("kubectl apply") && c.status != 0)
     text:
-      en: "A label's value must be one word, as in `app: cart`. Leave the other lines as they were."
-      ko: "레이블의 값은 `app: cart`처럼 공백 없는 영어 단어여야 합니다. 다른 줄은 원래대로 두세요."
-      ja: "ラベルの値は、`app: cart`のように空白のない英単語にします。ほかの行は、元のままにしてください。"
+      en: "A label's value must be one word, as in `app: cart`."
+      ko: "레이블의 값은 `app: cart`처럼 공백 없는 영어 단어여야 합니다."
+      ja: "ラベルの値は、`app: cart`のように空白のない英単語にします。"
   hints:
   - en: The error quotes the invalid value, which must not contain a space. Once the Pod is stored, label it, and search it with `grep`.
     ko: 오류에 나온 값에는 공백을 쓸 수 없습니다. 파드가 저장되면 레이블을 붙이고, `grep` 명령으로 필드를 찾으세요.
@@ -113,6 +118,11 @@ also:
   - *apply
 refused:
 - {goal: 1, moves: [&label kubectl label pod cart team=<<team>>]}
+- goal: 1
+  moves:
+  - file: ~/cart.yaml
+    text: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: cart\n  labels:\n    app: cart\n    team=<<team>>\nspec:\n  containers:\n  - name: app\n    image: nginx:1.29\n"
+  - *apply
 # Quotes do not make the value valid.
 - goal: 1
   moves:

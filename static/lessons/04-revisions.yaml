@@ -63,11 +63,11 @@ steps:
     solution: &print [kubectl get configmap prices -o yaml]
     taps:
     - {text: {en: Print it, ko: 출력, ja: 表示}, moves: *print}
-  - enter: '["resourceVersion", "resourceVersion:", "metadata.resourceVersion"]'
+  - enter: '["resourceVersion", "resourceVersion:", "metadata.resourceVersion", "resource version"]'
     text:
-      en: The new revision is {<<prices>>.mod_revision}. Which field of the output has that number?
-      ko: 새 리비전은 {<<prices>>.mod_revision}입니다. 출력에서 이 번호가 있는 필드의 이름은 무엇인가요?
-      ja: 新しいリビジョンは{<<prices>>.mod_revision}です。出力の中で、この番号が入っているフィールドの名前は何ですか。
+      en: Find the newest revision in the picture. Which field of the output has the same number?
+      ko: 그림에서 가장 최근 리비전을 찾으세요. 출력에서 같은 번호가 있는 필드의 이름은 무엇인가요?
+      ja: 図で最新のリビジョンを探してください。出力の中で、同じ番号が入っているフィールドの名前は何ですか。
     hints:
     - {en: Enter the word before that number., ko: 그 번호 앞의 단어를 입력하세요., ja: その番号の前にある単語を入力してください。}
   keep:
@@ -93,28 +93,28 @@ steps:
     ja: オブジェクトの*resourceVersion*は、最後に書き込まれたときのリビジョンです。
 - title: {en: What did the customer pay?, ko: 손님은 얼마를 냈을까요?, ja: お客さんはいくら払ったか}
   text:
-    en: A customer returns the mug of `order-1`, which was written at revision {was.order}. The picture shows each key's history, from left to right.
-    ko: 손님이 `order-1` 주문의 머그컵을 반품합니다. 이 주문은 리비전 {was.order}에 기록되었습니다. 그림은 각 키의 이력을 왼쪽부터 보여 줍니다.
-    ja: "`order-1`のマグカップが返品されました。この注文が書き込まれたのは、リビジョン{was.order}です。図は、各キーの履歴を左から順に示しています。"
-  stage: {view: keys, key: /registry/configmaps/default/prices}
+    en: A customer returns the mug of `order-1`. The picture can show etcd as it was at an earlier revision.
+    ko: 손님이 `order-1` 주문의 머그컵을 반품합니다. 그림에서 이전 리비전의 etcd를 볼 수 있습니다.
+    ja: "`order-1`のマグカップが返品されました。この図では、以前のリビジョンの時点のetcdを表示できます。"
+  stage: &history-picture {view: overview, tab: history, key: /registry/configmaps/default/, field: data}
   remember:
     order: key("/registry/configmaps/default/order-1").create_revision
   actions:
   - enter: '"15"'
     text:
-      en: Move "Read at" back to {was.order} with its left arrow. What did a mug cost then?
-      ko: ‘읽을 리비전’의 왼쪽 화살표를 눌러 {was.order}까지 돌아가세요. 그때 머그컵은 얼마였나요?
-      ja: 「読み込み位置」の左矢印を押して、{was.order}まで戻してください。その時点のマグカップの価格はいくらですか。
+      en: Choose the revision at which `order-1` was written. What did a mug cost then?
+      ko: "`order-1` 주문이 저장된 리비전을 선택하세요. 그때 머그컵은 얼마였나요?"
+      ja: "`order-1`が保存されたリビジョンを選んでください。その時点のマグカップの価格はいくらですか。"
     hints:
-    - en: With `prices` selected, read the line `mug` with `+` below the picture.
-      ko: "`prices` 키를 선택한 채, 그림 아래에서 `+` 표시가 있는 `mug` 줄을 읽으세요."
-      ja: "`prices`を選択したまま、図の下で`+`の付いた`mug`の行を読んでください。"
+    - en: Press {was.order} in the picture, and read the row `prices`.
+      ko: 그림에서 {was.order} 버튼을 누르고 `prices` 행을 읽으세요.
+      ja: 図で{was.order}を押し、`prices`の行を読んでください。
     wrong:
     - enter: '"8"'
       why:
-        en: That price was already replaced. Read the line with `+`.
-        ko: 그때는 이미 바뀐 가격입니다. `+` 표시가 있는 줄을 읽으세요.
-        ja: その価格は、すでに変更されていました。`+`の行を読んでください。
+        en: That price was already replaced.
+        ko: 그때는 이미 바뀐 가격입니다.
+        ja: その価格は、すでに変更されていました。
     - enter: '(["10", "12"] + <<mug>>).filter(price, price != "15")'
       why:
         en: That price came after the order.
@@ -124,17 +124,17 @@ steps:
   claims:
   - key("/registry/configmaps/default/prices", was.order).text.contains("mug\u0012\u000215")
   - key("/registry/configmaps/default/prices", was.order).mod_revision < was.order
-  evidence: {key: /registry/configmaps/default/prices, revision: '{key("/registry/configmaps/default/prices", was.order).mod_revision}'}
+  evidence: {part: picture}
   after:
     en: All keys share one counter, so a revision is a moment at which you can read any key.
     ko: 모든 키가 카운터 하나를 함께 씁니다. 그래서 리비전은 한 시점을 가리키고, 어떤 키든 그 시점으로 읽을 수 있습니다.
     ja: すべてのキーが1つのカウンターを共有します。そのためリビジョンは1つの時点を指し、どのキーもその時点で読み込めます。
 - title: {en: Is a deleted order gone?, ko: 삭제한 주문은 사라졌을까요?, ja: 削除した注文は消えたのか}
   text:
-    en: Someone deleted `order-2` by mistake, and kubectl cannot find it. The program `etcdctl` reads etcd directly.
-    ko: 누군가 실수로 `order-2` 주문을 삭제해서 kubectl로는 찾을 수 없습니다. `etcdctl` 프로그램은 etcd를 직접 읽습니다.
-    ja: 誰かが誤って`order-2`を削除したため、kubectlでは見つかりません。`etcdctl`は、etcdを直接読み込むプログラムです。
-  stage: {view: keys, key: /registry/configmaps/default/order-1}
+    en: Someone deleted `order-2` by mistake, and kubectl cannot find it.
+    ko: 누군가 실수로 `order-2` 주문을 삭제해서 kubectl로는 찾을 수 없습니다.
+    ja: 誰かが誤って`order-2`を削除したため、kubectlでは見つかりません。
+  stage: *history-picture
   remember:
     gone: history("/registry/configmaps/default/order-2")[0].mod_revision
   predict:
@@ -147,24 +147,27 @@ steps:
     - {en: "No, deleting erases the history", ko: 이력까지 지워져서 알 수 없음, ja: 履歴も消えるため、分からない}
     right: 1
     why:
-      en: A deletion is one more write, drawn as ✕. The revisions before it remain.
-      ko: 삭제도 쓰기 중 하나이며, 그림에서는 ✕ 표시입니다. 그 앞의 리비전은 그대로 남습니다.
-      ja: 削除も書き込みの1つで、図では✕で示されます。それより前のリビジョンは残ります。
+      en: A deletion is one more write. The revisions before it remain.
+      ko: 삭제도 쓰기 중 하나입니다. 그 앞의 리비전은 그대로 남습니다.
+      ja: 削除も書き込みの1つです。それより前のリビジョンは残ります。
   actions:
+  - enter: was.gone
+    text:
+      en: Look for `order-2` in the picture. At which revision can you read it?
+      ko: 그림에서 `order-2` 주문을 찾아보세요. 몇 번 리비전에서 읽을 수 있나요?
+      ja: 図の中で`order-2`を探してください。どのリビジョンなら読めますか。
+    hints:
+    - {en: Go back to just before its deletion., ko: 삭제 직전으로 돌아가세요., ja: 削除の直前に戻ってください。}
+    wrong:
+    - enter: was.gone + 1
+      why: {en: That revision deleted it., ko: 주문을 삭제한 리비전입니다., ja: それは、削除したときのリビジョンです。}
   - run: etcdctl get /registry/configmaps/default/order-2 --rev={was.gone}
     typed: true
     text:
-      en: Read its key at revision {was.gone}, just before the deletion.
-      ko: 삭제 직전인 리비전 {was.gone}에서 그 키를 읽으세요.
-      ja: 削除の直前のリビジョン{was.gone}で、そのキーを読み込んでください。
+      en: The program `etcdctl` reads etcd directly. Get the order with it.
+      ko: "`etcdctl` 프로그램은 etcd를 직접 읽습니다. 이 프로그램으로 주문을 가져오세요."
+      ja: "`etcdctl`は、etcdを直接読み込むプログラムです。これで注文を取得してください。"
     cel: new_etcd_requests.exists(r, r.revision > 0 && "/registry/configmaps/default/order-2" in r.keys)
-  - enter: '"shirt"'
-    text:
-      en: The output is partly binary. Which product follows the last `item`?
-      ko: 출력의 일부는 바이너리입니다. 마지막 `item` 뒤에 있는 상품은 무엇인가요?
-      ja: 出力の一部はバイナリです。最後の`item`の後ろにある商品は何ですか。
-    hints:
-    - {en: It is in the last line., ko: 마지막 줄에 있습니다., ja: 最後の行にあります。}
   keep: [*stored, *history]
   advice:
   - when: last_command.exists(c, c.line.contains("etcdctl get") && c.status == 0 && c.output == "")
@@ -175,13 +178,17 @@ steps:
   claims:
   - key("/registry/configmaps/default/order-2", was.gone).text.contains("shirt")
   - key("/registry/configmaps/default/order-2", was.gone + 1) == null
-  evidence: {key: /registry/configmaps/default/order-2, revision: "{was.gone}"}
+  evidence: {output: shirt}
+  after:
+    en: etcd stores objects as binary data, but you can make out the product.
+    ko: etcd는 오브젝트를 바이너리로 저장하지만, 상품 이름은 알아볼 수 있습니다.
+    ja: etcdはオブジェクトをバイナリで保存しますが、商品名は読み取れます。
 - title: {en: How long does history last?, ko: 이력은 언제까지 남을까요?, ja: 履歴はいつまで残るか}
   text:
     en: History takes space. A *compaction* discards the history before a revision that you choose.
     ko: 이력은 공간을 차지합니다. *컴팩션*(compaction)은 지정한 리비전보다 앞선 이력을 버립니다.
     ja: 履歴は容量を使います。*コンパクション*(compaction)は、指定したリビジョンより前の履歴を捨てます。
-  stage: {view: keys, key: /registry/configmaps/default/order-1}
+  stage: *history-picture
   remember:
     order: key("/registry/configmaps/default/order-1").mod_revision
   predict:
@@ -204,9 +211,9 @@ steps:
     cel: compacted > was.gone
   - goal: new_etcd_requests.exists(r, r.revision > 0 && r.message.contains("compacted"))
     text:
-      en: Read `order-2` at revision {was.gone} again. The ↑ key brings back earlier commands.
-      ko: 리비전 {was.gone}에서 `order-2` 주문을 다시 읽으세요. ↑ 키를 누르면 이전 명령이 나옵니다.
-      ja: リビジョン{was.gone}の`order-2`を、もう一度読み込んでください。↑キーで以前のコマンドを呼び出せます。
+      en: Read `order-2` at revision {was.gone} with etcdctl again
+      ko: etcdctl로 리비전 {was.gone}의 `order-2` 주문을 다시 읽으세요
+      ja: etcdctlで、リビジョン{was.gone}の`order-2`をもう一度読み込んでください
     hints:
     - en: Run `etcdctl get /registry/configmaps/default/order-2 --rev={was.gone}`.
       ko: "`etcdctl get /registry/configmaps/default/order-2 --rev={was.gone}` 명령을 실행하세요."
@@ -234,5 +241,5 @@ refused:
   goal: 1
   moves: [{file: ~/prices.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: prices\ndata:\n  mug: 14\n  shirt: \"20\"\n"}, *apply]
 - {step: 1, goal: 1, moves: [*apply]}
-- {step: 3, goal: 1, moves: [etcdctl get /registry/configmaps/default/order-2]}
+- {step: 3, goal: 2, moves: [etcdctl get /registry/configmaps/default/order-2]}
 - {step: 3, keep: 2, moves: [etcdctl compact 100]}

@@ -41,7 +41,7 @@ steps:
     en: After `order-2` came in, a faulty script cut your prices several times. Find the prices at the time of that order, and put them back with `prices.yaml`.
     ko: "`order-2` 주문이 들어온 뒤, 잘못된 스크립트가 가격을 여러 번 내렸습니다. 그 주문 당시의 가격을 찾아 `prices.yaml` 파일로 되돌리세요."
     ja: "`order-2`が入った後、誤ったスクリプトが何度も値下げをしました。その注文の時点の価格を調べ、`prices.yaml`で元に戻してください。"
-  stage: {view: keys, key: /registry/configmaps/default/prices, open: ~/prices.yaml, line: 6}
+  stage: {view: overview, tab: history, key: /registry/configmaps/default/, field: data, open: ~/prices.yaml, line: 6}
   remember:
     order: key("/registry/configmaps/default/order-2").create_revision
   goals:
@@ -50,9 +50,9 @@ steps:
     wrong:
     - enter: '[was.order - 1, was.order + 1]'
       why:
-        en: That revision changed `prices`. Look where the bar of `order-2` begins.
-        ko: "`prices` 컨피그맵을 바꾼 리비전입니다. `order-2`의 막대가 시작하는 곳을 보세요."
-        ja: それは`prices`を変更したリビジョンです。`order-2`のバーが始まる位置を見てください。
+        en: That revision changed `prices`. Look in the row `order-2`.
+        ko: "`prices` 컨피그맵을 바꾼 리비전입니다. `order-2` 행을 보세요."
+        ja: それは`prices`を変更したリビジョンです。`order-2`の行を見てください。
   - text: {en: The mug has its price from that revision, ko: 머그컵(`mug`)이 그 리비전의 가격으로 돌아옴, ja: マグカップ(`mug`)が、その時点の価格に戻っている}
     cel: <<mug-now>> == ["<<mug>>"]
     now: {en: "it costs {<<mug-now>>}.", ko: "가격은 {<<mug-now>>}입니다.", ja: "価格は{<<mug-now>>}です。"}
@@ -60,7 +60,7 @@ steps:
     cel: <<shirt-now>> == ["<<shirt>>"]
     now: {en: "it costs {<<shirt-now>>}.", ko: "가격은 {<<shirt-now>>}입니다.", ja: "価格は{<<shirt-now>>}です。"}
   keep:
-  - text: {en: etcd still has the right prices, ko: 올바른 가격이 etcd에 남아 있음, ja: 正しい価格がetcdに残っている}
+  - text: {en: The old prices stay in etcd's history, ko: 예전 가격이 etcd의 이력에 남아 있음, ja: 以前の価格がetcdの履歴に残っている}
     cel: compacted <= was.order || <<mug-now>> == ["<<mug>>"] && <<shirt-now>> == ["<<shirt>>"]
     lost: {en: A compaction has discarded them., ko: 컴팩션으로 버려졌습니다., ja: コンパクションで捨てられました。}
   advice:
@@ -71,16 +71,16 @@ steps:
       ja: '`mug: "1"`のように、引用符は残して数字だけを変更してください。'
   - when: <<mug-now>>.exists(p, p in ["12", "11", "6"]) || <<shirt-now>>.exists(p, p in ["20", "19", "9"])
     text:
-      en: That price is from another time. Move "Read at" to the order's revision, and read the lines with `+`.
-      ko: 다른 시점의 가격입니다. ‘읽을 리비전’을 주문의 리비전으로 옮기고 `+` 표시가 있는 줄을 읽으세요.
-      ja: それは別の時点の価格です。「読み込み位置」を注文のリビジョンに合わせ、`+`の行を読んでください。
+      en: That price is from another time. Choose the order's revision in the picture.
+      ko: 다른 시점의 가격입니다. 그림에서 주문의 리비전을 선택하세요.
+      ja: それは別の時点の価格です。図で、注文のリビジョンを選んでください。
   hints:
-  - en: The order's `resourceVersion` is its revision. Select `prices`, and move "Read at" there.
-    ko: 주문의 `resourceVersion` 값이 그 리비전입니다. `prices` 키를 선택하고 ‘읽을 리비전’을 그 번호로 옮기세요.
-    ja: 注文の`resourceVersion`が、そのリビジョンです。`prices`を選択し、「読み込み位置」をそこに合わせてください。
-  - en: At revision {was.order}, copy the two prices with `+` into the editor, and press Apply.
-    ko: 리비전 {was.order}에서 `+` 표시가 있는 가격 2개를 편집기에 옮겨 쓰고 ‘적용’을 누르세요.
-    ja: リビジョン{was.order}で`+`の付いた2つの価格をエディターに書き写し、「適用」を押してください。
+  - en: The row `order-2` says when it was written. Choose that revision in the picture.
+    ko: "`order-2` 행에 저장된 리비전이 나옵니다. 그림에서 그 리비전을 선택하세요."
+    ja: "`order-2`の行に、保存されたリビジョンがあります。図でそのリビジョンを選んでください。"
+  - en: At revision {was.order}, copy the two prices into the editor, and press Apply.
+    ko: 리비전 {was.order}의 가격 2개를 편집기에 옮겨 쓰고 ‘적용’을 누르세요.
+    ja: リビジョン{was.order}の2つの価格をエディターに書き写し、「適用」を押してください。
 solution:
 - - {file: ~/prices.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: prices\ndata:\n  mug: \"<<mug>>\"\n  shirt: \"<<shirt>>\"\n"}
   - *apply

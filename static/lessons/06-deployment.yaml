@@ -19,15 +19,15 @@ steps:
 - title: {en: Who creates the Pod?, ko: 파드는 누가 만들까요?, ja: Podを作るのは誰か}
   text:
     en: Your shop needs its web server again. This time, the picture shows each write as a mark, with a row for each object.
-    ko: 상점의 웹 서버를 다시 만듭니다. 이번 그림에서는 행 하나가 오브젝트 하나이고, 표시 하나가 쓰기 하나입니다.
+    ko: 상점의 웹 서버를 다시 만듭니다. 이번 그림에서 각 행은 오브젝트, 각 기호는 쓰기 1건입니다.
     ja: ショップのWebサーバーを、もう一度作ります。今回の図では、1つの行が1つのオブジェクト、1つの印が1回の書き込みです。
   stage: {view: changes}
   actions:
   - goal: <<pods>>.exists(p, p.status.phase == "Running")
     text:
-      en: As in the tour, create the Deployment `web` with the image `nginx`
-      ko: 둘러보기에서처럼 `nginx` 이미지로 `web` 디플로이먼트를 생성하세요
-      ja: ツアーと同じように、イメージ`nginx`でDeployment `web`を作成してください
+      en: Create a Deployment named `web`. In the tour, that was `kubectl create deployment NAME --image=nginx`.
+      ko: "`web` 디플로이먼트를 생성하세요. 둘러보기에서 쓴 명령은 `kubectl create deployment NAME --image=nginx`입니다."
+      ja: "`web`という名前のDeploymentを作成してください。ツアーで使ったコマンドは、`kubectl create deployment NAME --image=nginx`です。"
     hints:
     - en: Run `kubectl create deployment web --image=nginx`.
       ko: "`kubectl create deployment web --image=nginx` 명령을 실행하세요."
@@ -41,7 +41,7 @@ steps:
       ko: 파드를 생성한 쓰기를 선택하고, 누가 썼는지 읽어 보세요
       ja: Podを作成した書き込みを選択し、誰が書いたかを見てください
     hints:
-    - {en: It is the first mark in the Pod's row., ko: 파드 행의 첫 번째 표시입니다., ja: Podの行の最初の印です。}
+    - {en: It is the first mark in the Pod's row., ko: 파드 행의 첫 번째 기호입니다., ja: Podの行の最初の印です。}
     wrong:
     - find: [{write: {key: /registry/deployments/*}}, {write: {key: /registry/replicasets/*}}]
       why:
@@ -66,7 +66,7 @@ steps:
   evidence: {write: {revision: "{selected.revision}"}, part: causes}
   after:
     en: One controller saw your Deployment, and wrote a ReplicaSet, which asks for a number of Pods. Another saw that, and created the Pod.
-    ko: 한 컨트롤러가 디플로이먼트를 보고, 파드를 몇 개 둘지 정하는 레플리카셋을 만들었습니다. 다른 컨트롤러가 그것을 보고 파드를 생성했습니다.
+    ko: 한 컨트롤러가 디플로이먼트를 보고, 파드 개수를 유지하는 레플리카셋(ReplicaSet)을 만들었습니다. 다른 컨트롤러가 그것을 보고 파드를 생성했습니다.
     ja: あるコントローラーがDeploymentを見て、Podの数を指定するReplicaSetを作りました。それを見た別のコントローラーが、Podを作成しました。
 - title: {en: What if you delete the Pod?, ko: 파드를 삭제하면 어떻게 될까요?, ja: Podを削除するとどうなるか}
   text:
@@ -85,7 +85,7 @@ steps:
     right: 3
     why:
       en: The controller counted fewer Pods than you asked for, and created one with a new name.
-      ko: 파드가 요청한 수보다 적어지자 컨트롤러가 새 이름으로 하나를 생성했습니다.
+      ko: 파드 수가 지정한 개수보다 적어지자 컨트롤러가 새 이름으로 하나를 생성했습니다.
       ja: Podが指定の数より少なくなったため、コントローラーが新しい名前で1個作成しました。
   actions:
   - run: kubectl delete pod {was.names[0]}
@@ -117,7 +117,7 @@ steps:
     right: 1
     why:
       en: Nobody calls the scheduler, so nothing fails. The new Pods stay `Pending`, without a node.
-      ko: 스케줄러를 호출하는 프로그램이 없으니 실패도 없습니다. 새 파드는 노드 없이 `Pending` 상태로 기다립니다.
+      ko: 스케줄러를 직접 호출하는 프로그램은 없으므로, 스케줄러가 멈춰도 명령은 성공합니다. 새 파드는 노드 없이 `Pending` 상태로 기다립니다.
       ja: スケジューラーを呼び出すものはないため、何も失敗しません。新しいPodは、ノードがないまま`Pending`で待ちます。
   actions:
   - goal: '"kube-scheduler" in <<stopped>>'

@@ -38,9 +38,9 @@ steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: The sale is over, so remove the Pods of the Deployment `<<sale>>`. Then start the checkout from `pod.yaml`. The scheduler is out of service, so do its work in the file.
-    ko: 할인 행사가 끝났으니 `<<sale>>` 디플로이먼트의 파드를 없애세요. 그리고 `pod.yaml` 파일로 결제 파드를 시작하세요. 스케줄러는 쓸 수 없으므로, 스케줄러가 할 일을 파일에 직접 써야 합니다.
+    ko: 할인 행사가 끝났으니 `<<sale>>` 디플로이먼트의 파드를 없애세요. 그리고 `pod.yaml` 파일로 `checkout` 파드를 시작하세요. 스케줄러가 멈춰 있으므로, 스케줄러가 채우던 값을 파일에 직접 적어야 합니다.
     ja: セールが終わったため、Deployment `<<sale>>`のPodをなくしてください。次に、`pod.yaml`でレジを起動します。スケジューラーは使えないため、その仕事はファイルの中で代わりに行ってください。
-  stage: {view: changes, open: ~/pod.yaml}
+  stage: {view: overview, tab: keys, key: /registry/pods/default/, field: spec.nodeName, open: ~/pod.yaml}
   goals:
   - text: {en: "`<<sale>>` has no Pods, and gets no new ones", ko: "`<<sale>>`의 파드가 없고, 새로 생기지도 않음", ja: "`<<sale>>`のPodがなく、新しく作られることもない"}
     cel: <<left>> == [] && <<wanted>> == 0
@@ -107,7 +107,7 @@ refused:
 recap:
   points:
   - en: Controllers, the scheduler and kubelets never call each other. Each watches the API server, and responds with its own writes.
-    ko: 컨트롤러, 스케줄러, kubelet은 서로를 호출하지 않습니다. 각자 API 서버를 지켜보다가 자신의 쓰기로 반응합니다.
+    ko: 컨트롤러, 스케줄러, kubelet은 서로를 호출하지 않습니다. 각자 API 서버를 지켜보다가 변경이 생기면 필요한 내용을 씁니다.
     ja: コントローラー、スケジューラー、kubeletは、互いを呼び出しません。それぞれがAPIサーバーの変更を見て、自分の書き込みで応じます。
   - en: Choosing a node yourself skips the scheduler's checks, so keep it for emergencies.
     ko: 노드를 직접 고르면 스케줄러의 검사를 건너뛰므로 비상시에만 쓰세요.

@@ -21,7 +21,7 @@ steps:
     en: Your shop needs a token, a kind of password, to take payments. Keep it in a Secret.
     ko: 상점에서 결제를 받으려면 비밀번호 역할을 하는 토큰이 필요합니다. 이 토큰을 시크릿에 보관합시다.
     ja: ショップの決済には、パスワードの役割をするトークンが必要です。これをSecretに保管します。
-  stage: &values {view: encryption, tab: values}
+  stage: &values {view: overview, tab: keys, key: /registry/secrets/default/, field: data}
   predict:
     question:
       en: By default, how does etcd store the token?
@@ -66,7 +66,11 @@ steps:
       ko: "`token=` 부분이 빠졌습니다. `kubectl delete secret payment` 명령을 실행하고 다시 해 보세요."
       ja: "`token=`がありません。`kubectl delete secret payment`を実行して、やり直してください。"
   claims: ['key(<<payment>>).provider == ""']
-  evidence: &evidence {view: encryption, tab: values, part: values}
+  evidence: {output: Opaque}
+  after:
+    en: "It is in the last line, between `token` and `Opaque`, the Secret's type."
+    ko: 토큰은 마지막 줄에서 `token` 글자와 시크릿의 타입인 `Opaque` 글자 사이에 있습니다.
+    ja: トークンは最後の行の、`token`と、Secretの種類を表す`Opaque`の間にあります。
 - title: {en: What does encryption change?, ko: 암호화를 켜면 무엇이 바뀔까요?, ja: 暗号化で変わるもの}
   text:
     en: With *encryption at rest*, the API server scrambles what it sends to etcd. Unscrambling takes its *encryption key*, which etcd does not have.
@@ -89,7 +93,6 @@ steps:
       ko: 새로 쓰는 값만 암호화됩니다. 새 시크릿은 암호화 키 없이는 읽을 수 없는 *암호문*(ciphertext)입니다.
       ja: 暗号化されるのは、新しい書き込みだけです。新しいSecretは、暗号鍵なしでは読めない*暗号文*(ciphertext)です。
   actions:
-  # The same text as static/manifests/encryption.yaml, which the view shows as its draft.
   - control: &on
       encryption: |
         apiVersion: apiserver.config.k8s.io/v1
@@ -97,8 +100,6 @@ steps:
         resources:
         - resources:
           - secrets
-          - configmaps
-          - pods
           providers:
           - aescbc:
               keys:
@@ -111,7 +112,7 @@ steps:
     text:
       en: Create a second Secret, `mail`, and compare the two
       ko: 두 번째 시크릿 `mail`도 생성하고 둘을 비교하세요
-      ja: 2つ目のSecret`mail`を作成し、2つを比べてください
+      ja: 2つ目のSecret `mail`を作成し、2つを比べてください
     hints:
     - {en: &create "`kubectl create secret generic mail --from-literal=token=xyz789`", ko: *create, ja: *create}
     solution: &mail [kubectl create secret generic mail --from-literal=token=xyz789]
@@ -129,7 +130,7 @@ steps:
   - when: last_command.exists(c, c.output.contains("already exists"))
     text: {en: Choose another name., ko: 다른 이름을 쓰세요., ja: 別の名前にしてください。}
   claims: ['key(<<payment>>).provider == ""']
-  evidence: *evidence
+  evidence: {part: picture}
 - title: {en: How do you protect `payment`?, ko: "`payment` 시크릿은 어떻게 보호할까요?", ja: "`payment`を守るには"}
   text:
     en: It must be written again. Any change will do, even a label.
@@ -155,7 +156,7 @@ steps:
     text:
       en: Give the Secret `payment` any label
       ko: "`payment` 시크릿에 아무 레이블이나 붙이세요"
-      ja: Secret`payment`に、好きなラベルを付けてください
+      ja: Secret `payment`に、好きなラベルを付けてください
     hints:
     - {en: &label "`kubectl label secret payment safe=yes`", ko: *label, ja: *label}
     solution: &labeled [kubectl label secret payment safe=yes]
@@ -179,17 +180,17 @@ steps:
   evidence: {output: "token:"}
 - title: {en: Is the plaintext gone?, ko: 평문은 사라졌을까요?, ja: 平文は消えたか}
   text:
-    en: Play a thief who can read etcd, but has no encryption key. Here is the history of `payment`.
-    ko: etcd는 읽을 수 있지만 암호화 키는 없는 도둑이 되어 봅시다. 화면은 `payment` 시크릿의 이력입니다.
-    ja: etcdは読めても暗号鍵は持っていない、泥棒になってみましょう。画面は`payment`の履歴です。
-  stage: {view: keys, key: /registry/secrets/default/payment}
+    en: Play a thief who can read etcd, but has no encryption key.
+    ko: etcd는 읽을 수 있지만 암호화 키는 없는 도둑이 되어 봅시다.
+    ja: etcdは読めても暗号鍵は持っていない、泥棒になってみましょう。
+  stage: {view: overview, tab: history, key: /registry/secrets/default/, field: data}
   remember: *created
   actions:
-  - enter: <<plain>>
+  - enter: <<plain>> + <<others>>.map(k, key(k).create_revision).filter(r, key(<<payment>>, r).provider == "")
     text:
-      en: Which revision could you read?
-      ko: 몇 번 리비전을 읽을 수 있을까요?
-      ja: どのリビジョンなら読めるでしょうか。
+      en: At which revision could you read the token of `payment`?
+      ko: 몇 번 리비전에서 `payment` 시크릿의 토큰을 읽을 수 있을까요?
+      ja: どのリビジョンなら、`payment`のトークンを読めるでしょうか。
     hints:
     - {en: Take the oldest., ko: 가장 오래된 리비전을 보세요., ja: いちばん古いものを見てください。}
     wrong:
@@ -197,7 +198,7 @@ steps:
       why: {en: That one is ciphertext., ko: 그 리비전은 암호문입니다., ja: そのリビジョンは暗号文です。}
   - run: etcdctl get /registry/secrets/default/payment --rev={string(<<plain>>[0])}
     typed: true
-    text: {en: Read it from etcd., ko: 그 리비전을 etcd에서 읽으세요., ja: そのリビジョンをetcdから読み込んでください。}
+    text: {en: Read it from etcd., ko: 토큰을 etcd에서 읽으세요., ja: トークンをetcdから読み込んでください。}
     cel: new_etcd_requests.exists(r, r.revision > 0 && <<payment>> in r.keys && key(<<payment>>, r.revision).provider == "")
   keep: [*kept, *encrypting]
   claims: ['key(<<payment>>).provider != "" && <<plain>> != []']

@@ -17,7 +17,7 @@ setup:
 - {encrypt: secrets}
 - {wait: 'apiservers[0].ready && providers("secrets")[0].provider != ""'}
 - for name in mail payment shipping; do [ $name = <<exposed>> ] || kubectl create secret generic $name --from-literal=token=$name-7f3a; done
-- kubectl get secrets
+- {wait: '!recovering()'}
 commands:
 - etcdctl get /registry/secrets/default/NAME
 - kubectl label secret NAME safe=yes
@@ -28,7 +28,7 @@ steps:
     en: Encryption is on, and the shop has three Secrets, `mail`, `payment` and `shipping`. One is still plaintext in etcd. Find its token, and get it encrypted.
     ko: 암호화가 켜져 있고, 상점에는 `mail`, `payment`, `shipping` 시크릿이 있습니다. 그중 하나는 etcd에 아직 평문으로 남아 있습니다. 그 토큰을 찾고, 암호화되게 하세요.
     ja: 暗号化は有効で、ショップには`mail`、`payment`、`shipping`の3つのSecretがあります。そのうち1つは、etcdに平文のまま残っています。そのトークンを見つけ、暗号化されるようにしてください。
-  stage: {view: overview, tab: phases}
+  stage: {view: overview, tab: history, key: /registry/secrets/default/}
   remember:
     secrets: objects("secrets", "default")
   goals:
@@ -95,15 +95,15 @@ recap:
   - etcdctl get /registry/secrets/NAMESPACE/NAME
   review:
     question:
-      en: What removes old revisions from etcd?
-      ko: etcd에서 이전 리비전을 없애는 것은 무엇일까요?
-      ja: etcdから古いリビジョンを取り除くのは何でしょうか。
+      en: You delete a Pod of a Deployment. What follows?
+      ko: 디플로이먼트의 파드를 삭제하면 어떻게 될까요?
+      ja: DeploymentのPodを削除すると、どうなるでしょうか。
     options:
-    - {en: The next write, ko: 다음 쓰기, ja: 次の書き込み}
-    - {en: Deleting the object, ko: 오브젝트 삭제, ja: オブジェクトの削除}
-    - {en: Compaction, ko: 컴팩션, ja: コンパクション}
+    - {en: Nothing, ko: 아무 일도 없음, ja: 何も起きない}
+    - {en: etcd brings it back, ko: etcd가 되살림, ja: etcdが元に戻す}
+    - {en: A controller creates another, ko: 컨트롤러가 새로 만듦, ja: コントローラーが別のPodを作る}
     right: 3
     why:
-      en: Writes and deletions only add revisions.
-      ko: 쓰기와 삭제는 리비전을 추가할 뿐입니다.
-      ja: 書き込みも削除も、リビジョンを追加するだけです。
+      en: It keeps the number that you asked for.
+      ko: 컨트롤러는 지정한 개수를 유지합니다.
+      ja: コントローラーは、指定された数を保ちます。

@@ -25,16 +25,16 @@ files:
 setup:
 - &apply kubectl apply -f shop.yaml
 steps:
-- title: {en: Must every member have a write?, ko: 모든 멤버가 쓰기를 받아야 할까요?, ja: 書き込みは全メンバーに必要か}
+- title: {en: Does a write need every member?, ko: 쓰기에는 모든 멤버가 필요할까요?, ja: 書き込みには全メンバーが必要か}
   text:
     en: The leader sends each write to the other members, its *followers*.
     ko: 리더는 모든 쓰기를 나머지 멤버인 *팔로워*(follower)에 보냅니다.
     ja: リーダーは、すべての書き込みを残りのメンバーである*フォロワー*(follower)に送ります。
-  stage: &shop {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color}
+  stage: &editor {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color, open: ~/shop.yaml, line: 6}
   remember: {leader: leader}
   actions:
   - goal: size(<<down>>) == 1 && leader == was.leader
-    text: {en: Crash one follower, ko: 팔로워 하나를 강제 종료하세요, ja: フォロワーを1台クラッシュさせてください}
+    text: {en: "Crash one follower, not the leader", ko: 리더가 아닌 팔로워 하나를 강제 종료하세요, ja: リーダー以外の1台(フォロワー)をクラッシュさせてください}
     hints:
     - {en: Press Crash beside its name., ko: 이름 옆의 ‘강제 종료’를 누르세요., ja: 名前の横の「クラッシュ」を押してください。}
     solution: [{fault: crash, member: m3}]
@@ -43,7 +43,7 @@ steps:
       en: Change the shop's color in the editor, and press Apply
       ko: 편집기에서 상점의 색을 바꾸고 ‘적용’을 누르세요
       ja: エディターでショップの色を変更し、「適用」を押してください
-    stage: {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color, open: ~/shop.yaml, line: 6}
+    stage: *editor
     hints:
     - {en: Replace `red` with `blue`., ko: "`red` 대신 `blue` 값을 쓰세요.", ja: "`red`を`blue`に書き換えてください。"}
     solution: &blue
@@ -72,13 +72,13 @@ steps:
   after:
     en: It worked with two copies. A write succeeds once a majority of the members, a *quorum*, has saved it.
     ko: 사본 2개만으로 성공했습니다. 멤버의 과반수인 *쿼럼*(quorum)이 저장하면 쓰기는 성공합니다.
-    ja: コピーは2つでも成功しました。メンバーの過半数である*クォーラム*(quorum)が保存すれば、書き込みは成功します。
+    ja: 2台だけでも書き込みは成功しました。過半数のメンバーが保存すれば成功します。この過半数を*クォーラム*(quorum)と呼びます。
 - title: {en: What if the leader crashes?, ko: 리더에 장애가 나면 어떻게 될까요?, ja: リーダーがクラッシュしたら}
   text:
     en: Without a leader, the members choose a new one in an *election*. Everyone then copies the winner.
     ko: 리더가 없으면 멤버들은 *리더 선출*(election)로 새 리더를 뽑습니다. 나머지는 뽑힌 멤버의 내용을 따릅니다.
-    ja: リーダーがいなくなると、メンバーは*リーダー選出*(election)で新しいリーダーを選びます。残りは、選ばれたメンバーの内容に合わせます。
-  stage: *shop
+    ja: リーダーがいなくなると、残ったメンバーが投票で次のリーダーを決めます。これが*リーダー選出*(election)です。ほかのメンバーは、新しいリーダーのデータに合わせます。
+  stage: {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color}
   remember:
     leader: leader
     missed: <<down>>[0]
@@ -89,7 +89,7 @@ steps:
     question:
       en: The leader crashes, and {was.missed} returns with `red`. Which color wins?
       ko: 리더가 멈추고, {was.missed} 멤버가 `red` 값을 가진 채 돌아옵니다. 어느 색이 남을까요?
-      ja: リーダーが落ち、{was.missed}が`red`のまま復帰します。残るのはどちらの色でしょうか。
+      ja: リーダーが落ち、{was.missed}が`red`のまま復帰します。色はどうなるでしょうか。
     options:
     - {en: Your new color, ko: 새 색, ja: 新しい色}
     - {en: "Either, by chance", ko: 운에 따라 다름, ja: 運しだい}
@@ -97,7 +97,7 @@ steps:
     why:
       en: "{was.other} would not elect a member that is behind it. So {was.other} won, and sent your color to {was.missed}."
       ko: "{was.other} 멤버는 자기보다 뒤처진 멤버를 뽑지 않습니다. 그래서 {was.other} 멤버가 리더가 되어 {was.missed}에 새 색을 보냈습니다."
-      ja: "{was.other}は、自分より遅れたメンバーを選びません。そのため{was.other}がリーダーになり、{was.missed}に新しい色を送りました。"
+      ja: "{was.other}は、自分よりデータが古いメンバーには投票しません。そのため{was.other}がリーダーになり、{was.missed}に新しい色を送りました。"
   actions:
   - goal: was.leader in <<down>>
     text: {en: Crash the leader, ko: 리더를 강제 종료하세요, ja: リーダーをクラッシュさせてください}
@@ -128,9 +128,9 @@ steps:
   evidence: *picture
 - title: {en: Can one member work alone?, ko: 멤버 혼자서도 동작할까요?, ja: 1台だけでも動くか}
   text:
-    en: A customer is about to order. The shop stores each order as a ConfigMap.
-    ko: 손님이 주문하려고 합니다. 상점은 주문 하나를 컨피그맵 하나로 저장합니다.
-    ja: お客さんが注文しようとしています。ショップは、注文を1件ずつConfigMapとして保存します。
+    en: A customer is about to order. The picture now shows which members have the ConfigMap `order-1`.
+    ko: 손님이 주문하려고 합니다. 이제 그림은 어느 멤버에 `order-1` 컨피그맵이 있는지 보여 줍니다.
+    ja: お客さんが注文しようとしています。ここからの図は、どのメンバーにConfigMap `order-1`があるかを示します。
   stage: &order {view: overview, tab: copies, key: /registry/configmaps/default/order-1, field: metadata.name}
   freeze: true
   remember: {leader: leader}
@@ -165,7 +165,7 @@ steps:
   text:
     en: kubectl reported an error, and will not try again.
     ko: kubectl은 오류를 출력했고, 다시 시도하지 않습니다.
-    ja: kubectlはエラーを出力しました。再試行は行いません。
+    ja: kubectlはエラーで終了し、自動では再試行しません。
   stage: *order
   remember:
     alone: members.filter(m, m.role != "stopped")[0].name

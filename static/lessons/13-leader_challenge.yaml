@@ -35,21 +35,21 @@ steps:
     en: |-
       During an outage, the shop tried to create the ConfigMaps `order-1`, `order-2` and `order-3`. All three requests timed out.
 
-      Get etcd working, see what was stored, and add the missing orders.
+      Get etcd working, see what was stored, and add the missing orders. The first command can take a while, as the API server reconnects.
     ko: |-
       장애 중에 상점이 `order-1`, `order-2`, `order-3` 컨피그맵을 생성하려고 했지만 모두 타임아웃되었습니다.
 
-      etcd를 복구하고, 무엇이 저장되었는지 확인한 뒤 빠진 주문을 추가하세요.
+      etcd를 복구하고, 무엇이 저장되었는지 확인한 뒤 빠진 주문을 추가하세요. API 서버가 다시 연결해야 하므로 첫 명령은 시간이 걸릴 수 있습니다.
     ja: |-
       障害中に、ショップは3件の注文(`order-1`、`order-2`、`order-3`)をConfigMapとして作成しようとしました。結果は、すべてタイムアウトでした。
 
-      etcdを復旧し、保存された内容を確認して、足りない注文を追加してください。
+      etcdを復旧し、保存された内容を確認して、足りない注文を追加してください。APIサーバーが再接続するため、最初のコマンドは時間がかかることがあります。
   stage: {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color}
   goals:
   - text: {en: A quorum is running and has a leader, ko: 과반수의 멤버가 실행 중이고 리더가 있음, ja: 過半数のメンバーが稼働し、リーダーがいる}
     cel: raft.leader != "" && <<running>> >= 2
     now: {en: "{<<running>>} of 3 running.", ko: "3개 중 {<<running>>}개 실행 중", ja: "3台中{<<running>>}台が稼働"}
-  - text: {en: The order that was stored despite its timeout, ko: 타임아웃되었는데도 저장된 주문, ja: タイムアウトしたのに保存されていた注文}
+  - text: {en: The name of the order that was stored despite its timeout, ko: 타임아웃되었는데도 저장된 주문의 이름, ja: タイムアウトしたのに保存されていた注文の名前}
     enter: '["order-<<stored>>", "<<stored>>"]'
     wrong:
     - enter: '["order-1", "order-2", "order-3"].filter(name, name != "order-<<stored>>")'
@@ -97,7 +97,7 @@ recap:
     ja: クォーラムが保存すると、書き込みは成功します。成功した書き込みは、リーダーがクラッシュしても残ります。
   - en: A member that lacks a successful write cannot win an election.
     ko: 성공한 쓰기가 빠진 멤버는 리더로 선출될 수 없습니다.
-    ja: 成功した書き込みが欠けたメンバーは、リーダーに選出されません。
+    ja: 成功した書き込みを持っていないメンバーは、リーダーに選出されません。
   - en: After a timeout, the write may or may not be stored.
     ko: 타임아웃된 쓰기는 저장되었을 수도, 아닐 수도 있습니다.
     ja: タイムアウトした書き込みは、保存されていることも、いないこともあります。

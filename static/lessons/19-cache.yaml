@@ -27,7 +27,7 @@ steps:
     en: Your shop stores its orders as ConfigMaps. The API server keeps a copy of them in memory, its *watch cache*.
     ko: 상점은 주문을 컨피그맵으로 저장합니다. API 서버는 그 사본을 메모리의 *워치 캐시*(watch cache)에 보관합니다.
     ja: ショップは、注文をConfigMapとして保存しています。APIサーバーは、そのコピーをメモリ上の*Watchキャッシュ*(watch cache)に保持します。
-  stage: {view: overview, tab: phases}
+  stage: &cache {view: overview, tab: keys, key: /registry/configmaps/default/, cache: configmaps}
   actions:
   - goal: <<lists>>.exists(r, r.served_by == "cache" && !r.target.contains("resourceVersion="))
     text: &list {en: List the ConfigMaps with kubectl, ko: kubectl로 컨피그맵 목록을 조회하세요, ja: kubectlでConfigMapのリストを取得してください}
@@ -35,7 +35,7 @@ steps:
     - {en: &get "`kubectl get configmaps`", ko: *get, ja: *get}
     solution: &listed [kubectl get configmaps]
     taps: &tap [{text: {en: List them, ko: 목록 조회, ja: リストを取得}, moves: *listed}]
-  evidence: {phase: cache}
+  evidence: {output: order-1}
   after:
     en: The orders came from the cache. etcd sent only its current revision, so that the cache could check that it was up to date.
     ko: 주문 목록은 캐시에서 나왔습니다. etcd는 캐시가 최신인지 확인할 수 있도록 현재 리비전만 보냈습니다.
@@ -45,7 +45,7 @@ steps:
     en: etcd reports each write to the cache. A busy server can delay those updates. Here, you pause them.
     ko: etcd는 쓰기가 있을 때마다 캐시에 알립니다. 서버가 바쁘면 이 갱신이 늦어질 수 있습니다. 여기서는 직접 멈춰 봅니다.
     ja: etcdは、書き込みのたびにキャッシュへ通知します。サーバーが忙しいと、この更新は遅れることがあります。ここでは手動で止めます。
-  stage: {view: cache, cache: configmaps, tab: store}
+  stage: *cache
   actions:
   - control: {hold: reflector}
     text: {en: Pause the cache's updates, ko: 캐시 갱신을 일시 정지하세요, ja: キャッシュの更新を一時停止してください}
@@ -54,7 +54,7 @@ steps:
     text:
       en: A customer orders. Create the ConfigMap `order-2`
       ko: 새 주문이 들어왔습니다. `order-2` 컨피그맵을 생성하세요
-      ja: 新しい注文です。ConfigMap`order-2`を作成してください
+      ja: 新しい注文です。ConfigMap `order-2`を作成してください
     hints:
     - {en: &create "`kubectl create configmap order-2`", ko: *create, ja: *create}
     solution: &order [kubectl create configmap order-2]
@@ -64,7 +64,7 @@ steps:
     cel: <<missing>> != [] || !("order-2" in cached("configmaps", "default"))
     lost: {en: Its updates were not paused., ko: 캐시 갱신이 멈춰 있지 않았습니다., ja: キャッシュの更新が止まっていませんでした。}
   claims: ['<<missing>> != []']
-  evidence: {part: ring, cache: configmaps, tab: store}
+  evidence: {part: picture}
   after:
     en: etcd has the order, but the cache does not.
     ko: 이 주문은 etcd에는 있지만 캐시에는 없습니다.
@@ -74,7 +74,7 @@ steps:
     en: The script `dashboard.sh` lists your orders. For speed, its request ends in `resourceVersion=0`, which means "do not check with etcd".
     ko: "`dashboard.sh` 스크립트는 주문 목록을 보여 줍니다. 속도를 위해 요청 끝에 `resourceVersion=0` 조건을 붙이는데, ‘etcd에 확인하지 않아도 된다’는 뜻입니다."
     ja: "`dashboard.sh`は、注文のリストを表示するスクリプトです。速さのため、リクエストの末尾に`resourceVersion=0`を付けています。「etcdへの確認は不要」という意味です。"
-  stage: {view: overview, tab: phases, open: ~/dashboard.sh, line: 2}
+  stage: {view: overview, tab: keys, key: /registry/configmaps/default/, cache: configmaps, open: ~/dashboard.sh}
   predict:
     question: {en: What does it print?, ko: 무엇이 출력될까요?, ja: 何が出力されるでしょうか。}
     options:
@@ -103,7 +103,7 @@ steps:
     en: The cache is still behind. `kubectl get` sends the same request, but without `resourceVersion=0`.
     ko: 캐시는 아직 뒤처져 있습니다. `kubectl get` 명령은 같은 요청을 `resourceVersion=0` 조건 없이 보냅니다.
     ja: キャッシュはまだ遅れています。`kubectl get`は、同じリクエストを`resourceVersion=0`なしで送ります。
-  stage: {view: overview, tab: phases}
+  stage: *cache
   predict:
     question: {en: What does it print?, ko: 무엇이 출력될까요?, ja: 何が出力されるでしょうか。}
     options:
@@ -123,7 +123,7 @@ steps:
     taps: *tap
   keep: [*behind]
   claims: ['<<missing>> != []']
-  evidence: {phase: route}
+  evidence: {output: order-}
 also:
 - {step: 2, moves: [{hold: reflector}, kubectl create cm 42]}
 refused:

@@ -37,7 +37,7 @@ steps:
     en: A customer's order is missing from the dashboard, because the watch cache is stuck. First find that order. Then edit `dashboard.sh`, so that it shows every order even now.
     ko: 워치 캐시가 멈춰서 대시보드에 주문 하나가 보이지 않습니다. 먼저 그 주문을 찾으세요. 그런 다음 지금 상태에서도 모든 주문이 보이도록 `dashboard.sh` 파일을 고치세요.
     ja: Watchキャッシュが止まり、ダッシュボードから注文が1件抜けています。まず、その注文を見つけてください。次に、この状態でもすべての注文が表示されるように`dashboard.sh`を編集してください。
-  stage: {view: overview, tab: phases, open: ~/dashboard.sh, line: 1}
+  stage: {view: overview, tab: keys, key: /registry/configmaps/default/, open: ~/dashboard.sh}
   remember:
     stale: cached("configmaps", "default")
   goals:
@@ -49,7 +49,7 @@ steps:
         en: The cache has that one. Compare the original dashboard with `kubectl get configmaps`.
         ko: 그 주문은 캐시에 있습니다. 고치기 전의 대시보드와 `kubectl get configmaps` 결과를 비교하세요.
         ja: その注文はキャッシュにあります。編集前のダッシュボードと、`kubectl get configmaps`の結果を比べてください。
-  - text: {en: "`sh dashboard.sh` prints every order", ko: "`sh dashboard.sh` 명령이 모든 주문을 출력함", ja: "`sh dashboard.sh`がすべての注文を出力する"}
+  - text: {en: "`dashboard.sh` prints every order", ko: "`dashboard.sh` 스크립트가 모든 주문을 출력함", ja: "`dashboard.sh`がすべての注文を出力する"}
     cel: <<fixed>>
     now:
       en: '{string(<<fixed>> ? "it does." : <<runs>> == [] ? "not run yet." : "its last run did not.")}'
@@ -68,7 +68,7 @@ steps:
       en: Apply is for manifests. Press Save, and run `sh dashboard.sh`.
       ko: ‘적용’은 매니페스트용입니다. ‘저장’을 누르고 `sh dashboard.sh` 명령을 실행하세요.
       ja: 「適用」はマニフェスト用です。「保存」を押して、`sh dashboard.sh`を実行してください。
-  - when: last_command.exists(c, c.line.contains("sh dashboard.sh") && !c.output.contains("order-12"))
+  - when: last_command.exists(c, c.line.matches("^(sh|source) dashboard.sh") && !c.output.contains("order-12"))
     text:
       en: Line 2 must end in `/configmaps'`, with its quote.
       ko: 2번째 줄의 끝은 따옴표까지 포함해 `/configmaps'` 형태여야 합니다.

@@ -95,6 +95,35 @@ test("the first hour hides other controls and later goals, and advises only afte
   await app.expectVisible('[data-view="raft"]');
 });
 
+test("typing replaces the value to edit, and an error appears beside the file", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=tour" });
+  for (const word of ["123", "pink"]) {
+    await app.act(app.page.keyboard.type(word));
+    await app.do("apply");
+    await app.finish();
+    await app.expectText(".cm-line:nth-child(6)", `color: ${word}`);
+    await app.expectVisible(".editor-pane");
+    if (word === "123") await app.do("again");
+  }
+  await app.expectText(".picture-card.newest", "color: pink");
+});
+
+test("the history picture reads every key at the chosen revision", async ({ open }) => {
+  const app = await open({ ...PHONE, path: "#lesson=revisions-challenge" });
+  await app.expectText(".picture-key.newest", "mug: 1, shirt: 2");
+  await app.click(".picture-cursor button:nth-child(3)");
+  await app.expectText(".picture-key.newest", "mug: 16, shirt: 27");
+  await app.expectText(".picture-key.absent", /order-2\s*not created yet/);
+  await app.expectAccessible();
+});
+
+test("at 200 % zoom, the task stays in sight beside the editor", async ({ open }) => {
+  const app = await open({ width: 683, height: 384, path: "#lesson=tour" });
+  for (const part of [".step-title", CURRENT, ".cm-line:nth-child(6)"]) {
+    await expect(app.locator(part)).toBeInViewport({ ratio: 1 });
+  }
+});
+
 test("a recap asks about an earlier lesson, and the first hour passes over the other lessons", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=apply-challenge" });
   await app.do("skip");
