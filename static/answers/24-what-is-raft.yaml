@@ -21,7 +21,7 @@ scenario:
   - note:
       en: This etcd has three servers, called members. `true` marks the leader, and the other two are followers.
       ko: 이 etcd에는 멤버라고 부르는 서버가 3개 있습니다. `true` 표시가 리더이고, 나머지 둘은 팔로워입니다.
-      ja: このetcdには、メンバーと呼ばれるサーバーが3台あります。`true`がリーダーで、残りの2台はフォロワーです。
+      ja: このetcdには、メンバーと呼ばれるサーバーが3台あります。`true`の行がリーダーで、残りの2台はフォロワーです。
     moves:
     - etcdctl endpoint status --cluster | cut -d, -f1,9 | sort
     claims:

@@ -47,7 +47,7 @@ scenario:
     - new_commands[2].output.contains("blue")
   - note:
       en: A graceful stop is different. m1 starts again and becomes the leader. Then it gets SIGTERM, and hands over before it exits, so a write succeeds at once.
-      ko: 정상 종료는 다릅니다. m1 멤버가 다시 시작해 리더가 됩니다. 이어서 SIGTERM을 받으면 종료 전에 리더를 넘기므로 쓰기가 곧바로 성공합니다.
+      ko: 정상 종료는 다릅니다. m1 멤버가 다시 시작해 리더가 됩니다. 이어서 SIGTERM을 받으면 종료 전에 리더 역할을 넘기므로 쓰기가 곧바로 성공합니다.
       ja: 正常停止の場合は異なります。m1が再起動してリーダーになります。その後SIGTERMを受けると、終了前にリーダーを移譲するため、書き込みはすぐに成功します。
     moves:
     - {fault: restart, member: m1}

@@ -43,8 +43,8 @@ scenario:
     - new_commands[0].status == 0 && file("~/backup.db").size > 1800000 && alarms == ["NOSPACE"]
   - note:
       en: etcd keeps old values, even those of deleted keys. A compaction discards that history for good. It frees space inside the file, but does not shrink it.
-      ko: 키를 삭제하는 것만으로는 공간이 생기지 않습니다. 컴팩션은 지정한 리비전(etcd의 변경 번호)보다 오래된 이력을 영구히 버립니다. 파일 안에 빈 공간이 생기지만 파일 크기는 줄지 않습니다.
-      ja: キーを削除しただけでは空きはできません。コンパクションは、指定したリビジョン(etcdの変更の通し番号)より前の履歴を完全に捨てます。ファイル内に空きはできますが、ファイルは縮みません。
+      ko: etcd는 삭제된 키의 값까지 이전 값을 보관합니다. 컴팩션은 이 이력을 영구히 버립니다. 파일 안에 빈 공간이 생기지만 파일 크기는 줄지 않습니다.
+      ja: etcdは、削除されたキーの分も含めて古い値を残します。コンパクションは、この履歴を完全に捨てます。ファイル内に空きはできますが、ファイルは縮みません。
     moves:
     - rev=$(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
     - etcdctl compact --physical $rev

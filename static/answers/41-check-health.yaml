@@ -39,9 +39,9 @@ scenario:
     claims:
     - new_commands[0].status == 0 && new_commands[0].output.contains("is healthy")
   - note:
-      en: With it, etcdctl names the failed member. The other two are a majority, so etcd still works, but it cannot survive another failure.
+      en: With `--cluster`, etcdctl names the failed member. The other two are a majority, so etcd still works, but it cannot survive another failure.
       ko: 옵션을 붙이면 장애가 난 멤버가 드러납니다. 남은 2개가 과반수이므로 etcd는 계속 동작하지만, 추가 장애는 견디지 못합니다.
-      ja: 付けて実行すると、故障したメンバーが分かります。残る2台が過半数なのでetcdは動き続けますが、次の障害には耐えられません。
+      ja: このフラグを付けると、故障したメンバーが分かります。残る2台が過半数なのでetcdは動き続けますが、次の障害には耐えられません。
     moves:
     - etcdctl endpoint health --cluster 2>&1 | grep healthy | sort
     claims:

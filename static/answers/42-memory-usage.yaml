@@ -45,21 +45,21 @@ limit:
   ja: シミュレーションはメモリ使用量を再現せず、ファイルのサイズだけを示します。メモリについての説明は、etcdのドキュメントとソースコードに基づいています。
 advice:
   en: |
-    Compare `process_resident_memory_bytes` with `etcd_mvcc_db_total_size_in_bytes`. If the file explains most of it, delete unneeded objects, then [back up, compact and defragment](answer:database-space-exceeded). Linux can reclaim this part of the memory, at the cost of slower reads.
+    Compare `process_resident_memory_bytes` with `etcd_mvcc_db_total_size_in_bytes`. If the file explains most of it, delete unneeded objects, then [back up, compact and defragment](answer:database-space-exceeded). Linux can reclaim this memory, at the cost of slower reads.
 
-    If not, look for large objects that change often: etcd keeps about 5,000 recent writes in memory, for members that fall behind. For spikes, look for clients that list many objects at once, and make them [list once and then watch](answer:list-and-watch).
+    If the file is small, look for large objects that change often: etcd keeps about 5,000 recent writes in memory, for members that fall behind. For spikes, look for clients that list many objects at once, and make them [list once and then watch](answer:list-and-watch).
 
     etcd's documentation says that 8 GB is typically enough, and suggests 16 to 64 GB for millions of keys and thousands of watchers.
   ko: |
     `process_resident_memory_bytes`, `etcd_mvcc_db_total_size_in_bytes` 두 메트릭을 비교하세요. 파일이 대부분을 차지한다면 불필요한 오브젝트를 삭제한 뒤 [백업, 컴팩션, 조각 모음](answer:database-space-exceeded)을 실행하세요. 이 부분의 메모리는 리눅스가 회수할 수 있지만, 그러면 읽기가 느려집니다.
 
-    그렇지 않다면 자주 바뀌는 큰 오브젝트를 찾으세요. etcd는 뒤처진 멤버를 위해 최근 쓰기 약 5,000건을 메모리에 보관합니다. 사용량이 순간적으로 치솟는다면 많은 오브젝트를 한꺼번에 조회하는 클라이언트를 찾아 [한 번 조회한 뒤 워치](answer:list-and-watch)하도록 바꾸세요.
+    파일이 작다면 자주 바뀌는 큰 오브젝트를 찾으세요. etcd는 뒤처진 멤버를 위해 최근 쓰기 약 5,000건을 메모리에 보관합니다. 사용량이 순간적으로 치솟는다면 많은 오브젝트를 한꺼번에 조회하는 클라이언트를 찾아 [한 번 조회한 뒤 워치](answer:list-and-watch)하도록 바꾸세요.
 
     etcd 문서에 따르면 보통 8 GB로 충분하며, 키가 수백만 개이고 워처가 수천 개라면 16~64 GB를 권장합니다.
   ja: |
     `process_resident_memory_bytes`と`etcd_mvcc_db_total_size_in_bytes`を比べてください。ファイルが大半を占めるなら、不要なオブジェクトを削除してから、[バックアップ、コンパクション、デフラグ](answer:database-space-exceeded)を実行します。この分のメモリはLinuxが回収できますが、その場合は読み込みが遅くなります。
 
-    そうでなければ、頻繁に更新される大きなオブジェクトを探します。etcdは遅れたメンバーのために、直近約5,000件の書き込みをメモリに保持しています。一時的に急増する場合は、大量のオブジェクトを一度に取得するクライアントを探し、[一度だけ取得してからWatchする](answer:list-and-watch)ように変えてください。
+    ファイルが小さい場合は、頻繁に更新される大きなオブジェクトを探します。etcdは遅れたメンバーのために、直近約5,000件の書き込みをメモリに保持しています。一時的に急増する場合は、大量のオブジェクトを一度に取得するクライアントを探し、[一度だけ取得してからWatchする](answer:list-and-watch)ように変えてください。
 
     etcdのドキュメントによると、通常は8 GBで足ります。キーが数百万個、watcherが数千個ある場合の推奨は16〜64 GBです。
 lesson: sizing

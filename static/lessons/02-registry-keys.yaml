@@ -30,7 +30,7 @@ steps:
   - enter: '"/registry/configmaps/shop/prices"'
     text:
       en: Work out the key of the new ConfigMap, and enter it
-      ko: 새 컨피그맵의 키를 추측해 입력하세요
+      ko: 새 컨피그맵의 키를 유추해 입력하세요
       ja: 新しいConfigMapのキーを考えて、入力してください
     hints:
     - en: It differs from the selected key in one part.
@@ -162,9 +162,9 @@ steps:
     ja: "`nodes/`の下には何もありません。種類の名前は変わりましたが、保存済みのデータを読み込めるよう、キーはそのまま残されました。例外はほかの種類にもあるため、名前で検索してください。"
 - title: {en: "What does a Service write?", ko: "서비스는 무엇을 쓸까요?", ja: Serviceの作成で書き込まれるもの}
   text:
-    en: A Service gives Pods one IP address. Yours will also open a port on every Node. No other Service may get that address or port.
+    en: A Service gives Pods one shared IP address. Yours also opens a port on every Node. No other Service may get that address or port.
     ko: 서비스는 여러 파드에 IP 주소 하나를 부여합니다. 이번 서비스는 모든 노드에 포트도 엽니다. 이 주소와 포트는 다른 서비스와 겹치면 안 됩니다.
-    ja: Serviceは、Podに1つのIPアドレスを与えます。今回は、全ノードにポートも開きます。このアドレスとポートは、ほかのServiceと重複できません。
+    ja: Serviceは、複数のPodに1つのIPアドレスを与えます。今回は、全ノードにポートも開きます。このアドレスとポートは、ほかのServiceと重複できません。
   stage: {view: changes}
   predict:
     question:

@@ -20,8 +20,8 @@ steps:
 - title: {en: "What does a copy remember?", ko: "사본은 무엇을 기억할까요?", ja: コピーが覚えていること}
   text:
     en: "Two users each saved a copy of the ConfigMap `shirt`. Alice set `color: blue` in `a.yaml`, and Bob set `size: large` in `b.yaml`. `kubectl replace` sends a whole file to the server."
-    ko: "Alice와 Bob이 `shirt` 컨피그맵의 사본을 각자 저장했습니다. Alice는 `a.yaml` 파일을 `color: blue`, Bob은 `b.yaml` 파일을 `size: large` 값으로 고쳤습니다. `kubectl replace` 명령은 오브젝트 전체를 서버에 다시 보냅니다."
-    ja: "AliceとBobが、ConfigMap `shirt`のコピーをそれぞれ保存しました。Aliceは`a.yaml`を`color: blue`に、Bobは`b.yaml`を`size: large`に変えました。`kubectl replace`は、オブジェクト全体をサーバーに送ります。"
+    ko: "Alice와 Bob이 `shirt` 컨피그맵의 사본을 각자 저장했습니다. Alice는 `a.yaml` 파일을 `color: blue`, Bob은 `b.yaml` 파일을 `size: large` 값으로 고쳤습니다. `kubectl replace` 명령은 파일 전체를 서버에 보냅니다."
+    ja: "AliceとBobが、ConfigMap `shirt`のコピーをそれぞれ保存しました。Aliceは`a.yaml`を`color: blue`に、Bobは`b.yaml`を`size: large`に変えました。`kubectl replace`は、ファイル全体をサーバーに送ります。"
   stage: {view: keys, key: /registry/configmaps/default/shirt}
   remember: {copied: <<stored>>.mod_revision, b: file("~/b.yaml").text}
   actions:

@@ -66,7 +66,7 @@ steps:
   - text: {en: "`checkout` has your change", ko: "`checkout`에 직접 고친 값이 저장됨", ja: "`checkout`に自分の変更が保存されている"}
     cel: <<data>>["<<mine>>"] == "45"
     now:
-      en: '{string(<<data>>.exists(k, k == "<<mine>>" && <<data>>[k] == "45") ? "it is stored." : "it is not stored.")}'
+      en: '{string(<<data>>.exists(k, k == "<<mine>>" && <<data>>[k] == "45") ? "your change is in it." : "your change is missing.")}'
       ko: '{string(<<data>>.exists(k, k == "<<mine>>" && <<data>>[k] == "45") ? "저장되었습니다." : "저장되지 않았습니다.")}'
       ja: '{string(<<data>>.exists(k, k == "<<mine>>" && <<data>>[k] == "45") ? "保存されています。" : "保存されていません。")}'
   keep:
@@ -85,9 +85,9 @@ steps:
   advice:
   - when: last_command.exists(c, c.output.contains("has been modified"))
     text:
-      en: Your copy is outdated. Save a new one under another name, and repeat only your change in it.
-      ko: 사본이 오래되었습니다. 새 사본을 다른 이름으로 저장하고, 직접 고친 값만 다시 고치세요.
-      ja: コピーが古くなっています。新しいコピーを別の名前で保存し、自分の変更だけを加え直してください。
+      en: Your copy is outdated. Save the current ConfigMap to another file, and repeat only your change there.
+      ko: 사본이 오래되었습니다. 현재 컨피그맵을 다른 파일로 저장하고, 거기에 자신의 변경만 다시 넣으세요.
+      ja: コピーが古くなっています。現在のConfigMapを別のファイルに保存し、自分の変更だけを加え直してください。
   hints:
   - en: Compare your file with the revision that you copied, not with the latest. The only difference is your change.
     ko: 파일을 지금 저장된 오브젝트와 비교하면 양쪽의 변경이 섞여 보입니다. 복사한 리비전과 비교하면 직접 고친 값만 다릅니다.

@@ -85,7 +85,7 @@ steps:
   after:
     en: Without `--wait=false`, kubectl would still be waiting.
     ko: "`--wait=false` 플래그가 없었다면 kubectl은 아직 기다리고 있을 것입니다."
-    ja: "`--wait=false`がなければ、kubectlはまだ待ち続けています。"
+    ja: "`--wait=false`がなければ、kubectlはまだ待っているはずです。"
 - title: {en: What removes the key?, ko: 키는 언제 없어질까요?, ja: キーが消えるとき}
   text:
     en: The controller would now archive `report`, and then remove its finalizer with an ordinary update. This cluster has no such controller, so take its place.
@@ -120,8 +120,8 @@ steps:
   - when: (running_commands + last_command).exists(c, c.line.matches("kubectl.* delete ")) && <<removal>> == []
     text:
       en: Deleting it again does not remove the finalizer. If kubectl is waiting, press Ctrl-C. Then edit the file.
-      ko: 다시 삭제해도 파이널라이저는 없어지지 않습니다. kubectl이 기다리고 있다면 Ctrl-C를 누른 뒤 파일을 고치세요.
-      ja: もう一度削除しても、ファイナライザーは外れません。kubectlが待っている場合はCtrl-Cを押し、ファイルを編集してください。
+      ko: 다시 삭제해도 파이널라이저는 없어지지 않습니다. kubectl이 기다리고 있다면 Ctrl-C를 누르세요. 그런 다음 파일을 고치세요.
+      ja: もう一度削除しても、ファイナライザーは外れません。kubectlが待っている場合はCtrl-Cを押します。その後、ファイルを編集してください。
   - when: last_command.exists(c, c.line.contains("kubectl apply")) && <<removal>> == []
     text:
       en: "`report` still has its finalizer. Delete that whole line and nothing else, and apply again."

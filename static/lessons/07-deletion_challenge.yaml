@@ -89,8 +89,8 @@ steps:
       || c.line.matches("delete .*pods?[ /]") && <<owners>> == [] && <<pods>> != [])
     text:
       en: Deleting again does not remove a finalizer, even with `--force`. If kubectl is waiting, press Ctrl-C. Then patch the object.
-      ko: 다시 삭제하거나 `--force` 플래그를 붙여도 파이널라이저는 없어지지 않습니다. kubectl이 기다리고 있다면 Ctrl-C를 누른 뒤 오브젝트를 패치하세요.
-      ja: もう一度削除しても、`--force`を付けても、ファイナライザーは外れません。kubectlが待っている場合はCtrl-Cを押し、オブジェクトにパッチを当ててください。
+      ko: 다시 삭제하거나 `--force` 플래그를 붙여도 파이널라이저는 없어지지 않습니다. kubectl이 기다리고 있다면 Ctrl-C를 누르세요. 그런 다음 오브젝트를 패치하세요.
+      ja: もう一度削除しても、`--force`を付けても、ファイナライザーは外れません。kubectlが待っている場合はCtrl-Cを押します。その後、オブジェクトにパッチを当ててください。
   - when: (running_commands + commands).exists(c, c.line.matches("delete .*pods?[ /]")) && <<owners>> != []
     text:
       en: The ReplicaSet replaces a deleted Pod. Delete the Deployment first. If kubectl is waiting, press Ctrl-C.

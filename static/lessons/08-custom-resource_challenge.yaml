@@ -57,7 +57,7 @@ steps:
     en: The cluster does not know the kind Worker. Define it, with the plural `workers`, by editing `crd.yaml`. Then apply `worker.yaml` unchanged.
     ko: 클러스터는 Worker라는 종류를 모릅니다. `crd.yaml` 파일을 고쳐 이 종류를 정의하세요. 복수형 이름은 `workers`입니다. 그런 다음 `worker.yaml` 파일을 그대로 적용하세요.
     ja: クラスターは、Workerという種類を知りません。`crd.yaml`を書き換え、複数形を`workers`として定義してください。その後、`worker.yaml`をそのまま適用します。
-  stage: {view: keys, open: ~/worker.yaml}
+  stage: {view: keys, key: /registry/namespaces/builds, open: ~/worker.yaml}
   goals:
   - text:
       en: A definition matches `worker.yaml`

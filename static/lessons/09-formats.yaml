@@ -102,7 +102,7 @@ steps:
     ko: 형식을 바꾸면 어떻게 될까요?
     ja: 形式を変更すると
   text:
-    en: The flag `--storage-media-type` sets the format. The editor shows the manifest with the flags of kube-apiserver, which restarts when you save it.
+    en: The flag `--storage-media-type` sets the format. The flags are in kube-apiserver's manifest, open in the editor. Saving it restarts kube-apiserver.
     ko: 저장 형식은 `--storage-media-type` 플래그로 정합니다. kube-apiserver의 플래그는 편집기에 열린 매니페스트에 있으며, 이 파일을 저장하면 kube-apiserver가 재시작됩니다.
     ja: 保存形式はフラグ`--storage-media-type`で決まります。kube-apiserverのフラグは、エディターで開いているマニフェストにあります。このファイルを保存すると、kube-apiserverは再起動します。
   stage: {view: overview, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 11}
@@ -256,8 +256,8 @@ steps:
     right: 1
     why:
       en: The name `color` comes before its value. So CBOR works without field numbers, which custom resources lack.
-      ko: 값 앞에 필드 이름 `color` 자체가 저장됩니다. 그래서 필드 번호가 없는 사용자 정의 리소스에도 쓸 수 있습니다.
-      ja: 値の前に`color`という名前が入っています。そのため、フィールド番号のないカスタムリソースにも使えます。
+      ko: 값 앞에 필드 이름 `color` 자체가 저장됩니다. 그래서 CBOR는 필드 번호가 없는 사용자 정의 리소스에도 쓸 수 있습니다.
+      ja: 値の前に`color`という名前が入っています。そのためCBORは、フィールド番号のないカスタムリソースにも使えます。
   actions:
   - run: kubectl create -f bear.yaml
     cel: key(<<bear>>).form == "cbor"

@@ -32,7 +32,7 @@ commands:
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: Someone switched kube-apiserver to JSON for debugging, and forgot it. Since then, one ConfigMap in the namespace `<<ns>>` has been written. Find it, and then go back to protobuf.
+    en: Someone left kube-apiserver storing JSON after debugging. Since then, one ConfigMap in the namespace `<<ns>>` has been written. Find it, and then go back to protobuf.
     ko: 누군가 디버깅을 위해 kube-apiserver의 저장 형식을 JSON으로 바꾼 채 두었습니다. 그 뒤 `<<ns>>` 네임스페이스의 컨피그맵 하나에 쓰기가 있었습니다. 그 컨피그맵을 찾은 다음 protobuf로 되돌리세요.
     ja: 誰かがデバッグのためにkube-apiserverの保存形式をJSONに変え、そのままにしました。その後、名前空間`<<ns>>`のConfigMapが1個書き込まれています。それを見つけてから、protobufに戻してください。
   stage: {view: keys, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 11}

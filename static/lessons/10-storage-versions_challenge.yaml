@@ -151,9 +151,9 @@ recap:
   - en: A new storage version rewrites nothing. Each value keeps its version until it is written again.
     ko: 스토리지 버전을 바꿔도 기존 값은 그대로입니다. 값은 다시 쓸 때까지 이전 버전으로 남습니다.
     ja: ストレージバージョンを変えても、既存の値はそのままです。値は、書き込み直すまで元のバージョンで残ります。
-  - en: "To retire a version, move `storage: true`, rewrite every object, shorten `storedVersions`, and only then remove it. A StorageVersionMigration does the second and third for you."
+  - en: "To retire a version, move `storage: true`, rewrite every object, shorten `storedVersions`, and only then remove it. A StorageVersionMigration does the middle two steps."
     ko: "버전을 폐기하려면 `storage: true` 표시를 옮기고, 모든 오브젝트를 다시 쓰고, `storedVersions` 목록을 줄인 다음에 제거합니다. 가운데 두 작업은 StorageVersionMigration에 맡길 수 있습니다."
-    ja: "バージョンを廃止するには、`storage: true`を移し、全オブジェクトを書き込み直し、`storedVersions`を縮めてから削除します。中の2つの手順は、StorageVersionMigrationに任せられます。"
+    ja: "バージョンを廃止するには、`storage: true`を移し、全オブジェクトを書き込み直し、`storedVersions`を縮めてから削除します。2番目と3番目の手順は、StorageVersionMigrationに任せられます。"
   - en: kubectl shows the version that it requested, not the stored one.
     ko: kubectl이 보여 주는 것은 저장된 버전이 아니라 요청한 버전입니다.
     ja: kubectlが表示するのは、保存されたバージョンではなく、リクエストしたバージョンです。

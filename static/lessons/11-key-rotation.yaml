@@ -53,7 +53,7 @@ steps:
     en: |-
       A *key rotation* replaces an encryption key. kube-apiserver has a list of *providers*, each with a list of keys. The first key writes, and every key reads.
 
-      A key has a `name` and a `secret`, which you can make with `head -c 32 /dev/urandom | base64`.
+      A key has a `name` and a `secret`. Generate the `secret` with `head -c 32 /dev/urandom | base64`.
     ko: |-
       *암호화 키 교체*(key rotation)를 해 봅시다. kube-apiserver에는 *공급자*(provider) 목록이 있고, 공급자마다 암호화 키 목록이 있습니다. 첫 번째 암호화 키로 쓰고, 모든 암호화 키로 읽습니다.
 
@@ -69,7 +69,7 @@ steps:
   actions:
   - goal: <<writer>>.provider != "" && <<writer>>.key_name != was.old && !(<<writer>>.key_name in <<stale>>) && apiservers[0].ready
     text:
-      en: In Configuration, choose Edit. Add a new key before `{was.old}`, and choose Apply
+      en: In Configuration, press Edit. Add a new key before `{was.old}`, and press Apply
       ko: ‘설정’에서 ‘편집’을 누르고, `{was.old}` 앞에 새 암호화 키를 추가한 뒤 ‘적용’을 누르세요
       ja: 「設定」で「編集」を押し、`{was.old}`の前に新しい暗号鍵を追加して「適用」を押してください
     unmet:
@@ -81,7 +81,7 @@ steps:
       ko: 터미널에서 `head -c 32 /dev/urandom | base64` 명령을 실행하고 출력을 복사하세요.
       ja: ターミナルで`head -c 32 /dev/urandom | base64`を実行し、出力をコピーしてください。
     - en: Duplicate the two lines of `{was.old}`, with the same indentation. In the upper pair, change the `name`, and paste the new `secret`.
-      ko: "`{was.old}` 항목의 두 줄을 들여쓰기 그대로 복사하세요. 위쪽 항목의 `name` 값을 바꾸고 새 `secret` 값을 붙여 넣습니다."
+      ko: "`{was.old}` 항목의 두 줄을 들여쓰기 그대로 복사해 바로 위에 넣으세요. 위쪽 항목의 `name` 값을 바꾸고 새 `secret` 값을 붙여 넣습니다."
       ja: "`{was.old}`の2行を、同じインデントで複製してください。上の組の`name`を変え、新しい`secret`を貼り付けます。"
     solution:
     - head -c 32 /dev/urandom | base64

@@ -135,7 +135,7 @@ steps:
   after:
     en: A new KEK needs no restart, but applies only to new writes. Before you destroy `{was.kek}`, rewrite the other values. Earlier backups still need it.
     ko: 새 KEK는 재시작 없이 사용되지만 새 쓰기에만 적용됩니다. `{was.kek}` KEK를 폐기하기 전에 나머지 값을 다시 쓰세요. 예전 백업에는 이 KEK가 계속 필요합니다.
-    ja: 新しいKEKに再起動は不要ですが、対象は新しい書き込みだけです。`{was.kek}`を破棄する前に、残りの値を書き込み直してください。以前のバックアップには、このKEKが引き続き必要です。
+    ja: 新しいKEKは再起動なしで使われますが、対象は新しい書き込みだけです。`{was.kek}`を破棄する前に、残りの値を書き込み直してください。以前のバックアップには、このKEKが引き続き必要です。
 - title:
     en: What if the KMS is down?
     ko: KMS가 멈추면 어떻게 될까요?
@@ -221,9 +221,9 @@ steps:
       running_commands == [] && !<<plugin>>.running && !requests.exists(r, r.message.contains("expired"))
       && keys("/registry/secrets/").exists(k, key(k).mod_revision > was.revision)
     text:
-      en: Nothing is writing now. Start the loop again.
-      ko: 지금은 쓰기가 일어나지 않습니다. 반복 명령을 다시 실행하세요.
-      ja: 現在、書き込みは行われていません。ループをもう一度実行してください。
+      en: Nothing is writing now. Run the `while` loop.
+      ko: 지금은 쓰기가 일어나지 않습니다. `while` 반복문을 실행하세요.
+      ja: 現在、書き込みは行われていません。`while`ループを実行してください。
   evidence: {output: expired}
 - title:
     en: Would a restart help?

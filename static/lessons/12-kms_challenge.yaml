@@ -93,7 +93,7 @@ steps:
   advice:
   - when: <<secrets>> != [] && requests.exists(r, r.resource == "secrets" && r.verb in ["PUT", "PATCH"])
     text:
-      en: Some Secrets still use `key-1`. Rotate the KEK, wait until writes use the new one, and then rewrite all namespaces.
+      en: Some Secrets still use `key-1`. Rotate, wait until writes use the new KEK, and then rewrite Secrets in all namespaces.
       ko: 아직 `key-1` KEK를 쓰는 시크릿이 있습니다. KEK를 교체하고, 쓰기에 새 KEK가 사용될 때까지 기다린 뒤 모든 네임스페이스에서 다시 쓰세요.
       ja: まだ`key-1`を使っているSecretがあります。KEKをローテーションし、書き込みが新しいKEKを使うまで待ってから、すべての名前空間で書き込み直してください。
   - when: <<secrets>> == [] && <<others>> != [] && running_commands == []

@@ -89,7 +89,7 @@ steps:
   - wait: <<elected>> != []
     text: {en: Watch the election, ko: 리더 선출을 지켜보세요, ja: リーダー選出の様子を見てください}
     hints:
-    - en: m2 and m3 need the link between them.
+    - en: The link between m2 and m3 must work.
       ko: m2, m3 멤버 사이의 링크는 연결되어 있어야 합니다.
       ja: m2とm3の間のリンクは、つながっている必要があります。
   - find: {member: '{<<elected>>[0].name}'}

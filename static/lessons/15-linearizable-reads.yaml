@@ -123,7 +123,7 @@ steps:
     text:
       en: Send m3 a serializable read of `/color`
       ko: m3에서 `/color` 키를 직렬화 가능 읽기로 조회하세요
-      ja: m3に、`/color`の直列化可能な読み込みを送ってください
+      ja: m3で、`/color`の直列化可能な読み込みを実行してください
     hints:
     - en: Press ↑ in the terminal for the last command, and add the flag.
       ko: 터미널에서 ↑ 키로 이전 명령을 불러와 플래그를 붙이세요.

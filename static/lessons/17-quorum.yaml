@@ -27,7 +27,7 @@ steps:
     question:
       en: How many of the four must store a write before it is *committed*, or final?
       ko: 쓰기가 *커밋*, 즉 확정되려면 4개 중 몇 개가 저장해야 할까요?
-      ja: 書き込みが*コミット*(確定)されるには、4台中何台の保存が必要でしょうか。
+      ja: 書き込みが*コミット*(確定)されるには、4台中何台が保存すればよいでしょうか。
     options:
     - {en: Two, ko: 2개, ja: 2台}
     - {en: Three, ko: 3개, ja: 3台}

@@ -71,9 +71,9 @@ steps:
   advice:
   - when: <<early>>
     text:
-      en: Without m1 there is no quorum, so no member can be removed. Select m1, and press its Restart button.
-      ko: m1 없이는 쿼럼이 없어 멤버를 제거할 수 없습니다. m1 멤버를 선택하고 ‘재시작’을 누르세요.
-      ja: m1がいないと過半数に届かず、メンバーを削除できません。m1を選択し、「再起動」を押してください。
+      en: Without m1 there is no quorum. Select m1, and press its Restart button.
+      ko: m1 없이는 쿼럼이 없습니다. m1 멤버를 선택하고 ‘재시작’을 누르세요.
+      ja: m1がいないと過半数に届きません。m1を選択し、「再起動」を押してください。
   - when: last_command.exists(c, c.line.matches("member remove +m[1-5]"))
     text:
       en: Use the ID, not the name. It is the first column of `etcdctl member list`.

@@ -87,8 +87,8 @@ steps:
   advice:
   - when: <<last>>.exists(r, r.resource == "services" && r.code == 404 && r.target.contains("/default/"))
     text:
-      en: That looked in the namespace `default`. The Services are in `shop`.
-      ko: "`default` 네임스페이스에서 찾았습니다. 서비스는 `shop` 네임스페이스에 있습니다."
+      en: That request used the namespace `default`. The Services are in `shop`.
+      ko: "`default` 네임스페이스를 조회했습니다. 서비스는 `shop` 네임스페이스에 있습니다."
       ja: 名前空間`default`を探しました。Serviceは`shop`にあります。
   - when: '!<<cached>> && requests.exists(r, r.resource == "services" && r.name != "" && r.served_by == "etcd" && r.command.contains(" get "))'
     text:

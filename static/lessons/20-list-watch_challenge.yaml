@@ -118,9 +118,9 @@ steps:
       ja: そのWatchは、保存済みのリストの続きではありません。名前空間`shop`と、リスト自体の`resourceVersion`を指定してください。
   - when: <<secrets>> != [] && <<secrets>>.all(v, v < was.saved)
     text:
-      en: The cache no longer has those events (410). Save a new list of Secrets, and watch from that.
-      ko: 캐시에 그 이벤트가 더 이상 없습니다(410). 시크릿 목록을 새로 저장하고, 그 목록에 이어서 워치하세요.
-      ja: そのイベントは、もうキャッシュにありません(410)。Secretのリストを新しく保存し、その続きからWatchしてください。
+      en: The cache no longer has those events (410). Save a new list of Secrets to another file, and watch from that.
+      ko: 캐시에 그 이벤트가 더 이상 없습니다(410). 시크릿 목록을 다른 파일에 새로 저장하고, 그 목록에 이어서 워치하세요.
+      ja: そのイベントは、もうキャッシュにありません(410)。Secretのリストを別のファイルに新しく保存し、その続きからWatchしてください。
   hints:
   - en: Each file has the `resourceVersion` from which its client resumes. The cache may no longer have the events for both.
     ko: 각 파일에는 클라이언트가 재개할 `resourceVersion` 값이 있습니다. 캐시에 양쪽의 이벤트가 모두 남아 있다는 보장은 없습니다.

@@ -180,7 +180,7 @@ steps:
     hints:
     - en: Indent it like its neighbors.
       ko: 위아래 줄과 똑같이 들여쓰세요.
-      ja: 前後の行と同じ字下げにしてください。
+      ja: 前後の行と同じインデントにしてください。
     solution:
     - sed -i 's/- kube-apiserver$/&\n    - --watch-cache-sizes=configmaps#0/' /etc/kubernetes/manifests/kube-apiserver.yaml
   - wait: apiservers[0].ready && processes.exists(p, p.name == "kube-apiserver" && p.starts > was.starts)

@@ -60,7 +60,7 @@ steps:
   - text:
       en: The watch cache serves 10 open watches on Secrets
       ko: 열려 있는 시크릿 워치 10개를 워치 캐시가 처리함
-      ja: 開いている10個のSecretのWatchを、Watchキャッシュが処理している
+      ja: Secretに対して開いている10個のWatchを、Watchキャッシュが処理している
     cel: <<cached>> >= 10 && <<open>> >= 10
     now:
       en: 'the cache serves {string(<<cached>> < <<open>> ? <<cached>> : <<open>>)} of {<<open>>} open.'

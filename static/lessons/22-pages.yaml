@@ -60,9 +60,9 @@ steps:
   advice:
   - when: key("/registry/configmaps/default/big") != null && key("/registry/configmaps/default/big").size < 8192
     text:
-      en: This `big` lacks `data.txt`. Delete it, and create it again.
-      ko: "`big` 컨피그맵에 `data.txt` 파일이 빠졌습니다. 삭제하고 다시 만드세요."
-      ja: この`big`には`data.txt`が入っていません。削除して作り直してください。
+      en: Without `--from-file`, `big` is too small. Delete and recreate it.
+      ko: "`--from-file` 플래그가 없으면 `big` 컨피그맵이 너무 작습니다. 삭제하고 다시 만드세요."
+      ja: "`--from-file`がないと、`big`が小さすぎます。削除して作り直してください。"
   evidence: {page: {key: /registry/configmaps/default/big}}
   claims: ['page("/registry/configmaps/default/big").overflow > 1']
   after:
@@ -147,7 +147,7 @@ steps:
     why:
       en: A delete only adds a row that marks the key as deleted, a *tombstone*.
       ko: 삭제는 키가 삭제되었다고 표시하는 행인 *툼스톤*(tombstone)을 추가할 뿐입니다.
-      ja: 削除は、キーが削除されたことを示す行、*トゥームストーン*(tombstone)を追加するだけです。
+      ja: 削除は、キーが削除されたことを示す行である*トゥームストーン*(tombstone)を追加するだけです。
   actions:
   - run: kubectl delete secret db; sleep 1
     cel: key("/registry/secrets/default/db") == null

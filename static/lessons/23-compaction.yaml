@@ -185,9 +185,9 @@ steps:
     - {en: Only m1's, ko: m1 멤버의 파일만, ja: m1のファイルだけ}
     right: 2
     why:
-      en: Compaction changes what can be read, so every member must do it. Defragmentation is local.
-      ko: 컴팩션은 읽을 수 있는 내용을 바꾸므로 모든 멤버가 함께 해야 합니다. 조각 모음은 그 멤버 안에서만 일어납니다.
-      ja: コンパクションは読める内容を変えるため、全メンバーで行う必要があります。デフラグは、そのメンバーの中だけの処理です。
+      en: Compaction changes what can be read, so it reaches every member. Defragmentation is local.
+      ko: 컴팩션은 읽을 수 있는 내용을 바꾸므로 모든 멤버에 반영됩니다. 조각 모음은 그 멤버 안에서만 일어납니다.
+      ja: コンパクションは読める内容を変えるため、全メンバーに反映されます。デフラグは、そのメンバーの中だけの処理です。
   actions:
   - run: etcdctl defrag
     cel: members[0].role != "stopped" && members[0].db_size < was.large - 400000

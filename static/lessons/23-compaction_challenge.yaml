@@ -24,9 +24,9 @@ commands:
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: Old versions of the ConfigMap `catalog` fill the database. Free the space, but keep the version with the label `release=<<release>>` for a rollback.
-    ko: "`catalog` 컨피그맵의 이전 버전이 데이터베이스를 채우고 있습니다. 공간을 확보하되, 롤백에 쓸 `release=<<release>>` 레이블의 버전은 남기세요."
-    ja: ConfigMap `catalog`の古いバージョンがデータベースを埋めています。容量を空けてください。ただし、ラベルが`release=<<release>>`のバージョンは、ロールバック用に残します。
+    en: Old versions of the ConfigMap `catalog` take up most of the database. Free the space, but keep the version with the label `release=<<release>>` for a rollback.
+    ko: "`catalog` 컨피그맵의 이전 버전이 데이터베이스의 대부분을 차지하고 있습니다. 공간을 확보하되, 롤백에 쓸 `release=<<release>>` 레이블의 버전은 남기세요."
+    ja: ConfigMap `catalog`の古いバージョンがデータベースの大半を占めています。容量を空けてください。ただし、ラベルが`release=<<release>>`のバージョンは、ロールバック用に残します。
   stage: {view: storage, tab: pages}
   remember:
     needed: <<versions>>.filter(v, v.text.contains("<<release>>"))[0].mod_revision
@@ -55,7 +55,7 @@ steps:
       ko: "`catalog` 컨피그맵이 삭제되었거나 데이터가 바뀌었습니다."
       ja: "`catalog`が削除されたか、データが変わりました。"
   # kube-apiserver renews its Leases, and a compaction keeps those revisions too.
-  - text: {en: The newer history fits in 1.2 MB, ko: 그 이후의 이력이 1.2 MB 안에 들어감, ja: それ以降の履歴が1.2 MBに収まる}
+  - text: {en: No large values are added, ko: 큰 값을 새로 쓰지 않음, ja: 大きな値を書き足さない}
     cel: 300000 + <<versions>>.filter(v, v.mod_revision >= was.needed).map(v, v.size).sum() + (revision - was.start) * 500 < 1200000
     lost:
       en: Too much has been written since the start, and a compaction must keep all of it.
@@ -64,9 +64,9 @@ steps:
   advice:
   - when: <<older>> > 0 && commands.exists(c, c.line.contains("defrag") && c.status == 0)
     text:
-      en: Defragmentation drops no versions. Compact at the revision of `<<release>>`, and defragment again.
-      ko: 조각 모음은 버전을 버리지 않습니다. `<<release>>` 버전의 리비전에서 컴팩션한 뒤 다시 조각 모음을 하세요.
-      ja: デフラグではバージョンは消えません。`<<release>>`のリビジョンでコンパクションしてから、もう一度デフラグしてください。
+      en: Defragmentation drops no versions. It only returns the space that a compaction has freed.
+      ko: 조각 모음은 버전을 버리지 않습니다. 컴팩션으로 비워진 공간을 돌려줄 뿐입니다.
+      ja: デフラグではバージョンは消えません。コンパクションで空いた領域を返すだけです。
   - when: running_commands == [] && members.exists(m, m.role != "stopped" && m.db_size < 1200000) && members.exists(m, m.db_size >= 1200000)
     text:
       en: "`etcdctl defrag` shrinks only one member's file. Add `--cluster`."

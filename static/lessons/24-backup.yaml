@@ -188,9 +188,9 @@ steps:
   advice:
   - when: <<manifest>> != was.manifest && !<<pointed>>
     text:
-      en: "Line 92 must be `path: /var/lib/restored`. `--data-dir` and `mountPath` are inside the container. Leave both at `/var/lib/etcd`."
-      ko: "`--data-dir`, `mountPath` 값은 컨테이너 안의 경로입니다. 둘 다 `/var/lib/etcd` 그대로 두고 92번째 줄만 `path: /var/lib/restored` 형태로 바꾸세요."
-      ja: "`--data-dir`と`mountPath`は、コンテナ内のパスです。どちらも`/var/lib/etcd`のままにして、92行目だけを`path: /var/lib/restored`にしてください。"
+      en: "Line 92 must be `path: /var/lib/restored`. `--data-dir` and `mountPath` are paths inside the container. Both must be `/var/lib/etcd`."
+      ko: "`--data-dir`, `mountPath` 값은 컨테이너 안의 경로이므로 둘 다 `/var/lib/etcd` 값이어야 합니다. 92번째 줄만 `path: /var/lib/restored` 형태로 바꾸세요."
+      ja: "`--data-dir`と`mountPath`は、コンテナ内のパスです。どちらも`/var/lib/etcd`である必要があります。92行目だけを`path: /var/lib/restored`にしてください。"
   claims: ['key("/registry/deployments/default/web").mod_revision == was.saved', 'key("/registry/configmaps/default/later") == null']
   evidence: {key: /registry/deployments/default/web, part: history}
   after:
@@ -201,7 +201,7 @@ steps:
   text:
     en: Your read by name went to etcd. A list comes from kube-apiserver's watch cache.
     ko: 방금 이름으로 조회한 것은 etcd에서 읽었습니다. 목록은 kube-apiserver의 워치 캐시가 처리합니다.
-    ja: 名前を指定した今の読み込みは、etcdに届きました。リストは、kube-apiserverのWatchキャッシュから返されます。
+    ja: 先ほど名前を指定した読み込みは、etcdに届きました。リストは、kube-apiserverのWatchキャッシュから返されます。
   stage: {view: keys, key: /registry/deployments/default/web}
   freeze: true
   remember:
@@ -240,7 +240,7 @@ steps:
       ja: リストに`web`がありません。キャッシュを読み直させるため、`pkill kube-apiserver`でkube-apiserverを再起動してください
     hints:
     - en: The kubelet starts it again.
-      ko: 종료하면 kubelet이 다시 시작합니다.
+      ko: 종료하면 kubelet이 다시 실행해 줍니다.
       ja: 終了させると、kubeletが起動し直します。
     solution: [pkill kube-apiserver]
   - wait: <<starts>> > was.starts && apiservers[0].ready
@@ -249,9 +249,9 @@ steps:
     cel: <<listed>>
   evidence: {output: "web "}
   after:
-    en: After a restore, restart every API server and controller. Or restore with `--bump-revision` and `--mark-compacted`, which make every cache list again.
-    ko: 복원 후에는 모든 API 서버와 컨트롤러를 재시작하세요. `--bump-revision`, `--mark-compacted` 플래그로 복원해도 모든 캐시가 목록을 다시 읽습니다.
-    ja: 復元後は、すべてのAPIサーバーとコントローラーを再起動してください。`--bump-revision`と`--mark-compacted`を付けて復元しても、すべてのキャッシュがリストを取得し直します。
+    en: After a restore, restart every API server and controller. Or restore with `--bump-revision` and `--mark-compacted`, which make every cache reload.
+    ko: 복원 후에는 모든 API 서버와 컨트롤러를 재시작하세요. 또는 `--bump-revision`, `--mark-compacted` 플래그로 복원하면 모든 캐시가 목록을 다시 읽습니다.
+    ja: 復元後は、すべてのAPIサーバーとコントローラーを再起動してください。または、`--bump-revision`と`--mark-compacted`を付けて復元すれば、すべてのキャッシュがリストを取得し直します。
 refused:
 # A copy of the file has no checksum.
 - step: 1

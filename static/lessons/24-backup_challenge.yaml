@@ -71,13 +71,13 @@ steps:
   advice:
   - when: '<<manifest>>.contains("--data-dir=/var/lib/etcd\n") != <<manifest>>.contains("mountPath: /var/lib/etcd\n")'
     text:
-      en: "`--data-dir` and `mountPath` are inside the container. Leave both at `/var/lib/etcd`, and change the `path` in line 92."
-      ko: "`--data-dir`, `mountPath` 값은 컨테이너 안의 경로입니다. 둘 다 `/var/lib/etcd` 그대로 두고 92번째 줄의 `path` 값을 바꾸세요."
-      ja: "`--data-dir`と`mountPath`は、コンテナ内のパスです。どちらも`/var/lib/etcd`のままにして、92行目の`path`を変更してください。"
+      en: "`--data-dir` and `mountPath` are paths inside the container. Both must be `/var/lib/etcd`. Change the `path` in line 92."
+      ko: "`--data-dir`, `mountPath` 값은 컨테이너 안의 경로이므로 둘 다 `/var/lib/etcd` 값이어야 합니다. 92번째 줄의 `path` 값을 바꾸세요."
+      ja: "`--data-dir`と`mountPath`は、コンテナ内のパスです。どちらも`/var/lib/etcd`である必要があります。92行目の`path`を変更してください。"
   - when: <<etcd_starts>> > was.etcd_starts && leader != "" && !(<<original>> && key("/registry/configmaps/default/report-<<last>>") != null)
     text:
       en: etcd does not have the right snapshot. The delete came just after revision {was.report}. Restore into a new directory, such as `/var/lib/second`, and put that in line 92 of `etcd.yaml`.
-      ko: etcd의 데이터가 알맞은 스냅샷이 아닙니다. 삭제는 리비전 {was.report} 직후에 일어났습니다. `/var/lib/second` 같은 새 디렉터리에 복원하고, `etcd.yaml` 파일의 92번째 줄에 그 경로를 쓰세요.
+      ko: etcd의 데이터가 올바른 스냅샷의 것이 아닙니다. 삭제는 리비전 {was.report} 직후에 일어났습니다. `/var/lib/second` 같은 새 디렉터리에 복원하고, `etcd.yaml` 파일의 92번째 줄에 그 경로를 쓰세요.
       ja: etcdのデータは、正しいスナップショットのものではありません。削除はリビジョン{was.report}の直後でした。`/var/lib/second`などの新しいディレクトリに復元し、`etcd.yaml`の92行目をそのパスにしてください。
   - when: <<original>> && <<previous>>.exists(c, c.line.contains("get deploy") && c.output.contains("No resources"))
     text:

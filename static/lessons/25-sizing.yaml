@@ -97,5 +97,5 @@ steps:
   evidence: {part: answer}
   after:
     en: Each compaction keeps the last interval, so the history is one to two intervals long. Plan for the objects plus two intervals of changes.
-    ko: 컴팩션은 매번 마지막 한 주기를 남기므로 이력의 길이는 1~2주기입니다. 오브젝트에 두 주기만큼의 변경량을 더해 계획하세요.
-    ja: コンパクションは毎回、直近の間隔1回分を残すため、履歴の長さは間隔1〜2回分です。オブジェクトに間隔2回分の変更量を加えて見積もってください。
+    ko: 컴팩션은 매번 마지막 한 주기를 남기므로 이력의 길이는 1~2주기입니다. 오브젝트 크기에 두 주기만큼의 변경량을 더해 계획하세요.
+    ja: コンパクションは毎回、直近の間隔1回分を残すため、履歴の長さは間隔1〜2回分です。オブジェクトのサイズに間隔2回分の変更量を加えて見積もってください。

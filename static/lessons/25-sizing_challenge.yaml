@@ -31,8 +31,8 @@ steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: This database only grows. Find the ConfigMap whose writes took the most bytes. Then turn compaction on in kube-apiserver's manifest, so that <<least>> to {<<most>>} s of history always remain.
-    ko: 이 데이터베이스는 커지기만 합니다. 쓰기량이 가장 많은 컨피그맵을 찾으세요. 그런 다음 이력이 항상 <<least>>~{<<most>>}초 남도록 kube-apiserver 매니페스트에서 컴팩션을 켜세요.
-    ja: このデータベースは増える一方です。書き込み量が最も多いConfigMapを見つけてください。次に、履歴が常に<<least>>〜{<<most>>}秒分残るように、kube-apiserverのマニフェストでコンパクションを有効にします。
+    ko: 이 데이터베이스는 커지기만 합니다. 쓴 바이트가 가장 많은 컨피그맵을 찾으세요. 그런 다음 이력이 항상 <<least>>~{<<most>>}초 남도록 kube-apiserver 매니페스트에서 컴팩션을 켜세요.
+    ja: このデータベースは増える一方です。書き込まれたバイト数が最も多いConfigMapを見つけてください。次に、履歴が常に<<least>>〜{<<most>>}秒分残るように、kube-apiserverのマニフェストでコンパクションを有効にします。
   stage: {view: keys, key: /registry/configmaps/default/dashboards, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 23}
   remember:
     configmaps: keys("/registry/configmaps/default/")
@@ -72,7 +72,7 @@ steps:
       && [d.matches("^(0m)?[0-9]+s$") ? int(d.replace("0m", "").replace("s", "")) : d == "0.5m" ? 30 : d == "0.25m" ? 15 : 0].all(s, s < <<least>> || s * 2 > <<most>>))
     text:
       en: One interval must be at least <<least>> s, and two at most {<<most>>} s. Write it with the unit `s`.
-      ko: 한 주기는 <<least>>초 이상, 두 주기는 {<<most>>}초 이하여야 합니다. 값에는 단위 `s` 문자를 붙이세요.
+      ko: 한 주기는 <<least>>초 이상, 두 주기는 {<<most>>}초 이하여야 합니다. 값에는 `s` 단위를 붙이세요.
       ja: 間隔1回分は<<least>>秒以上、2回分は{<<most>>}秒以下にします。値には単位の`s`を付けてください。
   hints:
   - en: A key has written about its size times its `version`. The history is between one and two compaction intervals long.

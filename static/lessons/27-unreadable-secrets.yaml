@@ -154,7 +154,7 @@ steps:
       && apiservers[0].encryption != null && !apiservers[0].encryption.contains("pkg+jc1SvE1/KuLAomCEWlXLSYaZwBMQewpNbw0O9g8=")
     text:
       en: kube-apiserver reads that file only at startup. Restart it with `pkill kube-apiserver`.
-      ko: kube-apiserver는 이 파일을 시작할 때만 읽습니다. `pkill kube-apiserver` 명령으로 재시작하세요.
+      ko: kube-apiserver는 시작할 때만 이 파일을 읽습니다. `pkill kube-apiserver` 명령으로 재시작하세요.
       ja: kube-apiserverがこのファイルを読むのは起動時だけです。`pkill kube-apiserver`で再起動してください。
   - when: <<failing>> != [] && commands.exists(c, c.line.contains("kubectl replace"))
     text:

@@ -92,9 +92,9 @@ steps:
         ko: etcd는 실패하는 읽기에도 항상 같은 값을 반환합니다.
         ja: etcdは、失敗する読み込みにも毎回同じ値を返しています。
   - text:
-      en: One item in its configuration is wrong. Enter that item's `name`.
-      ko: 그 프로세스의 설정에서 항목 하나가 잘못되었습니다. 그 항목의 `name` 값을 입력하세요.
-      ja: そのプロセスの設定で、1つの項目が誤っています。その項目の`name`を入力してください。
+      en: One entry in its configuration differs from the other servers'. Enter that entry's `name`.
+      ko: 그 프로세스의 설정에서 항목 하나가 다른 서버와 다릅니다. 그 항목의 `name` 값을 입력하세요.
+      ja: そのプロセスの設定で、1つの項目がほかのサーバーと異なります。その項目の`name`を入力してください。
     enter: '["<<new>>", "k8s:enc:aescbc:v1:<<new>>:", "k8s:enc:aescbc:v1:<<new>>"]'
     wrong:
     - enter: '["amber", "aescbc"]'
@@ -126,9 +126,9 @@ steps:
   advice:
   - when: <<copied>> && <<up>> && !<<same>>
     text:
-      en: A server reads its file only at startup. Restart kube-apiserver-<<stale>>.
-      ko: 서버는 파일을 시작할 때만 읽습니다. kube-apiserver-<<stale>> 프로세스를 재시작하세요.
-      ja: サーバーがファイルを読むのは起動時だけです。kube-apiserver-<<stale>>を再起動してください。
+      en: A server reads its file only at startup. Select kube-apiserver-<<stale>> above the view, and press Crash, then Restart.
+      ko: 서버는 시작할 때만 파일을 읽습니다. 뷰 위에서 kube-apiserver-<<stale>> 프로세스를 선택하고 ‘강제 종료’, ‘재시작’을 차례로 누르세요.
+      ja: サーバーがファイルを読むのは起動時だけです。ビューの上でkube-apiserver-<<stale>>を選び、「クラッシュ」、「再起動」の順に押してください。
   - when: <<starts>> > was.starts && !<<copied>> && !<<same>>
     text:
       en: The restart has not helped. Compare the files that the servers load, in `/etc/kubernetes/enc`.
@@ -150,7 +150,7 @@ steps:
   - en: "Compare the servers' files: `grep name: /etc/kubernetes/enc/*.yaml`"
     ko: "서버별 파일을 비교하세요: `grep name: /etc/kubernetes/enc/*.yaml`"
     ja: "各サーバーのファイルを比べてください: `grep name: /etc/kubernetes/enc/*.yaml`"
-  - en: Server <<stale>> has another secret for `<<new>>`. It needs the one that encrypted `payments`.
+  - en: Server <<stale>> has a different secret for `<<new>>`. It needs the one that encrypted `payments`.
     ko: <<stale>>번 서버만 `<<new>>` 암호화 키의 `secret` 값이 다릅니다. `payments` 시크릿을 암호화한 값이 필요합니다.
     ja: サーバー<<stale>>だけ、`<<new>>`の`secret`が異なります。`payments`を暗号化したときの値が必要です。
   - en: |-
@@ -199,7 +199,7 @@ recap:
     ko: API 서버 하나만 새 암호화 키의 이름은 같고 값이 달랐습니다. 그래서 다른 서버가 쓴 값을 복호화하지 못했습니다.
     ja: 1台のAPIサーバーだけ、新しい暗号鍵の名前は同じで値が異なっていました。そのため、ほかのサーバーが書いた値を復号できませんでした。
   - en: Generate a key once, and load it on every server as the second key. Only then make it the first.
-    ko: 암호화 키는 한 번만 생성해 모든 서버에 두 번째로 적용한 뒤에 첫 번째로 옮기세요.
+    ko: 암호화 키는 한 번만 생성해 모든 서버의 두 번째 자리에 넣은 뒤에 첫 번째로 옮기세요.
     ja: 暗号鍵は1回だけ生成し、まず2番目の鍵として全サーバーに読み込ませてから、先頭に移してください。
   - en: When a fixed share of requests fails, send the request to each server directly.
     ko: 요청이 일정한 비율로 실패하면 각 서버에 직접 요청을 보내 보세요.

@@ -104,16 +104,21 @@ steps:
       ko: 실행 중이고 연결된 투표 멤버가 부족해 장애를 견딜 수 없습니다.
       ja: 稼働中で接続されている投票メンバーが足りず、障害に耐えられません。
   advice:
+  - when: last_command.exists(c, c.output.contains("no leader endpoint given"))
+    text:
+      en: Send that request to the leader, with `--endpoints`.
+      ko: 이 요청은 `--endpoints` 플래그로 리더에 보내세요.
+      ja: このリクエストは、`--endpoints`でリーダーに送ってください。
   - when: <<serving>> && !<<commits_wait>> && <<requests_wait>>
     text:
-      en: kube-apiserver still sends requests to the slow member. See `--etcd-servers` in its manifest.
-      ko: kube-apiserver가 아직 느린 멤버로 요청을 보냅니다. 매니페스트의 `--etcd-servers` 플래그를 확인하세요.
-      ja: kube-apiserverは、まだ遅いメンバーにリクエストを送っています。マニフェストの`--etcd-servers`を確認してください。
+      en: kube-apiserver still sends requests to the slow member. See `--etcd-servers` in `/etc/kubernetes/manifests/kube-apiserver.yaml`.
+      ko: kube-apiserver가 아직 느린 멤버로 요청을 보냅니다. `/etc/kubernetes/manifests/kube-apiserver.yaml` 파일의 `--etcd-servers` 플래그를 확인하세요.
+      ja: kube-apiserverは、まだ遅いメンバーにリクエストを送っています。`/etc/kubernetes/manifests/kube-apiserver.yaml`の`--etcd-servers`を確認してください。
   - when: leader == "m<<member>>" && !<<requests_wait>>
     text:
-      en: Every write still goes through the leader. Use `etcdctl move-leader`.
-      ko: 모든 쓰기는 여전히 리더를 거칩니다. `etcdctl move-leader` 명령을 사용하세요.
-      ja: すべての書き込みは、今もリーダーを通ります。`etcdctl move-leader`を使ってください。
+      en: The slow member is still the leader. Use `etcdctl move-leader`.
+      ko: 느린 멤버가 여전히 리더입니다. `etcdctl move-leader` 명령을 사용하세요.
+      ja: 遅いメンバーが、まだリーダーのままです。`etcdctl move-leader`を使ってください。
   hints:
   - en: In the Metrics view, the latency rose but the load did not, and kube-apiserver spends the time waiting for etcd. Compare the members in the other tabs.
     ko: ‘메트릭’ 뷰를 보면 지연 시간은 늘었지만 부하는 그대로이고, kube-apiserver는 etcd를 기다리고 있습니다. 다른 탭에서 멤버끼리 비교해 보세요.
@@ -157,6 +162,7 @@ also:
 # Restarting the leader causes an election.
 - moves: [*endpoint, {fault: crash, member: m<<member>>}, {sleep: 5s}, {fault: restart, member: m<<member>>}]
 refused:
+- {goal: 3, moves: ["etcdctl move-leader $(etcdctl member list | grep etcd1 | cut -d, -f1)"]}
 # The requests that kube-apiserver sends to the slow member still wait for it.
 - {goal: 3, moves: [*transfer]}
 # Every commit still waits for the leader.

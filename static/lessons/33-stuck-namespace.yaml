@@ -93,7 +93,7 @@ steps:
   - text:
       en: Which value in that object blocks its deletion? Enter it.
       ko: 그 오브젝트의 어느 값이 삭제를 막고 있을까요? 값을 입력하세요.
-      ja: そのオブジェクトのどの値が、削除を止めているでしょうか。値を入力してください。
+      ja: そのオブジェクトのどの値が、削除を妨げているのでしょうか。値を入力してください。
     enter: '["example.com/<<finalizer>>", "<<finalizer>>", "- example.com/<<finalizer>>", "[\"example.com/<<finalizer>>\"]"]'
     wrong:
     - enter: '"kubernetes"'
