@@ -24,6 +24,8 @@ test("Overview shows the server that a request went to", async ({ app }) => {
   await app.showView("overview");
   await app.expectText(".api-servers code", "127.0.0.2");
   await selectServer(app, 1);
+  await app.expectAbsent(".diagram .api-server");
+  await app.run("kubectl get cm a");
   await app.expectText(".diagram .api-server", /^kube-apiserver$/);
   await app.do("hosts");
   await app.expectText(".diagram .api-server", /^kube-apiserver\s+Host\s+cp1$/);

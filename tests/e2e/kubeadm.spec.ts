@@ -8,6 +8,7 @@ const HOST = '[data-host="cp1"]';
 
 test("a broken manifest is reported, and a host stops its processes together", async ({ open }) => {
   const app = await open(LAPTOP);
+  await app.run("kubectl get namespaces");
   await app.run(`sed -i s/snapshot-count/oops/ ${MANIFEST}`);
   await app.advanceTo(OUTAGES, /m2 is down: flag provided but not defined: -oops\s+\/var\/log\/etcd-2.log/);
   await app.showPanel("cluster");
