@@ -246,7 +246,9 @@ fn is_same_value(value: &str, text: &str) -> bool {
     let unlabelled = match text.trim_start_matches(char::is_alphabetic) {
         rest if rest.starts_with(": ") => &rest[1..],
         // In `v1` or `m2`, the letter is part of a name.
-        rest if value.parse::<u64>().is_ok() && (rest.starts_with(' ') || !text.is_ascii()) => rest,
+        rest if value.parse::<u64>().is_ok() && (rest.starts_with(' ') || !text.is_ascii()) => {
+            rest.trim_end_matches(['번', '番'])
+        }
         _ => &text,
     };
     value == text || value == plain(unlabelled)
@@ -290,9 +292,16 @@ mod tests {
     fn a_number_can_have_a_label_but_not_be_part_of_a_name() {
         let is_right = |text| super::is_same_value("1200", text);
         assert!(
-            ["1,200", "Revision 1200", "resourceVersion: \"1200\"", "리비전 1200", "リビジョン１２００"]
-                .into_iter()
-                .all(is_right)
+            [
+                "1,200",
+                "Revision 1200",
+                "resourceVersion: \"1200\"",
+                "리비전 1200",
+                "1200번",
+                "リビジョン１２００"
+            ]
+            .into_iter()
+            .all(is_right)
         );
         assert!(!["v1200", "order-1200", "1200 kB", "1199 1200", "revision 12000"].into_iter().any(is_right));
     }
