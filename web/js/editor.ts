@@ -47,8 +47,8 @@ export interface Editor {
   mark(list: [number, number, number, number, number, number][]): void;
   suggestions(from: number, words: [string, string][]): void;
   show(byte: number): void;
-  // Moves the focus to a line, counted from 1, and selects the value after its key, if it has one.
-  goToLine(line: number): void;
+  // Moves the focus to a line, counted from 1. With `selectValue`, selects the value after its key, if it has one.
+  goToLine(line: number, selectValue: boolean): void;
   focus(): void;
   dispose(): void;
 }
@@ -240,10 +240,10 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       const at = toUtf16(view.state.doc.toString(), [byte]).get(byte) ?? 0;
       view.dispatch({ effects: EditorView.scrollIntoView(at, { y: "nearest" }) });
     },
-    goToLine(line) {
+    goToLine(line, selectValue) {
       const { doc } = view.state;
       const { from, text } = doc.line(Math.min(Math.max(line, 1), doc.lines));
-      const [, key = "", value = ""] = /^([^#:]+: +["']?)(.*?)["']?$/.exec(text) ?? [];
+      const [, key = "", value = ""] = (selectValue && /^([^#:]+: +["']?)(.*?)["']?$/.exec(text)) || [];
       const anchor = from + key.length;
       view.dispatch({ selection: { anchor, head: anchor + value.length }, scrollIntoView: true });
       // On a touch screen, the keyboard would cover the line.

@@ -144,12 +144,12 @@ pub fn manifest_editor(props: &Props) -> Html {
             }
         }
     });
-    // A new text has moved the cursor to its start.
+    // A new text has moved the cursor to its start. A lesson's line has a value to replace; an error's may not.
     use_effect_with((props.line, props.doc.version, (*editor).is_some()), {
-        let editor = editor.clone();
+        let (editor, in_lesson) = (editor.clone(), props.ui.in_lesson());
         move |(line, ..)| {
             if let (Some(editor), Some(line)) = (&*editor, line) {
-                editor.go_to_line(*line);
+                editor.go_to_line(*line, in_lesson);
             }
         }
     });

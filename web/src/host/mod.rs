@@ -179,7 +179,7 @@ extern "C" {
     pub fn show(this: &Editor, byte: u32);
     /// Moves the focus to the start of a line, counted from 1.
     #[wasm_bindgen(method, js_name = goToLine)]
-    pub fn go_to_line(this: &Editor, line: u32);
+    pub fn go_to_line(this: &Editor, line: u32, select_value: bool);
     #[wasm_bindgen(method, js_name = dispose)]
     pub fn dispose_editor(this: &Editor);
 }

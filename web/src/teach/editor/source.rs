@@ -61,7 +61,7 @@ pub fn source(props: &Props) -> Html {
     });
     use_effect_with(props.cursor.clone(), move |cursor| {
         if let Some((editor, line)) = opened.zip(cursor.as_ref()) {
-            editor.go_to_line(**line);
+            editor.go_to_line(**line, false);
         }
     });
     html! { <div class="code-editor exercise-yaml" ref={node} /> }
