@@ -69,7 +69,12 @@ pub fn main(
                 role="group"
                 aria-label={ui.t.s(msg::OVERVIEW_DIAGRAM)}
             >
-                <SimplePicture t={ui.t} session={session.clone()} selection={view.cluster.picture.clone()} />
+                <SimplePicture
+                    t={ui.t}
+                    session={session.clone()}
+                    selection={view.cluster.picture.clone()}
+                    step={view.lesson_step.as_ref().map(|(_, index)| *index)}
+                />
             </div>
         },
         ViewKind::Overview => {

@@ -25,10 +25,13 @@ pub struct Props {
     /// With the default, the box for etcd lists the members.
     #[prop_or_default]
     pub selection: PictureSelection,
+    /// The index of the lesson's step.
+    #[prop_or_default]
+    pub step: Option<usize>,
 }
 
 #[component(SimplePicture)]
-pub fn simple_picture(Props { t, session, selection }: &Props) -> Html {
+pub fn simple_picture(Props { t, session, selection, step }: &Props) -> Html {
     let (t, network) = (*t, session.network());
     let (state, is_stuck) = picture::state(t, network);
     // Members that cannot work matter more than what they store, and their buttons are the way out.
@@ -44,7 +47,7 @@ pub fn simple_picture(Props { t, session, selection }: &Props) -> Html {
     let listing = listed.found();
     let (move_to, newest) =
         (cursor.setter(), listing.as_ref().and_then(|listing| listing.stops.last().copied()));
-    use_effect_with((selection.clone(), newest), move |_| move_to.set(None));
+    use_effect_with((*step, selection.clone(), newest), move |_| move_to.set(None));
     let changes =
         use_query((tab == OverviewTab::Writes).then(|| ChangesQuery { selection: Default::default() }))
             .found();
