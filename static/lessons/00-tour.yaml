@@ -64,9 +64,9 @@ steps:
       ja: "`color: red`の単語だけを変更してください。`#`で始まる値は引用符で囲みます。「やり直す」で、ファイルは元に戻ります。"
   evidence: {part: picture}
   after:
-    en: Your word is now in *etcd*, the database of Kubernetes. etcd stores each object under a path, its *key*.
-    ko: 입력한 단어가 쿠버네티스의 데이터베이스인 *etcd*에 들어갔습니다. etcd는 오브젝트마다 경로를 붙여 저장하는데, 이 경로를 *키*(key)라고 합니다.
-    ja: 入力した単語が、Kubernetesのデータベースである*etcd*に入りました。etcdは各オブジェクトにパスを付けて保存します。このパスが*キー*(key)です。
+    en: Your color is now in *etcd*, the database of Kubernetes. etcd stores each object under a path, its *key*.
+    ko: 고른 색이 쿠버네티스의 데이터베이스인 *etcd*에 들어갔습니다. etcd는 오브젝트마다 경로를 붙여 저장하는데, 이 경로를 *키*(key)라고 합니다.
+    ja: 選んだ色が、Kubernetesのデータベースである*etcd*に入りました。etcdは各オブジェクトにパスを付けて保存します。このパスが*キー*(key)です。
 - title: {en: Is the first color gone?, ko: 처음 색은 사라질까요?, ja: 最初の色は消えるのか}
   text:
     en: etcd numbers the writes of all programs with one counter. The number of a write is its *revision*.
@@ -225,10 +225,6 @@ steps:
   claims:
   - size(changes.filter(c, c.key.contains("/default/") && !c.key.contains("configmaps"))) > 10
   evidence: {part: picture}
-  after:
-    en: Press Finish to see the full picture.
-    ko: ‘마치기’를 누르면 전체 그림이 나옵니다.
-    ja: 「完了」を押すと、詳しい図が表示されます。
 also:
 - {step: 1, moves: *green}
 - {step: 1, moves: [*apply]}

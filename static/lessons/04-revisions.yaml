@@ -70,6 +70,9 @@ steps:
       ja: 図で最新のリビジョンを探してください。出力の中で、同じ番号が入っているフィールドの名前は何ですか。
     hints:
     - {en: Enter the word before that number., ko: 그 번호 앞의 단어를 입력하세요., ja: その番号の前にある単語を入力してください。}
+    wrong:
+    - enter: <<prices>>.mod_revision
+      why: {en: "That is the number. Which field has it?", ko: "그것은 번호입니다. 어느 필드에 있나요?", ja: それは番号です。どのフィールドに入っていますか。}
   keep:
   - &stored
     text: {en: "`prices` and `order-1` stay stored", ko: "`prices`, `order-1` 컨피그맵이 유지됨", ja: "`prices`と`order-1`が残っている"}
@@ -180,9 +183,9 @@ steps:
   - key("/registry/configmaps/default/order-2", was.gone + 1) == null
   evidence: {output: shirt}
   after:
-    en: etcd stores objects as binary data, but you can make out the product.
-    ko: etcd는 오브젝트를 바이너리로 저장하지만, 상품 이름은 알아볼 수 있습니다.
-    ja: etcdはオブジェクトをバイナリで保存しますが、商品名は読み取れます。
+    en: etcd stores objects as binary data, but you can still read `shirt`.
+    ko: etcd는 오브젝트를 바이너리로 저장하지만, `shirt` 글자는 알아볼 수 있습니다.
+    ja: etcdはオブジェクトをバイナリで保存しますが、`shirt`は読み取れます。
 - title: {en: How long does history last?, ko: 이력은 언제까지 남을까요?, ja: 履歴はいつまで残るか}
   text:
     en: History takes space. A *compaction* discards the history before a revision that you choose.

@@ -40,7 +40,7 @@ steps:
     typed: true
     text:
       en: Create it, with any made-up token.
-      ko: 토큰을 아무렇게나 지어내 시크릿을 생성하세요.
+      ko: 임의의 토큰으로 시크릿을 생성하세요.
       ja: 好きな架空のトークンで、Secretを作成してください。
     cel: has(object("secrets", "default", "payment").data.token)
   - goal: new_etcd_requests.exists(r, <<payment>> in r.keys && r.values.exists(v, v != ""))
@@ -65,12 +65,17 @@ steps:
       en: "`token=` is missing. Run `kubectl delete secret payment`, and try again."
       ko: "`token=` 부분이 빠졌습니다. `kubectl delete secret payment` 명령을 실행하고 다시 해 보세요."
       ja: "`token=`がありません。`kubectl delete secret payment`を実行して、やり直してください。"
+  - when: last_command.exists(c, c.line.contains("etcdctl get") && c.status == 0 && c.output == "")
+    text:
+      en: No output means no such key. Check its spelling.
+      ko: 출력이 없으면 그런 키가 없다는 뜻입니다. 철자를 확인하세요.
+      ja: 出力がないのは、そのキーがないためです。つづりを確認してください。
   claims: ['key(<<payment>>).provider == ""']
   evidence: {output: Opaque}
   after:
-    en: "It is in the last line, between `token` and `Opaque`, the Secret's type."
-    ko: 토큰은 마지막 줄에서 `token` 글자와 시크릿의 타입인 `Opaque` 글자 사이에 있습니다.
-    ja: トークンは最後の行の、`token`と、Secretの種類を表す`Opaque`の間にあります。
+    en: It is at the end, just before `Opaque`, the Secret's type.
+    ko: 토큰은 출력 끝부분에서 시크릿 타입인 `Opaque` 바로 앞에 있습니다.
+    ja: トークンは出力の終わり近く、Secretの種類を表す`Opaque`の直前にあります。
 - title: {en: What does encryption change?, ko: 암호화를 켜면 무엇이 바뀔까요?, ja: 暗号化で変わるもの}
   text:
     en: With *encryption at rest*, the API server scrambles what it sends to etcd. Unscrambling takes its *encryption key*, which etcd does not have.
@@ -134,7 +139,7 @@ steps:
 - title: {en: How do you protect `payment`?, ko: "`payment` 시크릿은 어떻게 보호할까요?", ja: "`payment`を守るには"}
   text:
     en: It must be written again. Any change will do, even a label.
-    ko: 다시 써야 합니다. 레이블 하나만 붙여도 됩니다.
+    ko: 시크릿을 한 번 더 저장해야 합니다. 레이블 하나만 붙여도 됩니다.
     ja: もう一度書き込む必要があります。ラベルを1つ付けるだけでもかまいません。
   stage: *values
   remember: *created
@@ -181,7 +186,7 @@ steps:
 - title: {en: Is the plaintext gone?, ko: 평문은 사라졌을까요?, ja: 平文は消えたか}
   text:
     en: Play a thief who can read etcd, but has no encryption key.
-    ko: etcd는 읽을 수 있지만 암호화 키는 없는 도둑이 되어 봅시다.
+    ko: 도둑이 되어 봅시다. etcd를 읽을 수는 있지만 암호화 키는 없습니다.
     ja: etcdは読めても暗号鍵は持っていない、泥棒になってみましょう。
   stage: {view: overview, tab: history, key: /registry/secrets/default/, field: data}
   remember: *created
@@ -214,6 +219,7 @@ also:
 refused:
 - {step: 1, goal: 1, moves: [kubectl create secret generic pay --from-literal=token=abc123]}
 - {step: 1, goal: 1, moves: [kubectl create secret generic payment]}
+- {step: 1, goal: 2, moves: [kubectl create secret generic payment --from-literal=token=abc123, etcdctl get /registry/secret/default/payment]}
 # `mail` came first, and turning encryption on does not change it.
 - step: 2
   goal: 2

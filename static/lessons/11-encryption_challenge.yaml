@@ -8,7 +8,7 @@ essential: true
 minutes: 4
 variables:
 - {name: exposed, kind: choice, default: shipping, choices: [mail, payment, shipping]}
-- {name: token, kind: password, default: tulip42}
+- {name: token, kind: password, default: tulips}
 expressions:
   plain: keys("/registry/secrets/").filter(k, key(k).provider == "" || !readable(k))
 world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
@@ -89,7 +89,7 @@ recap:
     ko: 암호화는 새로 쓰는 값만 보호합니다. 기존 시크릿은 다시 쓰고, 토큰도 바꾸세요.
     ja: 暗号化が守るのは、新しい書き込みだけです。既存のSecretは書き込み直し、トークンも交換してください。
   - en: It hides nothing from someone who may read Secrets with kubectl.
-    ko: kubectl로 시크릿을 읽을 권한이 있는 사람에게는 아무것도 숨기지 못합니다.
+    ko: 암호화는 kubectl로 시크릿을 읽을 권한이 있는 사람에게는 아무것도 숨기지 못합니다.
     ja: kubectlでSecretを読む権限がある人には、何も隠せません。
   commands:
   - etcdctl get /registry/secrets/NAMESPACE/NAME

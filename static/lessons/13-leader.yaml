@@ -91,7 +91,7 @@ steps:
       ko: 리더가 멈추고, {was.missed} 멤버가 `red` 값을 가진 채 돌아옵니다. 어느 색이 남을까요?
       ja: リーダーが落ち、{was.missed}が`red`のまま復帰します。色はどうなるでしょうか。
     options:
-    - {en: Your new color, ko: 새 색, ja: 新しい色}
+    - {en: Your new color, ko: 새 색, ja: 必ず新しい色になる}
     - {en: "Either, by chance", ko: 운에 따라 다름, ja: 運しだい}
     right: 1
     why:
@@ -143,7 +143,7 @@ steps:
   - run: kubectl create configmap order-1
     typed: true
     fails: true
-    text: {en: "Place the order, and wait.", ko: 주문을 넣고 기다리세요., ja: 注文を入れて、待ってください。}
+    text: {en: "Place the order, and wait.", ko: 주문을 넣고 기다리세요., ja: 注文を作成し、結果が出るまで待ってください。}
     cel: pending(<<order>>) != [] && requests.exists(r, r.resource == "configmaps" && r.verb == "POST" && r.code >= 500)
   keep:
   - text: {en: "`order-1` waits for a quorum", ko: "`order-1` 주문이 쿼럼을 기다림", ja: "`order-1`がクォーラムを待つ"}

@@ -94,7 +94,7 @@ recap:
   points:
   - en: A write succeeds once a quorum has saved it. It then survives a crash of the leader.
     ko: 쿼럼이 저장하면 쓰기는 성공합니다. 성공한 쓰기는 리더에 장애가 나도 남습니다.
-    ja: クォーラムが保存すると、書き込みは成功します。成功した書き込みは、リーダーがクラッシュしても残ります。
+    ja: 過半数のメンバー(クォーラム)が保存すると、書き込みは成功します。成功した書き込みは、リーダーがクラッシュしても残ります。
   - en: A member that lacks a successful write cannot win an election.
     ko: 성공한 쓰기가 빠진 멤버는 리더로 선출될 수 없습니다.
     ja: 成功した書き込みを持っていないメンバーは、リーダーに選出されません。

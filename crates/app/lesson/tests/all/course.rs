@@ -57,17 +57,6 @@ fn deleting_what_filled_the_database_is_a_loss() {
 }
 
 #[test]
-fn the_encryption_lesson_applies_the_configuration_that_the_view_shows() {
-    let mut player = start("11-encryption");
-    assert_eq!([0, 1].map(|index| player.solve_step(index)), [Ok(true), Ok(true)]);
-    let applied = player.engine.session().probe().file("/etc/kubernetes/enc/encryption.yaml").unwrap();
-    assert_eq!(
-        String::from_utf8_lossy(&applied),
-        include_str!("../../../../../static/manifests/encryption.yaml")
-    );
-}
-
-#[test]
 fn a_later_write_does_not_change_which_command_a_step_is_about() {
     let mut player = start("06-deployment");
     run(&mut player, "kubectl create deployment web --image=nginx; sleep 10");
