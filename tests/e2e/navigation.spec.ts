@@ -81,11 +81,12 @@ test("a share link replays a cluster across reloads and preserves the recipient'
 
 test("a link opens a built-in or custom lesson", async ({ open }) => {
   const app = await open({ path: "#lesson=revisions" });
-  await app.expectVisible(".lesson-foot");
+  await app.do("all-controls");
   expect(await share(app)).toMatch(/#lesson=revisions$/);
   const custom = lessonText("revisions").replace("id: revisions", "id: mine");
   await app.goto(pack(custom));
   await expect(app.page).toHaveURL(/lesson=mine/);
+  await app.do("all-controls");
   expect(unpack(await share(app))).toBe(custom);
 });
 
