@@ -67,11 +67,13 @@ impl Keys {
         let command = e.ctrl_key() || e.meta_key();
         // The editor prevents the default line break, but leaves the shortcut to the page.
         if e.key() == "Enter" && command && !e.is_composing() && self.view.shows_view() {
+            let has_primary = transport::has_steps(&self.session, &self.view)
+                || transport::start_screen_has_primary(&self.session, &self.view);
             match within(e, ".cm-editor") {
                 true if self.session.lesson.is_some() => _ = press(".file-buttons [data-do=apply]"),
                 true => primary::press_in_editor(&self.ui, &self.session, &self.view),
                 false if exists(".transport-slot[hidden]") => _ = press(".lesson .btn.primary:enabled"),
-                false if !transport::has_steps(&self.session, &self.view) => {}
+                false if !has_primary => {}
                 false => primary::press(&self.ui, &self.session, &self.view),
             }
             e.prevent_default();
