@@ -30,7 +30,7 @@ test("Overview shows the server that a request went to", async ({ app }) => {
   await app.do("hosts");
   await app.expectText(".diagram .api-server", /^kube-apiserver\s+Host\s+cp1$/);
   await app.click('.api-servers [data-fault="crash"]');
-  await app.expectText(".diagram .api-server", "stopped");
+  await app.expectVisible('.api-servers [data-fault="restart"]');
   expect(await app.run(`kubectl get cm a; ${SECOND} get cm a -o name`)).toMatch(/was refused.*configmap\/a$/s);
   await app.expectAccessible();
 });

@@ -8,13 +8,12 @@ const HOST = '[data-host="cp1"]';
 
 test("a broken manifest is reported, and a host stops its processes together", async ({ open }) => {
   const app = await open(LAPTOP);
-  await app.run("kubectl get namespaces");
   await app.run(`sed -i s/snapshot-count/oops/ ${MANIFEST}`);
   await app.advanceTo(OUTAGES, /m2 is down: flag provided but not defined: -oops\s+\/var\/log\/etcd-2.log/);
   await app.showPanel("cluster");
   await app.expectText(HOST, /kube-apiserver, m1.*no member can gather a quorum.*No API server is left/s);
   await app.click(`${HOST} button`);
-  await app.expectText(".diagram .api-server", /stopped.*cp1/s);
+  await app.expectText(".picture-server", "stopped");
   await app.expectAccessible();
   await app.click(`${HOST} button`);
   await app.expectText(`${HOST} button`, "Stop host");
