@@ -1,10 +1,11 @@
 // A teacher writes an exercise, hands it out and grades the results, with only a browser.
 
 import { strToU8, zipSync } from "fflate";
+import type { App } from "./support/app";
 import { localDirectory, native } from "./support/files";
 import { JOURNEY, expect, test } from "./support/fixtures";
 import { expectStep, saveResult } from "./support/lessons";
-import { addCopy, enterName, grade, openEditor, solve, writeAndHandOut } from "./support/teaching";
+import { addCopy, enterName, grade, openEditor, pack, solve, writeAndHandOut } from "./support/teaching";
 
 const EXERCISE = `format: 1
 id: two-keys
@@ -189,11 +190,44 @@ test("a class works from the single file, and a renamed copy fails the goal with
   await app.click('[data-teach="results"]');
   await grade(app, { "ann.json": ann, "bo.json": bo, "cy.json": ann.replace('"Ann"', '"Cy"') }, 3);
   expect(await app.cells(".grades tbody tr")).toEqual([
-    ["Ann", "same inputs", "2 of 2", "✓met", "✓met", "Replay"],
+    ["Ann", "", "2 of 2", "✓met", "✓met", "Replay"],
     ["Bo", "", "2 of 2", "✓met", "✓met", "Replay"],
-    ["Cy", "unverifiedsame inputs", "1 of 2", "✓met", "✕ not met", "Replay"],
+    ["Cy", "unverifiedrenamed copy", "1 of 2", "✓met", "✕ not met", "Replay"],
   ]);
   await app.click('[data-learner="Bo"] [data-do="replay"]');
   await app.do("replay-end");
   await app.expectVisible(".lesson .done");
+});
+
+test("an assignment has a gradebook, which the command gives too, and a score opens its work", async ({ open }) => {
+  const second = EXERCISE.replace("two-keys", "again").replace("Store two keys", "=Again");
+  const link = pack(EXERCISE, second);
+  const resultOf = async (name: string, work: (learner: App) => Promise<unknown>) => {
+    const learner = await open({ path: link });
+    await learner.click('.lesson [data-option="2"]');
+    await work(learner);
+    return (await saveResult(learner, name)).text;
+  };
+  const results = {
+    "ann.json": await resultOf("Ann", (learner) => learner.run("etcdctl put /a 1; etcdctl put /b 2")),
+    "cy.json": await resultOf("ann", async (learner) => {
+      await learner.do("solution");
+      await learner.run("etcdctl put /a 1");
+    }),
+  };
+  const app = await open({ path: "#teach=results" });
+  await addCopy(app, `${EXERCISE}---\n${second}`);
+  await grade(app, results, 2);
+  expect(await app.cells(".gradebook tr")).toEqual([
+    ["Learner", "Store two keys (2)", "=Again (2)", "Total (4)", "Look at"],
+    ["Ann", "2", "not started", "2", "The name resembles “ann”"],
+    ["ann", "0 and 1 shown", "not started", "0", "Saw a solution · The name resembles “Ann”"],
+  ]);
+  await app.expectAccessible();
+  const lessons = localDirectory({ "a.yaml": EXERCISE, "b.yaml": second });
+  const { stdout } = await native("grade", localDirectory(results), "--lessons", lessons, "--format", "gradebook");
+  expect(stdout).toMatch(/^Learner,Store two keys \(2\),'=Again \(2\),Total \(4\),.*\nAnn,2,,2,0,/s);
+  expect((await app.download('[data-do="export-csv"]')).text).toBe(`\ufeff${stdout}`);
+  await app.click(".gradebook tbody tr:last-child button");
+  await app.expectText(".learner h2", /^ann$/);
 });

@@ -8,6 +8,7 @@ mod table;
 
 use crate::progress;
 use protocol::lesson::Lang;
+use protocol::teach::gradebook::{Gradebook, Graded, Marks};
 use protocol::teach::table::{Row, csv, mark_duplicates};
 use protocol::teach::{FileError, Grade, MarkingSchemes};
 use std::io::{self, Read, Write};
@@ -24,7 +25,7 @@ pub struct Options {
     /// A directory or zip archive of result files, or one such file
     #[arg(value_name = "PATH")]
     path: PathBuf,
-    /// Format of the table
+    /// Format of the table. The gradebook is CSV with a row for each learner; the others have one for each result
     #[arg(long, default_value = "csv")]
     format: Format,
     /// Write the table to a file instead of standard output
@@ -46,6 +47,7 @@ enum Format {
     Csv,
     Json,
     Html,
+    Gradebook,
 }
 
 /// Grades one file in this process. Standard input has the teacher's copies as a line of JSON, and then the file.
@@ -58,18 +60,18 @@ fn replay() -> io::Result<()> {
     io::stdin().read_to_end(&mut file)?;
     let built_in = LESSONS.iter().map(|&text| text.to_owned()).collect();
     let exercises = MarkingSchemes { assigned: serde_json::from_str(&copies)?, built_in };
-    let grades: Vec<Grade> =
-        lesson::grade::grade(&file, &exercises, Lang::En).into_iter().map(|work| work.grade).collect();
+    let work = lesson::grade::grade(&file, &exercises, Lang::En);
+    let grades: Vec<_> = work.into_iter().map(|work| (work.grade, work.marks)).collect();
     writeln!(io::stdout(), "{}", serde_json::to_string(&grades)?)
 }
 
-fn refused(reason: impl ToString) -> Vec<Grade> {
-    vec![Grade::refused(reason.to_string())]
+fn refused(reason: impl ToString) -> Vec<(Grade, Marks)> {
+    vec![(Grade::refused(reason.to_string()), Marks::default())]
 }
 
 /// Grades one file in a subprocess, which is stopped after `timeout` seconds.
 #[expect(clippy::disallowed_methods, reason = "the thread only serves the pipes")]
-fn grade_in_subprocess(file: &[u8], copies: &[String], timeout: u64) -> io::Result<Vec<Grade>> {
+fn grade_in_subprocess(file: &[u8], copies: &[String], timeout: u64) -> io::Result<Vec<(Grade, Marks)>> {
     let copies = serde_json::to_string(copies)?;
     let mut child = Command::new(std::env::current_exe()?)
         .args(["grade", "--replay", "-"])
@@ -121,15 +123,19 @@ fn grade_all(options: &Options) -> Result<(), String> {
         }
     });
     progress::clear();
-    let mut rows: Vec<Row> = Vec::new();
+    let (mut rows, mut marks) = (Vec::new(), Vec::new());
     for (file, grades) in files.iter().zip(grades.into_inner().expect("lock poisoned")) {
-        rows.extend(grades.into_iter().map(|grade| (file.name.clone(), grade)));
+        for (grade, own) in grades {
+            rows.push((file.name.clone(), grade));
+            marks.push(own);
+        }
     }
     mark_duplicates(&mut rows);
     let text = match options.format {
         Format::Json => table::json(&rows),
         Format::Html => table::html(&rows),
         Format::Csv => csv(&rows),
+        Format::Gradebook => gradebook(&rows, &marks),
     };
     match &options.output {
         Some(f) => std::fs::write(f, text).map_err(|e| format!("{f}: {e}")),
@@ -138,6 +144,18 @@ fn grade_all(options: &Options) -> Result<(), String> {
             Ok(())
         }
     }
+}
+
+/// Formats the gradebook. It has no room for why a result was rejected, so that goes to standard error.
+fn gradebook(rows: &[Row], marks: &[Marks]) -> String {
+    for (file, grade) in rows {
+        grade
+            .refused
+            .iter()
+            .for_each(|reason| eprintln!("{file:?} was not graded: {}", reason.escape_debug()));
+    }
+    let results = rows.iter().zip(marks).map(|((file, grade), marks)| Graded { file, grade, marks });
+    Gradebook::new(&results.collect::<Vec<_>>()).csv()
 }
 
 /// Writes the table. Rejected result files are rows of it, not errors.

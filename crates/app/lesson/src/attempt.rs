@@ -403,7 +403,12 @@ impl Attempt {
             LessonAction::Play { .. } => {}
             LessonAction::Solution if self.lesson.hides_solutions => {}
             LessonAction::Solution => {
-                state.helped_action().into_iter().for_each(|n| state.actions[n].solution_revealed = true)
+                let Some(helped) = state.helped_action() else { return };
+                // The `goals` share one solution, which is no help with those that are met already.
+                let others =
+                    state.actions[helped..].iter_mut().filter(|goal| helped >= step.ordered && !goal.met);
+                others.for_each(|goal| goal.solution_revealed = true);
+                state.actions[helped].solution_revealed = true;
             }
             LessonAction::Enter { step: n, action, value } => {
                 let index = usize::from(*action).wrapping_sub(1);

@@ -13,7 +13,9 @@ use crate::render::{about, describe};
 use crate::replay::{Replayer, is_action};
 use crate::result::{AttemptLog, LessonVersion, ResultFile};
 use crate::variables::Variant;
+use indexmap::IndexSet;
 use protocol::lesson::{self as page, ActionStatus, KeepStatus, Lang, LessonAction, Reading};
+use protocol::teach::gradebook::Marks;
 use protocol::teach::{Claim, Grade, MarkingSchemes, Outline, Replay, StepOutline, Work, exercise_id};
 use protocol::{Input, REPLAY_VERSION};
 use session::share_link::{self, Run};
@@ -92,22 +94,31 @@ fn replay(attempt: &AttemptLog, result: &ResultFile, exercise: &Exercise) -> Res
     Ok(replayer)
 }
 
-/// Replays an earlier attempt up to its last answer or request for help, and returns its progress.
+/// Replays an earlier attempt up to its last answer or request for help, unless it has none.
 fn replay_earlier(
     attempt: &AttemptLog,
     result: &ResultFile,
     exercise: &Exercise,
-) -> Result<Vec<Claim>, String> {
+) -> Result<Option<Replayer>, String> {
     use LessonAction::{Choose, Hint, Solution};
     let last = attempt
         .inputs
         .iter()
         .rposition(|l| matches!(l.input, Input::Lesson(Choose { .. } | Hint | Solution)));
-    let Some(last) = last else { return Ok(Vec::new()) };
+    let Some(last) = last else { return Ok(None) };
     let (inputs, end) = (attempt.inputs[..=last].to_vec(), attempt.inputs[last].event);
-    let replayer =
-        replay(&AttemptLog { inputs, end, duration: 0, claims: Vec::new(), ..*attempt }, result, exercise)?;
-    Ok(replayer.progress())
+    replay(&AttemptLog { inputs, end, duration: 0, claims: Vec::new(), ..*attempt }, result, exercise)
+        .map(Some)
+}
+
+/// Returns the indexes of the step and the goal of each solution that was shown.
+fn solutions_shown(replayer: &Replayer) -> impl Iterator<Item = (usize, usize)> {
+    replayer.engine.attempt().into_iter().flat_map(|attempt| &attempt.steps).enumerate().flat_map(
+        |(index, step)| {
+            let shown = step.actions.iter().enumerate().filter(|(_, goal)| goal.solution_revealed);
+            shown.map(move |(goal, _)| (index, goal))
+        },
+    )
 }
 
 /// Returns the value of [`Grade::unverified`], given the progress of the last attempt's replay.
@@ -136,8 +147,11 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
     let replayer = replay(&result.attempt, result, exercise)?;
     let mut steps = replayer.progress();
     let mut unverified = discrepancy(result, lesson, &steps);
+    let mut helped: IndexSet<_> = solutions_shown(&replayer).collect();
     for attempt in result.earlier.iter().rev() {
-        let found = replay_earlier(attempt, result, exercise)?;
+        let earlier = replay_earlier(attempt, result, exercise)?;
+        helped.extend(earlier.iter().flat_map(solutions_shown));
+        let found = earlier.as_ref().map(Replayer::progress).unwrap_or_default();
         let choices = |claims: &[Claim]| claims.iter().filter_map(|claim| claim.choice).collect::<Vec<_>>();
         if choices(&attempt.claims) != choices(&found) {
             unverified.get_or_insert("the answers of an earlier attempt differ from its replay".to_owned());
@@ -173,6 +187,13 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
             _ => &goal.unmet,
         }))
     });
+    let marks = Marks {
+        title: shown.about.title.iter().map(page::Run::text).collect(),
+        is_started: !actions.is_empty() || !result.earlier.is_empty(),
+        shown: helped.iter().filter(|(step, goal)| grade.steps[*step].goals[*goal]).count(),
+        claimed_variant: truncate(&result.lesson.variant),
+        own_variant: LessonVersion::of(lesson).variant,
+    };
     let is_drawn = lesson.variant != page::Variant::Default;
     let replay = Replay {
         exercise: exercise.index,
@@ -188,7 +209,7 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
         end: engine.progress().event,
         unmet: unmet.cloned().unwrap_or_default(),
     };
-    Ok(Work { grade, replay: Some(replay), needs_exercise: false })
+    Ok(Work { grade, marks, replay: Some(replay), needs_exercise: false })
 }
 
 /// Returns the value of [`Grade::fingerprint`].

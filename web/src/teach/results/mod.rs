@@ -1,6 +1,7 @@
 //! Class results: grades the dropped result files in the background, and shows them by learner and by question.
 
 mod detail;
+mod gradebook;
 mod table;
 
 use std::rc::Rc;
@@ -14,9 +15,9 @@ use crate::actions::lesson;
 use crate::components::lesson::text::plain;
 use crate::host::{self, files, jobs};
 use crate::state::teach::class::{Class, classes};
-use crate::state::teach::results::{Action, Entry, Results, rows};
+use crate::state::teach::results::{Action, Entry, Results, gradebook, rows};
 use crate::store::Handle;
-use crate::ui::{Ui, icon};
+use crate::ui::{Seg, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -57,22 +58,32 @@ fn use_grading(ui: &Ui, results: &Handle<Results>) {
 pub fn class_results(props: &Props) -> Html {
     use_grading(&props.ui, &props.results);
     let (t, results) = (props.ui.t, &props.results);
-    let entries = results.entries();
+    let entries = Rc::new(results.entries());
+    let book = gradebook(&entries);
+    let shows_book = results.shows_gradebook(&book);
     let classes = classes(&entries);
     let chosen = results
         .shown
         .as_ref()
         .and_then(|(id, digest)| classes.iter().position(|class| class.is(id, digest)))
         .unwrap_or(0);
-    let class = classes.get(chosen);
+    let class = classes.get(chosen).filter(|_| !shows_book);
     let selected = class
         .and_then(|class| class.entries.iter().find(|entry| Some(entry.id) == results.selected))
         .copied();
     let refused: Vec<&Entry> = entries.iter().filter(|entry| entry.grade.refused.is_some()).collect();
     let (graded, all) = results.progress();
-    let rows = rows(&entries);
-    // Without a byte order mark, Excel does not read the file as UTF-8.
-    let export = move |_| host::download("results.csv", format!("\u{feff}{}", csv(&rows)).as_bytes());
+    let exported = entries.clone();
+    let export = move |_| {
+        let (name, text) = match shows_book {
+            true => ("gradebook.csv", gradebook(&exported).csv()),
+            false => ("results.csv", csv(&rows(&exported))),
+        };
+        // Without a byte order mark, Excel does not read the file as UTF-8.
+        host::download(name, format!("\u{feff}{text}").as_bytes());
+    };
+    let dispatcher = results.dispatcher();
+    let choose = move |index| dispatcher.dispatch(Action::Gradebook(index == 0));
     let dispatcher = results.dispatcher();
     let ondrop = move |e: DragEvent| {
         let dispatcher = dispatcher.clone();
@@ -84,8 +95,14 @@ pub fn class_results(props: &Props) -> Html {
                 <div class="panel-head">
                     { props.children.clone() }
                     <span class="spacer" />
-                    if class.is_some() {
-                        { exercise_select(props, &classes, chosen) }
+                    if !classes.is_empty() {
+                        <Seg
+                            label={t.s(msg::TEACH_RESULTS)}
+                            options={vec![t.s(msg::GRADEBOOK_TITLE).into(), t.s(msg::GRADEBOOK_ONE).into()]}
+                            chosen={usize::from(!shows_book)}
+                            {choose}
+                        />
+                        <span>{ class.map(|_| exercise_select(props, &classes, chosen)) }</span>
                         <button
                             class="btn sm"
                             data-do="print-results"
@@ -107,15 +124,15 @@ pub fn class_results(props: &Props) -> Html {
                 { drop_area(props, refused.len()) }
                 <div role="alert">if results.unsaved { <p class="err">{ t.s(msg::RESULTS_UNSAVED) }</p> }</div>
                 <div class="scroll fill" tabindex="0" role="group" aria-label={t.s(msg::TEACH_RESULTS)}>
-                    if let Some(class) = class {
+                    if shows_book {
+                        { gradebook::render(props, &book, &entries) }
+                    } else if let Some(class) = class {
                         { table::learners(props, class, selected) }
                         <ol class="print-only goal-legend">
                             for (.., text) in class.goals() { <li>{ plain(text) }</li> }
                         </ol>
                     }
-                    if !refused.is_empty() {
-                        { table::refused(t, &refused) }
-                    }
+                    if !refused.is_empty() { { table::refused(t, &refused) } }
                     if all == 0 {
                         <ol class="teach-steps">
                             for key in [msg::RESULTS_HOW_WRITE, msg::RESULTS_HOW_SOLVE, msg::RESULTS_HOW_DROP] {

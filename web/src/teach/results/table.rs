@@ -19,7 +19,7 @@ pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
                     <span aria-hidden="true">{ "✓" }</span>
                     <span class="visually-hidden">{ t.s(msg::GOAL_MET) }</span>
                 </span>
-            } else if entry.grade.reached(step) {
+            } else if entry.grade.reached(step) && entry.marks.is_started {
                 <span class="bad">
                     { "✕ " }
                     <span class="screen-only">{ t.s(msg::RESULTS_UNMET) }</span>
@@ -92,7 +92,11 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                     <td
                         class="total"
                     >
-                        { say!(t, msg::RESULTS_OF, n = met, all) }
+                        if entry.marks.is_started {
+                            { say!(t, msg::RESULTS_OF, n = met, all) }
+                        } else {
+                            <span class="dim-text">{ t.s(msg::GRADEBOOK_NOT_STARTED) }</span>
+                        }
                     </td>
                     { for goals.iter().map(|&(step, goal, _)| html! { <td>{ goal_state(t, entry, step, goal) }</td> }) }
                     { for questions.iter().map(|&step| html! { <td>{ choice(t, class, entry, step) }</td> }) }

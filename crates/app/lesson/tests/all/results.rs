@@ -315,3 +315,19 @@ fn answers_and_hints_are_hidden_until_requested() {
         "the solution omits the answer"
     );
 }
+
+#[test]
+fn a_shown_solution_counts_only_against_the_goals_that_were_still_open() {
+    let marks =
+        |player: &Player| grade(&result_file(player).to_bytes(), &assigned(LESSON), Lang::En).remove(0).marks;
+    let mut player = Player::new(LESSON).unwrap();
+    assert!(!marks(&player).is_started);
+    [Move::Choose(2), line("false")].iter().for_each(|m| player.play(m).unwrap());
+    let input = Input::Lesson(LessonAction::Solution);
+    let event = player.engine.progress().event;
+    player.log.push(session::input_log::LoggedInput { event, time: None, input: input.clone() });
+    player.engine.handle(Command::Input(input));
+    assert_eq!((marks(&player).is_started, marks(&player).shown), (true, 0), "that goal is not met yet");
+    player.play(&line("etcdctl put /a 1")).unwrap();
+    assert_eq!((marks(&player).shown, marks(&player).title.as_str()), (1, "One key"));
+}

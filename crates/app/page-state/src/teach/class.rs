@@ -89,7 +89,8 @@ mod tests {
         let steps = choices.map(|choice| Claim { choice, ..Claim::default() }).to_vec();
         let grade = Grade { steps, right: vec![Some(1), Some(2)], ..Grade::default() };
         let replay = Some((Rc::new(Replay { outline, ..Replay::default() }), "".into()));
-        Entry { id: (0, 0), file: String::new(), grade, replay, needs_exercise: false }
+        let (file, marks) = Default::default();
+        Entry { id: (0, 0), file, grade, marks, copying: None, replay, needs_exercise: false }
     }
 
     #[test]

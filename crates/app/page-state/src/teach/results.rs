@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use i18n::{Msg, msg};
+use protocol::teach::gradebook::{Gradebook, Graded, Marks, renamed_copies};
 use protocol::teach::table::{Row, mark_duplicates};
 use protocol::teach::{FileError, Grade, JobResult, MarkingSchemes, Replay, Work};
 use serde::Deserialize;
@@ -40,29 +41,51 @@ pub struct Entry {
     pub file: String,
     /// What the replay found.
     pub grade: Grade,
+    /// What else the gradebook needs.
+    pub marks: Marks,
+    /// Set if it is known which of two results with the same inputs is the copy.
+    pub copying: Option<Copying>,
     /// The replay and the text of its exercise; `None` if the result was rejected.
     pub replay: Option<(Rc<Replay>, Rc<str>)>,
     /// See [`Work::needs_exercise`].
     pub needs_exercise: bool,
 }
 
+/// The part that a result has in a renamed copy.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Copying {
+    /// Another result is a copy of it.
+    Original,
+    /// It was made under this name.
+    MadeUnder(String),
+}
+
 impl Entry {
-    /// Returns each status that needs the teacher's attention: its name, its meaning, and the reason or other file.
+    /// Returns each status that needs the teacher's attention: its name, its meaning, and the reason, the other file or
+    /// the other name.
     pub fn flags(&self) -> Vec<(Msg, Msg, &String)> {
         let Grade { unverified, same_inputs, same_name, .. } = &self.grade;
+        let copy = match &self.copying {
+            Some(Copying::MadeUnder(name)) => (msg::RESULTS_RENAMED, msg::RESULTS_RENAMED_TEXT, Some(name)),
+            known => {
+                (msg::RESULTS_COPY, msg::RESULTS_COPY_TEXT, same_inputs.as_ref().filter(|_| known.is_none()))
+            }
+        };
         let all = [
-            (msg::RESULTS_UNVERIFIED, msg::RESULTS_UNVERIFIED_TEXT, unverified),
-            (msg::RESULTS_COPY, msg::RESULTS_COPY_TEXT, same_inputs),
-            (msg::RESULTS_SAME_NAME, msg::RESULTS_SAME_NAME_TEXT, same_name),
+            (msg::RESULTS_UNVERIFIED, msg::RESULTS_UNVERIFIED_TEXT, unverified.as_ref()),
+            copy,
+            (msg::RESULTS_SAME_NAME, msg::RESULTS_SAME_NAME_TEXT, same_name.as_ref()),
         ];
-        all.into_iter()
-            .filter_map(|(name, meaning, detail)| Some((name, meaning, detail.as_ref()?)))
-            .collect()
+        all.into_iter().filter_map(|(name, meaning, detail)| Some((name, meaning, detail?))).collect()
+    }
+
+    fn graded(&self) -> Graded<'_> {
+        Graded { file: &self.file, grade: &self.grade, marks: &self.marks }
     }
 
     /// Returns the learner's name, or else the file's.
     pub fn name(&self) -> &str {
-        if self.grade.learner.is_empty() { &self.file } else { &self.grade.learner }
+        self.graded().name()
     }
 }
 
@@ -90,6 +113,8 @@ pub struct Results {
     pub library: Vec<String>,
     /// The browser refused to store some of the files.
     pub unsaved: bool,
+    /// Whether the teacher has chosen the gradebook or one exercise.
+    gradebook: Option<bool>,
     /// The ID and digest of the exercise shown.
     pub shown: Option<(String, String)>,
     /// The [`Entry::id`] of the selected result.
@@ -106,6 +131,8 @@ pub enum Action {
     Queued(Vec<u32>),
     /// The job for the file with this ID has ended. It used these exercises.
     Graded(u32, Result<JobResult, JobError>, Rc<MarkingSchemes>),
+    /// Shows the gradebook, or one exercise.
+    Gradebook(bool),
     /// Shows the exercise with this ID and digest.
     Show(String, String),
     /// Sets [`Results::selected`].
@@ -135,7 +162,16 @@ impl Results {
             entry.replay.take_if(|_| grade.refused.is_some());
             entry.grade = grade;
         }
+        for (copy, original) in renamed_copies(&entries.iter().map(Entry::graded).collect::<Vec<_>>()) {
+            entries[copy].copying = Some(Copying::MadeUnder(entries[original].name().to_owned()));
+            entries[original].copying.get_or_insert(Copying::Original);
+        }
         entries
+    }
+
+    /// Reports whether the gradebook is shown. Until the teacher chooses, it is if there are several exercises.
+    pub fn shows_gradebook(&self, book: &Gradebook) -> bool {
+        !book.exercises.is_empty() && self.gradebook.unwrap_or(book.exercises.len() > 1)
     }
 
     fn add(&mut self, ClassFile { name, bytes, error }: ClassFile) {
@@ -154,7 +190,7 @@ impl Results {
 
 impl File {
     fn set(&mut self, work: Vec<Work>, exercises: &MarkingSchemes) {
-        let entry = |(index, Work { grade, replay, needs_exercise })| {
+        let entry = |(index, Work { grade, marks, replay, needs_exercise })| {
             let replay = replay.and_then(|replay: Replay| {
                 Some((exercises.iter().nth(replay.exercise)?.as_str().into(), replay))
             });
@@ -162,6 +198,8 @@ impl File {
                 id: (self.id, index),
                 file: self.name.clone(),
                 grade,
+                marks,
+                copying: None,
                 replay: replay.map(|(text, replay)| (Rc::new(replay), text)),
                 needs_exercise,
             }
@@ -172,6 +210,11 @@ impl File {
     fn refuse(&mut self, reason: String) {
         self.set(vec![Work { grade: Grade::refused(reason), ..Work::default() }], &MarkingSchemes::default());
     }
+}
+
+/// Returns the gradebook of these entries.
+pub fn gradebook(entries: &[Entry]) -> Gradebook {
+    Gradebook::new(&entries.iter().map(Entry::graded).collect::<Vec<_>>())
 }
 
 /// Returns the file name and the grade of each entry.
@@ -212,7 +255,10 @@ impl Results {
                     Err(JobError::Crashed(detail)) => file.refuse(format!("the replay crashed ({detail})")),
                 }
             }
-            Action::Show(id, digest) => (r.shown, r.selected) = (Some((id, digest)), None),
+            Action::Gradebook(is_shown) => r.gradebook = Some(is_shown),
+            Action::Show(id, digest) => {
+                (r.gradebook, r.shown, r.selected) = (Some(false), Some((id, digest)), None)
+            }
             Action::Select(id) => r.selected = Some(id),
             Action::Clear => r = Results { next_id: r.next_id, library: r.library, ..Results::default() },
         }

@@ -3,6 +3,7 @@
 //! An *exercise* is a lesson file, and an *assignment* is a YAML stream of one or more. The page runs each [`Job`] in
 //! an engine instance of its own, so that a job cannot disturb the running cluster and can be stopped.
 
+pub mod gradebook;
 pub mod table;
 
 use crate::Input;
@@ -272,6 +273,7 @@ impl Grade {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Work {
     pub grade: Grade,
+    pub marks: gradebook::Marks,
     /// `None` if the result was rejected.
     pub replay: Option<Replay>,
     /// The result was rejected because its version of the exercise is not among the teacher's.

@@ -26,25 +26,37 @@ const HEADER: [&str; 11] = [
 /// Of several under one name, only the best counts. An exact repeat is rejected, but any other keeps its row, because
 /// two learners can have the same name. Equal inputs under different names are noted on both sides.
 pub fn mark_duplicates(rows: &mut [Row]) {
-    let before = rows.to_vec();
-    for (i, (_, grade)) in before.iter().enumerate().filter(|(_, row)| row.1.refused.is_none()) {
-        let class = || {
-            before.iter().enumerate().filter(|(_, (_, g))| g.refused.is_none() && g.lesson == grade.lesson)
-        };
-        if let Some((file, _)) = before[..i].iter().find(|(_, other)| other == grade) {
-            let (learner, lesson) = (grade.learner.clone(), grade.lesson.clone());
-            rows[i].1 = Grade { learner, lesson, ..Grade::refused(format!("duplicate of {file}")) };
-            continue;
+    let mut exercises: Vec<Vec<usize>> = Vec::new();
+    for (i, (_, grade)) in rows.iter().enumerate().filter(|(_, row)| row.1.refused.is_none()) {
+        match exercises.iter_mut().find(|class| rows[class[0]].1.lesson == grade.lesson) {
+            Some(class) => class.push(i),
+            None => exercises.push(vec![i]),
         }
-        let name = name_key(&grade.learner);
-        let own = class().filter(|(_, (_, g))| g.version == grade.version && name_key(&g.learner) == name);
-        let best = own.rev().max_by_key(|(_, (_, g))| (g.goals(), g.unverified.is_none(), g.done()));
-        let twin =
-            class().find(|(_, (_, g))| g.fingerprint == grade.fingerprint && name_key(&g.learner) != name);
-        let file = |(_, row): (usize, &Row)| row.0.clone();
-        rows[i].1.same_name = best.filter(|(best, _)| *best != i && !name.is_empty()).map(file);
-        rows[i].1.same_inputs = twin.filter(|_| !grade.fingerprint.is_empty()).map(file);
     }
+    for indexes in exercises {
+        let class: Vec<(Row, String)> =
+            indexes.iter().map(|i| (rows[*i].clone(), name_key(&rows[*i].1.learner))).collect();
+        for (at, i) in indexes.into_iter().enumerate() {
+            compare(&mut rows[i].1, at, &class);
+        }
+    }
+}
+
+/// Marks the grade that has the index `at` among the results of its exercise. Each comes with the key of its name.
+fn compare(grade: &mut Grade, at: usize, class: &[(Row, String)]) {
+    let name = &class[at].1;
+    let own =
+        || class.iter().enumerate().filter(|(_, (_, other))| other == name).map(|(i, (row, _))| (i, row));
+    if let Some((_, (file, _))) = own().find(|(i, (_, other))| *i < at && other == grade) {
+        let (learner, lesson) = (grade.learner.clone(), grade.lesson.clone());
+        *grade = Grade { learner, lesson, ..Grade::refused(format!("duplicate of {file}")) };
+        return;
+    }
+    let versions = own().filter(|(_, (_, g))| g.version == grade.version);
+    let best = versions.rev().max_by_key(|(_, (_, g))| (g.goals(), g.unverified.is_none(), g.done()));
+    let twin = class.iter().find(|((_, g), other)| g.fingerprint == grade.fingerprint && other != name);
+    grade.same_name = best.filter(|(best, _)| *best != at && !name.is_empty()).map(|(_, row)| row.0.clone());
+    grade.same_inputs = twin.filter(|_| !grade.fingerprint.is_empty()).map(|(row, _)| row.0.clone());
 }
 
 /// Returns the letter of an option that is counted from 1.
@@ -134,11 +146,14 @@ fn escape(cell: &str) -> String {
     }
 }
 
+/// Formats one line of a CSV file.
+pub(super) fn csv_line(cells: Vec<String>) -> String {
+    cells.iter().map(|cell| escape(cell)).collect::<Vec<_>>().join(",") + "\r\n"
+}
+
 /// Formats the table as CSV.
 pub fn csv(rows: &[Row]) -> String {
-    let line =
-        |cells: Vec<String>| cells.iter().map(|cell| escape(cell)).collect::<Vec<_>>().join(",") + "\r\n";
-    cells(rows).into_iter().map(line).collect()
+    cells(rows).into_iter().map(csv_line).collect()
 }
 
 #[cfg(test)]

@@ -1,0 +1,425 @@
+//! The gradebook: a row for each learner, a column for each exercise, and a total.
+//!
+//! ```text
+//!   Learner,Immutable settings (5),Leader failure (6),Total (11),Solutions shown,Look at
+//!   Ann,5,6,11,0,
+//!   Bo,2,,2,0,
+//!   Cy,4,5,9,1,saw a solution
+//! ```
+//!
+//! A score is the number of goals that were met without their solution having been shown. Names come from untrusted
+//! files. Two that differ only in case or spaces keep a row each, because only the teacher knows who they are.
+
+use super::{Grade, name_key, table};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// What the gradebook needs of a result, beyond its [`Grade`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Marks {
+    /// The exercise's title; empty if the result was rejected.
+    pub title: String,
+    /// Whether the learner has done anything. The file of an assignment also has the exercises that were never opened.
+    pub is_started: bool,
+    /// The number of goals that were met after their solution had been shown.
+    pub shown: usize,
+    /// The seed of the variables that the file claims; empty without variables.
+    pub claimed_variant: String,
+    /// The seed that the name in the file gives. The two differ in a renamed copy.
+    pub own_variant: String,
+}
+
+/// A result, after [`table::mark_duplicates`].
+#[derive(Clone, Copy)]
+pub struct Graded<'a> {
+    pub file: &'a str,
+    pub grade: &'a Grade,
+    pub marks: &'a Marks,
+}
+
+impl<'a> Graded<'a> {
+    /// Returns the learner's name, or else the file's.
+    pub fn name(self) -> &'a str {
+        if self.grade.learner.is_empty() { self.file } else { &self.grade.learner }
+    }
+
+    fn score(self) -> usize {
+        self.grade.goals().0 - self.marks.shown
+    }
+}
+
+/// Returns each pair of a renamed copy and a result under the name that it was made for, as indexes into `results`.
+/// Only an exercise with variables reveals which of the two is the copy.
+pub fn renamed_copies(results: &[Graded]) -> Vec<(usize, usize)> {
+    let pair = |(copy, Graded { marks, .. }): (usize, &Graded)| {
+        let seed =
+            Some(&marks.claimed_variant).filter(|seed| !seed.is_empty() && **seed != marks.own_variant)?;
+        Some((copy, results.iter().position(|other| other.marks.own_variant == *seed)?))
+    };
+    results.iter().enumerate().filter_map(pair).collect()
+}
+
+/// The results of a class in all exercises.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Gradebook {
+    /// In order of first appearance, which for an assignment is its own order.
+    pub exercises: Vec<Exercise>,
+    /// Sorted by name, without regard to case and spaces.
+    pub learners: Vec<Learner>,
+}
+
+/// A column.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exercise {
+    pub id: String,
+    pub title: String,
+    /// The number of its goals; of several versions, the highest.
+    pub goals: usize,
+    /// Whether the results are for more than one version of it.
+    has_versions: bool,
+}
+
+/// A row.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Learner {
+    /// The name in the results, or the file's if they have none.
+    pub name: String,
+    /// One for each of [`Gradebook::exercises`].
+    pub cells: Vec<Cell>,
+    /// What needs the teacher's attention, each once.
+    pub notes: Vec<Note>,
+}
+
+/// What a learner has reached in an exercise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cell {
+    /// No file has a result for it.
+    Missing,
+    /// It was never opened, or nothing was done in it.
+    NotStarted,
+    /// Its result was rejected.
+    NotGraded,
+    Scored(Score),
+}
+
+/// The best of a learner's results in an exercise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Score {
+    /// The goals that were met without their solution.
+    pub met: usize,
+    /// Those that were met with it.
+    pub shown: usize,
+    /// See [`Grade::unverified`].
+    pub is_unverified: bool,
+    /// The index of the first goal that is not met.
+    pub stopped_at: Option<usize>,
+    /// The index of the result among those that the gradebook was made from.
+    pub result: usize,
+}
+
+/// Something about a learner's results that the teacher should look at.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Note {
+    SawSolution,
+    /// A result does not agree with its replay.
+    Unverified,
+    /// A result is a renamed copy of this learner's.
+    MadeUnder(String),
+    /// A result has the commands and the timing of this learner's, and nothing shows which is the copy.
+    SameInputs(String),
+    /// This other row's name differs only in case or spaces.
+    SimilarName(String),
+    /// An exercise has several results under this name. The best one counts.
+    SeveralResults,
+    /// The results have no name, so the row has that of their file.
+    NoName,
+    /// A result was rejected.
+    NotGraded,
+    /// A result is for this one of several versions of its exercise, given as its title and [`Grade::version`].
+    Version(String, String),
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        match self {
+            Note::SawSolution => f.write_str("saw a solution"),
+            Note::Unverified => f.write_str("a result is unverified"),
+            Note::MadeUnder(name) => write!(f, "made under the name {name}"),
+            Note::SameInputs(name) => write!(f, "same inputs as {name}"),
+            Note::SimilarName(name) => write!(f, "the name resembles {name}"),
+            Note::SeveralResults => f.write_str("the best of several results counts"),
+            Note::NoName => f.write_str("no name was entered"),
+            Note::NotGraded => f.write_str("a result was not graded"),
+            Note::Version(title, version) => write!(f, "version #{version} of {title}"),
+        }
+    }
+}
+
+impl Learner {
+    fn scores(&self) -> impl Iterator<Item = &Score> {
+        self.cells.iter().filter_map(|cell| if let Cell::Scored(score) = cell { Some(score) } else { None })
+    }
+
+    /// Returns the number of goals that were met without their solution.
+    pub fn total(&self) -> usize {
+        self.scores().map(|score| score.met).sum()
+    }
+
+    fn note(&mut self, note: Note) {
+        if !self.notes.contains(&note) {
+            self.notes.push(note);
+        }
+    }
+}
+
+impl Gradebook {
+    /// Arranges the results. A rejected one without a name has no row.
+    pub fn new(results: &[Graded]) -> Gradebook {
+        let (exercises, copies) = (exercises(results), renamed_copies(results));
+        // Each name, after its key, with the indexes of its results.
+        let mut rows: Vec<((String, &str), Vec<usize>)> = Vec::new();
+        for (index, result) in results.iter().enumerate() {
+            if result.grade.refused.is_some() && result.grade.learner.is_empty() {
+                continue;
+            }
+            let name = (name_key(result.name()), result.name());
+            match rows.binary_search_by(|(other, _)| other.cmp(&name)) {
+                Ok(at) => rows[at].1.push(index),
+                Err(at) => rows.insert(at, (name, vec![index])),
+            }
+        }
+        let row = |((key, name), own): &((String, &str), Vec<usize>)| {
+            let mut learner = learner(name, own, results, &exercises, &copies);
+            for ((_, other), _) in rows.iter().filter(|((like, other), _)| like == key && other != name) {
+                learner.note(Note::SimilarName(other.to_string()));
+            }
+            learner
+        };
+        Gradebook { learners: rows.iter().map(row).collect(), exercises }
+    }
+
+    /// Returns the number of goals in all exercises.
+    pub fn goals(&self) -> usize {
+        self.exercises.iter().map(|exercise| exercise.goals).sum()
+    }
+
+    /// Returns the share of all goals that the class has met without their solutions, in percent, rounded down.
+    pub fn percent(&self) -> usize {
+        let met: usize = self.learners.iter().map(Learner::total).sum();
+        (100 * met).checked_div(self.goals() * self.learners.len()).unwrap_or(0)
+    }
+
+    /// Returns the goal at which the most learners stopped, as its exercise and its index there, with their number.
+    pub fn most_stopped_at(&self) -> Option<(&Exercise, usize, usize)> {
+        let mut most: Option<(&Exercise, usize, usize)> = None;
+        for (column, exercise) in self.exercises.iter().enumerate() {
+            let mut counts = vec![0; exercise.goals];
+            for learner in &self.learners {
+                if let Cell::Scored(Score { stopped_at: Some(goal), .. }) = learner.cells[column] {
+                    counts[goal] += 1;
+                }
+            }
+            for (goal, count) in counts.into_iter().enumerate() {
+                if count > most.map_or(0, |(.., most)| most) {
+                    most = Some((exercise, goal, count));
+                }
+            }
+        }
+        most
+    }
+
+    /// Formats it as CSV. An exercise's cell is a number, or is empty if there is no score.
+    pub fn csv(&self) -> String {
+        let mut header = vec!["Learner".to_owned()];
+        header
+            .extend(self.exercises.iter().map(|Exercise { title, goals, .. }| format!("{title} ({goals})")));
+        header.extend([format!("Total ({})", self.goals()), "Solutions shown".into(), "Look at".into()]);
+        let row = |learner: &Learner| {
+            let score =
+                |cell: &Cell| if let Cell::Scored(s) = cell { s.met.to_string() } else { String::new() };
+            let shown: usize = learner.scores().map(|score| score.shown).sum();
+            let notes: Vec<String> = learner.notes.iter().map(Note::to_string).collect();
+            let mut cells = vec![learner.name.clone()];
+            cells.extend(learner.cells.iter().map(score));
+            cells.extend([learner.total().to_string(), shown.to_string(), notes.join("; ")]);
+            cells
+        };
+        [header].into_iter().chain(self.learners.iter().map(row)).map(table::csv_line).collect()
+    }
+}
+
+fn exercises(results: &[Graded]) -> Vec<Exercise> {
+    let mut all: Vec<(Exercise, &str)> = Vec::new();
+    for Graded { grade, marks, .. } in results.iter().filter(|result| result.grade.refused.is_none()) {
+        let goals = grade.goals().1;
+        match all.iter_mut().find(|(exercise, _)| exercise.id == grade.lesson) {
+            Some((exercise, version)) => {
+                exercise.goals = exercise.goals.max(goals);
+                exercise.has_versions |= *version != grade.version;
+            }
+            None => {
+                let (id, title) = (grade.lesson.clone(), marks.title.clone());
+                all.push((Exercise { id, title, goals, has_versions: false }, &grade.version));
+            }
+        }
+    }
+    all.into_iter().map(|(exercise, _)| exercise).collect()
+}
+
+/// Returns the row of the learner whose results have the indexes `own`.
+fn learner(
+    name: &str,
+    own: &[usize],
+    results: &[Graded],
+    exercises: &[Exercise],
+    copies: &[(usize, usize)],
+) -> Learner {
+    let mut learner = Learner { name: name.to_owned(), cells: Vec::new(), notes: Vec::new() };
+    let is_graded = |index: &usize| results[*index].grade.refused.is_none();
+    let of = |id| own.iter().copied().filter(move |index| results[*index].grade.lesson == id);
+    for exercise in exercises {
+        let started = || of(&*exercise.id).filter(is_graded).filter(|index| results[*index].marks.is_started);
+        let rank = |index: &usize| (results[*index].score(), results[*index].grade.unverified.is_none());
+        let Some(index) = started().rev().max_by_key(rank) else {
+            learner.cells.push(match of(&exercise.id).map(|index| is_graded(&index)).max() {
+                Some(true) => Cell::NotStarted,
+                Some(false) => Cell::NotGraded,
+                None => Cell::Missing,
+            });
+            continue;
+        };
+        let best @ Graded { grade, marks, .. } = results[index];
+        learner.cells.push(Cell::Scored(Score {
+            met: best.score(),
+            shown: marks.shown,
+            is_unverified: grade.unverified.is_some(),
+            stopped_at: grade.steps.iter().flat_map(|step| &step.goals).position(|met| !met),
+            result: index,
+        }));
+        let notes = [
+            grade.steps.iter().any(|step| step.solution).then_some(Note::SawSolution),
+            doubt(index, results, copies),
+            (started().count() > 1).then_some(Note::SeveralResults),
+            exercise.has_versions.then(|| Note::Version(exercise.title.clone(), grade.version.clone())),
+        ];
+        notes.into_iter().flatten().for_each(|note| learner.note(note));
+    }
+    // An exact repeat of a result is rejected too, but takes nothing away.
+    let is_repeat = |index: usize| results[index].marks != &Marks::default();
+    if own.iter().any(|index| !is_graded(index) && !is_repeat(*index)) {
+        learner.note(Note::NotGraded);
+    }
+    if own.iter().any(|index| results[*index].grade.learner.is_empty()) {
+        learner.note(Note::NoName);
+    }
+    learner
+}
+
+/// Returns the most specific reason to doubt that the result with this index is its learner's work.
+fn doubt(index: usize, results: &[Graded], copies: &[(usize, usize)]) -> Option<Note> {
+    let grade = results[index].grade;
+    if let Some((_, original)) = copies.iter().find(|(copy, _)| *copy == index) {
+        return Some(Note::MadeUnder(results[*original].name().to_owned()));
+    }
+    let twin = grade.same_inputs.as_ref().filter(|_| copies.iter().all(|(_, original)| *original != index));
+    let twin = twin.and_then(|file| results.iter().find(|other| other.file == file));
+    twin.map(|twin| Note::SameInputs(twin.name().to_owned()))
+        .or(grade.unverified.as_ref().map(|_| Note::Unverified))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::teach::Claim;
+
+    /// Returns a result in which the first `met` of three goals are met.
+    fn result(learner: &str, lesson: &str, met: usize) -> (table::Row, Marks) {
+        let steps = vec![Claim { goals: (0..3).map(|goal| goal < met).collect(), ..Claim::default() }];
+        let grade = Grade { learner: learner.into(), lesson: lesson.into(), steps, ..Grade::default() };
+        let marks = Marks { title: lesson.to_uppercase(), is_started: true, ..Marks::default() };
+        ((format!("{learner}.json"), grade), marks)
+    }
+
+    fn book<const N: usize>(results: [(table::Row, Marks); N]) -> Gradebook {
+        let (mut rows, marks): (Vec<_>, Vec<_>) = results.into_iter().unzip();
+        table::mark_duplicates(&mut rows);
+        let graded = rows.iter().zip(&marks).map(|((file, grade), marks)| Graded { file, grade, marks });
+        Gradebook::new(&graded.collect::<Vec<_>>())
+    }
+
+    fn lines(book: &Gradebook) -> Vec<String> {
+        book.csv().lines().map(String::from).collect()
+    }
+
+    #[test]
+    fn a_shown_solution_is_counted_separately_and_an_unopened_exercise_has_no_score() {
+        let mut results = [
+            result("Cy", "a", 3),
+            result("Cy", "b", 1),
+            result("Bo", "a", 0),
+            result("Bo", "b", 0),
+            result("Di", "b", 1),
+        ];
+        (results[0].1.shown, results[0].0.1.steps[0].solution) = (1, true);
+        results[3].1.is_started = false;
+        let book = book(results);
+        assert_eq!(
+            lines(&book),
+            [
+                "Learner,A (3),B (3),Total (6),Solutions shown,Look at",
+                "Bo,0,,0,0,",
+                "Cy,2,1,3,1,saw a solution",
+                "Di,,1,1,0,"
+            ]
+        );
+        assert_eq!([book.learners[0].cells[1], book.learners[2].cells[0]], [Cell::NotStarted, Cell::Missing]);
+        assert_eq!((book.percent(), book.most_stopped_at()), (22, Some((&book.exercises[1], 1, 2))));
+    }
+
+    #[test]
+    fn similar_names_keep_their_rows_and_are_pointed_out() {
+        let book = book([
+            result("ann lee", "a", 1),
+            result("Bo", "a", 1),
+            result("AnnLee", "a", 2),
+            result("Bo", "a", 2),
+        ]);
+        assert_eq!(
+            lines(&book)[1..],
+            [
+                "AnnLee,2,2,0,the name resembles ann lee",
+                "ann lee,1,1,0,the name resembles AnnLee",
+                "Bo,2,2,0,the best of several results counts"
+            ]
+        );
+    }
+
+    #[test]
+    fn only_the_renamed_copy_is_flagged() {
+        let mut results = [result("Ann", "a", 3), result("Dee", "a", 0)];
+        for (((_, grade), marks), own) in results.iter_mut().zip(["01", "02"]) {
+            (grade.fingerprint, marks.claimed_variant, marks.own_variant) =
+                ("f".into(), "01".into(), own.into());
+        }
+        assert_eq!(lines(&book(results))[1..], ["Ann,3,3,0,", "Dee,0,0,0,made under the name Ann"]);
+    }
+
+    #[test]
+    fn a_rejected_result_is_noted_unless_it_repeats_another() {
+        let grade = Grade { learner: "Bo".into(), lesson: "a".into(), ..Grade::refused("damaged".into()) };
+        let nameless = (("x.json".into(), Grade::refused("damaged".into())), Marks::default());
+        let book = book([
+            result("Ann", "a", 1),
+            result("Ann", "a", 1),
+            ((String::new(), grade), Marks::default()),
+            nameless,
+        ]);
+        assert_eq!(lines(&book)[1..], ["Ann,1,1,0,", "Bo,,0,0,a result was not graded"]);
+    }
+
+    #[test]
+    fn no_name_or_title_becomes_a_formula() {
+        let book = book([result("=1+1", "@a", 1)]);
+        assert_eq!(lines(&book), ["Learner,'@A (3),Total (3),Solutions shown,Look at", "'=1+1,1,1,0,"]);
+    }
+}

@@ -1,0 +1,100 @@
+//! The gradebook: a row for each learner, and a column for each exercise.
+
+use i18n::{T, msg, say};
+use protocol::teach::gradebook::{Cell, Gradebook, Learner, Note};
+use yew::prelude::*;
+
+use super::Props;
+use crate::state::teach::results::{Action, Entry};
+
+fn note(t: T, note: &Note) -> String {
+    match note {
+        Note::SawSolution => t.s(msg::GRADEBOOK_NOTE_SOLUTION).into(),
+        Note::Unverified => t.s(msg::GRADEBOOK_NOTE_UNVERIFIED).into(),
+        Note::MadeUnder(name) => say!(t, msg::GRADEBOOK_NOTE_RENAMED, name),
+        Note::SameInputs(name) => say!(t, msg::GRADEBOOK_NOTE_COPY, name),
+        Note::SimilarName(name) => say!(t, msg::GRADEBOOK_NOTE_SIMILAR, name),
+        Note::SeveralResults => t.s(msg::GRADEBOOK_NOTE_SEVERAL).into(),
+        Note::NoName => t.s(msg::GRADEBOOK_NOTE_NO_NAME).into(),
+        Note::NotGraded => t.s(msg::GRADEBOOK_NOTE_REFUSED).into(),
+        Note::Version(title, name) => say!(t, msg::GRADEBOOK_NOTE_VERSION, name, title),
+    }
+}
+
+/// Renders a score as a button, whose `value` is the index of its result.
+fn cell(t: T, cell: &Cell) -> Html {
+    let (class, text) = match cell {
+        Cell::Missing => ("dim-text", msg::GRADEBOOK_MISSING),
+        Cell::NotStarted => ("dim-text", msg::GRADEBOOK_NOT_STARTED),
+        Cell::NotGraded => ("warn", msg::GRADEBOOK_REFUSED),
+        Cell::Scored(score) => {
+            return html! {
+                <td>
+                    <button class="link" value={score.result.to_string()}>{ score.met }</button>
+                    if score.shown > 0 {
+                        <span class="dim-text">
+                            { " " }
+                            { say!(t, msg::GRADEBOOK_SHOWN, n = score.shown) }
+                        </span>
+                    }
+                    if score.is_unverified {
+                        <span class="warn">{ " " }{ t.s(msg::RESULTS_UNVERIFIED) }</span>
+                    }
+                </td>
+            };
+        }
+    };
+    html! { <td {class}>{ t.s(text) }</td> }
+}
+
+/// Renders the summary and the table. A click on a score opens its result, which is one of `entries`.
+pub fn render(props: &Props, book: &Gradebook, entries: &std::rc::Rc<Vec<Entry>>) -> Html {
+    let (t, dispatcher, entries) = (props.ui.t, props.results.dispatcher(), entries.clone());
+    let onclick = move |click: MouseEvent| {
+        let index =
+            click.target_dyn_into::<web_sys::Element>().and_then(|e| e.get_attribute("value")?.parse().ok());
+        if let Some(Entry { id, replay: Some((replay, _)), .. }) =
+            index.and_then(|index: usize| entries.get(index))
+        {
+            dispatcher.dispatch(Action::Show(replay.outline.about.id.clone(), replay.outline.digest.clone()));
+            dispatcher.dispatch(Action::Select(*id));
+            crate::dom::focus("#region-main");
+        }
+    };
+    let row = |learner: &Learner| {
+        let notes: Vec<String> = learner.notes.iter().map(|each| note(t, each)).collect();
+        html! {
+            <tr>
+                <th scope="row" title={learner.name.clone()}><bdi>{ &learner.name }</bdi></th>
+                { for learner.cells.iter().map(|each| cell(t, each)) }
+                <td class="sum">{ learner.total() }</td>
+                <td class="warn notes">{ notes.join(" · ") }</td>
+            </tr>
+        }
+    };
+    html! {
+        <>
+            <p class="gradebook-summary">
+                <b>{ say!(t, msg::GRADEBOOK_SUMMARY, n = book.learners.len(), percent = book.percent()) }</b>
+                if let Some((exercise, goal, n)) = book.most_stopped_at() {
+                    { " " }
+                    { say!(t, msg::GRADEBOOK_STOPPED, goal = goal + 1, n, title = exercise.title) }
+                }
+            </p>
+            <table class="grades gradebook" {onclick}>
+                <thead>
+                    <tr>
+                        <th scope="col">{ t.s(msg::RESULTS_LEARNER) }</th>
+                        for exercise in &book.exercises {
+                            <th scope="col">{ format!("{} ({})", exercise.title, exercise.goals) }</th>
+                        }
+                        <th scope="col">{ say!(t, msg::GRADEBOOK_TOTAL, n = book.goals()) }</th>
+                        <th scope="col">{ t.s(msg::GRADEBOOK_NOTES) }</th>
+                    </tr>
+                </thead>
+                <tbody>{ for book.learners.iter().map(row) }</tbody>
+            </table>
+            <p class="pad ink2">{ t.s(msg::GRADEBOOK_TEXT) }</p>
+        </>
+    }
+}
