@@ -9,3 +9,5 @@ steps:
   goals:
   - text: {en: Its key exists, ko: 키가 존재함, ja: キーが存在する}
     cel: readable("/registry/configmaps/default/demo")
+  solution:
+  - kubectl create configmap demo

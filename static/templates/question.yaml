@@ -27,5 +27,5 @@ steps:
   - en: Use `kubectl create secret generic`.
     ko: "`kubectl create secret generic` 명령을 사용하세요."
     ja: "`kubectl create secret generic`を使ってください。"
-solution:
-- - kubectl create secret generic token --from-literal=password=hello
+  solution:
+  - kubectl create secret generic token --from-literal=password=hello

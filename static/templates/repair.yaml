@@ -12,5 +12,5 @@ steps:
   goals:
   - text: {en: The mode is production, ko: mode 값이 production임, ja: modeがproductionである}
     cel: object("configmaps", "default", "settings").data.mode == "production"
-solution:
-- - kubectl patch configmap settings -p '{"data":{"mode":"production"}}'
+  solution:
+  - kubectl patch configmap settings -p '{"data":{"mode":"production"}}'

@@ -21,8 +21,11 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
   await openEditor(app);
   await app.fill(field(app, "title"), "<b>Colors</b>");
   await app.expectText(".lesson h2", /^<b>Colors<\/b>$/);
+  await app.fill(field(app, "steps.0.solution.0"), "true");
   await app.do("check-exercise");
-  await app.expectText('.exercise-problems[data-state="failed"]', "Line 5 steps[0] Warning: this step has no solution");
+  await app.expectText('.exercise-problems[data-state="failed"]', "Step 1 › Goal 1 This is not met after the solution");
+  await app.do("go-to-problem");
+  await expect(app.locator(".exercise-goal .field-problem")).toBeFocused();
 
   await app.click('[data-cell="setup"] summary');
   await record(app, "record-setup", "kubectl create namespace shop", "shop created");
@@ -51,9 +54,10 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
   await app.expectVisible('[data-cell="qr-code"]');
   await app.expectAccessible();
   const { text } = await app.download('[data-do="download-teachers-copy"]');
-  const { solution, ...full } = parse(text, { version: "1.1" });
-  expect([full.setup, solution[1], full.steps[1].hints]).toEqual([["kubectl create namespace shop"], [patch], ["no"]]);
-  delete full.steps[1].hints;
+  const full = parse(text, { version: "1.1" });
+  const { solution, hints } = full.steps[1];
+  expect([full.setup[0], solution, hints]).toEqual(["kubectl create namespace shop", [patch], ["no"]]);
+  for (const step of full.steps) for (const key of ["hints", "solution"]) delete step[key];
   expect(exercises(await handoutLink(app))).toStrictEqual([{ ...full, hide_solutions: true }]);
   await app.do("close-handout");
 
@@ -114,8 +118,8 @@ test("commands, controls and selections are recorded as actions", async ({ open 
   await app.do("stop-recording");
   const cut = (to: string) => ({ fault: "cut", from: "m1", to, both: true });
   expect(parse((await app.download('[data-do="download-draft"]')).text).steps[0].actions).toEqual([
-    { run: "etcdctl put /a 1" },
-    { control: [cut("m2"), cut("m3")] },
+    { run: "etcdctl put /a 1", requests: [{ verb: "put", target: "/a 1", body: expect.any(String), status: "OK" }] },
+    { control: [cut("m2"), cut("m3")], pause: "5s" },
     { find: { member: "m2" }, text: "Select the right member" },
   ]);
   await app.click('.lesson [data-offer="run"]');
@@ -131,7 +135,7 @@ test("a challenge is written in the form, and tried in the preview", async ({ op
   const goal = `{text: C, cel: 'key("/b") != null'}`;
   const world = "world: {kube: false}, setup: [etcdctl put /a blue]";
   await writeYaml(app, `{format: 1, id: a, title: A, ${world}, steps: [{text: B, goals: [${goal}]}]}`);
-  await app.click(field(app, "challenge"));
+  await app.click(field(app, "steps.0.challenge"));
   await app.click('[data-cell="recap"] summary');
   for (const action of ["add-value", "add-keep", "add-point"]) await app.do(action);
   for (const [path, value] of Object.entries({
@@ -163,4 +167,27 @@ test("a handout without solutions reveals no value, and a challenge shows its de
   await learner.expectText('[data-cell="deadline"]', "Time limit: 90 seconds");
   await learner.expectVisible('[data-do="value"]');
   await learner.expectAbsent('[data-do="solution"]');
+});
+
+test("a rejected command, a value and a challenge pass the check without any YAML", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await openEditor(app);
+  await app.do("add-step");
+  await record(app, "record-actions", "kubectl create configmap demo", "already exists");
+  await expect(field(app, "steps.1.actions.0.fails")).toBeChecked();
+  await app.expectText('[data-cell="judged"]', "POST /api/v1/namespaces/default/configmaps 409");
+  await app.select('[data-do="goal-kind"]', "value");
+  await app.do("add-goal");
+  await app.do("add-step");
+  await app.click(field(app, "steps.2.challenge"));
+  for (const kind of ["key", "rejected"]) {
+    await app.select('[data-do="goal-kind"]', kind);
+    await app.do("add-goal");
+  }
+  await app.do("check-exercise");
+  await app.expectText('[data-problem="steps.2.solution"]', "The goals need a solution");
+  await record(app, "record-solution", "kubectl create cm Demo", "Invalid value");
+  await expect(app.locator('.exercise-goal[data-met="true"]')).toHaveCount(2);
+  await app.do("check-exercise");
+  await app.expectVisible('.exercise-problems[data-state="passed"]');
 });

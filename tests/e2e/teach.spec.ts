@@ -168,7 +168,7 @@ test("a class works from the single file, and a renamed copy fails the goal with
   await app.do("record-solution");
   await app.run("kubectl create configmap demo");
   await app.do("stop-recording");
-  await expect(app.locator(field("solution.0.0"))).toHaveValue("kubectl create configmap <<name>>");
+  await expect(app.locator(field("steps.0.solution.0"))).toHaveValue("kubectl create configmap <<name>>");
   await app.do("check-exercise");
   await app.expectVisible('.exercise-problems[data-state="passed"]');
   await app.expectAccessible();

@@ -98,7 +98,7 @@ class Exercise {
       if (solutions) doc.delete("hide_solutions");
       else doc.set("hide_solutions", true);
       for (let step = 0; step < this.count("steps"); step++) {
-        if (!solutions) doc.deleteIn(["steps", step, "claims"]);
+        if (!solutions) for (const key of ["solution", "claims"]) doc.deleteIn(["steps", step, key]);
         if (!hints) doc.deleteIn(["steps", step, "hints"]);
         for (let action = 0; action < this.count(`steps.${step}.actions`); action++) {
           if (!hints) doc.deleteIn(["steps", step, "actions", action, "hints"]);
@@ -154,7 +154,13 @@ function put(doc: Document, path: Path, value: unknown) {
   // Quote what the library would not read back: punctuation in a flow collection, and white space around several lines.
   const unsafe = inFlow ? /[^\p{L}\p{N} ]/u : /^\s.*\n|^\n|\n.*[ \t]\n*$|[ \t]\n+$/s;
   visit(node as Node, {
-    Scalar(_, scalar) {
+    // A recorded request takes one line.
+    Pair(_, { key, value }) {
+      if (String(key) === "requests" && isSeq(value)) for (const item of value.items) if (isMap(item)) item.flow = true;
+    },
+    Scalar(_, scalar, parents) {
+      if (parents.some((parent) => isMap(parent) && parent.flow) && /[^\p{L}\p{N} ]/u.test(String(scalar.value)))
+        scalar.type = Scalar.QUOTE_DOUBLE;
       if (typeof scalar.value === "string" && unsafe.test(scalar.value)) scalar.type = Scalar.QUOTE_DOUBLE;
     },
   });

@@ -84,8 +84,8 @@ fn receive_response(session: &Dispatcher<SessionAction>, response: Response) -> 
     for event in &events {
         terminals::deliver(sequence, event);
         editor::deliver(event);
-        host::recorder::with(|recording| recording.deliver(event));
     }
+    host::recorder::with(|recording| recording.deliver(&progress, &events));
     let (results, events): (Vec<_>, _) =
         events.into_iter().partition(|event| matches!(event, Event::QueryResult { .. }));
     let response = session::Response { cause, progress, newest, replayed_at, start, events };

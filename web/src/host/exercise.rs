@@ -6,6 +6,8 @@ use js_sys::Promise;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use crate::state::teach::edits::Document;
+
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = etcdscope, js_name = exerciseTools)]
@@ -70,14 +72,49 @@ impl Exercise {
         self.set_value(path, to_js(value))
     }
 
-    /// Sets or extends a list with what was recorded in the preview, with variables in place of their default values.
-    pub fn record(&self, path: &str, values: &[impl Serialize], append: bool) -> String {
-        self.record_values(path, to_js(values), append)
-    }
-
     /// Adds items to a list, which is created if necessary.
     pub fn append(&self, path: &str, values: &[impl Serialize]) -> String {
         self.append_values(path, to_js(values))
+    }
+}
+
+/// A draft that takes several edits.
+pub struct Draft {
+    tools: Tools,
+    lang: &'static str,
+    exercise: Exercise,
+    /// The text after the last edit, if there was one.
+    pub text: Option<String>,
+}
+
+impl Draft {
+    /// Starts from an exercise that `tools` has parsed with `lang`.
+    pub fn new(tools: &Tools, lang: &'static str, exercise: &Exercise) -> Draft {
+        Draft { tools: tools.clone(), lang, exercise: exercise.clone(), text: None }
+    }
+
+    fn replace(&mut self, text: String) {
+        if let Some(exercise) = self.tools.parse(&text, self.lang) {
+            (self.exercise, self.text) = (exercise, Some(text));
+        }
+    }
+}
+
+impl Document for Draft {
+    fn count(&self, path: &str) -> usize {
+        self.exercise.count(path)
+    }
+
+    fn set(&mut self, path: &str, value: impl Serialize) {
+        self.replace(self.exercise.set(path, value));
+    }
+
+    fn record(&mut self, path: &str, values: &[impl Serialize], append: bool) {
+        self.replace(self.exercise.record_values(path, to_js(values), append));
+    }
+
+    fn remove(&mut self, path: &str) {
+        self.replace(self.exercise.remove(path));
     }
 }
 

@@ -15,7 +15,7 @@ pub fn start() {
 
 /// Ends the recording and returns it.
 pub fn stop() -> Recording {
-    ACTIVE.take().unwrap_or_default().finish()
+    ACTIVE.take().unwrap_or_default()
 }
 
 /// Reports whether inputs are being recorded.

@@ -34,7 +34,7 @@ fn check(files: &[String], rules: Rules) -> bool {
             problems
         });
         problems.iter().flatten().for_each(|problem| println!("{file}: {problem}"));
-        let valid = problems.is_ok_and(|problems| problems.iter().all(|problem| problem.warning.is_some()));
+        let valid = problems.is_ok_and(|problems| problems.iter().all(|problem| problem.is_warning()));
         if valid {
             println!("{file}: good");
         }

@@ -1,13 +1,15 @@
 //! The `actions` and `goals` of a step, as they are written in a lesson file.
 
 use crate::markup::{Template, Text};
-use crate::moves::Move;
+use crate::moves::{self, Move};
 use crate::reader::Node;
+use crate::sent_requests;
 use crate::target::Target;
 use crate::view::{ViewSelection, view};
 use apimachinery::json::Json;
 use cel::Program;
 use protocol::TermId;
+use protocol::lesson::SentRequest;
 use trace::Phase;
 
 /// Reads a kind of action, given the action and the value of the field that names the kind.
@@ -15,16 +17,27 @@ type ParseKind = fn(&Node, &Node) -> Option<Kind>;
 
 /// The field that names each kind of action, the other fields that only this kind has, and its parser.
 const KINDS: [(&str, &[&str], ParseKind); 7] = [
-    ("run", &["terminal", "fails", "background", "typed", "cel"], |node, line| {
-        Some(Kind::Run(Run {
-            line: line.required_template(),
-            terminal: node.get("terminal").number(1, 2, Some(1)) as TermId,
-            fails: node.get("fails").boolean(false),
-            background: node.get("background").boolean(false),
-            is_typed: node.get("typed").boolean(false),
-        }))
-    }),
-    ("control", &["cel"], |_, moves| {
+    (
+        "run",
+        &["terminal", "fails", "status", "requests", "background", "typed", "cel", "pause"],
+        |node, line| {
+            let (fails, status) = (node.get("fails").boolean(false), node.get("status"));
+            if !fails && !status.is_missing() {
+                status.report("requires `fails: true`");
+            }
+            Some(Kind::Run(Run {
+                line: line.required_template(),
+                terminal: node.get("terminal").number(1, 2, Some(1)) as TermId,
+                fails,
+                status: (!status.is_missing()).then(|| status.number(1, 128, None) as i32),
+                requests: node.get("requests").items().iter().map(sent_requests::parse).collect(),
+                variables: Vec::new(),
+                background: node.get("background").boolean(false),
+                is_typed: node.get("typed").boolean(false),
+            }))
+        },
+    ),
+    ("control", &["cel", "pause"], |_, moves| {
         Some(Kind::Control(moves.one_or_more().iter().filter_map(control).collect()))
     }),
     ("step", &[], |_, phase| {
@@ -58,6 +71,8 @@ pub struct Action {
     pub hints: Vec<Text>,
     /// The view to open when it becomes current.
     pub view: Option<ViewSelection>,
+    /// The virtual nanoseconds that a scripted learner lets pass afterwards, for its effects.
+    pub pause: u64,
     /// The likely wrong answers, each with the reason why it is wrong.
     pub mistakes: Vec<(Mistake, Text)>,
     /// For a goal: the label and the moves of each button that stands in for a keyboard.
@@ -102,10 +117,30 @@ pub struct Run {
     pub terminal: TermId,
     /// It is meant to exit with an error.
     pub fails: bool,
+    /// The exit status of that error, if it matters.
+    pub status: Option<i32>,
+    /// Any command that sends these counts too.
+    pub requests: Vec<SentRequest>,
+    /// The values that such a command must contain: those of the variables in `line`, unless they are the defaults.
+    pub variables: Vec<String>,
     /// It is meant to keep running, as a watch does.
     pub background: bool,
     /// The learner is asked to type it.
     pub is_typed: bool,
+}
+
+/// Reports whether two commands differ only in white space.
+pub fn is_same_line(a: &str, b: &str) -> bool {
+    a.split_whitespace().eq(b.split_whitespace())
+}
+
+impl Run {
+    /// Adapts the recorded requests to these values of the variables. The digest of a body is that of their defaults.
+    pub fn vary<'a>(&mut self, values: impl Iterator<Item = &'a String>) {
+        let line = self.line.fill(|_| Some(String::new())).unwrap_or_default();
+        self.variables = values.filter(|value| line.contains(*value)).cloned().collect();
+        self.requests.iter_mut().for_each(|request| request.body.clear());
+    }
 }
 
 impl Action {
@@ -142,6 +177,10 @@ impl Action {
             unmet: node.get("unmet").text(),
             hints: node.get("hints").items().iter().map(Node::required_text).collect(),
             view: view(&node.get("stage")),
+            pause: Some(node.get("pause"))
+                .filter(|p| !p.is_missing())
+                .and_then(|p| moves::required_duration(&p))
+                .unwrap_or(0),
             taps: node.get("taps").items().iter().map(tap).collect(),
             now: None,
             show: None,
@@ -165,12 +204,25 @@ impl Action {
             unmet: node.get("unmet").text(),
             hints: Vec::new(),
             view: None,
+            pause: 0,
             taps: Vec::new(),
             mistakes: mistakes(node, &kind),
             now: now.text(),
             show: view(&node.get("show")),
             kind,
         })
+    }
+
+    /// Reports whether a move does what its button does.
+    pub fn is_done_by(&self, script: &Move) -> bool {
+        match (&self.kind, script) {
+            (Kind::Run(run), Move::Line { line, .. }) => {
+                run.line.fill(|_| None).is_ok_and(|own| is_same_line(&own, line))
+            }
+            (Kind::Control(moves) | Kind::Goal(moves), _) => moves.contains(script),
+            (Kind::Enter, Move::Enter { .. }) => true,
+            _ => false,
+        }
     }
 
     /// Reports whether it is a find action.
@@ -292,7 +344,7 @@ pub fn graded(action: &Json) -> Json {
     let mut action = action.clone();
     WORDING
         .into_iter()
-        .chain(["solution", "wrong", "typed", "taps"])
+        .chain(["solution", "wrong", "typed", "taps", "pause"])
         .for_each(|field| _ = action.remove_at(field));
     action
 }

@@ -40,6 +40,8 @@ pub struct StepState {
     pub(crate) keep: Vec<KeepState>,
     /// The number of commands that had finished when the step started.
     pub(crate) first_command: usize,
+    /// [`GoalContext::marked`] since its last action was met.
+    marked: (usize, u64),
     continued: bool,
     /// Placeholder values captured when the step started and when it ended.
     pub(crate) at_start: Placeholders,
@@ -198,13 +200,17 @@ impl Attempt {
             self.start_next_step(session);
         }
         self.context.was.extend(kept);
-        if let Some(StepState { event, inputs, choice, hints, actions, .. }) = before {
+        if let Some(StepState { event, inputs, choice, hints, actions, marked, .. }) = before {
             let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
             (state.event, state.inputs) = (event, inputs);
             state.choice =
                 choice.filter(|n| step.predict.as_ref().is_some_and(|p| usize::from(*n) <= p.options.len()));
             state.hints = hints.min(step.hints.len() as u16);
             state.actions[..unchanged].clone_from_slice(&actions[..unchanged]);
+            // The goals still see the requests that were made for them.
+            if unchanged == step.ordered {
+                (state.marked, self.context.marked) = (marked, marked);
+            }
         }
         self.evaluate(session);
     }
@@ -228,6 +234,7 @@ impl Attempt {
             actions: vec![ActionState::default(); step.actions.len()],
             keep: vec![KeepState::default(); step.keep.len()],
             first_command: self.context.command_count(),
+            marked: self.context.marked,
             at_start: capture(&self.scope(session), step.early_programs()),
             ..StepState::default()
         });
@@ -291,7 +298,7 @@ impl Attempt {
     fn evaluate_actions(&mut self, session: &Session) -> bool {
         let index = self.steps.len() - 1;
         let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
-        let (is_challenge, is_broken) = (self.lesson.is_challenge, state.is_broken());
+        let (is_challenge, is_broken) = (step.is_challenge, state.is_broken());
         for (n, (action, progress)) in step.actions.iter().zip(&mut state.actions).enumerate() {
             let is_ordered = n < step.ordered;
             let is_live = is_challenge && !is_ordered && action.kind != Kind::Enter;
@@ -312,6 +319,7 @@ impl Attempt {
             if is_ordered {
                 self.requests.action_met(action, session);
                 self.context.mark(session);
+                state.marked = self.context.marked;
                 self.new_inputs.clear();
             }
         }

@@ -2,9 +2,9 @@
 
 use crate::action;
 use crate::advice;
-use crate::check_offer;
+use crate::check_offer::{self, Finding};
 use crate::check_slips::{self, Slip};
-use crate::format::{Branch, Lesson, Obstacle};
+use crate::format::{Branch, Lesson, Obstacle, Step};
 use crate::lesson_session::LessonSession;
 use crate::moves::Move;
 use crate::pace::{FIRST_READING, Pace, READING};
@@ -14,7 +14,7 @@ use crate::replay::Replayer;
 use crate::variables::{Kind, Variable, Variant};
 use indexmap::IndexSet;
 use protocol::lesson::Lang;
-use protocol::teach::{Problem, Warning, exercises};
+use protocol::teach::{Problem, ProblemKind, Warning, exercises};
 use std::collections::BTreeSet;
 
 /// How long a learner who does nothing is given, in virtual nanoseconds.
@@ -71,7 +71,7 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
         check_slips::check_echo(text, &player, &problems);
     }
     let is_full_strict = rules == Rules::Strict && depth == Depth::Full;
-    if is_solved && depth == Depth::Full && (lesson.is_challenge || is_full_strict) {
+    if is_solved && depth == Depth::Full && (lesson.has_challenge() || is_full_strict) {
         play_slowly(lesson, text, &player, &mut idle_goals, &problems);
     }
     if (rules == Rules::Basic || lesson.is_challenge)
@@ -80,7 +80,14 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
         _ = idle.play(&Move::Sleep(IDLE));
         idle_goals.extend(goals_met(lesson, &idle, 0));
     }
-    for (step, goal) in idle_goals {
+    // A challenge can have a goal that is true at the start, and has to be true again at the end.
+    let is_needed = |step: usize| {
+        let Step { is_challenge, actions, ordered, .. } = &lesson.steps[step];
+        rules == Rules::Basic
+            && *is_challenge
+            && (0..actions.len() - ordered).any(|goal| !idle_goals.contains(&(step, goal)))
+    };
+    for (step, goal) in idle_goals.iter().filter(|(step, _)| !is_needed(*step)) {
         let path = format!("steps[{step}].goals[{goal}]");
         problems.warn(&path, Warning::MetByDoingNothing, "is met by doing nothing");
     }
@@ -191,43 +198,79 @@ fn play_steps(
     problems: &Diagnostics,
 ) -> bool {
     let pace = player.pace;
-    let report = |(path, reason): (String, String)| {
-        problems.report(&path, pace.describe(lesson.is_challenge, &reason))
+    let report = |Finding { path, kind, message }| {
+        let kind = if pace == Pace::Quick { kind } else { ProblemKind::NeedsHaste };
+        problems.add(&path, pace.describe(lesson.has_challenge(), &message), kind)
     };
     for (index, step) in lesson.steps.iter().enumerate() {
-        check_offer::check_start(index, player).unwrap_or_else(report);
-        if lesson.is_challenge {
-            player.pause(if index == 0 { FIRST_READING } else { READING });
+        check_offer::check_start(index, player).map_err(Finding::from).unwrap_or_else(report);
+        if step.is_challenge {
+            let is_first = !lesson.steps[..index].iter().any(|earlier| earlier.is_challenge);
+            player.pause(if is_first { FIRST_READING } else { READING });
         }
         idle_goals.extend(goals_met(lesson, player, index));
-        // The checker knows the values itself, so a challenge that asks for nothing else needs no solution.
-        let asks_for_values =
-            step.ordered == 0 && step.actions.iter().all(|goal| goal.kind == action::Kind::Enter);
-        let moves = match lesson.solution.get(index) {
-            Some(moves) => (lesson.is_challenge || !moves.is_empty()).then_some(&moves[..]),
-            None => (lesson.is_challenge && asks_for_values).then_some(&[][..]),
-        };
-        let played = match moves {
-            Some(moves) => {
-                let ended = player.play_step(index, moves);
-                let ended = ended.and_then(|ended| if ended { Ok(()) } else { Err(stuck(player)) });
-                ended.map_err(|reason| ("solution".to_owned(), reason))
+        let played = play_solution(step, index, player, problems);
+        if step.solution.is_empty() && step.ordered == 0 {
+            let is_idle = |(_, goal): &(usize, usize)| step.actions[*goal].kind != action::Kind::Enter;
+            idle_goals.extend(goals_met(lesson, player, index).into_iter().filter(is_idle));
+        }
+        match played {
+            Ok(()) => {}
+            Err(Finding { path, kind: ProblemKind::NoSolution, message }) if lesson.hides_solutions => {
+                problems.warn(&path, Warning::SolutionHidden, message);
+                return false;
             }
-            None => check_offer::play_step(step, index, player, problems),
-        };
-        if let Err(problem) = played {
-            report(problem);
-            return false;
+            Err(finding) => {
+                report(finding);
+                return false;
+            }
         }
-        if player.is_at(index) {
-            idle_goals.extend(goals_met(lesson, player, index));
-            let message = "has no solution, so this step and later ones were not played";
-            problems.warn(&format!("steps[{index}]"), Warning::NoSolution, message);
-            return false;
-        }
-        check_offer::check_result(player, index, problems.is_strict()).unwrap_or_else(report);
+        check_offer::check_result(player, index, problems.is_strict())
+            .map_err(Finding::from)
+            .unwrap_or_else(report);
     }
     true
+}
+
+/// Plays the actions and the solution of the step with this index. Fails unless the step then ends.
+fn play_solution(
+    step: &Step,
+    index: usize,
+    player: &mut Player,
+    problems: &Diagnostics,
+) -> Result<(), Finding> {
+    let at = |field: &str| format!("steps[{index}].{field}");
+    if !step.solution_is_whole {
+        check_offer::play_step(step, index, player, problems)?;
+    }
+    if player.is_at(index) || step.solution_is_whole {
+        player.play_step(index, &step.solution).map_err(|reason| (at("solution"), reason))?;
+    }
+    let current = player.engine.attempt().and_then(|attempt| attempt.current());
+    let Some((_, state)) = current.filter(|_| player.is_at(index)) else { return Ok(()) };
+    let reason = check_offer::reason_unmet(player);
+    let (path, kind, message) =
+        match (state.keep.iter().position(|keep| keep.is_broken()), state.next_action()) {
+            (Some(n), _) => {
+                (at(&format!("keep[{n}]")), ProblemKind::Broken, format!("after the solution, {reason}"))
+            }
+            (None, None) => (at("solution"), ProblemKind::Other, format!("does not end the step: {reason}")),
+            (None, Some(n)) if step.solution.is_empty() && step.actions[n].kind != action::Kind::Enter => {
+                let message = "is missing, so this step and later ones were not played";
+                (at("solution"), ProblemKind::NoSolution, message.to_owned())
+            }
+            (None, Some(n)) => {
+                let field = if n < step.ordered {
+                    format!("actions[{n}]")
+                } else {
+                    format!("goals[{}]", n - step.ordered)
+                };
+                let is_missing = state.actions[n].missing_since.is_some();
+                let kind = if is_missing { ProblemKind::NoAnswer } else { ProblemKind::Unmet };
+                (at(&field), kind, format!("is not met by the solution: {reason}"))
+            }
+        };
+    Err(Finding { path, kind, message })
 }
 
 /// Describes what the current step waits for.

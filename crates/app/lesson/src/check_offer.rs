@@ -6,18 +6,36 @@ use crate::format::Step;
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::pace::READING;
 use crate::player::{Player, is_broken};
-use crate::progress::{self, has_failed, is_same_line};
+use crate::progress::{self, has_failed, is_command_of};
 use crate::reader::Diagnostics;
 use crate::view::ViewSelection;
 use collect::CollectTree;
 use protocol::lesson::{Lang, Mark, Reading, Selection};
-use protocol::teach::Warning;
+use protocol::teach::{ProblemKind, Warning};
 use session::{CommandRecord, Session};
+
+/// Why a step does not work.
+pub struct Finding {
+    /// The field that it is reported at.
+    pub path: String,
+    pub kind: ProblemKind,
+    pub message: String,
+}
+
+impl From<(String, String)> for Finding {
+    /// Converts a path and a message.
+    fn from((path, message): (String, String)) -> Finding {
+        Finding { path, kind: ProblemKind::Other, message }
+    }
+}
+
+fn last_line(command: &CommandRecord) -> String {
+    String::from_utf8_lossy(&command.output).trim().lines().last().unwrap_or_default().to_owned()
+}
 
 /// Describes a command that exited with an error.
 pub fn describe_failure(command: &CommandRecord) -> String {
-    let output = String::from_utf8_lossy(&command.output);
-    format!("{} failed: {}", command.line, output.trim().lines().last().unwrap_or_default())
+    format!("{} failed: {}", command.line, last_line(command))
 }
 
 /// Says why the current step has not ended.
@@ -48,14 +66,14 @@ pub fn reason_unmet(player: &Player) -> String {
 /// Plays the ordered actions of the step with this index, as far as they have a solution.
 ///
 /// # Errors
-/// Returns the path of the first action that does not work, and the reason.
+/// Reports the first action that does not work.
 pub fn play_step(
     step: &Step,
     index: usize,
     player: &mut Player,
     problems: &Diagnostics,
-) -> Result<(), (String, String)> {
-    let whole = |reason| (format!("steps[{index}]"), reason);
+) -> Result<(), Finding> {
+    let whole = |reason| Finding::from((format!("steps[{index}]"), reason));
     let is_met =
         |player: &Player, n: usize| player.engine.attempt().is_some_and(|a| a.steps[index].actions[n].met);
     if step.predict.is_some() {
@@ -70,7 +88,7 @@ pub fn play_step(
         match &action.kind {
             Kind::Wait if is_met(player, n) => {}
             _ if is_met(player, n) && problems.is_strict() => {
-                return Err((path, "is met by doing nothing".into()));
+                return Err((path, "is met by doing nothing".to_owned()).into());
             }
             _ if is_met(player, n) => {
                 problems.warn(&path, Warning::MetByDoingNothing, "is met by doing nothing")
@@ -79,7 +97,11 @@ pub fn play_step(
             _ => {
                 let view =
                     step.actions[..=n].iter().rev().find_map(|a| a.view.as_ref()).or(step.view.as_ref());
-                play_action(action, view, player, problems).map_err(|reason| (path, reason))?;
+                play_action(action, view, player, problems).map_err(|(kind, message)| Finding {
+                    path,
+                    kind,
+                    message,
+                })?;
             }
         }
     }
@@ -91,38 +113,46 @@ fn play_action(
     view: Option<&ViewSelection>,
     player: &mut Player,
     problems: &Diagnostics,
-) -> Result<(), String> {
+) -> Result<(), (ProblemKind, String)> {
+    let other = |message| (ProblemKind::Other, message);
     player.await_solution();
     if is_broken(&player.engine) {
-        return Err(reason_unmet(player));
+        return Err(other(reason_unmet(player)));
+    }
+    let Some(attempt) = player.engine.attempt() else { return Ok(()) };
+    let (state, earlier) =
+        (attempt.current_action().map(|(_, state)| state.clone()), attempt.context.command_count());
+    if let Some(state) = state.as_ref().filter(|state| state.missing_since.is_some()) {
+        return Err((ProblemKind::NoAnswer, state.error.clone()));
     }
     if action.is_find() {
-        check_find(action, view, player, problems.is_strict())?;
+        check_find(action, view, player, problems.is_strict()).map_err(other)?;
     }
-    if let Some(attempt) = player.engine.attempt() {
-        check_mistakes(action, &attempt.scope(player.engine.session()))?;
-    }
-    check_request(player, problems.is_strict())?;
-    let state = player.engine.attempt().and_then(Attempt::current_action).map(|(_, state)| state.clone());
-    let earlier = player.engine.attempt().map_or(0, |attempt| attempt.context.command_count());
-    let is_met = player.do_action()?;
-    if let (Kind::Run(run), Some(state)) = (&action.kind, state) {
-        let line = state.line(run)?;
-        let command =
-            player.engine.commands().into_iter().skip(earlier).find(|c| is_same_line(&c.line, &line));
-        match command {
+    check_mistakes(action, &attempt.scope(player.engine.session())).map_err(other)?;
+    check_request(player, problems.is_strict()).map_err(other)?;
+    let is_met = player.do_action().map_err(other)?;
+    if let (Kind::Run(run), Some(state), Some(attempt)) = (&action.kind, state, player.engine.attempt()) {
+        let line = state.line(run).map_err(other)?;
+        match attempt.context.commands().skip(earlier).find(|command| is_command_of(&line, command)) {
             None if run.background && is_met => {}
-            None => return Err(format!("{line} is not one complete command")),
+            None => return Err(other(format!("{line} is not one complete command"))),
             Some(command) if has_failed(&command) && !run.fails => {
-                return Err(format!("{} (if it should, add `fails: true`)", describe_failure(&command)));
+                let message = format!("{} (if it should, add `fails: true`)", describe_failure(&command));
+                return Err((ProblemKind::CommandFailed(last_line(&command)), message));
             }
+            Some(_) if run.background && is_met => {}
             Some(command) if !has_failed(&command) && run.fails => {
-                return Err(format!("{line} did not fail, although the action has `fails: true`"));
+                let message = format!("{line} did not fail, although the action has `fails: true`");
+                return Err((ProblemKind::CommandSucceeded, message));
+            }
+            Some(command) if !run.has_ended_as_meant(&command, attempt.context.sent_by(&command)) => {
+                let message = format!("{line} did not end with the recorded status: {}", last_line(&command));
+                return Err((ProblemKind::OtherFailure(last_line(&command)), message));
             }
             Some(_) => {}
         }
     }
-    if is_met { Ok(()) } else { Err(format!("is not met: {}", reason_unmet(player))) }
+    if is_met { Ok(()) } else { Err((ProblemKind::Unmet, format!("is not met: {}", reason_unmet(player)))) }
 }
 
 /// Checks that a find action has an answer, and under the strict rules that it also has a wrong one.

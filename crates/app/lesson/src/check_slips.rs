@@ -4,13 +4,13 @@
 //! action that is unavailable. In that case the learner starts again and leaves that slip out, so that the later steps
 //! are played too.
 
-use crate::action::Kind;
+use crate::action::{Kind, is_same_line};
 use crate::attempt::Attempt;
 use crate::check::stuck;
 use crate::check_offer::{check_request, check_result};
 use crate::moves::Move;
 use crate::player::{Player, STEP_TIMEOUT, is_broken, position};
-use crate::progress::{has_failed, is_same_line};
+use crate::progress::has_failed;
 use crate::reader::Diagnostics;
 use crate::result::claims;
 use protocol::lesson::{Lang, Miss};
@@ -198,12 +198,10 @@ impl ClumsyLearner<'_> {
         }
         self.player.choose(index).map_err(|reason| self.fail(reason))?;
         let attempt = self.player.engine.attempt();
-        let solution = attempt.and_then(|a| a.lesson.solution.get(index).cloned()).unwrap_or_default();
-        let is_at_action = |player: &Player| {
-            let current = player.engine.attempt().and_then(Attempt::current).filter(|_| player.is_at(index));
-            current.is_some_and(|(step, state)| state.next_action().is_some_and(|next| next < step.ordered))
-        };
-        while solution.is_empty() && is_at_action(&self.player) {
+        let step = attempt.map(|attempt| &attempt.lesson.steps[index]);
+        let (solution, is_whole) =
+            step.map(|step| (step.solution.clone(), step.solution_is_whole)).unwrap_or_default();
+        while !is_whole && self.player.offered_action(index).is_some() {
             self.do_action()?;
         }
         for script in &solution {

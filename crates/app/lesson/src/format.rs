@@ -60,8 +60,6 @@ pub struct Lesson {
     pub setup: Vec<Move>,
     /// The steps, in order; at least one.
     pub steps: Vec<Step>,
-    /// The moves that complete each step that has `goals`; possibly for only the first steps, or none.
-    pub solution: Vec<Vec<Move>>,
     /// Whether the learner cannot reveal any solution, not even a value or a selection that the cluster determines.
     pub hides_solutions: bool,
     /// Alternative solutions that the goals must accept.
@@ -108,6 +106,12 @@ pub struct Step {
     pub actions: Vec<Action>,
     /// The number of `actions`, which are met in order. The `goals` are met after them, in any order.
     pub ordered: usize,
+    /// Whether its `goals` must all be true at once. In a challenge, every step is one.
+    pub is_challenge: bool,
+    /// The moves that meet its `goals`; empty if there are none.
+    pub solution: Vec<Move>,
+    /// Whether those moves begin at the start of the step. Otherwise they follow its `actions`.
+    pub solution_is_whole: bool,
     /// What must stay true.
     pub keep: Vec<Keep>,
     /// What to do after each likely slip.
@@ -180,7 +184,7 @@ impl Lesson {
 
     /// Like [`Lesson::parse_with`], with other values of the variables.
     pub fn parse_variant(text: &str, rules: Rules, variant: Variant) -> Result<Lesson, Vec<Problem>> {
-        let single = |line, message| vec![Problem { line, path: String::new(), message, warning: None }];
+        let single = |line, message| vec![Problem::at_line(line, message)];
         if text.len() > MAX_FILE_SIZE {
             return Err(single(1, format!("a lesson file must not exceed {MAX_FILE_SIZE} bytes")));
         }
@@ -196,12 +200,22 @@ impl Lesson {
         let json =
             variables::substitute(&root, &variables, &variables::expressions(&root, &variables), variant);
         let variant = if variables.is_empty() { page::Variant::Default } else { variant.into() };
-        let lesson = Lesson { digest, variables, variant, ..lesson(&Node::root(&json, &diagnostics)) };
+        let mut lesson = Lesson { digest, variables, variant, ..lesson(&Node::root(&json, &diagnostics)) };
+        for action in lesson.steps.iter_mut().flat_map(|step| &mut step.actions) {
+            if let (Kind::Run(run), false) = (&mut action.kind, lesson.variant == page::Variant::Default) {
+                run.vary(lesson.variables.iter().map(|variable| &variable.value));
+            }
+        }
         if rules == Rules::Strict {
             strict::check(&lesson, &root);
         }
         let list = diagnostics.into_list();
         if list.is_empty() { Ok(lesson) } else { Err(list) }
+    }
+
+    /// Reports whether any step is a challenge.
+    pub(crate) fn has_challenge(&self) -> bool {
+        self.steps.iter().any(|step| step.is_challenge)
     }
 
     /// Returns the name that the variables were drawn from, if any.
@@ -279,7 +293,12 @@ fn digest(lesson: &Json) -> String {
         };
         let keep = step.items_at("keep").iter().map(|keep| json!({"keep": (condition(keep))}));
         let actions = step.items_at("actions").iter().map(crate::action::graded);
-        let goals: Json = actions.chain(step.items_at("goals").iter().map(condition)).chain(keep).collect();
+        let challenge = step.get("challenge").filter(|value| **value == Json::Bool(true)).cloned();
+        let goals: Json = actions
+            .chain(step.items_at("goals").iter().map(condition))
+            .chain(keep)
+            .chain(challenge)
+            .collect();
         let options = step.items_at("predict.options").len() as i64;
         json!([goals, (step.get("remember").cloned()), (step.at("predict.right").cloned()), options])
     };
@@ -327,12 +346,21 @@ fn lesson(node: &Node) -> Lesson {
     if !id.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-') {
         node.get("id").report("must be kebab-case");
     }
-    let steps: Vec<Step> = node.get("steps").items().iter().map(step).collect();
+    let mut steps: Vec<Step> = node.get("steps").items().iter().map(step).collect();
     if steps.is_empty() {
         node.get("steps").report("is missing");
     }
     let moves = |node: &Node| node.items().iter().filter_map(Move::parse).collect::<Vec<Move>>();
+    let is_challenge = node.get("challenge").boolean(false);
+    steps.iter_mut().for_each(|step| step.is_challenge |= is_challenge);
     let solution: Vec<Vec<Move>> = node.get("solution").items().iter().map(moves).collect();
+    for (step, moves) in steps.iter_mut().zip(&solution).filter(|(step, _)| step.solution.is_empty()) {
+        let does_action =
+            |script: &Move| step.actions[..step.ordered].iter().any(|action| action.is_done_by(script));
+        let is_early =
+            |script: &Move| step.ordered == 0 || matches!(script, Move::Choose(_)) || does_action(script);
+        (step.solution_is_whole, step.solution) = (moves.iter().any(is_early), moves.clone());
+    }
     let branch = |node: &Node, is_wrong: bool| {
         node.allow_fields(if is_wrong { &["step", "goal", "keep", "moves"] } else { &["step", "moves"] });
         let only = (steps.len() == 1).then_some(1);
@@ -357,7 +385,6 @@ fn lesson(node: &Node) -> Lesson {
         node.get("setup").report("cannot answer a question or continue: no step has started");
     }
     let track = node.get("track").required_if_strict().one_of(&Track::ALL.map(Track::id));
-    let is_challenge = node.get("challenge").boolean(false);
     let follows = Some(node.get("follows").string()).filter(|id| !id.is_empty());
     let deadline = deadline(&node.get("deadline"));
     for (field, is_set) in [("follows", follows.is_some()), ("deadline", deadline.is_some())] {
@@ -382,7 +409,6 @@ fn lesson(node: &Node) -> Lesson {
         config: config(&node.get("world")),
         files: files(&node.get("files")),
         steps,
-        solution,
         hides_solutions: node.get("hide_solutions").boolean(false),
         alternatives,
         refused,
@@ -490,15 +516,37 @@ fn step(node: &Node) -> Step {
         return Step::default();
     }
     node.allow_fields(&[
-        "title", "text", "stage", "stop", "freeze", "remember", "predict", "actions", "goals", "evidence",
-        "after", "hints", "keep", "advice", "claims", "sequence",
+        "title",
+        "text",
+        "stage",
+        "stop",
+        "freeze",
+        "remember",
+        "predict",
+        "actions",
+        "goals",
+        "evidence",
+        "after",
+        "hints",
+        "keep",
+        "advice",
+        "claims",
+        "sequence",
+        "challenge",
+        "solution",
     ]);
     let mut actions: Vec<Action> = node.get("actions").items().iter().filter_map(Action::parse).collect();
     let ordered = actions.len();
     actions.extend(node.get("goals").items().iter().filter_map(Action::parse_goal));
+    let solution: Vec<Move> = node.get("solution").items().iter().filter_map(Move::parse).collect();
+    // A recorded command says enough by itself.
+    let needs_text = ordered == 0 || node.is_strict() || !node.get("text").is_missing();
     Step {
         title: node.get("title").required_if_strict().text(),
-        text: node.get("text").required_text(),
+        text: if needs_text { node.get("text").required_text() } else { Text::default() },
+        is_challenge: node.get("challenge").boolean(false),
+        solution_is_whole: ordered == 0 && !solution.is_empty(),
+        solution,
         evidence: Evidence::parse(&node.get("evidence")),
         view: view(&node.get("stage")),
         stop: stop(&node.get("stop")),

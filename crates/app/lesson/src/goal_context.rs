@@ -2,7 +2,9 @@
 
 use crate::goal_changes::Changes;
 use crate::goal_requests::{Requests, Senders};
+use crate::sent_requests;
 use cel::Value;
+use protocol::lesson::SentRequest;
 use session::{CommandRecord, Session};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -32,6 +34,8 @@ pub struct GoalContext {
     all_requests: Requests,
     changes: Changes,
     commands: Vec<(CommandRecord, Value)>,
+    /// The requests of each finished command, by its ID.
+    sent: BTreeMap<u64, Vec<SentRequest>>,
     /// Bytes of command output retained, and the number of commands whose output was dropped.
     output: usize,
     truncated: usize,
@@ -43,7 +47,7 @@ pub struct GoalContext {
     /// The learner's last correct selection.
     pub selected: Value,
     /// The number of finished commands and the newest trace at the last [`GoalContext::mark`].
-    marked: (usize, u64),
+    pub marked: (usize, u64),
 }
 
 impl GoalContext {
@@ -56,6 +60,7 @@ impl GoalContext {
             all_requests: Requests::new(Senders::All, newest),
             changes: Changes::new(session),
             commands: Vec::new(),
+            sent: BTreeMap::new(),
             output: 0,
             truncated: 0,
             list: Value::list([]),
@@ -81,6 +86,11 @@ impl GoalContext {
     /// Returns the finished commands from the one with this index, without their output, and whether each is new.
     pub fn commands_from(&self, first: usize) -> impl DoubleEndedIterator<Item = (&CommandRecord, bool)> {
         self.commands.iter().enumerate().skip(first).map(|(i, (record, _))| (record, i >= self.marked.0))
+    }
+
+    /// Returns the requests that identify a finished command.
+    pub fn sent_by(&self, command: &CommandRecord) -> &[SentRequest] {
+        self.sent.get(&command.id).map_or(&[], Vec::as_slice)
     }
 
     /// Starts to collect the requests that `names` refers to, including earlier ones that are still traced.
@@ -134,6 +144,7 @@ impl GoalContext {
             let output = core::mem::take(&mut record.output);
             self.output += output.len();
             let value = command(&record, &String::from_utf8_lossy(&output));
+            self.sent.insert(record.id, sent_requests::of_command(record.id, session));
             self.commands.push((record, value));
         }
         while self.output > MAX_OUTPUT && self.truncated < self.commands.len() {

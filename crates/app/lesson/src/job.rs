@@ -11,7 +11,9 @@ pub fn run(job: Job) -> JobResult {
         Job::Grade { file, exercises, lang } => JobResult::Grade(grade::grade(&file, &exercises, lang)),
         Job::Check { exercise } => JobResult::Check(check::check(&exercise, Rules::Basic)),
         Job::Parse { exercise } => JobResult::Parse(parse(&exercise)),
-        Job::Solve { exercise, steps } => JobResult::Solve(solve(&exercise, steps)),
+        Job::Solve { exercise, steps, with_actions } => {
+            JobResult::Solve(solve(&exercise, steps, with_actions))
+        }
         Job::Worksheet { exercise, lang, is_solved } => JobResult::Worksheet(if is_solved {
             solved_worksheet(&exercise, lang)
         } else {
@@ -23,17 +25,12 @@ pub fn run(job: Job) -> JobResult {
 fn parse(exercise: &str) -> Vec<Problem> {
     if let Some((line, _)) = exercises(exercise).get(1) {
         let message = "a second exercise starts here; a draft must have only one".to_owned();
-        return vec![Problem { line: *line as u32, path: String::new(), message, warning: None }];
+        return vec![Problem::at_line(*line as u32, message)];
     }
     Lesson::parse(exercise).err().unwrap_or_default()
 }
 
-fn solve(exercise: &str, steps: usize) -> Result<Vec<u8>, String> {
-    let mut player = Player::new(exercise)?;
-    for index in 0..steps {
-        if player.solve_step(index) != Ok(true) {
-            break;
-        }
-    }
+fn solve(exercise: &str, steps: usize, with_actions: bool) -> Result<Vec<u8>, String> {
+    let player = Player::solved_to(exercise, steps, with_actions)?;
     replay_message(&[], vec![Run { end: player.engine.progress().event, inputs: player.log }])
 }

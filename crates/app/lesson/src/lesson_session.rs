@@ -18,6 +18,8 @@ pub struct LessonSession {
     /// `None` while the set-up is played, and in a scenario.
     attempt: Option<Box<Attempt>>,
     events: Vec<Event>,
+    /// The number of commands for which [`Event::Ended`] has been sent.
+    reported: usize,
     /// Whether the lesson must be rendered again.
     changed: bool,
     /// The speed to resume at, while a step with `freeze` has paused the cluster.
@@ -49,6 +51,7 @@ impl LessonSession {
             session,
             attempt: None,
             events: Vec::new(),
+            reported: 0,
             changed: true,
             frozen_at: None,
             failed_setup: Vec::new(),
@@ -172,6 +175,14 @@ impl LessonSession {
         }
         let render = |session: &Session, lang| Some(self.attempt.as_ref()?.render(session, lang));
         let mut events = self.session.take_events_with(&render, crate::live_scenario::turn);
+        if let Some(Attempt { context, .. }) = self.attempt.as_deref() {
+            for (command, _) in
+                context.commands_from(core::mem::replace(&mut self.reported, context.command_count()))
+            {
+                let (term, status) = (command.terminal, command.status.unwrap_or_default());
+                events.push(Event::Ended { term, status, requests: context.sent_by(command).to_vec() });
+            }
+        }
         events.append(&mut self.events);
         events
     }

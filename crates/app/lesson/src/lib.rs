@@ -42,6 +42,7 @@ mod render;
 mod replay;
 pub mod result;
 pub mod scenario;
+mod sent_requests;
 mod step_request;
 mod strict;
 mod target;

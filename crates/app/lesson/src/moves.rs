@@ -115,7 +115,7 @@ pub(crate) fn duration(text: &str) -> Option<u64> {
 }
 
 /// Reads a required duration, in nanoseconds.
-fn required_duration(node: &Node) -> Option<u64> {
+pub(crate) fn required_duration(node: &Node) -> Option<u64> {
     let nanos = duration(&node.string());
     if nanos.is_none() {
         node.report(format!("must be a time such as 5s or 1500ms, at most {MAX_SLEEP}s"));

@@ -58,6 +58,16 @@ impl Player {
         Ok(p)
     }
 
+    /// Like [`Player::new`], and then solves the first `steps` steps as far as they work. `with_actions` adds the actions
+    /// of the next.
+    pub fn solved_to(lesson: &str, steps: usize, with_actions: bool) -> Result<Player, String> {
+        let mut player = Player::new(lesson)?;
+        if (0..steps).all(|index| player.solve_step(index) == Ok(true)) && with_actions {
+            _ = player.do_actions(steps);
+        }
+        Ok(player)
+    }
+
     fn with(engine: LessonSession, terminal_offset: u32) -> Player {
         Player {
             engine,
@@ -110,8 +120,9 @@ impl Player {
     pub(crate) fn pause(&mut self, time: u64) {
         let time = self.pace.take(time, usize::from(self.step()).saturating_sub(1));
         // The step before may hold its result still, but in a challenge the learner's first look around ends that.
-        let can_freeze =
-            |a: &Attempt| !a.lesson.is_challenge || a.current().is_some_and(|(step, _)| step.freeze);
+        let can_freeze = |a: &Attempt| {
+            a.current().map_or(!a.lesson.is_challenge, |(step, _)| step.freeze || !step.is_challenge)
+        };
         if time > 0 {
             self.wait(time, |engine| {
                 engine.attempt().is_some_and(|a| can_freeze(a) && a.is_frozen(engine.session()))
@@ -227,20 +238,34 @@ impl Player {
         Ok(())
     }
 
-    /// Plays the `solution` of the step with this index, or its actions as the page offers them if it has none.
-    /// Returns whether the step ends.
+    /// Plays the actions of the step with this index as the page offers them, unless its `solution` does them, and then
+    /// that. Returns whether the step ends.
     ///
     /// # Errors
     /// See [`Player::play_step`].
     pub fn solve_step(&mut self, index: usize) -> Result<bool, String> {
-        let solution = self.engine.attempt().and_then(|a| a.lesson.solution.get(index).cloned());
-        let is_challenge = self.engine.attempt().is_some_and(|attempt| attempt.lesson.is_challenge);
-        if let Some(moves) = solution.filter(|moves| is_challenge || !moves.is_empty()) {
-            return self.play_step(index, &moves);
+        let step = self.engine.attempt().and_then(|attempt| attempt.lesson.steps.get(index));
+        let Some((moves, is_whole)) = step.map(|step| (step.solution.clone(), step.solution_is_whole)) else {
+            return Ok(false);
+        };
+        if !is_whole {
+            self.do_actions(index)?;
         }
+        if is_whole || self.is_at(index) { self.play_step(index, &moves) } else { self.finish_step(index) }
+    }
+
+    /// Answers the prediction of the step with this index, and does its `actions` as far as the page offers them.
+    pub(crate) fn do_actions(&mut self, index: usize) -> Result<(), String> {
         self.choose(index)?;
-        while self.is_at(index) && self.do_action()? {}
-        self.finish_step(index)
+        while self.offered_action(index).is_some() && self.do_action()? {}
+        Ok(())
+    }
+
+    /// Returns the index of the current one of the `actions` in the step with this index, unless only the step's
+    /// solution says how to do it.
+    pub(crate) fn offered_action(&self, index: usize) -> Option<usize> {
+        let (step, state) = self.engine.attempt()?.current().filter(|_| self.is_at(index))?;
+        state.next_action().filter(|n| *n < step.ordered && step.actions[*n].kind != Kind::Goal(Vec::new()))
     }
 
     /// Plays moves in the step with this index, and returns whether it ends. What no move expresses is done correctly:
@@ -372,6 +397,7 @@ impl Player {
         if progress.is_broken() {
             return Ok(false);
         }
+        let pause = action.pause;
         let limit = if action.kind == Kind::Wait { COMMAND_TIMEOUT } else { STEP_TIMEOUT };
         match action.kind.clone() {
             Kind::Run(run) => {
@@ -400,7 +426,11 @@ impl Player {
             Kind::Goal(moves) => moves.iter().try_for_each(|m| self.play(m))?,
         }
         self.wait(limit, |engine| position(engine) != before || is_broken(engine));
-        Ok(position(&self.engine) != before)
+        let is_met = position(&self.engine) != before;
+        if pause > 0 {
+            self.wait(pause, |_| false);
+        }
+        Ok(is_met)
     }
 
     /// Waits for what the current action asks to find, which can appear just after the command before it has ended.

@@ -1,11 +1,12 @@
 //! Decides whether one action is met, and says why a try did not meet it.
 
-use crate::action::{Action, Kind, Mistake, Run};
+use crate::action::{Action, Kind, Mistake, Run, is_same_line};
 use crate::goal_scope::{GoalScope, Verdict};
+use crate::sent_requests;
 use crate::target::{self, Target};
 use cel::{Program, Value};
 use collect::CollectTree;
-use protocol::lesson::{Miss, Position, Selection};
+use protocol::lesson::{Miss, Position, Selection, SentRequest};
 use protocol::{Fault, Input};
 use session::CommandRecord;
 use std::collections::BTreeMap;
@@ -72,14 +73,24 @@ pub fn split(input: &Input) -> Vec<Input> {
     }
 }
 
-/// Reports whether two commands differ only in white space.
-pub fn is_same_line(a: &str, b: &str) -> bool {
-    a.split_whitespace().eq(b.split_whitespace())
+/// Reports whether a command is the one in `line`, whose further lines may be its input.
+pub fn is_command_of(line: &str, command: &CommandRecord) -> bool {
+    is_same_line(line, &command.line)
+        || line.split_once('\n').is_some_and(|(first, _)| is_same_line(first, &command.line))
 }
 
 /// Reports whether a command exited with an error. A status above 128 is that of a signal, as of Ctrl-C.
 pub fn has_failed(command: &CommandRecord) -> bool {
     matches!(command.status, Some(1..=128))
+}
+
+impl Run {
+    /// Reports whether its command has succeeded, or has failed in the way that it is meant to.
+    pub fn has_ended_as_meant(&self, command: &CommandRecord, sent: &[SentRequest]) -> bool {
+        has_failed(command) == self.fails
+            && self.status.is_none_or(|status| command.status == Some(status))
+            && sent_requests::repeats_errors(sent, &self.requests)
+    }
 }
 
 /// What the learner has done in the current step.
@@ -158,9 +169,18 @@ impl ActionState {
     fn run(&mut self, run: &Run, cel: Option<&Program>, scope: &GoalScope, tries: &Tries) -> Verdict {
         let line = self.line(run);
         let is_offered =
-            |command: &CommandRecord| line.as_ref().is_ok_and(|l| is_same_line(l, &command.line));
+            |command: &CommandRecord| line.as_ref().is_ok_and(|line| is_command_of(line, command));
+        let is_respelled = |command: &CommandRecord, sent: &[SentRequest]| {
+            sent_requests::includes(sent, &run.requests)
+                && run.variables.iter().all(|value| command.line.contains(value))
+        };
+        let is_running = |command: &CommandRecord| {
+            is_offered(command)
+                || run.background
+                    && is_respelled(command, &sent_requests::of_command(command.id, scope.session))
+        };
         self.miss = None;
-        if scope.session.command_log().any_running(is_offered) {
+        if scope.session.command_log().any_running(is_running) {
             return if run.background {
                 cel.map_or(Verdict::Holds, |cel| scope.judge(cel))
             } else {
@@ -169,10 +189,17 @@ impl ActionState {
         }
         let commands = || scope.context.commands_from(tries.first_command);
         let mut offered = commands().filter(|(command, _)| is_offered(command));
-        let is_done = commands().any(|(c, is_new)| is_new && is_offered(c) && has_failed(c) == run.fails);
+        let is_done = commands().any(|(command, is_new)| {
+            let sent = scope.context.sent_by(command);
+            is_new
+                && (is_offered(command) && run.has_ended_as_meant(command, sent)
+                    || is_respelled(command, sent))
+        });
         self.miss = match (offered.next_back(), commands().next_back()) {
             _ if is_done => Some(Miss::NoEffect),
-            (Some((_, true)), _) => Some(if run.fails { Miss::Succeeded } else { Miss::Failed }),
+            (Some((last, true)), _) => {
+                Some(if has_failed(last) || !run.fails { Miss::Failed } else { Miss::Succeeded })
+            }
             (_, Some((other, true))) => Some(Miss::OtherCommand(other.line.clone())),
             (Some(_), _) => Some(Miss::TooEarly),
             _ => None,

@@ -5,7 +5,7 @@ use crate::markup::{Markup, Template, Text};
 use apimachinery::json::Json;
 use cel::Program;
 use protocol::query::Pipeline;
-use protocol::teach::{Problem, Warning};
+use protocol::teach::{Problem, ProblemKind, Warning};
 use std::cell::RefCell;
 use trace::{Phase, Stage};
 
@@ -36,15 +36,16 @@ impl Diagnostics {
 
     /// Reports a problem at `path`.
     pub fn report(&self, path: &str, message: impl Into<String>) {
-        self.add(path, message.into(), None);
+        self.add(path, message.into(), ProblemKind::Other);
     }
 
     /// Reports something at `path` that does not make the file invalid.
     pub fn warn(&self, path: &str, warning: Warning, message: impl Into<String>) {
-        self.add(path, message.into(), Some(warning));
+        self.add(path, message.into(), ProblemKind::Warning(warning));
     }
 
-    fn add(&self, path: &str, message: String, warning: Option<Warning>) {
+    /// Reports a problem of any kind at `path`.
+    pub fn add(&self, path: &str, message: String, kind: ProblemKind) {
         if self.list.borrow().len() >= MAX_DIAGNOSTICS {
             return;
         }
@@ -59,7 +60,7 @@ impl Diagnostics {
                 None => break self.positions.first().map_or(0, |p| p.line),
             }
         };
-        let problem = Problem { line, path: path.to_owned(), message, warning };
+        let problem = Problem { line, path: path.to_owned(), message, kind };
         // The check plays a lesson several times.
         if !self.list.borrow().contains(&problem) {
             self.list.borrow_mut().push(problem);
@@ -73,7 +74,7 @@ impl Diagnostics {
 
     /// Reports whether anything but a warning has been reported.
     pub fn has_errors(&self) -> bool {
-        self.list.borrow().iter().any(|problem| problem.warning.is_none())
+        self.list.borrow().iter().any(|problem| !problem.is_warning())
     }
 
     /// Returns the diagnostics, sorted by line.
@@ -106,6 +107,10 @@ impl<'a> Node<'a> {
         self.diagnostics.report(&self.path, message);
     }
 
+    fn report_missing(&self) {
+        self.diagnostics.add(&self.path, "is missing".to_owned(), ProblemKind::Missing);
+    }
+
     /// Returns a field, which is null if it is missing.
     pub fn get(&self, name: &str) -> Node<'a> {
         let path = if self.path.is_empty() { name.to_owned() } else { format!("{}.{name}", self.path) };
@@ -119,7 +124,7 @@ impl<'a> Node<'a> {
     /// Reports a missing value under the strict rules, and returns the node.
     pub fn required_if_strict(self) -> Node<'a> {
         if self.is_strict() && self.is_missing() {
-            self.report("is missing");
+            self.report_missing();
         }
         self
     }
@@ -136,7 +141,7 @@ impl<'a> Node<'a> {
                     self.get(name).report(format!("unknown field; expected one of {}", names.join(", ")));
                 }
             }
-            Json::Null => self.report("is missing"),
+            Json::Null => self.report_missing(),
             other => self.report(format!("must be an object, not a {}", other.kind_name())),
         }
     }
@@ -176,7 +181,7 @@ impl<'a> Node<'a> {
     pub fn required_string(&self) -> String {
         let text = self.string();
         if text.is_empty() && matches!(self.json, Json::Null | Json::Str(_)) {
-            self.report("is missing");
+            self.report_missing();
         }
         text
     }
@@ -296,7 +301,7 @@ impl<'a> Node<'a> {
     /// Like [`Node::template`], but reports a missing value.
     pub fn required_template(&self) -> Template {
         self.template().unwrap_or_else(|| {
-            self.report("is missing");
+            self.report_missing();
             Template::default()
         })
     }
@@ -333,7 +338,7 @@ impl<'a> Node<'a> {
     /// Reads required markup.
     pub fn required_text(&self) -> Text {
         self.text().unwrap_or_else(|| {
-            self.report("is missing");
+            self.report_missing();
             Text::default()
         })
     }

@@ -75,14 +75,12 @@ impl Attempt {
     pub fn render(&self, session: &Session, lang: Lang) -> page::Lesson {
         let step = |(index, (step, state))| {
             let ended = self.done || index + 1 < self.steps.len();
-            let solution = self.lesson.solution.get(index).map_or(&[][..], Vec::as_slice);
             StepRenderer {
                 attempt: self,
                 number: index as u16 + 1,
                 step,
                 state,
                 ended,
-                solution,
                 lang,
                 scope: self.scope(session),
             }
@@ -107,8 +105,6 @@ struct StepRenderer<'a> {
     step: &'a Step,
     state: &'a StepState,
     ended: bool,
-    /// The moves that meet the step's `goals`.
-    solution: &'a [Move],
     lang: Lang,
     scope: GoalScope<'a>,
 }
@@ -159,6 +155,7 @@ impl StepRenderer<'_> {
             text: step.text.get(self.lang).paragraphs(&early),
             view: step.view.as_ref().map(|view| view.render(&early)),
             stop: step.stop.clone(),
+            is_challenge: step.is_challenge,
             predict: step.predict.as_ref().map(|predict| self.predict(predict, is_complete)),
             actions: (0..step.actions.len()).map(|index| self.action(index)).collect(),
             ordered: step.ordered,
@@ -215,7 +212,7 @@ impl StepRenderer<'_> {
     fn offers(&self, line: &str) -> bool {
         self.step.actions.iter().zip(&self.state.actions).any(|(action, state)| {
             let Kind::Run(run) = &action.kind else { return false };
-            state.line(run).is_ok_and(|own| progress::is_same_line(&own, line))
+            state.line(run).is_ok_and(|own| crate::action::is_same_line(&own, line))
         })
     }
 
@@ -348,7 +345,7 @@ impl StepRenderer<'_> {
     /// Returns the moves that solve a goal.
     fn moves<'a>(&'a self, action: &'a Action) -> &'a [Move] {
         match &action.kind {
-            Kind::Goal(moves) if moves.is_empty() => self.solution,
+            Kind::Goal(moves) if moves.is_empty() => &self.step.solution,
             Kind::Goal(moves) => moves,
             _ => &[],
         }
@@ -377,7 +374,8 @@ impl StepRenderer<'_> {
                 let value = progress::value(&self.step.actions[n], &self.scope).ok()?;
                 Some(Input::Lesson(LessonAction::Enter { step: self.number, action: n as u16 + 1, value }))
             };
-            rendered.solution = self.inputs(if is_ordered { self.moves(action) } else { self.solution });
+            rendered.solution =
+                self.inputs(if is_ordered { self.moves(action) } else { &self.step.solution });
             rendered.solution.extend(values.filter_map(enter));
             let found = progress::solution(action, &self.scope).ok();
             rendered.found = found.map(|selection| target::describe(selection, self.scope.session));

@@ -32,13 +32,17 @@ pub fn check(lesson: &Lesson, root: &Node) {
         };
         require(step.ordered == 0 && step.predict.is_none(), "steps", "a challenge has only `goals`");
         require(step.hints.len() >= 2, "steps", "a challenge needs at least two hints");
-        require(!lesson.solution.is_empty(), "solution", "is missing");
+        require(!step.solution.is_empty(), "solution", "is missing");
         require(!lesson.refused.is_empty(), "refused", "is missing");
         require(!lesson.variables.is_empty(), "variables", "is missing");
         require(lesson.follows.is_none() || !lesson.commands.is_empty(), "commands", "is missing");
         return;
     }
-    require(lesson.solution.is_empty(), "solution", "a built-in lesson has its solutions in its actions");
+    require(
+        lesson.steps.iter().all(|step| step.solution.is_empty()),
+        "solution",
+        "a built-in lesson has its solutions in its actions",
+    );
     let needs_thought = lesson.steps.iter().flat_map(|step| &step.actions).any(|a| a.is_find() || a.is_own());
     require(needs_thought, "steps", "can be finished by pressing buttons");
     for (index, (step, node)) in lesson.steps.iter().zip(root.get("steps").items()).enumerate() {
@@ -68,10 +72,11 @@ fn check_essential(lesson: &Lesson, root: &Node) {
         Kind::Goal(moves) => moves.as_slice(),
         _ => &[],
     });
-    let solutions = moves.chain(lesson.solution.iter().flatten()).filter_map(|m| match m {
-        Move::Line { line, .. } => Some(line.clone()),
-        _ => None,
-    });
+    let solutions =
+        moves.chain(lesson.steps.iter().flat_map(|step| &step.solution)).filter_map(|m| match m {
+            Move::Line { line, .. } => Some(line.clone()),
+            _ => None,
+        });
     let offered = actions().filter_map(|action| match &action.kind {
         Kind::Run(run) => run.line.fill(|_| Some(String::new())).ok(),
         _ => None,

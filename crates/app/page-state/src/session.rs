@@ -352,9 +352,10 @@ impl Session {
     pub fn guidance(&self) -> Guidance {
         match &self.lesson {
             None => Guidance::Free,
-            Some(lesson) if !lesson.about.is_challenge || lesson.done => Guidance::Lesson,
-            Some(lesson) if lesson.about.follows.is_some() => Guidance::Challenge,
-            Some(_) => Guidance::Incident,
+            Some(lesson) if lesson.done => Guidance::Lesson,
+            Some(lesson) if lesson.about.is_challenge && lesson.about.follows.is_none() => Guidance::Incident,
+            Some(lesson) if lesson.steps.last().is_some_and(|step| step.is_challenge) => Guidance::Challenge,
+            Some(_) => Guidance::Lesson,
         }
     }
 
@@ -494,6 +495,7 @@ impl Session {
             Event::QueryResult { .. }
             | Event::Term { .. }
             | Event::Selected(_)
+            | Event::Ended { .. }
             | Event::Clear { .. }
             | Event::Running { .. }
             | Event::Completions { .. }

@@ -373,6 +373,8 @@ pub enum Event {
     Lesson { request_id: u32, about: Result<lesson::LessonSummary, String> },
     /// The response to a [`lesson::LessonAction::Select`].
     Selected(lesson::Selected),
+    /// A command has ended in a lesson's cluster with this exit status. `requests` are its writes, or else its reads.
+    Ended { term: TermId, status: i32, requests: Vec<lesson::SentRequest> },
     /// The cluster was saved with earlier releases of Kubernetes or etcd, and this has been changed to open it.
     Upgraded(Vec<Replacement>),
 }

@@ -9,6 +9,8 @@ const MAX_OUTPUT: usize = 64 << 10;
 /// A command and its result.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CommandRecord {
+    /// The ID that its requests have as [`crate::RequestSummary::command_id`].
+    pub id: u64,
     /// The terminal it was entered in.
     pub terminal: TermId,
     /// The command text, which can span several lines.
@@ -32,8 +34,13 @@ impl CommandLog {
             return;
         }
         let mut records = self.records.borrow_mut();
-        if let SessionEvent::Busy(line, _) = event {
-            records.push(CommandRecord { terminal, line: line.clone(), ..CommandRecord::default() });
+        if let SessionEvent::Busy(line, command) = event {
+            records.push(CommandRecord {
+                id: command.id,
+                terminal,
+                line: line.clone(),
+                ..CommandRecord::default()
+            });
             return;
         }
         let running = records.iter_mut().rev().find(|t| t.terminal == terminal && t.status.is_none());
@@ -69,6 +76,11 @@ impl CommandLog {
     /// Whether a recorded command that is still running satisfies `test`.
     pub fn any_running(&self, test: impl Fn(&CommandRecord) -> bool) -> bool {
         self.records.borrow().iter().any(|record| record.status.is_none() && test(record))
+    }
+
+    /// Returns the recorded commands that are still running, with their output so far.
+    pub fn running(&self) -> Vec<CommandRecord> {
+        self.records.borrow().iter().filter(|record| record.status.is_none()).cloned().collect()
     }
 
     /// Whether a recorded command runs in this terminal.

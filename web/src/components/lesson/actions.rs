@@ -15,7 +15,7 @@ use i18n::{T, msg, say, terms};
 /// Renders the prediction and the actions.
 pub fn list(props: &Props, render: Render, step: &Step, guide: &Guide) -> Html {
     let (t, first) = (props.ui.t, step.current().map(|(index, _)| index));
-    let (is_challenge, is_broken) = (props.lesson.about.is_challenge, step.losses().next().is_some());
+    let (is_challenge, is_broken) = (step.is_challenge, step.losses().next().is_some());
     let action = |(index, action): (usize, &Action)| {
         let is_current = action.status == ActionStatus::Current;
         let (is_open, is_listed_goal) = (is_current && !is_broken, is_challenge && index >= step.ordered);
@@ -300,7 +300,7 @@ pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) ->
                 if has_hint {
                     <button class="link" data-do="hint" onclick={send(LessonAction::Hint)}>{ hint }</button>
                 }
-                if step.has_solution && !is_solved && (!has_hint || !props.lesson.about.is_challenge) {
+                if step.has_solution && !is_solved && (!has_hint || !step.is_challenge) {
                     <button class="link" data-do="solution" onclick={send(LessonAction::Solution)}>
                         { t.s(msg::LESSON_SOLUTION_SHOW) }
                     </button>

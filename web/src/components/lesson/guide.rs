@@ -84,7 +84,7 @@ pub fn use_guide(props: &Props) -> Guide {
             step.losses().count(),
         )
     });
-    let (is_challenge, typing) = (props.lesson.about.is_challenge, step.and_then(typed_terminal));
+    let (is_challenge, typing) = (step.is_some_and(|step| step.is_challenge), step.and_then(typed_terminal));
     use_effect_with((key.clone(), additions.clone()), move |_| {
         // The goals of a checklist have no order, so none of them is followed. Of two parts that do not both fit, the
         // later has the button.

@@ -14,7 +14,7 @@ use crate::state::components::lesson::step::step_at;
 
 /// Renders the conditions. A guided step shows only those that are broken.
 pub fn list(props: &Props, render: Render, step: &Step) -> Html {
-    let (t, is_challenge) = (props.ui.t, props.lesson.about.is_challenge);
+    let (t, is_challenge) = (props.ui.t, step.is_challenge);
     let condition = |keep: &Keep| {
         let (status, detail) = match &keep.status {
             KeepStatus::Broken(loss) => (Status::Broken, self::loss(props, render, loss)),

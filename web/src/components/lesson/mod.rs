@@ -68,7 +68,7 @@ pub fn lesson_panel(props: &Props) -> Html {
     let (step, all) = (lesson.steps.get(*index), lesson.about.steps);
     let number = (*index + 1) as u16;
     let has_steps = all > 1 || !lesson.about.is_challenge;
-    let is_challenge = lesson.about.is_challenge && step.is_some();
+    let is_challenge = step.is_some_and(|step| step.is_challenge);
     let is_tall = step.is_none_or(step::is_unstarted);
     let class = classes!("lesson", is_tall.then_some("tall"), is_challenge.then_some("challenge"));
     html! {
@@ -97,7 +97,12 @@ pub fn lesson_panel(props: &Props) -> Html {
                     <p class="label" data-cell="earlier-result">{ t.s(msg::LESSON_RESULT_EARLIER) }</p>
                 }
                 if let Some(step) = step {
-                    if !step.title.is_empty() { <h3 class="step-title">{ render(&step.title) }</h3> }
+                    if step.is_challenge && !lesson.about.is_challenge {
+                        <p class="label" data-cell="challenge">{ t.s(msg::LESSON_CHALLENGE_STEP) }</p>
+                    }
+                    if !step.title.is_empty() {
+                        <h3 class="step-title">{ render(&step.title) }</h3>
+                    }
                     if let Some(n) = lesson.deadline.filter(|_| !lesson.done) {
                         <p data-cell="deadline"><b>{ say!(t, msg::LESSON_DEADLINE, n) }</b></p>
                     }
@@ -175,7 +180,7 @@ fn assignment_link(ui: &Ui, course: &Course) -> Option<Html> {
 /// Renders the commands, the hints and the solution below the checklist of a challenge.
 fn challenge_help(props: &Props, render: Render, step: &Step) -> Option<Html> {
     let (lesson, is_at_goals) = (&props.lesson, step.current().is_none_or(|(n, _)| n >= step.ordered));
-    (lesson.about.is_challenge && is_at_goals && !step.is_complete).then(|| {
+    (step.is_challenge && is_at_goals && !step.is_complete).then(|| {
         html! {
             <div class="challenge-help">
                 if !lesson.commands.is_empty() {
@@ -248,7 +253,7 @@ fn elsewhere(props: &Props, step: &Step, show: &Callback<MouseEvent>) -> Option<
     let of_action = guide::viewed_action(step).and_then(|index| step.actions[index].view.as_ref());
     let mut views = step.evidence.iter().map(|evidence| &evidence.view).chain(of_action).chain(&step.view);
     let (t, kind) = (props.ui.t, views.find_map(|selection| selection.view));
-    let text = match kind.filter(|kind| *kind != props.view.view_kind && !props.lesson.about.is_challenge) {
+    let text = match kind.filter(|kind| *kind != props.view.view_kind && !step.is_challenge) {
         Some(kind) => say!(t, msg::LESSON_ELSEWHERE, view = t.s(terms::view(kind))),
         None if step.request.is_some_and(|trace| props.session.following.trace != Some(trace)) => {
             t.s(msg::LESSON_ELSEWHERE_REQUEST).into()

@@ -3,7 +3,9 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::host::exercise::{Exercise, Tools};
+use super::problems::{self, Located};
+use crate::host::exercise::{Draft, Exercise, Tools};
+use crate::state::teach::edits::{self, Document};
 use crate::ui::{icon, typed};
 use i18n::{Msg, T, msg, say, vars};
 
@@ -15,6 +17,7 @@ pub struct Form {
     pub tools: Tools,
     /// Receives the draft's new text.
     pub edit: Callback<String>,
+    pub problems: Located,
 }
 
 /// What a text field holds.
@@ -24,6 +27,8 @@ pub enum Kind {
     /// Text that is removed from the draft when it is empty.
     Optional,
     Code,
+    /// The command of an action.
+    Command,
 }
 
 impl Form {
@@ -33,9 +38,21 @@ impl Form {
         Callback::from(move |event| form.edit.emit(change(&form, event)))
     }
 
-    /// Applies a second edit to the text that a first one returned.
-    pub fn then(&self, text: String, change: impl FnOnce(&Exercise) -> String) -> String {
-        self.tools.parse(&text, self.t.0.tag()).map_or(text, |exercise| change(&exercise))
+    /// Returns the draft, for an operation that reads or changes several fields.
+    pub fn draft(&self) -> Draft {
+        Draft::new(&self.tools, self.t.0.tag(), &self.exercise)
+    }
+
+    /// Returns the text after such an operation, which must change something.
+    pub fn change(&self, operation: impl FnOnce(&mut Draft)) -> String {
+        let mut draft = self.draft();
+        operation(&mut draft);
+        draft.text.expect("the library reads what it has written")
+    }
+
+    /// Renders the problems of the part of the form with this path.
+    pub fn problems(&self, anchor: &str) -> Html {
+        problems::at(self.t, &self.problems, anchor)
     }
 
     /// Renders a labelled text field, which grows with its text.
@@ -49,9 +66,13 @@ impl Form {
         let optional = kind == Kind::Optional && !self.exercise.is_translated(path);
         let oninput = self.on(move |form, e: InputEvent| match typed(&e) {
             text if text.is_empty() && optional => form.exercise.remove(&target),
+            text if kind == Kind::Command => form.change(|draft| {
+                edits::forget_outcome(draft, target.trim_end_matches(".run"));
+                draft.set(&target, text);
+            }),
             text => form.exercise.set(&target, text),
         });
-        let code = kind == Kind::Code;
+        let code = matches!(kind, Kind::Code | Kind::Command);
         let rows = value.split('\n').map(|line| line.len() / 60 + 1).sum::<usize>().min(8);
         html! {
             <textarea
@@ -99,12 +120,15 @@ impl Form {
     /// Renders a field that is either `true` or missing.
     pub fn checkbox(&self, label: &str, path: &str) -> Html {
         let (checked, target) = (self.exercise.get(path) == "true", path.to_owned());
-        let onchange =
-            self.on(
-                move |form, _: Event| {
-                    if checked { form.exercise.remove(&target) } else { form.exercise.set(&target, true) }
-                },
-            );
+        let onchange = self.on(move |form, _: Event| {
+            form.change(|draft| {
+                target
+                    .strip_suffix(".fails")
+                    .into_iter()
+                    .for_each(|action| edits::forget_outcome(draft, action));
+                if checked { draft.remove(&target) } else { draft.set(&target, true) }
+            })
+        });
         html! {
             <label class="row">
                 <input type="checkbox" data-field={path.to_owned()} {checked} {onchange} />
@@ -174,10 +198,11 @@ impl Form {
     }
 }
 
-/// Moves the focus to an element once the next render has created it.
+/// Moves the focus to an element once the next render has created it. A fold around it is opened.
 pub fn focus(selector: String) {
     crate::host::timeout(0, move || {
         if let Ok(Some(element)) = gloo::utils::document().query_selector(&selector) {
+            _ = element.closest("details").ok().flatten().map(|fold| fold.set_attribute("open", ""));
             _ = wasm_bindgen::JsCast::unchecked_into::<web_sys::HtmlElement>(element).focus();
         }
     })

@@ -3,24 +3,12 @@
 use i18n::{Msg, msg, say, terms};
 use protocol::lesson::Action;
 use protocol::{Profile, Topology, ViewKind};
-use serde::Serialize;
 use yew::prelude::*;
 
 use super::fields::{Form, Kind, focus};
-use super::recording::{Part, Recorder};
+use super::recording::Recorder;
 use super::{goals, variables};
-
-#[derive(Serialize)]
-struct NewStep {
-    text: &'static str,
-}
-
-#[derive(Serialize)]
-struct NewQuestion {
-    question: &'static str,
-    options: [&'static str; 2],
-    right: u32,
-}
+use crate::state::teach::edits::{self, Part};
 
 /// Renders the form with the step of this index. `goals` are that step's goals in the preview.
 pub fn render(
@@ -42,7 +30,8 @@ pub fn render(
                 { form.text(t.s(msg::EXERCISE_TITLE), "title", Kind::Text) }
                 { form.text(t.s(msg::EXERCISE_ID), "id", Kind::Code) }
             </div>
-            { form.checkbox(t.s(msg::EXERCISE_CHALLENGE), "challenge") }
+            { form.problems("title") }
+            { form.problems("id") }
             { variables::render(form) }
             { cluster(form, recorder) }
             { step_tabs(form, step, select, recorder.active().is_some()) }
@@ -57,6 +46,7 @@ fn recap(form: &Form) -> Html {
     html! {
         <details data-cell="recap">
             <summary>{ t.s(msg::LESSON_RECAP) }</summary>
+            { form.problems("recap") }
             { form.list(msg::EXERCISE_RECAP_POINT, "recap.points", Kind::Text) }
             if form.exercise.count("recap.points") < 3 {
                 <div>{ form.add("add-point", t.s(msg::EXERCISE_RECAP_ADD), "recap.points") }</div>
@@ -101,16 +91,19 @@ fn cluster(form: &Form, recorder: &Recorder) -> Html {
             </div>
             <p class="ink2">{ t.s(msg::EXERCISE_SETUP_HELP) }</p>
             { moves(form, Part::Setup, recorder) }
+            { form.problems("setup") }
+            { form.checkbox(t.s(msg::EXERCISE_CHALLENGE), "challenge") }
         </details>
     }
 }
 
 fn moves(form: &Form, part: Part, recorder: &Recorder) -> Html {
+    let path = part.path(&form.draft());
     html! {
         <>
-            { form.list(msg::EXERCISE_COMMAND, &part.path(), Kind::Code) }
+            { form.list(msg::EXERCISE_COMMAND, &path, Kind::Code) }
             <div class="row wrap">
-                { form.add("add-command", form.t.s(msg::EXERCISE_COMMAND_ADD), &part.path()) }
+                { form.add("add-command", form.t.s(msg::EXERCISE_COMMAND_ADD), &path) }
                 { recorder.controls(form.t, part) }
             </div>
         </>
@@ -136,13 +129,9 @@ fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool
     let add = move |form: &Form| {
         select.emit(count);
         focus(format!("[data-field='steps.{count}.text']"));
-        form.exercise.append("steps", &[NewStep { text: t.s(msg::EXERCISE_STEP_TEXT) }])
+        form.change(|draft| edits::add_step(draft, t))
     };
-    let remove = move |form: &Form| {
-        form.then(form.exercise.remove(&format!("steps.{step}")), |exercise| {
-            exercise.remove(&Part::Solution(step).path())
-        })
-    };
+    let remove = move |form: &Form| form.change(|draft| edits::remove_step(draft, step));
     html! {
         <fieldset class="step-tabs" disabled={recording} aria-label={t.s(msg::EXERCISE_STEPS)}>
             { for (0..count).map(tab) }
@@ -158,33 +147,42 @@ fn step_fields(form: &Form, step: usize, evaluated: &[Action], recorder: &Record
     let (t, path) = (form.t, |field: &str| format!("steps.{step}.{field}"));
     let views = ViewKind::ALL.map(|view| (view.id().to_owned(), t.s(terms::view(view)).to_owned()));
     let views = [(String::new(), t.s(msg::EXERCISE_DEFAULT).to_owned())].into_iter().chain(views).collect();
+    let has_actions = form.exercise.count(&path("actions")) > 0;
     html! {
         <>
-            { form.text(t.s(msg::EXERCISE_TEXT), &path("text"), Kind::Text) }
+            { form.text(t.s(msg::EXERCISE_TEXT), &path("text"), if has_actions { Kind::Optional } else { Kind::Text }) }
+            { form.problems(&path("text")) }
+            <h2>{ t.s(msg::EXERCISE_QUESTION) }</h2>
+            { question(form, step) }
+            { form.problems(&path("predict")) }
             <h2>{ t.s(msg::EXERCISE_ACTIONS) }</h2>
             { actions(form, step, recorder) }
             <h2>{ t.s(msg::EXERCISE_GOALS) }</h2>
             { goals::render(form, step, evaluated) }
-            <h2>{ t.s(msg::LESSON_KEEP) }</h2>
-            { goals::keep_conditions(form, step) }
             <h2>{ t.s(msg::LESSON_SOLUTION) }</h2>
+            <p class="ink2">{ t.s(msg::EXERCISE_SOLUTION_HELP) }</p>
             { moves(form, Part::Solution(step), recorder) }
+            { form.problems(&path("solution")) }
             <h2>{ t.s(msg::EXERCISE_HINTS) }</h2>
             { form.list(msg::LESSON_HINT_NAME, &path("hints"), Kind::Text) }
+            { form.problems(&path("hints")) }
             <div>{ form.add("add-hint", t.s(msg::EXERCISE_HINT_ADD), &path("hints")) }</div>
-            <h2>{ t.s(msg::EXERCISE_QUESTION) }</h2>
-            { question(form, path("predict")) }
+            <h2>{ t.s(msg::LESSON_KEEP) }</h2>
+            { goals::keep_conditions(form, step) }
             <h2>{ t.s(msg::EXERCISE_OPTIONAL) }</h2>
             { form.text(t.s(msg::EXERCISE_STEP_TITLE), &path("title"), Kind::Optional) }
+            { form.problems(&path("title")) }
             { form.choice(t.s(msg::EXERCISE_VIEW), &path("stage.view"), views) }
+            { form.problems(&path("stage")) }
             { form.text(t.s(msg::EXERCISE_AFTER), &path("after"), Kind::Optional) }
+            { form.problems(&path("after")) }
         </>
     }
 }
 
 /// Renders each action with its text. What it does is recorded, or written in the YAML.
 fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
-    let (t, list) = (form.t, Part::Actions(step).path());
+    let (t, list) = (form.t, format!("steps.{step}.actions"));
     let action = |index: usize| {
         let (name, path) = (say!(t, msg::EXERCISE_ACTION, n = index + 1), format!("{list}.{index}"));
         let field = |name: &str| format!("{path}.{name}");
@@ -193,6 +191,19 @@ fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
                 .filter(|yaml| !yaml.is_empty())
                 .map(|yaml| format!("{kind}: {yaml}"))
         });
+        let last = form.exercise.count(&field("requests")).checked_sub(1);
+        let request = |name| last.map(|last| form.exercise.get(&field(&format!("requests.{last}.{name}"))));
+        let judged = match ["verb", "target", "status"].map(request) {
+            _ if form.exercise.is_scalar(&field("cel")) => String::new(),
+            [Some(verb), Some(target), Some(status)] => {
+                say!(
+                    t,
+                    msg::EXERCISE_JUDGED_REQUESTS,
+                    request = format!("{verb} {target} {status}").trim_end()
+                )
+            }
+            _ => t.s(msg::EXERCISE_JUDGED_TEXT).into(),
+        };
         let removed = path.clone();
         html! {
             <li class="recorded-action">
@@ -203,9 +214,11 @@ fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
                 if let Some(what) = what {
                     <code class="area" lang="en">{ what }</code>
                 } else {
-                    { form.text(t.s(msg::EXERCISE_TYPE), &field("run"), Kind::Code) }
+                    { form.text(t.s(msg::EXERCISE_TYPE), &field("run"), Kind::Command) }
                     { form.checkbox(t.s(msg::EXERCISE_FAILS), &field("fails")) }
+                    <p class="label" data-cell="judged">{ judged }</p>
                 }
+                { form.problems(&path) }
             </li>
         }
     };
@@ -218,14 +231,14 @@ fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
     }
 }
 
-fn question(form: &Form, path: String) -> Html {
-    let t = form.t;
+fn question(form: &Form, step: usize) -> Html {
+    let (t, path) = (form.t, format!("steps.{step}.predict"));
     let [question, options, right, why] =
         ["question", "options", "right", "why"].map(|field| format!("{path}.{field}"));
     if form.exercise.get(&path).is_empty() {
         let add = move |form: &Form| {
             focus(format!("[data-field='{question}']"));
-            form.exercise.set(&path, NewQuestion { question: "", options: ["", ""], right: 1 })
+            form.change(|draft| edits::add_question(draft, step))
         };
         return html! { <div>{ form.button("add-question", t.s(msg::EXERCISE_QUESTION_ADD), add) }</div> };
     }

@@ -1,23 +1,25 @@
 //! A step's goals with their live state, its keep conditions, and the list of common goals that writes their CEL.
 
 use i18n::{Msg, msg, say};
-use protocol::lesson::{Action, ActionStatus};
-use serde::Serialize;
+use protocol::lesson::{Action, ActionKind, ActionStatus};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::fields::{Form, Kind, focus};
-use crate::state::teach::goal_presets::{PRESETS, Preset};
+use crate::state::teach::edits::{self, Document};
+use crate::state::teach::goal_presets::{PRESETS, Parameter};
 use crate::ui::{icon, typed};
 
 /// Renders the goals of the step with this index. `evaluated` is empty while the preview is behind the draft.
 pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
     let (t, list) = (form.t, format!("steps.{step}.goals"));
-    let is_challenge = form.exercise.get("challenge") == "true";
+    let (is_whole, own) = (form.exercise.get("challenge") == "true", format!("steps.{step}.challenge"));
+    let is_challenge = is_whole || form.exercise.get(&own) == "true";
     let goal = |index: usize| {
         let (path, name) = (format!("{list}.{index}"), say!(t, msg::EXERCISE_GOAL, n = index + 1));
         let (text, cel, live) = (format!("{path}.text"), format!("{path}.cel"), evaluated.get(index));
         let (value, now) = (format!("{path}.enter"), format!("{path}.now"));
+        let problems = form.problems(&path);
         html! {
             <li
                 class="exercise-goal"
@@ -37,6 +39,9 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                     Some(goal) if goal.status == ActionStatus::Met => html! {
                         <p class="row ok">{ icon("check") }{ t.s(msg::EXERCISE_GOAL_MET) }</p>
                     },
+                    Some(goal) if goal.kind == ActionKind::Enter && goal.error.is_empty() => html! {
+                        <p class="ink2">{ t.s(msg::EXERCISE_GOAL_ENTERED) }</p>
+                    },
                     Some(goal) => html! {
                         <p class="ink2">
                             { t.s(msg::EXERCISE_GOAL_UNMET) }
@@ -46,6 +51,7 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                     },
                     None => html! { <p class="ink2">{ t.s(msg::EXERCISE_GOAL_WAITING) }</p> },
                 } }
+                { problems }
             </li>
         }
     };
@@ -62,6 +68,7 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                 {step}
             />
             <div>{ append(form, "add-value", msg::EXERCISE_GOAL_VALUE_ADD, list.clone(), "enter") }</div>
+            if !is_whole { { form.checkbox(t.s(msg::EXERCISE_CHALLENGE_STEP), &own) } }
         </>
     }
 }
@@ -72,6 +79,7 @@ pub fn keep_conditions(form: &Form, step: usize) -> Html {
     let condition = |index: usize| {
         let (path, name) = (format!("{list}.{index}"), say!(t, msg::EXERCISE_KEEP, n = index + 1));
         let [text, cel, lost] = ["text", "cel", "lost"].map(|field| format!("{path}.{field}"));
+        let problems = form.problems(&path);
         html! {
             <li class="exercise-goal">
                 <div class="field-row">
@@ -80,6 +88,7 @@ pub fn keep_conditions(form: &Form, step: usize) -> Html {
                 </div>
                 { form.text(t.s(msg::EXERCISE_PARAMETER_CEL), &cel, Kind::Code) }
                 { form.text(t.s(msg::EXERCISE_KEEP_LOST), &lost, Kind::Optional) }
+                { problems }
             </li>
         }
     };
@@ -97,16 +106,10 @@ fn append(form: &Form, action: &'static str, label: Msg, list: String, expressio
     form.button(action, form.t.s(label), move |form| {
         let item = format!("{list}.{}", form.exercise.count(&list));
         focus(format!("[data-field='{item}.text']"));
-        form.then(form.exercise.set(&format!("{item}.text"), ""), |exercise| {
-            exercise.set(&format!("{item}.{expression}"), "")
+        form.change(|draft| {
+            ["text", expression].into_iter().for_each(|field| draft.set(&format!("{item}.{field}"), ""))
         })
     })
-}
-
-#[derive(Serialize)]
-struct NewGoal {
-    text: String,
-    cel: String,
 }
 
 #[derive(Properties, PartialEq)]
@@ -125,7 +128,7 @@ fn picker(Props { form, step }: &Props) -> Html {
     let onchange = move |e: Event| {
         let id = e.target_unchecked_into::<HtmlSelectElement>().value();
         let examples = |index: usize| {
-            PRESETS[index].parameters.iter().map(|(.., example)| example.to_string()).collect()
+            PRESETS[index].parameters.iter().map(|parameter| parameter.example.to_owned()).collect()
         };
         setter.set(PRESETS.iter().position(|preset| preset.id == id).map(|index| (index, examples(index))));
     };
@@ -141,24 +144,36 @@ fn picker(Props { form, step }: &Props) -> Html {
     let options = std::iter::once(option("", t.s(msg::EXERCISE_GOAL_CHOOSE))).chain(presets);
     let details = (*chosen).clone().map(|(index, values)| {
         let preset = &PRESETS[index];
-        let parameter = |(n, (name, label, _)): (usize, &(&'static str, Msg, &str))| {
+        let parameter = |(n, Parameter { name, label, choices, .. }): (usize, &Parameter)| {
             let (setter, all) = (chosen.setter(), values.clone());
-            let oninput = move |e: InputEvent| {
+            let set = Callback::from(move |value| {
                 let mut values = all.clone();
-                values[n] = typed(&e);
+                values[n] = value;
                 setter.set(Some((index, values)));
-            };
+            });
             html! {
-                <label class="field">
+                <label class="field" key={format!("{index}-{n}")}>
                     <span>{ t.s(*label) }</span>
-                    <input
-                        class="mono"
-                        data-parameter={*name}
-                        spellcheck="false"
-                        autocapitalize="off"
-                        value={values[n].clone()}
-                        {oninput}
-                    />
+                    if choices.is_empty() {
+                        <input
+                            class="mono"
+                            data-parameter={*name}
+                            spellcheck="false"
+                            autocapitalize="off"
+                            value={values[n].clone()}
+                            oninput={set.reform(|e: InputEvent| typed(&e))}
+                        />
+                    } else {
+                        <select
+                            class="pick"
+                            data-parameter={*name}
+                            onchange={set.reform(|e: Event| e.target_unchecked_into::<HtmlSelectElement>().value())}
+                        >
+                            for (value, label) in choices.iter() {
+                                <option value={*value} selected={*value == values[n]}>{ t.s(*label) }</option>
+                            }
+                        </select>
+                    }
                 </label>
             }
         };
@@ -166,7 +181,9 @@ fn picker(Props { form, step }: &Props) -> Html {
         let setter = chosen.setter();
         let add = move |form: &Form| {
             setter.set(None);
-            add(form, step, preset, &values)
+            let list = format!("steps.{step}.goals");
+            focus(format!("[data-field='{list}.{}.text']", form.exercise.count(&list)));
+            form.change(|draft| edits::add_goal(draft, t, step, preset, &values))
         };
         html! {
             <>
@@ -182,20 +199,5 @@ fn picker(Props { form, step }: &Props) -> Html {
             </select>
             { details }
         </div>
-    }
-}
-
-/// Returns the draft with a new goal in the step of this index.
-fn add(form: &Form, step: usize, preset: &Preset, values: &[String]) -> String {
-    let values: Vec<String> = values.iter().map(|value| value.trim().to_owned()).collect();
-    let text = (preset.text)(form.t, &values);
-    let list = format!("steps.{step}.goals");
-    focus(format!("[data-field='{list}.{}.text']", form.exercise.count(&list)));
-    let draft = form.exercise.append(&list, &[NewGoal { text, cel: (preset.cel)(&values) }]);
-    match preset.remember {
-        Some(name) => {
-            form.then(draft, |exercise| exercise.set(&format!("steps.{step}.remember.{name}"), name))
-        }
-        None => draft,
     }
 }

@@ -70,7 +70,10 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
         let invalid = |reason| (say!(t, msg::HANDOUT_INVALID, title = item.title), reason);
         // Starting the cluster also finds a configuration or a set-up that does not work.
         if item.is_draft {
-            let problems = found(jobs::outcome(&Job::Solve { exercise: item.text.clone(), steps: 0 }).await);
+            let problems = found(
+                jobs::outcome(&Job::Solve { exercise: item.text.clone(), steps: 0, with_actions: false })
+                    .await,
+            );
             if let Some(problem) = problems.into_iter().next() {
                 return Err(invalid(problem.message));
             }

@@ -36,6 +36,7 @@ use crate::state::Ptr;
 use crate::state::components::files::handler::Handler;
 use crate::state::components::files::upload::Target as UploadTarget;
 use crate::state::teach::TeachTab;
+use crate::state::teach::problems::Place;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -116,7 +117,14 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
     let valid = exercise.as_ref().clone().filter(|_| problems.is_valid());
     let target = valid.as_ref().map(|exercise| Target::new(&key, &text, exercise, step));
     let preview = use_preview(ui, cluster, target, *visible);
-    let recorder = use_recorder(ui.t, cluster, &preview, valid, &key, &edit);
+    let form = exercise.as_ref().clone().map(|exercise| Form {
+        t,
+        exercise,
+        tools: tools.clone(),
+        edit: edit.clone(),
+        problems: problems.located(t),
+    });
+    let recorder = use_recorder(cluster, &preview, form.clone().filter(|_| problems.is_valid()), &key);
     let (handing_out, cursor) = (use_state(|| false), use_state(|| None));
     if !visible {
         return Html::default();
@@ -132,11 +140,10 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
     };
     let dispatcher = drafts.dispatcher();
     let file_target = UploadTarget::Drafts(Handler::new(move |text| dispatcher.dispatch(Action::Add(text))));
-    let form = exercise.as_ref().clone().map(|exercise| Form {
-        t,
-        exercise,
-        tools: tools.clone(),
-        edit: edit.clone(),
+    let opener = select.clone();
+    let go_to_place = Callback::from(move |Place { step, anchor, .. }| {
+        step.into_iter().for_each(|step| opener.emit(step));
+        fields::focus(format!("[data-problem='{anchor}']"));
     });
     html! {
         <>
@@ -188,7 +195,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                         cursor={(*cursor).clone()}
                     />
                 </div>
-                { problems.render(t, &go_to_line) }
+                { problems.render(t, &go_to_place, &go_to_line) }
                 if *handing_out {
                     <Handout
                         ui={ui.clone()}
@@ -205,7 +212,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     class="btn sm"
                     data-do="restart-preview"
                     disabled={!problems.is_valid()}
-                    onclick={preview.restart.reform(move |_| step)}
+                    onclick={preview.restart.reform(move |_| (step, false))}
                 >
                     { t.s(msg::EXERCISE_RESTART) }
                 </button>

@@ -73,8 +73,8 @@ impl Target {
 
 /// The state of the preview; see [`use_preview`].
 pub struct Preview {
-    /// Restarts the cluster, and plays the solution up to the step with this index.
-    pub restart: Callback<usize>,
+    /// Restarts the cluster, and plays the solution up to the step with this index, with or without its actions.
+    pub restart: Callback<(usize, bool)>,
     /// The cluster that was requested last is running.
     pub running: bool,
     /// The teacher has left both the editor and the preview.
@@ -96,22 +96,25 @@ impl Preview {
 }
 
 /// Starts the preview, unless `wanted` is false by the time that the earlier steps have been solved.
-fn start(ui: &Ui, text: &str, step: usize, wanted: impl Fn() -> bool + 'static) {
+fn start(ui: &Ui, text: &str, (step, with_actions): (usize, bool), wanted: impl Fn() -> bool + 'static) {
     let boot = protocol::encode(&Boot { lesson: Some(text.into()), ..Boot::default() });
-    if step == 0 {
+    if step == 0 && !with_actions {
         return host::post(Request::Preview { boot: Bytes::new(&boot), log: None });
     }
     let session = ui.session.clone();
     let refuse =
         move |text| session.dispatch(SessionAction::Notify(Topic::Worker(NoticeKind::Rejected), text));
-    jobs::run(&Job::Solve { exercise: text.into(), steps: step }, move |outcome| match outcome {
-        _ if !wanted() => {}
-        Ok(JobResult::Solve(Ok(log))) => {
-            host::post(Request::Preview { boot: Bytes::new(&boot), log: Some(Bytes::new(&log)) })
-        }
-        Ok(JobResult::Solve(Err(reason))) => refuse(reason),
-        other => refuse(format!("{other:?}")),
-    });
+    jobs::run(
+        &Job::Solve { exercise: text.into(), steps: step, with_actions },
+        move |outcome| match outcome {
+            _ if !wanted() => {}
+            Ok(JobResult::Solve(Ok(log))) => {
+                host::post(Request::Preview { boot: Bytes::new(&boot), log: Some(Bytes::new(&log)) })
+            }
+            Ok(JobResult::Solve(Err(reason))) => refuse(reason),
+            other => refuse(format!("{other:?}")),
+        },
+    );
 }
 
 /// Keeps the preview in step with `target`, which is `None` while the draft is not known to be valid.
@@ -141,7 +144,7 @@ pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: 
         move |outdated| {
             let timer = outdated
                 .as_ref()
-                .map(|&Target { step, .. }| host::timeout(delay, move || restart.emit(step)));
+                .map(|&Target { step, .. }| host::timeout(delay, move || restart.emit((step, false))));
             move || drop(timer)
         }
     });

@@ -1,10 +1,12 @@
-//! Validates the draft after each change, checks it on request, and lists its problems by line.
+//! Validates the draft after each change, checks it on request, and shows its problems: in a list, and at their fields.
 
-use protocol::teach::{Job, Problem, Warning};
+use std::rc::Rc;
+
+use protocol::teach::{Job, Problem};
 use yew::prelude::*;
 
 use crate::host::{exercise::Exercise, jobs};
-use crate::state::teach::problems::{Report, State, assess, found};
+use crate::state::teach::problems::{Place, Report, State, assess, describe, found};
 use crate::ui::icon;
 use i18n::{T, msg, say};
 
@@ -18,6 +20,29 @@ pub struct Problems {
     state: State,
     valid: bool,
     list: Vec<Problem>,
+}
+
+/// The problems that have a place in the form, each with its [`Place::anchor`].
+pub type Located = Rc<[(String, Problem)]>;
+
+fn class(problem: &Problem) -> &'static str {
+    if problem.is_warning() { "warn" } else { "bad" }
+}
+
+fn description(t: T, problem: &Problem) -> Html {
+    let (sentence, detail) = describe(t, problem);
+    html! { <>{ sentence }{ " " }<span lang="en">{ detail }</span></> }
+}
+
+/// Renders the problems of one part of the form.
+pub fn at(t: T, all: &Located, anchor: &str) -> Html {
+    html! {
+        for (anchor, problem) in all.iter().filter(|(own, _)| own == anchor) {
+            <p class={classes!("field-problem", class(problem))} data-problem={anchor.clone()} tabindex="-1">
+                { description(t, problem) }
+            </p>
+        }
+    }
 }
 
 /// Validates `text` in the background whenever it changes.
@@ -70,46 +95,49 @@ impl Problems {
 
     /// Reports whether Check has found an error in the current text, such as a solution that does not work.
     pub fn failed_check(&self) -> bool {
-        self.state == State::Failed && self.list.iter().any(|problem| problem.warning.is_none())
+        self.state == State::Failed && self.list.iter().any(|problem| !problem.is_warning())
     }
 
     /// Returns the errors that have a line number, without the warnings.
     pub fn errors(&self) -> Vec<Problem> {
-        self.list.iter().filter(|problem| problem.warning.is_none() && problem.line > 0).cloned().collect()
+        self.list.iter().filter(|problem| !problem.is_warning() && problem.line > 0).cloned().collect()
     }
 
-    /// Renders the problems. A click on a line number calls `go_to_line`.
-    pub fn render(&self, t: T, go_to_line: &Callback<u32>) -> Html {
+    /// Returns the problems for the form.
+    pub fn located(&self, t: T) -> Located {
+        self.list
+            .iter()
+            .filter_map(|problem| Some((Place::of(t, problem)?.anchor, problem.clone())))
+            .collect()
+    }
+
+    /// Renders the list. Each problem links to its place in the form, and to its line.
+    pub fn render(&self, t: T, go_to_place: &Callback<Place>, go_to_line: &Callback<u32>) -> Html {
         let item = |problem: &Problem| {
             let line = problem.line;
-            let english = html! { <span lang="en">{ &problem.message }</span> };
             html! {
-                <li
-                    data-line={line.to_string()}
-                    class={if problem.warning.is_some() { "warn" } else { "bad" }}
-                >
+                <li data-line={line.to_string()} class={class(problem)}>
+                    if let Some(place) = Place::of(t, problem) {
+                        <button
+                            class="link"
+                            data-do="go-to-problem"
+                            onclick={go_to_place.reform({ let place = place.clone(); move |_| place.clone() })}
+                        >
+                            { &place.label }
+                        </button>
+                    } else {
+                        <code lang="en">
+                            { problem.path.split(['.', '[']).rfind(|part| !part.ends_with(']')) }
+                        </code>
+                    }
+                    { " " }
+                    { description(t, problem) }
+                    { " " }
                     if line > 0 {
                         <button class="link" onclick={go_to_line.reform(move |_| line)}>
                             { say!(t, msg::EXERCISE_LINE, n = line) }
                         </button>
                     }
-                    { " " }
-                    <code
-                        lang="en"
-                    >
-                        { &problem.path }
-                    </code>
-                    { " " }
-                    { match problem.warning {
-                        None => english,
-                        Some(Warning::MetByDoingNothing) => t.s(msg::EXERCISE_WARNING_IDLE).into(),
-                        Some(Warning::NoSolution) => t.s(msg::EXERCISE_WARNING_SOLUTION).into(),
-                        Some(Warning::SameSolution) => t.s(msg::EXERCISE_WARNING_VARIABLES).into(),
-                        Some(Warning::MetByEcho) => t.s(msg::EXERCISE_WARNING_ECHO).into(),
-                        Some(Warning::SetupFailed) => html! {
-                            <>{ t.s(msg::EXERCISE_WARNING_SETUP) }{ " " }{ english }</>
-                        },
-                    } }
                 </li>
             }
         };

@@ -2,32 +2,11 @@
 
 use yew::prelude::*;
 
-use super::fields::focus;
+use super::fields::{Form, focus};
 use super::preview::{Cluster, Preview};
-use crate::host::exercise::Exercise;
 use crate::host::recorder;
+use crate::state::teach::edits::{self, Part};
 use i18n::{T, msg, say};
-
-/// A list of moves or actions in an exercise.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
-    Setup,
-    /// The solution of the step with this index.
-    Solution(usize),
-    /// The actions of the step with this index.
-    Actions(usize),
-}
-
-impl Part {
-    /// Returns the list's path in the exercise.
-    pub fn path(self) -> String {
-        match self {
-            Part::Setup => "setup".into(),
-            Part::Solution(step) => format!("solution.{step}"),
-            Part::Actions(step) => format!("steps.{step}.actions"),
-        }
-    }
-}
 
 #[derive(Clone, Copy, PartialEq)]
 enum State {
@@ -48,16 +27,9 @@ pub struct Recorder {
     stop: Callback<Part>,
 }
 
-/// `exercise` is the draft with this `key`, if it is valid.
+/// `form` is that of the draft with this `key`, if the draft is valid.
 #[hook]
-pub fn use_recorder(
-    t: T,
-    cluster: &Cluster,
-    preview: &Preview,
-    exercise: Option<Exercise>,
-    key: &str,
-    edit: &Callback<String>,
-) -> Recorder {
+pub fn use_recorder(cluster: &Cluster, preview: &Preview, form: Option<Form>, key: &str) -> Recorder {
     let state = use_state_eq(|| State::Idle);
     // A recording ends with its draft or with the preview.
     use_effect_with((key.to_owned(), preview.left), {
@@ -75,25 +47,21 @@ pub fn use_recorder(
     });
     let start = {
         let (state, restart) = (state.setter(), preview.restart.clone());
-        Callback::from(move |part| {
-            restart.emit(if let Part::Solution(step) | Part::Actions(step) = part { step } else { 0 });
+        Callback::from(move |part: Part| {
+            restart.emit(part.start());
             state.set(State::Recording(part));
         })
     };
-    let enabled = exercise.is_some();
-    let (setter, edit, restart) = (state.setter(), edit.clone(), preview.restart.clone());
+    let enabled = form.is_some();
+    let (setter, restart) = (state.setter(), preview.restart.clone());
     let stop = Callback::from(move |part: Part| {
-        let recording = recorder::stop();
-        let (moves, actions, skipped) = (&recording.moves, recording.actions(t), recording.skipped);
-        // The preview started after the existing set-up, but before the existing solution and actions.
-        let draft = exercise.as_ref().and_then(|exercise| match part {
-            Part::Actions(_) => (!actions.is_empty()).then(|| exercise.record(&part.path(), &actions, false)),
-            _ => (!moves.is_empty()).then(|| exercise.record(&part.path(), moves, part == Part::Setup)),
-        });
-        draft.into_iter().for_each(|draft| edit.emit(draft));
+        let (recording, Some(form)) = (recorder::stop(), &form) else { return };
+        let (mut draft, skipped) = (form.draft(), recording.skipped);
+        edits::record(&mut draft, form.t, part, &recording);
+        draft.text.into_iter().for_each(|text| form.edit.emit(text));
         // The preview now offers the actions, which need the cluster as it was before them.
-        if let Part::Actions(step) = part {
-            restart.emit(step);
+        if let Part::Actions(_) = part {
+            restart.emit(part.start());
         }
         setter.set(if skipped > 0 { State::Incomplete(part, skipped) } else { State::Idle });
     });

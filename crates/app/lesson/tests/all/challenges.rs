@@ -162,9 +162,11 @@ fn a_challenge_must_outlast_a_slow_reader() {
     assert_eq!(problems(&expiring(215, ""), Rules::Basic), [""; 0]);
     assert_eq!(
         problems(&expiring(195, ""), Rules::Basic),
-        ["solution: for a learner who reads for 2 minutes, and for 40 s between moves: stuck in step 1: \
+        [
+            "steps[0].keep[0]: for a learner who reads for 2 minutes, and for 40 s between moves: after the solution, \
             a keep condition is broken: key(\"/lock\") != null \
-            (if the challenge is meant to have a time limit, add `deadline`)"]
+            (if the challenge is meant to have a time limit, add `deadline`)"
+        ]
     );
 }
 
@@ -180,7 +182,7 @@ fn a_deadline_is_shown_and_must_be_true() {
     let first = |text: String| problems(&text, Rules::Basic).remove(0);
     assert!(
         first(expiring(55, "deadline: 1m"))
-            .starts_with("solution: for a slow learner who meets the `deadline`")
+            .starts_with("steps[0].keep[0]: for a slow learner who meets the `deadline`")
     );
     assert!(first(expiring(65, "deadline: 3s")).starts_with("deadline: is too short: the solution takes"));
     assert_eq!(
@@ -200,7 +202,7 @@ fn a_deadline_must_be_true_in_every_step() {
     };
     assert_eq!(after_frozen_step(610), [""; 0]);
     let problem = after_frozen_step(400).remove(0);
-    assert!(problem.contains("meets the `deadline`: stuck in step 2"), "{problem}");
+    assert!(problem.starts_with("steps[1]") && problem.contains("meets the `deadline`"), "{problem}");
 }
 
 #[test]
@@ -215,7 +217,9 @@ fn the_stale_list_stays_stale_while_other_resources_change() {
 #[test]
 fn waiting_is_also_tried_up_to_a_long_deadline_and_without_a_solution() {
     let first = |text: &str| problems(text, Rules::Basic).remove(0);
-    assert!(first(&expiring(300, "deadline: 10m")).starts_with("solution: for a slow learner who meets"));
+    assert!(
+        first(&expiring(300, "deadline: 10m")).starts_with("steps[0].keep[0]: for a slow learner who meets")
+    );
 
     let text = expiring(60, "");
     let goals = r#"goals: [{text: Both exist, cel: 'size(keys("/k/")) == 2'}, "#;

@@ -3,7 +3,7 @@
 use crate::actions::{exercise, strict};
 use lesson::Rules;
 use lesson::check::check;
-use protocol::teach::Warning;
+use protocol::teach::{ProblemKind, Warning};
 
 const WRITES: &str = "{run: etcdctl put /owner alice, cel: 'key(\"/owner\").text == \"alice\"'}, \
     {run: etcdctl put /owner carol, cel: 'key(\"/owner\").text == \"carol\"'}";
@@ -48,9 +48,12 @@ fn a_goal_that_an_echo_meets_is_a_warning_for_a_teacher_and_an_error_in_the_cour
     let received = read("size(new_commands) > 0 && new_etcd_requests.exists(r, \"carol\" in r.values)");
     let warnings = |goal: &str| {
         let text = exercise(&format!("actions: [{WRITES}, {goal}]").replace('$', "C"));
-        check(&text, Rules::Basic).into_iter().map(|problem| problem.warning).collect::<Vec<_>>()
+        check(&text, Rules::Basic).into_iter().map(|problem| problem.kind).collect::<Vec<_>>()
     };
-    assert_eq!((warnings(&printed), warnings(&received)), (vec![Some(Warning::MetByEcho)], Vec::new()));
+    assert_eq!(
+        (warnings(&printed), warnings(&received)),
+        (vec![ProblemKind::Warning(Warning::MetByEcho)], Vec::new())
+    );
     let find = "{find: {key: /owner, revision: 2}, text: $, hints: [$], wrong: []}";
     assert_eq!(
         strict(&format!("actions: [{WRITES}, {printed}, {find}]")),

@@ -12,9 +12,7 @@ const TEMPLATES: [&str; 3] = [
 
 #[test]
 fn the_templates_pass_the_check() {
-    // The first one leaves the solution to the teacher.
-    let solved = format!("{}solution: [[kubectl create configmap demo]]", TEMPLATES[0]);
-    for exercise in [&solved, TEMPLATES[1], TEMPLATES[2]] {
+    for exercise in TEMPLATES {
         assert_eq!(job::run(Job::Check { exercise: exercise.into() }), JobResult::Check(Vec::new()));
     }
 }

@@ -36,8 +36,9 @@ fn problems(text: &str) -> Vec<String> {
 fn the_smallest_exercise_is_valid() {
     assert_eq!(
         problems(SMALLEST),
-        ["line 5: warning: steps[0]: has no solution, so this step and later ones were not played"]
+        ["line 5: steps[0].solution: is missing, so this step and later ones were not played"]
     );
+    assert!(problems(&format!("{SMALLEST}hide_solutions: true"))[0].starts_with("line 5: warning: "));
     let strict: Vec<_> = check(SMALLEST, Rules::Strict).iter().map(ToString::to_string).collect();
     assert!(
         strict.contains(&"line 6: steps[0].goals: a built-in lesson has `actions` instead".to_owned()),

@@ -82,7 +82,7 @@ fn checker_reports_problems() {
     };
     assert_eq!(
         problems("put /a 1, \"false\"], ", "put /a 1], "),
-        "line 28: solution: stuck in step 1, goal 2 is not met: commands.exists(c, c.status != 0)"
+        "line 20: steps[0].goals[1]: is not met by the solution: commands.exists(c, c.status != 0)"
     );
     assert_eq!(
         problems("goal: 2}", "goal: 1}"),

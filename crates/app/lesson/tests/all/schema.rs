@@ -287,12 +287,18 @@ fn action() -> Value {
     let fields = |kind| accepted(&step(&format!("actions: [{{{kind}: a, bogus: 1}}]")));
     let tap = json!({"text": def("text"), "moves": def("moves")});
     let tap = object(&step("actions: [{goal: 'true', taps: [{bogus: 1}]}]"), &["text", "moves"], &tap);
+    let status = json!({"type": ["string", "integer"]});
+    let request = json!({"verb": word(), "target": string(), "body": string(), "status": status});
+    let request = object(&step("actions: [{run: a, requests: [{bogus: 1}]}]"), &["verb"], &request);
     let types = json!({
         "typed": doc(boolean(), "Asks the learner to type the command."),
         "taps": doc(list(tap), "Buttons that meet the goal on a screen without a keyboard."),
         "run": doc(def("template"), "A command that the page offers to run."),
         "terminal": {"enum": [1, 2]},
         "fails": doc(boolean(), "Whether the command is meant to fail."),
+        "status": doc(integer(1, 128), "The exit status with which it is meant to fail."),
+        "requests": doc(list(request), "As the editor records them. Any command that sends these counts."),
+        "pause": doc(string(), "The time that the check lets pass afterwards, such as 5s."),
         "background": doc(boolean(), "Whether the command is meant to keep running."),
         "control": {"anyOf": [def("move"), def("moves")]},
         "cel": doc(def("cel"), "Replaces the check that the command or control was used."),
@@ -358,10 +364,15 @@ fn lesson_step() -> Value {
         "advice": doc(list(advice), "What to do after each likely slip."),
         "remember": doc(map(def("cel")), "Evaluated when the step starts, and available as `was.NAME`."),
         "goals": list(goal),
+        "challenge": doc(boolean(), "Makes this step's goals a live checklist, which must all hold at once."),
+        "solution": doc(def("moves"), "The moves that meet the goals, after the actions."),
         "after": doc(def("text"), "Shown when the step has ended."),
         "hints": list(def("text")),
     });
-    object(&step("bogus: 1"), &["text"], &types)
+    with(
+        object(&step("bogus: 1"), &[], &types),
+        json!({"anyOf": [{"required": ["text"]}, {"required": ["actions"]}]}),
+    )
 }
 
 fn moves() -> Value {

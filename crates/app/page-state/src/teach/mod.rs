@@ -2,6 +2,7 @@
 
 pub mod class;
 pub mod drafts;
+pub mod edits;
 pub mod goal_presets;
 pub mod library;
 pub mod names;

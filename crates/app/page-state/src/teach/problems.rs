@@ -1,6 +1,7 @@
 //! Decides what the exercise editor says about a draft.
 
-use protocol::teach::{JobResult, Problem};
+use i18n::{Msg, T, msg, say, vars};
+use protocol::teach::{JobResult, Problem, ProblemKind, Warning};
 
 use super::JobError;
 
@@ -42,7 +43,7 @@ pub fn found(outcome: Result<JobResult, JobError>) -> Vec<Problem> {
         Ok(_) => return Vec::new(),
         Err(JobError::Timeout { seconds }) => format!("did not finish within {seconds} seconds"),
     };
-    vec![Problem { line: 0, path: String::new(), message, warning: None }]
+    vec![Problem::at_line(0, message)]
 }
 
 /// Returns the state of `text` and the problems to list. Until it is checked, those of empty fields are left out;
@@ -69,14 +70,107 @@ pub fn assess(
     }
 }
 
+/// The part of the form that a problem is shown at.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Place {
+    /// The index of its step, if it is in one.
+    pub step: Option<usize>,
+    /// Its path, such as `steps.1.goals.0`.
+    pub anchor: String,
+    /// Its name in the form, such as "Step 2 › Goal 1".
+    pub label: String,
+}
+
+impl Place {
+    /// Returns the place of a problem, or `None` if its field is only in the YAML.
+    pub fn of(t: T, problem: &Problem) -> Option<Place> {
+        let parts: Vec<&str> = problem.path.split(['.', '[', ']']).filter(|part| !part.is_empty()).collect();
+        let index = |at: usize| parts.get(at)?.parse::<usize>().ok();
+        let whole = |label| Some(Place { step: None, anchor: parts[0].into(), label: t.s(label).into() });
+        let field = match *parts.first()? {
+            "title" => return whole(msg::EXERCISE_TITLE),
+            "id" => return whole(msg::EXERCISE_ID),
+            "setup" => return whole(msg::EXERCISE_SETUP_NAME),
+            "recap" => return whole(msg::LESSON_RECAP),
+            "solution" => "solution",
+            "steps" => parts.get(2).copied().unwrap_or("text"),
+            _ => return None,
+        };
+        let step = index(1)?;
+        let item = |name: Msg<vars::N>| index(3).map(|n| (format!("{field}.{n}"), say!(t, name, n = n + 1)));
+        let single = |label| Some((field.to_owned(), t.s(label).to_owned()));
+        let (anchor, label) = match field {
+            "actions" => item(msg::EXERCISE_ACTION),
+            "goals" => item(msg::EXERCISE_GOAL),
+            "keep" => item(msg::EXERCISE_KEEP),
+            "hints" => single(msg::EXERCISE_HINTS),
+            "text" => single(msg::EXERCISE_TEXT),
+            "solution" => single(msg::LESSON_SOLUTION),
+            "predict" => single(msg::EXERCISE_QUESTION),
+            "title" => single(msg::EXERCISE_STEP_TITLE),
+            "stage" => single(msg::EXERCISE_VIEW),
+            "after" => single(msg::EXERCISE_AFTER),
+            _ => None,
+        }?;
+        let label = format!("{} › {label}", say!(t, msg::EXERCISE_STEP, n = step + 1));
+        Some(Place { step: Some(step), anchor: format!("steps.{step}.{anchor}"), label })
+    }
+}
+
+/// Returns what the form says of a problem: a sentence, and a detail in English. Either can be empty.
+pub fn describe(t: T, problem: &Problem) -> (&'static str, &str) {
+    let (sentence, detail) = match &problem.kind {
+        ProblemKind::Other => return ("", &problem.message),
+        ProblemKind::Missing => (msg::EXERCISE_PROBLEM_MISSING, ""),
+        ProblemKind::NoSolution => (msg::EXERCISE_PROBLEM_SOLUTION, ""),
+        ProblemKind::Unmet => (msg::EXERCISE_PROBLEM_UNMET, ""),
+        ProblemKind::Broken => (msg::EXERCISE_PROBLEM_BROKEN, ""),
+        ProblemKind::NoAnswer => (msg::EXERCISE_PROBLEM_ANSWER, ""),
+        ProblemKind::CommandFailed(output) => (msg::EXERCISE_PROBLEM_FAILED, output.as_str()),
+        ProblemKind::CommandSucceeded => (msg::EXERCISE_PROBLEM_SUCCEEDED, ""),
+        ProblemKind::OtherFailure(output) => (msg::EXERCISE_PROBLEM_OTHER_FAILURE, output.as_str()),
+        ProblemKind::NeedsHaste => (msg::EXERCISE_PROBLEM_HASTE, ""),
+        ProblemKind::Warning(Warning::MetByDoingNothing) => (msg::EXERCISE_WARNING_IDLE, ""),
+        ProblemKind::Warning(Warning::SolutionHidden) => (msg::EXERCISE_WARNING_SOLUTION, ""),
+        ProblemKind::Warning(Warning::SameSolution) => (msg::EXERCISE_WARNING_VARIABLES, ""),
+        ProblemKind::Warning(Warning::MetByEcho) => (msg::EXERCISE_WARNING_ECHO, ""),
+        ProblemKind::Warning(Warning::SetupFailed) => (msg::EXERCISE_WARNING_SETUP, problem.message.as_str()),
+    };
+    (t.s(sentence), detail)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
+    fn a_place_has_the_words_and_numbers_of_the_form() {
+        let place = |path: &str| {
+            let place =
+                Place::of(T::default(), &Problem { path: path.into(), ..Problem::at_line(1, String::new()) });
+            place.map(|place| format!("{} at {}", place.label, place.anchor)).unwrap_or_default()
+        };
+        assert_eq!(
+            ["steps[1].goals[0].cel", "solution[2][0]", "steps[0]", "title.ko", "also[0]", ""].map(place),
+            [
+                "Step 2 › Goal 1 at steps.1.goals.0",
+                "Step 3 › Solution at steps.2.solution",
+                "Step 1 › Instructions at steps.0.text",
+                "Title at title",
+                "",
+                ""
+            ]
+        );
+    }
+
+    #[test]
     fn an_empty_field_is_an_error_only_after_check() {
-        let missing =
-            Problem { line: 9, path: "steps[0].hints[1]".into(), message: String::new(), warning: None };
+        let missing = Problem {
+            line: 9,
+            path: "steps[0].hints[1]".into(),
+            message: String::new(),
+            kind: ProblemKind::Missing,
+        };
         let parsed = Some(("draft".to_owned(), Some(vec![missing.clone()])));
         let assess = |checked, empty| assess("draft", &parsed, checked, |path| path == empty);
         assert_eq!(assess(&None, "steps.0.hints.1"), (State::Incomplete, Vec::new()));

@@ -4,10 +4,17 @@ use std::collections::BTreeMap;
 
 use i18n::{Msg, T, msg};
 use protocol::explanation::changes::Verb;
-use protocol::lesson::{Selected, Selection, SelectionKind};
+use protocol::lesson::{Selected, Selection, SelectionKind, SentRequest};
 use protocol::query::storage::PageRef;
-use protocol::{Event, Fault, Input, TermId};
+use protocol::{Event, Fault, Input, RunProgress, TermId};
 use serde::Serialize;
+
+/// The seconds that pass after a fault, for an election or a restart.
+const FAULT_PAUSE: u64 = 5;
+/// The seconds in which a command that is not waited for gets going.
+const START_PAUSE: u64 = 2;
+/// The longest time after a command, in seconds, in which a write counts as its effect.
+const MAX_PAUSE: u64 = 10;
 
 /// A move, in the shape that it has in an exercise file.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -64,7 +71,7 @@ pub enum Move {
         workload: &'static str,
     },
     Sleep {
-        sleep: &'static str,
+        sleep: String,
     },
 }
 
@@ -79,9 +86,19 @@ pub enum Action {
         terminal: Option<TermId>,
         #[serde(skip_serializing_if = "Option::is_none")]
         background: Option<bool>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        fails: Option<bool>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        status: Option<i32>,
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        requests: Vec<SentRequest>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pause: Option<String>,
     },
     Control {
         control: Vec<Move>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pause: Option<String>,
     },
     Find {
         find: Box<Target>,
@@ -154,37 +171,131 @@ fn escape(text: &str) -> String {
     text.char_indices().map(escaped).collect()
 }
 
+/// How far a recorded command has got.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Run {
+    /// The shell waits for more of it, as for the end of a here-document.
+    Entered,
+    Running,
+    Ended,
+}
+
+/// A recorded command.
+#[derive(Debug, PartialEq)]
+struct Command {
+    term: TermId,
+    /// Its text, followed by the lines of its input.
+    line: String,
+    run: Run,
+    /// Whether it ended before anything else was done.
+    is_waited: bool,
+    /// Its exit status and its requests, once the engine has reported them.
+    outcome: Option<(i32, Vec<SentRequest>)>,
+}
+
+#[derive(Debug, PartialEq)]
+enum Deed {
+    Command(Command),
+    /// The moves of one control. Isolating a member cuts several links.
+    Control(Vec<Move>),
+    Selection(Selected),
+}
+
+/// One thing that the teacher has done.
+#[derive(Debug, PartialEq)]
+struct Item {
+    deed: Deed,
+    /// The cluster's virtual time when it ended, in nanoseconds, and the revision before it began.
+    ended: u64,
+    revision: u64,
+    /// The seconds in which the cluster reacted to it.
+    pause: u64,
+}
+
+impl Item {
+    /// Returns the time to let pass after it, as a duration.
+    fn pause(&self) -> Option<String> {
+        let is_left_running = matches!(&self.deed, Deed::Command(command) if !command.is_waited);
+        let seconds = if is_left_running { START_PAUSE } else { self.pause };
+        (seconds > 0).then(|| format!("{seconds}s"))
+    }
+
+    /// Returns it as an action. A find action gets a text that its author should replace.
+    fn action(&self, t: T) -> Option<Action> {
+        Some(match &self.deed {
+            Deed::Command(Command { term, line, is_waited, outcome, .. }) => {
+                let (status, mut requests) = outcome.clone().unwrap_or_default();
+                // Another command with the same requests would not fill the file or the variable.
+                if line.contains('>') || line.contains("=$(") {
+                    requests.clear();
+                }
+                requests.iter_mut().filter(|_| !is_waited).for_each(|request| request.status.clear());
+                // A higher status is that of a signal, as of Ctrl-C.
+                let status = Some(status).filter(|status| (1..=128).contains(status));
+                Action::Run {
+                    run: escape(line),
+                    terminal: (*term > 1).then_some(2),
+                    background: (!is_waited).then_some(true),
+                    fails: status.map(|_| true),
+                    status,
+                    requests,
+                    pause: self.pause(),
+                }
+            }
+            Deed::Control(moves) => Action::Control { control: moves.clone(), pause: self.pause() },
+            Deed::Selection(selected) => {
+                let text = t.s(task(selected.selection.kind())).into();
+                Action::Find { find: Box::new(Target::of(selected.clone())?), text }
+            }
+        })
+    }
+}
+
 /// What has been recorded.
 #[derive(Debug, Default, PartialEq)]
 pub struct Recording {
-    /// The moves, in order.
-    pub moves: Vec<Move>,
-    /// The last selection after each number of moves.
-    selections: BTreeMap<usize, Selected>,
+    items: Vec<Item>,
+    /// The cluster's virtual time in nanoseconds, and its revision.
+    now: (u64, u64),
     /// The number of inputs that no move can express, such as the result of `kubectl edit`.
     pub skipped: usize,
-    /// The last command, until its terminal shows the next prompt.
-    running: Option<(TermId, String)>,
 }
 
 impl Recording {
+    fn push(&mut self, deed: Deed, pause: u64) {
+        self.items.push(Item { deed, ended: self.now.0, revision: self.now.1, pause });
+    }
+
+    fn push_command(&mut self, term: TermId, line: String, run: Run) {
+        self.push(Deed::Command(Command { term, line, run, is_waited: false, outcome: None }), 0);
+    }
+
+    /// Returns the commands of a terminal, oldest first.
+    fn commands(&mut self, term: TermId) -> impl DoubleEndedIterator<Item = &mut Command> {
+        self.items.iter_mut().filter_map(move |item| match &mut item.deed {
+            Deed::Command(command) if command.term == term => Some(command),
+            _ => None,
+        })
+    }
+
     /// Records an input.
     pub fn input(&mut self, input: &Input) {
         let process = |fault, member| Move::Process { fault, member };
         let next = match input.clone() {
             Input::TermOpen { .. } | Input::TermResize { .. } | Input::Lesson(_) => return,
             Input::TermLine { term, line } => {
-                match &mut self.running {
-                    // A here-document, or the input of a command.
-                    Some((running, lines)) if *running == term => *lines += &format!("\n{line}"),
-                    _ => {
-                        self.end_command(false);
-                        self.running = Some((term, line));
-                    }
-                }
-                return;
+                let last = self.commands(term).next_back();
+                return match last.filter(|command| command.run != Run::Ended) {
+                    Some(command) => command.line += &format!("\n{line}"),
+                    None => self.push_command(term, line, Run::Entered),
+                };
             }
-            Input::TermInterrupt { term } | Input::TermClose { term } => Move::Interrupt { interrupt: term },
+            Input::TermInterrupt { term } | Input::TermClose { term } => {
+                if self.commands(term).next_back().is_some_and(|command| command.run != Run::Running) {
+                    return;
+                }
+                Move::Interrupt { interrupt: term }
+            }
             Input::WriteFile { path, data } => {
                 Move::File { file: path, text: String::from_utf8_lossy(&data).into() }
             }
@@ -209,13 +320,11 @@ impl Recording {
             Input::Workload(action) => Move::Workload { workload: action.name() },
             _ => return self.skipped += 1,
         };
-        self.end_command(false);
         // A member is also selected just to reach its buttons.
         if let Move::Process { member, .. } | Move::Link { from: member, .. } = &next {
-            let (now, member) = (self.moves.len(), Selection::Member(member.clone()));
-            self.selections.retain(|at, selected| *at != now || selected.selection != member);
+            let member = Selection::Member(member.clone());
+            self.items.pop_if(|last| matches!(&last.deed, Deed::Selection(last) if last.selection == member));
         }
-        // A user would wait for an election or a restart before continuing.
         let disrupts = matches!(
             next,
             Move::Process { .. }
@@ -224,66 +333,95 @@ impl Recording {
                 | Move::Encryption { .. }
                 | Move::Workload { .. }
         );
-        self.moves.push(next);
-        self.moves.extend(disrupts.then_some(Move::Sleep { sleep: "5s" }));
-    }
-
-    /// Records the running command, if any. One that has not `finished` is given time to start, but is not waited for.
-    fn end_command(&mut self, finished: bool) {
-        match self.running.take().filter(|(_, line)| !line.trim().is_empty()) {
-            Some((1, line)) if finished => self.moves.push(Move::Command(line)),
-            Some((terminal, line)) => {
-                self.moves.push(Move::Line { terminal, line, wait: finished });
-                self.moves.extend((!finished).then_some(Move::Sleep { sleep: "2s" }));
-            }
-            None => {}
+        match self.items.last_mut().map(|last| &mut last.deed) {
+            Some(Deed::Control(moves)) if is_same_link_fault(&moves[0], &next) => moves.push(next),
+            _ => self.push(Deed::Control(vec![next]), if disrupts { FAULT_PAUSE } else { 0 }),
         }
     }
 
-    /// Ends the recording.
-    pub fn finish(mut self) -> Recording {
-        self.end_command(false);
-        self
-    }
-
-    /// Returns the recording as the actions of a step. A find action gets a text that its author should replace.
-    pub fn actions(&self, t: T) -> Vec<Action> {
-        let mut actions = Vec::new();
-        for index in 0..=self.moves.len() {
-            actions.extend(self.selections.get(&index).and_then(|selected| {
-                let text = t.s(task(selected.selection.kind())).into();
-                Some(Action::Find { find: Box::new(Target::of(selected.clone())?), text })
-            }));
-            let run = |line: &str, terminal: TermId, wait: bool| Action::Run {
-                run: escape(line),
-                terminal: (terminal > 1).then_some(2),
-                background: (!wait).then_some(true),
-            };
-            match (self.moves.get(index), actions.last_mut()) {
-                (None | Some(Move::Sleep { .. }), _) => {}
-                (Some(Move::Command(line)), _) => actions.push(run(line, 1, true)),
-                (Some(Move::Line { terminal, line, wait }), _) => actions.push(run(line, *terminal, *wait)),
-                // Isolating a member cuts several links.
-                (Some(link), Some(Action::Control { control })) if is_same_link_fault(&control[0], link) => {
-                    control.push(link.clone());
-                }
-                (Some(other), _) => actions.push(Action::Control { control: vec![other.clone()] }),
-            }
-        }
-        actions
-    }
-
-    /// Notes a selection, or the end of a command.
-    pub fn deliver(&mut self, event: &Event) {
-        if let Event::Selected(selected) = event {
-            self.end_command(false);
-            self.selections.insert(self.moves.len(), selected.clone());
-        }
-        if let Event::Prompt { term, more: false, .. } = event
-            && self.running.as_ref().is_some_and(|(running, _)| running == term)
+    /// Notes a response of the engine: selections, the start and the end of commands, and the cluster's reaction.
+    pub fn deliver(&mut self, progress: &RunProgress, events: &[Event]) {
+        self.now.0 = progress.now;
+        events.iter().for_each(|event| self.handle(event));
+        let is_new = std::mem::replace(&mut self.now.1, progress.revision) != progress.revision;
+        let last = self.items.iter_mut().rfind(|item| !matches!(item.deed, Deed::Selection(_)));
+        if let Some(Item {
+            deed: Deed::Command(Command { outcome: Some((_, own)), .. }),
+            ended,
+            revision,
+            pause,
+        }) = last
         {
-            self.end_command(true);
+            let seconds = progress.now.saturating_sub(*ended) / 1_000_000_000 + 1;
+            if is_new && progress.revision > *revision + own.len() as u64 && seconds <= MAX_PAUSE {
+                *pause = seconds;
+            }
         }
+    }
+
+    fn handle(&mut self, event: &Event) {
+        match event {
+            Event::Selected(selected) => {
+                self.items.pop_if(|last| matches!(last.deed, Deed::Selection(_)));
+                self.push(Deed::Selection(selected.clone()), 0);
+            }
+            Event::Busy { term, command: text } => {
+                let Some(command) = self.commands(*term).next_back() else { return };
+                if command.run == Run::Entered {
+                    command.run = Run::Running;
+                } else if let Some(at) = command.line.find(&format!("\n{text}")) {
+                    // It was typed ahead, and was not the input of the command before it.
+                    let rest = command.line.split_off(at)[1..].to_owned();
+                    self.end_command(*term);
+                    self.push_command(*term, rest, Run::Running);
+                }
+            }
+            Event::Prompt { term, more: false, .. } => self.end_command(*term),
+            Event::Ended { term, status, requests } => {
+                if let Some(command) = self.commands(*term).find(|command| command.outcome.is_none()) {
+                    command.outcome = Some((*status, requests.clone()));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Notes that a terminal's last command has ended. One that never began, such as an empty line, is dropped.
+    fn end_command(&mut self, term: TermId) {
+        let is_open =
+            |item: &Item| matches!(&item.deed, Deed::Command(c) if c.term == term && c.run != Run::Ended);
+        let Some(index) = self.items.iter().rposition(is_open) else { return };
+        let is_last = self.items[index + 1..].iter().all(|item| matches!(item.deed, Deed::Selection(_)));
+        match &mut self.items[index] {
+            Item { deed: Deed::Command(command), ended, .. } if command.run == Run::Running => {
+                (command.run, command.is_waited, *ended) = (Run::Ended, is_last, self.now.0);
+            }
+            _ => drop(self.items.remove(index)),
+        }
+    }
+
+    /// Returns the recording as moves.
+    pub fn moves(&self) -> Vec<Move> {
+        let mut moves = Vec::new();
+        for item in &self.items {
+            match &item.deed {
+                Deed::Command(Command { term: 1, line, is_waited: true, .. }) => {
+                    moves.push(Move::Command(line.clone()))
+                }
+                Deed::Command(Command { term, line, is_waited, .. }) => {
+                    moves.push(Move::Line { terminal: *term, line: line.clone(), wait: *is_waited })
+                }
+                Deed::Control(own) => moves.extend_from_slice(own),
+                Deed::Selection(_) => {}
+            }
+            moves.extend(item.pause().map(|sleep| Move::Sleep { sleep }));
+        }
+        moves
+    }
+
+    /// Returns the recording as the actions of a step.
+    pub fn actions(&self, t: T) -> Vec<Action> {
+        self.items.iter().filter_map(|item| item.action(t)).collect()
     }
 }
 
@@ -306,55 +444,87 @@ fn task(kind: SelectionKind) -> Msg {
 mod tests {
     use super::*;
 
-    fn enter(recording: &mut Recording, term: TermId, line: &str, prompt: Option<bool>) {
+    fn prompt(term: TermId, more: bool) -> Event {
+        Event::Prompt { term, prompt: String::new(), more }
+    }
+
+    fn busy(term: TermId, command: &str) -> Event {
+        Event::Busy { term, command: command.into() }
+    }
+
+    fn ended(status: i32, requests: &[SentRequest]) -> Event {
+        Event::Ended { term: 1, status, requests: requests.to_vec() }
+    }
+
+    /// Enters a line, and delivers the events that follow it.
+    fn enter(recording: &mut Recording, term: TermId, line: &str, events: &[Event]) {
         recording.input(&Input::TermLine { term, line: line.into() });
-        prompt
-            .into_iter()
-            .for_each(|more| recording.deliver(&Event::Prompt { term, prompt: String::new(), more }));
+        recording.deliver(&RunProgress::default(), events);
+    }
+
+    fn sleep(time: &str) -> Move {
+        Move::Sleep { sleep: time.into() }
     }
 
     #[test]
-    fn a_here_document_is_one_move() {
-        let mut recording = Recording::default();
-        for (line, more) in [("cat <<EOF", true), ("a", true), ("EOF", false), ("", false)] {
-            enter(&mut recording, 1, line, Some(more));
-        }
-        assert_eq!(recording.finish().moves, [Move::Command("cat <<EOF\na\nEOF".into())]);
+    fn a_here_document_is_one_move_and_a_line_that_was_typed_ahead_is_another() {
+        let (mut recording, text) = (Recording::default(), "cat <<EOF\na\nEOF");
+        enter(&mut recording, 1, "", &[prompt(1, false)]);
+        ["cat <<EOF", "a"].into_iter().for_each(|line| enter(&mut recording, 1, line, &[prompt(1, true)]));
+        enter(&mut recording, 1, "EOF", &[busy(1, text)]);
+        enter(&mut recording, 1, "ls", &[prompt(1, false), busy(1, "ls"), prompt(1, false)]);
+        assert_eq!(recording.moves(), [text, "ls"].map(|line| Move::Command(line.into())));
     }
 
     #[test]
     fn a_command_that_is_still_running_is_not_waited_for() {
-        let mut recording = Recording::default();
-        enter(&mut recording, 2, "kubectl get pods -w", None);
+        let (mut recording, line) = (Recording::default(), "kubectl get pods -w");
+        enter(&mut recording, 2, line, &[busy(2, line)]);
+        recording.input(&Input::TermInterrupt { term: 2 });
+        recording.deliver(&RunProgress::default(), &[prompt(2, false)]);
         recording.input(&Input::TermInterrupt { term: 2 });
         recording.input(&Input::Edited { effect: 1, text: None });
-        let watch = Move::Line { terminal: 2, line: "kubectl get pods -w".into(), wait: false };
-        let recording = recording.finish();
-        assert_eq!(recording.moves, [watch, Move::Sleep { sleep: "2s" }, Move::Interrupt { interrupt: 2 }]);
+        let watch = Move::Line { terminal: 2, line: line.into(), wait: false };
+        assert_eq!(recording.moves(), [watch, sleep("2s"), Move::Interrupt { interrupt: 2 }]);
         assert_eq!(recording.skipped, 1);
     }
 
     #[test]
-    fn actions_keep_the_last_of_several_selections_and_join_the_links_of_a_control() {
+    fn a_pause_lasts_until_the_last_write_that_follows_a_command() {
         let mut recording = Recording::default();
-        enter(&mut recording, 1, "echo {a} ${b}", Some(false));
-        let isolated = Selected::from(Selection::Member("m1".into()));
-        recording.deliver(&Event::Selected(isolated));
+        enter(&mut recording, 1, "a", &[busy(1, "a"), prompt(1, false), ended(0, &[])]);
+        for (seconds, revision) in [(2, 5), (4, 5), (300, 6)] {
+            recording.deliver(
+                &RunProgress { now: seconds * 1_000_000_000, revision, ..RunProgress::default() },
+                &[],
+            );
+        }
+        assert_eq!(recording.moves(), [Move::Command("a".into()), sleep("3s")]);
+    }
+
+    #[test]
+    fn actions_note_a_failure_keep_the_last_of_several_selections_and_join_the_links_of_a_control() {
+        let (mut recording, line) = (Recording::default(), "post {a} ${b}");
+        let [verb, target, body, status] = ["POST", "/a", "", "422"].map(String::from);
+        let requests = vec![SentRequest { verb, target, body, status }];
+        enter(&mut recording, 1, line, &[busy(1, line), prompt(1, false), ended(1, &requests)]);
+        let select = |name: &str| Event::Selected(Selection::Member(name.into()).into());
+        recording.deliver(&RunProgress::default(), &[select("m1")]);
         for to in ["m2", "m3"] {
             recording.input(&Input::Fault(Fault::Cut { from: "m1".into(), to: to.into(), both: true }));
         }
-        for name in ["m1", "m2"] {
-            recording.deliver(&Event::Selected(Selection::Member(name.into()).into()));
-        }
+        recording.deliver(&RunProgress::default(), &["m1", "m2"].map(select));
         let cut = |to: &str| Move::Link { fault: "cut", from: "m1".into(), to: to.into(), both: true };
+        let (run, (terminal, background, pause)) =
+            (r#"post {string("{")}a} ${b}"#.into(), Default::default());
         let expected = [
-            Action::Run { run: r#"echo {string("{")}a} ${b}"#.into(), terminal: None, background: None },
-            Action::Control { control: vec![cut("m2"), cut("m3")] },
+            Action::Run { run, terminal, background, fails: Some(true), status: Some(1), requests, pause },
+            Action::Control { control: vec![cut("m2"), cut("m3")], pause: Some("5s".into()) },
             Action::Find {
                 find: Box::new(Target { member: Some("m2".into()), ..Target::default() }),
                 text: "Select the right member".into(),
             },
         ];
-        assert_eq!(recording.finish().actions(T::default()), expected);
+        assert_eq!(recording.actions(T::default()), expected);
     }
 }

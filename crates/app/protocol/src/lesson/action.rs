@@ -30,6 +30,19 @@ pub struct Action {
     pub error: String,
 }
 
+/// What identifies a request, however its command was spelled. An exercise file has it in this shape.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SentRequest {
+    /// The HTTP method, or the etcdctl command.
+    pub verb: String,
+    /// The path with the query parameters that change its meaning, or etcdctl's operands.
+    pub target: String,
+    /// A digest of the body, or of etcdctl's gRPC messages; empty without one.
+    pub body: String,
+    /// The HTTP status or the gRPC code, such as `422` or `OK`; empty without a response.
+    pub status: String,
+}
+
 /// The present state of what a goal is about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reading {

@@ -6,7 +6,7 @@ mod action;
 mod keep;
 mod selection;
 
-pub use action::{Action, ActionKind, ActionStatus, Miss, Reading};
+pub use action::{Action, ActionKind, ActionStatus, Miss, Reading, SentRequest};
 pub use keep::{Keep, KeepStatus, Loss};
 pub use selection::{Evidence, Mark, Part, Selected, Selection, SelectionKind};
 
@@ -211,6 +211,8 @@ pub struct Step {
     pub view: Option<ViewSelection>,
     /// A breakpoint to set while the step is current.
     pub stop: Option<Stop>,
+    /// Whether its goals are a live checklist. All steps of a challenge are, and other exercises can end in one.
+    pub is_challenge: bool,
     /// The question to answer before the actions.
     pub predict: Option<Predict>,
     /// The ordered actions, then the unordered goals. Without any, [`LessonAction::Continue`] completes the step.

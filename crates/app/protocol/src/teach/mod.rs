@@ -100,8 +100,9 @@ pub enum Job {
     Check { exercise: String },
     /// Validates an exercise without starting its cluster.
     Parse { exercise: String },
-    /// Plays the set-up of an exercise, and the solution of its first `steps` steps.
-    Solve { exercise: String, steps: usize },
+    /// Plays the set-up of an exercise, and the solution of its first `steps` steps. `with_actions` adds the actions of
+    /// the next step, after which its solution begins.
+    Solve { exercise: String, steps: usize, with_actions: bool },
     /// Lays an exercise out for paper. For the `answers`, plays its solution.
     Worksheet { exercise: String, lang: Lang, is_solved: bool },
 }
@@ -158,8 +159,45 @@ pub struct Problem {
     pub path: String,
     /// The description, in English.
     pub message: String,
-    /// Set if the exercise works in spite of it.
-    pub warning: Option<Warning>,
+    pub kind: ProblemKind,
+}
+
+impl Problem {
+    /// Returns an error that is about no field.
+    pub fn at_line(line: u32, message: String) -> Problem {
+        Problem { line, path: String::new(), message, kind: ProblemKind::Other }
+    }
+
+    /// Reports whether the exercise works in spite of it.
+    pub fn is_warning(&self) -> bool {
+        matches!(self.kind, ProblemKind::Warning(_))
+    }
+}
+
+/// What is wrong, for the problems that an author can meet in the editor's form.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ProblemKind {
+    /// A required field is empty.
+    Missing,
+    /// The step has goals, and no solution for them.
+    NoSolution,
+    /// The solution leaves this goal or action unmet.
+    Unmet,
+    /// The solution breaks this keep condition.
+    Broken,
+    /// The cluster does not have the value to enter, or the item to find.
+    NoAnswer,
+    /// The action's command failed with this last line of output, and is not meant to.
+    CommandFailed(String),
+    /// It is meant to fail, and did not.
+    CommandSucceeded,
+    /// It failed with this last line of output, which is not the failure that was recorded.
+    OtherFailure(String),
+    /// The solution of a challenge works only without pauses for reading.
+    NeedsHaste,
+    Warning(Warning),
+    /// Only the message describes it.
+    Other,
 }
 
 /// Something in a valid exercise that its author probably did not intend.
@@ -167,8 +205,8 @@ pub struct Problem {
 pub enum Warning {
     /// The goal is met by doing nothing.
     MetByDoingNothing,
-    /// The step has no solution, so it is not known whether its goals can be met.
-    NoSolution,
+    /// This is a learners' copy without solutions, so it is not known whether the step's goals can be met.
+    SolutionHidden,
     /// A set-up command exited with an error.
     SetupFailed,
     /// The same commands solve every variant, so the variables do not stop copying.
@@ -179,7 +217,7 @@ pub enum Warning {
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        let severity = if self.warning.is_some() { "warning: " } else { "" };
+        let severity = if self.is_warning() { "warning: " } else { "" };
         let separator = if self.path.is_empty() { "" } else { ": " };
         write!(f, "line {}: {severity}{}{separator}{}", self.line, self.path, self.message)
     }

@@ -2,7 +2,7 @@
 
 use super::Probe;
 use apimachinery::errors::qualified;
-use explain::request_trace::{full_target, info, outcome, server};
+use explain::request_trace::{full_target, info, is_auxiliary, outcome, server};
 use prost::Message;
 use protocol::query::Pipeline;
 use sim::{RunStatus, TraceRecord};
@@ -98,7 +98,28 @@ fn summarize(t: &TraceRecord) -> RequestSummary {
     }
 }
 
+/// Returns the body of an HTTP request, or the messages of etcdctl's calls.
+fn payload(t: &TraceRecord) -> Vec<u8> {
+    let http = t.spans_of(Stage::Http).next().and_then(|span| span.input());
+    let body = http.and_then(|all| Some(&all[all.windows(4).position(|end| end == b"\r\n\r\n")? + 4..]));
+    let calls = t.spans_of(Stage::Etcdctl).filter_map(|call| call.output()).map(|message| &message[..]);
+    body.into_iter().chain(calls).collect::<Vec<_>>().concat()
+}
+
 impl Probe<'_> {
+    /// Lists the first `limit` requests of the command with this ID, each with its payload. Those with which kubectl
+    /// only prepares its command are left out.
+    pub fn requests_of(&self, command: u64, limit: usize) -> Vec<(RequestSummary, Vec<u8>)> {
+        let mut out = Vec::new();
+        self.world.sim().trace().for_each(|t| {
+            let is_own = t.client.is_user() && t.command.as_ref().is_some_and(|own| own.id == command);
+            if is_own && out.len() < limit && !is_auxiliary(t) {
+                out.push((summarize(t), payload(t)));
+            }
+        });
+        out
+    }
+
     /// Returns the phase in which the user's latest write failed, if it did.
     pub fn last_failed_phase(&self) -> Option<trace::Phase> {
         let is_write = |t: &&TraceRecord| t.client.is_user() && t.modifies.is_write();

@@ -1,0 +1,107 @@
+//! Identifies a command by its requests, so that `kubectl get cm` counts as `kubectl get configmaps`.
+//!
+//! The exercise editor writes the requests of a recorded command into its action:
+//!
+//! ```yaml
+//! - run: kubectl create configmap demo
+//!   requests:
+//!   - {verb: POST, target: /api/v1/namespaces/default/configmaps, body: "sha256:4f1c9a02be77", status: "201"}
+//! ```
+
+use crate::reader::Node;
+use protocol::lesson::SentRequest;
+use session::{RequestSummary, Session};
+use sha2::{Digest, Sha256};
+
+/// The number of a command's requests that are looked at, and the number that identify it.
+const MAX_SCANNED: usize = 200;
+const MAX_KEPT: usize = 20;
+/// The query parameters that only say how a client sends its request.
+const INCIDENTAL: [&str; 6] =
+    ["fieldManager", "fieldValidation", "limit", "timeout", "timeoutSeconds", "allowWatchBookmarks"];
+
+/// Returns the writes of the command with this ID, or its reads if it has none, each once.
+pub fn of_command(id: u64, session: &Session) -> Vec<SentRequest> {
+    let all = session.probe().requests_of(id, MAX_SCANNED);
+    let writes = all.iter().any(|(request, _)| request.modifies.is_write());
+    let mut kept = Vec::new();
+    for (request, payload) in all.iter().filter(|(request, _)| request.modifies.is_write() == writes) {
+        let sent = identify(request, payload);
+        if !kept.contains(&sent) && kept.len() < MAX_KEPT {
+            kept.push(sent);
+        }
+    }
+    kept
+}
+
+fn identify(request: &RequestSummary, payload: &[u8]) -> SentRequest {
+    let is_http = request.client != trace::Client::Etcdctl;
+    let digest: String = Sha256::digest(payload)[..6].iter().map(|byte| format!("{byte:02x}")).collect();
+    SentRequest {
+        verb: request.verb.clone(),
+        target: if is_http { essential_target(&request.target) } else { request.target.clone() },
+        body: if payload.is_empty() { String::new() } else { format!("sha256:{digest}") },
+        status: if request.code > 0 { request.code.to_string() } else { request.reason.clone() },
+    }
+}
+
+/// Returns a path and query without the [`INCIDENTAL`] parameters, and without the revision at which a watch starts.
+fn essential_target(target: &str) -> String {
+    let (path, query) = target.split_once('?').unwrap_or((target, ""));
+    let is_watch = query.split('&').any(|parameter| parameter == "watch=true");
+    let is_essential = |parameter: &&str| {
+        let name = parameter.split('=').next().unwrap_or_default();
+        !(name.is_empty() || INCIDENTAL.contains(&name) || is_watch && name == "resourceVersion")
+    };
+    let kept: Vec<&str> = query.split('&').filter(is_essential).collect();
+    if kept.is_empty() { path.to_owned() } else { format!("{path}?{}", kept.join("&")) }
+}
+
+/// Reads an item of an action's `requests`.
+pub fn parse(node: &Node) -> SentRequest {
+    node.allow_fields(&["verb", "target", "body", "status"]);
+    let status = node.get("status");
+    SentRequest {
+        verb: node.get("verb").required_string(),
+        target: node.get("target").string(),
+        body: node.get("body").string(),
+        status: status.json.as_int().map_or_else(|| status.string(), |code| code.to_string()),
+    }
+}
+
+/// Reports whether there are `recorded` requests, and each of them was `sent`. An empty field of theirs matches any.
+pub fn includes(sent: &[SentRequest], recorded: &[SentRequest]) -> bool {
+    let fits = |wanted: &String, found: &String| wanted.is_empty() || wanted == found;
+    let is_sent = |wanted: &SentRequest| {
+        sent.iter().any(|found| {
+            (&wanted.verb, &wanted.target) == (&found.verb, &found.target)
+                && fits(&wanted.body, &found.body)
+                && fits(&wanted.status, &found.status)
+        })
+    };
+    !recorded.is_empty() && recorded.iter().all(is_sent)
+}
+
+/// Reports whether each error among the `recorded` responses has occurred again.
+pub fn repeats_errors(sent: &[SentRequest], recorded: &[SentRequest]) -> bool {
+    let is_error = |status: &&String| !(status.is_empty() || *status == "OK" || status.starts_with('2'));
+    let mut errors = recorded.iter().map(|request| &request.status).filter(is_error);
+    errors.all(|status| sent.iter().any(|request| request.status == *status))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_target_keeps_the_parameters_that_change_its_meaning() {
+        let targets = [
+            "/a?fieldManager=kubectl&dryRun=All",
+            "/a?limit=500",
+            "/a?resourceVersion=0",
+            "/a?resourceVersion=7&watch=true",
+        ];
+        assert_eq!(
+            targets.map(super::essential_target),
+            ["/a?dryRun=All", "/a", "/a?resourceVersion=0", "/a?watch=true"]
+        );
+    }
+}
