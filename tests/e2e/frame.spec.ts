@@ -59,11 +59,11 @@ test("presenter mode magnifies the view and hides the dock until it is requested
   await app.menu("present");
   await app.expectAbsent(".top");
   await app.expectHidden(".dock");
-  expect(Math.round((await app.box(".key-row[role=row]")).height)).toBe(41);
+  expect(Math.round((await app.box(".key-row[role=row]")).height)).toBe(48);
   await app.press("`");
   await expect(app.locator('[data-term="1"] textarea')).toBeFocused();
   await app.type("sleep 2\n");
-  await app.expectText(".caption", "$ sleep 2");
+  await app.expectText(".presenter-bar", "$ sleep 2");
   await app.expectAccessible();
   await app.press("Escape", "#region-main");
   await app.expectVisible(".top");

@@ -195,6 +195,8 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     }
     // Ctrl-Enter is the page's primary action; the backquote stays a letter here.
     if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) return false;
+    // A presentation clicker sends these. With Shift, they scroll.
+    if (["PageDown", "PageUp"].includes(e.key) && !e.shiftKey) return false;
     // Copying what is selected is not an interrupt.
     if (e.key.toLowerCase() === "c" && (e.ctrlKey || e.metaKey) && term.hasSelection()) return false;
     // The browser pastes.

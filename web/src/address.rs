@@ -30,7 +30,11 @@ pub fn learn_page() -> Option<LearnPage> {
 pub fn linked_lesson() -> Option<LinkedLesson> {
     let source =
         host::param("pack").map(LessonSource::Packed).or(host::param("lesson").map(LessonSource::Id))?;
-    Some(LinkedLesson { source, is_shared: host::param("view").is_none() })
+    Some(LinkedLesson {
+        source,
+        is_shared: host::param("view").is_none(),
+        is_presented: host::param("present").is_some(),
+    })
 }
 
 /// Returns the answer that the URL names, or else what was clicked on the first screen (`web/js/first-screen.ts`).

@@ -12,7 +12,7 @@ use crate::components::glossary::{Glossary, use_glossary};
 use crate::components::lesson::LessonPanel;
 use crate::components::lesson::name::NameDialog;
 use crate::components::notice;
-use crate::components::presenter::Presenter;
+use crate::components::presenter::{KeyHint, Presenter};
 use crate::components::size::use_window_size;
 use crate::components::timeline::Timeline;
 use crate::components::top_bar::TopBar;
@@ -40,6 +40,7 @@ use crate::state::teach::TeachTab;
 use crate::state::view::View;
 use crate::store::{HighlightDispatcher, Store, use_page};
 use crate::teach::editor::{Cluster, ExerciseEditor};
+use crate::teach::slide::{self, SlidePanels};
 use crate::teach::{self, Teach};
 use crate::terminals;
 use crate::ui::Ui;
@@ -116,7 +117,12 @@ fn frame(props: &Props) -> Html {
     effects::course::use_course(&ui, &session, &view);
 
     let slots = effects::highlight::use_slots(&view, &inspected);
-    let mode = match &session.lesson {
+    let slides = &session.slides;
+    let on_script = session.on_script().filter(|_| view.frame.presenting);
+    // A presentation has captions in place of the lesson's panel.
+    let lesson = session.lesson.clone().filter(|_| slides.show.is_none());
+    let mode = match &lesson {
+        _ if on_script.is_some() => Mode::Slide,
         _ if embedded => Mode::Embed,
         _ if view.teach == Some(TeachTab::Editor) => Mode::Editor,
         Some(_) => Mode::Lesson,
@@ -156,6 +162,12 @@ fn frame(props: &Props) -> Html {
     let extra_notices = html! {
         <>
             { notice::launch(&ui, &session, &view) }
+            if layout.presenting && slides.show.is_none() {
+                <KeyHint
+                    {t}
+                    activity={(view.view_kind, view.frame.size, view.frame.drawer_open, session.trace())}
+                />
+            }
             if let Some(scenario) = session.scenario.clone() {
                 <ScenarioBar ui={ui.clone()} {scenario} cluster={session.cluster_number} view={view.clone()} />
             }
@@ -181,7 +193,11 @@ fn frame(props: &Props) -> Html {
                     data-saved={session.saved_revision().map(|r| r.to_string())}
                 >
                     if layout.presenting {
-                        <Presenter ui={ui.clone()} command={terminals::last_command(view.frame.terminal)} />
+                        <Presenter
+                            ui={ui.clone()}
+                            show={slides.show.clone()}
+                            command={terminals::last_command(view.frame.terminal)}
+                        />
                     } else if !embedded {
                         <TopBar
                             ui={ui.clone()}
@@ -210,7 +226,7 @@ fn frame(props: &Props) -> Html {
                             files={html! { <FileList ui={ui.clone()} view={view.clone()} /> }}
                         />
                     }
-                    if let Some(lesson) = session.lesson.clone() {
+                    if let Some(lesson) = lesson {
                         <LessonPanel
                             ui={ui.clone()}
                             index={reading(&lesson)}
@@ -270,6 +286,11 @@ fn frame(props: &Props) -> Html {
                         layout={layout.clone()}
                         {inline_detail}
                     />
+                    if slides.is_pending() && layout.presenting {
+                        { slide::preparing(t) }
+                    } else if let Some(show) = on_script.cloned() {
+                        <SlidePanels ui={ui.clone()} {show} view={view.clone()} />
+                    }
                     <FileDialog ui={ui.clone()} view={view.clone()} />
                     if let Some(naming) = session.course.naming.clone() {
                         <NameDialog ui={ui.clone()} {naming} />

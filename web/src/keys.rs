@@ -8,7 +8,7 @@ use protocol::ViewKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
-use crate::actions::{changes, primary, step};
+use crate::actions::{changes, present, primary, step};
 use crate::dom::{exists, focus, next_region, press};
 use crate::host;
 use crate::state::Ptr;
@@ -20,6 +20,7 @@ use crate::state::inspected::Inspected;
 use crate::state::learn::LearnPage;
 use crate::state::session::Session;
 use crate::state::stepper::Position;
+use crate::state::teach::slides::SlideAction;
 use crate::state::view::{KeysAction, Panel, View, ViewAction};
 use crate::store::Handle;
 use crate::terminals;
@@ -65,6 +66,9 @@ impl Keys {
             return;
         }
         let command = e.ctrl_key() || e.meta_key();
+        if self.view.frame.presenting && !command && !e.alt_key() && self.turn_slide(e) {
+            return e.prevent_default();
+        }
         // The editor prevents the default line break, but leaves the shortcut to the page.
         if e.key() == "Enter" && command && !e.is_composing() && self.view.shows_view() {
             let has_primary = transport::has_steps(&self.session, &self.view)
@@ -118,6 +122,32 @@ impl Keys {
         }
     }
 
+    /// Handles the keys of a presentation, and returns whether this is one. A clicker sends Page Down and Page Up, which
+    /// also work in a terminal and off the script. A key that is held down counts once.
+    fn turn_slide(&self, e: &KeyboardEvent) -> bool {
+        let slides = &self.session.slides;
+        let is_free = !typing(e)
+            && !e.default_prevented()
+            && (slides.is_pending() || self.session.on_script().is_some());
+        let action = match e.key().as_str() {
+            _ if slides.show.is_none() && !slides.is_pending() || e.shift_key() => return false,
+            "PageDown" => SlideAction::Forward,
+            "PageUp" => SlideAction::Back,
+            _ if !is_free => return false,
+            "ArrowRight" | "ArrowDown" => SlideAction::Forward,
+            " " | "Enter" if !pressing(e) => SlideAction::Forward,
+            "ArrowLeft" | "ArrowUp" => SlideAction::Back,
+            // These would move the cluster, and some clickers have a button that sends the first.
+            "." | "," | "Home" | "End" => return true,
+            _ => return false,
+        };
+        if !e.repeat() && !slides.is_pending() {
+            present::press(&self.ui, action);
+            focus("#region-main");
+        }
+        true
+    }
+
     /// Does the first that applies: closes the panel, leaves Learn or presenter mode, unpins the field, deselects the
     /// stage, returns to the present.
     pub fn escape(&self) {
@@ -127,7 +157,7 @@ impl Keys {
         } else if self.view.learn.is_some() {
             self.ui.view.dispatch(ViewAction::Learn(None));
             focus("[data-do=learn]");
-        } else if self.view.frame.presenting {
+        } else if self.view.frame.presenting && !host::embedded() {
             self.ui.frame(FrameAction::Present(false));
         } else if self.active().is_some() {
             self.ui.highlight.dispatch(HighlightAction::Pin(None));
@@ -195,7 +225,9 @@ impl Keys {
                 let editing = exists(".editor-pane:not([hidden])");
                 ui.frame(FrameAction::Show(if editing { Tab::Detail } else { Tab::Editor }));
             }
-            "p" | "P" => ui.frame(FrameAction::Present(!frame.presenting)),
+            "+" | "=" if frame.presenting => ui.frame(FrameAction::Resize(1)),
+            "-" if frame.presenting => ui.frame(FrameAction::Resize(-1)),
+            "p" | "P" if !host::embedded() => ui.frame(FrameAction::Present(!frame.presenting)),
             "?" => ui.view.dispatch(ViewAction::TogglePanel(Panel::Help)),
             _ => return false,
         }

@@ -10,6 +10,7 @@ use crate::query::{self, Origin};
 use crate::state::components::lesson::course::CourseAction;
 use crate::state::components::notice::Topic;
 use crate::state::session::{self, Fork, SessionAction, Share};
+use crate::state::teach::slides::SlideAction;
 use crate::store::Dispatcher;
 use crate::terminals;
 
@@ -54,6 +55,7 @@ fn receive(session: &Dispatcher<SessionAction>, message: Message) {
         Message::Undone { end, line } => {
             session.dispatch(SessionAction::Forked(Some(Fork { end, first_line: line, undone: true })))
         }
+        Message::Arrived => session.dispatch(SessionAction::Slides(SlideAction::Arrived)),
         Message::Ownership { state } => session.dispatch(SessionAction::Ownership(state)),
         Message::Resolved { kind } => session.dispatch(SessionAction::Dismiss(Topic::Worker(kind))),
         Message::File { name, bytes } => host::download(&name, &bytes),

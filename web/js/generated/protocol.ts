@@ -23,6 +23,8 @@ export type Request = { "type": "command", bytes: Bytes, }
   | { "type": "start-scenario", answer: string, text: string, keepEdited: boolean, }
   | { "type": "replay", boot: Bytes, log: Bytes, start: [number, number], }
   | { "type": "preview", boot: Bytes, log?: Bytes, }
+  | { "type": "present", log: Bytes, }
+  | { "type": "seek", event: number, inputs: number, time: number, duration: number, }
   | { "type": "leave-guest" }
   | { "type": "export-result", learner: string, assignment: Array<Bytes>, }
   | { "type": "load-progress", boots: Array<Bytes>, }
@@ -40,6 +42,7 @@ export type Message = { "type": "response" } & Response
   | { "type": "loaded", revision: number, }
   | { "type": "forked", end: number, firstLine: string, }
   | { "type": "undone", end: number, line: string, }
+  | { "type": "arrived" }
   | { "type": "ownership", state: Ownership, }
   | { "type": "resolved", kind: NoticeKind, }
   | { "type": "file", name: string, bytes: Bytes, }
@@ -129,10 +132,11 @@ export type ClusterKind = "own"
   | "lesson"
   | "replay"
   | "preview"
-  | "connected";
+  | "connected"
+  | "presentation";
 export type KindProperties = { saving: Saving, sharing: Sharing,
 /**
- * Whether it runs an exercise.
+ * Whether it runs an exercise, or is presented like one.
  */
 hasLesson: boolean, };
 export type Saving = "disks"
@@ -149,6 +153,7 @@ export const KINDS: Record<ClusterKind, KindProperties> = {
   "replay": {"saving":"never","sharing":"inputs","hasLesson":true},
   "preview": {"saving":"never","sharing":"inputs","hasLesson":true},
   "connected": {"saving":"never","sharing":"never","hasLesson":false},
+  "presentation": {"saving":"never","sharing":"inputs","hasLesson":true},
 };
 export type RunningLesson = {
 /**

@@ -58,7 +58,7 @@ export class Dispatcher {
   // Executes a request, and returns the rest of its work if there is any. An `early` one arrived before the start.
   // biome-ignore lint/suspicious/noConfusingVoidType: the synchronous handlers return void, not undefined
   private dispatch(supervisor: Supervisor, { request, cluster }: Call, early: boolean): Promise<unknown> | void {
-    const { timeline, runner, lessons } = supervisor;
+    const { timeline, runner, lessons, presenter } = supervisor;
     switch (request.type) {
       case "start":
       case "retry-download":
@@ -67,11 +67,15 @@ export class Dispatcher {
         const { kind, isInput, isTerminalInput } = timeline.describe(request.bytes);
         // The page opens its terminals and subscribes again when a cluster starts, so only other inputs wait for it.
         if (early && (!isInput || isTerminalInput)) return;
-        // In a replay, opening a terminal would discard the rest of the learner's work.
-        const isUnwanted = cluster !== this.outbox.clusters || supervisor.kind === "replay";
+        // In a replay, opening a terminal would discard the rest of the learner's work. A script opens its own.
+        const isUnwanted = cluster !== this.outbox.clusters || supervisor.kind === "replay" || presenter?.isOnScript;
         if (kind === CommandKind.TerminalSetup && isUnwanted) return;
         // A request of the previous cluster does not exist in this one.
         if (kind === CommandKind.Follow && cluster !== this.outbox.clusters) return;
+        if (presenter?.isOnScript && (isInput || kind === CommandKind.Run)) {
+          presenter.leave();
+          if (isInput) runner.resume(1000);
+        }
         return runner.command(request.bytes);
       }
       case "advance":
@@ -117,6 +121,13 @@ export class Dispatcher {
         });
       case "preview":
         return supervisor.preview(request.boot, request.log);
+      case "present":
+        return supervisor.present(request.log);
+      case "seek": {
+        const target = { event: BigInt(request.event), inputs: request.inputs };
+        runner.forgetDemand();
+        return presenter?.seek(target, BigInt(request.time), request.duration);
+      }
       case "leave-guest":
         return supervisor.leaveGuest();
       case "export-cluster":

@@ -20,6 +20,7 @@ import type { Connection } from "./connection";
 import { Engine, EngineError, EnginePanic, MEMORY_LIMIT, OutOfMemory } from "./engine";
 import { Lessons } from "./lessons";
 import type { Outbox } from "./outbox";
+import { Presenter } from "./presenter";
 import { Runner } from "./runner";
 import { type RunningCluster, Saver } from "./saver";
 import type * as storage from "./storage";
@@ -34,6 +35,8 @@ export class Supervisor implements RunningCluster {
   timeline!: Timeline;
   kind: ClusterKind = "own";
   connection: Connection | undefined;
+  // Set while the cluster is that of a presentation.
+  presenter: Presenter | undefined;
   readonly runner: Runner;
   readonly lessons: Lessons;
   readonly unreadable: Unreadable;
@@ -47,7 +50,7 @@ export class Supervisor implements RunningCluster {
   constructor(
     private readonly module: WebAssembly.Module,
     private readonly outbox: Outbox,
-    clock: Clock,
+    private readonly clock: Clock,
     // The boot message of a new cluster.
     private newClusterBoot: Bytes,
     private readonly store: ClusterStore,
@@ -96,6 +99,7 @@ export class Supervisor implements RunningCluster {
 
   // Moves to another point of the timeline.
   move(rewind: () => void) {
+    this.presenter?.leave();
     // Saving is throttled, and stops while an earlier moment is shown.
     this.saver.saveLesson();
     this.saver.keepCopy();
@@ -205,6 +209,15 @@ export class Supervisor implements RunningCluster {
     if (log) this.timeline.replayRun(decodeLog(log).runs[0]);
   }
 
+  // Starts the cluster of a presentation, whose boot message and inputs are in `log`. Nothing of it is saved.
+  present(log: Bytes) {
+    const { boot, runs } = decodeLog(log);
+    this.prepareSwitch();
+    this.start({ kind: "presentation" }, { boot }, []);
+    const guarded = (work: () => void) => this.guarded(work);
+    this.presenter = new Presenter(this.timeline, runs[0].inputs, this.outbox, this.clock, guarded);
+  }
+
   // Starts a cluster for real programs. It can receive their secrets, so it is never saved, shared or exported.
   startConnected(connection: Connection, { boot, info }: Welcome) {
     this.start({ kind: "connected", relay: info }, { boot: Uint8Array.from(boot) }, undefined);
@@ -301,6 +314,8 @@ export class Supervisor implements RunningCluster {
     const work = this.guestWork();
     this.timeline = new Timeline(this.module, this.outbox, origin, earlierRuns, { cause, start });
     this.kind = start.kind;
+    this.presenter?.cancel();
+    this.presenter = undefined;
     if (work) this.offerGuest(work);
     if (this.connection) this.outbox.post({ type: "forget-token" });
     this.connection?.close("relay-left");

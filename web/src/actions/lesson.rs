@@ -238,12 +238,17 @@ pub fn select_solution(ui: &Ui, step: u16, selection: &Selection) {
     act(LessonAction::Select { step, selection: selection.clone() });
 }
 
-/// Opens a view, and selects these items in it.
-pub fn open_view(ui: &Ui, view: &ViewSelection, selections: Vec<Selection>) {
+/// Highlights the field of a view, and the fields and bytes among these selections.
+pub fn highlight(ui: &Ui, view: &ViewSelection, selections: &[Selection]) {
     // A listing reads the field of other objects than the one in the editor.
     let is_listing = matches!(view.tab, Some(ViewTab::Overview(tab)) if tab.is_listing());
     let field = (!view.field.is_empty() && !is_listing).then(|| Selection::Field(view.field.clone()));
     ui.highlight.dispatch(HighlightAction::Lesson(selections.iter().cloned().chain(field).collect()));
+}
+
+/// Opens a view, and selects these items in it.
+pub fn open_view(ui: &Ui, view: &ViewSelection, selections: Vec<Selection>) {
+    highlight(ui, view, &selections);
     ui.view.dispatch(ViewAction::Lesson(Box::new(view.clone()), selections));
 }
 

@@ -14,6 +14,7 @@ pub mod lesson;
 pub mod message_step;
 pub mod open;
 pub mod page;
+pub mod present;
 pub mod primary;
 pub mod scenario;
 pub mod snapshot;

@@ -1,18 +1,49 @@
-//! Presenter mode: full screen, with the last command as a caption.
+//! Presenter mode: the full screen, and the bar at its top.
 
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element};
-use i18n::msg;
+use i18n::{Msg, T, msg, say};
 use yew::prelude::*;
 
+use super::lesson::text::plain;
+use crate::actions::present;
+use crate::host;
 use crate::state::frame::FrameAction;
-use crate::ui::Ui;
+use crate::state::teach::slides::{Show, SlideAction};
+use crate::ui::{Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    /// The last command of the selected terminal.
+    /// The presentation, if there is one and not only a view.
+    pub show: Option<Show>,
+    /// Otherwise, the last command of the selected terminal.
     pub command: Option<String>,
+}
+
+/// Renders the keys of presenter mode. `forward` says what the forward key does.
+pub fn keys(t: T, forward: Msg) -> Html {
+    let all = [
+        ("→", forward),
+        ("←", msg::PRESENT_KEY_BACK),
+        ("+ −", msg::PRESENT_KEY_SIZE),
+        ("1–9", msg::PRESENT_KEY_VIEWS),
+        ("`", msg::PRESENT_KEY_TERMINAL),
+    ];
+    html! {
+        <ul class="plain presenter-keys">
+            for (key, name) in all { <li><kbd>{ key }</kbd>{ " " }{ t.s(name) }</li> }
+        </ul>
+    }
+}
+
+/// Names the step of the slide on screen, unless there is only one.
+pub fn place(t: T, show: &Show) -> String {
+    match (show.slide().step + 1, show.deck.steps) {
+        (n, all) if n > all => t.s(msg::LESSON_RECAP).into(),
+        (_, 1) => String::new(),
+        (n, all) => say!(t, msg::LESSON_AT, n, all),
+    }
 }
 
 /// Keeps the page in full screen while it is mounted. If the browser refuses, presenter mode fills the window instead.
@@ -20,8 +51,11 @@ pub struct Props {
 pub fn presenter(props: &Props) -> Html {
     let (ui, t) = (props.ui.clone(), props.ui.t);
     use_effect_with((), move |()| {
-        let _ = document_element().request_fullscreen();
-        crate::dom::focus("#region-main");
+        // An embedded presentation stays in its frame, and leaves the focus to the page around it.
+        if !host::embedded() {
+            let _ = document_element().request_fullscreen();
+            crate::dom::focus("#region-main");
+        }
         // In full screen the browser handles Esc itself.
         let listener = EventListener::new(&document(), "fullscreenchange", move |_| {
             if document().fullscreen_element().is_none() {
@@ -35,22 +69,60 @@ pub fn presenter(props: &Props) -> Html {
             }
         }
     });
-    html! {
-        <header class="caption">
-            <h1 class="visually-hidden" lang="en">{ "etcdscope" }</h1>
-            if let Some(command) = &props.command {
-                <code class="cut" lang="en">{ "$ " }{ command }</code>
-            } else {
-                <span class="label cut">{ t.s(msg::PRESENT_HINT) }</span>
-            }
-            <span class="spacer" />
+    let turn = |name: &'static str, label: Msg, picture: &str, action: fn() -> SlideAction| {
+        let ui = props.ui.clone();
+        html! {
             <button
                 class="tool sm"
-                data-do="stop-presenting"
-                onclick={props.ui.on_frame(FrameAction::Present(false))}
+                data-do={name}
+                aria-label={t.s(label)}
+                onclick={move |_| present::press(&ui, action())}
             >
-                { t.s(msg::PRESENT_STOP) }
+                { icon(picture) }
             </button>
+        }
+    };
+    html! {
+        <header class="presenter-bar">
+            if let Some(show) = &props.show {
+                <h1 class="cut">{ plain(&show.deck.title) }</h1>
+                <span class="dim-text nowrap" data-cell="place">{ place(t, show) }</span>
+                <span class="spacer" />
+                { turn("slide-back", msg::PRESENT_KEY_BACK, "left", || SlideAction::Back) }
+                { turn("slide-forward", msg::PRESENT_KEY_FORWARD, "right", || SlideAction::Forward) }
+            } else {
+                <h1 class="visually-hidden" lang="en">{ "etcdscope" }</h1>
+                if let Some(command) = &props.command {
+                    <code class="cut" lang="en">{ "$ " }{ command }</code>
+                }
+                <span
+                    class="spacer"
+                />
+            }
+            if !host::embedded() {
+                <button
+                    class="tool sm"
+                    data-do="stop-presenting"
+                    onclick={props.ui.on_frame(FrameAction::Present(false))}
+                >
+                    { t.s(if props.show.is_some() { msg::PRESENT_LEAVE } else { msg::PRESENT_STOP }) }
+                </button>
+            }
         </header>
     }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct HintProps {
+    pub t: T,
+    /// Changes when the teacher does anything.
+    pub activity: (protocol::ViewKind, i8, bool, Option<protocol::TraceId>),
+}
+
+/// Shows the keys from the entry into presenter mode until one of them is used.
+#[component(KeyHint)]
+pub fn key_hint(HintProps { t, activity }: &HintProps) -> Html {
+    let (at_entry, is_used) = (use_memo((), |()| *activity), use_mut_ref(|| false));
+    *is_used.borrow_mut() |= *at_entry != *activity;
+    html! { if !*is_used.borrow() { <div class="notice left">{ keys(*t, msg::PRESENT_KEY_STEP) }</div> } }
 }

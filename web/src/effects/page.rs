@@ -1,8 +1,10 @@
 //! Performs the effects that the page's [`update`](crate::state::page::update) returns.
 
+use protocol::slides::Script;
+use serde_bytes::Bytes;
 use yew::prelude::*;
 
-use crate::actions::{assignment, cluster, edit, lesson, scenario};
+use crate::actions::{assignment, cluster, edit, lesson, present, scenario};
 use crate::host::{self, learn::use_catalog, messages::Request};
 use crate::state::highlight::HighlightAction;
 use crate::state::learn::Launch;
@@ -39,6 +41,7 @@ fn perform(ui: &Ui, session: &Session, effect: Effect) {
             ui.view.dispatch(ViewAction::Editor(DocumentAction::Replace(edit::initial_view().editor.into())));
             terminals::forget();
         }
+        Effect::OpenLesson(linked) if linked.is_presented => present::follow(ui, &linked.source),
         Effect::OpenLesson(linked) => lesson::follow(ui, &linked),
         Effect::StartNumberedLesson(number) => lesson::begin_numbered(number),
         Effect::StartNamedLesson(id) => lesson::begin_named(id),
@@ -47,5 +50,11 @@ fn perform(ui: &Ui, session: &Session, effect: Effect) {
             host::post(Request::StartScenario { answer: &answer, text: &text, keep_edited: true })
         }
         Effect::Assign(exercises) => assignment::assign(ui, exercises),
+        Effect::Prepare(text, origin) => present::start(ui, Script::Exercise(text), origin),
+        Effect::Present(deck) => host::post(Request::Present { log: Bytes::new(&deck.log) }),
+        Effect::Seek { to, time, duration } => {
+            host::post(Request::Seek { event: to.event, inputs: to.inputs, time, duration })
+        }
+        Effect::Highlight(view, selections) => lesson::highlight(ui, &view, &selections),
     }
 }

@@ -1,4 +1,4 @@
-//! The teacher's tools: class results and the exercise editor.
+//! The teacher's tools: class results, the exercise editor and presentations.
 //!
 //! To show a learner's work, the page starts a guest cluster and feeds it the recorded inputs. The editor's preview is
 //! a guest too. Neither is saved, and the teacher's own cluster is not changed.
@@ -9,12 +9,15 @@ pub mod editor;
 pub mod library;
 pub mod replay;
 mod results;
+mod scripts;
+pub mod slide;
 
 use i18n::{Msg, msg};
 use protocol::worker::ClusterKind;
 use yew::prelude::*;
 
 use self::results::ClassResults;
+use self::scripts::Scripts;
 use crate::host::files;
 use crate::state::session::Session;
 use crate::state::teach::TeachTab;
@@ -40,14 +43,17 @@ pub fn teach(props: &Props) -> Html {
             files::load_class(move |files| dispatcher.dispatch(Action::Add(files)));
         }
     });
-    if props.tab != Some(TeachTab::Results) {
-        return Html::default();
-    }
+    let Some(tab) = props.tab.filter(|tab| *tab != TeachTab::Editor) else { return Html::default() };
     html! {
         <main class="teach" id="region-main" tabindex="-1" aria-label={props.ui.t.s(msg::TEACH_TITLE)}>
-            <ClassResults ui={props.ui.clone()} {results} narrow={props.narrow}>
-                { tabs(&props.ui, TeachTab::Results) }
-            </ClassResults>
+            if tab == TeachTab::Results {
+                <ClassResults ui={props.ui.clone()} {results} narrow={props.narrow}>
+                    { tabs(&props.ui, tab) }
+                </ClassResults>
+            } else {
+                <div class="panel-head">{ tabs(&props.ui, tab) }</div>
+                <Scripts ui={props.ui.clone()} />
+            }
         </main>
     }
 }
@@ -71,12 +77,13 @@ fn tabs(ui: &Ui, current: TeachTab) -> Html {
     }
 }
 
-/// Renders the bar above the view of a replay or a preview.
+/// Renders the bar above the view of a replay or a preview, or of a presentation that is off its script.
 pub fn bar(ui: &Ui, session: &Session, view: &View) -> Html {
     match (session.kind, &view.replaying) {
         (ClusterKind::Replay, Some(replaying)) => replay::bar(ui, session, replaying),
         (ClusterKind::Preview, _) if view.teach.is_none() => editor::preview::bar(ui),
-        _ => Html::default(),
+        _ if view.frame.presenting && session.on_script().is_some() => Html::default(),
+        _ => session.slides.show.iter().map(|show| slide::bar(ui, show, view.frame.presenting)).collect(),
     }
 }
 
@@ -85,5 +92,6 @@ fn title(tab: TeachTab) -> Msg {
     match tab {
         TeachTab::Results => msg::TEACH_RESULTS,
         TeachTab::Editor => msg::TEACH_EDITOR,
+        TeachTab::Present => msg::PRESENT_START,
     }
 }

@@ -260,16 +260,35 @@ impl Attempt {
             if !self.evaluate_actions(session) {
                 return;
             }
-            let index = self.steps.len() - 1;
-            let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
-            let scope = GoalScope { session, context: &self.context };
-            state.at_end = capture(&scope, step.late_programs());
-            state.evidence = state.find_evidence(step, &scope);
-            state.request = self.requests.of(step);
-            state.false_claims =
-                (0..step.claims.len()).filter(|n| scope.judge(&step.claims[*n]) != Verdict::Holds).collect();
-            self.start_next_step(session);
+            self.end_step(session);
         }
+    }
+
+    /// Gives up on the current one of the step's `actions`, or else on the step, so that a presentation can go on.
+    pub(crate) fn skip(&mut self, session: &Session) {
+        let Some((step, state)) = self.current() else { return };
+        match (state.next_action().filter(|next| *next < step.ordered), self.steps.len() - 1) {
+            (Some(next), index) => {
+                self.steps[index].actions[next].met = true;
+                self.context.mark(session);
+                self.new_inputs.clear();
+            }
+            (None, _) => self.end_step(session),
+        }
+        self.evaluate(session);
+    }
+
+    /// Records the result of the current step, and starts the next.
+    fn end_step(&mut self, session: &Session) {
+        let index = self.steps.len() - 1;
+        let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
+        let scope = GoalScope { session, context: &self.context };
+        state.at_end = capture(&scope, step.late_programs());
+        state.evidence = state.find_evidence(step, &scope);
+        state.request = self.requests.of(step);
+        state.false_claims =
+            (0..step.claims.len()).filter(|n| scope.judge(&step.claims[*n]) != Verdict::Holds).collect();
+        self.start_next_step(session);
     }
 
     /// Judges the current step's keep conditions. One that has never held was broken in the step before.

@@ -96,6 +96,11 @@ impl LessonSession {
         self.attempt.as_deref()
     }
 
+    /// See [`Attempt::skip`].
+    pub(crate) fn skip(&mut self) {
+        self.attempt.iter_mut().for_each(|attempt| attempt.skip(&self.session));
+    }
+
     /// Returns the commands that have finished since the lesson started, oldest first.
     pub fn commands(&self) -> Vec<CommandRecord> {
         self.attempt.iter().flat_map(|attempt| attempt.context.commands()).collect()

@@ -43,6 +43,7 @@ mod replay;
 pub mod result;
 pub mod scenario;
 mod sent_requests;
+pub mod slides;
 mod step_request;
 mod strict;
 mod target;

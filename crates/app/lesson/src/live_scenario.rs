@@ -33,10 +33,10 @@ const LINE_TIMEOUT: u64 = 60_000_000_000;
 /// The same for a command that the user runs in the scenario's terminal.
 const BUSY_TIMEOUT: u64 = 5_000_000_000;
 
-struct Step {
-    caption: Caption,
+pub(crate) struct Step {
+    pub caption: Caption,
     remember: Vec<(String, Program)>,
-    moves: Vec<Move>,
+    pub moves: Vec<Move>,
 }
 
 /// Returns what must be done at a position, or `None` while the scenario only waits.
@@ -101,7 +101,7 @@ fn advance(turn: &mut Turn, session: &Session) -> Result<State, String> {
 }
 
 /// Reads the step at a position, and first adds the values that it remembers, unless the position has them.
-fn begin_step(at: &mut Position, session: &Session) -> Result<Step, String> {
+pub(crate) fn begin_step(at: &mut Position, session: &Session) -> Result<Step, String> {
     let mut step = read_step(at)?;
     step.remember.retain(|(name, _)| at.values.iter().all(|(known, _)| known != name));
     if step.remember.is_empty() {

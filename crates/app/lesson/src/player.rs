@@ -68,7 +68,7 @@ impl Player {
         Ok(player)
     }
 
-    fn with(engine: LessonSession, terminal_offset: u32) -> Player {
+    pub(crate) fn with(engine: LessonSession, terminal_offset: u32) -> Player {
         Player {
             engine,
             log: Vec::new(),
@@ -99,7 +99,7 @@ impl Player {
         self.engine.handle(Command::Input(input));
     }
 
-    fn terminal(&mut self, term: u32) {
+    pub(crate) fn terminal(&mut self, term: u32) {
         if self.terminals.insert(term) {
             self.input(Input::TermOpen { term, cols: 100, rows: 30 });
         }
@@ -318,7 +318,7 @@ impl Player {
     }
 
     /// Returns the numbers of the current actions and goals that ask for a value.
-    fn open_values(&self) -> Vec<u16> {
+    pub(crate) fn open_values(&self) -> Vec<u16> {
         let Some((step, state)) = self.engine.attempt().and_then(Attempt::current) else { return Vec::new() };
         let Some(next) = state.next_action() else { return Vec::new() };
         let current = next..if next < step.ordered { next + 1 } else { step.actions.len() };

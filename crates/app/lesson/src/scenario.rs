@@ -24,13 +24,15 @@ pub struct Scenario {
     /// The initial cluster configuration.
     pub config: Config,
     /// The `files`, followed by the `setup`.
-    setup: Vec<Move>,
-    steps: Vec<Step>,
+    pub(crate) setup: Vec<Move>,
+    pub(crate) steps: Vec<Step>,
     evidence: Evidence,
 }
 
-struct Step {
-    moves: Vec<Move>,
+pub(crate) struct Step {
+    /// What it does, in Markdown; empty unless it is in one language.
+    pub note: String,
+    pub moves: Vec<Move>,
     /// What must be true after the moves.
     claims: Vec<Program>,
 }
@@ -145,5 +147,6 @@ fn step(node: &Node) -> Step {
             _ => {}
         }
     }
-    Step { moves, claims: node.get("claims").items().iter().filter_map(Node::program).collect() }
+    let note = node.get("note").json.as_str().unwrap_or_default().to_owned();
+    Step { note, moves, claims: node.get("claims").items().iter().filter_map(Node::program).collect() }
 }

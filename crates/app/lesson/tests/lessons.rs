@@ -1,13 +1,14 @@
 //! Runs the lesson checker on every lesson in `static/lessons`, as a test named `lessons/NN-NAME`.
 //!
 //! The variants and the slow and clumsy learners are played only if `ETCDSCOPE_FULL` is set, as it is by
-//! `cargo xtask test --full`.
+//! `cargo xtask test --full`. So are the presentations, named `slides/NN-NAME`, of all but the first few.
 //!
 //! `main` lists the tests; `#[test]` has no effect in this file.
 
 use lesson::Rules;
 use libtest_mimic::{Arguments, Failed, Trial};
-use protocol::lesson::Track;
+use protocol::lesson::{Lang, Track};
+use protocol::slides::{Caption, Script};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -32,7 +33,13 @@ fn main() -> ExitCode {
             check(&std::fs::read_to_string(&file)?, &earlier.collect::<Result<Vec<_>, _>>()?)
         })
     };
-    let mut tests: Vec<Trial> = files().into_iter().map(lesson).collect();
+    let presented = |file: PathBuf| {
+        let name = format!("slides/{}", file.file_stem().expect("a file name").display());
+        let is_slow = std::env::var_os("ETCDSCOPE_FULL").is_none() && !name.contains("/0");
+        Trial::test(name, move || present(std::fs::read_to_string(&file)?)).with_ignored_flag(is_slow)
+    };
+    let mut tests: Vec<Trial> =
+        files().into_iter().map(lesson).chain(files().into_iter().map(presented)).collect();
     assert!(!tests.is_empty(), "static/lessons has no lessons");
     tests.extend([
         Trial::test("correct_options_are_balanced", correct_options_are_balanced),
@@ -56,6 +63,15 @@ fn check(text: &str, earlier: &[String]) -> Result<(), Failed> {
         .map(ToString::to_string)
         .collect();
     if problems.is_empty() { Ok(()) } else { Err(problems.join("\n").into()) }
+}
+
+/// Checks that every press of a lesson's presentation works, and has something to read.
+fn present(text: String) -> Result<(), Failed> {
+    let deck =
+        lesson::slides::deck(&Script::Exercise(text), Lang::En).map_err(|refusal| format!("{refusal:?}"))?;
+    let wrong =
+        deck.slides.iter().find(|slide| slide.failure.is_some() || slide.caption == Caption::default());
+    wrong.map_or(Ok(()), |slide| Err(format!("{slide:#?}").into()))
 }
 
 fn correct_options_are_balanced() -> Result<(), Failed> {

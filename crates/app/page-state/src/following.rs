@@ -39,7 +39,9 @@ impl Attention {
         let is_linked = session.following.linked.is_some_and(|focus| focus.request.is_some());
         // An example ends as its last command is typed. The earlier ones only prepare that.
         let is_preparing = view.cluster.scenario.as_ref().is_some_and(|playing| playing.example().is_some());
-        if session.stepping() {
+        if session.on_script().is_some() {
+            Attention::Free
+        } else if session.stepping() {
             Attention::Stepping
         } else if is_stopped || is_linked || is_preparing || session.is_rewound() {
             Attention::Occupied

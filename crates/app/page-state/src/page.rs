@@ -18,11 +18,14 @@ mod following;
 mod launch;
 mod lifecycle;
 mod scenario;
+mod slides;
 
 use std::mem;
 use std::rc::Rc;
 
+use protocol::lesson::{Position, Selection, ViewSelection};
 use protocol::scenario::Example;
+use protocol::slides::Deck;
 use protocol::socket::RelayInfo;
 use protocol::view::Follow;
 use protocol::{Command, Input, TermId};
@@ -33,6 +36,7 @@ use crate::learn::LinkedLesson;
 use crate::learn::catalog::Catalog;
 use crate::session::{Fork, Session, SessionAction};
 use crate::stepper::StepperAction;
+use crate::teach::slides::Origin;
 use crate::view::{View, ViewAction};
 
 /// The page's state. Each part is replaced when it changes, so that comparing pointers tells what to render.
@@ -46,6 +50,7 @@ pub struct Page {
     settings: engine::Settings,
     seen: following::Seen,
     seen_fork: Latest<Option<Fork>>,
+    seen_presenting: Latest<bool>,
     /// The effects of the message that is being handled.
     effects: Vec<Effect>,
 }
@@ -101,6 +106,21 @@ pub enum Effect {
     },
     /// Stores these exercises as an assignment, and starts it.
     Assign(Vec<Exercise>),
+    /// Has the exercise with this YAML divided into slides.
+    Prepare(String, Origin),
+    /// Starts the cluster of a presentation.
+    Present(Ptr<Deck>),
+    /// Moves that cluster to a slide.
+    Seek {
+        /// The slide's position.
+        to: Position,
+        /// The virtual time there, in nanoseconds.
+        time: u64,
+        /// The real time to take, in milliseconds.
+        duration: u32,
+    },
+    /// Highlights the field of a view that a slide opens, or the fields and bytes among these selections.
+    Highlight(Box<ViewSelection>, Vec<Selection>),
 }
 
 /// Applies a message, and returns the effects to perform, in order.
@@ -125,6 +145,7 @@ impl Page {
             settings: engine::Settings::default(),
             seen: following::Seen::default(),
             seen_fork: Latest::default(),
+            seen_presenting: Latest::default(),
             effects: Vec::new(),
         }
     }
@@ -168,6 +189,7 @@ impl Page {
             None if before.lesson.is_none() && self.session.lesson.is_some() => self.lesson_arrived(),
             None => {}
         }
+        self.follow_slides(&before);
     }
 
     /// Makes the decisions that depend on several messages. If there is none to make, the state stays as it is.
@@ -175,6 +197,7 @@ impl Page {
         // In this order, the requests that prepare an example are dismissed before it ends.
         self.follow_requests();
         self.play_scenario();
+        self.follow_presenter_mode();
         if self.session.has_cluster() {
             self.send_settings();
             self.effects.extend(self.linked_lesson.take().map(Effect::OpenLesson));

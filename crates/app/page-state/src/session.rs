@@ -25,6 +25,7 @@ use crate::components::notice::{Notices, Topic};
 use crate::session::cluster_changes::ClusterChanges;
 use crate::session::terminals::{EditRequest, Terminals};
 pub use crate::share::Share;
+use crate::teach::slides::{Show, SlideAction, Slides};
 
 /// What the page is waiting for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -159,6 +160,8 @@ pub struct Session {
     pub persistence: Persistence,
     /// The lessons and the learner's progress.
     pub course: Course,
+    /// The presentation that is being given.
+    pub slides: Slides,
     /// The current activity.
     pub now: Ptr<Now>,
     /// The members, links and processes.
@@ -236,6 +239,8 @@ pub enum SessionAction {
     DismissOutages,
     /// Changes the course.
     Course(CourseAction),
+    /// Changes the presentation.
+    Slides(SlideAction),
     /// Follows a request from its first step, or follows none.
     Follow(Option<TraceId>),
     /// Shows a command, with this request of it selected.
@@ -351,12 +356,18 @@ impl Session {
     /// Returns how far a lesson decides what the views offer and explain.
     pub fn guidance(&self) -> Guidance {
         match &self.lesson {
+            None if self.slides.show.is_some() => Guidance::Lesson,
             None => Guidance::Free,
             Some(lesson) if lesson.done => Guidance::Lesson,
             Some(lesson) if lesson.about.is_challenge && lesson.about.follows.is_none() => Guidance::Incident,
             Some(lesson) if lesson.steps.last().is_some_and(|step| step.is_challenge) => Guidance::Challenge,
             Some(_) => Guidance::Lesson,
         }
+    }
+
+    /// Returns the presentation, unless the teacher has left its script.
+    pub fn on_script(&self) -> Option<&Show> {
+        self.slides.show.as_ref().filter(|show| show.is_on_script(&self.progress))
     }
 
     /// Reports whether a lesson of the first hour runs. Notices with terms that it does not introduce are left out.
@@ -417,7 +428,9 @@ impl Session {
         let linked = start.focus.and_then(|bytes| protocol::decode(&bytes).ok());
         self.course.forget_cluster();
         self.notices.list.retain(|(topic, _)| !topic.ends_with_cluster());
+        let show = self.slides.starting.take_if(|_| start.kind == ClusterKind::Presentation);
         Session {
+            slides: Slides { show, ..mem::take(&mut self.slides) },
             cluster_number: self.cluster_number + 1,
             kind: start.kind,
             replaced: (self.cluster_number > 0).then_some(self.kind),
@@ -534,12 +547,14 @@ impl Session {
                 if s.has_cluster() {
                     s.lifecycle = Lifecycle::Ready;
                 }
+                s.slides.starting.take_if(|_| topic == Topic::Worker(NoticeKind::Rejected));
                 s.notices.push(topic, detail);
             }
             SessionAction::Dismiss(topic) => s.notices.dismiss(topic),
             SessionAction::DismissNotModelled => s.notices.not_modelled_dismissed = true,
             SessionAction::DismissOutages => s.notices.outages_dismissed = true,
             SessionAction::Course(action) => s.course.apply(action),
+            SessionAction::Slides(action) => s.slides.apply(action, &s.progress),
             SessionAction::Follow(None) => {
                 (s.following.trace, s.following.command, s.path) = (None, None, Ptr::default());
             }

@@ -355,6 +355,7 @@ impl View {
             ViewAction::Glossary(term) => (v.glossary_term, v.panel) = (Some(term), Some(Panel::Glossary)),
             ViewAction::Frame(action) => {
                 v.frame.apply(action);
+                v.teach.take_if(|_| action == FrameAction::Present(true));
                 // Only the dump offers every offset.
                 if v.frame.lesson.needs.selects == Some(SelectionKind::Bytes) {
                     v.bytes.tab.get_or_insert(BytesTab::Hex);

@@ -22,6 +22,7 @@ pub mod samples;
 pub mod scenario;
 mod size;
 pub mod sizing;
+pub mod slides;
 pub mod snapshot;
 pub mod socket;
 pub mod teach;

@@ -12,6 +12,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{Input, TermId};
+use trace::Phase;
 
 /// An example of the start screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -50,6 +51,17 @@ impl Example {
             Self::Finalizer => "finalizer",
             Self::LeaderCrash => "crash",
             Self::Outage => "outage",
+        }
+    }
+
+    /// Returns the phase of its last command that shows its point.
+    pub fn phase(self) -> Phase {
+        match self {
+            Self::Deployment => Phase::Request,
+            Self::EncryptedSecret => Phase::Encrypt,
+            Self::Conflict => Phase::Read,
+            Self::Finalizer => Phase::Admission,
+            Self::LeaderCrash | Self::Outage => Phase::Replicate,
         }
     }
 }

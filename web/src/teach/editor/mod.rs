@@ -19,6 +19,7 @@ mod worksheet;
 use std::rc::Rc;
 
 use i18n::msg;
+use protocol::slides::Script;
 use yew::prelude::*;
 
 use self::drafts::{Action, use_drafts};
@@ -30,13 +31,14 @@ use self::problems::use_problems;
 use self::recording::use_recorder;
 use self::source::Source;
 use self::toolbar::DraftBar;
-use crate::actions::{lesson, upload};
+use crate::actions::{lesson, present, upload};
 use crate::host::exercise::{self, Tools};
 use crate::state::Ptr;
 use crate::state::components::files::handler::Handler;
 use crate::state::components::files::upload::Target as UploadTarget;
 use crate::state::teach::TeachTab;
 use crate::state::teach::problems::Place;
+use crate::state::teach::slides::Origin;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -140,6 +142,8 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
     };
     let dispatcher = drafts.dispatcher();
     let file_target = UploadTarget::Drafts(Handler::new(move |text| dispatcher.dispatch(Action::Add(text))));
+    let (presenter, script) = (ui.clone(), Script::Exercise(text.clone()));
+    let present = move |_| present::start(&presenter, script.clone(), Origin::Teach(TeachTab::Editor));
     let opener = select.clone();
     let go_to_place = Callback::from(move |Place { step, anchor, .. }| {
         step.into_iter().for_each(|step| opener.emit(step));
@@ -161,6 +165,14 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     <span class="spacer" />
                     <button class="btn sm" data-do="check-exercise" onclick={problems.check.reform(|_| ())}>
                         { t.s(msg::EXERCISE_CHECK) }
+                    </button>
+                    <button
+                        class="btn sm"
+                        data-do="present-draft"
+                        disabled={!problems.is_valid()}
+                        onclick={present}
+                    >
+                        { t.s(msg::PRESENT_START) }
                     </button>
                     <button
                         class="btn sm primary"

@@ -2,7 +2,7 @@
 //!
 //! `web/site/templates/first-screen.eta` shows the same while the page is downloaded.
 
-use i18n::{Msg, msg, say};
+use i18n::{msg, say};
 use protocol::ViewKind;
 use protocol::scenario::Example;
 use yew::prelude::*;
@@ -157,7 +157,7 @@ fn examples(Props { ui, session, view }: &Props) -> Html {
                 ui.view.dispatch(ViewAction::Launch(Some(Launch::Example(example))));
             }
         };
-        let (label, description) = texts(example);
+        let (label, description) = example::texts(example);
         html! {
             <button
                 class="link"
@@ -194,17 +194,5 @@ fn answers(ui: &Ui) -> Html {
             { learn_link::to_answer(ui, "secrets-base64", t.s(msg::START_ANSWERS_SECRETS).into()) }
             { learn_link::to_page(ui, LearnPage::Answers, t.s(msg::LEARN_ALL).into()) }
         </div>
-    }
-}
-
-/// Returns the label and the description of an example.
-fn texts(example: Example) -> (Msg, Msg) {
-    match example {
-        Example::Deployment => (msg::EXAMPLE_DEPLOYMENT, msg::EXAMPLE_DEPLOYMENT_TEXT),
-        Example::EncryptedSecret => (msg::EXAMPLE_SECRET, msg::EXAMPLE_SECRET_TEXT),
-        Example::Conflict => (msg::EXAMPLE_CONFLICT, msg::EXAMPLE_CONFLICT_TEXT),
-        Example::Finalizer => (msg::EXAMPLE_FINALIZER, msg::EXAMPLE_FINALIZER_TEXT),
-        Example::LeaderCrash => (msg::EXAMPLE_CRASH, msg::EXAMPLE_CRASH_TEXT),
-        Example::Outage => (msg::EXAMPLE_OUTAGE, msg::EXAMPLE_OUTAGE_TEXT),
     }
 }

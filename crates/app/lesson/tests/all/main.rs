@@ -14,6 +14,7 @@ mod recorded_actions;
 mod results;
 mod scenarios;
 mod schema;
+mod slides;
 mod tabs;
 mod variants;
 mod versions;

@@ -37,6 +37,10 @@ pub enum Topic {
     ScenarioDisplaced,
     /// A button needs a terminal, and all are running a command.
     TerminalsBusy,
+    /// A script has errors, or could not be played in time.
+    PresentationFailed,
+    /// An exercise is not presented, because it was handed out without its solutions.
+    SolutionsHidden,
 }
 
 impl Topic {
@@ -86,6 +90,8 @@ impl Topic {
             Topic::ScenarioFailed => msg::NOTICE_SCENARIO_FAILED,
             Topic::ScenarioDisplaced => msg::NOTICE_SCENARIO_DISPLACED,
             Topic::TerminalsBusy => msg::NOTICE_TERMINALS_BUSY,
+            Topic::PresentationFailed => msg::NOTICE_PRESENTATION_FAILED,
+            Topic::SolutionsHidden => msg::NOTICE_SOLUTIONS_HIDDEN,
         }
     }
 

@@ -29,8 +29,10 @@ const WIDE_TERMINAL: i32 = 724;
 const EDITOR_AND_TERMINAL: i32 = 900;
 /// The height of a bar above the view.
 const BAR: i32 = 37;
-/// The main area and transport that presenter mode scales to the screen.
-const SLIDE: (f64, f64) = (950.0, 635.0);
+/// The window that presenter mode scales to the screen. On 1920×1080, a label of 12 px then has 24.
+const SLIDE: (f64, f64) = (960.0, 540.0);
+/// The factor of one step of [`Frame::size`].
+const SIZE_STEP: f64 = 1.125;
 
 /// What the frame is used for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,6 +45,8 @@ pub enum Mode {
     Editor,
     /// One view in another site's iframe.
     Embed,
+    /// The slide of a presentation: the view, and a caption in place of the transport.
+    Slide,
 }
 
 /// The arrangement and sizes of the frame's regions.
@@ -97,7 +101,8 @@ impl Layout {
             true => column,
             false => 0,
         };
-        let transport = !lesson || frame.presenting || frame.lesson.needs.transport || controls_clock;
+        let transport = mode != Mode::Slide
+            && (!lesson || frame.presenting || frame.lesson.needs.transport || controls_clock);
         let two_terminals = lesson && frame.lesson.needs.two_terminals;
         let editor_beside = lesson
             && frame.lesson.needs.file_beside
@@ -142,13 +147,16 @@ impl Layout {
             side_range,
             terminal_range,
             lesson_width,
-            zoom: (f64::from(width) / SLIDE.0).min(f64::from(height) / SLIDE.1).max(1.0),
+            zoom: (f64::from(width) / SLIDE.0).min(f64::from(height) / SLIDE.1).max(1.0)
+                * SIZE_STEP.powi(frame.size.into()),
         }
     }
 
     /// Whether a detail panel that its view needs is part of the main area instead of the dock.
     pub fn inline_detail(&self) -> bool {
-        self.mode == Mode::Embed || !(self.side_column || self.narrow || self.presenting)
+        self.mode == Mode::Embed
+            || self.mode == Mode::Slide && !self.narrow
+            || !(self.side_column || self.narrow || self.presenting)
     }
 
     /// Returns the CSS classes that select the grid.
@@ -162,6 +170,7 @@ impl Layout {
             self.two_terminals.then_some("two-terminals"),
             self.editor_beside.then_some("editor-beside"),
             (self.mode == Mode::Embed).then_some("embed"),
+            (self.mode == Mode::Slide).then_some("on-script"),
         ];
         classes.into_iter().flatten().collect()
     }

@@ -107,6 +107,8 @@ pub struct Frame {
     pub palette: bool,
     /// Presenter mode is on.
     pub presenting: bool,
+    /// How many steps larger or smaller than usual it shows everything.
+    pub size: i8,
     /// The dock under a lesson.
     pub lesson: LessonDock,
 }
@@ -126,6 +128,7 @@ impl Default for Frame {
             even: false,
             palette: false,
             presenting: false,
+            size: 0,
             lesson: LessonDock::default(),
         }
     }
@@ -158,6 +161,8 @@ pub enum FrameAction {
     Palette(bool),
     /// Starts or ends presenter mode.
     Present(bool),
+    /// Changes [`Frame::size`] by this many steps.
+    Resize(i8),
     /// Sets [`LessonDock::all_controls`].
     ShowAllControls,
     /// A lesson shows another step.
@@ -207,6 +212,7 @@ impl Frame {
             FrameAction::LessonHeight(height) => self.lesson.height = height,
             FrameAction::Palette(open) => self.palette = open,
             FrameAction::Present(on) => (self.presenting, self.drawer_open) = (on, !on),
+            FrameAction::Resize(steps) => self.size = (self.size + steps).clamp(-4, 3),
         }
     }
 

@@ -48,6 +48,8 @@ pub struct LinkedLesson {
     /// Whether the URL is a shared link. In one that the page wrote, the lesson is already running, and may have come
     /// from a local file.
     pub is_shared: bool,
+    /// Whether the link presents it.
+    pub is_presented: bool,
 }
 
 /// Where the text of a [`LinkedLesson`] is.

@@ -30,7 +30,7 @@ impl Page {
         }
     }
 
-    /// Prepares the view for a new cluster, and runs it unless it is a replay or was shared while paused.
+    /// Prepares the view for a new cluster, and runs it unless it is a replay or a presentation, or was shared while paused.
     fn started(&mut self) {
         let session = self.session.clone();
         // The first cluster keeps the selections, which came from the URL.
@@ -47,7 +47,7 @@ impl Page {
         }
         if let Some(relay) = &session.relay {
             self.effects.push(Effect::CatchUp(relay.clone()));
-        } else if session.kind != ClusterKind::Replay && !focus.paused {
+        } else if !matches!(session.kind, ClusterKind::Replay | ClusterKind::Presentation) && !focus.paused {
             self.effects.push(Effect::Send(Command::Run(Run::Go { speed: 1000 })));
         }
     }
@@ -71,6 +71,12 @@ impl Page {
     /// a reload has resumed stays behind them, as does a preview.
     pub(super) fn lesson_arrived(&mut self) {
         self.change_view(ViewAction::Panel(None));
+        if let Some((show, lesson)) = self.session.slides.show.as_ref().zip(self.session.lesson.as_ref()) {
+            self.change_view(ViewAction::LessonStep(Some((
+                lesson.about.id.clone(),
+                show.slide().step.into(),
+            ))));
+        }
         if self.session.replaced.is_some() && self.session.kind != ClusterKind::Preview {
             self.change_view(ViewAction::Teach(None));
             self.change_view(ViewAction::Learn(None));

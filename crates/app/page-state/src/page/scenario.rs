@@ -11,7 +11,6 @@ use crate::scenario::{Moment, Playing};
 use crate::session::{Lifecycle, SessionAction};
 use crate::stepper::StepperAction;
 use crate::view::{Panel, ViewAction};
-use crate::views::overview::example;
 
 impl Page {
     /// Does what the user or the engine has asked of the scenario, and follows the timeline.
@@ -76,7 +75,7 @@ impl Page {
             (State::Failed(_), None) => self.change_session(notice(Topic::ScenarioFailed)),
             (State::Displaced, _) => self.change_session(notice(Topic::ScenarioDisplaced)),
             (State::Finished, Some(finished)) => {
-                self.change_view(ViewAction::Stepper(StepperAction::BeginAt(example::phase(finished))));
+                self.change_view(ViewAction::Stepper(StepperAction::BeginAt(finished.phase())));
                 if finished == Example::Outage {
                     self.change_view(ViewAction::Panel(Some(Panel::Cluster)));
                 }

@@ -109,10 +109,14 @@ fn only_the_first_cluster_keeps_the_selections() {
 }
 
 #[test]
-fn every_kind_of_cluster_runs_from_the_start_except_a_replay() {
+fn every_kind_of_cluster_runs_from_the_start_except_a_replay_and_a_presentation() {
     for kind in ClusterKind::ALL {
         let effects = loading().replay(Start { kind, ..Start::default() });
-        assert_eq!(effects == [GO], kind != ClusterKind::Replay, "{kind:?}");
+        assert_eq!(
+            effects == [GO],
+            ![ClusterKind::Replay, ClusterKind::Presentation].contains(&kind),
+            "{kind:?}"
+        );
     }
 }
 
@@ -181,7 +185,7 @@ fn a_preview_stays_behind_the_exercise_editor() {
 
 #[test]
 fn a_linked_lesson_starts_once_and_keeps_its_step() {
-    let link = || LinkedLesson { source: LessonSource::Id("a".into()), is_shared: true };
+    let link = || LinkedLesson { source: LessonSource::Id("a".into()), is_shared: true, is_presented: false };
     let mut page = Page::new(View::new("", ""), Some(link()));
     page.act(ViewAction::LessonStep(Some(("a".into(), 2))));
     let mut opens = |start| {
@@ -228,7 +232,7 @@ fn a_rejected_switch_changes_nothing() {
 
 #[test]
 fn a_guest_that_fails_during_its_replay_gives_way_to_the_users_cluster() {
-    let link = LinkedLesson { source: LessonSource::Id("a".into()), is_shared: false };
+    let link = LinkedLesson { source: LessonSource::Id("a".into()), is_shared: false, is_presented: false };
     let mut page = Page::new(View::new("~/a.yaml", "saved"), Some(link));
     page.type_text("mine");
     let start = Some(Box::new(Start { kind: ClusterKind::Lesson, ..Start::default() }));

@@ -9,6 +9,7 @@ pub mod names;
 pub mod problems;
 pub mod recording;
 pub mod results;
+pub mod slides;
 
 use std::rc::Rc;
 
@@ -17,8 +18,8 @@ use protocol::teach::{Job, Replay};
 /// Returns the time limit of a job, in seconds.
 pub fn time_limit(job: &Job) -> u32 {
     match job {
-        // It plays the solution several times, once with minutes of pauses.
-        Job::Check { .. } => 300,
+        // They play the whole solution, and the check does so several times, once with minutes of pauses.
+        Job::Check { .. } | Job::Present { .. } => 300,
         // The default of `etcdscope grade`.
         Job::Grade { .. } | Job::Parse { .. } | Job::Solve { .. } | Job::Worksheet { .. } => 60,
     }
@@ -43,17 +44,20 @@ pub enum TeachTab {
     Results,
     /// The exercise editor.
     Editor,
+    /// The list of what can be presented.
+    Present,
 }
 
 impl TeachTab {
     /// Every tool, in the order of the tabs.
-    pub const ALL: [TeachTab; 2] = [TeachTab::Results, TeachTab::Editor];
+    pub const ALL: [TeachTab; 3] = [TeachTab::Results, TeachTab::Editor, TeachTab::Present];
 
     /// Returns the name used in the URL and in CSS.
     pub fn id(self) -> &'static str {
         match self {
             TeachTab::Results => "results",
             TeachTab::Editor => "editor",
+            TeachTab::Present => "present",
         }
     }
 }

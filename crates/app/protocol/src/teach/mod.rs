@@ -8,6 +8,7 @@ pub mod table;
 
 use crate::Input;
 use crate::lesson::{Lang, LessonSummary, Line, Recap, Selected, Variant};
+use crate::slides::{Deck, Refusal, Script};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -105,6 +106,8 @@ pub enum Job {
     Solve { exercise: String, steps: usize, with_actions: bool },
     /// Lays an exercise out for paper. For the `answers`, plays its solution.
     Worksheet { exercise: String, lang: Lang, is_solved: bool },
+    /// Plays a script, and divides it into slides in a language.
+    Present { script: Script, lang: Lang },
 }
 
 /// The result of the [`Job`] of the same name.
@@ -117,6 +120,7 @@ pub enum JobResult {
     /// The inputs, like [`Replay::log`], or why the exercise cannot start. They end where the solution gets stuck.
     Solve(Result<Vec<u8>, String>),
     Worksheet(Result<Vec<Block>, String>),
+    Present(Result<Deck, Refusal>),
 }
 
 /// A part of a worksheet or of its answer key.

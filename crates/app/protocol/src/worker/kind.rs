@@ -22,6 +22,8 @@ pub enum ClusterKind {
     Preview,
     /// One that real programs can reach through a relay, or could.
     Connected,
+    /// That of a presentation, which moves from slide to slide.
+    Presentation,
 }
 
 /// What is stored of a cluster.
@@ -60,14 +62,21 @@ pub enum Sharing {
 pub struct KindProperties {
     pub saving: Saving,
     pub sharing: Sharing,
-    /// Whether it runs an exercise.
+    /// Whether it runs an exercise, or is presented like one.
     pub has_lesson: bool,
 }
 
 impl ClusterKind {
     /// Every kind.
-    pub const ALL: [Self; 6] =
-        [Self::Own, Self::Link, Self::Lesson, Self::Replay, Self::Preview, Self::Connected];
+    pub const ALL: [Self; 7] = [
+        Self::Own,
+        Self::Link,
+        Self::Lesson,
+        Self::Replay,
+        Self::Preview,
+        Self::Connected,
+        Self::Presentation,
+    ];
 
     /// Returns its row of the table.
     pub fn properties(self) -> KindProperties {
@@ -75,7 +84,7 @@ impl ClusterKind {
             Self::Own => (Saving::Disks, Sharing::Inputs, false),
             Self::Link => (Saving::Inputs, Sharing::Inputs, false),
             Self::Lesson => (Saving::Progress, Sharing::Exercise, true),
-            Self::Replay | Self::Preview => (Saving::Never, Sharing::Inputs, true),
+            Self::Replay | Self::Preview | Self::Presentation => (Saving::Never, Sharing::Inputs, true),
             Self::Connected => (Saving::Never, Sharing::Never, false),
         };
         KindProperties { saving, sharing, has_lesson }

@@ -68,6 +68,11 @@ pub enum Request<'a> {
         #[cfg_attr(test, ts(optional))]
         log: Option<&'a Bytes>,
     },
+    /// Starts a guest for the [`crate::slides::Deck::log`] of a presentation, paused before its first input.
+    Present { log: &'a Bytes },
+    /// Moves that guest to the position and the virtual time of a slide, and discards whatever else was done in it.
+    /// Getting there is spread over `duration` ms. A [`Message::Arrived`] follows, unless another request takes over.
+    Seek { event: u64, inputs: u32, time: u64, duration: u32 },
     /// Returns to the user's own cluster.
     LeaveGuest,
     /// Requests the results of an assignment, given as boot messages, as a [`Message::File`]. Without any,
@@ -112,6 +117,8 @@ pub enum Message {
     Forked { end: u64, first_line: String },
     /// The command that starts with `line` was undone, which abandoned the timeline up to event `end`.
     Undone { end: u64, line: String },
+    /// The last [`Request::Seek`] has ended, and the cluster is paused.
+    Arrived,
     /// Which tab saves the cluster.
     Ownership { state: Ownership },
     /// What a notice reported no longer applies.

@@ -264,6 +264,12 @@ impl Course {
         self.built_in.iter().position(|text| exercise_id(text) == Some(id))
     }
 
+    /// Returns the YAML of the running lesson, which has this ID.
+    pub fn running_text(&self, id: &str) -> Option<&String> {
+        let assigned = self.position().map(|(assignment, index)| &assignment.exercises[index].text);
+        assigned.or(self.running_built_in(id).map(|index| &self.built_in[index]))
+    }
+
     /// Returns what follows the running lesson, which has this ID, in its assignment or in the course.
     pub fn next(&self, id: &str) -> Option<Next> {
         if let Some((assignment, index)) = self.position() {

@@ -1,18 +1,19 @@
-//! When the start screen offers an example, and what it shows afterwards. The moves are in `static/scenarios`.
+//! When the start screen offers an example, and what it calls it. The moves are in `static/scenarios`.
 
+use i18n::{Msg, msg};
 use protocol::scenario::Example;
-use trace::Phase;
 
 use crate::session::Session;
 
-/// Returns the phase of the last command that shows an example's point.
-pub fn phase(example: Example) -> Phase {
+/// Returns the label and the description of an example.
+pub fn texts(example: Example) -> (Msg, Msg) {
     match example {
-        Example::Deployment => Phase::Request,
-        Example::EncryptedSecret => Phase::Encrypt,
-        Example::Conflict => Phase::Read,
-        Example::Finalizer => Phase::Admission,
-        Example::LeaderCrash | Example::Outage => Phase::Replicate,
+        Example::Deployment => (msg::EXAMPLE_DEPLOYMENT, msg::EXAMPLE_DEPLOYMENT_TEXT),
+        Example::EncryptedSecret => (msg::EXAMPLE_SECRET, msg::EXAMPLE_SECRET_TEXT),
+        Example::Conflict => (msg::EXAMPLE_CONFLICT, msg::EXAMPLE_CONFLICT_TEXT),
+        Example::Finalizer => (msg::EXAMPLE_FINALIZER, msg::EXAMPLE_FINALIZER_TEXT),
+        Example::LeaderCrash => (msg::EXAMPLE_CRASH, msg::EXAMPLE_CRASH_TEXT),
+        Example::Outage => (msg::EXAMPLE_OUTAGE, msg::EXAMPLE_OUTAGE_TEXT),
     }
 }
 

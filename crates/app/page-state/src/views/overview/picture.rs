@@ -25,7 +25,7 @@ pub struct PictureSelection {
 /// Reports whether Overview is the start screen: no request or command is followed, and no lesson runs.
 pub fn is_start_screen(session: &Session, view: &View) -> bool {
     view.view_kind == ViewKind::Overview
-        && session.lesson.is_none()
+        && session.guidance() == crate::session::Guidance::Free
         && session.following.trace.is_none()
         && session.path.steps.passed.is_empty()
         && session.shown_command().is_none()

@@ -1,0 +1,322 @@
+//! The slides of an exercise. Where the learner would act, they play the solution.
+
+use super::exhibit;
+use super::writer::{Writer, presses};
+use crate::action::Kind;
+use crate::attempt::Attempt;
+use crate::evidence::view_of;
+use crate::format::Step;
+use crate::lesson_session::LessonSession;
+use crate::moves::Move;
+use crate::player::{Player, position};
+use crate::progress::{self, has_failed, is_command_of};
+use crate::render::{about, recap};
+use crate::target;
+use protocol::host::Boot;
+use protocol::lesson::{self as page, ActionStatus, Evidence, Lang, Line, ViewSelection};
+use protocol::slides::{Caption, Deck, Failure, Placement, Refusal, Solution, Source};
+
+/// How long the cluster runs on after a command or a control, for its effects, in virtual nanoseconds.
+const AFTERMATH: u64 = 1_000_000_000;
+
+pub fn deck(text: &str, lang: Lang) -> Result<Deck, Refusal> {
+    let writer = Writer::new(Player::new(text).map_err(Refusal::Invalid)?);
+    let mut teacher = Teacher { writer, lang, index: 0 };
+    let lesson = teacher.attempt().lesson.clone();
+    let is_secret = |step: &Step| {
+        step.predict.is_some()
+            || step.actions.iter().any(|a| matches!(a.kind, Kind::Find(_) | Kind::Enter | Kind::Goal(_)))
+    };
+    if lesson.hides_solutions && lesson.steps.iter().any(is_secret) {
+        return Err(Refusal::SolutionsHidden);
+    }
+    for (index, step) in lesson.steps.iter().enumerate() {
+        teacher.index = index;
+        teacher.introduce();
+        teacher.solve(step);
+        teacher.conclude(step);
+    }
+    let Teacher { mut writer, .. } = teacher;
+    writer.begin_step(lesson.steps.len());
+    if let Some(recap) = recap(&lesson, lang) {
+        recap.view.iter().for_each(|view| writer.open(view));
+        recap.points.into_iter().for_each(|point| writer.say(paragraphs([point])));
+        if let Some(review) = &recap.review {
+            writer.say(question(review, None));
+            writer.say(question(review, review.right));
+            [paragraphs([review.why.clone()])]
+                .into_iter()
+                .filter(|why| !why.text.is_empty())
+                .for_each(|why| writer.say(why));
+        }
+    }
+    let boot = Boot { lesson: Some(text.to_owned()), ..Boot::default() };
+    writer.finish(&boot, about(&lesson, lang).title, lesson.steps.len()).map_err(Refusal::Invalid)
+}
+
+fn paragraphs<const N: usize>(all: [Line; N]) -> Caption {
+    Caption { text: all.into_iter().filter(|line| !line.is_empty()).collect(), ..Caption::default() }
+}
+
+fn lead(text: &Line) -> Caption {
+    Caption { lead: text.clone(), ..Caption::default() }
+}
+
+fn question(predict: &page::Predict, right: Option<u16>) -> Caption {
+    Caption {
+        options: predict.options.clone(),
+        solution: right.map(Solution::Option),
+        ..lead(&predict.question)
+    }
+}
+
+/// Lets the cluster run on, unless the step keeps it still or has a press for waiting.
+fn linger(player: &mut Player) {
+    player.wait(AFTERMATH, |engine| {
+        let is_waiting =
+            |a: &Attempt| a.current_action().is_some_and(|(action, _)| action.kind == Kind::Wait);
+        engine.attempt().is_some_and(|a| is_waiting(a) || a.is_frozen(engine.session()))
+    });
+}
+
+/// Presents one step after the other.
+struct Teacher {
+    writer: Writer,
+    lang: Lang,
+    /// The index of the step being presented. The attempt can be at a later one already.
+    index: usize,
+}
+
+impl Teacher {
+    fn engine(&self) -> &LessonSession {
+        &self.writer.player.engine
+    }
+
+    fn attempt(&self) -> &Attempt {
+        self.engine().attempt().expect("the player of an exercise has an attempt")
+    }
+
+    /// Returns the step as a learner would see it now.
+    fn shown(&self) -> page::Step {
+        self.attempt().render(self.engine().session(), self.lang).steps.swap_remove(self.index)
+    }
+
+    /// Adds a slide for each paragraph, and one for the prediction.
+    fn introduce(&mut self) {
+        let (step, writer) = (self.shown(), &mut self.writer);
+        writer.begin_step(self.index);
+        step.view.iter().for_each(|view| writer.open(view));
+        let mut all = step.text.into_iter();
+        writer.say(Caption { lead: step.title, ..paragraphs([all.next().unwrap_or_default()]) });
+        all.for_each(|paragraph| writer.say(paragraphs([paragraph])));
+        if let Some(predict) = &step.predict {
+            writer.say(question(predict, None));
+            _ = writer.player.choose(self.index);
+        }
+    }
+
+    /// Plays the actions, the solution and the values to enter, until the step has ended.
+    fn solve(&mut self, step: &Step) {
+        let (index, mut moves) = (self.index, presses(&step.solution).into_iter());
+        let is_in_solution = |n: usize| {
+            step.solution_is_whole
+                && matches!(step.actions[n].kind, Kind::Run(_) | Kind::Control(_) | Kind::Goal(_))
+        };
+        let mut has_listed = false;
+        while self.writer.player.is_at(index) {
+            let offered = self.writer.player.offered_action(index);
+            if let Some(n) = offered.filter(|n| !is_in_solution(*n) || moves.len() == 0) {
+                self.do_action(step, n);
+            } else if !std::mem::replace(&mut has_listed, true) && !self.checklist(step).goals.is_empty() {
+                let checklist = self.checklist(step);
+                self.writer.say(checklist);
+            } else if let Some(press) = moves.next() {
+                self.do_moves(step, &press, moves.len() == 0);
+            } else if !self.enter_value(step, None) {
+                self.end(step);
+            }
+        }
+    }
+
+    /// Returns the goals that the step's solution is for. If those are only values, each is asked for by itself.
+    fn checklist(&self, step: &Step) -> Caption {
+        let is_listed = |n: &usize| *n >= step.ordered || step.actions[*n].kind == Kind::Goal(Vec::new());
+        let is_needed = step.actions.iter().any(|action| action.kind == Kind::Goal(Vec::new()));
+        let listed = self.shown().actions.into_iter().enumerate().filter(|(n, _)| is_needed && is_listed(n));
+        Caption {
+            goals: listed.map(|(_, goal)| (goal.text, goal.status == ActionStatus::Met)).collect(),
+            ..Caption::default()
+        }
+    }
+
+    /// Plays a press of the step's solution. After the last, the goals get time to be met.
+    fn do_moves(&mut self, step: &Step, press: &[Move], is_last: bool) {
+        if let [Move::Enter { goal, .. }, waits @ ..] = press {
+            self.enter_value(step, *goal);
+            return waits.iter().for_each(|wait| _ = self.writer.player.play(wait));
+        }
+        let index = self.index;
+        let has_settled = move |engine: &LessonSession| {
+            let states = engine.attempt().map_or(&[][..], |attempt| &attempt.steps[index].actions);
+            step.actions
+                .iter()
+                .zip(states)
+                .all(|(goal, state)| state.met || !matches!(goal.kind, Kind::Goal(_)))
+        };
+        self.writer.play(press, |player| {
+            _ = is_last && player.settle(has_settled);
+            linger(player);
+        });
+        if let Some(checklist) = Some(self.checklist(step)).filter(|list| !list.goals.is_empty()) {
+            self.writer.next.caption = checklist;
+        }
+        self.writer.push();
+    }
+
+    /// Presents the one of the step's `actions` with this index. If it does not work, it is skipped.
+    fn do_action(&mut self, step: &Step, n: usize) {
+        let (action, before) = (&step.actions[n], position(self.engine()));
+        self.writer.player.await_solution();
+        if position(self.engine()) != before {
+            return;
+        }
+        let shown = self.shown().actions.swap_remove(n);
+        if action.selects() {
+            self.writer.uncover();
+        }
+        shown.view.iter().for_each(|view| self.writer.open(view));
+        if !shown.text.is_empty() {
+            self.writer.next.caption = lead(&shown.text);
+        }
+        let asks = action.is_own() || action.is_find() || action.kind == Kind::Wait;
+        match &action.kind {
+            Kind::Enter if self.enter_value(step, Some(n as u16 + 1)) => return,
+            _ if asks && !shown.text.is_empty() => self.writer.push(),
+            _ => {}
+        }
+        match &action.kind {
+            Kind::Find(_) | Kind::Step(_) => self.select(step, n),
+            Kind::Enter => {}
+            Kind::Goal(moves) => {
+                let mut all = presses(moves);
+                let last = all.pop().unwrap_or_default();
+                for press in all {
+                    self.writer.play(&press, linger);
+                    self.writer.push();
+                }
+                self.writer.play(&last, |player| {
+                    player.settle(|engine| position(engine) != before);
+                    linger(player);
+                });
+            }
+            Kind::Control(moves) => {
+                self.writer.run(moves, |player| player.do_action().map(|_| linger(player)))
+            }
+            Kind::Run(_) | Kind::Wait => {
+                self.writer.run(&[], |player| player.do_action().map(|_| linger(player)))
+            }
+        }
+        if position(self.engine()) == before {
+            let has_failed = match (&shown.kind, &action.kind) {
+                (page::ActionKind::Run { line, .. }, Kind::Run(run)) if !run.fails => self
+                    .writer
+                    .commands
+                    .last()
+                    .is_some_and(|last| is_command_of(line, last) && has_failed(last)),
+                _ => false,
+            };
+            self.writer.next.failure.get_or_insert(if has_failed {
+                Failure::Command
+            } else {
+                Failure::Unmet
+            });
+            self.writer.player.engine.skip();
+        }
+        self.writer.push();
+    }
+
+    /// Makes the selection of the action with this index, and reveals it in the next slide.
+    fn select(&mut self, step: &Step, n: usize) {
+        let session = self.engine().session();
+        let Ok(selection) = progress::solution(&step.actions[n], &self.attempt().scope(session)) else {
+            return;
+        };
+        let selected = Box::new(target::describe(selection.clone(), session));
+        let view = ViewSelection { view: view_of(selection.kind()), ..ViewSelection::default() };
+        self.writer.point_at(&Evidence { view, selections: vec![selection.clone()], mark: None });
+        if !step.actions[n].is_find() && step.actions[n].text.is_none() {
+            self.writer.next.caption = Caption::default();
+        }
+        self.writer.next.caption.solution = Some(Solution::Selection(selected));
+        self.writer.player.select(selection);
+    }
+
+    /// Asks for the value of the action or goal with this number, by default the first that is open, and reveals it.
+    /// Returns whether that has met it.
+    fn enter_value(&mut self, step: &Step, number: Option<u16>) -> bool {
+        let open = self.writer.player.open_values();
+        let Some(number) = open.into_iter().find(|open| number.is_none_or(|number| number == *open)) else {
+            return false;
+        };
+        let n = usize::from(number) - 1;
+        let Ok(value) = progress::value(&step.actions[n], &self.attempt().scope(self.engine().session()))
+        else {
+            return false;
+        };
+        let text = self.shown().actions.swap_remove(n).text;
+        self.writer.player.enter(number, &value);
+        if !self.attempt().steps[self.index].actions[n].met {
+            return false;
+        }
+        // The value is read from the output that is on screen, or else from the view.
+        let is_on_screen =
+            self.writer.next.exhibits.iter().any(|shown| matches!(shown.source, Source::Command(_)));
+        let last = self
+            .writer
+            .commands
+            .last()
+            .filter(|last| is_on_screen && String::from_utf8_lossy(&last.output).contains(&value));
+        let marked = last.map(|last| exhibit::output(last, Some(&value)));
+        if marked.is_none() && !step.is_lookup(n.saturating_sub(1)) {
+            self.writer.uncover();
+        }
+        self.writer.say(lead(&text));
+        marked.into_iter().for_each(|marked| self.writer.next.exhibits = vec![marked]);
+        self.writer.say(Caption { solution: Some(Solution::Value(value)), ..lead(&text) });
+        true
+    }
+
+    /// Gives a step that has nothing left to do time to end. If it does not, says so, and gives it up.
+    fn end(&mut self, step: &Step) {
+        let before = position(self.engine());
+        let player = &mut self.writer.player;
+        if step.actions.is_empty() {
+            _ = player.play(&Move::Continue);
+        }
+        if !player.settle(|engine| position(engine) != before) {
+            let lacks_solution = step.solution.is_empty() && !self.checklist(step).goals.is_empty();
+            self.writer.next.failure =
+                Some(if lacks_solution { Failure::NoSolution } else { Failure::Unmet });
+            self.writer.player.engine.skip();
+            self.writer.push();
+        }
+    }
+
+    /// Reveals the prediction, and adds the takeaway. Both point at the evidence.
+    fn conclude(&mut self, step: &Step) {
+        let (shown, writer) = (self.shown(), &mut self.writer);
+        let why = shown.predict.as_ref().map(|predict| predict.why.clone()).unwrap_or_default();
+        let mut captions: Vec<Caption> =
+            shown.predict.iter().map(|predict| question(predict, predict.right)).collect();
+        captions.extend(Some(paragraphs([why, shown.after])).filter(|takeaway| !takeaway.text.is_empty()));
+        let is_covered = Placement::of(&writer.next.exhibits) == Placement::Instead;
+        if captions.is_empty() && (step.evidence.is_some() || is_covered && step.view.is_some()) {
+            captions.push(writer.next.caption.clone());
+            writer.uncover();
+        }
+        for caption in captions {
+            shown.evidence.iter().for_each(|evidence| writer.point_at(evidence));
+            writer.say(caption);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! The slides of an answer, an example or a Raft scenario: the note of each step, and a press for each command.
+
+use super::writer::{Writer, presses};
+use crate::lesson_session::LessonSession;
+use crate::live_scenario::begin_step;
+use crate::player::{BACKEND_PAUSE, Player};
+use crate::scenario::Scenario;
+use protocol::host::Boot;
+use protocol::lesson::{Evidence, Lang, Line, Run, Selection, ViewSelection};
+use protocol::scenario::{Position, ScenarioId};
+use protocol::slides::{Caption, Deck};
+use protocol::{Config, ViewKind};
+
+fn view(kind: ViewKind) -> ViewSelection {
+    ViewSelection { view: Some(kind), ..ViewSelection::default() }
+}
+
+/// Reads a note, in which only code is marked up.
+fn line(note: &str) -> Line {
+    let parts = note.split('`').enumerate().filter(|(_, part)| !part.is_empty());
+    parts.map(|(n, part)| if n % 2 == 0 { Run::Text(part.into()) } else { Run::Code(part.into()) }).collect()
+}
+
+fn text(note: &str) -> Caption {
+    Caption { text: vec![line(note)], ..Caption::default() }
+}
+
+/// Presents the scenario of an answer, with the same timing as the output that the answer prints.
+pub fn of_answer(question: &str, scenario: &str) -> Result<Deck, String> {
+    let scenario = Scenario::parse(scenario)?;
+    let evidence = scenario.play()?.evidence;
+    let mut writer = Writer::new(Player::set_up(
+        LessonSession::without_attempt(scenario.config.clone())?,
+        &scenario.setup,
+    )?);
+    // The other views need a selection, which exists only at the end.
+    writer.open(&view(evidence.view.view.filter(|kind| *kind == ViewKind::Raft).unwrap_or_default()));
+    writer.say(Caption { lead: line(question), ..Caption::default() });
+    for (index, step) in scenario.steps.iter().enumerate() {
+        if !step.note.is_empty() {
+            writer.begin_step(index);
+            writer.say(text(&step.note));
+        }
+        writer.next.step = index as u16;
+        let mut all = presses(&step.moves).into_iter();
+        while let Some(press) = all.next() {
+            writer.play(&press, |player| _ = all.len() == 0 && player.wait(BACKEND_PAUSE, |_| false));
+            writer.push();
+        }
+    }
+    writer.point_at(&evidence);
+    writer.push();
+    writer.finish(
+        &Boot { config: scenario.config.clone(), ..Boot::default() },
+        line(question),
+        scenario.steps.len(),
+    )
+}
+
+/// Presents an example or a Raft scenario in a new cluster.
+pub fn of_live(id: ScenarioId, title: &str, description: &str, lang: Lang) -> Result<Deck, String> {
+    let mut writer = Writer::new(Player::with(LessonSession::without_attempt(Config::default())?, 0));
+    let server = writer.player.engine.session().probe().cluster(None).apiservers.remove(0).process.name;
+    let (mut at, mut steps) = (Position::start(id, 1, &server), 1);
+    let is_example = matches!(id, ScenarioId::Example(_));
+    writer.open(&view(if is_example { ViewKind::Overview } else { ViewKind::Raft }));
+    writer.say(Caption { lead: line(title), ..text(description) });
+    while at.step < steps {
+        let step = begin_step(&mut at, writer.player.engine.session())?;
+        // The notes of an example only say what the start screen is waiting for.
+        if !is_example {
+            let note = &step.caption.note;
+            writer.begin_step(at.step);
+            writer.say(text([&note.en, &note.ko, &note.ja][lang as usize]));
+        }
+        (at.step, steps) = (at.step + 1, step.caption.steps);
+        let mut all = presses(&step.moves).into_iter();
+        while let Some(press) = all.next() {
+            let is_last = is_example && at.step == steps && all.len() == 0;
+            writer.play(&press, |player| {
+                _ = is_last && player.settle(|engine| !engine.session().command_log().is_running(1));
+                player.wait(if is_example { BACKEND_PAUSE } else { 0 }, |_| false);
+            });
+            let only_prepares = is_example && writer.next.inputs.is_empty() && writer.next.failure.is_none();
+            if !only_prepares {
+                writer.push();
+            }
+        }
+    }
+    if let ScenarioId::Example(example) = id {
+        let selections = vec![Selection::Phase(example.phase())];
+        writer.point_at(&Evidence { view: view(ViewKind::Overview), selections, mark: None });
+        writer.push();
+    }
+    writer.finish(&Boot::default(), line(title), if is_example { 1 } else { steps })
+}

@@ -1,0 +1,155 @@
+//! Collects slides while a player works through a script.
+
+use super::exhibit;
+use crate::moves::Move;
+use crate::player::Player;
+use protocol::Input;
+use protocol::host::Boot;
+use protocol::lesson::{Evidence, Line, Mark, Position, ViewSelection};
+use protocol::slides::{Caption, Deck, Exhibit, Failure, Placement, Slide};
+use session::CommandRecord;
+use session::share_link::{Run, replay_message};
+
+/// A press that takes less virtual time jumps, in nanoseconds.
+const NOTICEABLE: u64 = 1_500_000_000;
+/// The longest that a press is shown in real time, in milliseconds.
+const MAX_DURATION: u64 = 3000;
+
+/// Divides moves into presses: a command or a control, and the waits after it.
+pub fn presses(moves: &[Move]) -> Vec<Vec<Move>> {
+    let is_shown = |script: &&Move| !matches!(script, Move::Choose(_) | Move::Continue | Move::Pause(_));
+    let moves: Vec<Move> = moves.iter().filter(is_shown).cloned().collect();
+    moves
+        .chunk_by(|_, next| matches!(next, Move::Sleep(_) | Move::Wait { .. }))
+        .map(<[Move]>::to_vec)
+        .collect()
+}
+
+pub struct Writer {
+    pub player: Player,
+    pub slides: Vec<Slide>,
+    /// The next slide. Its step, caption and exhibits are those of the last, until they are changed.
+    pub next: Slide,
+    /// The commands that have ended, oldest first.
+    pub commands: Vec<CommandRecord>,
+    /// The commands that were running at the last press, with their output then.
+    running: Vec<CommandRecord>,
+}
+
+impl Writer {
+    pub fn new(mut player: Player) -> Writer {
+        [1, 2].into_iter().for_each(|term| player.terminal(term));
+        player.engine.session().command_log().take_finished();
+        Writer {
+            player,
+            slides: Vec::new(),
+            next: Slide::default(),
+            commands: Vec::new(),
+            running: Vec::new(),
+        }
+    }
+
+    /// Begins the step with this index.
+    pub fn begin_step(&mut self, step: usize) {
+        self.next = Slide { step: step as u16, ..Slide::default() };
+    }
+
+    /// Adds the next slide, at the cluster's present position.
+    pub fn push(&mut self) {
+        let progress = self.player.engine.progress();
+        let position = Position { event: progress.event, inputs: self.player.log.len() as u32 };
+        let Slide { step, caption, exhibits, .. } = self.next.clone();
+        let slide = std::mem::replace(&mut self.next, Slide { step, caption, exhibits, ..Slide::default() });
+        self.slides.push(Slide { position, time: progress.now, ..slide });
+    }
+
+    /// Adds a slide with this caption.
+    pub fn say(&mut self, caption: Caption) {
+        self.next.caption = caption;
+        self.push();
+    }
+
+    /// Takes away the exhibits that would leave too little of the view.
+    pub fn uncover(&mut self) {
+        if Placement::of(&self.next.exhibits) != Placement::Below {
+            self.next.exhibits.clear();
+        }
+    }
+
+    /// Makes the next slide open a view. A file for the editor becomes its exhibit.
+    pub fn open(&mut self, view: &ViewSelection) {
+        self.uncover();
+        if let Some(text) = self.file(&view.open) {
+            self.next.exhibits = vec![exhibit::file(&view.open, &text, view.line.map(|line| line as usize))];
+        }
+        self.next.views.push(ViewSelection { open: String::new(), line: None, ..view.clone() });
+    }
+
+    /// Makes the next slide outline something in a view, or a line of output.
+    pub fn point_at(&mut self, evidence: &Evidence) {
+        self.next.evidence = Some(evidence.clone());
+        let Some(Mark::Output { terminal, text }) = &evidence.mark else { return self.uncover() };
+        let running = self.player.engine.session().command_log().running();
+        let mut all = self.commands.iter().chain(&running).filter(|command| command.terminal == *terminal);
+        let printer = all.rfind(|command| String::from_utf8_lossy(&command.output).contains(text));
+        self.next.exhibits =
+            printer.map(|command| exhibit::output(command, Some(text))).into_iter().collect();
+    }
+
+    fn file(&self, path: &str) -> Option<String> {
+        let data = self.player.engine.session().probe().file(Some(path).filter(|path| !path.is_empty())?)?;
+        Some(String::from_utf8_lossy(&data).into_owned())
+    }
+
+    /// Has the player do the work of a press, and notes in the next slide what it did and what was printed. `moves` are
+    /// those that the work plays.
+    pub fn run(&mut self, moves: &[Move], work: impl FnOnce(&mut Player) -> Result<(), String>) {
+        let edit = |script: &Move| match script {
+            Move::File { path, text } => {
+                Some(exhibit::edit(path, &self.file(path).unwrap_or_default(), text))
+            }
+            Move::Encryption(Some(text), _) => Some(exhibit::file("EncryptionConfiguration", text, None)),
+            _ => None,
+        };
+        let mut exhibits: Vec<Exhibit> = moves.iter().filter_map(edit).collect();
+        let (first, start) = (self.player.log.len(), self.player.engine.progress().now);
+        self.next.failure = work(&mut self.player).err().map(Failure::Move);
+        let time = self.player.engine.progress().now - start;
+        self.next.duration = if time < NOTICEABLE { 0 } else { (time / 1_000_000).min(MAX_DURATION) as u32 };
+        for logged in &self.player.log[first..] {
+            match (self.next.inputs.last_mut(), &logged.input) {
+                (_, Input::TermOpen { .. } | Input::Lesson(_)) => {}
+                (Some(Input::TermLine { line, .. }), Input::TermLine { line: more, .. }) => {
+                    *line += &format!("\n{more}")
+                }
+                (_, input) => self.next.inputs.push(input.clone()),
+            }
+        }
+        let (known, log) = (self.commands.len(), self.player.engine.session().command_log());
+        // An attempt takes the finished commands from the log itself.
+        self.commands
+            .extend(self.player.engine.commands().into_iter().skip(known).chain(log.take_finished()));
+        let before = std::mem::replace(&mut self.running, log.running());
+        let has_news = |command: &&CommandRecord| !before.contains(command);
+        let commands = self.commands[known..].iter().chain(self.running.iter().filter(has_news));
+        exhibits.extend(commands.map(|command| exhibit::output(command, None)));
+        self.next.exhibits = exhibits;
+    }
+
+    /// Plays the moves of one of the [`presses`], and then does `rest`.
+    pub fn play(&mut self, moves: &[Move], rest: impl FnOnce(&mut Player)) {
+        self.run(moves, |player| {
+            moves.iter().try_for_each(|script| player.play(script)).map(|()| rest(player))
+        });
+    }
+
+    /// Returns the deck. `boot` starts the player's cluster.
+    ///
+    /// # Errors
+    /// Fails if the run is too long to replay.
+    pub fn finish(self, boot: &Boot, title: Line, steps: usize) -> Result<Deck, String> {
+        let run = Run { end: self.player.engine.progress().event, inputs: self.player.log };
+        let log = replay_message(&protocol::encode(boot), vec![run])?;
+        Ok(Deck { title, steps: steps as u16, log, slides: self.slides })
+    }
+}

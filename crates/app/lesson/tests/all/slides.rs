@@ -1,0 +1,115 @@
+//! What each press of a presentation does.
+
+use lesson::slides::deck;
+use protocol::lesson::{Lang, Line, Run};
+use protocol::scenario::{Example, RaftScenario, ScenarioId};
+use protocol::slides::{Emphasis, Refusal, Script, Slide, Source};
+
+const EXERCISE: &str = r#"
+format: 1
+id: a
+title: A
+world: {kube: false, members: 1}
+files: {~/v: "1\n"}
+steps:
+- title: Put
+  text: First.
+  predict: {question: "Which revision?", options: [1, 2], right: 2, why: It counts.}
+  actions:
+  - run: etcdctl put /a 1
+  - run: etcdctl get /a -w fields | grep ModRevision
+  - {enter: 'key("/a").mod_revision', text: "Which is it?"}
+- text: Second.
+  challenge: true
+  goals: [{text: It is 2, cel: 'key("/a").text == "2"'}]
+  solution: [{file: ~/v, text: "2\n"}, etcdctl put /a $(cat v)]
+recap: {points: [Done.]}
+"#;
+
+/// Describes each slide in one line: its caption, and after `|` its exhibits, with a sign before each marked line.
+pub fn outline(script: &Script) -> Vec<String> {
+    let text = |line: &Line| line.iter().map(Run::text).collect::<String>();
+    let slide = |Slide { caption, exhibits, failure, .. }: &Slide| {
+        let mut parts: Vec<String> = [&caption.lead].into_iter().chain(&caption.text).map(text).collect();
+        parts.extend(caption.goals.iter().map(|(goal, met)| format!("{}: {met}", text(goal))));
+        parts.extend(caption.solution.iter().map(|solution| format!("{solution:?}")));
+        for exhibit in exhibits {
+            let (Source::Command(name) | Source::Running(name) | Source::File(name)) = &exhibit.source;
+            let marked = exhibit.lines.iter().filter(|(emphasis, _)| *emphasis != Emphasis::None);
+            parts.push(format!("| {}", name.split(" -w").next().unwrap()));
+            parts.extend(marked.map(|(emphasis, line)| format!("{emphasis:?} {line}")));
+        }
+        parts.extend(failure.iter().map(|failure| format!("! {failure:?}")));
+        parts.join(" ").trim().to_owned()
+    };
+    deck(script, Lang::En).unwrap().slides.iter().map(slide).collect()
+}
+
+#[test]
+fn each_press_continues_asks_runs_or_reveals() {
+    assert_eq!(
+        outline(&Script::Exercise(EXERCISE.into())),
+        [
+            "Put First.",
+            "Which revision?",
+            "Which revision? | etcdctl put /a 1",
+            "Which revision? | etcdctl get /a",
+            "Which is it? | etcdctl get /a",
+            "Which is it? Value(\"2\") | etcdctl get /a Marked \"ModRevision\" : 2",
+            "Which revision? Option(2) | etcdctl get /a Marked \"ModRevision\" : 2",
+            "It counts. | etcdctl get /a Marked \"ModRevision\" : 2",
+            "Second.",
+            "It is 2: false",
+            "It is 2: false | ~/v Removed 1 Added 2",
+            "It is 2: true | etcdctl put /a $(cat v)",
+            "Done.",
+        ]
+    );
+}
+
+#[test]
+fn a_press_that_fails_says_so_and_the_rest_is_played() {
+    let steps = "[{actions: [{run: nope}, {control: {fault: crash, member: m9}}, {find: {key: /b}, text: C}]}, \
+        {text: D, goals: [{text: E, cel: 'false'}]}, {actions: [{run: ls}]}]";
+    let script =
+        Script::Exercise(format!("{{format: 1, id: a, title: A, world: {{kube: false}}, steps: {steps}}}"));
+    assert_eq!(
+        outline(&script),
+        [
+            "",
+            "| nope ! Command",
+            "! Move(\"m9: no such process\")",
+            "C",
+            "C ! Unmet",
+            "D",
+            "E: false",
+            "E: false ! NoSolution",
+            "",
+            "| ls"
+        ]
+    );
+}
+
+#[test]
+fn a_copy_without_solutions_is_presented_only_if_it_has_none() {
+    let hidden =
+        |text: &str| deck(&Script::Exercise(format!("{text}\nhide_solutions: true")), Lang::En).err();
+    assert_eq!(hidden(EXERCISE), Some(Refusal::SolutionsHidden));
+    assert_eq!(
+        hidden("format: 1\nid: a\ntitle: A\nworld: {kube: false}\nsteps: [{actions: [{run: ls}]}]"),
+        None
+    );
+}
+
+#[test]
+fn every_example_and_raft_scenario_is_presented_without_a_failure() {
+    let all =
+        Example::ALL.map(ScenarioId::Example).into_iter().chain(RaftScenario::ALL.map(ScenarioId::Raft));
+    for id in all {
+        let slides = outline(&Script::Scenario { id, title: "A".into(), text: String::new() });
+        assert!(
+            slides.iter().any(|slide| slide.contains("| ")) && !slides.concat().contains("! "),
+            "{slides:#?}"
+        );
+    }
+}

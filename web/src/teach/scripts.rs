@@ -1,0 +1,107 @@
+//! The list of what can be presented.
+
+use i18n::{Msg, msg};
+use protocol::scenario::{Example, RaftScenario, ScenarioId};
+use protocol::slides::Script;
+use protocol::teach::exercise_id;
+use yew::prelude::*;
+
+use crate::actions::{lesson, present};
+use crate::host::learn::use_catalog;
+use crate::state::learn::catalog::{Answer, Lesson};
+use crate::state::teach::TeachTab;
+use crate::state::teach::slides::Origin;
+use crate::state::view::ViewAction;
+use crate::state::views::overview::example;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+}
+
+#[component(Scripts)]
+pub fn scripts(Props { ui }: &Props) -> Html {
+    let (t, catalog, starter) = (ui.t, use_catalog(ui.t.0, true), ui.clone());
+    let start =
+        Callback::from(move |script| present::start(&starter, script, Origin::Teach(TeachTab::Present)));
+    let link = |id: &str, label: &str, onclick: Callback<MouseEvent>| {
+        html! { <button class="link" data-present={id.to_owned()} {onclick}>{ label }</button> }
+    };
+    let exercise = |id: &String| {
+        let (id, start) = (id.clone(), start.clone());
+        Callback::from(move |_| {
+            let (id, start) = (id.clone(), start.clone());
+            lesson::load(move |all| {
+                all.into_iter()
+                    .filter(|text| exercise_id(text) == Some(&id))
+                    .for_each(|text| start.emit(Script::Exercise(text)))
+            });
+        })
+    };
+    let lesson = |Lesson { id, summary, challenge, .. }: &Lesson| {
+        html! {
+            <li>
+                { link(id, summary, exercise(id)) }
+                if let Some(challenge) = challenge {
+                    <button
+                        class="link label"
+                        data-present={challenge.id.clone()}
+                        onclick={exercise(&challenge.id)}
+                    >
+                        { t.s(msg::LESSON_CHALLENGE) }
+                        <span class="visually-hidden">{ ": " }{ &challenge.title }</span>
+                    </button>
+                }
+            </li>
+        }
+    };
+    let item = |id: String, label: &str, script: Script| {
+        html! { <li>{ link(&id, label, start.reform(move |_| script.clone())) }</li> }
+    };
+    let scenario = |name: String, id, title: Msg, text: &str| {
+        item(name, t.s(title), Script::Scenario { id, title: t.s(title).into(), text: text.into() })
+    };
+    let examples = Example::ALL.into_iter().map(|each| {
+        let (title, text) = example::texts(each);
+        scenario(format!("example-{}", each.name()), ScenarioId::Example(each), title, t.s(text))
+    });
+    let raft = RaftScenario::ALL.into_iter().map(|each| {
+        scenario(
+            format!("raft-{}", each.name()),
+            ScenarioId::Raft(each),
+            crate::state::scenario::title(each),
+            "",
+        )
+    });
+    let answer = |Answer { id, title, scenario, repair, .. }: &Answer| {
+        let scenario = repair.as_ref().or(scenario.as_ref())?.clone();
+        Some(item(format!("answer-{id}"), title, Script::Answer { question: title.clone(), scenario }))
+    };
+    let section = |title, items: Html| {
+        html! { <section><h2>{ t.s(title) }</h2><ul class="plain">{ items }</ul></section> }
+    };
+    let view = ui.view.clone();
+    html! {
+        <div class="scripts scroll fill">
+            <p>
+                { t.s(msg::PRESENT_INTRO) }
+                { " " }
+                <button
+                    class="link"
+                    onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}
+                >
+                    { t.s(msg::PRESENT_OWN) }
+                </button>
+            </p>
+            if let Some(catalog) = &catalog {
+                { section(msg::PRESENT_FIRST_HOUR, catalog.lessons.iter().filter(|l| l.is_essential).map(lesson).collect()) }
+                { section(msg::PRESENT_LESSONS, catalog.lessons.iter().filter(|l| !l.is_essential).map(lesson).collect()) }
+                { section(msg::PRESENT_EXAMPLES, examples.chain(raft).collect()) }
+                { section(msg::PRESENT_ANSWERS, catalog.answers.iter().filter_map(answer).collect()) }
+            } else {
+                <p role="status">{ t.s(msg::LEARN_LOADING) }</p>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,222 @@
+//! The slide of a presentation: its exhibits and its caption. The view above them is the page's own.
+
+use i18n::lesson::controls;
+use i18n::{T, msg, say};
+use protocol::Input;
+use protocol::lesson::{Line, Mark, Run};
+use protocol::slides::{Caption, Emphasis, Exhibit, Failure, Placement, Slide, Solution, Source};
+use protocol::teach::table::letter;
+use yew::prelude::*;
+
+use crate::actions::present;
+use crate::components::lesson::text::{plain, words};
+use crate::components::presenter::{keys, place};
+use crate::evidence::use_outline;
+use crate::state::frame::FrameAction;
+use crate::state::teach::slides::{Motion, Show, SlideAction};
+use crate::state::view::View;
+use crate::store::Handle;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub show: Show,
+    pub view: Handle<View>,
+}
+
+/// Renders a text. Its terms are not links, because the glossary would cover the view.
+fn line(line: &Line) -> Html {
+    let run = |run: &Run| match run {
+        Run::Text(text) => html! { { text } },
+        Run::Code(text) | Run::Command(text) => html! { <code lang="en">{ words(text) }</code> },
+        Run::Term(text) | Run::Value(text) => html! { <b>{ text }</b> },
+    };
+    line.iter().map(run).collect()
+}
+
+/// Names a command by its first line, an edit by its file, and another control by the way to it.
+fn deed(t: T, inputs: &[Input]) -> Html {
+    match inputs {
+        [Input::TermLine { line, .. }, ..] => html! { <code lang="en">{ line.lines().next() }</code> },
+        [Input::WriteFile { path, .. }, ..] => {
+            say!(t, msg::PRESENT_EDIT, file = path.trim_start_matches("~/")).into()
+        }
+        _ => {
+            let name = |control: i18n::lesson::Control| match control
+                .place
+                .last()
+                .filter(|_| control.place.len() > 1)
+            {
+                Some(subject) if !subject.is_empty() => format!("{subject}: {}", control.label),
+                _ => control.label,
+            };
+            controls(t, inputs).into_iter().map(name).collect::<Vec<_>>().join(", ").into()
+        }
+    }
+}
+
+fn exhibit(t: T, Exhibit { source, lines }: &Exhibit) -> Html {
+    let row = |(emphasis, text): &(Emphasis, String)| match emphasis {
+        Emphasis::None => html! { <div>{ text }</div> },
+        Emphasis::Marked => html! { <mark>{ text }</mark> },
+        Emphasis::Added => html! { <ins>{ text }</ins> },
+        Emphasis::Removed => html! { <del>{ text }</del> },
+    };
+    html! {
+        <div class="exhibit">
+            { match source {
+                Source::File(path) => html! { <p>{ t.s(msg::EDITOR_TITLE) }{ ": " }<b lang="en">{ path }</b></p> },
+                Source::Command(line) => html! { <b lang="en">{ "$ " }{ words(line) }</b> },
+                Source::Running(line) => html! {
+                    <p><b lang="en">{ "$ " }{ words(line) }</b>{ " " }<i>{ t.s(msg::PRESENT_RUNNING) }</i></p>
+                },
+            } }
+            <div lang="en">{ for lines.iter().map(row) }</div>
+        </div>
+    }
+}
+
+fn caption(t: T, Caption { lead, text, options, goals, solution }: &Caption) -> Html {
+    let answer = match solution {
+        Some(Solution::Value(value)) => Some(html! { <code lang="en">{ value }</code> }),
+        Some(Solution::Selection(selected)) => Some(i18n::lesson::selected(t, selected).into()),
+        Some(Solution::Option(_)) | None => None,
+    };
+    let mark = |is_met: bool, name| {
+        html! { if is_met { <span class="ok" role="img" aria-label={t.s(name)}>{ "✓ " }</span> } }
+    };
+    let option = |(number, text): (u16, &Line)| {
+        let is_right = *solution == Some(Solution::Option(number));
+        html! {
+            <li class={is_right.then_some("right")}>
+                <b>{ mark(is_right, msg::RESULTS_RIGHT) }{ letter(number) }</b>
+                <span>{ line(text) }</span>
+            </li>
+        }
+    };
+    html! {
+        <>
+            if !lead.is_empty() { <h2>{ line(lead) }</h2> }
+            { for text.iter().map(|paragraph| html! { <p>{ line(paragraph) }</p> }) }
+            if !options.is_empty() { <ol class="plain options">{ for (1..).zip(options).map(option) }</ol> }
+            for (text, is_met) in goals {
+                <p class="goal">
+                    if *is_met {
+                        { mark(true, msg::GOAL_MET) }
+                    } else {
+                        <span aria-hidden="true">{ "○ " }</span>
+                    }
+                    { line(text) }
+                </p>
+            }
+            if let Some(answer) = answer { <p class="ok solution">{ "✓ " }{ answer }</p> }
+        </>
+    }
+}
+
+fn failure(t: T, failure: &Failure) -> Html {
+    let (sentence, detail) = match failure {
+        Failure::Command => (msg::PRESENT_FAILED_COMMAND, ""),
+        Failure::NoSolution => (msg::PRESENT_FAILED_SOLUTION, ""),
+        Failure::Unmet => (msg::PRESENT_FAILED_UNMET, ""),
+        Failure::Move(reason) => (msg::PRESENT_FAILED_UNMET, reason.as_str()),
+    };
+    html! { <p class="bad" data-cell="failure">{ t.s(sentence) }{ " " }<span lang="en">{ detail }</span></p> }
+}
+
+#[component(SlidePanels)]
+pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
+    let (t, slide, has_arrived) = (ui.t, show.slide(), show.motion == Motion::Still);
+    let in_view =
+        slide.evidence.clone().filter(|e| has_arrived && !matches!(e.mark, Some(Mark::Output { .. })));
+    use_outline(in_view, view, show.index as u32);
+    use_effect_with((show.index, has_arrived), |_| crate::dom::reveal(".exhibits :is(mark, ins)"));
+    // While a press is played, the view has the screen, and the result is not given away.
+    let is_playing = matches!(show.motion, Motion::Forward(1..));
+    let Slide { inputs, exhibits, .. } = slide;
+    let placement = match Placement::of(exhibits) {
+        Placement::Below => "below",
+        Placement::Beside => "beside",
+        Placement::Instead => "instead",
+    };
+    let is_exhibited =
+        !is_playing && matches!(inputs[..], [Input::TermLine { .. } | Input::WriteFile { .. }, ..]);
+    html! {
+        <>
+            <div
+                class={classes!("exhibits", "scroll", placement)}
+                hidden={exhibits.is_empty() || is_playing}
+                tabindex="0"
+                role="region"
+                aria-label={t.s(msg::PRESENT_OUTPUT)}
+            >
+                { for exhibits.iter().map(|each| exhibit(t, each)) }
+            </div>
+            <section
+                class="slide-caption scroll"
+                data-slide={show.index.to_string()}
+                data-last={show.next().is_none().then_some("")}
+                tabindex="0"
+                aria-label={t.s(msg::PRESENT_CAPTION)}
+                aria-live="polite"
+                aria-busy={(!has_arrived).to_string()}
+            >
+                { caption(t, &slide.caption) }
+                { slide.failure.as_ref().filter(|_| !is_playing).map(|each| failure(t, each)) }
+                <p class="next">
+                    if !inputs.is_empty() && !is_exhibited { <b>{ deed(t, inputs) }</b> }
+                    <span class="cut">
+                        { match show.next() {
+                            _ if is_playing => t.s(msg::PRESENT_PLAYING).into(),
+                            Some(next) if !next.inputs.is_empty() => html! { <>{ t.s(msg::PRESENT_NEXT) }{ " " }{ deed(t, &next.inputs) }</> },
+                            Some(next) if next.duration > 0 => t.s(msg::PRESENT_NEXT_WAIT).into(),
+                            Some(_) => Html::default(),
+                            None => t.s(msg::PRESENT_END).into(),
+                        } }
+                    </span>
+                </p>
+                if show.index == 0 { { keys(t, msg::PRESENT_KEY_FORWARD) } }
+            </section>
+        </>
+    }
+}
+
+/// Renders what covers the page while a presentation is being prepared.
+pub fn preparing(t: T) -> Html {
+    html! {
+        <div class="slide-cover" data-cell="preparing">
+            <p role="status">{ t.s(msg::PRESENT_PREPARING) }</p>
+            { keys(t, msg::PRESENT_KEY_FORWARD) }
+        </div>
+    }
+}
+
+/// Renders the bar that leads back to the script, or ends the presentation.
+pub fn bar(ui: &Ui, show: &Show, is_presenting: bool) -> Html {
+    let (t, resumer, ender, origin) = (ui.t, ui.clone(), ui.clone(), show.origin.clone());
+    let resume = move |_| match is_presenting {
+        true => present::press(&resumer, SlideAction::Forward),
+        false => resumer.frame(FrameAction::Present(true)),
+    };
+    html! {
+        <div class="notice left" data-cell="off-script">
+            <span class="spacer" role="status">
+                if !is_presenting { <b>{ plain(&show.deck.title) }{ " " }{ place(t, show) }{ " " }</b> }
+                { t.s(msg::PRESENT_OFF_SCRIPT) }
+            </span>
+            <button class="btn sm strong" data-do="resume-script" onclick={resume}>
+                { t.s(msg::PRESENT_RESUME) }
+            </button>
+            if !is_presenting {
+                <button
+                    class="btn sm"
+                    data-do="end-presentation"
+                    onclick={move |_| present::end(&ender, &origin)}
+                >
+                    { t.s(msg::PRESENT_FINISH) }
+                </button>
+            }
+        </div>
+    }
+}
