@@ -19,6 +19,7 @@ import {
   visit,
 } from "yaml";
 import blank from "../../static/templates/blank.yaml";
+import demonstration from "../../static/templates/demonstration.yaml";
 import question from "../../static/templates/question.yaml";
 import repair from "../../static/templates/repair.yaml";
 
@@ -187,7 +188,7 @@ function parse(text: string, lang: string): Exercise | undefined {
 
 export const tools = {
   parse,
-  templates: (lang: string) => [blank, question, repair].map((text) => parse(text, lang)!.inOneLanguage()),
+  templates: (lang: string) => [blank, question, repair, demonstration].map((text) => parse(text, lang)!.inOneLanguage()),
   // Returns the URL of a QR code's image, or undefined if the text is too long for one.
   qrCode(text: string): string | undefined {
     // The capacity of the largest version at the lowest level of error correction.

@@ -119,8 +119,8 @@ fn frame(props: &Props) -> Html {
     let slots = effects::highlight::use_slots(&view, &inspected);
     let slides = &session.slides;
     let on_script = session.on_script().filter(|_| view.frame.presenting);
-    // A presentation has captions in place of the lesson's panel.
-    let lesson = session.lesson.clone().filter(|_| slides.show.is_none());
+    // A presentation has captions in place of the lesson's panel, and a demonstration has no steps yet.
+    let lesson = session.lesson.clone().filter(|_| slides.show.is_none() && !view.cluster.records_steps);
     let mode = match &lesson {
         _ if on_script.is_some() => Mode::Slide,
         _ if embedded => Mode::Embed,

@@ -10,6 +10,7 @@ use crate::query::{self, Origin};
 use crate::state::components::lesson::course::CourseAction;
 use crate::state::components::notice::Topic;
 use crate::state::session::{self, Fork, SessionAction, Share};
+use crate::state::teach::recording::Recording;
 use crate::state::teach::slides::SlideAction;
 use crate::store::Dispatcher;
 use crate::terminals;
@@ -53,6 +54,7 @@ fn receive(session: &Dispatcher<SessionAction>, message: Message) {
             session.dispatch(SessionAction::Forked(Some(Fork { end, first_line, undone: false })))
         }
         Message::Undone { end, line } => {
+            host::recorder::with(Recording::undo_command);
             session.dispatch(SessionAction::Forked(Some(Fork { end, first_line: line, undone: true })))
         }
         Message::Arrived => session.dispatch(SessionAction::Slides(SlideAction::Arrived)),

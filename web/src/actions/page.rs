@@ -36,6 +36,11 @@ pub fn scenario_embed_code(answer: &str, lang: Lang) -> String {
     embed_code(&format!("embed&answer={answer}&lang={}&wait", lang.tag()))
 }
 
+/// Returns the HTML that embeds the presentation of an exercise, which [`host::pack`] has compressed.
+pub fn presentation_embed_code(packed: &str, lang: Lang) -> String {
+    embed_code(&format!("embed&present&lang={}&wait#pack={packed}", lang.tag()))
+}
+
 fn embed_code(query: &str) -> String {
     format!(
         "<iframe src=\"{}?{query}\" width=\"900\" height=\"600\" title=\"etcdscope\"></iframe>",

@@ -19,7 +19,7 @@ extern "C" {
     /// Returns `None` unless the text is one YAML mapping. `lang` selects the translation that is read and edited.
     #[wasm_bindgen(method)]
     pub fn parse(this: &Tools, text: &str, lang: &str) -> Option<Exercise>;
-    /// Returns the templates in one language, the smallest first.
+    /// Returns the templates in one language. The first is the draft of a new user.
     #[wasm_bindgen(method)]
     pub fn templates(this: &Tools, lang: &str) -> Vec<String>;
     /// Returns the URL of a QR code's image, if the text fits into one.

@@ -3,11 +3,7 @@
 use crate::reader::Node;
 use cel::Program;
 use protocol::ViewKind;
-use protocol::lesson::{
-    self as page, BytesTab, CacheTab, EncryptionTab, KeysTab, OverviewTab, RaftTab, SizingTab, StorageTab,
-    ViewTab,
-};
-use protocol::query::metrics::MetricsTab;
+use protocol::lesson::{self as page, OverviewTab, ViewTab, tabs};
 use protocol::sizing::{Parameter, Parameters, Tier};
 use trace::{Phase, Stage};
 
@@ -63,61 +59,6 @@ impl ViewSelection {
 /// Reads an optional name of a view.
 pub fn view_kind(node: &Node) -> Option<ViewKind> {
     node.choice(&ViewKind::ALL, ViewKind::id)
-}
-
-/// Returns the tabs of a view, with their names in lesson files.
-fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
-    match view {
-        ViewKind::Overview => &[
-            ("phases", ViewTab::Overview(OverviewTab::Phases)),
-            ("versions", ViewTab::Overview(OverviewTab::Versions)),
-            ("copies", ViewTab::Overview(OverviewTab::Copies)),
-            ("writes", ViewTab::Overview(OverviewTab::Writes)),
-            ("keys", ViewTab::Overview(OverviewTab::Keys)),
-            ("history", ViewTab::Overview(OverviewTab::History)),
-        ],
-        ViewKind::Keys => {
-            &[("diagram", ViewTab::Keys(KeysTab::Diagram)), ("table", ViewTab::Keys(KeysTab::Table))]
-        }
-        ViewKind::Bytes => {
-            &[("explained", ViewTab::Bytes(BytesTab::Explained)), ("hex", ViewTab::Bytes(BytesTab::Hex))]
-        }
-        ViewKind::Raft => &[
-            ("topology", ViewTab::Raft(RaftTab::Topology)),
-            ("sequence", ViewTab::Raft(RaftTab::Sequence)),
-            ("guarantees", ViewTab::Raft(RaftTab::Guarantees)),
-        ],
-        ViewKind::Cache => &[
-            ("request", ViewTab::Cache(CacheTab::Request)),
-            ("reads", ViewTab::Cache(CacheTab::Reads)),
-            ("reflector", ViewTab::Cache(CacheTab::Reflector)),
-            ("store", ViewTab::Cache(CacheTab::Store)),
-            ("ring", ViewTab::Cache(CacheTab::Ring)),
-        ],
-        ViewKind::Encryption => &[
-            ("values", ViewTab::Encryption(EncryptionTab::Values)),
-            ("providers", ViewTab::Encryption(EncryptionTab::Providers)),
-            ("rotation", ViewTab::Encryption(EncryptionTab::Rotation)),
-            ("kms", ViewTab::Encryption(EncryptionTab::Kms)),
-        ],
-        ViewKind::Storage => &[
-            ("pages", ViewTab::Storage(StorageTab::Pages)),
-            ("space", ViewTab::Storage(StorageTab::Space)),
-            ("maintenance", ViewTab::Storage(StorageTab::Maintenance)),
-        ],
-        ViewKind::Metrics => &[
-            ("overview", ViewTab::Metrics(MetricsTab::Overview)),
-            ("disk", ViewTab::Metrics(MetricsTab::Disk)),
-            ("cache", ViewTab::Metrics(MetricsTab::Cache)),
-            ("database", ViewTab::Metrics(MetricsTab::Database)),
-        ],
-        ViewKind::Sizing => &[
-            ("measured", ViewTab::Sizing(SizingTab::Measured)),
-            ("projected", ViewTab::Sizing(SizingTab::Projected)),
-            ("quoted", ViewTab::Sizing(SizingTab::Quoted)),
-        ],
-        ViewKind::Changes => &[],
-    }
 }
 
 /// Reads an optional tab of a view.

@@ -106,6 +106,8 @@ pub struct ClusterView {
     pub breakpoints: Vec<Breakpoint>,
     /// The user's latest selection, since a lesson last selected something.
     pub picked: Option<Ptr<Pick>>,
+    /// Whether the exercise editor is recording a demonstration, for which the page looks as without a lesson.
+    pub records_steps: bool,
 }
 
 impl Default for ClusterView {
@@ -126,6 +128,7 @@ impl Default for ClusterView {
             speed: 1000,
             breakpoints: Vec::new(),
             picked: None,
+            records_steps: false,
         }
     }
 }
@@ -192,6 +195,8 @@ pub enum ViewAction {
     Open(ViewKind),
     /// Opens one of the teacher's tools, or leaves them.
     Teach(Option<TeachTab>),
+    /// Leaves the exercise editor for Overview, to record a demonstration until the editor is opened again.
+    RecordSteps,
     /// Opens a page of Learn, or leaves it.
     Learn(Option<LearnPage>),
     /// Opens Learn with the results for this text.
@@ -337,7 +342,15 @@ impl View {
                 v.teach = None;
                 return Rc::new(v).reduce(ViewAction::Show(kind));
             }
-            ViewAction::Teach(tab) => (v.teach, v.panel) = (tab, None),
+            ViewAction::Teach(tab) => {
+                (v.teach, v.panel) = (tab, None);
+                v.cluster.records_steps &= tab != Some(TeachTab::Editor);
+            }
+            ViewAction::RecordSteps => {
+                (v.teach, v.cluster.records_steps) = (None, true);
+                v.cluster.picture = PictureSelection::default();
+                v.show(ViewKind::Overview);
+            }
             ViewAction::Learn(None) => v.learn = None,
             ViewAction::Learn(page) => {
                 (v.learn, v.teach, v.panel, v.frame.presenting) = (page, None, None, false)

@@ -7,14 +7,14 @@ use yew::prelude::*;
 
 use super::fields::{Form, Kind, focus};
 use super::recording::Recorder;
-use super::{goals, variables};
+use super::{demonstration, goals, variables};
 use crate::state::teach::edits::{self, Part};
 
-/// Renders the form with the step of this index. `goals` are that step's goals in the preview.
+/// Renders the form with the step of this index, or else with a list of all. `goals` are that step's goals in the preview.
 pub fn render(
     form: &Form,
-    step: usize,
-    select: &Callback<usize>,
+    step: Option<usize>,
+    select: &Callback<Option<usize>>,
     goals: &[Action],
     recorder: &Recorder,
 ) -> Html {
@@ -35,7 +35,11 @@ pub fn render(
             { variables::render(form) }
             { cluster(form, recorder) }
             { step_tabs(form, step, select, recorder.active().is_some()) }
-            if step < form.exercise.count("steps") { { step_fields(form, step, goals, recorder) } }
+            if let Some(step) = step.filter(|step| *step < form.exercise.count("steps")) {
+                { step_fields(form, step, goals, recorder) }
+            } else {
+                { demonstration::outline(form, recorder) }
+            }
             { recap(form) }
         </>
     }
@@ -110,34 +114,35 @@ fn moves(form: &Form, part: Part, recorder: &Recorder) -> Html {
     }
 }
 
-fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool) -> Html {
+fn step_tabs(form: &Form, step: Option<usize>, select: &Callback<Option<usize>>, recording: bool) -> Html {
     let (t, count) = (form.t, form.exercise.count("steps"));
     let name = |index: usize| say!(t, msg::EXERCISE_STEP, n = index + 1);
-    let tab = |index: usize| {
+    let tab = |index: Option<usize>| {
         html! {
             <button
                 class="tab"
-                data-step={(index + 1).to_string()}
+                data-step={index.map_or("all".into(), |index| (index + 1).to_string())}
                 aria-current={(index == step).then_some("step")}
                 onclick={select.reform(move |_| index)}
             >
-                { name(index) }
+                { index.map_or(t.s(msg::EXERCISE_STEPS_ALL).into(), name) }
             </button>
         }
     };
     let select = select.clone();
     let add = move |form: &Form| {
-        select.emit(count);
+        select.emit(Some(count));
         focus(format!("[data-field='steps.{count}.text']"));
         form.change(|draft| edits::add_step(draft, t))
     };
-    let remove = move |form: &Form| form.change(|draft| edits::remove_step(draft, step));
+    let remove = |step| form.remove(&name(step), move |form| form.change(|draft| edits::remove_step(draft, step)));
     html! {
         <fieldset class="step-tabs" disabled={recording} aria-label={t.s(msg::EXERCISE_STEPS)}>
-            { for (0..count).map(tab) }
+            { tab(None) }
+            { for (0..count).map(Some).map(tab) }
             <span class="row">
                 { form.button("add-step", t.s(msg::EXERCISE_STEP_ADD), add) }
-                if count > 1 { { form.remove(&name(step), remove) } }
+                { step.filter(|_| count > 1).map(remove) }
             </span>
         </fieldset>
     }

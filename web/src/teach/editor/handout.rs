@@ -10,9 +10,10 @@ use super::Resources;
 use super::drafts::Drafts;
 use super::fields::focus;
 use super::worksheet::Print;
+use crate::actions::page;
 use crate::host::exercise::Tools;
 use crate::host::{self, jobs};
-use crate::state::teach::names::file_name;
+use crate::state::teach::names::{file_name, is_loopback};
 use crate::state::teach::problems::found;
 use crate::teach::library;
 use crate::ui::Ui;
@@ -54,6 +55,8 @@ struct Assignment {
     name: String,
     link: String,
     qr_code: Option<String>,
+    /// The teacher's copy, compressed for a link that presents it, if it is one exercise.
+    presented: Option<String>,
     learners_copy: String,
     teachers_copy: String,
     /// Whether this browser has stored the teacher's copy.
@@ -86,13 +89,13 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
         teachers.extend(exercises(&item.text).into_iter().map(|(_, text)| format!("{}\n", text.trim_end())));
     }
     let learners_copy = learners.join("---\n");
-    let packed = wasm_bindgen_futures::JsFuture::from(host::pack(&learners_copy)).await;
-    let packed = packed.ok().and_then(|packed| packed.as_string());
-    let link = format!(
-        "{}#pack={}",
-        host::place(),
-        packed.ok_or((t.s(msg::NOTICE_SCRIPT_UNAVAILABLE).into(), String::new()))?
-    );
+    let pack = async |text: &str| {
+        let packed = wasm_bindgen_futures::JsFuture::from(host::pack(text)).await.ok();
+        let unavailable = (t.s(msg::NOTICE_SCRIPT_UNAVAILABLE).to_owned(), String::new());
+        packed.and_then(|packed| packed.as_string()).ok_or(unavailable)
+    };
+    let link = format!("{}#pack={}", host::place(), pack(&learners_copy).await?);
+    let presented = if let [only] = &teachers[..] { Some(pack(only).await?) } else { None };
     let name = if let [item] = &items[..] { item.id.clone() } else { "assignment".into() };
     let teachers_copy = teachers.join("---\n");
     Ok(Assignment {
@@ -100,6 +103,7 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
         name,
         qr_code: tools.qr_code(&link).filter(|_| host::has_links()),
         link,
+        presented,
         learners_copy,
         teachers_copy,
     })
@@ -242,16 +246,26 @@ struct LinksProps {
 
 #[component(Links)]
 fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
-    let Assignment { name, link, qr_code, learners_copy, teachers_copy, is_kept } = &**assignment;
+    let Assignment { name, link, qr_code, presented, learners_copy, teachers_copy, is_kept } = &**assignment;
     let has_links = host::has_links();
-    let copied = use_state(|| false);
-    let copy = {
-        let (link, copied) = (link.clone(), copied.setter());
-        move |_| {
-            let copied = copied.clone();
-            host::then(host::copy(&link), move |_| copied.set(true));
+    // The button that was used last.
+    let copied = use_state(|| "");
+    let copy = |action: &'static str, label, text: String| {
+        let setter = copied.setter();
+        let onclick = move |_| {
+            let setter = setter.clone();
+            host::then(host::copy(&text), move |_| setter.set(action));
+        };
+        html! {
+            <>
+                <button class={classes!("btn", "sm", (action == "copy-link").then_some("primary"))} data-do={action} {onclick}>
+                    { t.s(label) }
+                </button>
+                <span role="status">if *copied == action { { t.s(msg::HANDOUT_COPIED) } }</span>
+            </>
         }
     };
+    let is_local = is_loopback(&gloo::utils::window().location().hostname().unwrap_or_default());
     let download = |suffix, text: &String| {
         let (name, text) = (file_name(name, suffix), text.clone());
         move |_| host::download(&name, text.as_bytes())
@@ -275,9 +289,7 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                 }
                 <p class="row wrap">
                     if has_links {
-                        <button class="btn sm primary" data-do="copy-link" onclick={copy}>
-                            { t.s(msg::HANDOUT_COPY) }
-                        </button>
+                        { copy("copy-link", msg::HANDOUT_COPY, link.clone()) }
                     }
                     <button
                         class={classes!("btn", "sm", (!has_links).then_some("primary"))}
@@ -286,8 +298,10 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                     >
                         { t.s(msg::HANDOUT_FILE) }
                     </button>
-                    <span role="status">if *copied { { t.s(msg::HANDOUT_COPIED) } }</span>
                 </p>
+                if has_links && is_local {
+                    <p class="warn" data-cell="loopback">{ t.s(msg::HANDOUT_LOOPBACK) }</p>
+                }
                 if has_links && link.len() > LONG_LINK {
                     <p class="warn">{ say!(t, msg::HANDOUT_LONG, n = num(link.len() as u64)) }</p>
                 } else if has_links && qr_code.is_none() {
@@ -307,6 +321,13 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                         { t.s(msg::HANDOUT_TEACHER) }
                     </button>
                 </p>
+                if let Some(packed) = presented.as_ref().filter(|_| has_links) {
+                    <p>{ t.s(msg::HANDOUT_PRESENTED) }</p>
+                    <p class="row wrap">
+                        { copy("copy-presentation", msg::HANDOUT_PRESENTED_LINK, format!("{}#present&pack={packed}", host::place())) }
+                        { copy("copy-embed", msg::HANDOUT_PRESENTED_EMBED, page::presentation_embed_code(packed, t.0)) }
+                    </p>
+                }
             </div>
             if let Some(image) = qr_code {
                 <img data-cell="qr-code" src={image.clone()} alt={t.s(msg::HANDOUT_QR)} />

@@ -3,6 +3,7 @@
 //! A draft's text is the only state. The form edits it through `Exercise`, the engine validates it in the background,
 //! and the preview runs its last valid version in the page's lesson panel and terminals.
 
+pub mod demonstration;
 mod drafts;
 mod fields;
 mod form;
@@ -32,11 +33,11 @@ use self::recording::use_recorder;
 use self::source::Source;
 use self::toolbar::DraftBar;
 use crate::actions::{lesson, present, upload};
-use crate::host::exercise::{self, Tools};
+use crate::host::exercise::{self, Draft, Tools};
 use crate::state::Ptr;
 use crate::state::components::files::handler::Handler;
 use crate::state::components::files::upload::Target as UploadTarget;
-use crate::state::teach::TeachTab;
+use crate::state::teach::{TeachTab, edits};
 use crate::state::teach::problems::Place;
 use crate::state::teach::slides::Origin;
 use crate::ui::Ui;
@@ -103,9 +104,15 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
     let (key, text) =
         drafts.current().map(|draft| (draft.key.clone(), draft.text.clone())).unwrap_or_default();
     let exercise = use_memo((text.clone(), t), |(text, t)| tools.parse(text, t.0.tag()));
-    let selected = use_state(|| (String::new(), 0));
+    // The draft's key, and the step that has been chosen in it, or `None` for all steps.
+    let selected = use_state(|| (String::new(), None));
+    let at_first = use_memo(key.clone(), |_| {
+        let draft = exercise.as_ref().as_ref().map(|exercise| Draft::new(tools, t.0.tag(), exercise));
+        draft.is_none_or(|draft| !edits::is_demonstration(&draft)).then_some(0)
+    });
     let last_step = exercise.as_ref().as_ref().map_or(usize::MAX, |e| e.count("steps").saturating_sub(1));
-    let step = if selected.0 == key { selected.1.min(last_step) } else { 0 };
+    let tab = (if selected.0 == key { selected.1 } else { *at_first }).map(|step: usize| step.min(last_step));
+    let step = tab.unwrap_or(0);
     let edit = {
         let drafts = drafts.dispatcher();
         Callback::from(move |text| drafts.dispatch(Action::Edit(text)))
@@ -126,7 +133,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
         edit: edit.clone(),
         problems: problems.located(t),
     });
-    let recorder = use_recorder(cluster, &preview, form.clone().filter(|_| problems.is_valid()), &key);
+    let recorder = use_recorder(ui, cluster, &preview, form.clone().filter(|_| problems.is_valid()), &key, *visible);
     let (handing_out, cursor) = (use_state(|| false), use_state(|| None));
     if !visible {
         return Html::default();
@@ -146,7 +153,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
     let present = move |_| present::start(&presenter, script.clone(), Origin::Teach(TeachTab::Editor));
     let opener = select.clone();
     let go_to_place = Callback::from(move |Place { step, anchor, .. }| {
-        step.into_iter().for_each(|step| opener.emit(step));
+        step.into_iter().for_each(|step| opener.emit(Some(step)));
         fields::focus(format!("[data-problem='{anchor}']"));
     });
     html! {
@@ -193,7 +200,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 <div class="exercise-panes">
                     <div class="exercise-form scroll">
                         if let Some(form) = &form {
-                            { form::render(form, step, &select, preview.goals(cluster, step), &recorder) }
+                            { form::render(form, tab, &select, preview.goals(cluster, step), &recorder) }
                         } else {
                             <p class="ink2">{ t.s(msg::EXERCISE_SYNTAX) }</p>
                         }

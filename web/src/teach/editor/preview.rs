@@ -28,8 +28,8 @@ const RESTART_DELAY: u32 = 700;
 /// What the editor needs to know of the running cluster.
 #[derive(Clone, PartialEq)]
 pub struct Cluster {
-    number: u32,
-    pub epoch: u32,
+    pub number: u32,
+    epoch: u32,
     preview: bool,
     lesson: Option<Ptr<Lesson>>,
 }

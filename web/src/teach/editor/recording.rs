@@ -1,4 +1,4 @@
-//! Records the set-up, or a step's actions or solution, in the preview, and writes them into the draft.
+//! Records the set-up, a step's actions or solution, or whole steps in the preview, and writes them into the draft.
 
 use yew::prelude::*;
 
@@ -6,6 +6,8 @@ use super::fields::{Form, focus};
 use super::preview::{Cluster, Preview};
 use crate::host::recorder;
 use crate::state::teach::edits::{self, Part};
+use crate::state::view::ViewAction;
+use crate::ui::Ui;
 use i18n::{T, msg, say};
 
 #[derive(Clone, Copy, PartialEq)]
@@ -27,21 +29,26 @@ pub struct Recorder {
     stop: Callback<Part>,
 }
 
-/// `form` is that of the draft with this `key`, if the draft is valid.
+/// `form` is that of the draft with this `key`, if the draft is valid. Steps are recorded in the views, until the editor
+/// is `visible` again.
 #[hook]
-pub fn use_recorder(cluster: &Cluster, preview: &Preview, form: Option<Form>, key: &str) -> Recorder {
+pub fn use_recorder(ui: &Ui, cluster: &Cluster, preview: &Preview, form: Option<Form>, key: &str, visible: bool) -> Recorder {
     let state = use_state_eq(|| State::Idle);
     // A recording ends with its draft or with the preview.
     use_effect_with((key.to_owned(), preview.left), {
         let state = state.setter();
         move |_| state.set(State::Idle)
     });
-    // A restart or a rewind undoes the moves so far.
-    use_effect_with((matches!(*state, State::Recording(_)), cluster.epoch), |(recording, _)| {
+    // A restart undoes the moves so far.
+    use_effect_with((matches!(*state, State::Recording(_)), cluster.number), |(recording, _)| {
         if *recording { recorder::start() } else { drop(recorder::stop()) }
     });
-    use_effect_with(matches!(*state, State::Recording(_)) && preview.running, |started| {
+    let (view, records_steps) = (ui.view.clone(), matches!(*state, State::Recording(Part::Steps(_))));
+    use_effect_with(matches!(*state, State::Recording(_)) && preview.running, move |started| {
         if *started {
+            if records_steps {
+                view.dispatch(ViewAction::RecordSteps);
+            }
             focus("[data-term='1'] textarea".into());
         }
     });
@@ -59,11 +66,18 @@ pub fn use_recorder(cluster: &Cluster, preview: &Preview, form: Option<Form>, ke
         let (mut draft, skipped) = (form.draft(), recording.skipped);
         edits::record(&mut draft, form.t, part, &recording);
         draft.text.into_iter().for_each(|text| form.edit.emit(text));
-        // The preview now offers the actions, which need the cluster as it was before them.
-        if let Part::Actions(_) = part {
-            restart.emit(part.start());
+        // The preview now offers the actions or steps, which need the cluster as it was before them.
+        match part {
+            Part::Actions(_) => restart.emit(part.start()),
+            Part::Steps(_) => restart.emit((0, false)),
+            Part::Setup | Part::Solution(_) => {}
         }
         setter.set(if skipped > 0 { State::Incomplete(part, skipped) } else { State::Idle });
+    });
+    let (current, finish) = (*state, stop.clone());
+    use_effect_with(visible, move |visible| match current {
+        State::Recording(part @ Part::Steps(_)) if *visible => finish.emit(part),
+        _ => {}
     });
     Recorder { state: *state, running: preview.running, enabled, start, stop }
 }
@@ -82,11 +96,12 @@ impl Recorder {
             Part::Setup => ("record-setup", msg::EXERCISE_RECORD_SETUP, &self.start),
             Part::Solution(_) => ("record-solution", msg::EXERCISE_RECORD_SOLUTION, &self.start),
             Part::Actions(_) => ("record-actions", msg::EXERCISE_RECORD_ACTIONS, &self.start),
+            Part::Steps(_) => ("record-steps", msg::EXERCISE_RECORD_STEPS, &self.start),
         };
         let status = match self.state {
             _ if active && self.running => t.s(msg::EXERCISE_RECORDING).into(),
             _ if active => t.s(msg::EXERCISE_RECORD_STARTING).into(),
-            State::Incomplete(of, n) if of == part => say!(t, msg::EXERCISE_RECORD_SKIPPED, n),
+            State::Incomplete(of, n) if of == part || matches!((of, part), (Part::Steps(_), Part::Steps(_))) => say!(t, msg::EXERCISE_RECORD_SKIPPED, n),
             _ => String::new(),
         };
         let disabled = !self.enabled || !active && self.active().is_some();

@@ -4,10 +4,11 @@ use lesson::{Move, Player, job};
 use protocol::teach::{Job, JobResult};
 use protocol::{Command, Fault, View};
 
-const TEMPLATES: [&str; 3] = [
+const TEMPLATES: [&str; 4] = [
     include_str!("../../../../../static/templates/blank.yaml"),
     include_str!("../../../../../static/templates/question.yaml"),
     include_str!("../../../../../static/templates/repair.yaml"),
+    include_str!("../../../../../static/templates/demonstration.yaml"),
 ];
 
 #[test]

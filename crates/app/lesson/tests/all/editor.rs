@@ -1,15 +1,20 @@
 //! Random exercises that are built with the editor's own operations pass the check, and fail it without their solution.
 
 use crate::results::line;
+use crate::slides::outline;
 use i18n::T;
 use lesson::check::check;
 use lesson::{Move, Player, Rules};
 use page_state::teach::edits::{self, Document, Part};
 use page_state::teach::goal_presets::PRESETS;
 use page_state::teach::recording::Recording;
-use protocol::{Command, Fault};
+use page_state::teach::stage::Stage;
+use page_state::view::{KeysAction, View, ViewAction};
+use protocol::slides::Script;
+use protocol::{Command, Fault, ViewKind};
 use serde::Serialize;
 use serde_json::{Value, json};
+use std::rc::Rc;
 
 /// How long the teacher looks at the result of each command or fault, and how often the page is updated meanwhile.
 const LOOK: u64 = 6_000_000_000;
@@ -82,10 +87,15 @@ impl Editor {
 
     /// Records these moves in the preview, as a teacher who looks at the result of each.
     pub fn record(&mut self, part: Part, moves: &[Move]) {
+        self.record_with(part, moves, |_, _| {});
+    }
+
+    /// Like [`Editor::record`]. `after` gets the index of each move, once it has been made.
+    pub fn record_with(&mut self, part: Part, moves: &[Move], after: impl Fn(usize, &mut Recording)) {
         let ((steps, with_actions), mut recording) = (part.start(), Recording::default());
         let mut preview = Player::solved_to(&self.text(), steps, with_actions).unwrap().engine;
         recording.deliver(&preview.progress(), &preview.take_events());
-        for script in moves {
+        for (index, script) in moves.iter().enumerate() {
             for input in script.inputs(preview.session()).unwrap() {
                 recording.input(&input);
                 preview.handle(Command::Input(input));
@@ -95,6 +105,7 @@ impl Editor {
                 let progress = preview.run(u64::MAX, time, true);
                 recording.deliver(&progress, &preview.take_events());
             }
+            after(index, &mut recording);
         }
         edits::record(&mut self.draft, T::default(), part, &recording);
     }
@@ -282,4 +293,46 @@ fn a_step_that_is_a_challenge_needs_its_goals_at_once_and_can_have_one_that_hold
     assert!(!player.engine.attempt().unwrap().done);
     player.play_all(&[line("etcdctl put /a 2")]).unwrap();
     assert!(player.engine.attempt().unwrap().done);
+}
+
+#[test]
+fn a_demonstration_has_a_step_for_each_command_fault_and_look_and_can_be_presented() {
+    let open = |recording: &mut Recording, actions: Vec<ViewAction>| {
+        let view = actions.into_iter().fold(Rc::new(View::new("", "")), View::reduce);
+        recording.stage = Stage::of(&view, &Default::default());
+    };
+    let mut editor = Editor::new(false);
+    let moves = [
+        Move::File { path: "~/v".into(), text: "1".into() },
+        line("etcdctl put /a $(cat v)"),
+        Move::Fault(Fault::Crash { process: "m1".into() }),
+        line("nope"),
+    ];
+    editor.record_with(Part::Steps(1), &moves, |index, recording| match index {
+        1 => {
+            let select = ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into())));
+            open(recording, vec![ViewAction::Show(ViewKind::Keys), select]);
+            recording.look();
+            open(recording, vec![ViewAction::Show(ViewKind::Raft)]);
+        }
+        3 => open(recording, vec![ViewAction::Show(ViewKind::Changes)]),
+        _ => {}
+    });
+    let steps = editor.draft.0["steps"].as_array().unwrap()[1..].iter();
+    let raft = json!({"view": "raft", "tab": "topology"});
+    assert_eq!(
+        steps.map(|step| (step["stage"].clone(), step["actions"].as_array().map_or(0, Vec::len))).collect::<Vec<_>>(),
+        [
+            (json!({"view": "overview"}), 2),
+            (json!({"view": "keys", "tab": "diagram", "key": "/a"}), 0),
+            (raft.clone(), 1),
+            (raft, 1),
+            (json!({"view": "changes"}), 0),
+        ]
+    );
+    assert_eq!(check(&editor.text(), Rules::Basic), []);
+    assert_eq!(
+        outline(&Script::Exercise(editor.text())),
+        ["Describe the task here.", "", "| ~/v Added 1", "| etcdctl put /a $(cat v)", "Look at the Keys view.", "", "", "", "| nope", "Look at the Changes view."]
+    );
 }

@@ -30,6 +30,8 @@ pub enum Part {
     Actions(usize),
     /// The solution of that step, which follows its actions.
     Solution(usize),
+    /// More steps, after the exercise's steps, of which there are this many.
+    Steps(usize),
 }
 
 impl Part {
@@ -37,6 +39,7 @@ impl Part {
     pub fn path(self, draft: &impl Document) -> String {
         match self {
             Part::Setup => "setup".into(),
+            Part::Steps(_) => "steps".into(),
             Part::Actions(step) => format!("steps.{step}.actions"),
             Part::Solution(step) if draft.count(&format!("solution.{step}")) > 0 => {
                 format!("solution.{step}")
@@ -49,7 +52,7 @@ impl Part {
     pub fn start(self) -> (usize, bool) {
         match self {
             Part::Setup => (0, false),
-            Part::Actions(step) => (step, false),
+            Part::Actions(step) | Part::Steps(step) => (step, false),
             Part::Solution(step) => (step, true),
         }
     }
@@ -57,9 +60,10 @@ impl Part {
 
 /// Writes a recording into the draft. An empty one changes nothing.
 pub fn record(draft: &mut impl Document, t: T, part: Part, recording: &Recording) {
-    let (mut moves, actions) = (recording.moves(), recording.actions(t));
+    let (mut moves, actions, steps) = (recording.moves(), recording.actions(t), recording.steps(t));
     match part {
         Part::Actions(_) if !actions.is_empty() => draft.record(&part.path(draft), &actions, false),
+        Part::Steps(_) if !steps.is_empty() => draft.record(&part.path(draft), &steps, true),
         Part::Setup if !moves.is_empty() => draft.record(&part.path(draft), &moves, true),
         Part::Solution(step) if !moves.is_empty() => {
             // The check waits for the goals by itself.
@@ -71,6 +75,12 @@ pub fn record(draft: &mut impl Document, t: T, part: Part, recording: &Recording
         }
         _ => {}
     }
+}
+
+/// Reports whether a draft has neither goals nor questions.
+pub fn is_demonstration(draft: &impl Document) -> bool {
+    let is_empty = |step, list| draft.count(&format!("steps.{step}.{list}")) == 0;
+    (0..draft.count("steps")).all(|step| is_empty(step, "goals") && is_empty(step, "predict.options"))
 }
 
 /// Adds a step at the end.

@@ -10,6 +10,7 @@ pub mod problems;
 pub mod recording;
 pub mod results;
 pub mod slides;
+pub mod stage;
 
 use std::rc::Rc;
 

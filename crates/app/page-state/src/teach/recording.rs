@@ -1,13 +1,15 @@
-//! Records the inputs that the page sends as the moves or actions of an exercise (see `docs/LESSONS.md`).
+//! Records the inputs that the page sends as the moves, actions or steps of an exercise (see `docs/LESSONS.md`).
 
 use std::collections::BTreeMap;
 
-use i18n::{Msg, T, msg};
+use i18n::{Msg, T, msg, say, terms};
 use protocol::explanation::changes::Verb;
 use protocol::lesson::{Selected, Selection, SelectionKind, SentRequest};
 use protocol::query::storage::PageRef;
 use protocol::{Event, Fault, Input, RunProgress, TermId};
 use serde::Serialize;
+
+use super::stage::Stage;
 
 /// The seconds that pass after a fault, for an election or a restart.
 const FAULT_PAUSE: u64 = 5;
@@ -106,6 +108,16 @@ pub enum Action {
     },
 }
 
+/// A step of a demonstration, in the shape that it has in an exercise file.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Step {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    text: Option<String>,
+    stage: Stage,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    actions: Vec<Action>,
+}
+
 /// What a find action accepts, in the shape that it has in an exercise file.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Target {
@@ -199,12 +211,23 @@ enum Deed {
     /// The moves of one control. Isolating a member cuts several links.
     Control(Vec<Move>),
     Selection(Selected),
+    /// The teacher wants the view as a step of its own.
+    Look,
+}
+
+impl Deed {
+    fn is_input(&self) -> bool {
+        matches!(self, Deed::Command(_) | Deed::Control(_))
+    }
 }
 
 /// One thing that the teacher has done.
 #[derive(Debug, PartialEq)]
 struct Item {
     deed: Deed,
+    /// The view that was open, and the number of the cluster's event, when it began.
+    stage: Stage,
+    event: u64,
     /// The cluster's virtual time when it ended, in nanoseconds, and the revision before it began.
     ended: u64,
     revision: u64,
@@ -243,6 +266,7 @@ impl Item {
                 }
             }
             Deed::Control(moves) => Action::Control { control: moves.clone(), pause: self.pause() },
+            Deed::Look => return None,
             Deed::Selection(selected) => {
                 let text = t.s(task(selected.selection.kind())).into();
                 Action::Find { find: Box::new(Target::of(selected.clone())?), text }
@@ -255,15 +279,30 @@ impl Item {
 #[derive(Debug, Default, PartialEq)]
 pub struct Recording {
     items: Vec<Item>,
-    /// The cluster's virtual time in nanoseconds, and its revision.
-    now: (u64, u64),
+    now: RunProgress,
+    /// The view that is open.
+    pub stage: Stage,
     /// The number of inputs that no move can express, such as the result of `kubectl edit`.
     pub skipped: usize,
 }
 
 impl Recording {
     fn push(&mut self, deed: Deed, pause: u64) {
-        self.items.push(Item { deed, ended: self.now.0, revision: self.now.1, pause });
+        let RunProgress { event, now: ended, revision, .. } = self.now;
+        self.items.push(Item { deed, stage: self.stage.clone(), event, ended, revision, pause });
+    }
+
+    /// Makes the open view a step, in which nothing is run.
+    pub fn look(&mut self) {
+        if !self.items.last().is_some_and(|last| last.deed == Deed::Look && last.stage == self.stage) {
+            self.push(Deed::Look, 0);
+        }
+    }
+
+    /// Forgets the last command and what followed it, because the teacher has undone that.
+    pub fn undo_command(&mut self) {
+        let last = self.items.iter().rposition(|item| matches!(item.deed, Deed::Command(_)));
+        self.items.truncate(last.unwrap_or(0));
     }
 
     fn push_command(&mut self, term: TermId, line: String, run: Run) {
@@ -280,9 +319,13 @@ impl Recording {
 
     /// Records an input.
     pub fn input(&mut self, input: &Input) {
+        if matches!(input, Input::TermOpen { .. } | Input::TermResize { .. } | Input::Lesson(_)) {
+            return;
+        }
+        // An input after a rewind abandons what was done later.
+        self.items.retain(|item| item.event <= self.now.event);
         let process = |fault, member| Move::Process { fault, member };
         let next = match input.clone() {
-            Input::TermOpen { .. } | Input::TermResize { .. } | Input::Lesson(_) => return,
             Input::TermLine { term, line } => {
                 let last = self.commands(term).next_back();
                 return match last.filter(|command| command.run != Run::Ended) {
@@ -341,15 +384,16 @@ impl Recording {
 
     /// Notes a response of the engine: selections, the start and the end of commands, and the cluster's reaction.
     pub fn deliver(&mut self, progress: &RunProgress, events: &[Event]) {
-        self.now.0 = progress.now;
+        (self.now.event, self.now.now) = (progress.event, progress.now);
         events.iter().for_each(|event| self.handle(event));
-        let is_new = std::mem::replace(&mut self.now.1, progress.revision) != progress.revision;
-        let last = self.items.iter_mut().rfind(|item| !matches!(item.deed, Deed::Selection(_)));
+        let is_new = std::mem::replace(&mut self.now.revision, progress.revision) != progress.revision;
+        let last = self.items.iter_mut().rfind(|item| item.deed.is_input());
         if let Some(Item {
             deed: Deed::Command(Command { outcome: Some((_, own)), .. }),
             ended,
             revision,
             pause,
+            ..
         }) = last
         {
             let seconds = progress.now.saturating_sub(*ended) / 1_000_000_000 + 1;
@@ -391,10 +435,10 @@ impl Recording {
         let is_open =
             |item: &Item| matches!(&item.deed, Deed::Command(c) if c.term == term && c.run != Run::Ended);
         let Some(index) = self.items.iter().rposition(is_open) else { return };
-        let is_last = self.items[index + 1..].iter().all(|item| matches!(item.deed, Deed::Selection(_)));
+        let is_last = self.items[index + 1..].iter().all(|item| !item.deed.is_input());
         match &mut self.items[index] {
             Item { deed: Deed::Command(command), ended, .. } if command.run == Run::Running => {
-                (command.run, command.is_waited, *ended) = (Run::Ended, is_last, self.now.0);
+                (command.run, command.is_waited, *ended) = (Run::Ended, is_last, self.now.now);
             }
             _ => drop(self.items.remove(index)),
         }
@@ -412,7 +456,7 @@ impl Recording {
                     moves.push(Move::Line { terminal: *term, line: line.clone(), wait: *is_waited })
                 }
                 Deed::Control(own) => moves.extend_from_slice(own),
-                Deed::Selection(_) => {}
+                Deed::Selection(_) | Deed::Look => {}
             }
             moves.extend(item.pause().map(|sleep| Move::Sleep { sleep }));
         }
@@ -422,6 +466,31 @@ impl Recording {
     /// Returns the recording as the actions of a step.
     pub fn actions(&self, t: T) -> Vec<Action> {
         self.items.iter().filter_map(|item| item.action(t)).collect()
+    }
+
+    /// Returns the recording as a demonstration: a step for each command, control and look, and one for the view that
+    /// is open at the end, if that is new. An edit shares the step of the command that follows it.
+    pub fn steps(&self, t: T) -> Vec<Step> {
+        let look = |stage: &Stage| {
+            let text = Some(say!(t, msg::EXERCISE_LOOK, view = t.s(terms::view(stage.view))));
+            Step { text, stage: stage.clone(), actions: Vec::new() }
+        };
+        let is_edit = |item: &Item| matches!(&item.deed, Deed::Control(moves) if matches!(moves[0], Move::File { .. }));
+        let items: Vec<&Item> = self.items.iter().filter(|item| !matches!(item.deed, Deed::Selection(_))).collect();
+        let step = |items: &[&Item]| match items[items.len() - 1] {
+            Item { deed: Deed::Look, stage, .. } => look(stage),
+            Item { stage, .. } => Step {
+                text: None,
+                stage: stage.before_action(),
+                actions: items.iter().filter_map(|item| item.action(t)).collect(),
+            },
+        };
+        let joins = |item: &&Item, next: &&Item| is_edit(item) && matches!(next.deed, Deed::Command(_));
+        let mut steps: Vec<Step> = items.chunk_by(joins).map(step).collect();
+        if steps.last().is_some_and(|last| last.stage != self.stage) {
+            steps.push(look(&self.stage));
+        }
+        steps
     }
 }
 
@@ -500,6 +569,17 @@ mod tests {
             );
         }
         assert_eq!(recording.moves(), [Move::Command("a".into()), sleep("3s")]);
+    }
+
+    #[test]
+    fn what_is_undone_or_abandoned_after_a_rewind_is_forgotten() {
+        let mut recording = Recording::default();
+        for (event, line) in [(10, "a"), (20, "b"), (30, "c"), (15, "d"), (40, "e")] {
+            recording.deliver(&RunProgress { event, ..RunProgress::default() }, &[]);
+            enter(&mut recording, 1, line, &[busy(1, line), prompt(1, false)]);
+        }
+        recording.undo_command();
+        assert_eq!(recording.moves(), ["a", "d"].map(|line| Move::Command(line.into())));
     }
 
     #[test]

@@ -5,10 +5,12 @@
 mod action;
 mod keep;
 mod selection;
+mod tab_names;
 
 pub use action::{Action, ActionKind, ActionStatus, Miss, Reading, SentRequest};
 pub use keep::{Keep, KeepStatus, Loss};
 pub use selection::{Evidence, Mark, Part, Selected, Selection, SelectionKind};
+pub use tab_names::tabs;
 
 use crate::{Input, TraceId, ViewKind};
 use serde::{Deserialize, Serialize};
