@@ -180,6 +180,8 @@ const api = {
   outline,
   outlineOutput,
   exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
+  savePicture: (name: string) =>
+    lazy(import("./picture").then(async (m) => files.download(name, await m.drawView()))),
   // Compression of text for URLs.
   pack: (text: string) => lazy(import("./input-log")).then((m) => track(m.pack(new TextEncoder().encode(text)))),
   unpack: (packed: string) =>
@@ -187,6 +189,7 @@ const api = {
       .then((m) => track(m.unpack(packed)))
       .then((bytes) => new TextDecoder().decode(bytes))
       .catch(() => null),
+  requestFullscreen: () => void document.documentElement.requestFullscreen?.().catch(() => undefined),
   reload: () => location.reload(),
   ...files,
   ...classFiles,

@@ -26,6 +26,11 @@ pub fn retry_download() {
     host::post(Request::RetryDownload);
 }
 
+/// Downloads the view that is on screen as a picture.
+pub fn save_picture(view: ViewKind) {
+    host::then(host::save_picture(&format!("etcdscope-{}.png", view.id())), |_| {});
+}
+
 /// Returns the HTML that embeds a view of a new cluster in another page.
 pub fn view_embed_code(view: ViewKind) -> String {
     embed_code(&format!("embed={}", view.id()))

@@ -1,10 +1,11 @@
 //! The top bar's menu.
 
-use protocol::{ETCD, KUBERNETES};
+use protocol::{ETCD, KUBERNETES, ViewKind};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::popover::{MenuHandle, use_menu};
+use crate::actions::{cluster, page};
 use crate::prefs::{Prefs, PrefsAction};
 use crate::state::frame::FrameAction;
 use crate::state::teach::TeachTab;
@@ -17,6 +18,8 @@ pub struct Props {
     pub ui: Ui,
     pub prefs: UseReducerHandle<Prefs>,
     pub saved: Option<u64>,
+    /// The view that is on screen, if any.
+    pub view_kind: Option<ViewKind>,
     pub share: Callback<()>,
     /// Includes the items for which a narrow top bar has no room.
     pub narrow: bool,
@@ -47,7 +50,7 @@ pub fn menu(props: &Props) -> Html {
         entry(name, title, shortcut, Callback::from(move |()| view.dispatch(action())))
     };
     let ui = props.ui.clone();
-    let undo = Callback::from(move |()| crate::actions::cluster::undo_command(&ui));
+    let undo = Callback::from(move |()| cluster::undo_command(&ui));
     let theme = say!(t, msg::THEME_LABEL, name = t.s(props.prefs.theme.key()));
     let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
     let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
@@ -75,6 +78,9 @@ pub fn menu(props: &Props) -> Html {
                         { entry("share", t.s(msg::CLUSTER_SHARE), None, props.share.clone()) }
                     }
                     { item("present", t.s(msg::PRESENT_START), Some("P"), present) }
+                    if let Some(kind) = props.view_kind {
+                        { entry("picture", t.s(msg::MENU_PICTURE), None, Callback::from(move |()| page::save_picture(kind))) }
+                    }
                     { item("glossary", t.s(msg::GLOSSARY_TITLE), None, || ViewAction::Panel(Some(Panel::Glossary))) }
                     { item("help", t.s(msg::HELP_TITLE), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
                     if let Some(href) = crate::host::asset_url("single-file") {

@@ -135,6 +135,7 @@ pub fn top_bar(props: &Props) -> Html {
                     ui={ui.clone()}
                     prefs={props.prefs.clone()}
                     saved={props.saved}
+                    view_kind={props.view_kind}
                     {share}
                     {narrow}
                 />

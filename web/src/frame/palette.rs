@@ -204,6 +204,10 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
     let view = props.ui.view.clone();
     let open_panel = move || view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));
     add(msg::FIND_RESET, t.s(msg::CLUSTER_RESET).to_string(), Box::new(open_panel));
+    if props.view.shows_view() {
+        let kind = props.view.view_kind;
+        add(msg::FIND_PICTURE, t.s(msg::MENU_PICTURE).into(), Box::new(move || page::save_picture(kind)));
+    }
     if host::has_links() {
         let (name, code) = match &props.session.scenario {
             Some(scenario) => (msg::PALETTE_EMBED_ANSWER, page::scenario_embed_code(&scenario.answer, t.0)),

@@ -74,12 +74,18 @@ extern "C" {
     /// Outlines the last line of a terminal that contains a text.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = outlineOutput)]
     pub fn outline_output(terminal: u32, text: &str);
+    /// Downloads the current view as a PNG file with this name.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = savePicture)]
+    pub fn save_picture(name: &str) -> Promise;
     /// Compresses text for a URL.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pack(text: &str) -> Promise;
     /// Reverses [`pack`]. Resolves to null if the input is damaged.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn unpack(packed: &str) -> Promise;
+    /// Asks for the full screen, which a browser grants only after a click or a key press.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = requestFullscreen)]
+    pub fn request_fullscreen();
     /// Reloads the page.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn reload();

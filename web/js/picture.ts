@@ -1,0 +1,25 @@
+// Draws the current view into a PNG file, for a slide.
+
+import { domToBlob } from "modern-screenshot";
+import { nextFrame } from "./pending";
+
+// Returns the picture, with twice as many pixels in each direction as the view has on the screen.
+export async function drawView(): Promise<Uint8Array> {
+  const main = document.querySelector<HTMLElement>(".main")!;
+  // The style sheet hides the toolbars, and the view measures itself again and takes their room.
+  main.classList.add("in-picture");
+  try {
+    await nextFrame();
+    await nextFrame();
+    const picture = await domToBlob(main, {
+      scale: 2 * devicePixelRatio,
+      backgroundColor: getComputedStyle(document.body).backgroundColor,
+      // The page uses only the system's fonts.
+      font: false,
+      features: { restoreScrollPosition: true },
+    });
+    return new Uint8Array(await picture.arrayBuffer());
+  } finally {
+    main.classList.remove("in-picture");
+  }
+}
