@@ -35,6 +35,8 @@ pub fn grade(file: &[u8], exercises: &MarkingSchemes, lang: Lang) -> Vec<Work> {
             Err(reason) => Work { needs_exercise: true, ..refused(reason) },
         };
         work.grade.learner = truncate(&result.learner.split_whitespace().collect::<Vec<_>>().join(" "));
+        let spelling = truncate(&result.learner.replace(char::is_whitespace, " "));
+        work.marks.spelling = Some(spelling).filter(|spelling| *spelling != work.grade.learner);
         work.grade.lesson = truncate(&result.lesson.id);
         work
     };
@@ -187,9 +189,11 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
             _ => &goal.unmet,
         }))
     });
+    let claims_a_goal = result.attempt.claims.iter().any(|claim| claim.goals.contains(&true));
     let marks = Marks {
         title: shown.about.title.iter().map(page::Run::text).collect(),
-        is_started: !actions.is_empty() || !result.earlier.is_empty(),
+        spelling: None,
+        is_started: !actions.is_empty() || !result.earlier.is_empty() || claims_a_goal,
         shown: helped.iter().filter(|(step, goal)| grade.steps[*step].goals[*goal]).count(),
         claimed_variant: truncate(&result.lesson.variant),
         own_variant: LessonVersion::of(lesson).variant,

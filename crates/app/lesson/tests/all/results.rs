@@ -5,6 +5,7 @@ use lesson::result::ResultFile;
 use lesson::{Move, Player, Rules};
 use protocol::lesson::{Lang, LessonAction, Run};
 use protocol::query::{LessonQuery, PathQuery, SubscriptionId};
+use protocol::teach::gradebook::{Gradebook, Graded};
 use protocol::teach::{Grade, MarkingSchemes};
 use protocol::{Command, Event, Input, View};
 
@@ -107,6 +108,26 @@ fn a_result_is_graded_by_its_replay() {
     let half = graded(&result_file(&played(&[line("etcdctl put /a 1")])).to_bytes());
     assert!(!half.done() && half.refused.is_none());
     assert_eq!(half.steps.iter().map(|s| s.goals.clone()).collect::<Vec<_>>(), [vec![true, false], vec![]]);
+}
+
+#[test]
+fn the_gradebook_keeps_names_apart_that_differ_in_spaces_and_flags_a_claim_without_inputs() {
+    let honest = result_file(&played(&[line("etcdctl put /a 1")]));
+    let mut forged = ResultFile { learner: "piyo ".into(), ..honest.clone() };
+    (forged.attempt.inputs, forged.attempt.replay_version) = (Vec::new(), 0);
+    let works = [honest, forged].map(|file| grade(&file.to_bytes(), &assigned(LESSON), Lang::En).remove(0));
+    let book = Gradebook::new(&works.each_ref().map(|work| Graded {
+        file: "a",
+        grade: &work.grade,
+        marks: &work.marks,
+    }));
+    assert_eq!(
+        book.csv().lines().skip(1).collect::<Vec<_>>(),
+        [
+            "piyo,1,1,0,the name resembles piyo ",
+            "piyo ,0,0,0,\"a result is unverified; the name resembles piyo\""
+        ]
+    );
 }
 
 #[test]

@@ -19,7 +19,10 @@ use std::fmt;
 pub struct Marks {
     /// The exercise's title; empty if the result was rejected.
     pub title: String,
-    /// Whether the learner has done anything. The file of an assignment also has the exercises that were never opened.
+    /// The name in the file, if it has spaces that [`Grade::learner`] leaves out.
+    pub spelling: Option<String>,
+    /// Whether the learner has done anything, or claims to. The file of an assignment also has the exercises that were
+    /// never opened.
     pub is_started: bool,
     /// The number of goals that were met after their solution had been shown.
     pub shown: usize,
@@ -40,7 +43,10 @@ pub struct Graded<'a> {
 impl<'a> Graded<'a> {
     /// Returns the learner's name, or else the file's.
     pub fn name(self) -> &'a str {
-        if self.grade.learner.is_empty() { self.file } else { &self.grade.learner }
+        match &*self.grade.learner {
+            "" => self.file,
+            name => self.marks.spelling.as_deref().unwrap_or(name),
+        }
     }
 
     fn score(self) -> usize {
@@ -277,11 +283,13 @@ fn learner(
     let mut learner = Learner { name: name.to_owned(), cells: Vec::new(), notes: Vec::new() };
     let is_graded = |index: &usize| results[*index].grade.refused.is_none();
     let of = |id| own.iter().copied().filter(move |index| results[*index].grade.lesson == id);
+    let is_repeat = |index: usize| !results[index].marks.title.is_empty();
+    let is_blank = |index: usize| is_graded(&index) || is_repeat(index) && !results[index].marks.is_started;
     for exercise in exercises {
         let started = || of(&*exercise.id).filter(is_graded).filter(|index| results[*index].marks.is_started);
         let rank = |index: &usize| (results[*index].score(), results[*index].grade.unverified.is_none());
         let Some(index) = started().rev().max_by_key(rank) else {
-            learner.cells.push(match of(&exercise.id).map(|index| is_graded(&index)).max() {
+            learner.cells.push(match of(&exercise.id).map(is_blank).max() {
                 Some(true) => Cell::NotStarted,
                 Some(false) => Cell::NotGraded,
                 None => Cell::Missing,
@@ -305,7 +313,6 @@ fn learner(
         notes.into_iter().flatten().for_each(|note| learner.note(note));
     }
     // An exact repeat of a result is rejected too, but takes nothing away.
-    let is_repeat = |index: usize| results[index].marks != &Marks::default();
     if own.iter().any(|index| !is_graded(index) && !is_repeat(*index)) {
         learner.note(Note::NotGraded);
     }
