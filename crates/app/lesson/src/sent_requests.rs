@@ -9,6 +9,8 @@
 //! ```
 
 use crate::reader::Node;
+use apimachinery::codec;
+use apimachinery::json::Json;
 use protocol::lesson::SentRequest;
 use session::{RequestSummary, Session};
 use sha2::{Digest, Sha256};
@@ -36,13 +38,23 @@ pub fn of_command(id: u64, session: &Session) -> Vec<SentRequest> {
 
 fn identify(request: &RequestSummary, payload: &[u8]) -> SentRequest {
     let is_http = request.client != trace::Client::Etcdctl;
-    let digest: String = Sha256::digest(payload)[..6].iter().map(|byte| format!("{byte:02x}")).collect();
+    let digest: String =
+        Sha256::digest(essential_body(payload))[..6].iter().map(|byte| format!("{byte:02x}")).collect();
     SentRequest {
         verb: request.verb.clone(),
         target: if is_http { essential_target(&request.target) } else { request.target.clone() },
         body: if payload.is_empty() { String::new() } else { format!("sha256:{digest}") },
         status: if request.code > 0 { request.code.to_string() } else { request.reason.clone() },
     }
+}
+
+/// Returns a body without the namespace of its object. The path has that too, and kubectl repeats it only after `-n`.
+fn essential_body(payload: &[u8]) -> Vec<u8> {
+    let object = codec::proto::decode(payload).map(|(_, object)| codec::json::encode(&object)).ok();
+    object.or_else(|| Json::parse(payload).ok()).map_or(payload.to_vec(), |mut object| {
+        object.get_mut("metadata").and_then(Json::as_obj_mut).and_then(|fields| fields.remove("namespace"));
+        object.to_text().into_bytes()
+    })
 }
 
 /// Returns a path and query without the [`INCIDENTAL`] parameters, and without the revision at which a watch starts.
