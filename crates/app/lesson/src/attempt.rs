@@ -194,8 +194,10 @@ impl Attempt {
             .take_while(|(old, new)| (&old.kind, &old.cel) == (&new.kind, &new.cel))
             .count();
         self.context.collect(&draft.names());
+        // The state of an earlier step fits only that very step.
+        let same = self.lesson.steps.iter().zip(&draft.steps).take_while(|(old, new)| old == new).count();
         (self.lesson, self.done) = (draft, false);
-        self.steps.truncate(index);
+        self.steps.truncate(index.min(same));
         while self.steps.len() <= index {
             self.start_next_step(session);
         }

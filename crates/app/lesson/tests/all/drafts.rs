@@ -1,6 +1,7 @@
 //! What the exercise editor asks of the engine.
 
 use lesson::{Move, Player, job};
+use protocol::lesson::Lang;
 use protocol::teach::{Job, JobResult};
 use protocol::{Command, Fault, View};
 
@@ -37,6 +38,17 @@ fn a_changed_goal_is_evaluated_in_the_running_cluster() {
     assert!(!is_met("revision < 0"));
     assert!(is_met(r#"format_size(2147483648).matches("^2[.]1.GB$")"#));
     assert!(is_met(r#"requests.exists(r, r.resource == "pods")"#));
+}
+
+#[test]
+fn a_step_before_the_one_in_the_preview_can_change() {
+    let draft = |first: &str| {
+        format!("{{format: 1, id: a, title: A, world: {{kube: false}}, steps: [{first}, {{text: B}}]}}")
+    };
+    let mut engine = Player::solved_to(&draft("{text: A}"), 1, false).unwrap().engine;
+    engine.handle(Command::View(View::Draft { text: draft("{actions: [{run: ls}]}"), step: 1 }));
+    let shown = engine.attempt().unwrap().render(engine.session(), Lang::En);
+    assert_eq!(shown.steps.iter().map(|step| step.actions.len()).collect::<Vec<_>>(), [1, 0]);
 }
 
 #[test]
