@@ -1,6 +1,7 @@
 format: 1
 id: demonstration
 title: {en: A demonstration, ko: 시연, ja: デモ}
+world: {samples: true}
 steps:
 - text:
     en: Say here what the demonstration will show.

@@ -188,7 +188,8 @@ function parse(text: string, lang: string): Exercise | undefined {
 
 export const tools = {
   parse,
-  templates: (lang: string) => [blank, question, repair, demonstration].map((text) => parse(text, lang)!.inOneLanguage()),
+  templates: (lang: string) =>
+    [blank, question, repair, demonstration].map((text) => parse(text, lang)!.inOneLanguage()),
   // Returns the URL of a QR code's image, or undefined if the text is too long for one.
   qrCode(text: string): string | undefined {
     // The capacity of the largest version at the lowest level of error correction.

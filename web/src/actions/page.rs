@@ -41,7 +41,12 @@ pub fn scenario_embed_code(answer: &str, lang: Lang) -> String {
     embed_code(&format!("embed&answer={answer}&lang={}&wait", lang.tag()))
 }
 
-/// Returns the HTML that embeds the presentation of an exercise, which [`host::pack`] has compressed.
+/// Returns the link that presents an exercise, which [`host::pack`] has compressed.
+pub fn presentation_link(packed: &str) -> String {
+    format!("{}#present&pack={packed}", host::place())
+}
+
+/// Returns the HTML that embeds that presentation.
 pub fn presentation_embed_code(packed: &str, lang: Lang) -> String {
     embed_code(&format!("embed&present&lang={}&wait#pack={packed}", lang.tag()))
 }

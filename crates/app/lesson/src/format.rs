@@ -479,6 +479,7 @@ pub(crate) fn config(node: &Node) -> Config {
         "profile",
         "topology",
         "leader_elect",
+        "samples",
         "nodes",
         "controllers",
         "kube",
@@ -500,6 +501,7 @@ pub(crate) fn config(node: &Node) -> Config {
         apiserver_flags: node.get("apiserver_flags").string(),
         etcd_flags: node.get("etcd_flags").string(),
         leader_elect: node.get("leader_elect").boolean(false),
+        samples: node.get("samples").boolean(false),
         ..default
     };
     // A file does not say which releases it was written for.

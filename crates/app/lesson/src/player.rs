@@ -58,8 +58,8 @@ impl Player {
         Ok(p)
     }
 
-    /// Like [`Player::new`], and then solves the first `steps` steps as far as they work. `with_actions` adds the actions
-    /// of the next.
+    /// Like [`Player::new`], and then solves the first `steps` steps as far as they work. `with_actions` adds the
+    /// actions of the next.
     pub fn solved_to(lesson: &str, steps: usize, with_actions: bool) -> Result<Player, String> {
         let mut player = Player::new(lesson)?;
         if (0..steps).all(|index| player.solve_step(index) == Ok(true)) && with_actions {

@@ -10,7 +10,7 @@ use super::recording::Recorder;
 use super::{demonstration, goals, variables};
 use crate::state::teach::edits::{self, Part};
 
-/// Renders the form with the step of this index, or else with a list of all. `goals` are that step's goals in the preview.
+/// Renders the form with the step of this index, or a list of all. `goals` are that step's goals in the preview.
 pub fn render(
     form: &Form,
     step: Option<usize>,
@@ -135,7 +135,8 @@ fn step_tabs(form: &Form, step: Option<usize>, select: &Callback<Option<usize>>,
         focus(format!("[data-field='steps.{count}.text']"));
         form.change(|draft| edits::add_step(draft, t))
     };
-    let remove = |step| form.remove(&name(step), move |form| form.change(|draft| edits::remove_step(draft, step)));
+    let remove =
+        |step| form.remove(&name(step), move |form| form.change(|draft| edits::remove_step(draft, step)));
     html! {
         <fieldset class="step-tabs" disabled={recording} aria-label={t.s(msg::EXERCISE_STEPS)}>
             { tab(None) }

@@ -258,7 +258,11 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
         };
         html! {
             <>
-                <button class={classes!("btn", "sm", (action == "copy-link").then_some("primary"))} data-do={action} {onclick}>
+                <button
+                    class={classes!("btn", "sm", (action == "copy-link").then_some("primary"))}
+                    data-do={action}
+                    {onclick}
+                >
                     { t.s(label) }
                 </button>
                 <span role="status">if *copied == action { { t.s(msg::HANDOUT_COPIED) } }</span>
@@ -288,9 +292,7 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                     <p>{ t.s(msg::HANDOUT_FILE_TEXT) }</p>
                 }
                 <p class="row wrap">
-                    if has_links {
-                        { copy("copy-link", msg::HANDOUT_COPY, link.clone()) }
-                    }
+                    if has_links { { copy("copy-link", msg::HANDOUT_COPY, link.clone()) } }
                     <button
                         class={classes!("btn", "sm", (!has_links).then_some("primary"))}
                         data-do="download-handout"
@@ -324,7 +326,7 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                 if let Some(packed) = presented.as_ref().filter(|_| has_links) {
                     <p>{ t.s(msg::HANDOUT_PRESENTED) }</p>
                     <p class="row wrap">
-                        { copy("copy-presentation", msg::HANDOUT_PRESENTED_LINK, format!("{}#present&pack={packed}", host::place())) }
+                        { copy("copy-presentation", msg::HANDOUT_PRESENTED_LINK, page::presentation_link(packed)) }
                         { copy("copy-embed", msg::HANDOUT_PRESENTED_EMBED, page::presentation_embed_code(packed, t.0)) }
                     </p>
                 }

@@ -37,9 +37,9 @@ use crate::host::exercise::{self, Draft, Tools};
 use crate::state::Ptr;
 use crate::state::components::files::handler::Handler;
 use crate::state::components::files::upload::Target as UploadTarget;
-use crate::state::teach::{TeachTab, edits};
 use crate::state::teach::problems::Place;
 use crate::state::teach::slides::Origin;
+use crate::state::teach::{TeachTab, edits};
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -133,7 +133,8 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
         edit: edit.clone(),
         problems: problems.located(t),
     });
-    let recorder = use_recorder(ui, cluster, &preview, form.clone().filter(|_| problems.is_valid()), &key, *visible);
+    let recorder =
+        use_recorder(ui, cluster, &preview, form.clone().filter(|_| problems.is_valid()), &key, *visible);
     let (handing_out, cursor) = (use_state(|| false), use_state(|| None));
     if !visible {
         return Html::default();

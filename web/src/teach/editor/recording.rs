@@ -29,10 +29,17 @@ pub struct Recorder {
     stop: Callback<Part>,
 }
 
-/// `form` is that of the draft with this `key`, if the draft is valid. Steps are recorded in the views, until the editor
-/// is `visible` again.
+/// `form` is that of the draft with this `key`, if the draft is valid. Steps are recorded in the views, until the
+/// editor is `visible` again.
 #[hook]
-pub fn use_recorder(ui: &Ui, cluster: &Cluster, preview: &Preview, form: Option<Form>, key: &str, visible: bool) -> Recorder {
+pub fn use_recorder(
+    ui: &Ui,
+    cluster: &Cluster,
+    preview: &Preview,
+    form: Option<Form>,
+    key: &str,
+    visible: bool,
+) -> Recorder {
     let state = use_state_eq(|| State::Idle);
     // A recording ends with its draft or with the preview.
     use_effect_with((key.to_owned(), preview.left), {
@@ -101,7 +108,11 @@ impl Recorder {
         let status = match self.state {
             _ if active && self.running => t.s(msg::EXERCISE_RECORDING).into(),
             _ if active => t.s(msg::EXERCISE_RECORD_STARTING).into(),
-            State::Incomplete(of, n) if of == part || matches!((of, part), (Part::Steps(_), Part::Steps(_))) => say!(t, msg::EXERCISE_RECORD_SKIPPED, n),
+            State::Incomplete(of, n)
+                if of == part || matches!((of, part), (Part::Steps(_), Part::Steps(_))) =>
+            {
+                say!(t, msg::EXERCISE_RECORD_SKIPPED, n)
+            }
             _ => String::new(),
         };
         let disabled = !self.enabled || !active && self.active().is_some();

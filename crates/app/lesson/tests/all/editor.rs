@@ -307,6 +307,8 @@ fn a_demonstration_has_a_step_for_each_command_fault_and_look_and_can_be_present
         line("etcdctl put /a $(cat v)"),
         Move::Fault(Fault::Crash { process: "m1".into() }),
         line("nope"),
+        line("etcdctl watch /a"),
+        Move::Interrupt(1),
     ];
     editor.record_with(Part::Steps(1), &moves, |index, recording| match index {
         1 => {
@@ -315,24 +317,41 @@ fn a_demonstration_has_a_step_for_each_command_fault_and_look_and_can_be_present
             recording.look();
             open(recording, vec![ViewAction::Show(ViewKind::Raft)]);
         }
-        3 => open(recording, vec![ViewAction::Show(ViewKind::Changes)]),
+        5 => open(recording, vec![ViewAction::Show(ViewKind::Changes)]),
         _ => {}
     });
     let steps = editor.draft.0["steps"].as_array().unwrap()[1..].iter();
     let raft = json!({"view": "raft", "tab": "topology"});
     assert_eq!(
-        steps.map(|step| (step["stage"].clone(), step["actions"].as_array().map_or(0, Vec::len))).collect::<Vec<_>>(),
+        steps
+            .map(|step| (step["stage"].clone(), step["actions"].as_array().map_or(0, Vec::len)))
+            .collect::<Vec<_>>(),
         [
             (json!({"view": "overview"}), 2),
             (json!({"view": "keys", "tab": "diagram", "key": "/a"}), 0),
             (raft.clone(), 1),
-            (raft, 1),
+            (raft.clone(), 1),
+            (raft, 2),
             (json!({"view": "changes"}), 0),
         ]
     );
     assert_eq!(check(&editor.text(), Rules::Basic), []);
     assert_eq!(
         outline(&Script::Exercise(editor.text())),
-        ["Describe the task here.", "", "| ~/v Added 1", "| etcdctl put /a $(cat v)", "Look at the Keys view.", "", "", "", "| nope", "Look at the Changes view."]
+        [
+            "Describe the task here.",
+            "",
+            "| ~/v Added 1",
+            "| etcdctl put /a $(cat v)",
+            "Look at the Keys view.",
+            "",
+            "",
+            "",
+            "| nope",
+            "",
+            "| etcdctl watch /a",
+            "| etcdctl watch /a",
+            "Look at the Changes view."
+        ]
     );
 }

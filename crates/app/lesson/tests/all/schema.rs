@@ -205,6 +205,7 @@ fn world() -> Value {
         "profile": doc(values("world: {profile: bogus}"), "How etcd is installed."),
         "topology": doc(values("world: {topology: bogus}"), "Which processes share a host."),
         "leader_elect": doc(boolean(), "Leader election for the scheduler and the controller manager, under kubeadm."),
+        "samples": doc(boolean(), "Whether the home directory has the page's sample manifests."),
         "nodes": integer(0, 10),
         "controllers": boolean(),
         "kube": boolean(),

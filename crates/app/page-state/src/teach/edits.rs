@@ -7,7 +7,8 @@ use i18n::{T, msg};
 use serde::Serialize;
 
 use super::goal_presets::Preset;
-use super::recording::{Move, Recording};
+use super::recorded::Move;
+use super::recording::Recording;
 
 /// An exercise that is being edited.
 pub trait Document {

@@ -7,6 +7,7 @@ pub mod goal_presets;
 pub mod library;
 pub mod names;
 pub mod problems;
+pub mod recorded;
 pub mod recording;
 pub mod results;
 pub mod slides;

@@ -1,14 +1,10 @@
 //! Records the inputs that the page sends as the moves, actions or steps of an exercise (see `docs/LESSONS.md`).
 
-use std::collections::BTreeMap;
-
 use i18n::{Msg, T, msg, say, terms};
-use protocol::explanation::changes::Verb;
 use protocol::lesson::{Selected, Selection, SelectionKind, SentRequest};
-use protocol::query::storage::PageRef;
 use protocol::{Event, Fault, Input, RunProgress, TermId};
-use serde::Serialize;
 
+use super::recorded::{Action, Move, Step, Target, escape};
 use super::stage::Stage;
 
 /// The seconds that pass after a fault, for an election or a restart.
@@ -18,169 +14,8 @@ const START_PAUSE: u64 = 2;
 /// The longest time after a command, in seconds, in which a write counts as its effect.
 const MAX_PAUSE: u64 = 10;
 
-/// A move, in the shape that it has in an exercise file.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(untagged)]
-#[expect(missing_docs, reason = "the fields are those of the file format")]
-pub enum Move {
-    Command(String),
-    Line {
-        terminal: TermId,
-        line: String,
-        wait: bool,
-    },
-    Interrupt {
-        interrupt: TermId,
-    },
-    Process {
-        fault: &'static str,
-        member: String,
-    },
-    Link {
-        fault: &'static str,
-        from: String,
-        to: String,
-        both: bool,
-    },
-    Host {
-        fault: &'static str,
-        host: String,
-    },
-    Encryption {
-        encryption: Option<String>,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        server: Option<usize>,
-    },
-    File {
-        file: String,
-        text: String,
-    },
-    Hold {
-        hold: &'static str,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        process: Option<String>,
-    },
-    Release {
-        release: &'static str,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        process: Option<String>,
-    },
-    Safeguard {
-        safeguard: &'static str,
-        enabled: bool,
-    },
-    Workload {
-        workload: &'static str,
-    },
-    Sleep {
-        sleep: String,
-    },
-}
-
-/// An action, in the shape that it has in an exercise file.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(untagged)]
-#[expect(missing_docs, reason = "the fields are those of the file format")]
-pub enum Action {
-    Run {
-        run: String,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        terminal: Option<TermId>,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        background: Option<bool>,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        fails: Option<bool>,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        status: Option<i32>,
-        #[serde(skip_serializing_if = "Vec::is_empty")]
-        requests: Vec<SentRequest>,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        pause: Option<String>,
-    },
-    Control {
-        control: Vec<Move>,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        pause: Option<String>,
-    },
-    Find {
-        find: Box<Target>,
-        text: String,
-    },
-}
-
-/// A step of a demonstration, in the shape that it has in an exercise file.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Step {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    text: Option<String>,
-    stage: Stage,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    actions: Vec<Action>,
-}
-
-/// What a find action accepts, in the shape that it has in an exercise file.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct Target {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    phase: Option<&'static str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    write: Option<BTreeMap<&'static str, String>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    key: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    revision: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    field: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    bytes: Option<BTreeMap<&'static str, u32>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    member: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    page: Option<u64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    metric: Option<String>,
-}
-
-impl Target {
-    fn of(Selected { selection, write, .. }: Selected) -> Option<Target> {
-        let mut target = Target::default();
-        match selection {
-            Selection::Phase(phase) => target.phase = Some(phase.id()),
-            // A write's revision depends on when the learner acts.
-            Selection::Write(_) => {
-                let (write, key) = write?;
-                let (_, verb) = Verb::NAMES.into_iter().find(|(verb, _)| *verb == write.verb)?;
-                target.write =
-                    Some([("key", escape(&key)), ("writer", write.writer), ("verb", verb.into())].into());
-            }
-            Selection::Key(key) => target.key = Some(escape(&key)),
-            Selection::Revision { key, revision } => {
-                (target.key, target.revision) = (Some(escape(&key)), Some(revision.to_string()));
-            }
-            Selection::Field(path) => target.field = Some(escape(&path)),
-            Selection::Bytes { from, to } => target.bytes = Some([("from", from), ("to", to)].into()),
-            Selection::Member(name) => target.member = Some(name),
-            Selection::Page(PageRef::Id(id)) => target.page = Some(id),
-            Selection::Page(PageRef::Row { .. }) => return None,
-            Selection::Metric(name) => target.metric = Some(name),
-        }
-        Some(target)
-    }
-}
-
 fn is_same_link_fault(a: &Move, b: &Move) -> bool {
     matches!((a, b), (Move::Link { fault: a, .. }, Move::Link { fault: b, .. }) if a == b)
-}
-
-/// Escapes the braces that would start a placeholder.
-fn escape(text: &str) -> String {
-    let starts_placeholder = |at: usize| {
-        text[at + 1..].starts_with(|c: char| c.is_ascii_alphabetic()) && !text[..at].ends_with('$')
-    };
-    let escaped = |(at, c)| {
-        if c == '{' && starts_placeholder(at) { r#"{string("{")}"#.into() } else { String::from(c) }
-    };
-    text.char_indices().map(escaped).collect()
 }
 
 /// How far a recorded command has got.
@@ -469,15 +304,17 @@ impl Recording {
     }
 
     /// Returns the recording as a demonstration: a step for each command, control and look, and one for the view that
-    /// is open at the end, if that is new. An edit shares the step of the command that follows it.
+    /// is open at the end, if that is new. A command shares its step with an edit before it, and a Ctrl-C after it.
     pub fn steps(&self, t: T) -> Vec<Step> {
         let look = |stage: &Stage| {
             let text = Some(say!(t, msg::EXERCISE_LOOK, view = t.s(terms::view(stage.view))));
             Step { text, stage: stage.clone(), actions: Vec::new() }
         };
-        let is_edit = |item: &Item| matches!(&item.deed, Deed::Control(moves) if matches!(moves[0], Move::File { .. }));
-        let items: Vec<&Item> = self.items.iter().filter(|item| !matches!(item.deed, Deed::Selection(_))).collect();
-        let step = |items: &[&Item]| match items[items.len() - 1] {
+        let is_edit =
+            |item: &Item| matches!(&item.deed, Deed::Control(moves) if matches!(moves[0], Move::File { .. }));
+        let items: Vec<&Item> =
+            self.items.iter().filter(|item| !matches!(item.deed, Deed::Selection(_))).collect();
+        let step = |items: &[&Item]| match items.iter().find(|item| !is_edit(item)).unwrap_or(&items[0]) {
             Item { deed: Deed::Look, stage, .. } => look(stage),
             Item { stage, .. } => Step {
                 text: None,
@@ -485,7 +322,13 @@ impl Recording {
                 actions: items.iter().filter_map(|item| item.action(t)).collect(),
             },
         };
-        let joins = |item: &&Item, next: &&Item| is_edit(item) && matches!(next.deed, Deed::Command(_));
+        let joins = |item: &&Item, next: &&Item| match (&item.deed, &next.deed) {
+            (_, Deed::Command(_)) => is_edit(item),
+            (Deed::Command(command), Deed::Control(moves)) => {
+                moves[..] == [Move::Interrupt { interrupt: command.term }]
+            }
+            _ => false,
+        };
         let mut steps: Vec<Step> = items.chunk_by(joins).map(step).collect();
         if steps.last().is_some_and(|last| last.stage != self.stage) {
             steps.push(look(&self.stage));
@@ -601,7 +444,7 @@ mod tests {
             Action::Run { run, terminal, background, fails: Some(true), status: Some(1), requests, pause },
             Action::Control { control: vec![cut("m2"), cut("m3")], pause: Some("5s".into()) },
             Action::Find {
-                find: Box::new(Target { member: Some("m2".into()), ..Target::default() }),
+                find: Box::new(Target::of(Selection::Member("m2".into()).into()).unwrap()),
                 text: "Select the right member".into(),
             },
         ];

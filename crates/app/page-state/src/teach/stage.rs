@@ -49,10 +49,13 @@ impl Stage {
             (ViewKind::Overview | ViewKind::Changes | ViewKind::Cache, _) => None,
         };
         // A key that the page has selected by itself is selected again in the presentation.
-        let shows_key = kind == ViewKind::Keys || kind == ViewKind::Bytes && view.bytes.subject == Subject::Stored;
+        let shows_key =
+            kind == ViewKind::Keys || kind == ViewKind::Bytes && view.bytes.subject == Subject::Stored;
         let key = cluster.keys.key.as_ref().filter(|_| shows_key && !cluster.keys.follows_writes);
         let phase = match view.stepper.cursor(path).screen {
-            Screen::Phase(phase) if kind == ViewKind::Overview && !view.stepper.is_at_opening() => Some(phase.id()),
+            Screen::Phase(phase) if kind == ViewKind::Overview && !view.stepper.is_at_opening() => {
+                Some(phase.id())
+            }
             _ => None,
         };
         Stage {

@@ -1,6 +1,8 @@
 //! The names of the views' tabs in lesson files.
 
-use super::{BytesTab, CacheTab, EncryptionTab, KeysTab, OverviewTab, RaftTab, SizingTab, StorageTab, ViewTab};
+use super::{
+    BytesTab, CacheTab, EncryptionTab, KeysTab, OverviewTab, RaftTab, SizingTab, StorageTab, ViewTab,
+};
 use crate::ViewKind;
 use crate::query::metrics::MetricsTab;
 
