@@ -13,10 +13,10 @@ export async function drawView(): Promise<Uint8Array> {
     await nextFrame();
     const picture = await domToBlob(main, {
       scale: 2 * devicePixelRatio,
-      backgroundColor: getComputedStyle(document.body).backgroundColor,
+      backgroundColor: getComputedStyle(main).getPropertyValue("--s0"),
       // The page uses only the system's fonts.
       font: false,
-      features: { restoreScrollPosition: true },
+      features: { restoreScrollPosition: true, copyScrollbar: false },
     });
     return new Uint8Array(await picture.arrayBuffer());
   } finally {

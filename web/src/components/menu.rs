@@ -55,6 +55,7 @@ pub fn menu(props: &Props) -> Html {
     let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
     let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
     let present = || ViewAction::Frame(FrameAction::Present(true));
+    let picture = props.view_kind.map(|kind| Callback::from(move |()| page::save_picture(kind)));
     html! {
         <div class="menu" ref={root} {onkeydown}>
             <button
@@ -78,9 +79,7 @@ pub fn menu(props: &Props) -> Html {
                         { entry("share", t.s(msg::CLUSTER_SHARE), None, props.share.clone()) }
                     }
                     { item("present", t.s(msg::PRESENT_START), Some("P"), present) }
-                    if let Some(kind) = props.view_kind {
-                        { entry("picture", t.s(msg::MENU_PICTURE), None, Callback::from(move |()| page::save_picture(kind))) }
-                    }
+                    { picture.map(|save| entry("picture", t.s(msg::MENU_PICTURE), None, save)) }
                     { item("glossary", t.s(msg::GLOSSARY_TITLE), None, || ViewAction::Panel(Some(Panel::Glossary))) }
                     { item("help", t.s(msg::HELP_TITLE), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
                     if let Some(href) = crate::host::asset_url("single-file") {

@@ -136,7 +136,7 @@ pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) 
     html! {
         <>
             <input
-                class="prefix mono"
+                class="prefix mono subject"
                 data-part={Item::Key.name()}
                 lang="en"
                 aria-label={t.s(msg::KEYS_KEY)}

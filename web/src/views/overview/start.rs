@@ -56,7 +56,7 @@ pub fn start(props @ Props { ui, session, .. }: &Props) -> Html {
                 <div class="start-buttons">
                     if !embedded { { learn(props) } }
                     { explore(props) }
-                    <span>{ t.s(msg::START_TYPE) }</span>
+                    <span class="needs-dock">{ t.s(msg::START_TYPE) }</span>
                 </div>
                 if !embedded { { examples(props) }{ answers(ui) }{ own_data(ui) } }
             </div>

@@ -285,7 +285,7 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
                             <i class="ring-sample" />
                             { t.s(msg::RAFT_TIMER) }
                         </span>
-                        <span class="label hint">{ t.s(msg::RAFT_HINT) }</span>
+                        <span class="label hint needs-toolbar">{ t.s(msg::RAFT_HINT) }</span>
                     </div>
                 }
             </div>

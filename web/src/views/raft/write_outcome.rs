@@ -33,7 +33,7 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
         return html! {
             <section class="write-outcome">
                 <h3 data-part={Part::Commit.name()}>{ t.s(msg::RAFT_OUTCOME_NONE) }</h3>
-                <p class="ink2">{ t.s(msg::RAFT_OUTCOME_NONE_TEXT) }</p>
+                <p class="ink2 needs-toolbar">{ t.s(msg::RAFT_OUTCOME_NONE_TEXT) }</p>
             </section>
         };
     };

@@ -108,7 +108,12 @@ pub fn cache_view(props: &Props) -> Html {
     html! {
         <div class="watch-cache">
             <div class="panel-head">
-                <select class="pick mono" lang="en" aria-label={t.s(msg::CACHE_RESOURCE)} onchange={pick}>
+                <select
+                    class="pick mono subject"
+                    lang="en"
+                    aria-label={t.s(msg::CACHE_RESOURCE)}
+                    onchange={pick}
+                >
                     for r in &c.all {
                         // A browser ignores `selected` on an option that was picked, so the key replaces it.
                         <option

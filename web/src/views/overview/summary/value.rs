@@ -97,7 +97,7 @@ fn encoded_field(ui: &Ui, highlight: &FieldHighlight, form: Form, field: &Encode
                     <span class="underlined" data-h={hue.to_string()}>{ &field.text }</span>
                 </button>
                 <p class="label">{ say!(t, msg::CODEC_OFFSET, n = num(field.offset as u64)) }</p>
-                <p class="label">{ t.s(msg::CODEC_HINT) }</p>
+                <p class="label needs-dock">{ t.s(msg::CODEC_HINT) }</p>
             </div>
             { parts(all) }
         </div>
