@@ -180,8 +180,7 @@ const api = {
   outline,
   outlineOutput,
   exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
-  savePicture: (name: string) =>
-    lazy(import("./picture").then(async (m) => files.download(name, await m.drawView()))),
+  savePicture: (name: string) => lazy(import("./picture").then(async (m) => files.download(name, await m.drawView()))),
   // Compression of text for URLs.
   pack: (text: string) => lazy(import("./input-log")).then((m) => track(m.pack(new TextEncoder().encode(text)))),
   unpack: (packed: string) =>

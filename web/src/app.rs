@@ -196,7 +196,7 @@ fn frame(props: &Props) -> Html {
                         <Presenter
                             ui={ui.clone()}
                             show={slides.show.clone()}
-                            command={terminals::last_command(view.frame.terminal)}
+                            command={terminals::last_command(view.frame.terminal).filter(|_| !slides.is_pending())}
                         />
                     } else if !embedded {
                         <TopBar

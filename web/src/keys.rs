@@ -122,23 +122,23 @@ impl Keys {
         }
     }
 
-    /// Handles the keys of a presentation, and returns whether this is one. A clicker sends Page Down and Page Up, which
-    /// also work in a terminal and off the script. A key that is held down counts once.
+    /// Handles the keys of a presentation, and returns whether this is one. A clicker sends Page Down and Page Up,
+    /// which also work in a terminal. A key that is held down counts once.
     fn turn_slide(&self, e: &KeyboardEvent) -> bool {
         let slides = &self.session.slides;
-        let is_free = !typing(e)
-            && !e.default_prevented()
-            && (slides.is_pending() || self.session.on_script().is_some());
+        let is_free = !typing(e) && !e.default_prevented();
         let action = match e.key().as_str() {
             _ if slides.show.is_none() && !slides.is_pending() || e.shift_key() => return false,
             "PageDown" => SlideAction::Forward,
             "PageUp" => SlideAction::Back,
+            // A clicker's button for starting a slide show would reload the page.
+            "F5" => return true,
             _ if !is_free => return false,
             "ArrowRight" | "ArrowDown" => SlideAction::Forward,
             " " | "Enter" if !pressing(e) => SlideAction::Forward,
             "ArrowLeft" | "ArrowUp" => SlideAction::Back,
             // These would move the cluster, and some clickers have a button that sends the first.
-            "." | "," | "Home" | "End" => return true,
+            "." | "," | "Home" | "End" if self.session.on_script().is_some() => return true,
             _ => return false,
         };
         if !e.repeat() && !slides.is_pending() {

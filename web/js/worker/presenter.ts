@@ -33,7 +33,8 @@ export class Presenter {
     this.isOnScript = true;
     this.rejoin(target);
     return new Promise((done) => {
-      const move = (this.move = { target, done });
+      const move = { target, done };
+      this.move = move;
       const [start, from] = [this.clock.now(), this.timeline.head.now];
       const frame = () => {
         if (this.move !== move) return;

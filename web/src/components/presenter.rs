@@ -1,7 +1,7 @@
 //! Presenter mode: the full screen, and the bar at its top.
 
 use gloo::events::EventListener;
-use gloo::utils::{document, document_element};
+use gloo::utils::document;
 use i18n::{Msg, T, msg, say};
 use yew::prelude::*;
 
@@ -53,7 +53,7 @@ pub fn presenter(props: &Props) -> Html {
     use_effect_with((), move |()| {
         // An embedded presentation stays in its frame, and leaves the focus to the page around it.
         if !host::embedded() {
-            let _ = document_element().request_fullscreen();
+            host::request_fullscreen();
             crate::dom::focus("#region-main");
         }
         // In full screen the browser handles Esc itself.

@@ -22,8 +22,8 @@ use self::scripts::Scripts;
 use crate::host::files;
 use crate::state::session::Session;
 use crate::state::teach::TeachTab;
-use crate::state::teach::stage::Stage;
 use crate::state::teach::results::{Action, Results};
+use crate::state::teach::stage::Stage;
 use crate::state::view::{View, ViewAction};
 use crate::store::Store;
 use crate::ui::Ui;
@@ -83,7 +83,9 @@ fn tabs(ui: &Ui, current: TeachTab) -> Html {
 pub fn bar(ui: &Ui, session: &Session, view: &View) -> Html {
     match (session.kind, &view.replaying) {
         (ClusterKind::Replay, Some(replaying)) => replay::bar(ui, session, replaying),
-        _ if view.cluster.records_steps => html! { <RecordingBar ui={ui.clone()} stage={Stage::of(view, &session.path)} /> },
+        _ if view.cluster.records_steps => {
+            html! { <RecordingBar ui={ui.clone()} stage={Stage::of(view, &session.path)} /> }
+        }
         (ClusterKind::Preview, _) if view.teach.is_none() => editor::preview::bar(ui),
         _ if view.frame.presenting && session.on_script().is_some() => Html::default(),
         _ => session.slides.show.iter().map(|show| slide::bar(ui, show, view.frame.presenting)).collect(),

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::actions::{lesson, present};
 use crate::host::learn::use_catalog;
-use crate::state::learn::catalog::{Answer, Lesson};
+use crate::state::learn::catalog::{Answer, Catalog, Lesson};
 use crate::state::teach::TeachTab;
 use crate::state::teach::slides::Origin;
 use crate::state::view::ViewAction;
@@ -56,6 +56,9 @@ pub fn scripts(Props { ui }: &Props) -> Html {
             </li>
         }
     };
+    let lessons = |catalog: &Catalog, is_essential| {
+        catalog.lessons.iter().filter(|each| each.is_essential == is_essential).map(lesson).collect()
+    };
     let item = |id: String, label: &str, script: Script| {
         html! { <li>{ link(&id, label, start.reform(move |_| script.clone())) }</li> }
     };
@@ -74,9 +77,10 @@ pub fn scripts(Props { ui }: &Props) -> Html {
             "",
         )
     });
-    let answer = |Answer { id, title, scenario, repair, .. }: &Answer| {
+    let answer = |Answer { id, title, summary, scenario, repair, .. }: &Answer| {
         let scenario = repair.as_ref().or(scenario.as_ref())?.clone();
-        Some(item(format!("answer-{id}"), title, Script::Answer { question: title.clone(), scenario }))
+        let script = Script::Answer { question: title.clone(), summary: summary.clone(), scenario };
+        Some(item(format!("answer-{id}"), title, script))
     };
     let section = |title, items: Html| {
         html! { <section><h2>{ t.s(title) }</h2><ul class="plain">{ items }</ul></section> }
@@ -95,9 +99,10 @@ pub fn scripts(Props { ui }: &Props) -> Html {
                 </button>
             </p>
             if let Some(catalog) = &catalog {
-                { section(msg::PRESENT_FIRST_HOUR, catalog.lessons.iter().filter(|l| l.is_essential).map(lesson).collect()) }
-                { section(msg::PRESENT_LESSONS, catalog.lessons.iter().filter(|l| !l.is_essential).map(lesson).collect()) }
-                { section(msg::PRESENT_EXAMPLES, examples.chain(raft).collect()) }
+                { section(msg::PRESENT_FIRST_HOUR, lessons(catalog, true)) }
+                { section(msg::PRESENT_LESSONS, lessons(catalog, false)) }
+                { section(msg::PRESENT_EXAMPLES, examples.collect()) }
+                { section(msg::VIEW_RAFT, raft.collect()) }
                 { section(msg::PRESENT_ANSWERS, catalog.answers.iter().filter_map(answer).collect()) }
             } else {
                 <p role="status">{ t.s(msg::LEARN_LOADING) }</p>

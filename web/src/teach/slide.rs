@@ -142,6 +142,15 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     };
     let is_exhibited =
         !is_playing && matches!(inputs[..], [Input::TermLine { .. } | Input::WriteFile { .. }, ..]);
+    let next = match show.next() {
+        _ if is_playing => t.s(msg::PRESENT_PLAYING).into(),
+        Some(next) if !next.inputs.is_empty() => {
+            html! { <>{ t.s(msg::PRESENT_NEXT) }{ " " }{ deed(t, &next.inputs) }</> }
+        }
+        Some(next) if next.duration > 0 => t.s(msg::PRESENT_NEXT_WAIT).into(),
+        Some(_) => Html::default(),
+        None => t.s(msg::PRESENT_END).into(),
+    };
     html! {
         <>
             <div
@@ -166,15 +175,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
                 { slide.failure.as_ref().filter(|_| !is_playing).map(|each| failure(t, each)) }
                 <p class="next">
                     if !inputs.is_empty() && !is_exhibited { <b>{ deed(t, inputs) }</b> }
-                    <span class="cut">
-                        { match show.next() {
-                            _ if is_playing => t.s(msg::PRESENT_PLAYING).into(),
-                            Some(next) if !next.inputs.is_empty() => html! { <>{ t.s(msg::PRESENT_NEXT) }{ " " }{ deed(t, &next.inputs) }</> },
-                            Some(next) if next.duration > 0 => t.s(msg::PRESENT_NEXT_WAIT).into(),
-                            Some(_) => Html::default(),
-                            None => t.s(msg::PRESENT_END).into(),
-                        } }
-                    </span>
+                    <span class="cut">{ next }</span>
                 </p>
                 if show.index == 0 { { keys(t, msg::PRESENT_KEY_FORWARD) } }
             </section>
@@ -206,7 +207,7 @@ pub fn bar(ui: &Ui, show: &Show, is_presenting: bool) -> Html {
                 { t.s(msg::PRESENT_OFF_SCRIPT) }
             </span>
             <button class="btn sm strong" data-do="resume-script" onclick={resume}>
-                { t.s(msg::PRESENT_RESUME) }
+                { t.s(if is_presenting { msg::PRESENT_RESUME_KEY } else { msg::PRESENT_RESUME }) }
             </button>
             if !is_presenting {
                 <button

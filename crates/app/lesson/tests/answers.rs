@@ -6,6 +6,8 @@
 use apimachinery::json::Json;
 use lesson::scenario::Scenario;
 use libtest_mimic::{Arguments, Failed, Trial};
+use protocol::lesson::Lang;
+use protocol::slides::Script;
 use serde_json::json;
 use session::CommandRecord;
 use std::fs;
@@ -42,8 +44,19 @@ fn check(file: &Path) -> Result<(), Failed> {
     }
     let steps = scenario.play()?.commands;
     check_failure(&answer)?;
+    if std::env::var_os("ETCDSCOPE_FULL").is_some() {
+        check_presentation(text)?;
+    }
     check_output(&file.with_extension("output.json"), &steps)?;
     check_recording(&answer, &steps.concat())
+}
+
+/// Checks that every press of the scenario's presentation works.
+fn check_presentation(scenario: String) -> Result<(), Failed> {
+    let script = Script::Answer { question: String::new(), summary: String::new(), scenario };
+    let deck = lesson::slides::deck(&script, Lang::En).map_err(|refusal| format!("{refusal:?}"))?;
+    let failed = deck.slides.iter().find(|slide| slide.failure.is_some());
+    failed.map_or(Ok(()), |slide| Err(format!("{slide:#?}").into()))
 }
 
 /// Plays the scenario as far as its `failure`, where the playground opens it.

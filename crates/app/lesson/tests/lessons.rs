@@ -1,7 +1,7 @@
 //! Runs the lesson checker on every lesson in `static/lessons`, as a test named `lessons/NN-NAME`.
 //!
 //! The variants and the slow and clumsy learners are played only if `ETCDSCOPE_FULL` is set, as it is by
-//! `cargo xtask test --full`. So are the presentations, named `slides/NN-NAME`, of all but the first few.
+//! `cargo xtask test --full`. So are the presentations, named `slides/NN-NAME`, of all but the tour.
 //!
 //! `main` lists the tests; `#[test]` has no effect in this file.
 
@@ -35,7 +35,7 @@ fn main() -> ExitCode {
     };
     let presented = |file: PathBuf| {
         let name = format!("slides/{}", file.file_stem().expect("a file name").display());
-        let is_slow = std::env::var_os("ETCDSCOPE_FULL").is_none() && !name.contains("/0");
+        let is_slow = std::env::var_os("ETCDSCOPE_FULL").is_none() && !name.ends_with("tour");
         Trial::test(name, move || present(std::fs::read_to_string(&file)?)).with_ignored_flag(is_slow)
     };
     let mut tests: Vec<Trial> =

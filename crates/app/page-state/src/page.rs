@@ -50,7 +50,8 @@ pub struct Page {
     settings: engine::Settings,
     seen: following::Seen,
     seen_fork: Latest<Option<Fork>>,
-    seen_presenting: Latest<bool>,
+    /// Whether presenter mode is on, and whether there is a lesson for it to present.
+    seen_presenting: Latest<(bool, bool)>,
     /// The effects of the message that is being handled.
     effects: Vec<Effect>,
 }

@@ -24,8 +24,8 @@ const COLUMNS: usize = 120;
 pub enum Script {
     /// The YAML of an exercise or a lesson.
     Exercise(String),
-    /// The scenario of an answer, whose notes are in one language.
-    Answer { question: String, scenario: String },
+    /// The scenario of an answer, whose notes are in one language. The `summary` is revealed at its end.
+    Answer { question: String, summary: String, scenario: String },
     /// An example of the start screen or a scenario of the Raft view. Only the page has its title and description.
     Scenario { id: ScenarioId, title: String, text: String },
 }

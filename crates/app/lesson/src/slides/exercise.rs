@@ -213,7 +213,11 @@ impl Teacher {
                 self.writer.run(moves, |player| player.do_action().map(|_| linger(player)))
             }
             Kind::Run(_) | Kind::Wait => {
-                self.writer.run(&[], |player| player.do_action().map(|_| linger(player)))
+                self.writer.run(&[], |player| player.do_action().map(|_| linger(player)));
+                // The class should not wait for the output while the controllers respond to a recorded command.
+                if action.pause > 0 {
+                    self.writer.next.duration = 0;
+                }
             }
         }
         if position(self.engine()) == before {

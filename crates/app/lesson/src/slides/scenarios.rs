@@ -7,9 +7,14 @@ use crate::player::{BACKEND_PAUSE, Player};
 use crate::scenario::Scenario;
 use protocol::host::Boot;
 use protocol::lesson::{Evidence, Lang, Line, Run, Selection, ViewSelection};
+use protocol::query::Pipeline;
 use protocol::scenario::{Position, ScenarioId};
 use protocol::slides::{Caption, Deck};
 use protocol::{Config, ViewKind};
+use trace::Phase;
+
+/// How long the controllers get to respond to an example, in virtual nanoseconds.
+const SETTLING: u64 = 5_000_000_000;
 
 fn view(kind: ViewKind) -> ViewSelection {
     ViewSelection { view: Some(kind), ..ViewSelection::default() }
@@ -26,7 +31,7 @@ fn text(note: &str) -> Caption {
 }
 
 /// Presents the scenario of an answer, with the same timing as the output that the answer prints.
-pub fn of_answer(question: &str, scenario: &str) -> Result<Deck, String> {
+pub fn of_answer(question: &str, summary: &str, scenario: &str) -> Result<Deck, String> {
     let scenario = Scenario::parse(scenario)?;
     let evidence = scenario.play()?.evidence;
     let mut writer = Writer::new(Player::set_up(
@@ -49,12 +54,32 @@ pub fn of_answer(question: &str, scenario: &str) -> Result<Deck, String> {
         }
     }
     writer.point_at(&evidence);
-    writer.push();
+    writer.say(Caption { lead: line(question), ..text(summary) });
     writer.finish(
         &Boot { config: scenario.config.clone(), ..Boot::default() },
         line(question),
         scenario.steps.len(),
     )
+}
+
+/// Adds a slide for each phase of the last write, from `first` on. Unless it has failed, Changes shows its effects.
+fn follow_request(writer: &mut Writer, first: Phase) {
+    let failed = writer.player.engine.session().probe().last_failed_phase();
+    let pipeline = if first == Phase::Read { Pipeline::Update } else { Pipeline::Write };
+    writer.next.exhibits.clear();
+    for phase in pipeline.phases().iter().skip_while(|phase| **phase != first) {
+        let selections = vec![Selection::Phase(*phase)];
+        writer.point_at(&Evidence { view: view(ViewKind::Overview), selections, mark: None });
+        writer.push();
+        if failed == Some(*phase) {
+            break;
+        }
+    }
+    if failed.is_none() {
+        writer.player.wait(SETTLING, |_| false);
+        writer.open(&view(ViewKind::Changes));
+        writer.push();
+    }
 }
 
 /// Presents an example or a Raft scenario in a new cluster.
@@ -88,9 +113,7 @@ pub fn of_live(id: ScenarioId, title: &str, description: &str, lang: Lang) -> Re
         }
     }
     if let ScenarioId::Example(example) = id {
-        let selections = vec![Selection::Phase(example.phase())];
-        writer.point_at(&Evidence { view: view(ViewKind::Overview), selections, mark: None });
-        writer.push();
+        follow_request(&mut writer, example.phase());
     }
     writer.finish(&Boot::default(), line(title), if is_example { 1 } else { steps })
 }

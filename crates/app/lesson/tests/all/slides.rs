@@ -1,6 +1,7 @@
 //! What each press of a presentation does.
 
 use lesson::slides::deck;
+use protocol::ViewKind;
 use protocol::lesson::{Lang, Line, Run};
 use protocol::scenario::{Example, RaftScenario, ScenarioId};
 use protocol::slides::{Emphasis, Refusal, Script, Slide, Source};
@@ -112,4 +113,19 @@ fn every_example_and_raft_scenario_is_presented_without_a_failure() {
             "{slides:#?}"
         );
     }
+}
+
+#[test]
+fn an_example_follows_its_request_as_far_as_that_gets_and_then_shows_its_effects() {
+    let ending = |example| {
+        let script =
+            Script::Scenario { id: ScenarioId::Example(example), title: "A".into(), text: String::new() };
+        let slides = deck(&script, Lang::En).unwrap().slides;
+        let phases = slides.iter().filter(|slide| slide.evidence.is_some()).count();
+        (phases, slides.last().unwrap().views.first().and_then(|opened| opened.view))
+    };
+    assert_eq!(
+        [Example::Deployment, Example::Conflict, Example::Outage].map(ending),
+        [(9, Some(ViewKind::Changes)), (1, None), (1, None)]
+    );
 }

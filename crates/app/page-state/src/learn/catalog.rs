@@ -27,6 +27,8 @@ pub struct Answer {
     pub track: String,
     /// The question.
     pub title: String,
+    /// Its verdict and the reason, in a sentence or two.
+    pub summary: String,
     /// The IDs of the lessons whose recaps link to it.
     pub lessons: Vec<String>,
     /// The article.

@@ -30,7 +30,7 @@ impl Page {
         }
     }
 
-    /// Prepares the view for a new cluster, and runs it unless it is a replay or a presentation, or was shared while paused.
+    /// Prepares the view for a new cluster, and runs it. A replay, a presentation and a paused link stay still.
     fn started(&mut self) {
         let session = self.session.clone();
         // The first cluster keeps the selections, which came from the URL.

@@ -96,28 +96,25 @@ impl Page {
         }
     }
 
-    /// Acts on the start and the end of presenter mode. In a lesson, it presents that lesson. A presentation's cluster
-    /// runs while the mode is off, and returns to its slide with it.
+    /// Acts on the start and the end of presenter mode. It presents a lesson that runs or starts. A presentation's
+    /// cluster runs while the mode is off, and returns to its slide with it.
     pub(super) fn follow_presenter_mode(&mut self) {
         let (session, is_on) = (self.session.clone(), self.view.frame.presenting);
-        if !self.seen_presenting.set(&is_on) {
+        let lesson = session.lesson.as_ref().filter(|_| is_on && session.kind == ClusterKind::Lesson);
+        let script = lesson.and_then(|lesson| Some((lesson, session.course.running_text(&lesson.about.id)?)));
+        if !self.seen_presenting.set(&(is_on, script.is_some())) {
             return;
         }
-        match (&session.slides.show, &session.lesson) {
+        match (&session.slides.show, script) {
             _ if session.slides.is_pending() && is_on => {}
             _ if session.slides.is_pending() => Rc::make_mut(&mut self.session).slides.preparing = None,
             (Some(show), _) if is_on && !show.is_on_script(&session.progress) => {
                 self.change_session(SessionAction::Slides(SlideAction::Forward))
             }
             (Some(_), _) if !is_on => self.effects.push(Effect::Send(Command::Run(Run::Go { speed: 1000 }))),
-            (None, Some(lesson)) if is_on && session.kind == ClusterKind::Lesson => {
+            (None, Some((lesson, text))) => {
                 let origin = Origin::Lesson(lesson.about.id.clone(), step::reading(lesson, &self.view));
-                self.effects.extend(
-                    session
-                        .course
-                        .running_text(&lesson.about.id)
-                        .map(|text| Effect::Prepare(text.clone(), origin)),
-                );
+                self.effects.push(Effect::Prepare(text.clone(), origin));
             }
             _ => {}
         }

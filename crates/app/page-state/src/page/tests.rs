@@ -335,6 +335,7 @@ fn a_link_to_an_answer_starts_its_scenario_or_else_opens_its_article() {
             repair: None,
             track: text(),
             title: text(),
+            summary: text(),
             lessons: Vec::new(),
             html: text(),
         };
