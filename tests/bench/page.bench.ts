@@ -5,8 +5,9 @@ import type { Locator, Page } from "@playwright/test";
 import type { App } from "../e2e/support/app";
 import { test as base } from "../e2e/support/fixtures";
 import { readExercises } from "../e2e/support/lessons";
+import { CAPTION } from "../e2e/support/presenting";
 import { follow, panelTab, setSpeed, showStages, step } from "../e2e/support/stepping";
-import { grade, solve } from "../e2e/support/teaching";
+import { addCopy, grade, solve } from "../e2e/support/teaching";
 import { median, row, seconds } from "./report";
 import { timeLoading } from "./timings";
 
@@ -386,6 +387,44 @@ test("teaching", async ({ app, page }) => {
     row("40 results with ten idle minutes each graded, s", await seconds(() => grade(app, results, 40)), 30);
   });
   await app.expectAbsent(".grades.refused");
+});
+
+test("presenting", async ({ app, page }) => {
+  const times: Record<string, number[]> = { PageDown: [], PageUp: [] };
+  for (const id of ["tour", "apply", "leader"]) {
+    await app.goto(`#lesson=${id}&present`);
+    const press = async (key: string, index: number) => {
+      const slide = `${CAPTION}[data-slide="${index}"]`;
+      times[key].push(await shown(page, "keydown", [slide], () => page.keyboard.press(key)));
+      await page.waitForSelector(`${slide}[aria-busy="false"]`);
+      await app.settled();
+    };
+    let index = 0;
+    while (!(await app.has(`${CAPTION}[data-last]`))) await press("PageDown", ++index);
+    while (index > 0) await press("PageUp", --index);
+  }
+  for (const [name, key] of Object.entries({ forward: "PageDown", back: "PageUp" })) {
+    row(`a press ${name}, median, ms`, median(times[key]), 200);
+    row(`the slowest press ${name}, ms`, Math.max(...times[key]), 200);
+  }
+});
+
+test("gradebook", async ({ app, page }) => {
+  const solution = "solution: [etcdctl put /a 1]";
+  const steps = `[{text: A, goals: [{text: B, cel: 'readable("/a")'}], ${solution}}]`;
+  const exercise = (n: number) => `format: 1\nid: e${n}\ntitle: E${n}\nworld: {kube: false}\nsteps: ${steps}\n`;
+  const [exercises, results] = [Array.from({ length: 10 }, (_, n) => exercise(n)), {} as Record<string, string>];
+  for (const [n, text] of exercises.entries()) {
+    const result = JSON.parse(await solve(text, "A"));
+    for (let i = 0; i < 200; i++) results[`${i}-${n}.json`] = JSON.stringify({ ...result, learner: `Learner ${i}` });
+  }
+  await app.do("teach");
+  await addCopy(app, exercises.join("---\n"));
+  await grade(app, results, 2000);
+  await app.click(".class-results .segmented button:last-child");
+  const open = () => page.click(".class-results .segmented button:first-child");
+  const ms = await shown(page, "click", [".gradebook tbody tr:nth-child(200)"], open);
+  row("the gradebook of 200 learners and 10 exercises opens, ms", ms, 300);
 });
 
 test("single file", async ({ newTab }) => {

@@ -10,7 +10,7 @@ import { type App, PRIMARY } from "./support/app";
 import { LAPTOP, PHONE, test } from "./support/fixtures";
 import { Learner, saveResult } from "./support/lessons";
 import { currentScreen, panelTab, showStages, step, stepToScreen } from "./support/stepping";
-import { grade } from "./support/teaching";
+import { grade, openEditor } from "./support/teaching";
 
 const DIR = process.env.SHOTS ?? "target/shots";
 const IMAGES = fileURLToPath(new URL("../../docs/images", import.meta.url));
@@ -89,7 +89,7 @@ const EXAMPLES = Object.entries<(app: App) => Promise<void>>({
 });
 
 // The other images show only the view, so that its text is legible at the width of a document.
-const WHOLE_WINDOW = ["overview", "lesson", "results"];
+const WHOLE_WINDOW = ["overview", "lesson", "present", "editor", "results"];
 
 async function saveImage(app: App, name: string) {
   await app.act(app.page.mouse.move(0, 0));
@@ -110,18 +110,34 @@ test.describe("guide", () => {
     });
   }
 
-  // The first task of docs/TEACHING.md, with learners who stop after different steps of the tour.
+  // The three tasks of docs/TEACHING.md.
+  test("present", async ({ open }) => {
+    const app = await open({ ...GUIDE_SIZE, path: "#lesson=leader&present" });
+    while (!(await app.has(".options .right"))) await app.press("PageDown");
+    await saveImage(app, "present");
+  });
+
+  test("editor", async ({ open }) => {
+    const app = await open(GUIDE_SIZE);
+    await openEditor(app);
+    await app.select('[data-do="draft-source"]', "predict");
+    await app.do("new-draft");
+    await saveImage(app, "editor");
+  });
+
   test("results", async ({ open }) => {
     const results: Record<string, string> = {};
-    for (const [name, steps] of Object.entries({ Ann: 3, Bo: 1 })) {
-      const app = await open({ path: "#lesson=tour" });
-      for (let n = 1; n <= steps; n++) await new Learner(app, "tour").solve(n);
-      results[`${name}.json`] = (await saveResult(app, name)).text;
-      await app.page.close();
+    for (const [name, steps] of Object.entries({ Ann: [3, 3], Bo: [2], Cy: [1, 2] })) {
+      for (const [id, count] of steps.map((count, n) => [["tour", "revisions"][n], count] as const)) {
+        const app = await open({ path: `#lesson=${id}` });
+        for (let n = 1; n <= count; n++) await new Learner(app, id).solve(n);
+        results[`${name}-${id}.json`] = (await saveResult(app, name)).text;
+        await app.page.close();
+      }
     }
     const app = await open({ ...GUIDE_SIZE, height: 420 });
     await app.do("teach");
-    await grade(app, results, 2);
+    await grade(app, results, 5);
     await saveImage(app, "results");
   });
 });
