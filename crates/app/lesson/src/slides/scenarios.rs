@@ -7,11 +7,9 @@ use crate::player::{BACKEND_PAUSE, Player};
 use crate::scenario::Scenario;
 use protocol::host::Boot;
 use protocol::lesson::{Evidence, Lang, Line, Run, Selection, ViewSelection};
-use protocol::query::Pipeline;
-use protocol::scenario::{Position, ScenarioId};
+use protocol::scenario::{Example, Position, ScenarioId};
 use protocol::slides::{Caption, Deck};
 use protocol::{Config, ViewKind};
-use trace::Phase;
 
 /// How long the controllers get to respond to an example, in virtual nanoseconds.
 const SETTLING: u64 = 5_000_000_000;
@@ -62,20 +60,21 @@ pub fn of_answer(question: &str, summary: &str, scenario: &str) -> Result<Deck, 
     )
 }
 
-/// Adds a slide for each phase of the last write, from `first` on. Unless it has failed, Changes shows its effects.
-fn follow_request(writer: &mut Writer, first: Phase) {
-    let failed = writer.player.engine.session().probe().last_failed_phase();
-    let pipeline = if first == Phase::Read { Pipeline::Update } else { Pipeline::Write };
+/// Adds a slide for each phase of an example's last write, from the one that shows its point, as far as the write got.
+fn follow_request(writer: &mut Writer, example: Example) {
+    let probe = writer.player.engine.session().probe();
+    let (Some(write), failed) = (probe.last_write(), probe.last_failed_phase()) else { return };
     writer.next.exhibits.clear();
-    for phase in pipeline.phases().iter().skip_while(|phase| **phase != first) {
-        let selections = vec![Selection::Phase(*phase)];
+    for phase in write.phases.iter().map(|report| report.phase).skip_while(|phase| *phase != example.phase())
+    {
+        let selections = vec![Selection::Phase(phase)];
         writer.point_at(&Evidence { view: view(ViewKind::Overview), selections, mark: None });
         writer.push();
-        if failed == Some(*phase) {
+        if failed == Some(phase) {
             break;
         }
     }
-    if failed.is_none() {
+    if example == Example::Deployment {
         writer.player.wait(SETTLING, |_| false);
         writer.open(&view(ViewKind::Changes));
         writer.push();
@@ -113,7 +112,7 @@ pub fn of_live(id: ScenarioId, title: &str, description: &str, lang: Lang) -> Re
         }
     }
     if let ScenarioId::Example(example) = id {
-        follow_request(&mut writer, example.phase());
+        follow_request(&mut writer, example);
     }
     writer.finish(&Boot::default(), line(title), if is_example { 1 } else { steps })
 }

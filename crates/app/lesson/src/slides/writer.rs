@@ -108,7 +108,6 @@ impl Writer {
             Move::File { path, text } => {
                 Some(exhibit::edit(path, &self.file(path).unwrap_or_default(), text))
             }
-            Move::Encryption(Some(text), _) => Some(exhibit::file("EncryptionConfiguration", text, None)),
             _ => None,
         };
         let mut exhibits: Vec<Exhibit> = moves.iter().filter_map(edit).collect();
@@ -125,6 +124,13 @@ impl Writer {
                 (_, input) => self.next.inputs.push(input.clone()),
             }
         }
+        // Each API server gets the same configuration.
+        exhibits.extend(self.next.inputs.iter().find_map(|input| match input {
+            Input::Encryption { config: Some(text), .. } => {
+                Some(exhibit::file("EncryptionConfiguration", text, None))
+            }
+            _ => None,
+        }));
         let (known, log) = (self.commands.len(), self.player.engine.session().command_log());
         // An attempt takes the finished commands from the log itself.
         self.commands

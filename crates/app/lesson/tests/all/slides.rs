@@ -116,7 +116,7 @@ fn every_example_and_raft_scenario_is_presented_without_a_failure() {
 }
 
 #[test]
-fn an_example_follows_its_request_as_far_as_that_gets_and_then_shows_its_effects() {
+fn an_example_follows_its_request_as_far_as_that_gets() {
     let ending = |example| {
         let script =
             Script::Scenario { id: ScenarioId::Example(example), title: "A".into(), text: String::new() };
@@ -125,7 +125,7 @@ fn an_example_follows_its_request_as_far_as_that_gets_and_then_shows_its_effects
         (phases, slides.last().unwrap().views.first().and_then(|opened| opened.view))
     };
     assert_eq!(
-        [Example::Deployment, Example::Conflict, Example::Outage].map(ending),
-        [(9, Some(ViewKind::Changes)), (1, None), (1, None)]
+        [Example::Deployment, Example::Finalizer, Example::Conflict, Example::Outage].map(ending),
+        [(9, Some(ViewKind::Changes)), (7, None), (1, None), (1, None)]
     );
 }

@@ -120,15 +120,16 @@ impl Probe<'_> {
         out
     }
 
-    /// Returns the phase in which the user's latest write failed, if it did.
-    pub fn last_failed_phase(&self) -> Option<trace::Phase> {
+    /// Explains the user's latest write, if there is one.
+    pub fn last_write(&self) -> Option<protocol::explanation::Explanation> {
         let is_write = |t: &&TraceRecord| t.client.is_user() && t.modifies.is_write();
         let t = self.world.sim().trace().scan(sim::TraceId(0), |all| all.rev().find(is_write).cloned())?;
-        explain::request(self.world, &t)
-            .phases
-            .iter()
-            .find(|report| report.failure.is_some())
-            .map(|r| r.phase)
+        Some(explain::request(self.world, &t))
+    }
+
+    /// Returns the phase in which the user's latest write failed, if it did.
+    pub fn last_failed_phase(&self) -> Option<trace::Phase> {
+        self.last_write()?.phases.iter().find(|report| report.failure.is_some()).map(|report| report.phase)
     }
 
     /// Lists the requests of the `wanted` clients that are newer than trace `after` or in `open`, oldest first.
