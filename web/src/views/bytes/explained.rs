@@ -142,7 +142,7 @@ pub fn explained(props: &Props) -> Html {
             if let Some(node) = selected.map(|index| &nodes[index]) {
                 { node_panel(ui, node, highlight.style(&node.path).0, is_innermost, props.action.clone()) }
             } else {
-                <p class="node-hint label">{ t.s(msg::BYTES_SELECT) }</p>
+                <p class="node-hint label needs-toolbar">{ t.s(msg::BYTES_SELECT) }</p>
             }
         </>
     }

@@ -74,7 +74,7 @@ pub fn request(props: &Props, requests: &[Request]) -> Html {
     html! {
         <>
             <select
-                class="pick wide mono"
+                class="pick wide mono subject"
                 lang="en"
                 aria-label={t.s(msg::SOURCE_REQUEST)}
                 data-do="request"
@@ -89,7 +89,7 @@ pub fn request(props: &Props, requests: &[Request]) -> Html {
             <label class="label">
                 { t.s(msg::BYTES_STAGE) }
                 { " " }
-                <select class="pick mono" data-do="stage" onchange={at}>
+                <select class="pick mono subject" data-do="stage" onchange={at}>
                     <option value="" selected={props.selection.span.is_none()}>
                         { t.s(msg::BYTES_STAGE_LAST) }
                     </option>
