@@ -251,7 +251,9 @@ impl Input {
 }
 
 /// Maximum file size in bytes. Exceeding it raises SIGXFSZ, as under `ulimit -f`.
-const FILE_LIMIT: u64 = 32 << 20;
+pub(crate) const FILE_LIMIT: u64 = 32 << 20;
+/// The status of a writer that SIGXFSZ has ended.
+pub(crate) const FILE_TOO_LARGE: i32 = 153;
 
 type Sink = Box<dyn Fn(&[u8])>;
 
@@ -346,7 +348,7 @@ impl Output {
             Target::Terminal(f) | Target::Sink(f) => f(&data),
             Target::Null => {}
             Target::File { fs, path } if fs.stat(path).is_ok_and(|s| s.size >= FILE_LIMIT) => {
-                return Err(Exit(153));
+                return Err(Exit(FILE_TOO_LARGE));
             }
             Target::File { fs, path } => fs.append(path, &data),
             Target::Pipe(w) => {

@@ -3,7 +3,7 @@
 use super::{Flow, Shell};
 use crate::Cmd;
 use crate::ast::Command;
-use crate::io::{Exit, Io};
+use crate::io::{Exit, FILE_LIMIT, FILE_TOO_LARGE, Io};
 use futures::future::{FutureExt, LocalBoxFuture};
 
 /// Linux's `MAX_ARG_STRLEN`, in bytes, including the terminating NUL.
@@ -37,6 +37,12 @@ impl Shell {
                 return self.call(name, &body, args, io).await;
             }
             if let Some(r) = self.builtin(name, &args, io).await {
+                if matches!(
+                    (name, &r),
+                    ("echo" | "printf", Ok(FILE_TOO_LARGE) | Err(Flow::Exit(FILE_TOO_LARGE)))
+                ) {
+                    self.report_file_limit(io).await;
+                }
                 return r;
             }
             if name.contains('/') && !self.shared.commands.contains_key(base_name(name)) {
@@ -58,8 +64,8 @@ impl Shell {
                     let name = base_name(name).to_owned();
                     let holds = BUFFERED.contains(&name.as_str());
                     let stdout = if holds { io.stdout.buffered() } else { io.stdout.unbuffered() };
-                    let io = Io { stdout: stdout.clone(), ..io.clone() };
-                    let cmd = Cmd { name, args, env, cwd, io, shell: self.fork() };
+                    let own_io = Io { stdout: stdout.clone(), ..io.clone() };
+                    let cmd = Cmd { name, args, env, cwd, io: own_io, shell: self.fork() };
                     // A shell with traps outlives its foreground program.
                     let signals = self.state().signals.clone();
                     let ran = match signals {
@@ -67,9 +73,11 @@ impl Shell {
                         None => self.run_process(cmd, *run).await,
                     };
                     let rest = stdout.flush().await;
-                    Ok(match ran.and_then(|s| rest.map(|()| s)) {
-                        Ok(s) | Err(Exit(s)) => s,
-                    })
+                    let ran = ran.and_then(|s| rest.map(|()| s));
+                    if matches!(ran, Err(Exit(FILE_TOO_LARGE))) {
+                        self.report_file_limit(io).await;
+                    }
+                    Ok(ran.unwrap_or_else(|Exit(s)| s))
                 }
                 None => {
                     if let Some(path) = self.in_path(name) {
@@ -81,6 +89,12 @@ impl Shell {
             }
         }
         .boxed_local()
+    }
+
+    /// Says that a writer was ended by SIGXFSZ, in bash's words and with the limit.
+    async fn report_file_limit(&self, io: &Io) {
+        let text = format!("File size limit exceeded (a file here has at most {} MiB)", FILE_LIMIT >> 20);
+        let _ = io.stderr.line(&text).await; // it may be that file
     }
 
     async fn call(&self, name: &str, body: &Command, args: Vec<String>, io: &Io) -> Result<i32, Flow> {
