@@ -1,16 +1,28 @@
 //! The flags that configure a new cluster.
 
-use cluster::UnmodelledSetting;
+use crate::output::{printable, report};
+use crate::snapshot_file::{self, SnapshotFile, now};
+use backup::{CopyOptions, Settings};
+use clap::builder::ArgPredicate::IsPresent;
+use cluster::World;
+use i18n::{Lang, T};
 use protocol::{Config, Profile, Topology};
 
 #[derive(clap::Args)]
 #[command(next_help_heading = "Cluster")]
 pub struct ClusterFlags {
+    /// Start on a copy of this snapshot's keys. The defaults are then one member, no nodes and no controllers
+    #[arg(long, value_name = "FILE")]
+    pub snapshot: Option<String>,
+    /// With --snapshot: copy the keys as of this revision instead of the latest
+    #[arg(long, value_name = "N", requires = "snapshot", value_parser = clap::value_parser!(i64).range(1..))]
+    revision: Option<i64>,
     /// Random seed; the same seed and script give the same output
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
     /// Number of etcd members, from 1 to 5
     #[arg(long, value_name = "N", default_value_t = 3)]
+    #[arg(default_value_if("snapshot", IsPresent, "1"))]
     members: u8,
     /// Number of API servers; inside the cluster, the second is 127.0.0.2:6443 and the third 127.0.0.3:6443
     #[arg(long, value_name = "1|2|3", default_value_t = 1)]
@@ -30,12 +42,14 @@ pub struct ClusterFlags {
     topology: Option<String>,
     /// Number of nodes with a kubelet, at most 1000; with 0, Pods stay Pending
     #[arg(long, value_name = "N", default_value_t = 1)]
+    #[arg(default_value_if("snapshot", IsPresent, "0"))]
     nodes: u16,
     /// A hollow kubelet, like kubemark's, starts Pods immediately and emits no events
     #[arg(long, value_parser = ["full", "hollow"], default_value = "full")]
     kubelet: String,
     /// Whether to run the scheduler and the controllers
     #[arg(long, value_parser = ["on", "off"], default_value = "on")]
+    #[arg(default_value_if("snapshot", IsPresent, "off"))]
     controllers: String,
     /// Start with this EncryptionConfiguration
     #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
@@ -75,9 +89,62 @@ impl ClusterFlags {
         }
         Ok(config)
     }
+
+    /// Boots a cluster with the result of [`ClusterFlags::config`], on the snapshot if there is one, and warns of the
+    /// settings that are not modelled. `prepare` runs before its first event.
+    pub fn start(&self, config: Config, prepare: impl FnOnce(&World)) -> Result<World, String> {
+        let (world, copy) = match &self.snapshot {
+            Some(path) => self.boot_on_copy(path, config).map(|(world, copy)| (world, Some(copy)))?,
+            None => (World::boot(config, None)?, None),
+        };
+        warn_of_settings(&world);
+        prepare(&world);
+        let Some((name, settings)) = copy else {
+            world.run_until_ready();
+            return Ok(world);
+        };
+        let (t, startup) = (T(Lang::En), settings.finish_start(&world)?);
+        let gaps = startup.gaps.iter().map(|gap| format!("warning: {}", i18n::backup::gap(t, gap)));
+        let lines = [i18n::backup::copy(t, &name, &startup)].into_iter();
+        lines
+            .chain(i18n::backup::startup_writes(t, &startup))
+            .chain(gaps)
+            .for_each(|line| report(&printable(&line)));
+        Ok(world)
+    }
+
+    /// Returns the cluster, what to call the file, and what is known of the copy.
+    fn boot_on_copy(&self, path: &str, config: Config) -> Result<(World, (String, Settings)), String> {
+        let decrypter = snapshot_file::decrypter(self.encryption_config.as_deref())?;
+        let file = SnapshotFile::open(path)?;
+        file.verify();
+        crate::progress::show_now("Copying the keys");
+        let options = CopyOptions {
+            namespace: None,
+            is_rehearsal: config.kube && (config.controllers || config.nodes > 0),
+            encryption: config.encryption.clone(),
+        };
+        let copy = now(file.at(self.revision, &decrypter)?.copy(&options));
+        let copy = copy.map_err(|e| format!("{}: {e}", file.name))?;
+        drop(file.backup);
+        let wants_kubernetes = config.kube;
+        let world = copy.boot(config)?;
+        if wants_kubernetes && !world.config().kube {
+            return Err(format!(
+                "{}: it has no Kubernetes cluster; to run only etcd on it, add --world etcd",
+                file.name
+            ));
+        }
+        Ok((world, (file.name, copy.settings)))
+    }
 }
 
-/// Reports that a setting of the process `server` has no effect.
-pub fn warn(server: &str, setting: &UnmodelledSetting) {
-    crate::output::report(&format!("warning: not modelled here: {server} {setting}"));
+/// Reports each setting that has no effect, including those that are later added to a manifest.
+pub fn warn_of_settings(world: &World) {
+    for pod in world.static_pods() {
+        let server = pod.name().to_owned();
+        pod.on_not_modelled(move |setting| {
+            report(&format!("warning: not modelled here: {server} {setting}"))
+        });
+    }
 }

@@ -1,126 +1,218 @@
-//! `etcdscope inspect`: summarizes a snapshot or a member's database file, or decodes one of its values.
+//! `etcdscope inspect`: summarizes a snapshot or a member's database file, and lists, exports or compares its objects.
 
-mod source;
+mod check;
+mod compare;
+mod export;
+mod list;
 mod summary;
 mod table;
 
+use crate::output::report;
+use crate::snapshot_file::{self, Failure, SnapshotFile, now};
 use apimachinery::json::Json;
-use inspect::snapshot::{Decrypter, Scan, Snapshot, decode_row};
-use protocol::snapshot::Checksum;
-use source::Source;
+use backup::{Entry, Selection};
+use inspect::snapshot::Decrypter;
 use std::io::{ErrorKind, Write};
+use std::path::PathBuf;
+
+const EXAMPLES: &str = "\
+Examples:
+  # Find out what fills it
+  etcdscope inspect backup.db
+
+  # List a namespace's keys, and write its objects as YAML to apply
+  etcdscope inspect backup.db --namespace shop
+  etcdscope inspect backup.db --namespace shop --export shop --encryption-config enc.yaml
+
+  # See what has changed
+  etcdscope inspect monday.db --compare tuesday.db
+
+  # Find out whether an encryption key or a stored version is still in use
+  etcdscope inspect backup.db --check-values --encryption-config enc.yaml";
+
+/// The options that choose several keys, or say what to do with them.
+const MANY_KEYS: [&str; 8] =
+    ["list", "prefix", "namespaces", "resources", "deleted", "export", "compare", "compare_revision"];
 
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+#[command(group(clap::ArgGroup::new("state").args(MANY_KEYS).arg("key").multiple(true)))]
+#[command(group(clap::ArgGroup::new("values").args(MANY_KEYS).args(["key", "check_values"]).multiple(true)))]
+#[command(group(clap::ArgGroup::new("comparison").args(["compare", "compare_revision"]).multiple(true)))]
 pub struct Options {
     /// A snapshot of etcd 3.4 to 3.7, or a copy of member/snap/db: plain, gzip or zip. Use - for standard input
     file: String,
     /// Print the decoded value of this key instead of a summary
-    #[arg(long, value_name = "KEY", allow_hyphen_values = true)]
+    #[arg(long, value_name = "KEY", allow_hyphen_values = true, conflicts_with_all = MANY_KEYS)]
     key: Option<String>,
-    /// With --key: print the value as of this revision instead of the latest
-    #[arg(long, value_name = "N", requires = "key", value_parser = clap::value_parser!(i64).range(1..))]
+    /// Read the keys as of this revision instead of the latest
+    #[arg(long, value_name = "N", requires = "state", value_parser = clap::value_parser!(i64).range(1..))]
     revision: Option<i64>,
-    /// With --key: decrypt with this EncryptionConfiguration
-    #[arg(long, value_name = "FILE", requires = "key")]
+    /// Decrypt with this EncryptionConfiguration
+    #[arg(long, value_name = "FILE", requires = "values")]
     encryption_config: Option<String>,
-    /// The default is table for a summary and yaml for a value. With --key, table also lists the key's revisions
+    /// The default is yaml for a value, and otherwise table. With --key, table also lists the key's revisions
     #[arg(long)]
     format: Option<Format>,
+    /// Count the values by encryption key and by stored version, and list those that cannot be read
+    #[arg(long, conflicts_with = "state")]
+    check_values: bool,
+
+    /// List the keys, including deleted ones. Each of the next four options implies this
+    #[arg(long, help_heading = "Select keys", conflicts_with_all = ["export", "comparison"])]
+    list: bool,
+    /// Only the keys that start with this
+    #[arg(long, help_heading = "Select keys", value_name = "TEXT", allow_hyphen_values = true)]
+    prefix: Option<String>,
+    /// Only this namespace and its objects; repeatable
+    #[arg(
+        short,
+        long = "namespace",
+        help_heading = "Select keys",
+        value_name = "NAME",
+        value_delimiter = ','
+    )]
+    namespaces: Vec<String>,
+    /// Only this resource, such as secrets, deploy or widgets.example.com; repeatable
+    #[arg(long = "resource", help_heading = "Select keys", value_name = "NAME", value_delimiter = ',')]
+    resources: Vec<String>,
+    /// Only the keys that have been deleted, with their last values
+    #[arg(long, help_heading = "Select keys", conflicts_with = "comparison")]
+    deleted: bool,
+
+    /// Write the selected objects to a new directory, as YAML to apply. With --compare, the deleted ones
+    #[arg(long, help_heading = "Export", value_name = "DIR")]
+    export: Option<PathBuf>,
+    /// Write every selected value with all its fields, to read rather than to apply
+    #[arg(long, help_heading = "Export", requires = "export")]
+    as_stored: bool,
+
+    /// Show the selected objects that differ in this snapshot. The lower revision counts as the earlier state
+    #[arg(long, help_heading = "Compare", value_name = "FILE")]
+    compare: Option<String>,
+    /// Compare with this revision: of the --compare file, or else of the same file
+    #[arg(long, help_heading = "Compare", value_name = "N", value_parser = clap::value_parser!(i64).range(1..))]
+    compare_revision: Option<i64>,
+    /// Show the values of changed Secrets
+    #[arg(long, help_heading = "Compare", requires = "comparison")]
+    show_secrets: bool,
 }
 
 impl Options {
-    /// Returns what messages call the input.
-    fn input_name(&self) -> &str {
-        if self.file == "-" { "standard input" } else { &self.file }
+    fn selection(&self) -> Selection {
+        let prefix = self.prefix.clone().unwrap_or_default().into_bytes();
+        Selection { prefix, namespaces: self.namespaces.clone(), resources: self.resources.clone() }
+    }
+
+    fn selects_keys(&self) -> bool {
+        self.list || self.deleted || self.prefix.is_some() || self.namespaces.len() + self.resources.len() > 0
+    }
+
+    /// Formats a result in the chosen format.
+    fn format<T: serde::Serialize>(&self, result: &T, table: impl FnOnce(&T) -> String) -> String {
+        let json = || serde_json::to_string_pretty(result).expect("a result has only strings and numbers");
+        match self.format {
+            Some(Format::Table) | None => table(result),
+            Some(Format::Json) => json() + "\n",
+            Some(Format::Yaml) => apimachinery::yaml::from_json(
+                &Json::parse(json().as_bytes()).expect("serde_json writes JSON"),
+            ),
+        }
     }
 }
 
-#[derive(clap::ValueEnum, Clone, Copy)]
+#[derive(clap::ValueEnum, Clone, Copy, PartialEq, Eq)]
 enum Format {
     Table,
     Json,
     Yaml,
 }
 
-/// Why the command failed.
-enum Failure {
-    /// A file cannot be read, or the configuration is invalid.
-    Input(String),
-    /// The database is damaged, or does not have a readable value for the key.
-    Data(String),
+/// What the command prints.
+struct Output {
+    text: String,
+    /// Why that is not the whole result, if it is not.
+    shortfall: Option<String>,
+}
+
+impl From<String> for Output {
+    fn from(text: String) -> Output {
+        Output { text, shortfall: None }
+    }
 }
 
 /// Returns the exit status: 0, or 1 for a problem with the database's contents.
 pub fn run(options: &Options) -> Result<i32, String> {
-    match output(options) {
-        Ok((text, checksum)) => match std::io::stdout().write_all(text.as_bytes()) {
-            Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),
-            _ if checksum == Checksum::Mismatch => {
-                eprintln!("etcdscope: {}: the SHA-256 checksum does not match", options.input_name());
-                Ok(1)
-            }
-            _ => Ok(0),
-        },
+    match inspect(options) {
+        Ok(is_sound) => Ok((!is_sound).into()),
         Err(Failure::Input(error)) => Err(error),
         Err(Failure::Data(error)) => {
-            eprintln!("etcdscope: {error}");
+            report(&error);
             Ok(1)
         }
     }
 }
 
-/// Returns the text to print, and the state of the file's checksum.
-fn output(options: &Options) -> Result<(String, Checksum), Failure> {
-    let decrypter = match &options.encryption_config {
-        Some(path) => std::fs::read_to_string(path)
-            .map_err(|e| e.to_string())
-            .and_then(|text| Decrypter::new(&text))
-            .map_err(|e| Failure::Input(format!("{path}: {e}")))?,
-        None => Decrypter::default(),
+/// Prints the result. Returns whether it is complete and the files are intact.
+fn inspect(options: &Options) -> Result<bool, Failure> {
+    let decrypter = snapshot_file::decrypter(options.encryption_config.as_deref())?;
+    options.export.iter().try_for_each(|directory| export::check_directory(directory))?;
+    if options.file == "-" && options.compare.as_deref() == Some("-") {
+        return Err(Failure::Input("only one of the two files can be standard input".into()));
+    }
+    let file = SnapshotFile::open(&options.file)?;
+    let other = options.compare.as_deref().map(SnapshotFile::open).transpose()?;
+    let output = match (&options.key, &options.export) {
+        (Some(key), _) => value(options, &file, key, &decrypter)?,
+        _ if options.check_values => check::run(options, &file, &decrypter),
+        _ if other.is_some() || options.compare_revision.is_some() => {
+            compare::run(options, [&file, other.as_ref().unwrap_or(&file)], &decrypter)?
+        }
+        (_, Some(directory)) => {
+            let (state, selection) = (file.at(options.revision, &decrypter)?, options.selection());
+            let (entries, others): (Vec<Entry>, _) =
+                state.entries(&selection).partition(|entry| entry.deleted.is_some() == options.deleted);
+            if entries.is_empty() {
+                return Err(Failure::Data(list::nothing_found(options, &state, others.len())));
+            }
+            if !options.deleted && !others.is_empty() {
+                report(&format!("{} deleted keys also match; to export those, use --deleted", others.len()));
+            }
+            export::run(options, &state, &entries, directory)?
+        }
+        _ if options.selects_keys() => list::run(options, &file.at(options.revision, &decrypter)?),
+        _ => options.format(&summary::Summary::new(&file.backup.snapshot), table::summary).into(),
     };
-    let path = options.input_name();
-    let unreadable = |e: std::io::Error| Failure::Input(format!("{path}: {e}"));
-    let damaged = |e| Failure::Data(format!("{path}: {e}"));
-    let file = Source::open(&options.file).map_err(|e| match e {
-        source::Error::Damaged | source::Error::Empty => Failure::Data(format!("{path}: {e}")),
-        _ => Failure::Input(format!("{path}: {e}")),
-    })?;
-    let mut scan = Scan::new(file.size().map_err(unreadable)?);
-    while let Some(range) = scan.wanted() {
-        scan.feed(&file.read(range).map_err(unreadable)?.into()).map_err(damaged)?;
+    match std::io::stdout().write_all(output.text.as_bytes()) {
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => return Err(Failure::Input(error.to_string())),
+        _ => output.shortfall.iter().for_each(|reason| report(reason)),
     }
-    let snapshot = scan.finish();
-    if let [first, others @ ..] = &snapshot.freelist_errors[..] {
-        let more = if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
-        eprintln!("etcdscope: {path}: warning: the freelist fails etcdutl's integrity check: {first}{more}");
-    }
-    let checksum = snapshot.info.checksum;
-    let Some(key) = &options.key else { return Ok((format_summary(&snapshot, options.format), checksum)) };
-
-    let failed = |error: &dyn std::fmt::Display| Failure::Data(format!("{key}: {error}"));
-    let (history, row) = snapshot.find(key.as_bytes(), options.revision).map_err(|e| failed(&e))?;
-    let data = file.read(snapshot.range_of(row)).map_err(unreadable)?;
-    let kv = decode_row(row, data.into()).map_err(|e| failed(&e))?;
-    let object = decrypter.object(&kv).map_err(|e| failed(&e))?;
-    if let Some(warning) = decrypter.warning(&kv) {
-        eprintln!("etcdscope: {key}: warning: {warning}");
-    }
-    let text = match options.format {
-        Some(Format::Json) => object.pretty("    ") + "\n",
-        Some(Format::Yaml) | None => apimachinery::yaml::from_json(&object),
-        Some(Format::Table) => table::history(history) + "\n" + &apimachinery::yaml::from_json(&object),
-    };
-    Ok((text, checksum))
+    Ok(file.verify() & other.is_none_or(|other| other.verify()) && output.shortfall.is_none())
 }
 
-fn format_summary(snapshot: &Snapshot, format: Option<Format>) -> String {
-    let summary = summary::Summary::new(snapshot);
-    let json = || serde_json::to_string_pretty(&summary).expect("the summary has only strings and numbers");
-    match format {
-        Some(Format::Table) | None => table::summary(&summary),
-        Some(Format::Json) => json() + "\n",
-        Some(Format::Yaml) => {
-            apimachinery::yaml::from_json(&Json::parse(json().as_bytes()).expect("serde_json writes JSON"))
-        }
-    }
+/// Decodes one key. Its revisions are listed even if it has no readable value.
+fn value(
+    options: &Options,
+    file: &SnapshotFile,
+    key: &str,
+    decrypter: &Decrypter,
+) -> Result<Output, Failure> {
+    let snapshot = &file.backup.snapshot;
+    let history =
+        snapshot.model.index().history(key.as_bytes()).filter(|_| options.format == Some(Format::Table));
+    let history = history.map(table::history);
+    let decode = || {
+        let (_, row) = snapshot.find(key.as_bytes(), options.revision).map_err(|e| e.to_string())?;
+        let kv = now(file.backup.read(row)).map_err(|e| e.to_string())?;
+        let object = decrypter.object(&kv).map_err(|e| e.to_string())?;
+        decrypter.warning(&kv).iter().for_each(|warning| report(&format!("{key}: warning: {warning}")));
+        Ok::<_, String>(object)
+    };
+    Ok(match (decode(), history) {
+        (Ok(object), _) if options.format == Some(Format::Json) => (object.pretty("    ") + "\n").into(),
+        (Ok(object), None) => apimachinery::yaml::from_json(&object).into(),
+        (Ok(object), Some(history)) => (history + "\n" + &apimachinery::yaml::from_json(&object)).into(),
+        (Err(error), Some(text)) => Output { text, shortfall: Some(format!("{key}: {error}")) },
+        (Err(error), None) => return Err(Failure::Data(format!("{key}: {error}"))),
+    })
 }

@@ -11,6 +11,8 @@ mod progress;
 mod run;
 mod serve;
 mod size;
+mod snapshot_file;
+mod source;
 mod zip;
 
 use clap::{CommandFactory, Parser, Subcommand};
@@ -24,6 +26,7 @@ Examples:
   etcdscope run -c 'kubectl get ns'    Run one command in a new cluster
   etcdscope serve --dir cluster        Serve a cluster for your own kubectl
   etcdscope inspect snapshot.db        Find out what fills a snapshot
+  etcdscope run --snapshot backup.db   Run kubectl against a snapshot
   etcdscope size --nodes 100           Project the growth of the database
   etcdscope grade results.zip          Grade the results of a class";
 
@@ -53,8 +56,8 @@ enum Command {
     Lesson(lessons::Command),
     /// Replay a directory or zip archive of lesson results and write a table of grades
     Grade(grade::Options),
-    /// Summarize an etcd snapshot or database file, or decode one of its values
-    Inspect(inspect::Options),
+    /// Summarize an etcd snapshot, and list, export or compare its objects
+    Inspect(Box<inspect::Options>),
     /// Measure a cluster under load and project the growth of its database
     Size(Box<size::Options>),
     /// Print a script that completes this program's arguments in your shell

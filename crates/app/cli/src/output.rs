@@ -32,7 +32,10 @@ impl Reports {
     /// Reports whether one of the requested files is the existing file `path`.
     pub fn would_replace(&self, path: &str) -> bool {
         let real = |path: &str| std::fs::canonicalize(path).ok();
-        [&self.changes, &self.explain, &self.trace].into_iter().flatten().any(|file| real(file) == real(path))
+        [&self.changes, &self.explain, &self.trace]
+            .into_iter()
+            .flatten()
+            .any(|file| real(file).is_some_and(|file| Some(file) == real(path)))
     }
 
     /// Fails if a requested file cannot be written. Creates those that are missing.
@@ -69,4 +72,11 @@ pub fn print(data: &[u8]) {
 pub fn report(message: &str) {
     progress::clear();
     let _ = writeln!(std::io::stderr(), "etcdscope: {message}");
+}
+
+/// Escapes control characters, because a file's contents must not control the terminal.
+pub fn printable(text: &str) -> String {
+    text.chars()
+        .map(|c| if c.is_control() { c.escape_default().to_string() } else { c.to_string() })
+        .collect()
 }

@@ -5,7 +5,7 @@ mod files;
 mod line_editor;
 mod prompt;
 
-use crate::cluster_flags::{ClusterFlags, warn};
+use crate::cluster_flags::ClusterFlags;
 use crate::output::{Reports, print, report};
 use crate::progress;
 use cluster::{ScriptStatus, World};
@@ -24,6 +24,9 @@ Examples:
   # Apply a manifest, and print the stored bytes
   etcdscope run --file pod.yaml -c 'kubectl apply -f pod.yaml &&
     etcdctl get /registry/pods/ --prefix --print-value-only | hexdump -C'
+
+  # Run kubectl against a copy of a real cluster's snapshot
+  etcdscope run --snapshot backup.db -c 'kubectl get all -n shop'
 
   # Run a script with five members, and exit with its status
   etcdscope run --members 5 script.sh";
@@ -72,9 +75,24 @@ pub fn run(options: Options) -> Result<i32, String> {
     let config = options.cluster.config()?;
     let traced = options.reports.are_requested()?;
     let files = HostFiles::read(&options.files)?;
+    match options.cluster.snapshot.as_deref() {
+        Some("-")
+            if options.command.is_empty() && options.script.as_deref().is_none_or(|path| path == "-") =>
+        {
+            return Err("standard input cannot be both the snapshot and the script; use -c".into());
+        }
+        Some(path) if path != "-" && options.reports.would_replace(path) => {
+            return Err(format!("{path}: a report would replace the snapshot"));
+        }
+        _ => {}
+    }
     let script = options.read_script()?;
     progress::show_now("Starting the cluster");
-    let world = session::start_for_script(config, traced, warn);
+    let world = options.cluster.start(config, |world| {
+        if traced {
+            world.sim().trace().keep_all();
+        }
+    });
     progress::clear();
     let world = world?;
     let hints = FileHints::watch(world.files(), files.copy_into(&world)?);

@@ -33,7 +33,10 @@ const TERMINAL: protocol::TermId = 1;
 const EXAMPLES: &str = "\
 Examples:
   etcdscope serve --dir cluster
-  kubectl --kubeconfig cluster/kubeconfig get nodes    # in another terminal";
+  kubectl --kubeconfig cluster/kubeconfig get nodes    # in another terminal
+
+  # Serve a copy of a real cluster's snapshot
+  etcdscope serve --dir cluster --snapshot backup.db";
 
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -72,6 +75,16 @@ pub fn run(options: &Options) -> Result<(), String> {
     let config = options.cluster.config()?;
     if options.port != 0 && !config.kube {
         return Err("--port: this cluster runs only etcd (use --etcd-port)".into());
+    }
+    if options.cluster.snapshot.is_some() {
+        let refusals = [
+            (options.etcd_plaintext, "--etcd-plaintext would show its data to every local user"),
+            (options.record.is_some(), "a recording of --record could not be replayed without it"),
+            (options.page.is_some(), "instead of --page, open it in the page and select Open with kubectl"),
+        ];
+        if let Some((_, reason)) = refusals.iter().find(|(is_given, _)| *is_given) {
+            return Err(format!("--snapshot: {reason}"));
+        }
     }
     runtime.map_err(|e| e.to_string())?.block_on(async {
         match &options.page {
@@ -116,11 +129,16 @@ fn announce(options: &Options, relay: &Relay) -> Result<(), String> {
 }
 
 async fn serve(options: &Options, config: Config) -> Result<(), String> {
-    let start = start_date();
-    let config = Config { start_date: Some(start), ..config };
+    let config = Config { start_date: Some(start_date()), ..config };
     // Without traces, Raft's stages take no events, so the run could not be replayed with them.
     let detail = if options.record.is_some() { Detail::Summary } else { Detail::Off };
-    let mut engine = Engine::start(config.clone(), detail)?;
+    let mut engine = match options.cluster.snapshot {
+        // A damaged value can keep its API server from ever being ready.
+        Some(_) => Engine::new(options.cluster.start(config.clone(), |_| ())?, detail),
+        None => Engine::start(config.clone(), detail)?,
+    };
+    // A snapshot can be from the future.
+    let start = engine.world().config().start_date.unwrap_or_default();
     let mut relay = start_relay(options, &config).await?;
     let mut recorder = options.record.as_deref().map(|path| Recorder::create(path, &config)).transpose()?;
     let mut record = |engine: &Engine, input: Option<&Input>| {

@@ -4,7 +4,9 @@
 //! would put the cluster's Secrets on a disk. `web/js/worker/decompress.ts` is the page's counterpart.
 
 use crate::zip;
+use bytes::Bytes;
 use flate2::bufread::MultiGzDecoder;
+use futures::future::LocalBoxFuture;
 use std::fs::File;
 use std::io::{self, IsTerminal, Read, Seek, SeekFrom};
 use std::ops::Range;
@@ -64,13 +66,15 @@ impl Source {
             Source::Memory(data) => Ok(data.len() as u64),
         }
     }
+}
 
-    /// Reads as much of a range as exists.
-    pub fn read(&self, range: Range<u64>) -> io::Result<Vec<u8>> {
-        match self {
+impl backup::Source for Source {
+    fn read(&self, range: Range<u64>) -> LocalBoxFuture<'_, Result<Bytes, String>> {
+        let data = match self {
             Source::File(file) => read_range(file, range),
             Source::Memory(data) => read_range(io::Cursor::new(data), range),
-        }
+        };
+        Box::pin(async { data.map(Bytes::from).map_err(|e| e.to_string()) })
     }
 }
 
@@ -139,8 +143,8 @@ mod tests {
 
     #[test]
     fn the_limit_applies_to_every_form() {
-        let gzip = include_bytes!("../../../../../tests/golden/snapshots/kubernetes.db.gz");
-        let zip = include_bytes!("../../../../../tests/golden/snapshots/kubernetes.db.zip");
+        let gzip = include_bytes!("../../../../tests/golden/snapshots/kubernetes.db.gz");
+        let zip = include_bytes!("../../../../tests/golden/snapshots/kubernetes.db.zip");
         let plain = load(&gzip[..], LIMIT).unwrap();
         for input in [&plain[..], gzip, zip] {
             assert!(load(input, plain.len() as u64).unwrap() == plain);

@@ -20,6 +20,7 @@ mod guests;
 mod hosts;
 mod kubeadm;
 mod pki;
+mod restore;
 mod roster;
 mod save;
 mod slot;

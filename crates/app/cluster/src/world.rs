@@ -29,8 +29,8 @@ const SCRIPT_TIMEOUT: Duration = Duration::from_secs(3 * 24 * 3600);
 const VIRTUAL_ADDRESS: &str = "192.168.0.100:6443";
 const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
 const READINESS_INTERVAL: Duration = Duration::from_millis(1);
-/// The last key that the API server writes during bootstrap.
-const LAST_BOOTSTRAP_KEY: &str = "/registry/services/specs/default/kubernetes";
+/// The last key that the API server writes during bootstrap, below its `--etcd-prefix`.
+const LAST_BOOTSTRAP_KEY: &str = "/services/specs/default/kubernetes";
 
 /// How a script ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,6 +107,19 @@ impl World {
 
     /// Like [`World::start`], but does not advance the simulation.
     pub fn boot(config: Config, saved: Option<SavedCluster>) -> Result<World, String> {
+        World::assemble(config, saved, None)
+    }
+
+    /// Like [`World::boot`], for a new cluster whose members have been restored from `database`.
+    pub fn boot_on(config: Config, database: &mvcc::Backend) -> Result<World, String> {
+        World::assemble(config, None, Some(database))
+    }
+
+    fn assemble(
+        config: Config,
+        saved: Option<SavedCluster>,
+        database: Option<&mvcc::Backend>,
+    ) -> Result<World, String> {
         if !(1..=MAX_MEMBERS).contains(&config.members) {
             return Err(format!("{} members: a cluster here has 1 to {MAX_MEMBERS}", config.members));
         }
@@ -142,6 +155,9 @@ impl World {
             for (name, text) in SAMPLES.into_iter().chain(crate::pki::SAMPLE_TLS_PAIR) {
                 fs.write(&home_path(name), text.as_bytes()).expect("there is a home folder");
             }
+        }
+        if let Some(database) = database {
+            crate::restore::restore_members(&sim, &fs, &config, &etcd_config, database)?;
         }
         let mut commands = commands();
         let (etcd, etcd_pods, etcd_urls) = match config.profile {
@@ -218,7 +234,8 @@ impl World {
     /// and controllers have finished starting.
     pub fn ready(&self) -> bool {
         // This is polled during startup, so check first the condition that is met last.
-        let bootstrapped = |member| self.has_key(member, LAST_BOOTSTRAP_KEY);
+        let key = self.with_apiserver(|server| server.flags().etcd_prefix.clone() + LAST_BOOTSTRAP_KEY);
+        let bootstrapped = |member| key.as_ref().is_some_and(|key| self.has_key(member, key));
         if self.config.kube && !(0..self.etcd.len()).any(bootstrapped) {
             return false;
         }
@@ -231,9 +248,16 @@ impl World {
         let live = |c: &Controllers| c.ready();
         applied
             && self.controllers.as_ref().is_none_or(live)
-            && self.apiservers.iter().all(|p| {
-                p.with_server(|s| s.ready()) == Some(true) && self.has_key(leader, LAST_BOOTSTRAP_KEY)
-            })
+            && self
+                .apiservers
+                .iter()
+                .all(|p| p.with_server(|s| s.ready()) == Some(true) && bootstrapped(leader))
+    }
+
+    /// Returns the message for a cluster that has not started, with the error of the first static Pod that has one.
+    pub fn startup_failure(&self) -> String {
+        let reason = self.static_pods().find_map(|pod| Some(format!(": {}: {}", pod.name(), pod.error()?)));
+        format!("the cluster did not become ready{}", reason.unwrap_or_default())
     }
 
     fn has_key(&self, member: usize, key: &str) -> bool {

@@ -1,6 +1,7 @@
 //! Decodes the worker's requests, dispatches them to the session and encodes the responses.
 
 use crate::running_cluster::RunningCluster;
+use cluster::World;
 use lesson::result::ResultFile;
 use lesson::scenario::{Playback, Scenario};
 use protocol::host::{self, Boot, Op};
@@ -123,7 +124,9 @@ fn play_scenario(text: &str) -> Result<Vec<u8>, String> {
 
 /// Runs a script in a separate cluster.
 fn run_script(ScriptRequest { config, script }: ScriptRequest) -> Result<ScriptResult, String> {
-    let world = session::start_for_script(config, true, |_, _| ())?;
+    let world = World::boot(config, None)?;
+    world.sim().trace().keep_all();
+    world.run_until_ready();
     Ok(ScriptResult { output: world.script_output(&script).0, traces: session::traces_data(world.sim()) })
 }
 

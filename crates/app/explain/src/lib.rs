@@ -20,7 +20,7 @@
 pub mod command;
 pub mod compare;
 mod context;
-mod diff;
+pub mod diff;
 mod ending;
 pub mod fate;
 pub mod merge;

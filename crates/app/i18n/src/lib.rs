@@ -13,6 +13,7 @@
 //! the upstream programs print never come through here: they are shown as they are.
 
 pub mod availability;
+pub mod backup;
 pub mod breakpoints;
 pub mod cache;
 pub mod changes;

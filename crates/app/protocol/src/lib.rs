@@ -11,6 +11,7 @@
 //! [`Input`] and [`Config`] are persisted in share links, results and saves, so a change to them needs a new version
 //! of those formats. Other types are only exchanged within one build. [`host`] describes the framing.
 
+pub mod backup;
 mod deployment;
 pub mod explanation;
 pub mod external;

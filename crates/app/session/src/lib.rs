@@ -21,7 +21,6 @@ mod outbox;
 mod probe;
 mod queries;
 mod saver;
-mod script;
 mod session;
 pub mod share_link;
 mod snapshot;
@@ -38,6 +37,5 @@ pub use probe::{
     ApiServerState, MemberState, NO_MEMBER, Probe, RangeSummary, RequestSummary, StoredKey, parse_prefix,
 };
 pub use queries::shell_completion::complete;
-pub use script::start_for_script;
 pub use session::Session;
 pub use snapshot::SnapshotSession;

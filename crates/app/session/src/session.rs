@@ -59,15 +59,18 @@ impl Session {
     pub fn boot(boot: Boot) -> Result<Session, String> {
         let mut saved =
             boot.saved.map(|b| SavedCluster::from_bytes(&b)).transpose().map_err(|e| e.to_string())?;
-        let outbox = Rc::<Outbox>::default();
-        if let Some(changes) = saved.as_mut().map(SavedCluster::upgrade).filter(|changes| !changes.is_empty())
-        {
-            outbox.push(Event::Upgraded(changes));
-        }
+        let changes = saved.as_mut().map(SavedCluster::upgrade).filter(|changes| !changes.is_empty());
         let config = saved.as_ref().map_or(boot.config, |s| s.config.clone());
-        Ok(Session {
-            world: World::start(config, saved)?,
-            outbox,
+        let session = Session::new(World::start(config, saved)?);
+        changes.into_iter().for_each(|changes| session.outbox.push(Event::Upgraded(changes)));
+        Ok(session)
+    }
+
+    /// Takes over a cluster that has been started, and pauses it.
+    pub fn new(world: World) -> Session {
+        Session {
+            world,
+            outbox: Rc::default(),
             stepper: Stepper::new(),
             terminals: Terminals::default(),
             gateway: Gateway::default(),
@@ -83,7 +86,7 @@ impl Session {
             censuses: CensusCache::default(),
             decoder_input: Vec::new(),
             selected_apiserver: 0,
-        })
+        }
     }
 
     /// Returns the cluster. Changes must go through [`Session::handle`] to be replayable.

@@ -9,7 +9,8 @@ use indexmap::IndexMap;
 use inspect::database::Row;
 use inspect::decode::{self, add_layers};
 use inspect::layers::ValueBytes;
-use inspect::snapshot::{Decrypter, LookupError, Scan, Snapshot, ValueError, decode_row};
+use inspect::snapshot::{Decrypter, LookupError, Scan, Snapshot, decode_row};
+use protocol::backup::ValueError;
 use protocol::explanation::Comparison;
 use protocol::query::{
     AnyQuery, Key, KeyQuery, Keys, KeysQuery, Placement, Query, QueryResult, Source, Value, ValueQuery, Write,

@@ -89,6 +89,11 @@ impl DiskBackend {
         Ok(DiskBackend { disk: disk.clone(), rows, position })
     }
 
+    /// Durably writes the file of a database that is at `position`.
+    pub(crate) fn create(disk: &Disk, rows: Backend, position: Position) {
+        disk.replace_image(FILE, DiskBackend { disk: disk.clone(), rows, position }.image());
+    }
+
     /// Calls `f` with the rows on a disk, without opening them for writing. Returns `None` if there is no valid file.
     pub fn inspect<T>(disk: &Disk, f: impl FnOnce(&Backend) -> T) -> Option<T> {
         match Image::on(disk) {

@@ -12,7 +12,7 @@ use mvcc::backend::{OpenError, meta};
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
 use prost::Message;
 use sha2::{Digest, Sha256};
-use sim::history::{Fork, Step};
+use sim::history::{Fork, Position, Step};
 use sim::{Disk, Net};
 use std::rc::Rc;
 use wire::etcdserverpb::Metadata;
@@ -104,7 +104,32 @@ impl RestoreTarget {
     /// # Errors
     /// The database is invalid, or the revision would overflow. The disk is then unchanged.
     pub async fn restore(&self, database: &Bytes, bump: u64, disk: &Disk) -> Result<i64, RestoreError> {
-        let mut db = Backend::open(database)?;
+        let (db, _, latest) = self.adopt(Backend::open(database)?, bump, disk)?;
+        disk.replace(backend::FILE, db.to_bytes());
+        self.write_log(disk).await;
+        Ok(latest)
+    }
+
+    /// Like [`RestoreTarget::restore`], for a database that is open. The disk shares its values, and needs no memory for
+    /// the file.
+    pub async fn install(&self, database: &Backend, disk: &Disk) {
+        let (db, position, _) = self.adopt(database.clone(), 0, disk).expect("only a bump can fail");
+        backend::DiskBackend::create(disk, db, position);
+        self.write_log(disk).await;
+    }
+
+    /// Returns the index and the term of the last entry in the new cluster's log.
+    fn last_entry(&self) -> (u64, u64) {
+        (self.members.len() as u64, 1)
+    }
+
+    /// Makes a database that of the new cluster. Returns it with its position, and its last revision before the bump.
+    fn adopt(
+        &self,
+        mut db: Backend,
+        bump: u64,
+        disk: &Disk,
+    ) -> Result<(Backend, Position, i64), RestoreError> {
         let histories = disk.sim().histories();
         let saved_at = backend::position_of(histories, &db);
         let old_members = [Bucket::Members, Bucket::MembersRemoved].map(|bucket| {
@@ -128,7 +153,7 @@ impl RestoreTarget {
         db.commit(
             self.members.iter().map(|member| Write::Put(Bucket::Members, member.row_key(), member.to_json())),
         );
-        let (index, term) = (self.members.len() as u64, 1);
+        let (index, term) = self.last_entry();
         let number = |key: &'static [u8], n: u64| {
             Write::Put(Bucket::Meta, key.into(), n.to_be_bytes().to_vec().into())
         };
@@ -138,9 +163,14 @@ impl RestoreTarget {
             revision: latest.saturating_add_unsigned(bump).max(1),
             digest: self.ids.cluster_id,
         };
-        backend::record_copy(histories, &db, histories.advance(saved_at, step, Some(Fork::Restore)));
-        disk.replace(backend::FILE, db.to_bytes());
+        let position = histories.advance(saved_at, step, Some(Fork::Restore));
+        backend::record_copy(histories, &db, position);
+        Ok((db, position, latest))
+    }
 
+    /// Writes the WAL and the `.snap` file.
+    async fn write_log(&self, disk: &Disk) {
+        let (index, term) = self.last_entry();
         let entry = |(member, index): (&MemberInfo, u64)| {
             let change =
                 ConfChange { node_id: member.id, context: Some(member.to_json()), ..ConfChange::default() };
@@ -154,6 +184,5 @@ impl RestoreTarget {
             SnapshotMetadata { conf_state: ConfState { voters, ..ConfState::default() }, index, term };
         snap::save(disk, &snapshot, self.members.iter());
         wal.save_snapshot(&snapshot);
-        Ok(latest)
     }
 }

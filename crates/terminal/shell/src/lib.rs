@@ -38,7 +38,7 @@ pub use builtins::NAMES as BUILTINS;
 pub const TURN: sim::Duration = sim::Duration::from_micros(10);
 
 pub use cmd::{Cmd, CommandFn, CommandResult, Commands, Host, NoHost, command_line};
-pub use exec::{Daemons, ProcessInfo, Shell, program_path, set_daemons};
+pub use exec::{Daemons, ProcessInfo, Shell, program_path, quoted, set_daemons};
 pub use fs::{Fs, FsError, Stat};
 pub use io::{Exit, Input, Io, Output, PIPE_BYTES, pipe};
 pub use parse::{ParseError, parse, parse_typed};

@@ -89,7 +89,7 @@ pub struct Undecodable {
 }
 
 /// Returns a key as text, with `\xNN` for each byte that is not UTF-8.
-fn text(key: &[u8]) -> String {
+pub fn text(key: &[u8]) -> String {
     key.utf8_chunks().map(|chunk| format!("{}{}", chunk.valid(), chunk.invalid().escape_ascii())).collect()
 }
 

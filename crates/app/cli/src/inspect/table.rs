@@ -1,6 +1,7 @@
 //! The `table` format of `etcdscope inspect`.
 
 use super::summary::{Sizes, Summary, UnusedSpace, Usage};
+use crate::output::printable;
 use gocompat::tabwriter::TabWriter;
 use inspect::database::History;
 use protocol::query::storage::RowState;
@@ -9,19 +10,22 @@ use protocol::snapshot::Checksum;
 /// The number of rows of a ranking.
 const TOP: usize = 10;
 
-fn size(bytes: u64) -> String {
+pub fn size(bytes: u64) -> String {
     etcdctl::printer::human(bytes.try_into().unwrap_or(i64::MAX))
 }
 
-/// Aligns the rows. Control characters are escaped, because the file's contents must not control the terminal.
-fn align<const N: usize>(rows: impl IntoIterator<Item = [String; N]>) -> String {
-    let escape = |c: char| if c.is_control() { c.escape_default().to_string() } else { c.to_string() };
-    let cells = |row: [String; N]| row.iter().map(|cell| cell.chars().map(escape).collect()).collect();
+/// Aligns the rows.
+pub fn align<const N: usize>(rows: impl IntoIterator<Item = [String; N]>) -> String {
+    let cells = |row: [String; N]| row.iter().map(|cell| printable(cell)).collect();
     TabWriter::table().format_rows(&rows.into_iter().map(cells).collect::<Vec<_>>())
 }
 
 /// Formats a blank line and a table with the first of `count` rows, or nothing if there are none.
-fn section<const N: usize>(head: [&str; N], rows: impl Iterator<Item = [String; N]>, count: u64) -> String {
+pub fn section<const N: usize>(
+    head: [&str; N],
+    rows: impl Iterator<Item = [String; N]>,
+    count: u64,
+) -> String {
     let rows: Vec<_> = [head.map(String::from)].into_iter().chain(rows).collect();
     match (rows.len() as u64 - 1, align(rows)) {
         (0, _) => String::new(),

@@ -142,7 +142,9 @@ impl HostFiles {
         let (mut data, limit) = (Vec::new(), MAX_MIB << 20);
         self.bytes += File::open(path)?.take(limit - self.bytes + 1).read_to_end(&mut data)? as u64;
         if self.bytes > limit {
-            return Err(io::Error::other(format!("too large: the limit for all files is {MAX_MIB} MiB")));
+            return Err(io::Error::other(format!(
+                "too large: the limit for all files is {MAX_MIB} MiB; to start on a snapshot, use --snapshot"
+            )));
         }
         Ok(data)
     }

@@ -4,7 +4,6 @@ use super::recording::Position;
 use crate::{cluster_flags, output};
 use cluster::World;
 use protocol::external::{CallId, Reply};
-use protocol::host::Boot;
 use protocol::{Command, Config, Event, Input};
 use session::Session;
 use sim::Detail;
@@ -21,23 +20,21 @@ impl Engine {
     /// Starts a cluster that records traces in this `detail`, and keeps all of them if that is [`Detail::Full`]. Fails
     /// if it does not become ready.
     pub fn start(config: Config, detail: Detail) -> Result<Engine, String> {
-        let mut session = Session::boot(Boot { config, ..Boot::default() })?;
+        let world = World::start(config, None)?;
+        cluster_flags::warn_of_settings(&world);
+        if world.ready() { Ok(Engine::new(world, detail)) } else { Err(world.startup_failure()) }
+    }
+
+    /// Like [`Engine::start`], for a cluster that has started.
+    pub fn new(world: World, detail: Detail) -> Engine {
+        let mut session = Session::new(world);
         session.disable_metrics();
         let world = session.world();
-        for pod in world.static_pods() {
-            let name = pod.name().to_owned();
-            pod.on_not_modelled(move |setting| cluster_flags::warn(&name, setting));
-        }
-        if !world.ready() {
-            let reason =
-                world.static_pods().find_map(|pod| Some(format!(": {}: {}", pod.name(), pod.error()?)));
-            return Err(format!("the cluster did not become ready{}", reason.unwrap_or_default()));
-        }
         world.sim().trace().set_detail(detail);
         if detail == Detail::Full {
             world.sim().trace().keep_all();
         }
-        Ok(Engine { session, checksum: 0, pending_edits: Vec::new() })
+        Engine { session, checksum: 0, pending_edits: Vec::new() }
     }
 
     pub fn world(&self) -> &World {

@@ -10,7 +10,7 @@ pub(super) const PKI: &str = "/etc/kubernetes/pki/etcd";
 
 /// One of the cluster's etcd members, by its zero-based index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct EtcdInstance(pub usize);
+pub(crate) struct EtcdInstance(pub usize);
 
 impl EtcdInstance {
     /// Returns the name that its files share.
@@ -45,7 +45,12 @@ impl EtcdInstance {
         format!("https://{}:2379", self.host_name())
     }
 
-    fn peer_url(self) -> String {
+    /// Returns its data directory on the host.
+    pub fn data_dir(self) -> String {
+        format!("/var/lib/{}", self.file_name())
+    }
+
+    pub fn peer_url(self) -> String {
         format!("https://{}:2380", self.host_name())
     }
 
@@ -65,7 +70,7 @@ impl EtcdInstance {
         let members = (0..usize::from(config.members)).map(EtcdInstance);
         let initial_cluster =
             members.map(|m| format!("{}={}", m.name(), m.peer_url())).collect::<Vec<_>>().join(",");
-        let extra_flags = command_items(config.etcd_flags.split_whitespace());
+        let (data_dir, extra_flags) = (self.data_dir(), command_items(config.etcd_flags.split_whitespace()));
         format!(
             "apiVersion: v1
 kind: Pod
@@ -84,7 +89,7 @@ spec:
     - --advertise-client-urls={client_url}
     - --cert-file={PKI}/server.crt
     - --client-cert-auth=true
-    - --data-dir=/var/lib/{pod}
+    - --data-dir={data_dir}
     - --feature-gates=InitialCorruptCheck=true
     - --initial-advertise-peer-urls={peer_url}
     - --initial-cluster={initial_cluster}
@@ -142,7 +147,7 @@ spec:
       periodSeconds: 10
       timeoutSeconds: 15
     volumeMounts:
-    - mountPath: /var/lib/{pod}
+    - mountPath: {data_dir}
       name: etcd-data
     - mountPath: {PKI}
       name: etcd-certs
@@ -158,7 +163,7 @@ spec:
       type: DirectoryOrCreate
     name: etcd-certs
   - hostPath:
-      path: /var/lib/{pod}
+      path: {data_dir}
       type: DirectoryOrCreate
     name: etcd-data
 status: {{}}

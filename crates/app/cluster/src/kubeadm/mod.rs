@@ -19,7 +19,7 @@ mod exec;
 mod kubelet_api;
 pub(crate) mod nodes;
 
-use self::etcd_instance::EtcdInstance;
+pub(crate) use self::etcd_instance::EtcdInstance;
 use self::etcd_program::EtcdProgram;
 use crate::static_pod::{PodSpec, StaticPod};
 use etcd_server::Cluster;

@@ -56,7 +56,7 @@ pub(crate) fn whole(object: &Json, kind: LineKind) -> Diff {
 }
 
 /// Returns the difference between two objects, and the paths of the changed fields other than the folded ones.
-pub(crate) fn between(old: &Json, new: &Json) -> (Diff, BTreeSet<String>) {
+pub fn between(old: &Json, new: &Json) -> (Diff, BTreeSet<String>) {
     let folded = FOLDED.into_iter().filter(|(path, _)| old.at(path) != new.at(path));
     let folded: Vec<_> = folded
         .map(|(path, text)| DiffLine { kind: LineKind::Folded, text: text.into(), path: path.into() })

@@ -13,6 +13,7 @@ use serde::de::IgnoredAny;
 use std::collections::BTreeMap;
 use wire::Message;
 use wire::etcdserverpb::{AlarmMember, AlarmType};
+use wire::leasepb::Lease;
 use wire::mvccpb::KeyValue;
 
 /// Returns why a value is not a Kubernetes object, if it should be one. Ciphertext is not examined.
@@ -63,6 +64,7 @@ pub(crate) struct Contents {
     pub(super) index: Index,
     pub(super) undecodable: Undecodable,
     pub(super) alarms: Vec<Alarm>,
+    pub(super) leases: Vec<Lease>,
     /// The revision of the last compaction that was started, or 0.
     pub(super) compacted: i64,
     pub(super) cluster_version: String,
@@ -74,6 +76,7 @@ pub(crate) struct ContentsBuilder {
     index: IndexBuilder,
     undecodable: Undecodable,
     alarms: Vec<Alarm>,
+    leases: Vec<Lease>,
     compacted: i64,
     cluster_version: String,
 }
@@ -89,6 +92,7 @@ impl ContentsBuilder {
         match (Bucket::ALL.into_iter().find(|known| known.name().as_bytes() == bucket), key) {
             (Some(Bucket::Key), _) => self.add_revision(key, value),
             (Some(Bucket::Alarm), _) => self.alarms.extend(alarm(key)),
+            (Some(Bucket::Lease), _) => self.leases.extend(Lease::decode(&value[..])),
             (Some(Bucket::Meta), meta::SCHEDULED_COMPACT | meta::FINISHED_COMPACT) => {
                 self.compacted = self.compacted.max(BucketKey::from_bytes(value).map_or(0, |at| at.rev.main));
             }
@@ -112,8 +116,8 @@ impl ContentsBuilder {
     }
 
     pub(crate) fn finish(self) -> Contents {
-        let ContentsBuilder { index, undecodable, alarms, compacted, cluster_version } = self;
-        Contents { index: index.finish(), undecodable, alarms, compacted, cluster_version }
+        let ContentsBuilder { index, undecodable, alarms, leases, compacted, cluster_version } = self;
+        Contents { index: index.finish(), undecodable, alarms, leases, compacted, cluster_version }
     }
 }
 

@@ -16,6 +16,7 @@ mod usage;
 
 pub(crate) use contents::ContentsBuilder;
 pub use index::{History, Index, Row};
+pub use resource::{Classifier, Group};
 
 use bolt::{Location, Value};
 use bytes::Bytes;
@@ -71,6 +72,11 @@ impl<V: Value> Model<V> {
     /// Returns the rows of the `key` bucket.
     pub fn index(&self) -> &Index {
         &self.contents.index
+    }
+
+    /// Returns the rows of the `lease` bucket.
+    pub fn leases(&self) -> &[wire::leasepb::Lease] {
+        &self.contents.leases
     }
 
     pub(crate) fn cluster_version(&self) -> &str {

@@ -8,8 +8,9 @@
 //! ```
 
 use super::index::Index;
-use apimachinery::catalog;
+use apimachinery::catalog::{self, Resource};
 use indexmap::IndexMap;
+use protocol::backup::Identity;
 use std::borrow::Cow;
 
 /// The default of kube-apiserver's `--etcd-prefix`, with a slash.
@@ -19,18 +20,25 @@ const LANDMARK: &[u8] = b"namespaces/kube-system";
 
 /// What a key belongs to.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Group<'a> {
+pub struct Group<'a> {
+    /// The `--etcd-prefix` of its cluster, with a slash; `None` outside Kubernetes.
+    pub root: Option<&'a [u8]>,
+    /// The plural name, with the API group for a custom resource.
     pub resource: Cow<'a, [u8]>,
     /// Empty for a cluster-scoped object, and outside Kubernetes.
     pub namespace: &'a [u8],
+    /// Outside Kubernetes, the whole key.
+    pub name: &'a [u8],
+    /// Whether it is a core Secret.
     pub is_secret: bool,
 }
 
-pub(super) struct Classifier<'a> {
+/// Finds the [`Group`] of each key of a database.
+pub struct Classifier<'a> {
     /// The prefixes of the Kubernetes clusters in the database.
     roots: Vec<&'a [u8]>,
     /// The built-in resources by their part of the key, such as `services/specs/`.
-    built_in: IndexMap<&'static [u8], &'static str>,
+    built_in: IndexMap<&'static [u8], &'static Resource>,
 }
 
 /// Splits a path after its first slash, ignoring a leading one.
@@ -43,41 +51,58 @@ fn trim_slash(segment: &[u8]) -> &[u8] {
 }
 
 impl<'a> Classifier<'a> {
-    pub(super) fn new(index: &'a Index) -> Classifier<'a> {
+    /// Looks for Kubernetes clusters among the keys.
+    pub fn new(index: &'a Index) -> Classifier<'a> {
         let found = index.histories(b"").filter_map(|history| history.key.strip_suffix(LANDMARK));
         // The limit keeps a database that was crafted to have many such keys from taking quadratic time.
         Classifier::with_roots(found.filter(|root| root.ends_with(b"/")).take(256))
     }
 
-    fn with_roots(others: impl Iterator<Item = &'a [u8]>) -> Classifier<'a> {
+    /// Takes the prefixes of the clusters other than the default, each with a slash.
+    pub fn with_roots(others: impl Iterator<Item = &'a [u8]>) -> Classifier<'a> {
         let mut roots: Vec<&[u8]> = others.chain([REGISTRY.as_bytes()]).collect();
         roots.sort_unstable();
-        let built_in = catalog::all()
-            .iter()
-            .filter_map(|r| Some((r.etcd_prefix.strip_prefix(REGISTRY)?.as_bytes(), r.resource.as_str())));
+        let built_in =
+            catalog::all().iter().filter_map(|r| Some((r.etcd_prefix.strip_prefix(REGISTRY)?.as_bytes(), r)));
         Classifier { roots, built_in: built_in.collect() }
     }
 
-    pub(super) fn group<'k>(&self, key: &'k [u8]) -> Group<'k> {
-        let Some(path) = self.roots.iter().find_map(|root| key.strip_prefix(*root)) else {
-            return Group { resource: split_segment(key).0.into(), namespace: b"", is_secret: false };
+    /// Says what a key stands for.
+    pub fn identity(&self, key: &[u8]) -> Identity {
+        let group = self.group(key);
+        let [resource, namespace, name] = [&*group.resource, group.namespace, group.name]
+            .map(|part| String::from_utf8_lossy(part).into_owned());
+        let built_in =
+            self.built_in.values().find(|known| group.root.is_some() && known.resource == resource);
+        let kind = built_in.map_or(&resource, |known| &known.kind).clone();
+        Identity { key: key.to_vec(), resource, kind, namespace, name }
+    }
+
+    /// Splits a key into its parts.
+    pub fn group<'k>(&self, key: &'k [u8]) -> Group<'k> {
+        let Some(root) = self.roots.iter().find(|root| key.starts_with(root)) else {
+            let resource = split_segment(key).0.into();
+            return Group { root: None, resource, namespace: b"", name: key, is_secret: false };
         };
+        let (root, path) = key.split_at(root.len());
         let (first, after_first) = split_segment(path);
         let (second, after_second) = split_segment(after_first);
         let (resource, object): (Cow<[u8]>, _) = match self.built_in.get(&path[..first.len() + second.len()])
         {
-            Some(name) => (name.as_bytes().into(), after_second),
+            Some(known) => (known.resource.as_bytes().into(), after_second),
             None if first.contains(&b'.') && !after_second.is_empty() => {
                 ([trim_slash(second), b".", trim_slash(first)].concat().into(), after_second)
             }
             None => (
-                self.built_in.get(first).map_or(trim_slash(first), |name| name.as_bytes()).into(),
+                self.built_in.get(first).map_or(trim_slash(first), |known| known.resource.as_bytes()).into(),
                 after_first,
             ),
         };
-        let (namespace, name) = split_segment(object);
-        let namespace = if name.is_empty() { b"" } else { trim_slash(namespace) };
-        Group { resource, namespace, is_secret: first == b"secrets/" }
+        let (namespace, name) = match split_segment(object) {
+            (name, b"") => (&b""[..], name),
+            (namespace, name) => (trim_slash(namespace), name),
+        };
+        Group { root: Some(root), resource, namespace, name, is_secret: first == b"secrets/" }
     }
 }
 
@@ -102,9 +127,15 @@ mod tests {
             ("compact_rev_key", "compact_rev_key", ""),
             ("/registry/", "", ""),
         ] {
-            let (is_secret, namespace) = (resource == "secrets", namespace.as_bytes());
-            let expected = Group { resource: resource.as_bytes().into(), namespace, is_secret };
-            assert_eq!(classifier.group(key.as_bytes()), expected, "{key}");
+            let group = classifier.group(key.as_bytes());
+            assert_eq!(
+                (&*group.resource, group.namespace),
+                (resource.as_bytes(), namespace.as_bytes()),
+                "{key}"
+            );
+            assert_eq!(group.is_secret, resource == "secrets", "{key}");
+            let name = if group.root.is_some() { key.rsplit('/').next().unwrap() } else { key };
+            assert_eq!(group.name, name.as_bytes(), "{key}");
         }
     }
 }

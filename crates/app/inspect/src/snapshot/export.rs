@@ -2,27 +2,21 @@
 
 use crate::decode::{self, object_json};
 use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
+use apimachinery::catalog::{self, Gvk};
+use apimachinery::codec::proto;
 use apimachinery::json::Json;
 use base64::Engine;
 use bytes::Bytes;
 use encryption::TransformerMap;
+use protocol::backup::ValueError;
 use wire::mvccpb::KeyValue;
 
 /// The prefix of a value that is encrypted with a key from a KMS plugin.
 const KMS_PREFIX: &[u8] = b"k8s:enc:kms:";
 
-/// Why a value cannot be decoded.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum ValueError {
-    /// The value has this prefix, and no configuration was supplied.
-    #[error("the value is encrypted ({0}); decrypting it takes the cluster's EncryptionConfiguration")]
-    NoConfiguration(String),
-    /// The value has this prefix of a KMS provider.
-    #[error("the value is encrypted ({0}) with a key that only the cluster's KMS plugin can decrypt")]
-    Kms(String),
-    /// The transformer's or the decoder's message.
-    #[error("{0}")]
-    Invalid(String),
+/// AES-CBC is not authenticated, so the wrong key can yield garbage instead of an error.
+fn wrong_key() -> ValueError {
+    ValueError::Invalid("the decrypted value is not an object; the key may be wrong".into())
 }
 
 /// Decrypts the values of a file with the keys of an EncryptionConfiguration. The default has no keys.
@@ -37,6 +31,16 @@ impl Decrypter {
     pub fn new(config: &str) -> Result<Decrypter, String> {
         let load = || decode::load_transformers(config, &TransformerMap::default());
         Ok(Decrypter((!config.trim().is_empty()).then(load).transpose()?))
+    }
+
+    /// Returns the prefix of each key that the configuration has for a resource, such as `widgets.example.com`.
+    pub fn prefixes(&self, resource: &str) -> Vec<String> {
+        let (resource, group) = resource.split_once('.').unwrap_or_else(|| {
+            let built_in = catalog::all().iter().find(|known| known.resource == resource);
+            (resource, built_in.map_or("", |known| &known.group))
+        });
+        let all = self.0.iter().flat_map(|map| map.lookup(group, resource).prefixes());
+        all.filter(|prefix| !prefix.is_empty()).collect()
     }
 
     /// Returns the plaintext of a value.
@@ -55,6 +59,21 @@ impl Decrypter {
         crate::later::export_warning(&self.decrypt(kv).ok()?)
     }
 
+    /// Checks that the value of a Kubernetes key is an object, and returns its type. This is several times faster than
+    /// [`Decrypter::object`].
+    pub fn check(&self, kv: &KeyValue) -> Result<Gvk, ValueError> {
+        let plain = self.decrypt(kv)?;
+        if plain.starts_with(PROTOBUF_PREFIX) {
+            let envelope = proto::check(&plain).and_then(|()| proto::envelope(&plain));
+            return envelope.map(|envelope| envelope.gvk).map_err(|e| ValueError::Invalid(e.to_string()));
+        }
+        match object_json(&plain).map_err(ValueError::Invalid)? {
+            Some(object) => Ok(Gvk::of_json(&object)),
+            None if kv.value.starts_with(ENCRYPTED_PREFIX) => Err(wrong_key()),
+            None => Err(ValueError::Invalid("the value is not an object in protobuf, JSON or CBOR".into())),
+        }
+    }
+
     /// Returns a Kubernetes object in its stored version, with the `resourceVersion` that kube-apiserver would add.
     /// Another application's JSON object is returned as it is, and any other value as an object with the fields
     /// `key`, `revision`, and `value` or `valueBase64`.
@@ -66,11 +85,8 @@ impl Decrypter {
             }
             return Ok(object);
         }
-        // AES-CBC is not authenticated, so the wrong key can yield garbage instead of an error.
         if kv.value.starts_with(ENCRYPTED_PREFIX) {
-            return Err(ValueError::Invalid(
-                "the decrypted value is not an object; the key may be wrong".into(),
-            ));
+            return Err(wrong_key());
         }
         let mut wrapper = Json::obj();
         wrapper.set_at("key", String::from_utf8_lossy(&kv.key).into_owned());

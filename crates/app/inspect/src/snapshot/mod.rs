@@ -7,11 +7,12 @@ mod export;
 mod scan;
 mod unused;
 
-pub use export::{Decrypter, ValueError};
+pub use export::Decrypter;
 pub use scan::{OpenError, Scan};
 
 use crate::database::{History, Model, Row};
 use bytes::Bytes;
+use protocol::backup::ValueError;
 use protocol::query::storage::Database;
 use protocol::snapshot::FileInfo;
 use std::ops::Range;

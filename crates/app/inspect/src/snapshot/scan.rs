@@ -25,6 +25,11 @@ pub enum OpenError {
         "invalid database: neither page 0 nor page 1 is a bbolt meta page (extract any archive other than gzip or zip first)"
     )]
     NotBolt,
+    /// The file is a segment of a write-ahead log.
+    #[error(
+        "this is a segment of etcd's write-ahead log (WAL), which etcdscope does not read; use a snapshot or member/snap/db"
+    )]
+    Wal,
     /// A page is missing or damaged.
     #[error(transparent)]
     Page(read::Error),
@@ -37,6 +42,11 @@ impl From<read::Error> for OpenError {
     fn from(error: read::Error) -> OpenError {
         if error == read::Error::Invalid { OpenError::NotBolt } else { OpenError::Page(error) }
     }
+}
+
+/// Recognizes the first record of a WAL segment: the length of a short frame, then the type and the tag of a CRC record.
+fn is_wal(head: &[u8]) -> bool {
+    matches!(head, [4..=16, 0, 0, 0, 0, 0, 0, _, 0x08, 0x04, 0x10, ..])
 }
 
 /// Reads a file in slices. Call [`Scan::feed`] with the bytes at [`Scan::wanted`] until there are none.
@@ -129,6 +139,9 @@ impl Scan {
         if let Some(pass) = &mut self.second_pass {
             pass.feed(data);
             return Ok(());
+        }
+        if self.read == 0 && is_wal(data) {
+            return Err(OpenError::Wal);
         }
         self.read += data.len() as u64;
         let result = self.reader.feed(data, |bucket, key, value| {

@@ -111,6 +111,23 @@ pub enum Write {
     Delete(Bucket, Bytes),
 }
 
+impl Write {
+    /// Returns the put of a row that comes from another database.
+    ///
+    /// # Errors
+    /// [`Backend::open`] would refuse the row.
+    pub fn checked_row(key: BucketKey, kv: KeyValue) -> Result<Write, OpenError> {
+        match has_valid_version(&kv) {
+            true => Ok(Write::Row(key, Rc::new(kv))),
+            false => Err(OpenError::InvalidRowValue(key.rev.main)),
+        }
+    }
+}
+
+fn has_valid_version(kv: &KeyValue) -> bool {
+    (0..=MAX_STORED).contains(&kv.version)
+}
+
 /// The writes since the last commit, in order.
 #[derive(Debug, Default)]
 pub struct BatchTx {
@@ -315,8 +332,7 @@ fn decode_value(bucket: &[u8], key: &[u8], value: &Bytes) -> Result<Value, OpenE
         return Ok(copy.into());
     }
     let key = BucketKey::from_bytes(key).ok_or(OpenError::InvalidRowKey)?;
-    let kv = KeyValue::decode(copy)
-        .ok()
-        .filter(|kv| kv.encoded_len() == value.len() && (0..=MAX_STORED).contains(&kv.version));
+    let kv =
+        KeyValue::decode(copy).ok().filter(|kv| kv.encoded_len() == value.len() && has_valid_version(kv));
     Ok(Rc::new(kv.ok_or(OpenError::InvalidRowValue(key.rev.main))?).into())
 }

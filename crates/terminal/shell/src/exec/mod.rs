@@ -19,7 +19,7 @@ pub use invoke::program_path;
 pub use process::{Daemons, ProcessInfo, set_daemons};
 pub(crate) use shell::Job;
 pub use shell::Shell;
-pub(crate) use simple::quoted;
+pub use simple::quoted;
 use std::cell::Cell;
 use std::rc::Rc;
 

@@ -98,8 +98,8 @@ impl Shell {
     }
 }
 
-/// Quotes a word for `set -x`.
-pub(crate) fn quoted(word: &str) -> String {
+/// Quotes a word unless the shell would read it as it is, as `set -x` does.
+pub fn quoted(word: &str) -> String {
     let plain = |c: char| c.is_alphanumeric() || "_-+=:,./@%^~#".contains(c);
     if !word.is_empty() && !word.starts_with(['~', '#']) && word.chars().all(plain) {
         word.to_owned()

@@ -1,0 +1,29 @@
+//! Does what people do with a backup of a cluster, on a database file that [`inspect`] has indexed.
+//!
+//! ```text
+//!   Source ─▶ Backup ── at(revision) ─▶ State ─┬─▶ entries ─▶ export     YAML that a real cluster accepts
+//!                                              ├─▶ compare               with another State
+//!                                              ├─▶ census                keys and versions in use
+//!                                              └─▶ ClusterCopy ─▶ World  for kubectl
+//! ```
+//!
+//! The values stay in the file, which can be larger than the memory. Reading one is `async`, because a browser supplies
+//! the bytes later. The command's source is always ready.
+
+#![warn(missing_docs)]
+
+mod census;
+mod compare;
+mod copy;
+mod export;
+mod file;
+mod startup;
+mod state;
+
+pub use census::census;
+pub use compare::{Secrets, compare};
+pub use copy::{ClusterCopy, CopyOptions};
+pub use export::{APPLY_COMMAND, Form, Manifest, export};
+pub use file::{Backup, OpenError, Source};
+pub use startup::Settings;
+pub use state::{Entry, Selection, State};

@@ -1,0 +1,325 @@
+//! The results of working with a backup: exporting objects, comparing two states, counting how values are stored, and
+//! starting a cluster on a copy. [`crate::snapshot`] has the requests with which the page asks for them.
+
+use crate::explanation::Diff;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// What an etcd key stands for. It is derived from the key alone, so it is known even for an encrypted value.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Identity {
+    pub key: Vec<u8>,
+    /// Such as `deployments` or `widgets.example.com`. Outside Kubernetes, the first segment of the key.
+    pub resource: String,
+    /// The kind of a built-in resource, and otherwise `resource`.
+    pub kind: String,
+    /// Empty for a cluster-scoped object, and outside Kubernetes.
+    pub namespace: String,
+    /// Outside Kubernetes, the whole key.
+    pub name: String,
+}
+
+impl Identity {
+    /// Returns the namespace that the object is listed under, which for a Namespace is itself.
+    pub fn group(&self) -> &str {
+        if self.resource == "namespaces" { &self.name } else { &self.namespace }
+    }
+}
+
+impl fmt::Display for Identity {
+    /// Formats as `Deployment shop/web`, or as the key outside Kubernetes.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (&self.namespace[..], &self.name) {
+            ("", name) if name.as_bytes() == self.key => write!(f, "{name}"),
+            ("", name) => write!(f, "{} {name}", self.kind),
+            (namespace, name) => write!(f, "{} {namespace}/{name}", self.kind),
+        }
+    }
+}
+
+/// Why a stored value cannot be decoded.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ValueError {
+    /// The value has this prefix, and no configuration was supplied.
+    NoConfiguration(String),
+    /// The value has this prefix of a KMS provider.
+    Kms(String),
+    /// The transformer's or the decoder's message.
+    Invalid(String),
+}
+
+impl fmt::Display for ValueError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ValueError::NoConfiguration(prefix) => write!(
+                f,
+                "the value is encrypted ({prefix}); decrypting it takes the cluster's EncryptionConfiguration"
+            ),
+            ValueError::Kms(prefix) => write!(
+                f,
+                "the value is encrypted ({prefix}) with a key that only the cluster's KMS plugin can decrypt"
+            ),
+            ValueError::Invalid(message) => f.write_str(message),
+        }
+    }
+}
+
+/// A value that could not be used.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Failure {
+    pub object: Identity,
+    pub error: ValueError,
+}
+
+/// What an export did other than copy the objects.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExportReport {
+    /// The number of objects that were written.
+    pub written: u64,
+    /// The objects that were not written on purpose, by reason.
+    pub left_out: Vec<(Omission, Vec<Identity>)>,
+    /// The written objects that need the user's attention, by reason.
+    pub notes: Vec<(Note, Vec<Identity>)>,
+    /// The objects that could not be read. With any, the export is incomplete.
+    pub failures: Vec<Failure>,
+}
+
+/// Why an object is not exported.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Omission {
+    /// A controller, a kubelet or the API server creates it again.
+    Recreated,
+    /// It is a Job or a Pod that has finished, and would run again.
+    Finished,
+    /// It records the past, as an Event or a Lease does.
+    Record,
+    /// It has no API, or Kubernetes did not write it.
+    NotAnObject,
+}
+
+/// How an exported object differs from the stored one beyond its status and system metadata, or what it lacks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Note {
+    /// It is a volume or a claim, whose data is not in etcd.
+    VolumeData,
+    /// Its `ownerReferences` were removed, because they name their owners by UID.
+    Owners,
+    /// A Service's allocated addresses or ports were removed.
+    Addresses,
+    /// A Job's generated selector and labels were removed.
+    JobSelector,
+    /// A Pod's node and ephemeral containers were removed.
+    Placement,
+    /// A ServiceAccount's token was removed from its Secret.
+    Token,
+    /// It is a custom resource whose definition is exported too, and must be applied before it.
+    Definition,
+    /// It is a custom resource in a version that its definition does not serve.
+    VersionNotServed,
+    /// The stored value has protobuf fields that the modelled release lacks.
+    UnknownFields,
+}
+
+/// The numbers of changes, by kind.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Totals {
+    pub deleted: u64,
+    /// Including those that were only rewritten.
+    pub changed: u64,
+    pub added: u64,
+    /// The keys whose stored bytes differ, and whose objects could not be compared.
+    pub unreadable: u64,
+}
+
+impl Totals {
+    /// Counts one more change.
+    pub fn count(&mut self, kind: &ChangeKind) {
+        *match kind {
+            ChangeKind::Deleted => &mut self.deleted,
+            ChangeKind::Added => &mut self.added,
+            ChangeKind::Changed(_) | ChangeKind::Rewritten(_) => &mut self.changed,
+            ChangeKind::Unreadable(_) => &mut self.unreadable,
+        } += 1;
+    }
+
+    /// Returns the number of all changes.
+    pub fn sum(&self) -> u64 {
+        self.deleted + self.changed + self.added + self.unreadable
+    }
+}
+
+/// The outcome of comparing an earlier state with a later one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ComparisonSummary {
+    /// The earlier revision and the later one.
+    pub revisions: [i64; 2],
+    pub totals: Totals,
+    /// The number of Events, Leases and the API server's own records that differ. They are not in `totals`.
+    pub folded: u64,
+    /// Whether the UIDs of the namespace kube-system are known, and differ.
+    pub are_different_clusters: bool,
+}
+
+/// A key that differs between two states.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Change {
+    pub object: Identity,
+    /// The revision of the last write, or of the deletion. That is unknown once it has been compacted.
+    pub revision: Option<i64>,
+    pub kind: ChangeKind,
+}
+
+/// How a key differs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ChangeKind {
+    Deleted,
+    Added,
+    Changed(Fields),
+    /// No field differs, but the stored bytes do, as after a key rotation. These are the two printable prefixes.
+    Rewritten([String; 2]),
+    /// The stored bytes differ, and one of the values cannot be read.
+    Unreadable(ValueError),
+}
+
+/// The differences between two values of a key.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Fields {
+    /// The paths of the fields that differ; none unless both values are objects.
+    pub paths: Vec<String>,
+    /// The earlier and the later value, if only one field differs and both are short.
+    pub values: Option<[String; 2]>,
+    pub diff: Diff,
+    /// Whether the values of a Secret have been replaced with placeholders.
+    pub is_masked: bool,
+}
+
+/// How the values of a file are stored.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Census {
+    /// For Secrets, and for each other resource that is encrypted or configured to be. Sorted by resource.
+    pub encryption: Vec<KeyUse>,
+    /// The number of live values of the other resources, all in plaintext.
+    pub other_values: u64,
+    /// Sorted by resource.
+    pub versions: Vec<ResourceVersions>,
+    /// The live values that could not be decrypted or decoded, in key order. Those that only lack a configuration or a
+    /// KMS plugin are counted in [`KeyUse::unchecked`] instead.
+    pub failures: Vec<Failure>,
+}
+
+impl Census {
+    /// Returns the number of live values that were not decrypted, for lack of a configuration or of a KMS plugin.
+    pub fn unchecked(&self) -> u64 {
+        self.encryption.iter().map(|used| used.unchecked).sum()
+    }
+}
+
+/// The values of one resource that are stored with one provider and key.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct KeyUse {
+    pub resource: String,
+    /// Such as `k8s:enc:aescbc:v1:key1:`; empty for plaintext.
+    pub prefix: String,
+    /// For KMS v2, the ID of the key encryption key.
+    pub key_id: String,
+    /// The number of live values.
+    pub current: u64,
+    /// The number of old revisions.
+    pub old: u64,
+    /// For Secrets in plaintext, the number of copies that were found in unused space. Nothing else is searched for.
+    pub in_free_pages: Option<u64>,
+    /// The number of live values that failed to decrypt or decode.
+    pub failed: u64,
+    /// The number of live values that were not decrypted, for lack of a configuration or of the KMS plugin.
+    pub unchecked: u64,
+}
+
+/// What is left to do about a [`KeyUse`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KeyVerdict {
+    /// Live values are encrypted with the key.
+    Needed,
+    /// Only old revisions are, which the API server does not need.
+    OnlyOldRevisions,
+    /// No row is stored this way.
+    Unused,
+    /// Live values are in plaintext.
+    Rewrite,
+    /// Only old revisions are in plaintext.
+    Compact,
+    /// Plaintext is only in unused space.
+    Defragment,
+}
+
+impl KeyUse {
+    /// Answers "can I remove this key?", or for plaintext, "what removes it from the file?".
+    pub fn verdict(&self) -> KeyVerdict {
+        match (self.prefix.is_empty(), self.current, self.old) {
+            (false, 1.., _) => KeyVerdict::Needed,
+            (false, 0, 1..) => KeyVerdict::OnlyOldRevisions,
+            (true, 1.., _) => KeyVerdict::Rewrite,
+            (true, 0, 1..) => KeyVerdict::Compact,
+            (true, 0, 0) if self.in_free_pages > Some(0) => KeyVerdict::Defragment,
+            (_, 0, 0) => KeyVerdict::Unused,
+        }
+    }
+}
+
+/// The versions in which the live objects of one resource are stored.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ResourceVersions {
+    pub resource: String,
+    /// Each version with its number of objects, sorted by name. It includes all in a CRD's `status.storedVersions`.
+    pub counts: Vec<(String, u64)>,
+    /// The version that is written now: a CRD's storage version, or else that of the last write.
+    pub written: String,
+    /// The number of objects that could not be read, and can be in any version.
+    pub unknown: u64,
+}
+
+impl ResourceVersions {
+    /// Iterates over the versions other than the one that is written, with their numbers of objects.
+    pub fn older(&self) -> impl Iterator<Item = &(String, u64)> {
+        self.counts.iter().filter(|(version, _)| *version != self.written)
+    }
+}
+
+/// What a user should know about a cluster that has started on a copy of a backup.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Startup {
+    /// The revision of the file that was copied.
+    pub revision: i64,
+    /// The number of keys that were copied.
+    pub keys: u64,
+    /// The namespace that was copied, if not all were.
+    pub namespace: Option<String>,
+    /// Whether controllers or kubelets run, and leases expire.
+    pub is_rehearsal: bool,
+    /// The keys that differ from the file since the start, in key order.
+    pub writes: Vec<(Identity, WriteKind)>,
+    pub gaps: Vec<Gap>,
+}
+
+/// What happened to a key while a cluster started.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum WriteKind {
+    Created,
+    Updated,
+    Deleted,
+}
+
+/// Something in a backup that kubectl cannot get from a cluster here.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Gap {
+    /// This many values of the resource cannot be read, which fails every list that includes one.
+    Unreadable { count: u64, first: Failure },
+    /// The API server does not serve the resource, which has this many objects.
+    NotServed { resource: String, count: u64 },
+    /// The custom resource is converted between versions by a webhook.
+    ConversionWebhook { resource: String },
+    /// This APIService leads to another server.
+    Aggregated { name: String },
+}
