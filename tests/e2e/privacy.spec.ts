@@ -11,7 +11,7 @@ import { saveResult } from "./support/lessons";
 const recording = (name: string) => readFileSync(new URL(`../golden/snapshots/${name}`, import.meta.url));
 const SNAPSHOT = gunzipSync(recording("kubernetes.db.gz"));
 
-// What must stay private. The last four belong to the snapshot.
+// What must stay private. From `fileName` on, they belong to the snapshots.
 const PRIVATE = {
   etcdKey: "/registry/configmaps/default/pasted-name",
   plaintext: "pasted-plaintext",
@@ -20,6 +20,10 @@ const PRIVATE = {
   secretKey: "/registry/secrets/shop/encrypted",
   secretUid: "4e5ce624-a796-4537-ba47-cb3e0eb85a3e",
   snapshotAesKey: "0123456789abcdef0123456789abcdef",
+  objectName: "marker-of-a-name",
+  password: "marker-of-the-password",
+  resource: "widgets.example.com",
+  backupAesKey: "marker-of-key1".padEnd(32),
 };
 const NONCE = Buffer.from("pasted-nonce");
 const cipher = createCipheriv("aes-256-gcm", PRIVATE.aesKey, NONCE).setAAD(Buffer.from(PRIVATE.etcdKey));
@@ -178,6 +182,43 @@ for (const [name, way] of Object.entries(WAYS)) {
     expect(found(await browserStorage(app))).toEqual(["typed"]);
   });
 }
+
+test("a cluster on a snapshot leaves nothing in storage, links, files or requests", async ({ app, context }) => {
+  const requests: string[] = [];
+  context.on("request", (request) => requests.push(decodeURIComponent(request.url()), request.postData() ?? ""));
+  const expectNoTrace = async () => expect(found(await browserStorage(app))).toEqual(["typed"]);
+  await write(app);
+  await app.showView("storage");
+  await app.upload('[data-do="open-snapshot"]', PRIVATE.fileName, recording("monday.db.gz"));
+  await app.do("snapshot-decrypt");
+  await paste(app, DECRYPT_BOX, recording("two-keys.yaml").toString());
+  await app.do("snapshot-kubectl");
+  await app.expectText('[data-cell="restored"]', `a copy of ${PRIVATE.fileName}`);
+  await app.expectAccessible('[data-cell="restored"]');
+  const password = "kubectl get secret db -n shop -o jsonpath={.data.password} | base64 -d | tee password; echo";
+  expect(await app.run(password)).toBe(PRIVATE.password);
+  expect(await app.run(`kubectl get ${PRIVATE.resource} -n shop -o name`)).toBe("widget.example.com/blue");
+  await app.fill(".keys-view .prefix", PRIVATE.objectName);
+  await app.click(app.locator(".key-row", PRIVATE.objectName));
+  await expectNoTrace();
+  await app.enter(`kubectl edit configmap ${PRIVATE.objectName} -n shop`);
+  await app.expectText(".cm-content", PRIVATE.objectName);
+  for (const action of ["share", "export"]) {
+    await app.showPanel("cluster");
+    await app.do(action);
+    await app.expectText(".notices", "cannot be shared or exported");
+    await app.do("close-panel");
+  }
+  await app.advance(60_000);
+  await expectNoTrace();
+
+  await app.do("own");
+  await write(app);
+  await expectShared(app, ["typed"]);
+  await app.reload();
+  await expectNoTrace();
+  expect(found(Buffer.from(requests.join("\n")))).toEqual([]);
+});
 
 test("the hint over a control says where a dragged file will go", async ({ open }) => {
   const app = await open({ view: "bytes" });

@@ -1,7 +1,8 @@
-// Opening a snapshot of a real cluster: the views that show it, decryption, export, cancelling and damaged files.
+// Opening a snapshot of a real cluster: the views that show it, decryption, export, comparison and damaged files.
 
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
+import type { App } from "./support/app";
 import { localFiles } from "./support/files";
 import { JOURNEY, expect, test } from "./support/fixtures";
 
@@ -87,4 +88,59 @@ test("plaintext in free pages is reported for a snapshot, and is unknown for a s
   await app.expectText(".unused-space", "Searched: 4 free pages");
   await expect(app.locator(".listing li", "secrets/default/s11")).toContainText("Page 5");
   await app.expectAccessible(".listing");
+});
+
+const OUTCOME = '[data-cell="snapshot-outcome"]';
+
+/** Opens Tuesday's snapshot, in which the namespace shop has been deleted, with its keys. */
+async function openTuesday(app: App) {
+  await app.upload(OPEN, "tuesday.db.gz", recording("tuesday.db.gz"));
+  await app.do("snapshot-decrypt");
+  await app.fill('[data-do="snapshot-config"]', recording("two-keys.yaml").toString());
+}
+
+test("two snapshots are compared, and the deleted objects are exported", async ({ open }) => {
+  const app = await open({ view: "storage" });
+  await openTuesday(app);
+  await app.do("snapshot-compare");
+  await app.upload('[data-do="compare-file"]', "notes.txt", "not a database");
+  await app.expectText(OUTCOME, "notes.txtCannot read this file");
+  await app.do("snapshot-compare");
+  await app.upload('[data-do="compare-file"]', "monday.db.gz", recording("monday.db.gz"));
+  await app.expectText(".headline-bar", /objects were deleted.*monday.db.gz, revision \d+ → tuesday.db.gz/s);
+  await app.click(app.locator(".differences button", "data.password"));
+  await app.expectText(".differences .fields", "*** (after)");
+  await app.do("show-secrets");
+  await app.expectText(".differences .fields", btoa("api-2"));
+  await app.expectAccessible(".main");
+
+  await app.click('[aria-label="Export ConfigMap app"]');
+  const { text } = await app.download('[data-do="export-objects"]');
+  expect(text.match(/^kind: .*/gm)).toHaveLength(20);
+  expect(text).toContain("mode: fast");
+  await app.expectText(OUTCOME, "A volume's data is not in etcd");
+
+  await app.do("snapshot-compare");
+  await app.fill("#compare-revision", "1");
+  await app.do("compare-revision");
+  await app.expectText(".headline-bar", "0 objects were deleted, 0 changed");
+  await app.do("end-comparison");
+  await app.expectVisible(".storage");
+});
+
+test("a search finds deleted keys, and Encryption says which keys are in use", async ({ open }) => {
+  const app = await open({ view: "storage" });
+  await openTuesday(app);
+  await app.showView("keys");
+  await app.fill(".keys-view .prefix", "secrets/shop");
+  await app.expectText('[data-cell="deleted-keys"]', "3 deleted keys match");
+  await app.click(app.locator(".deleted-keys button", "shop/db"));
+  expect((await app.download('[data-do="snapshot-export"]')).text).toContain("resourceVersion");
+  expect((await app.download('[data-do="export-objects"]')).text).not.toContain("resourceVersion:");
+  await app.expectAccessible(".main");
+
+  await app.showView("encryption");
+  await expect(app.locator('[data-cell="census"] tr', "key1")).toContainText("Still needed. 1 cannot be read.");
+  await app.expectText('[data-cell="stored-versions"]', "Rewrite 1 before you remove v1beta1.");
+  await app.expectAccessible(".main");
 });

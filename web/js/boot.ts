@@ -53,7 +53,9 @@ const worker = new WorkerClient(workerUrl, manualClock, () => {
 const errorNotice = new ErrorNotice((request) => worker.post(request), reopen);
 worker.intercept = (message) => errorNotice.intercept(message);
 const jobs = new JobPool(workerUrl, worker.engine);
-const snapshot = new SnapshotFile(workerUrl, worker.engine);
+const snapshot = new SnapshotFile(workerUrl, worker.engine, (file, copy) =>
+  worker.post({ type: "start-backup", file, copy }),
+);
 
 // Reports a failed dynamic import. After a deployment the host may no longer have the file.
 const lazy = <T>(part: Promise<T>): Promise<T> =>
@@ -105,6 +107,7 @@ const api = {
   snapshot: {
     listen: (listener: (message: SnapshotMessage) => void) => snapshot.listen(listener),
     open: (file: File) => void snapshot.open(file),
+    openOther: (file: File) => snapshot.openOther(file),
     request: (slot: number, bytes: Uint8Array) => snapshot.request(slot, bytes.slice()),
     close: () => snapshot.close(),
   },

@@ -77,11 +77,15 @@ export type JobRequest = { type: "job"; module: WebAssembly.Module; bytes: Bytes
 // From snapshot-file.ts to the worker of an open database file. `bytes` are a postcard `Request`.
 export type SnapshotRequest =
   | { type: "snapshot-open"; module: WebAssembly.Module; file: File }
+  | { type: "snapshot-open-other"; file: File }
   | { type: "snapshot-request"; bytes: Bytes }
   | { type: "snapshot-slice"; id: number; bytes: ArrayBuffer };
 
 // From a worker that cannot read the file itself. The page answers with `snapshot-slice`.
-export type SliceRequest = { type: "read"; id: number; start: number; end: number };
+export type SliceRequest = { type: "read"; id: number; file: number; start: number; end: number };
+
+// From that worker: the copy that a cluster is to start on.
+export type CopyMessage = { type: "copy"; bytes: Bytes };
 
 // From sizing-run.ts to the worker of a run. `plan` is a postcard `Plan`, and `memoryLimit` is in bytes.
 export type SizingRequest = { type: "sizing"; module: WebAssembly.Module; plan: Uint8Array; memoryLimit: number };

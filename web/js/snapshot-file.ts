@@ -2,20 +2,33 @@
 //
 // The file gets a worker and an engine instance of its own. Closing the file, or cancelling, terminates the worker.
 
-import { type Bytes, type SliceRequest, type SnapshotMessage, type SnapshotRequest, errorMessage } from "./messages";
+import {
+  type Bytes,
+  type CopyMessage,
+  type SliceRequest,
+  type SnapshotMessage,
+  type SnapshotRequest,
+  errorMessage,
+} from "./messages";
 import { setPending } from "./pending";
 
+// The slot of the request that opens a second file. The page has the others.
+const OTHER_FILE = -100;
+
 export class SnapshotFile {
+  // The open file, and the one that it is compared with.
+  private files: File[] = [];
   private worker: Worker | undefined;
   private busy = false;
   // Requests that wait for the worker, by slot. One replaces an older one in its slot, so that scrolling does not pile
   // them up.
-  private readonly queue = new Map<number, Bytes>();
+  private readonly queue = new Map<number, SnapshotRequest>();
   private listener: (message: SnapshotMessage) => void = () => {};
 
   constructor(
     private readonly url: string,
     private readonly module: Promise<WebAssembly.Module>,
+    private readonly startCluster: (file: string, copy: Bytes) => void,
   ) {}
 
   listen(listener: (message: SnapshotMessage) => void) {
@@ -26,16 +39,17 @@ export class SnapshotFile {
   async open(file: File) {
     this.close();
     const worker = new Worker(this.url);
-    this.worker = worker;
-    const receive = (message: SnapshotMessage) => {
+    [this.worker, this.files] = [worker, [file]];
+    const receive = (message: SnapshotMessage | CopyMessage) => {
       if (this.worker !== worker) return;
+      if (message.type === "copy") this.startCluster(file.name, message.bytes);
       if (message.type === "failed") this.close();
-      if (message.type === "reply") this.sendNext();
-      this.listener(message);
+      else if (message.type !== "progress") this.sendNext();
+      this.listener(message.type === "copy" ? { type: "copied" } : message);
     };
-    const read = async ({ id, start, end }: SliceRequest) => {
+    const read = async ({ id, file: index, start, end }: SliceRequest) => {
       try {
-        const bytes = await file.slice(start, end).arrayBuffer();
+        const bytes = await this.files[index].slice(start, end).arrayBuffer();
         worker.postMessage({ type: "snapshot-slice", id, bytes } satisfies SnapshotRequest, [bytes]);
       } catch (error) {
         receive({ type: "failed", error: errorMessage(error) });
@@ -51,15 +65,25 @@ export class SnapshotFile {
     worker.postMessage({ type: "snapshot-open", module, file } satisfies SnapshotRequest);
   }
 
+  // Reads a file to compare the open one with.
+  openOther(file: File) {
+    this.listener({ type: "opening-other", name: file.name });
+    this.enqueue(OTHER_FILE, { type: "snapshot-open-other", file });
+  }
+
   request(slot: number, bytes: Bytes) {
+    this.enqueue(slot, { type: "snapshot-request", bytes });
+  }
+
+  private enqueue(slot: number, request: SnapshotRequest) {
     this.queue.delete(slot);
-    this.queue.set(slot, bytes);
+    this.queue.set(slot, request);
     if (!this.busy) this.sendNext();
   }
 
   close() {
     this.worker?.terminate();
-    this.worker = undefined;
+    [this.worker, this.files] = [undefined, []];
     this.queue.clear();
     setPending(this, false);
   }
@@ -69,7 +93,9 @@ export class SnapshotFile {
     this.busy = next !== undefined;
     setPending(this, this.busy && this.worker !== undefined);
     if (!next) return;
-    this.queue.delete(next[0]);
-    this.worker?.postMessage({ type: "snapshot-request", bytes: next[1] } satisfies SnapshotRequest);
+    const [slot, request] = next;
+    this.queue.delete(slot);
+    if (request.type === "snapshot-open-other") this.files[1] = request.file;
+    this.worker?.postMessage(request);
   }
 }

@@ -18,7 +18,9 @@ import { runSizing } from "./worker/sizing";
 import { SnapshotReader } from "./worker/snapshot";
 import { openSocket } from "./worker/socket";
 
-const snapshot = new SnapshotReader((message) => postMessage(message));
+const snapshot = new SnapshotReader((message) =>
+  postMessage(message, { transfer: "bytes" in message ? [message.bytes.buffer] : [] }),
+);
 const outbox = new Outbox((messages) => {
   postMessage(messages, {
     transfer: messages.flatMap((message) => ("bytes" in message ? [message.bytes.buffer] : [])),
@@ -36,6 +38,7 @@ self.onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | Sizing
     case "sizing":
       return void runSizing(message, (update) => postMessage(update));
     case "snapshot-open":
+    case "snapshot-open-other":
     case "snapshot-request":
     case "snapshot-slice":
       return void snapshot.handle(message);

@@ -25,6 +25,7 @@ export type Request = { "type": "command", bytes: Bytes, }
   | { "type": "preview", boot: Bytes, log?: Bytes, }
   | { "type": "present", log: Bytes, }
   | { "type": "seek", event: number, inputs: number, time: number, duration: number, }
+  | { "type": "start-backup", file: string, copy: Bytes, }
   | { "type": "leave-guest" }
   | { "type": "export-result", learner: string, assignment: Array<Bytes>, }
   | { "type": "load-progress", boots: Array<Bytes>, }
@@ -108,7 +109,7 @@ export type NoticeKind = "rejected"
   | "relay-left"
   | "relay-log-full"
   | "relay-reset"
-  | "relay-private";
+  | "cluster-private";
 export enum CommandKind { "Run" = 0, "View" = 1, "Follow" = 2, "TerminalSetup" = 3, "TerminalLine" = 4, "TerminalControl" = 5, "Edited" = 6, "LessonAction" = 7, "OtherInput" = 8, "External" = 9 }
 export type Start = { kind: ClusterKind,
 /**
@@ -126,14 +127,19 @@ focus?: Bytes,
 /**
  * The relay through which real programs can reach it.
  */
-relay?: RelayInfo, };
+relay?: RelayInfo,
+/**
+ * The name of the snapshot that it runs on.
+ */
+file?: string, };
 export type ClusterKind = "own"
   | "link"
   | "lesson"
   | "replay"
   | "preview"
   | "connected"
-  | "presentation";
+  | "presentation"
+  | "backup";
 export type KindProperties = { saving: Saving, sharing: Sharing,
 /**
  * Whether it runs an exercise, or is presented like one.
@@ -154,6 +160,7 @@ export const KINDS: Record<ClusterKind, KindProperties> = {
   "preview": {"saving":"never","sharing":"inputs","hasLesson":true},
   "connected": {"saving":"never","sharing":"never","hasLesson":false},
   "presentation": {"saving":"never","sharing":"inputs","hasLesson":true},
+  "backup": {"saving":"never","sharing":"never","hasLesson":false},
 };
 export type RunningLesson = {
 /**
@@ -214,6 +221,9 @@ export type SizingMessage = { "type": "updates", updates: Array<Bytes>, }
   | { "type": "out-of-memory", bytes: number, }
   | { "type": "failed", error: string, };
 export type SnapshotMessage = { "type": "opening", name: string, }
+  | { "type": "opening-other", name: string, }
+  | { "type": "other-failed", error: string, }
+  | { "type": "copied" }
   | { "type": "progress", percent: number, }
   | { "type": "reply", bytes: Bytes, }
   | { "type": "failed", error: string, };
@@ -533,6 +543,7 @@ export enum Op {
   TakeReplies = 20,
   Scenario = 21,
   Transcript = 22,
+  BootCopy = 23,
 }
 export const REPLAY_VERSION = 15;
 export const KUBERNETES = "1.37";

@@ -128,6 +128,8 @@ export class Dispatcher {
         runner.forgetDemand();
         return presenter?.seek(target, BigInt(request.time), request.duration);
       }
+      case "start-backup":
+        return supervisor.startBackup(request.file, request.copy);
       case "leave-guest":
         return supervisor.leaveGuest();
       case "export-cluster":

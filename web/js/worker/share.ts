@@ -18,7 +18,7 @@ function linkRequest(focus: Bytes, runs: Run[]): Uint8Array {
 export function share(outbox: Outbox, { timeline, kind }: RunningCluster, focus: Bytes) {
   const { sharing } = KINDS[kind];
   if (sharing === "exercise") return outbox.post({ type: "share-lesson", boot: timeline.origin.boot });
-  if (sharing === "never") return outbox.notice("relay-private");
+  if (sharing === "never") return outbox.notice("cluster-private");
   if (!timeline.earlierRuns) return outbox.post({ type: "share-unavailable" });
   const text = timeline.engine.query(Op.Link, linkRequest(focus, [...timeline.earlierRuns, timeline.run()]));
   return pack(text).then((payload) => outbox.post({ type: "share-link", payload }));

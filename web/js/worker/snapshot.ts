@@ -1,13 +1,22 @@
 // Serves a database file to an engine instance, one slice at a time. `Step` in crates/app/protocol/src/snapshot.rs
 // defines the responses.
 
-import { Op, type SliceRequest, type SnapshotMessage, type SnapshotRequest, errorMessage } from "../messages";
+import {
+  type CopyMessage,
+  Op,
+  type SliceRequest,
+  type SnapshotMessage,
+  type SnapshotRequest,
+  errorMessage,
+} from "../messages";
 import type { Slices } from "../slices";
 import { decompress } from "./decompress";
-import { Engine } from "./engine";
+import { Engine, EngineError } from "./engine";
 
 export class SnapshotReader {
-  private opened: { engine: Engine; file: Slices; extracted?: Uint8Array } | undefined;
+  private engine: Engine | undefined;
+  // The open file, and the one that it is compared with.
+  private readonly files: { file: Slices; extracted?: Uint8Array }[] = [];
   private percent = 0;
   private buffer = new ArrayBuffer(0);
   // Without this reference, Chromium can collect the stream during a read, which then never completes.
@@ -16,7 +25,7 @@ export class SnapshotReader {
   private readonly reads = new Map<number, (bytes: ArrayBuffer) => void>();
   private nextRead = 0;
 
-  constructor(private readonly post: (message: SnapshotMessage | SliceRequest) => void) {}
+  constructor(private readonly post: (message: SnapshotMessage | SliceRequest | CopyMessage) => void) {}
 
   // The page sends a request only after the reply to the previous one.
   async handle(request: SnapshotRequest) {
@@ -26,37 +35,52 @@ export class SnapshotReader {
         this.reads.get(request.id)!(request.bytes);
         return void this.reads.delete(request.id);
       }
-      const file = await this.readable(request.file);
-      // Decompressing counts as the first half of the work.
-      const extracted = await decompress(file, (done) => this.report(50 * done));
-      this.opened = { engine: new Engine(request.module), file, extracted };
-      await this.run(Op.SnapshotOpen, new Uint8Array(BigUint64Array.of(BigInt(extracted?.length ?? file.size)).buffer));
+      if (request.type === "snapshot-open") this.engine = new Engine(request.module);
+      await this.open(request.type === "snapshot-open" ? 0 : 1, request.file);
     } catch (error) {
       this.post({ type: "failed", error: errorMessage(error) });
     }
   }
 
+  private async open(index: number, chosen: File) {
+    const file = await this.readable(index, chosen);
+    let isExtracted = false;
+    try {
+      this.percent = 0;
+      // Decompressing counts as the first half of the work.
+      const extracted = await decompress(file, (done) => this.report(50 * done));
+      [this.files[index], isExtracted] = [{ file, extracted }, true];
+      const size = new Uint8Array(BigUint64Array.of(BigInt(extracted?.length ?? file.size)).buffer);
+      await this.run(Op.SnapshotOpen, Uint8Array.of(...size, index));
+    } catch (error) {
+      // After any other error, the engine has crashed or still waits for bytes.
+      if (index === 0 || (isExtracted && !(error instanceof EngineError))) throw error;
+      this.post({ type: "other-failed", error: errorMessage(error) });
+    }
+  }
+
   // Returns the file if this worker can read it, and otherwise a substitute that asks the page.
-  private async readable(file: File): Promise<Slices> {
+  private async readable(index: number, file: File): Promise<Slices> {
     try {
       await file.slice(0, 1).arrayBuffer();
       return file;
     } catch {
-      return { size: file.size, slice: (start, end) => ({ arrayBuffer: () => this.readInPage(start, end) }) };
+      return { size: file.size, slice: (start, end) => ({ arrayBuffer: () => this.readInPage(index, start, end) }) };
     }
   }
 
-  private readInPage(start: number, end: number) {
+  private readInPage(file: number, start: number, end: number) {
     const id = this.nextRead++;
-    this.post({ type: "read", id, start, end });
+    this.post({ type: "read", id, file, start, end });
     return new Promise<ArrayBuffer>((resolve) => this.reads.set(id, resolve));
   }
 
   // Calls the engine, and reads what it wants until it has a reply.
   private async run(op: Op, body: Uint8Array) {
-    const { engine, file, extracted } = this.opened!;
+    const engine = this.engine!;
     let step = engine.query(op, body);
     while (step[0] === 0) {
+      const { file, extracted } = this.files[step[18]];
       if (op === Op.SnapshotOpen) this.report(extracted ? 50 + step[1] / 2 : step[1]);
       const [start, end] = [2, 10].map((at) => Number(new DataView(step.buffer).getBigUint64(at, true)));
       step = engine.query(
@@ -64,7 +88,7 @@ export class SnapshotReader {
         extracted?.subarray(start, end) ?? (await this.read(file.slice(start, end))),
       );
     }
-    this.post({ type: "reply", bytes: step.slice(1) });
+    this.post({ type: step[0] === 1 ? "reply" : "copy", bytes: step.slice(1) });
   }
 
   private report(percent: number) {

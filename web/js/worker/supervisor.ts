@@ -226,6 +226,12 @@ export class Supervisor implements RunningCluster {
     this.runner.resume(1000);
   }
 
+  // Starts a cluster on a copy of a snapshot. It has real secrets, so it is never saved, shared or exported.
+  startBackup(file: string, copy: Bytes) {
+    this.prepareSwitch();
+    this.start({ kind: "backup", file }, { boot: this.newClusterBoot, copy }, undefined);
+  }
+
   // Returns to the user's own cluster.
   async leaveGuest() {
     this.outbox.announceSwitch();
@@ -294,7 +300,7 @@ export class Supervisor implements RunningCluster {
   }
 
   exportCluster() {
-    if (KINDS[this.kind].sharing === "never") return this.outbox.notice("relay-private");
+    if (KINDS[this.kind].sharing === "never") return this.outbox.notice("cluster-private");
     // Serializing clears the engine's dirty flag.
     if (this.timeline.head.dirty) this.saver.markUnsaved();
     this.outbox.post({ type: "file", name: "world.etcdscope", bytes: this.timeline.engine.saved() });

@@ -15,10 +15,12 @@ export interface Position {
   inputs: number;
 }
 
-// What a cluster starts from: its saved state if there is one, and otherwise the boot message.
+// What a cluster starts from: its saved state or the copy of a snapshot if there is one, and otherwise the boot
+// message.
 export interface Origin {
   boot: Bytes;
   saved?: Bytes;
+  copy?: Bytes;
   // The memory budget of a link's cluster, in bytes.
   memoryLimit?: number;
   // The ID of the answer whose scenario its first inputs are.
@@ -160,7 +162,9 @@ export class Timeline {
     return response;
   }
 
+  // Does nothing for the copy of a snapshot, which can fill the memory by itself. Going back then starts it again.
   checkpoint() {
+    if (this.origin.copy) return;
     this.checkpoints.take(this.engine.memory, this.head, this.applied, this.outbox.sequence);
   }
 
@@ -254,7 +258,8 @@ export class Timeline {
   }
 
   private boot(): Bytes {
-    const { boot, saved } = this.origin;
+    const { boot, saved, copy } = this.origin;
+    if (copy) return this.engine.call(Op.BootCopy, copy);
     return saved ? this.engine.call(Op.Load, saved) : this.engine.call(Op.Boot, boot);
   }
 

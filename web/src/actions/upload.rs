@@ -54,7 +54,7 @@ fn receive(ui: &Ui, target: Target, upload: Upload) {
         Some(UploadError::Several) => OpenError::Several,
         Some(UploadError::Folder) => OpenError::Folder,
         Some(UploadError::Unreadable) => OpenError::Unreadable,
-        Some(UploadError::TooLarge) if target != Target::Snapshot => {
+        Some(UploadError::TooLarge) if !target.takes_snapshot() => {
             OpenError::TooLarge { limit_mib: target.limit_mib() }
         }
         None if target.needs_warning(&upload.bytes) => return warn(ui, target, upload),
@@ -90,6 +90,7 @@ fn deliver(ui: &Ui, target: &Target, upload: &Upload) -> Result<(), OpenError> {
             ui.view.dispatch(ViewAction::Teach(None));
             host::snapshot::open(&upload.file);
         }
+        Target::OtherSnapshot => host::snapshot::open_other(&upload.file),
         Target::SnapshotConfig => snapshot::dispatch(ui, SnapshotAction::Config(text()?.into())),
         Target::DecoderValue => decoder(DecoderAction::Data(upload.bytes.as_slice().into())),
         Target::DecoderConfig => decoder(DecoderAction::Config(text()?)),

@@ -27,7 +27,7 @@ pub mod processes;
 pub mod scroll_to_field;
 pub mod search_field;
 pub mod size;
-pub mod snapshot_bar;
+pub mod snapshot;
 pub mod splitter;
 pub mod tabs;
 pub mod terminal_pane;

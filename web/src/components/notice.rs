@@ -24,6 +24,7 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
             { for session.visible_notices().map(|(topic, detail)| notice(ui, session, *topic, detail)) }
             if guest { { self::guest(ui) } }
             if session.kind == ClusterKind::Connected { { super::connection::bar(ui, session) } }
+            { super::snapshot::guest_notice(ui, session) }
             { fork(ui, session) }
             { share(ui, session) }
             { extra }

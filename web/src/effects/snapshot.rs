@@ -8,18 +8,31 @@ use crate::host::snapshot::Message;
 use crate::host::{self, snapshot};
 use crate::query::{self, Origin};
 use crate::state::components::notice::Topic;
-use crate::state::components::snapshot::{SnapshotAction, Status};
+use crate::state::components::snapshot::{EXPORT_FILE, SnapshotAction, Status, Work};
 use crate::state::session::SessionAction;
 use crate::state::view::View;
 use crate::ui::Ui;
 
 fn receive(ui: &Ui, message: Message) {
+    let work = |work| SnapshotAction::Work(Some(work));
     let action = match message {
         Message::Opening { name } => SnapshotAction::Opening(name),
+        Message::OpeningOther { name } => work(Work::ReadingOther(name, 0)),
+        Message::OtherFailed { error } => SnapshotAction::OtherFailed(error),
+        Message::Copied => SnapshotAction::Work(None),
         Message::Progress { percent } => SnapshotAction::Progress(percent),
         Message::Failed { error } => SnapshotAction::Failed(error),
         Message::Reply { bytes } => match protocol::decode(&bytes) {
             Ok(Reply::Opened(info)) => SnapshotAction::Opened(info),
+            Ok(Reply::OpenedOther(info)) => SnapshotAction::OpenedOther(info),
+            Ok(Reply::NotCopied(refusal)) => work(Work::NotCopied(refusal)),
+            Ok(Reply::ExportObjects(Err(refusal))) => work(Work::NotExported(refusal)),
+            Ok(Reply::ExportObjects(Ok((yaml, report)))) => {
+                if report.written > 0 {
+                    host::download(EXPORT_FILE, yaml.as_bytes());
+                }
+                work(Work::Exported(report.into()))
+            }
             Ok(Reply::Configure(result)) => SnapshotAction::ConfigError(result.err()),
             Ok(Reply::Query { id, result }) => {
                 query::deliver(Origin::File, id, result);

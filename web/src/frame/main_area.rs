@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::actions::upload;
 use crate::components::api_servers;
 use crate::components::size::use_size;
-use crate::components::snapshot_bar::SnapshotBar;
+use crate::components::snapshot::SnapshotBar;
 use crate::query::{self, use_query};
 use crate::state::components::api_server;
 use crate::state::components::files::upload::Target;

@@ -9,6 +9,9 @@ extern "C" {
     /// Starts to read a `File`, in place of the open one.
     #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"])]
     pub fn open(file: &JsValue);
+    /// Starts to read a `File` to compare the open one with.
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"], js_name = openOther)]
+    pub fn open_other(file: &JsValue);
     /// Closes the file, or stops reading it.
     #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"])]
     pub fn close();
@@ -33,6 +36,7 @@ pub fn request(request: &Request) {
         Request::Query { id, .. } => id.0 as i32,
         Request::Configure(_) => -1,
         Request::Export { .. } => -2,
+        Request::ExportObjects { .. } | Request::Copy { .. } => -3,
     };
     post(slot, &protocol::encode(request));
 }

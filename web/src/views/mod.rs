@@ -32,6 +32,7 @@ use self::storage::{PageDetail, StorageView};
 use self::watch_cache::CacheView;
 use crate::components::inspector::{Inspector, absent};
 use crate::components::size::Size;
+use crate::components::snapshot::{CensusView, DifferencesView};
 use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::inspected::Inspected;
@@ -55,7 +56,12 @@ pub fn main(
     let cluster = session.cluster_number.max(1);
     let not_found =
         if let QueryState::NotFound(reason) = &inspected.value { Some(reason.clone()) } else { None };
+    let snapshot = &view.cluster.snapshot;
     match view.view_kind {
+        ViewKind::Encryption if file => html! { <CensusView {ui} /> },
+        ViewKind::Changes if let Some(comparison) = snapshot.comparison.clone().filter(|_| file) => {
+            html! { <DifferencesView {ui} state={snapshot.clone()} {comparison} /> }
+        }
         ViewKind::Overview if is_start_screen(session, view) => html! {
             <div class="overview">
                 { for session.now.holds.iter().map(|held| overview::hold_bar(&ui, held)) }
@@ -138,7 +144,7 @@ pub fn main(
                 cluster={session.cluster.clone()}
                 selection={view.cluster.keys.clone()}
                 value={inspected.value.found()}
-                read_only={file}
+                file={file.then(|| snapshot.clone())}
                 {table}
                 {paused}
                 {size}
@@ -196,6 +202,7 @@ pub fn use_needs_detail(view: &View) -> bool {
     );
     match view.view_kind {
         ViewKind::Bytes => view.bytes.is_hex(),
+        ViewKind::Encryption if view.shown_file().is_some() => false,
         // Once there is a configuration, the stored values take the full width.
         ViewKind::Encryption => {
             view.cluster.encryption.tab != EncryptionTab::Values
@@ -242,6 +249,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
     let source = view.shown_file().is_none().then_some(&session.cluster.source);
     let empty = || message(t.s(msg::INSPECTOR_EMPTY));
     match view.view_kind {
+        ViewKind::Encryption if source.is_none() => message(t.s(msg::SNAPSHOT_CONFIG_DETAIL)),
         ViewKind::Changes | ViewKind::Cache => {
             inspector(inspected.text.clone(), &[Tree, Text, Bytes]).unwrap_or_else(empty)
         }

@@ -24,7 +24,7 @@ struct Tally {
 
 /// Reads every row of a file, and decrypts and decodes the live objects.
 pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
-    let state = backup.at(None, decrypter).expect("the latest revision is readable");
+    let state = backup.state(None, decrypter).expect("the latest revision is readable");
     let index = backup.snapshot.model.index();
     let key_of = |row: &Row| index.history_of(row).map(|history| history.key);
     let is_object = |row: &&Row| key_of(row).is_some_and(|key| state.is_object(&state.group(key)));

@@ -15,9 +15,17 @@ use protocol::explanation::Comparison;
 use sha2::{Digest, Sha256};
 use wire::mvccpb::KeyValue;
 
-/// The resources that change all the time without anyone's doing. They are only counted, unless they are selected.
-const FOLDED: [&[u8]; 6] =
-    [b"events", b"leases", b"masterleases", b"peerserverleases", b"ranges", b"compact_rev_key"];
+/// The resources that record what happens to others, or change all the time. They are only counted, unless they are
+/// selected.
+const FOLDED: [&[u8]; 7] = [
+    b"events",
+    b"leases",
+    b"masterleases",
+    b"peerserverleases",
+    b"ranges",
+    b"ipaddresses",
+    b"compact_rev_key",
+];
 /// The most characters of a value in [`Fields::values`].
 const SHORT_VALUE: usize = 40;
 

@@ -61,9 +61,15 @@ impl State<'_> {
         rows
     }
 
-    /// Returns the size in bytes of the rows that [`State::copy`] would take.
-    pub fn size_of_copy(&self, namespace: Option<&str>) -> u64 {
-        self.rows_to_copy(namespace).iter().map(|row| u64::from(row.size)).sum()
+    /// Returns the size in bytes of the live rows in each namespace. Those in none have an empty name.
+    pub fn sizes(&self) -> IndexMap<&[u8], u64> {
+        let mut sizes = IndexMap::new();
+        for entry in self.entries(&Selection::default()) {
+            if let Some(row) = entry.live() {
+                *sizes.entry(self.group(entry.history.key).namespace).or_default() += u64::from(row.size);
+            }
+        }
+        sizes
     }
 
     /// Copies the live keys, and checks that each object can be read.

@@ -1,7 +1,7 @@
 //! Does what people do with a backup of a cluster, on a database file that [`inspect`] has indexed.
 //!
 //! ```text
-//!   Source ─▶ Backup ── at(revision) ─▶ State ─┬─▶ entries ─▶ export     YAML that a real cluster accepts
+//!   Source ─▶ Backup ── a revision ───▶ State ─┬─▶ entries ─▶ export     YAML that a real cluster accepts
 //!                                              ├─▶ compare               with another State
 //!                                              ├─▶ census                keys and versions in use
 //!                                              └─▶ ClusterCopy ─▶ World  for kubectl
@@ -23,7 +23,7 @@ mod state;
 pub use census::census;
 pub use compare::{Secrets, compare};
 pub use copy::{ClusterCopy, CopyOptions};
-pub use export::{APPLY_COMMAND, Form, Manifest, export};
+pub use export::{Form, Manifest, export};
 pub use file::{Backup, OpenError, Source};
 pub use startup::Settings;
 pub use state::{Entry, Selection, State};

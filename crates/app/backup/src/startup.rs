@@ -1,5 +1,6 @@
 //! Configures a cluster for a copy of a backup, and reports what starting it has changed.
 
+use bytes::Bytes;
 use cluster::World;
 use inspect::database::Classifier;
 use protocol::Config;
@@ -27,6 +28,24 @@ pub struct Settings {
 }
 
 impl crate::ClusterCopy {
+    /// Serializes the copy for another instance of this build: a bbolt file, the settings, and their length as a
+    /// little-endian u32.
+    pub fn into_bytes(self) -> Vec<u8> {
+        let (mut parts, settings) = (self.database.database().snapshot(), protocol::encode(&self.settings));
+        parts.push([&settings[..], &(settings.len() as u32).to_le_bytes()].concat().into());
+        parts.concat()
+    }
+
+    /// Reads the result of [`Self::into_bytes`].
+    pub fn from_bytes(mut file: Bytes) -> Result<Self, String> {
+        let length = file.last_chunk().map(|length| u32::from_le_bytes(*length) as usize);
+        let end =
+            length.and_then(|length| (file.len() - 4).checked_sub(length)).ok_or("the copy is truncated")?;
+        let settings = file.split_off(end);
+        let settings = protocol::decode(&settings[..settings.len() - 4])?;
+        Ok(Self { database: mvcc::Backend::open(&file).map_err(|e| e.to_string())?, settings })
+    }
+
     /// Boots a cluster on the copy. The file's settings come before those of `config`, which therefore win, and the
     /// clock starts at the later of their dates.
     ///
@@ -87,12 +106,12 @@ impl Settings {
 }
 
 /// Returns the keys whose value is not the one at `revision`, in order.
-fn writes_since(store: &mvcc::Store, revision: i64) -> Vec<(bytes::Bytes, WriteKind)> {
+fn writes_since(store: &mvcc::Store, revision: i64) -> Vec<(Bytes, WriteKind)> {
     let mut last = std::collections::BTreeMap::new();
     for (_, row) in store.rows_from(mvcc::Revision::new(revision + 1, 0)) {
         last.insert(row.kv.key.clone(), row.tombstone);
     }
-    let kind = |(key, is_deleted): (bytes::Bytes, bool)| {
+    let kind = |(key, is_deleted): (Bytes, bool)| {
         let kind = match (store.key_index(&key)?.put_at(revision).is_some(), is_deleted) {
             (true, true) => WriteKind::Deleted,
             (true, false) => WriteKind::Updated,

@@ -1,12 +1,14 @@
 //! The keys of a backup at one revision, and how the user selects some of them.
 
 use crate::Backup;
-use apimachinery::catalog::{self, Resource};
+use apimachinery::catalog::{self, Gvk, Resource};
 use apimachinery::json::Json;
 use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 use inspect::database::{Classifier, Group, History, Row};
 use inspect::snapshot::{Decrypter, LookupError};
-use protocol::backup::Identity;
+use protocol::backup::{Identity, ValueError};
+use storage::{Codec, MediaType};
+use wire::mvccpb::KeyValue;
 
 /// A key with its last value at or before a revision.
 #[derive(Clone, Copy)]
@@ -77,7 +79,7 @@ impl Backup {
     ///
     /// # Errors
     /// etcd's, if the revision has been compacted or is in the file's future.
-    pub fn at<'a>(
+    pub fn state<'a>(
         &'a self,
         revision: Option<i64>,
         decrypter: &'a Decrypter,
@@ -145,7 +147,22 @@ impl<'a> State<'a> {
     /// Decodes the last value of the key `path` below `root`, even if it has been deleted since.
     pub(crate) async fn last_object(&self, root: &[u8], path: &str) -> Option<Json> {
         let row = self.find(&[root, path.as_bytes()].concat())?.put?;
-        self.decrypter.object(&self.backup.read(row).await.ok()?).ok()
+        self.served_object(&self.backup.read(row).await.ok()?).ok()
+    }
+
+    /// Decodes an object, and converts it if the API does not serve its stored version. A CustomResourceDefinition is
+    /// still stored as `v1beta1`.
+    pub(crate) fn served_object(&self, kv: &KeyValue) -> Result<Json, ValueError> {
+        let object = self.decrypter.object(kv)?;
+        let stored = Gvk::of_json(&object);
+        let served =
+            catalog::enabled().filter(|known| known.group == stored.group && known.kind == stored.kind);
+        let Some(preferred) = served.clone().next() else { return Ok(object) };
+        if served.clone().any(|known| known.version == stored.version) {
+            return Ok(object);
+        }
+        let codec = Codec::Typed { hub: preferred.gvk(), stored, media: MediaType::Protobuf };
+        Ok(codec.decode(&self.decrypter.decrypt(kv)?).map_err(ValueError::Invalid)?.to_json())
     }
 
     /// Returns the definition of a key's custom resource, if it has a readable one.

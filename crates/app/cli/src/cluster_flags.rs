@@ -124,7 +124,7 @@ impl ClusterFlags {
             is_rehearsal: config.kube && (config.controllers || config.nodes > 0),
             encryption: config.encryption.clone(),
         };
-        let copy = now(file.at(self.revision, &decrypter)?.copy(&options));
+        let copy = now(file.state(self.revision, &decrypter)?.copy(&options));
         let copy = copy.map_err(|e| format!("{}: {e}", file.name))?;
         drop(file.backup);
         let wants_kubernetes = config.kube;

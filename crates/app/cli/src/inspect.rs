@@ -169,7 +169,7 @@ fn inspect(options: &Options) -> Result<bool, Failure> {
             compare::run(options, [&file, other.as_ref().unwrap_or(&file)], &decrypter)?
         }
         (_, Some(directory)) => {
-            let (state, selection) = (file.at(options.revision, &decrypter)?, options.selection());
+            let (state, selection) = (file.state(options.revision, &decrypter)?, options.selection());
             let (entries, others): (Vec<Entry>, _) =
                 state.entries(&selection).partition(|entry| entry.deleted.is_some() == options.deleted);
             if entries.is_empty() {
@@ -180,7 +180,7 @@ fn inspect(options: &Options) -> Result<bool, Failure> {
             }
             export::run(options, &state, &entries, directory)?
         }
-        _ if options.selects_keys() => list::run(options, &file.at(options.revision, &decrypter)?),
+        _ if options.selects_keys() => list::run(options, &file.state(options.revision, &decrypter)?),
         _ => options.format(&summary::Summary::new(&file.backup.snapshot), table::summary).into(),
     };
     match std::io::stdout().write_all(output.text.as_bytes()) {

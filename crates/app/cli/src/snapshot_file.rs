@@ -67,11 +67,15 @@ impl SnapshotFile {
     }
 
     /// Returns the state at a revision, by default the latest.
-    pub fn at<'a>(&'a self, revision: Option<i64>, decrypter: &'a Decrypter) -> Result<State<'a>, Failure> {
-        let summary = &self.backup.snapshot.summary;
-        let range = format!("the file has revisions {} to {}", summary.compacted.max(1), summary.revision);
+    pub fn state<'a>(
+        &'a self,
+        revision: Option<i64>,
+        decrypter: &'a Decrypter,
+    ) -> Result<State<'a>, Failure> {
+        let [first, last] = self.backup.snapshot.info.revisions;
+        let range = format!("the file has revisions {first} to {last}");
         let failure = |error: LookupError| Failure::Data(format!("{}: {error}; {range}", self.name));
-        self.backup.at(revision, decrypter).map_err(failure)
+        self.backup.state(revision, decrypter).map_err(failure)
     }
 }
 

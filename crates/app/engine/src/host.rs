@@ -9,7 +9,7 @@ use protocol::json::{PlainMessage, PlayedScenario, ScriptRequest, ScriptResult, 
 use protocol::sizing::Update;
 use protocol::{Command, Event, Input, Run, RunProgress, View};
 use serde::{Serialize, de::DeserializeOwned};
-use session::SnapshotSession;
+use session::{Session, SnapshotSession};
 
 /// First byte of an error response; the message follows.
 const ERROR: u8 = 255;
@@ -42,6 +42,10 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             let boot = Boot { saved: Some(body.to_vec()), ..Boot::default() };
             protocol::encode(&cluster.insert(RunningCluster::boot(boot)?).take_events())
         }
+        (Op::BootCopy, _) => {
+            let session = Session::boot_copy(body.to_vec().into())?;
+            protocol::encode(&cluster.insert(RunningCluster::Plain(session)).take_events())
+        }
         (Op::Describe, _) => {
             let command = protocol::decode(body)?;
             let (kind, text) = host::describe(&command);
@@ -56,9 +60,11 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
         (Op::Scenario, _) => play_scenario(&String::from_utf8_lossy(body))?,
         (Op::Script, _) => write_json(&run_script(read_json(body)?.0)?, &[]),
         (Op::Job, _) => protocol::encode(&lesson::job::run(protocol::decode(body)?)),
-        (Op::SnapshotOpen, _) => snapshot
-            .open(u64::from_le_bytes(body.try_into().map_err(|_| "snapshot: expected 8 bytes")?))?
-            .encode(),
+        (Op::SnapshotOpen, _) => match body.split_first_chunk() {
+            Some((size, [0])) => snapshot.open(u64::from_le_bytes(*size))?.encode(),
+            Some((size, [1])) => snapshot.open_other(u64::from_le_bytes(*size))?.encode(),
+            _ => return Err("snapshot: expected a size and the number of a file".into()),
+        },
         (Op::SnapshotData, _) => snapshot.supply(body.to_vec().into())?.encode(),
         (Op::SnapshotRequest, _) => snapshot.request(protocol::decode(body)?)?.encode(),
         (Op::SizingStart, _) => {

@@ -2,7 +2,7 @@
 
 use crate::{Msg, T, msg, num, say};
 use protocol::backup::{
-    Change, ChangeKind, ComparisonSummary, Gap, Identity, KeyUse, KeyVerdict, Note, Omission,
+    Census, Change, ChangeKind, ComparisonSummary, Gap, Identity, KeyUse, KeyVerdict, Note, Omission,
     ResourceVersions, Startup, Totals, ValueError, WriteKind,
 };
 
@@ -112,6 +112,27 @@ pub fn stored_as(t: T, prefix: &str) -> String {
     match prefix.starts_with("k8s:enc:") {
         true => prefix.trim_end_matches(':').to_owned(),
         false => t.s(msg::BACKUP_PLAINTEXT).into(),
+    }
+}
+
+/// Returns whether all is well with how a file's values are stored, the main finding, and the others.
+pub fn census(t: T, census: &Census) -> (bool, [String; 2]) {
+    let secrets = census.encryption.iter().find(|used| used.resource == "secrets" && used.prefix.is_empty());
+    let exposure = secrets.and_then(|used| match used.verdict() {
+        KeyVerdict::Rewrite => Some(say!(t, msg::BACKUP_EXPOSED_CURRENT, n = num(used.current))),
+        KeyVerdict::Compact => Some(say!(t, msg::BACKUP_EXPOSED_OLD, n = num(used.old))),
+        KeyVerdict::Defragment => Some(say!(t, msg::BACKUP_EXPOSED_FREE, n = num(used.in_free_pages?))),
+        _ => None,
+    });
+    let lead = t.s(if exposure.is_some() { msg::BACKUP_EXPOSED } else { msg::BACKUP_NOT_EXPOSED });
+    let [failed, unchecked] = [census.failures.len() as u64, census.unchecked()];
+    let is_sound = exposure.is_none() && failed == 0;
+    let failed = (failed > 0).then(|| say!(t, msg::BACKUP_FAILED, n = num(failed)));
+    let unchecked = (unchecked > 0).then(|| say!(t, msg::BACKUP_UNCHECKED, n = num(unchecked)));
+    let [exposure, failed, unchecked] = [exposure, failed, unchecked].map(Option::unwrap_or_default);
+    match exposure.is_empty() && !failed.is_empty() {
+        true => (false, [failed, t.join(&[lead, &unchecked])]),
+        false => (is_sound, [lead.into(), t.join(&[&exposure, &failed, &unchecked])]),
     }
 }
 

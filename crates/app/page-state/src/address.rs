@@ -3,6 +3,7 @@
 use i18n::key_text;
 use protocol::ViewKind;
 use protocol::samples::SAMPLES;
+use protocol::worker::Sharing;
 
 use crate::learn::Launch;
 use crate::session::Session;
@@ -12,9 +13,11 @@ use crate::view::{Panel, Subject, View};
 /// Returns the URL's parameters for the current state.
 pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     let mut out = vec![("view", v.view_kind.id().to_string())];
-    // Nothing of an open file appears in the URL.
-    let stored =
-        matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes) && v.cluster.snapshot.file().is_none();
+    // Nothing of an open file, or of a cluster with real data, appears in the URL.
+    let is_private = s.kind.properties().sharing == Sharing::Never;
+    let stored = matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes)
+        && v.cluster.snapshot.file().is_none()
+        && !is_private;
     // A key that is not text cannot appear in a URL.
     if let Some(key) = v.cluster.keys.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key)
     {
@@ -27,7 +30,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     if let Some(revision) = v.cluster.keys.revision.filter(|r| stored && v.cluster.keys.at != Some(*r)) {
         out.push(("rev", revision.to_string()));
     }
-    if v.view_kind == ViewKind::Cache {
+    if v.view_kind == ViewKind::Cache && !is_private {
         out.push(("cache", v.cluster.cache.resource.clone()));
     }
     if v.view_kind == ViewKind::Sizing {

@@ -142,6 +142,10 @@ pub struct Session {
     pub scenario: Option<AnswerScenario>,
     /// Set while real programs can reach it.
     pub relay: Option<RelayInfo>,
+    /// The name of the snapshot that it runs on.
+    pub file: Option<String>,
+    /// How it differs from that snapshot.
+    pub restored: Option<Rc<protocol::backup::Startup>>,
     /// The cluster's position in its timeline.
     pub progress: RunProgress,
     /// The extent of that timeline.
@@ -436,6 +440,7 @@ impl Session {
             replaced: (self.cluster_number > 0).then_some(self.kind),
             scenario: start.answer.map(|answer| AnswerScenario { answer, evidence }),
             relay: start.relay,
+            file: start.file,
             following: Following { linked, ..Following::default() },
             timeline: Timeline { first, epoch: self.timeline.epoch, ..Timeline::default() },
             notices: Notices { list: mem::take(&mut self.notices.list), ..Notices::default() },
@@ -493,6 +498,7 @@ impl Session {
             Event::Rejected { subject, reason } => {
                 self.notices.push(Topic::Worker(NoticeKind::Rejected), format!("{subject}: {reason}"))
             }
+            Event::Restored(startup) => self.restored = Some(startup.into()),
             Event::Upgraded(changes) => {
                 let line = |Replacement { old, new, copies }: &Replacement| {
                     let files =

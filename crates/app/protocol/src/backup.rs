@@ -5,6 +5,12 @@ use crate::explanation::Diff;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
+/// The command that applies an export, without its last argument.
+///
+/// A client-side apply would replace each object's last-applied annotation with the whole export, and fails for an
+/// object above 256 KiB. So would a server-side apply by the default manager.
+pub const APPLY_COMMAND: &str = "kubectl apply --server-side --field-manager=restore -f";
+
 /// What an etcd key stands for. It is derived from the key alone, so it is known even for an encrypted value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Identity {

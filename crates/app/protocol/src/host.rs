@@ -60,7 +60,8 @@ pub enum Op {
     /// Runs a job without a cluster of its own. Body: postcard [`crate::teach::Job`]. Returns a
     /// [`crate::teach::JobResult`].
     Job = 8,
-    /// Starts to read a database file, in an instance without a cluster. Body: the file's size, u64. This and the
+    /// Starts to read a database file, in an instance without a cluster. Body: the file's size, u64, and a byte
+    /// that is 1 if it is to be compared with the open one. This and the
     /// next two operations return a [`crate::snapshot::Step`].
     SnapshotOpen = 9,
     /// Body: the bytes of the file that the last response wanted.
@@ -93,16 +94,18 @@ pub enum Op {
     Scenario = 21,
     /// Returns a [`json::Transcript`] of the events in the body of a response, for tests.
     Transcript = 22,
+    /// Like [`Op::Boot`], for a cluster on a copy of a backup. Body: a [`crate::snapshot::Step::Copied`].
+    BootCopy = 23,
 }
 
 impl Op {
     /// Every operation.
     #[rustfmt::skip]
-    pub const ALL: [Op; 23] = [
+    pub const ALL: [Op; 24] = [
         Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job,
         Op::SnapshotOpen, Op::SnapshotData, Op::SnapshotRequest, Op::SizingStart, Op::SizingAdvance,
         Op::Load, Op::SetSpeed, Op::Describe, Op::Status, Op::OpenLink, Op::Encode, Op::TakeReplies,
-        Op::Scenario, Op::Transcript,
+        Op::Scenario, Op::Transcript, Op::BootCopy,
     ];
 
     /// Decodes the first byte of a request.

@@ -379,6 +379,8 @@ pub enum Event {
     Ended { term: TermId, status: i32, requests: Vec<lesson::SentRequest> },
     /// The cluster was saved with earlier releases of Kubernetes or etcd, and this has been changed to open it.
     Upgraded(Vec<Replacement>),
+    /// The cluster has started on a copy of a backup.
+    Restored(backup::Startup),
 }
 
 /// A version, an image or a flag that an upgrade has replaced.

@@ -46,7 +46,7 @@ use serde::{Deserialize, Serialize};
 use crate::explanation::{Comparison, changes, command, merge};
 use crate::lesson::{Lang, Lesson};
 use crate::scenario::{Position, Turn};
-use crate::{RunId, SpanId, TermId, TraceId};
+use crate::{RunId, SpanId, TermId, TraceId, snapshot};
 
 /// Identifies a subscription. Assigned by the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -172,6 +172,12 @@ queries! {
     SnapshotFile(SnapshotFileQuery { member: usize }) -> File;
     /// The latest run of the workload. It is not found before the first.
     Guarantees(GuaranteesQuery {}) -> guarantees::WorkloadRun;
+    /// How the values of the open file are stored. Only a file has this and the next two.
+    Census(CensusQuery {}) -> crate::backup::Census;
+    /// The objects that differ between the open file and a baseline. It is not found if that cannot be read.
+    Differences(DifferencesQuery { baseline: snapshot::Baseline, shows_secrets: bool }) -> snapshot::Differences;
+    /// The keys that contain `search`, and were deleted by a revision, by default the latest.
+    DeletedKeys(DeletedKeysQuery { search: String, at: Option<i64> }) -> snapshot::DeletedKeys;
 }
 
 /// Filters requests by client.

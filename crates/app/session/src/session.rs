@@ -24,7 +24,7 @@ use protocol::lesson::{Lang, Lesson};
 use protocol::query::guarantees::Check;
 use protocol::scenario::{Position, Turn};
 use protocol::view::Breakpoint;
-use protocol::{Command, Event, Fault, Input, Mode, RunProgress, TermId, View};
+use protocol::{Command, Config, Event, Fault, Input, Mode, RunProgress, TermId, View};
 use sim::{Hold, Time, TraceId};
 use std::rc::Rc;
 
@@ -63,6 +63,20 @@ impl Session {
         let config = saved.as_ref().map_or(boot.config, |s| s.config.clone());
         let session = Session::new(World::start(config, saved)?);
         changes.into_iter().for_each(|changes| session.outbox.push(Event::Upgraded(changes)));
+        Ok(session)
+    }
+
+    /// Starts a cluster on the result of [`backup::ClusterCopy::into_bytes`], with one member and nothing that would
+    /// change its objects.
+    ///
+    /// # Errors
+    /// Returns a message for the user if it does not start.
+    pub fn boot_copy(copy: bytes::Bytes) -> Result<Session, String> {
+        let copy = backup::ClusterCopy::from_bytes(copy)?;
+        let world = copy.boot(Config { members: 1, nodes: 0, controllers: false, ..Config::default() })?;
+        let startup = copy.settings.finish_start(&world)?;
+        let session = Session::new(world);
+        session.outbox.push(Event::Restored(startup));
         Ok(session)
     }
 

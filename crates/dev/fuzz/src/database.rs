@@ -1,4 +1,4 @@
-//! Database files, as the page browses them and as `etcdutl` hashes and restores them.
+//! Database files, as the page browses, exports, compares and serves them, and as `etcdutl` hashes and restores them.
 //!
 //! The sections of an input are the pages of a file, or the rows to put into a new one.
 
@@ -10,9 +10,13 @@ use etcd_server::restore::RestoreTarget;
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
 use protocol::query::storage::PageRef;
 use protocol::query::versions::Folder;
-use protocol::query::{KeyQuery, KeysQuery, PageQuery, Source, SubscriptionId, ValueQuery, VersionsQuery};
-use protocol::snapshot::{Reply, Request, Step};
-use session::SnapshotSession;
+use protocol::query::{
+    CensusQuery, DeletedKeysQuery, DifferencesQuery, KeyQuery, KeysQuery, PageQuery, Source, SubscriptionId,
+    ValueQuery, VersionsQuery,
+};
+use protocol::snapshot::{Baseline, Chosen, Marks, Reply, Request, Step};
+use session::{Session, SnapshotSession};
+use std::io::Read;
 use wire::mvccpb::KeyValue;
 
 /// Bits of the mode: the sections are rows; the file is also restored and a member is started on it.
@@ -20,13 +24,16 @@ const ROWS: u8 = 1;
 const RESTORE: u8 = 2;
 /// The length of the fields of a meta page that its checksum covers.
 const META_FIELDS: usize = 56;
+/// The ends of the keys in a seed with a Kubernetes cluster.
+const SPECIAL: &str = "namespaces/kube-system servicecidrs/kubernetes servicenodeports /widgets.example.com \
+    widgets/shop/blue specs/shop/web jobs/shop/import secrets/shop/web-token serviceaccounts/shop/default";
 const PEER_URL: &str = "http://127.0.0.1:2380";
 
 pub fn run(data: &[u8]) {
     let Some((mode, data)) = data.split_first() else { return };
     let sections = framing::sections(data);
     let file = if mode & ROWS == 0 { from_pages(&sections) } else { from_rows(&sections) };
-    let _ = browse(&file);
+    let _ = browse(&file, mode & RESTORE != 0);
     let _ = etcd_server::SnapshotStatus::read(&file);
     let _ = etcd_server::hash_kv(&file, 0);
     let Ok(mut backend) = Backend::open(&file) else { return };
@@ -85,23 +92,22 @@ fn to_rows(backend: &Backend) -> Vec<Vec<u8>> {
     Bucket::ALL.into_iter().zip(0..).flat_map(rows).collect()
 }
 
-/// Supplies the bytes that the session wants, until it replies.
-fn finish(session: &mut SnapshotSession, file: &Bytes, mut step: Step) -> Result<Reply, String> {
-    loop {
-        step = match step {
-            Step::Read { range, .. } => {
-                session.supply(file.slice(range.start as usize..range.end as usize))?
-            }
-            Step::Done(reply) => return Ok(reply),
-        };
+/// Supplies the bytes that the session wants, and returns its last step. The file is also compared with itself.
+fn finish(session: &mut SnapshotSession, file: &Bytes, mut step: Step) -> Result<Step, String> {
+    while let Step::Read { range, .. } = step {
+        step = session.supply(file.slice(range.start as usize..range.end as usize))?;
     }
+    Ok(step)
 }
 
-/// Opens a file, and looks at its pages and its first keys.
-fn browse(file: &Bytes) -> Result<(), String> {
+/// Opens a file, looks at its pages and its first keys, and exports, compares and copies its objects. With `serves`, a
+/// cluster starts on the copy.
+fn browse(file: &Bytes, serves: bool) -> Result<(), String> {
     let mut session = SnapshotSession::default();
     let step = session.open(file.len() as u64)?;
-    finish(&mut session, file, step)?;
+    let Step::Done(Reply::Opened(info)) = finish(&mut session, file, step)? else { panic!("the file opens") };
+    let step = session.open_other(file.len() as u64)?;
+    finish(&mut session, file, step).expect("it opens again");
     let mut send = |request| {
         let step = session.request(request).expect("the file is open");
         finish(&mut session, file, step).expect("the file is open")
@@ -123,13 +129,34 @@ fn browse(file: &Bytes) -> Result<(), String> {
         send(query(PageQuery { member: 0, page: PageRef::Id(id) }.into()));
     }
     let list = KeysQuery { search: String::new(), first: 0, count: 4, at: None, find: None, open: None };
-    let Reply::Query { result, .. } = send(query(list.into())) else { panic!("a query has a result") };
+    let Step::Done(Reply::Query { result, .. }) = send(query(list.into())) else {
+        panic!("a query has a result")
+    };
     let keys = result.decode::<KeysQuery>().expect("a file has a list of keys");
     for row in keys.rows {
         let source = Source::Stored { key: row.key.clone(), revision: None };
         send(query(ValueQuery { source, outline: true, len: 64 }.into()));
         send(query(KeyQuery { key: row.key.clone(), around: None, with_fields: true }.into()));
         send(Request::Export { key: row.key, revision: row.mod_revision });
+    }
+    send(query(CensusQuery {}.into()));
+    send(query(DeletedKeysQuery { search: "/".into(), at: None }.into()));
+    let [first, last] = info.revisions;
+    for baseline in [Baseline::File(1), Baseline::Revision(first), Baseline::Revision(last - 1)] {
+        send(query(DifferencesQuery { baseline, shows_secrets: false }.into()));
+        send(Request::ExportObjects {
+            objects: Chosen::Compared(baseline, Marks::default()),
+            as_stored: true,
+        });
+    }
+    for deleted in [false, true] {
+        let objects = Chosen::Matching { search: String::new(), at: None, deleted };
+        send(Request::ExportObjects { objects, as_stored: false });
+    }
+    if let Step::Copied(copy) = send(Request::Copy { revision: None, namespace: None })
+        && serves
+    {
+        Session::boot_copy(copy.into())?;
     }
     Ok(())
 }
@@ -156,8 +183,18 @@ pub fn seeds() -> Vec<Vec<u8>> {
             KeyValue { key, mod_revision: revision, version: 1, value: value.into(), ..KeyValue::default() };
         Write::Row(BucketKey { rev: Revision::new(revision, 0), tombstone: false }, kv.into())
     }));
+    // Each kind of object that an export or a copy treats in a way of its own.
+    let mut cluster = small.clone();
+    let monday = include_bytes!("../../../../tests/golden/snapshots/monday.db.gz");
+    let mut file = Vec::new();
+    flate2::read::GzDecoder::new(&monday[..]).read_to_end(&mut file).expect("the recording is gzip");
+    let monday = Backend::open(&file.into()).expect("the recording is valid");
+    let is_special =
+        |kv: &KeyValue| kv.version < 3 && SPECIAL.split(' ').any(|end| kv.key.ends_with(end.as_bytes()));
+    let rows = monday.rows().filter(|(at, kv)| at.rev.main > 3 && is_special(kv));
+    cluster.commit(rows.map(|(at, kv)| Write::Row(at, kv.clone())));
     let seeds = |backend: Backend| {
         [framing::join(0, to_pages(&backend.to_bytes())), framing::join(ROWS | RESTORE, to_rows(&backend))]
     };
-    [small, large].into_iter().flat_map(seeds).collect()
+    [small, large, cluster].into_iter().flat_map(seeds).collect()
 }

@@ -110,8 +110,8 @@ impl RestoreTarget {
         Ok(latest)
     }
 
-    /// Like [`RestoreTarget::restore`], for a database that is open. The disk shares its values, and needs no memory for
-    /// the file.
+    /// Like [`RestoreTarget::restore`], for a database that is open. The disk shares its values, and needs no memory
+    /// for the file.
     pub async fn install(&self, database: &Backend, disk: &Disk) {
         let (db, position, _) = self.adopt(database.clone(), 0, disk).expect("only a bump can fail");
         backend::DiskBackend::create(disk, db, position);

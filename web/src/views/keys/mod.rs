@@ -16,8 +16,10 @@ use self::version::VersionPanel;
 use crate::actions::{command, step};
 use crate::components::headline_bar::headline_bar;
 use crate::components::size::Size;
+use crate::components::snapshot::SearchResults;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
+use crate::state::components::snapshot::Snapshot;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::keys::KeySelection;
 use crate::state::views::keys::list::KeyListAction;
@@ -35,8 +37,8 @@ pub struct Props {
     pub selection: KeySelection,
     /// The selected version.
     pub value: Option<Ptr<Value>>,
-    /// Whether the keys come from a database file, which commands do not reach.
-    pub read_only: bool,
+    /// Set if the keys come from a database file, which commands do not reach.
+    pub file: Option<Snapshot>,
     pub table: bool,
     pub paused: bool,
     pub size: Size,
@@ -45,7 +47,7 @@ pub struct Props {
 impl Props {
     /// Returns whose keys are shown, unless they are a file's.
     fn source(&self) -> Option<&DataSource> {
-        (!self.read_only).then_some(&self.cluster.source)
+        self.file.is_none().then_some(&self.cluster.source)
     }
 
     /// Returns an etcdctl command for the member that is shown, if its copy is current.
@@ -119,7 +121,7 @@ pub fn keys_view(props: &Props) -> Html {
     let has_diagram =
         !table && (selection.key.is_some() || !versions.prefix.is_empty() || versions.hidden_rows == [0; 2]);
     let all_keys = if versions.has_subfolders { msg::VERSIONS_TOP_LEVEL } else { msg::VERSIONS_ALL };
-    let is_list = table && selection.key.is_none();
+    let is_list = (table || is_search && props.file.is_some()) && selection.key.is_none();
     // Exercises ask for a key by its last write.
     let list_columns =
         is_list.then_some("only-list").or((table || is_search || ui.in_lesson()).then_some("with-mod"));
@@ -147,7 +149,7 @@ pub fn keys_view(props: &Props) -> Html {
                     <button class="tool" data-do="latest" onclick={to_latest}>
                         { t.s(msg::VERSIONS_LATEST) }
                     </button>
-                    if !props.read_only {
+                    if props.file.is_none() {
                         <button
                             class="tool"
                             data-do="rewind"
@@ -158,7 +160,7 @@ pub fn keys_view(props: &Props) -> Html {
                         </button>
                     }
                 }
-                if !props.read_only && has_diagram && !ui.in_lesson() {
+                if props.file.is_none() && has_diagram && !ui.in_lesson() {
                     <button
                         class="btn sm"
                         data-do="compact"
@@ -194,10 +196,13 @@ pub fn keys_view(props: &Props) -> Html {
     }
 }
 
-fn key_list(Props { ui, selection, size, .. }: &Props, keys: &Ptr<Keys>) -> Html {
+fn key_list(Props { ui, selection, size, file, .. }: &Props, keys: &Ptr<Keys>) -> Html {
     let (t, list) = (ui.t, &selection.list);
     html! {
-        <section class="key-column key-list" aria-label={t.s(msg::KEYS_LABEL)}>
+        <section
+            class={classes!("key-column", "key-list", (keys.total == 0).then_some("empty"))}
+            aria-label={t.s(msg::KEYS_LABEL)}
+        >
             <div class="key-row head" aria-hidden="true">
                 <span>{ t.s(msg::KEYS_KEY) }</span>
                 <span class="numeric" lang="en">{ "create" }</span>
@@ -207,7 +212,7 @@ fn key_list(Props { ui, selection, size, .. }: &Props, keys: &Ptr<Keys>) -> Html
             </div>
             if keys.is_compacted() {
                 <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
-            } else if keys.total == 0 && !list.search.is_empty() {
+            } else if keys.total == 0 && !list.search.is_empty() && file.is_none() {
                 <p class="pad ink2" role="status">{ t.s(msg::KEYS_UNMATCHED) }</p>
             }
             <KeyGrid
@@ -218,6 +223,15 @@ fn key_list(Props { ui, selection, size, .. }: &Props, keys: &Ptr<Keys>) -> Html
                 groups={list.groups()}
                 rows={(size.height / tree::ROW).max(8) as u32}
             />
+            if let Some(state) = file.clone().filter(|_| !list.search.is_empty()) {
+                <SearchResults
+                    ui={ui.clone()}
+                    {state}
+                    search={list.search.clone()}
+                    at={selection.at}
+                    live={u64::from(keys.keys)}
+                />
+            }
         </section>
     }
 }

@@ -8,19 +8,22 @@ use yew::prelude::*;
 
 use super::select;
 use super::sizes::segment;
+use crate::components::snapshot::StoredVersions;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::Ui;
 use i18n::{Msg, key_text, msg, num, say, size};
 
-const LISTINGS: [(Listing, Msg); 6] = [
+/// The last is only for an opened file.
+const LISTINGS: [(Listing, Msg); 7] = [
     (Listing::Resources, msg::STORAGE_BY_RESOURCE),
     (Listing::Namespaces, msg::STORAGE_BY_NAMESPACE),
     (Listing::LargestKeys, msg::STORAGE_BY_LARGEST),
     (Listing::MostRewrittenKeys, msg::STORAGE_BY_REWRITTEN),
     (Listing::UnencryptedSecrets, msg::STORAGE_BY_SECRETS),
     (Listing::Undecodable, msg::STORAGE_BY_UNDECODABLE),
+    (Listing::Versions, msg::SNAPSHOT_VERSIONS),
 ];
 
 /// Opens a key's history, with a revision of it selected.
@@ -53,6 +56,7 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
             (&database.unencrypted_secrets.items, database.unencrypted_secrets.count)
         }
         Listing::Undecodable => (&[], database.undecodable.count),
+        Listing::Versions => (&[], 0),
     };
     // The largest keys are ranked by their current value, so their old revisions are left out.
     let counted = |item: &Usage| Usage {
@@ -69,7 +73,7 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
         <section class="listing">
             <div class="section-head">
                 <select data-do="listing" aria-label={t.s(msg::STORAGE_BY)} {onchange}>
-                    for (option, title) in LISTINGS {
+                    for &(option, title) in &LISTINGS[..LISTINGS.len() - usize::from(database.owner.is_some())] {
                         <option
                             key={format!("{option:?}{}", option == listing)}
                             selected={option == listing}
@@ -91,7 +95,11 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
             >
                 { for items.iter().map(|item| usage(ui, item, largest, listing)) }
                 { for undecodable.iter().map(|row| undecodable_row(ui, row)) }
-                if shown == 0 { <li class="ink2">{ t.s(none) }</li> }
+                if listing == Listing::Versions {
+                    <li class="versions"><StoredVersions ui={ui.clone()} /></li>
+                } else if shown == 0 {
+                    <li class="ink2">{ t.s(none) }</li>
+                }
                 if count > shown as u64 {
                     <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(count - shown as u64)) }</li>
                 }

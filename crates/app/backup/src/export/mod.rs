@@ -6,6 +6,7 @@
 mod clean;
 mod omit;
 mod order;
+mod undelete;
 
 use crate::file::batches;
 use crate::{Entry, State};
@@ -18,12 +19,6 @@ use inspect::database::Row;
 use protocol::backup::{ExportReport, Failure, Identity, Note, Omission, ValueError};
 use std::collections::BTreeMap;
 use wire::mvccpb::KeyValue;
-
-/// The command that applies an export, without its last argument.
-///
-/// A client-side apply would replace each object's last-applied annotation with the whole export, and fails for an object
-/// above 256 KiB. So would a server-side apply by the default manager.
-pub const APPLY_COMMAND: &str = "kubectl apply --server-side --field-manager=restore -f";
 
 /// What an export is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,13 +51,13 @@ struct Exporter<'a> {
     notes: BTreeMap<Note, Vec<Identity>>,
 }
 
-/// Passes the last value of each entry to `write`, in an order in which they can be applied.
+/// Passes the object of each entry to `write`, in an order in which they can be applied.
 ///
 /// # Errors
 /// The first error of `write`. A value that cannot be read is only reported.
-pub async fn export(
-    state: &State<'_>,
-    entries: &[Entry<'_>],
+pub async fn export<'a>(
+    state: &State<'a>,
+    entries: &[Entry<'a>],
     form: Form,
     write: &mut dyn FnMut(Manifest) -> Result<(), String>,
 ) -> Result<ExportReport, String> {
@@ -76,10 +71,13 @@ pub async fn export(
         notes: BTreeMap::new(),
     };
     let (mut report, mut wanted) = (ExportReport::default(), Vec::<(&[u8], &Row)>::new());
-    for Entry { history, put, .. } in entries {
+    for Entry { history, put, deleted } in entries {
         let object = || state.identity(history.key);
         match (omit::by_key(state, history.key).filter(|_| form == Form::Applicable), put) {
             (Some(reason), _) => exporter.left_out.entry(reason).or_default().push(object()),
+            (None, Some(row)) if let (Some(deleted), Form::Applicable) = (deleted, form) => {
+                wanted.push((history.key, undelete::last_intact(state, *history, row, *deleted).await));
+            }
             (None, Some(row)) => wanted.push((history.key, row)),
             (None, None) => {
                 let error = ValueError::Invalid("its last value has been compacted".to_owned());
@@ -116,7 +114,8 @@ impl Exporter<'_> {
         if self.state.is_object(&self.state.group(&kv.key)) {
             decrypter.check(kv)?;
         }
-        let mut object = decrypter.object(kv)?;
+        let mut object =
+            if self.form == Form::AsStored { decrypter.object(kv) } else { self.state.served_object(kv) }?;
         let (mut comments, mut notes) = (Vec::new(), Vec::new());
         if self.form == Form::Applicable {
             if let Some(reason) = self.omission(identity, &object) {

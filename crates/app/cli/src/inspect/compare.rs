@@ -45,8 +45,8 @@ pub(super) fn run(
     decrypter: &Decrypter,
 ) -> Result<Output, Failure> {
     let mut sides = [
-        (&files[0].name, files[0].at(options.revision, decrypter)?),
-        (&files[1].name, files[1].at(options.compare_revision, decrypter)?),
+        (&files[0].name, files[0].state(options.revision, decrypter)?),
+        (&files[1].name, files[1].state(options.compare_revision, decrypter)?),
     ];
     sides.sort_by_key(|(_, state)| state.revision);
     let secrets = if options.show_secrets { Secrets::Shown } else { Secrets::Hidden };

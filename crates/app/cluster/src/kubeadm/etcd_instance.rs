@@ -64,7 +64,7 @@ impl EtcdInstance {
 
     /// Returns the manifest with which it bootstraps a cluster of `config.members`.
     pub fn manifest(self, config: &Config) -> String {
-        let (pod, name, ip) = (self.file_name(), self.name(), self.ip(config));
+        let (name, ip) = (self.name(), self.ip(config));
         let (client_url, peer_url, loopback) =
             (self.client_url(), self.peer_url(), format!("127.0.0.{}", self.0 + 1));
         let members = (0..usize::from(config.members)).map(EtcdInstance);

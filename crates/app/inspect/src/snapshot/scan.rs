@@ -44,7 +44,8 @@ impl From<read::Error> for OpenError {
     }
 }
 
-/// Recognizes the first record of a WAL segment: the length of a short frame, then the type and the tag of a CRC record.
+/// Recognizes the first record of a WAL segment: the length of a short frame, then the type and the tag of a CRC
+/// record.
 fn is_wal(head: &[u8]) -> bool {
     matches!(head, [4..=16, 0, 0, 0, 0, 0, 0, _, 0x08, 0x04, 0x10, ..])
 }
@@ -175,12 +176,13 @@ impl Scan {
         let pass = self.second_pass.filter(|pass| pass.wanted().is_none()).expect("the file has been read");
         let unused_space = Some(pass.search.finish());
         let model = Model::new(pass.tree, self.contents.finish(), REVISION_SIZE as u32);
+        let summary = Database { unused_space, ..model.summary() };
         let info = FileInfo {
+            revisions: [summary.compacted.max(1), summary.revision],
             size: self.size,
             checksum: pass.checksum.unwrap_or_default(),
             version: model.cluster_version().to_owned(),
         };
-        let summary = Database { unused_space, ..model.summary() };
         let mut freelist_errors = pass.freelist_errors;
         freelist_errors.extend(self.unreadable_freelist.map(read::FreelistError::Unreadable));
         Snapshot { info, summary, model, freelist_errors }

@@ -75,7 +75,7 @@ impl Topic {
             Topic::Worker(NoticeKind::RelayLeft) => msg::NOTICE_RELAY_LEFT,
             Topic::Worker(NoticeKind::RelayLogFull) => msg::NOTICE_RELAY_LOG_FULL,
             Topic::Worker(NoticeKind::RelayReset) => msg::NOTICE_RELAY_RESET,
-            Topic::Worker(NoticeKind::RelayPrivate) => msg::NOTICE_RELAY_PRIVATE,
+            Topic::Worker(NoticeKind::ClusterPrivate) => msg::NOTICE_CLUSTER_PRIVATE,
             Topic::OtherTab => msg::NOTICE_OTHER_TAB,
             Topic::UnsavedCopy => msg::NOTICE_UNSAVED_COPY,
             Topic::LeaderTransferFailed => msg::NOTICE_LEADER_TRANSFER_FAILED,
@@ -133,7 +133,7 @@ impl Topic {
         use NoticeKind::*;
         match self {
             Topic::Worker(ClusterReplaced | GuestReplaced | CopySaved | NothingToUndo) => "left",
-            Topic::Worker(RelayLeft | RelayPrivate) | Topic::Upgraded => "left",
+            Topic::Worker(RelayLeft | ClusterPrivate) | Topic::Upgraded => "left",
             Topic::Worker(RelayBusy | RelayStopped | RelayReset) => "warning",
             Topic::OtherTab | Topic::UnsavedCopy | Topic::Worker(ClusterLarge | LinkApproximate) => "warning",
             _ => "err",

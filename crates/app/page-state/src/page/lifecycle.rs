@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use protocol::worker::{Cause, ClusterKind, Sharing};
-use protocol::{Command, Run};
+use protocol::{Command, Run, ViewKind};
 
 use super::engine::Settings;
 use super::following::Seen;
 use super::{Effect, Page};
+use crate::frame::{FrameAction, Tab};
 use crate::session::SessionAction;
 use crate::share;
 use crate::stepper::StepperAction;
@@ -39,6 +40,10 @@ impl Page {
         }
         if session.kind.properties().has_lesson {
             self.change_view(ViewAction::Editor(DocumentAction::Park));
+        }
+        if session.kind == ClusterKind::Backup {
+            self.change_view(ViewAction::Show(ViewKind::Keys));
+            self.change_view(ViewAction::Frame(FrameAction::Show(Tab::Terminal(self.view.frame.terminal))));
         }
         let focus = session.following.linked.unwrap_or_default();
         if let Some(trace) = focus.request {

@@ -104,6 +104,7 @@ fn can_keep_result(old: &AnyQuery, new: &AnyQuery) -> bool {
             AnyQuery::Value(ValueQuery { source: old, .. }),
             AnyQuery::Value(ValueQuery { source: new, .. }),
         ) => old == new || matches!((old, new), (Source::Text { .. }, Source::Text { .. })),
+        (AnyQuery::Differences(old), AnyQuery::Differences(new)) => old.baseline == new.baseline,
         _ => !matches!(new, AnyQuery::Files(_) | AnyQuery::File(_) | AnyQuery::SnapshotFile(_)),
     }
 }

@@ -24,6 +24,8 @@ pub enum ClusterKind {
     Connected,
     /// That of a presentation, which moves from slide to slide.
     Presentation,
+    /// One that runs on a copy of a snapshot that the user opened.
+    Backup,
 }
 
 /// What is stored of a cluster.
@@ -68,7 +70,7 @@ pub struct KindProperties {
 
 impl ClusterKind {
     /// Every kind.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Own,
         Self::Link,
         Self::Lesson,
@@ -76,6 +78,7 @@ impl ClusterKind {
         Self::Preview,
         Self::Connected,
         Self::Presentation,
+        Self::Backup,
     ];
 
     /// Returns its row of the table.
@@ -85,7 +88,7 @@ impl ClusterKind {
             Self::Link => (Saving::Inputs, Sharing::Inputs, false),
             Self::Lesson => (Saving::Progress, Sharing::Exercise, true),
             Self::Replay | Self::Preview | Self::Presentation => (Saving::Never, Sharing::Inputs, true),
-            Self::Connected => (Saving::Never, Sharing::Never, false),
+            Self::Connected | Self::Backup => (Saving::Never, Sharing::Never, false),
         };
         KindProperties { saving, sharing, has_lesson }
     }

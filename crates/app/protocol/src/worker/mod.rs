@@ -73,6 +73,8 @@ pub enum Request<'a> {
     /// Moves that guest to the position and the virtual time of a slide, and discards whatever else was done in it.
     /// Getting there is spread over `duration` ms. A [`Message::Arrived`] follows, unless another request takes over.
     Seek { event: u64, inputs: u32, time: u64, duration: u32 },
+    /// Starts a guest on a [`crate::snapshot::Step::Copied`] of the file with this name. Nothing of it is saved.
+    StartBackup { file: &'a str, copy: &'a Bytes },
     /// Returns to the user's own cluster.
     LeaveGuest,
     /// Requests the results of an assignment, given as boot messages, as a [`Message::File`]. Without any,
@@ -173,6 +175,8 @@ pub struct Start {
     pub focus: Option<ByteBuf>,
     /// The relay through which real programs can reach it.
     pub relay: Option<RelayInfo>,
+    /// The name of the snapshot that it runs on.
+    pub file: Option<String>,
 }
 
 /// Why the engine responded. After any cause but `Update`, the page must replace its subscriptions.
@@ -260,8 +264,8 @@ pub enum NoticeKind {
     RelayLogFull,
     /// The programs' connections were closed, because history was discarded.
     RelayReset,
-    /// A connected cluster was not shared or exported.
-    RelayPrivate,
+    /// A cluster that can hold real secrets was not shared or exported.
+    ClusterPrivate,
 }
 
 /// What is stored of the lesson that the learner is taking.
@@ -326,6 +330,16 @@ pub enum SnapshotMessage {
     Opening {
         name: String,
     },
+    /// A second file was chosen, to compare with the first.
+    OpeningOther {
+        name: String,
+    },
+    /// That file is invalid. The first stays open.
+    OtherFailed {
+        error: String,
+    },
+    /// A copy has been made, and has been passed on to the cluster's worker.
+    Copied,
     Progress {
         percent: u8,
     },

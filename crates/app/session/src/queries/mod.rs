@@ -226,6 +226,9 @@ impl QueryContext<'_> {
                 Some(file) => q.found(file),
                 None => QueryResult::not_found("member/snap/db"),
             },
+            AnyQuery::Census(_) | AnyQuery::Differences(_) | AnyQuery::DeletedKeys(_) => {
+                QueryResult::not_found("")
+            }
             AnyQuery::Guarantees(q) => q.found_if_some(self.workload.query(world)),
             AnyQuery::Scenario(q) => q.found_if_some((self.turn)(&q.position)),
             AnyQuery::Lesson(q) => q.found_if_some((self.lesson)(q.lang)),

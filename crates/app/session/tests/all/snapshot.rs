@@ -4,48 +4,64 @@ use bytes::Bytes;
 use protocol::SubscriptionId;
 use protocol::query::storage::{PageRef, PageUse, RowState};
 use protocol::query::{
-    CompareQuery, DatabaseQuery, KeyQuery, KeysQuery, PageQuery, Query, Source, Value, ValueQuery,
+    CensusQuery, CompareQuery, DatabaseQuery, DeletedKeysQuery, DifferencesQuery, KeyQuery, KeysQuery,
+    PageQuery, Query, Source, Value, ValueQuery,
 };
-use protocol::snapshot::{Checksum, Reply, Request, Step};
-use session::SnapshotSession;
+use protocol::snapshot::{Baseline, Checksum, Chosen, Marks, Reply, Request, Step};
+use session::{Session, SnapshotSession};
 use std::io::Read;
 
 const BIG: &[u8] = b"/registry/configmaps/shop/big";
+const TWO_KEYS: &str = include_str!("../../../../../tests/golden/snapshots/two-keys.yaml");
 const CONFIG: &str = include_str!("../../../../../tests/golden/snapshots/encryption.yaml");
 
 fn recording() -> Vec<u8> {
-    let compressed = include_bytes!("../../../../../tests/golden/snapshots/kubernetes.db.gz");
+    named("kubernetes")
+}
+
+fn named(name: &str) -> Vec<u8> {
+    let path = format!("{}/../../../tests/golden/snapshots/{name}.db.gz", env!("CARGO_MANIFEST_DIR"));
     let mut data = Vec::new();
-    flate2::read::GzDecoder::new(&compressed[..]).read_to_end(&mut data).unwrap();
+    flate2::read::GzDecoder::new(std::fs::File::open(path).unwrap()).read_to_end(&mut data).unwrap();
     data
 }
 
 struct Worker {
     session: SnapshotSession,
-    file: Bytes,
+    files: [Bytes; 2],
 }
 
 impl Worker {
     fn open(file: Vec<u8>) -> Result<(Worker, Reply), String> {
-        let mut worker = Worker { session: SnapshotSession::default(), file: file.into() };
-        let step = worker.session.open(worker.file.len() as u64)?;
-        worker.finish(step).map(|reply| (worker, reply))
+        let mut worker = Worker { session: SnapshotSession::default(), files: [file.into(), Bytes::new()] };
+        let step = worker.session.open(worker.files[0].len() as u64)?;
+        let Step::Done(reply) = worker.finish(step)? else { panic!() };
+        Ok((worker, reply))
     }
 
-    fn finish(&mut self, mut step: Step) -> Result<Reply, String> {
-        loop {
-            step = match step {
-                Step::Read { range, .. } => {
-                    self.session.supply(self.file.slice(range.start as usize..range.end as usize))?
-                }
-                Step::Done(reply) => return Ok(reply),
-            };
+    fn open_other(&mut self, file: Vec<u8>) -> Result<Step, String> {
+        self.files[1] = file.into();
+        let step = self.session.open_other(self.files[1].len() as u64)?;
+        self.finish(step)
+    }
+
+    fn finish(&mut self, mut step: Step) -> Result<Step, String> {
+        while let Step::Read { file, range, .. } = step {
+            step = self
+                .session
+                .supply(self.files[usize::from(file)].slice(range.start as usize..range.end as usize))?;
         }
+        Ok(step)
+    }
+
+    fn last_step(&mut self, request: Request) -> Step {
+        let step = self.session.request(request).unwrap();
+        self.finish(step).unwrap()
     }
 
     fn request(&mut self, request: Request) -> Reply {
-        let step = self.session.request(request).unwrap();
-        self.finish(step).unwrap()
+        let Step::Done(reply) = self.last_step(request) else { panic!() };
+        reply
     }
 
     fn query<Q: Query>(&mut self, query: Q) -> Q::Result {
@@ -86,7 +102,7 @@ fn lists_keys_histories_and_pages() {
     assert_eq!(row.state, RowState::Superseded(second));
     assert!(page.overflow >= 2 && page.usage != PageUse::Current);
     // A KeyValue starts with the tag and length of its key.
-    assert!(worker.file[page.id as usize * 4096 + row.offset as usize + 2..].starts_with(BIG));
+    assert!(worker.files[0][page.id as usize * 4096 + row.offset as usize + 2..].starts_with(BIG));
 
     let Reply::Export(Ok((name, yaml))) =
         worker.request(Request::Export { key: BIG.to_vec(), revision: second })
@@ -171,4 +187,81 @@ fn compares_revisions_of_the_file() {
     let query = CompareQuery { key: BIG.to_vec(), from: None, to: key.history[1].mod_revision };
     let comparison = worker.query(query);
     assert!(format!("{comparison:?}").contains("labels"), "{comparison:?}");
+}
+
+#[test]
+fn the_marked_changes_of_a_comparison_are_exported_from_the_earlier_file() {
+    let (mut worker, _) = Worker::open(named("tuesday")).unwrap();
+    assert!(worker.open_other(vec![0; 9000]).is_err());
+    worker.open_other(named("monday")).unwrap();
+    let query = DifferencesQuery { baseline: Baseline::File(1), shows_secrets: false };
+    assert_eq!(worker.query(query.clone()).summary.totals.unreadable, 3, "the Secrets in keep");
+    worker.request(Request::Configure(TWO_KEYS.into()));
+    let differences = worker.query(query);
+    assert!(differences.is_baseline_earlier && !differences.summary.are_different_clusters);
+    let group = |name| differences.groups.iter().find(|group| group.namespace == name).unwrap();
+    assert_eq!(differences.groups[0].namespace, "shop");
+    assert_eq!(group("shop").changes[0].object.to_string(), "Namespace shop");
+    let t = i18n::T(i18n::Lang::En);
+    let changes =
+        group("keep").changes.iter().map(|c| format!("{}: {}", c.object, i18n::backup::change(t, c)));
+    assert_eq!(
+        changes.take(4).collect::<Vec<_>>(),
+        [
+            "ConfigMap keep/added: added",
+            "ConfigMap keep/app: data.mode: fast → slow",
+            "Secret keep/api: data.password",
+            "Secret keep/db: Equal, but stored differently: k8s:enc:aescbc:v1:key1 → k8s:enc:aescbc:v1:key2",
+        ]
+    );
+
+    let mut marks = Marks::default();
+    marks.toggle_group(group("shop"));
+    marks.toggle(b"/registry/secrets/shop/db");
+    marks.toggle(b"/registry/configmaps/keep/app");
+    let request =
+        Request::ExportObjects { objects: Chosen::Compared(Baseline::File(1), marks), as_stored: false };
+    let Reply::ExportObjects(Ok((yaml, report))) = worker.request(request) else { panic!() };
+    assert_eq!((report.written, yaml.matches("\n---\n").count()), (2, 2));
+    assert!(
+        yaml.contains("mode: fast") && yaml.contains("password: bWFya2VyLW9mLXRoZS1wYXNzd29yZA=="),
+        "{yaml}"
+    );
+}
+
+#[test]
+fn a_search_finds_deleted_keys_from_their_deletion_on() {
+    let (mut worker, _) = Worker::open(named("tuesday")).unwrap();
+    let search = |at| DeletedKeysQuery { search: "deployments/shop".into(), at };
+    let found = worker.query(search(None));
+    assert_eq!((found.count, &found.keys[0].key[..]), (1, &b"/registry/deployments/shop/web"[..]));
+    assert_eq!(worker.query(search(found.keys[0].last_value)).count, 0);
+    assert_eq!(worker.query(search(Some(found.keys[0].deleted))).count, 1);
+}
+
+#[test]
+fn the_census_follows_the_configuration() {
+    let (mut worker, _) = Worker::open(named("tuesday")).unwrap();
+    let census = worker.query(CensusQuery {});
+    assert_eq!((census.unchecked(), census.failures.len()), (3, 0));
+    worker.request(Request::Configure(TWO_KEYS.into()));
+    let census = worker.query(CensusQuery {});
+    assert_eq!((census.unchecked(), census.failures[0].object.to_string()), (0, "Secret keep/old".into()));
+}
+
+#[test]
+fn a_cluster_starts_on_one_namespace_of_a_copy() {
+    let (mut worker, _) = Worker::open(named("monday")).unwrap();
+    worker.request(Request::Configure(TWO_KEYS.into()));
+    let Step::Copied(copy) =
+        worker.last_step(Request::Copy { revision: None, namespace: Some("keep".into()) })
+    else {
+        panic!()
+    };
+    let session = Session::boot_copy(copy.into()).unwrap();
+    let (output, _) = session.world().script_output("kubectl get secrets,widgets,pods -A -o name");
+    assert_eq!(output, "secret/api\nsecret/db\nsecret/old\nwidget.example.com/new\nwidget.example.com/old\n");
+    assert!(
+        Session::boot_copy(vec![9; 3].into()).is_err() && Session::boot_copy(vec![9; 99].into()).is_err()
+    );
 }

@@ -9,6 +9,7 @@ const METHODS: &str = "at at_mut bool_at ensure_map ensure_struct has int_at ite
 
 /// The calls that each crate may have outside its tests. Lower a number when calls are removed.
 const LIMITS: &[(&str, usize)] = &[
+    ("app/backup", 6),
     ("app/cluster", 36),
     ("app/explain", 51),
     ("app/inspect", 18),

@@ -114,6 +114,11 @@ pub fn keys(
     list(keys, live, search, count, find, open)
 }
 
+/// Reports whether a key matches the text of a search.
+pub fn contains(key: &[u8], search: &str) -> bool {
+    search.is_empty() || key.windows(search.len()).any(|part| part == search.as_bytes())
+}
+
 /// Adds the `live` keys that contain `search` to an empty page of `count` rows. Each key comes with a function that
 /// describes it.
 pub fn list<'a>(
@@ -126,7 +131,7 @@ pub fn list<'a>(
 ) -> Keys {
     let mut groups = open.map(|open| Groups { open, path: Vec::new() });
     for (key, describe) in live {
-        if !search.is_empty() && !key.windows(search.len()).any(|part| part == search.as_bytes()) {
+        if !contains(key, search) {
             continue;
         }
         keys.keys += 1;

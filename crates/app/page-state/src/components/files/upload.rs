@@ -16,6 +16,8 @@ pub enum Target {
     Editor,
     /// The snapshot viewer.
     Snapshot,
+    /// The snapshot to compare the open one with.
+    OtherSnapshot,
     /// The EncryptionConfiguration of the open snapshot.
     SnapshotConfig,
     /// The decoder's value.
@@ -54,7 +56,13 @@ impl Target {
         // The magic number follows the header of page 0.
         let is_bbolt = head.get(16..20) == Some(&0xED0C_DAED_u32.to_le_bytes());
         let is_compressed = head.starts_with(b"\x1f\x8b") || head.starts_with(b"PK\x03\x04");
-        if is_bbolt || (is_compressed && self != Target::DecoderValue) { Target::Snapshot } else { self }
+        let is_snapshot = is_bbolt || (is_compressed && self != Target::DecoderValue);
+        if is_snapshot && !self.takes_snapshot() { Target::Snapshot } else { self }
+    }
+
+    /// Reports whether this target reads a database file, which it does in slices and at any size.
+    pub fn takes_snapshot(&self) -> bool {
+        matches!(self, Target::Snapshot | Target::OtherSnapshot)
     }
 
     /// Reports whether the user must confirm before this target gets a file, because it would save the keys in it.
@@ -63,7 +71,8 @@ impl Target {
             Target::Editor | Target::Exercise | Target::Drafts(_) | Target::TeachersCopy(_) => {
                 str::from_utf8(contents).is_ok_and(contains_keys)
             }
-            Target::Snapshot | Target::SnapshotConfig | Target::DecoderValue | Target::DecoderConfig => false,
+            Target::Snapshot | Target::OtherSnapshot => false,
+            Target::SnapshotConfig | Target::DecoderValue | Target::DecoderConfig => false,
             // These accept only etcdscope's own exports, whose keys have already been in a simulated cluster.
             Target::Cluster | Target::Progress => false,
         }
@@ -72,8 +81,7 @@ impl Target {
     /// Returns the size of the largest file that is read into memory for this target.
     pub fn limit_mib(&self) -> usize {
         match self {
-            // The viewer reads a file of any size in slices.
-            Target::Snapshot => 0,
+            _ if self.takes_snapshot() => 0,
             // The largest value that etcd accepts by default is about 7.5 MiB as a hex dump.
             Target::DecoderValue => 16,
             Target::Cluster | Target::Progress => 1024,
@@ -85,7 +93,7 @@ impl Target {
     pub fn hint(&self) -> Msg {
         match self {
             Target::Editor => msg::DROP_EDITOR,
-            Target::Snapshot => msg::DROP_SNAPSHOT,
+            Target::Snapshot | Target::OtherSnapshot => msg::DROP_SNAPSHOT,
             Target::SnapshotConfig => msg::DROP_SNAPSHOT_CONFIG,
             Target::DecoderValue => msg::DROP_VALUE,
             Target::DecoderConfig => msg::DROP_CONFIG,

@@ -25,6 +25,8 @@ pub enum Listing {
     UnencryptedSecrets,
     /// Values that cannot be decoded.
     Undecodable,
+    /// The versions in which objects are stored. Only an opened file has this list.
+    Versions,
 }
 
 /// The selection of the Storage view.

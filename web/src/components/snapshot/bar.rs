@@ -3,14 +3,15 @@
 use i18n::{msg, say};
 use protocol::ViewKind;
 use protocol::query::{DecodeStage, Value};
-use protocol::snapshot::Checksum;
 use yew::prelude::*;
 
+use super::compare_form::CompareForm;
+use super::work;
 use crate::actions::snapshot::{self, dispatch};
 use crate::actions::upload;
 use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
-use crate::state::components::snapshot::{OpenFile, SnapshotAction, Status};
+use crate::state::components::snapshot::{SnapshotAction, Status, Work};
 use crate::state::view::{View, ViewAction};
 use crate::store::Handle;
 use crate::ui::{Ui, icon, typed};
@@ -23,30 +24,46 @@ pub struct Props {
     pub value: Option<Ptr<Value>>,
 }
 
+/// What the bar can ask for.
+#[derive(Clone, Copy, PartialEq)]
+enum Form {
+    Decrypt,
+    Compare,
+}
+
 #[component(SnapshotBar)]
 pub fn snapshot_bar(props: &Props) -> Html {
     let Props { ui, view, .. } = props;
     let t = ui.t;
-    let editing = use_state_eq(|| false);
+    let form = use_state_eq(|| None);
+    // A comparison or a request takes the place of the form that led to it.
+    let state = &view.cluster.snapshot;
+    use_effect_with(
+        (state.comparison.as_ref().map(|comparison| comparison.baseline), state.work.is_some()),
+        {
+            let form = form.setter();
+            move |_| form.set(None)
+        },
+    );
     // A configuration that is dropped on the view opens the form.
     use_effect_with(view.cluster.snapshot.config.clone(), {
-        let editing = editing.setter();
+        let form = form.setter();
         move |config| {
             if !config.is_empty() {
-                editing.set(true);
+                form.set(Some(Form::Decrypt));
             }
         }
     });
     let close = |label: &'static str| {
-        let (ui, editing) = (ui.clone(), editing.setter());
+        let (ui, form) = (ui.clone(), form.setter());
         let onclick = move |_| {
-            editing.set(false);
+            form.set(None);
             dispatch(&ui, SnapshotAction::Close);
         };
         html! { <button class="btn sm" data-do="snapshot-close" {onclick}>{ label }</button> }
     };
     let name = |name: &str| html! { <code class="name">{ name }</code> };
-    let (state, content) = match &view.cluster.snapshot.status {
+    let (status, content) = match &state.status {
         Status::Closed => return Html::default(),
         Status::Reading { name: file, percent } => (
             "reading",
@@ -97,7 +114,18 @@ pub fn snapshot_bar(props: &Props) -> Html {
             )
         }
         Status::Open(file) => {
-            let toggle = editing.clone();
+            let toggle = |own: Form, id: &'static str, label| {
+                let (form, is_open) = (form.setter(), *form == Some(own));
+                let onclick = move |_| form.set((!is_open).then_some(own));
+                html! {
+                    <button class="btn sm" data-do={id} aria-expanded={is_open.to_string()} {onclick}>
+                        { t.s(label) }
+                    </button>
+                }
+            };
+            let (opener, at) = (ui.clone(), view.cluster.keys.at);
+            let is_busy = matches!(state.work, Some(Work::Busy | Work::ReadingOther(..)));
+            let open = move |_| snapshot::open_with_kubectl(&opener, at, None);
             (
                 "shown",
                 html! {
@@ -108,24 +136,29 @@ pub fn snapshot_bar(props: &Props) -> Html {
                             { t.s(msg::SNAPSHOT_READ_ONLY) }
                         </span>
                         { export_button(props) }
-                        <button
-                            class="btn sm"
-                            data-do="snapshot-decrypt"
-                            aria-expanded={editing.to_string()}
-                            onclick={move |_| toggle.set(!*toggle)}
-                        >
-                            { t.s(msg::SNAPSHOT_DECRYPT) }
+                        { toggle(Form::Decrypt, "snapshot-decrypt", msg::SNAPSHOT_DECRYPT) }
+                        { toggle(Form::Compare, "snapshot-compare", msg::SNAPSHOT_COMPARE) }
+                        <button class="btn sm" data-do="snapshot-kubectl" disabled={is_busy} onclick={open}>
+                            if let Some(revision) = at {
+                                { say!(t, msg::SNAPSHOT_KUBECTL_AT, revision) }
+                            } else {
+                                { t.s(msg::SNAPSHOT_KUBECTL) }
+                            }
                         </button>
                         { close(t.s(msg::SNAPSHOT_CLOSE)) }
-                        if *editing { { configuration(props) } }
-                        { warnings(props, file) }
+                        if *form == Some(Form::Decrypt) { { configuration(props) } }
+                        if *form == Some(Form::Compare) && !is_busy {
+                            <CompareForm ui={ui.clone()} info={file.info.clone()} />
+                        }
+                        { warnings(props) }
+                        { for state.work.iter().map(|work| work::panel(ui, state, file, at, work)) }
                     </>
                 },
             )
         }
     };
     html! {
-        <section class="snapshot-bar" data-state={state} aria-label={t.s(msg::SNAPSHOT_LABEL)}>
+        <section class="snapshot-bar" data-state={status} aria-label={t.s(msg::SNAPSHOT_LABEL)}>
             { content }
         </section>
     }
@@ -133,10 +166,10 @@ pub fn snapshot_bar(props: &Props) -> Html {
 
 /// Returns the value that Keys or Bytes shows.
 fn selected(props: &Props) -> Option<&Value> {
-    props
-        .value
-        .as_deref()
-        .filter(|_| props.view.view_kind != ViewKind::Storage && props.view.cluster.keys.key.is_some())
+    props.value.as_deref().filter(|_| {
+        matches!(props.view.view_kind, ViewKind::Keys | ViewKind::Bytes)
+            && props.view.cluster.keys.key.is_some()
+    })
 }
 
 fn export_button(props: &Props) -> Html {
@@ -178,15 +211,18 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
 }
 
 /// Reports a wrong checksum or an invalid configuration, and explains why the selected value is not decrypted.
-fn warnings(props: &Props, file: &OpenFile) -> Html {
+fn warnings(props: &Props) -> Html {
     let (t, state) = (props.ui.t, &props.view.cluster.snapshot);
     let steps = selected(props).into_iter().flat_map(|value| &value.steps);
     let encrypted =
         steps.filter(|step| step.stage == DecodeStage::Transformer).find(|step| step.error.is_some());
     html! {
         <>
-            if file.info.checksum == Checksum::Mismatch {
-                <p class="bad" role="alert">{ t.s(msg::SNAPSHOT_CHECKSUM) }</p>
+            for file in state.altered_files() {
+                <p class="bad" role="alert">
+                    <code class="name">{ &file.name }</code>
+                    { t.s(msg::SNAPSHOT_CHECKSUM) }
+                </p>
             }
             if let Some(error) = &state.config_error {
                 <p class="bad" role="alert"><code lang="en">{ error }</code></p>

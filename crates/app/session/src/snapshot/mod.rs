@@ -1,0 +1,171 @@
+//! Opens a database file for the page and evaluates its requests (see [`protocol::snapshot`]).
+//!
+//! A request is a future. When it needs bytes of the file, it leaves their range in the [`Mailbox`] and waits. The
+//! worker reads them, and the future is polled again.
+
+mod keys;
+mod objects;
+
+use backup::Backup;
+use bytes::Bytes;
+use futures::FutureExt;
+use futures::future::{LocalBoxFuture, poll_fn};
+use inspect::snapshot::Decrypter;
+use protocol::backup::Census;
+use protocol::query::{AnyQuery, Query};
+use protocol::snapshot::{Reply, Request, Step};
+use std::cell::Cell;
+use std::ops::Range;
+use std::rc::Rc;
+use std::task::Poll;
+
+/// A request in progress. It has the open file, and gives it back with its result.
+type Task = LocalBoxFuture<'static, (Option<Box<OpenFile>>, Result<Step, String>)>;
+
+/// A database file, from its first byte until it is closed.
+#[derive(Default)]
+pub struct SnapshotSession {
+    file: Option<Box<OpenFile>>,
+    task: Option<Task>,
+    mailbox: Rc<Mailbox>,
+}
+
+/// What a task and the worker leave for each other.
+#[derive(Default)]
+struct Mailbox {
+    /// The number of a file, and a range of it.
+    wanted: Cell<(u8, Range<u64>)>,
+    supplied: Cell<Option<Bytes>>,
+    percent: Cell<u8>,
+}
+
+/// The file with a number, which the worker reads.
+struct WorkerFile(u8, Rc<Mailbox>);
+
+impl backup::Source for WorkerFile {
+    fn read(&self, range: Range<u64>) -> LocalBoxFuture<'_, Result<Bytes, String>> {
+        let WorkerFile(number, mailbox) = self;
+        mailbox.wanted.set((*number, range));
+        poll_fn(|_| mailbox.supplied.take().map_or(Poll::Pending, |data| Poll::Ready(Ok(data)))).boxed_local()
+    }
+}
+
+impl SnapshotSession {
+    /// Starts to read a file of `size` bytes, in place of any other.
+    pub fn open(&mut self, size: u64) -> Result<Step, String> {
+        *self = SnapshotSession::default();
+        let opening = self.read(0, size);
+        self.start(async move {
+            let backup = match opening.await {
+                Ok(backup) => backup,
+                Err(error) => return (None, Err(error)),
+            };
+            let reply = Reply::Opened(backup.snapshot.info.clone());
+            let (decrypter, config) = Default::default();
+            let file = OpenFile { backup, other: None, decrypter, config, census: None, compared: None };
+            (Some(Box::new(file)), Ok(Step::Done(reply)))
+        })
+    }
+
+    /// Starts to read a file to compare the open one with. That stays open if this fails.
+    pub fn open_other(&mut self, size: u64) -> Result<Step, String> {
+        let (mut file, opening) = (self.file.take().ok_or("no file is open")?, self.read(1, size));
+        (file.other, file.compared) = (None, None);
+        self.start(async move {
+            let other = opening.await;
+            let reply = other.map(|other| Reply::OpenedOther(file.other.insert(other).snapshot.info.clone()));
+            (Some(file), reply.map(Step::Done))
+        })
+    }
+
+    /// Starts to evaluate a request.
+    ///
+    /// # Errors
+    /// If no file is open, or another request is in progress.
+    pub fn request(&mut self, request: Request) -> Result<Step, String> {
+        let mut file = self.file.take().ok_or("no file is open")?;
+        self.start(async move {
+            let step = file.respond(request).await;
+            (Some(file), Ok(step))
+        })
+    }
+
+    /// Takes the bytes that the last step wanted.
+    ///
+    /// # Errors
+    /// If the file that is being opened is not a valid etcd database.
+    pub fn supply(&mut self, data: Bytes) -> Result<Step, String> {
+        let task = self.task.take().ok_or("no bytes are wanted")?;
+        self.mailbox.supplied.set(Some(data));
+        self.poll(task)
+    }
+
+    fn read(&self, number: u8, size: u64) -> impl Future<Output = Result<Backup, String>> + use<> {
+        let (mailbox, source) = (self.mailbox.clone(), Box::new(WorkerFile(number, self.mailbox.clone())));
+        Backup::open(source, size, move |percent| mailbox.percent.set(percent))
+            .map(|r| r.map_err(|e| e.to_string()))
+    }
+
+    fn start(
+        &mut self,
+        task: impl Future<Output = (Option<Box<OpenFile>>, Result<Step, String>)> + 'static,
+    ) -> Result<Step, String> {
+        self.poll(task.boxed_local())
+    }
+
+    fn poll(&mut self, mut task: Task) -> Result<Step, String> {
+        if let Some((file, step)) = task.as_mut().now_or_never() {
+            self.file = file;
+            return step;
+        }
+        self.task = Some(task);
+        let (file, range) = self.mailbox.wanted.take();
+        Ok(Step::Read { file, range, percent: self.mailbox.percent.get() })
+    }
+}
+
+struct OpenFile {
+    backup: Backup,
+    /// The file that it is compared with.
+    other: Option<Backup>,
+    decrypter: Decrypter,
+    /// The text that `decrypter` was made from, unless it has no keys.
+    config: Option<String>,
+    /// The results that take a pass over the whole file, for the present `decrypter`.
+    census: Option<Census>,
+    compared: Option<objects::Compared>,
+}
+
+impl OpenFile {
+    async fn respond(&mut self, request: Request) -> Step {
+        Step::Done(match request {
+            Request::Query { id, query } => {
+                let result = match &query {
+                    AnyQuery::Census(q) => q.found(self.census().await),
+                    AnyQuery::Differences(q) => match self.differences(q).await {
+                        Ok(compared) => q.found(compared.differences.clone()),
+                        Err(error) => protocol::QueryResult::not_found(error),
+                    },
+                    AnyQuery::DeletedKeys(q) => q.found_if_some(self.deleted_keys(q)),
+                    _ => self.evaluate(&query).await,
+                };
+                Reply::Query { id, result }
+            }
+            Request::Configure(text) => {
+                (self.decrypter, self.config, self.census, self.compared) = Default::default();
+                Reply::Configure(Decrypter::new(&text).map(|decrypter| {
+                    (self.decrypter, self.config) =
+                        (decrypter, Some(text).filter(|text| !text.trim().is_empty()));
+                }))
+            }
+            Request::Export { key, revision } => Reply::Export(self.export(&key, revision).await),
+            Request::ExportObjects { objects, as_stored } => {
+                Reply::ExportObjects(self.export_objects(&objects, as_stored).await)
+            }
+            Request::Copy { revision, namespace } => match self.copy(revision, namespace).await {
+                Ok(copy) => return Step::Copied(copy),
+                Err(refusal) => Reply::NotCopied(refusal),
+            },
+        })
+    }
+}

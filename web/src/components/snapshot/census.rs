@@ -1,0 +1,160 @@
+//! How the values of an opened file are stored: by encryption key, and by version.
+
+use i18n::{T, backup, msg, num, say};
+use protocol::ViewKind;
+use protocol::backup::{Census, Failure, KeyUse, KeyVerdict, ResourceVersions};
+use protocol::query::CensusQuery;
+use protocol::query::storage::MAX_LISTED;
+use yew::prelude::*;
+
+use crate::query::use_query;
+use crate::state::view::{KeysAction, ViewAction};
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+}
+
+fn checking(t: T) -> Html {
+    html! { <p class="pad ink2" role="status">{ t.s(msg::SNAPSHOT_CHECKING) }</p> }
+}
+
+#[component(CensusView)]
+pub fn census_view(Props { ui }: &Props) -> Html {
+    let t = ui.t;
+    let Some(census) = use_query(Some(CensusQuery {})).found() else { return checking(t) };
+    let (is_sound, [lead, rest]) = backup::census(t, &census);
+    let more = census.failures.len().saturating_sub(MAX_LISTED) as u64;
+    html! {
+        <div class="backup-view" data-cell="census">
+            <div class="headline-bar">
+                <p><b class={(!is_sound).then_some("warn")}>{ lead }</b>{ " " }{ rest }</p>
+            </div>
+            <div
+                class="backup-body scroll"
+                tabindex="0"
+                role="group"
+                aria-label={t.s(msg::ENCRYPTION_COUNTS)}
+            >
+                if !census.encryption.is_empty() {
+                    <table class="table stacked">
+                        <thead>
+                            <tr>
+                                <th>{ t.s(msg::CACHE_RESOURCE) }</th>
+                                <th>{ t.s(msg::SNAPSHOT_STORED_AS) }</th>
+                                <th class="numeric">{ t.s(msg::SNAPSHOT_CURRENT) }</th>
+                                <th class="numeric">{ t.s(msg::SNAPSHOT_OLD) }</th>
+                                <th class="numeric">{ t.s(msg::SNAPSHOT_FREE) }</th>
+                                <td />
+                            </tr>
+                        </thead>
+                        <tbody>{ for census.encryption.iter().map(|used| key_use(t, used)) }</tbody>
+                    </table>
+                }
+                <p
+                    class="label"
+                >
+                    { say!(t, msg::SNAPSHOT_OTHER_VALUES, n = num(census.other_values)) }
+                </p>
+                if !census.failures.is_empty() {
+                    <ul class="failures">
+                        { for census.failures.iter().take(MAX_LISTED).map(|failure| self::failure(ui, failure)) }
+                        if more > 0 { <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(more)) }</li> }
+                    </ul>
+                }
+                { versions(t, &census) }
+            </div>
+        </div>
+    }
+}
+
+/// The table of versions by itself.
+#[component(StoredVersions)]
+pub fn stored_versions(Props { ui }: &Props) -> Html {
+    use_query(Some(CensusQuery {})).found().map_or_else(|| checking(ui.t), |census| versions(ui.t, &census))
+}
+
+fn key_use(t: T, used: &KeyUse) -> Html {
+    let [verdict, failed] = backup::key_use(t, used);
+    let is_exposed =
+        matches!(used.verdict(), KeyVerdict::Rewrite | KeyVerdict::Compact | KeyVerdict::Defragment);
+    let count = |n: u64| {
+        html! { <td class={classes!("numeric", (is_exposed && n > 0).then_some("warn"))}>{ num(n) }</td> }
+    };
+    html! {
+        <tr>
+            <td lang="en">{ &used.resource }</td>
+            <td>
+                if used.prefix.is_empty() {
+                    { t.s(msg::BACKUP_PLAINTEXT) }
+                } else {
+                    <code lang="en">{ backup::stored_as(t, &used.prefix) }</code>
+                }
+                if !used.key_id.is_empty() {
+                    <span class="label" lang="en">{ " keyID " }{ &used.key_id }</span>
+                }
+            </td>
+            { count(used.current) }
+            { count(used.old) }
+            { used.in_free_pages.map_or(html! { <td class="numeric ink2">{ "–" }</td> }, count) }
+            <td class="wrap">{ verdict }{ " " }<span class="bad">{ failed }</span></td>
+        </tr>
+    }
+}
+
+fn failure(ui: &Ui, Failure { object, error }: &Failure) -> Html {
+    let (view, key) = (ui.view.clone(), object.key.clone());
+    let onclick = move |_| {
+        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
+        view.dispatch(ViewAction::Show(ViewKind::Keys));
+    };
+    html! {
+        <li>
+            <button class="link" lang="en" {onclick}>{ object.to_string() }</button>
+            { " " }
+            <code class="bad" lang="en">{ backup::error(ui.t, error) }</code>
+        </li>
+    }
+}
+
+/// Renders the resources that need attention, and folds those with one version.
+fn versions(t: T, census: &Census) -> Html {
+    let (mixed, uniform): (Vec<_>, Vec<_>) = census
+        .versions
+        .iter()
+        .partition(|resource| resource.unknown > 0 || resource.older().next().is_some());
+    let row = |resource: &&ResourceVersions| {
+        let counts = resource.counts.iter().map(|(version, count)| format!("{version}: {}", num(*count)));
+        html! {
+            <tr>
+                <td lang="en">{ &resource.resource }</td>
+                <td class="mono" lang="en">{ counts.collect::<Vec<_>>().join(" · ") }</td>
+                <td class="wrap">{ backup::versions(t, resource) }</td>
+            </tr>
+        }
+    };
+    let table = |resources: &[&ResourceVersions]| {
+        html! {
+            <table class="table stacked">
+                <thead>
+                    <tr>
+                        <th>{ t.s(msg::CACHE_RESOURCE) }</th>
+                        <th>{ t.s(msg::SNAPSHOT_VERSIONS) }</th>
+                        <td />
+                    </tr>
+                </thead>
+                <tbody>{ for resources.iter().map(row) }</tbody>
+            </table>
+        }
+    };
+    html! {
+        <div data-cell="stored-versions">
+            if !mixed.is_empty() { { table(&mixed) } }
+            <details>
+                <summary>{ say!(t, msg::SNAPSHOT_ONE_VERSION, n = num(uniform.len() as u64)) }</summary>
+                { table(&uniform) }
+            </details>
+        </div>
+    }
+}

@@ -1,0 +1,16 @@
+//! What the page shows of a snapshot that the user opened, apart from the views that it shares with the cluster.
+
+mod bar;
+mod census;
+mod compare_form;
+mod differences;
+mod export;
+mod guest;
+mod search;
+mod work;
+
+pub use bar::SnapshotBar;
+pub use census::{CensusView, StoredVersions};
+pub use differences::DifferencesView;
+pub use guest::notice as guest_notice;
+pub use search::SearchResults;

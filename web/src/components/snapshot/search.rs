@@ -1,0 +1,77 @@
+//! What a search in an opened file finds beyond the live keys, and the buttons that export the results.
+
+use i18n::{key_text, msg, num, say};
+use protocol::query::DeletedKeysQuery;
+use protocol::snapshot::{Chosen, DeletedKey};
+use yew::prelude::*;
+
+use super::export;
+use crate::query::use_query;
+use crate::state::components::snapshot::Snapshot;
+use crate::state::view::{KeysAction, ViewAction};
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub state: Snapshot,
+    pub search: String,
+    /// The revision at which the keys are listed.
+    pub at: Option<i64>,
+    /// The number of live keys that match.
+    pub live: u64,
+}
+
+#[component(SearchResults)]
+pub fn search_results(Props { ui, state, search, at, live }: &Props) -> Html {
+    let t = ui.t;
+    let Some(deleted) = use_query(Some(DeletedKeysQuery { search: search.clone(), at: *at })).found() else {
+        return Html::default();
+    };
+    let button = |label, count, deleted| {
+        export::button(ui, state, label, count, Chosen::Matching { search: search.clone(), at: *at, deleted })
+    };
+    let more = deleted.count - deleted.keys.len() as u64;
+    let horizon =
+        (deleted.compacted > 0).then(|| say!(t, msg::SNAPSHOT_DELETED_HORIZON, revision = deleted.compacted));
+    html! {
+        <>
+            if deleted.count > 0 {
+                <section class="deleted-keys" data-cell="deleted-keys" aria-labelledby="deleted-keys">
+                    <h3 id="deleted-keys">{ say!(t, msg::SNAPSHOT_DELETED, n = num(deleted.count)) }</h3>
+                    <ul class="scroll">
+                        { for deleted.keys.iter().map(|key| row(ui, key)) }
+                        if more > 0 { <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(more)) }</li> }
+                    </ul>
+                </section>
+            } else if *live == 0 {
+                <p class="pad ink2" role="status">{ t.s(msg::KEYS_UNMATCHED) }</p>
+            }
+            <div class="export-bar">
+                if *live > 0 {
+                    { button(say!(t, msg::SNAPSHOT_EXPORT_OBJECTS, n = num(*live)), *live, false) }
+                }
+                if deleted.count > 0 {
+                    { button(say!(t, msg::SNAPSHOT_EXPORT_DELETED, n = num(deleted.count)), deleted.count, true) }
+                }
+                if *live + deleted.count > 0 { { export::option(ui, state) } }
+                <span class="label">{ horizon }</span>
+            </div>
+        </>
+    }
+}
+
+/// Renders a key that opens at its last value.
+fn row(ui: &Ui, DeletedKey { key, deleted, last_value }: &DeletedKey) -> Html {
+    let (view, own, revision) = (ui.view.clone(), key.clone(), last_value.unwrap_or(*deleted));
+    let onclick = move |_| {
+        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(own.as_slice().into()))));
+        view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
+    };
+    html! {
+        <li>
+            <button class="link mono" lang="en" {onclick}>{ key_text(key) }</button>
+            <span class="label">{ say!(ui.t, msg::SNAPSHOT_DELETED_AT, revision = *deleted) }</span>
+        </li>
+    }
+}

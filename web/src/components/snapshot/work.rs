@@ -1,0 +1,151 @@
+//! The part of the bar that follows a request about many objects, and reports its outcome.
+
+use i18n::{Msg, T, backup, msg, num, say, size};
+use protocol::backup::{APPLY_COMMAND, ExportReport, Identity};
+use protocol::snapshot::{MAX_BYTES, Refusal};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use crate::actions::snapshot::{self, dispatch};
+use crate::state::components::snapshot::{EXPORT_FILE, OpenFile, Snapshot, SnapshotAction, Work};
+use crate::state::shell::quoted;
+use crate::ui::{Ui, icon};
+
+/// The number of unreadable values that are named.
+const MAX_FAILURES: usize = 20;
+
+/// `at` is the revision that a cluster would start at.
+pub fn panel(ui: &Ui, state: &Snapshot, file: &OpenFile, at: Option<i64>, work: &Work) -> Html {
+    let t = ui.t;
+    let command = |text: String| html! { <p><code lang="en">{ text }</code></p> };
+    let content = match work {
+        Work::Busy => return html! { <p role="status">{ t.s(msg::SNAPSHOT_BUSY) }</p> },
+        Work::ReadingOther(name, percent) => {
+            return html! {
+                <div class="snapshot-form">
+                    <span role="status">
+                        <code class="name">{ name }</code>
+                        { t.s(msg::SNAPSHOT_READING) }
+                    </span>
+                    <progress max="100" value={percent.to_string()} aria-label={t.s(msg::SNAPSHOT_PROGRESS)} />
+                </div>
+            };
+        }
+        Work::OtherFailed(name, error) => html! {
+            <p class="bad">
+                <code class="name">{ name }</code>
+                { t.s(msg::SNAPSHOT_FAILED) }
+                { " " }
+                <code lang="en">{ error }</code>
+            </p>
+        },
+        Work::Exported(report) => exported(t, report, state.exports_as_stored),
+        Work::NotExported(Refusal::Failed(error)) | Work::NotCopied(Refusal::Failed(error)) => {
+            html! { <p class="bad"><code lang="en">{ error }</code></p> }
+        }
+        Work::NotExported(Refusal::TooLarge { size, .. }) => html! {
+            <>
+                { too_large(t, *size) }
+                { command(format!("etcdscope inspect {} --export DIR", quoted(&file.name))) }
+            </>
+        },
+        Work::NotCopied(Refusal::TooLarge { size, namespaces }) => {
+            let revision = at.map(|revision| format!(" --revision {revision}")).unwrap_or_default();
+            html! {
+                <>
+                    { too_large(t, *size) }
+                    { command(format!("etcdscope run --snapshot {}{revision}", quoted(&file.name))) }
+                    if !namespaces.is_empty() {
+                        <OneNamespace ui={ui.clone()} {at} namespaces={namespaces.clone()} />
+                    }
+                </>
+            }
+        }
+    };
+    let closer = ui.clone();
+    let close = move |_| {
+        dispatch(&closer, SnapshotAction::Work(None));
+        crate::dom::focus("#region-main");
+    };
+    html! {
+        <div class="snapshot-outcome" data-cell="snapshot-outcome">
+            <div role="alert">{ content }</div>
+            <button class="tool sm" aria-label={t.s(msg::PANEL_CLOSE)} onclick={close}>
+                { icon("cross") }
+            </button>
+        </div>
+    }
+}
+
+fn too_large(t: T, bytes: u64) -> Html {
+    html! { <p>{ say!(t, msg::SNAPSHOT_TOO_LARGE, size = size(bytes), limit = size(MAX_BYTES)) }</p> }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    ui: Ui,
+    at: Option<i64>,
+    namespaces: Vec<String>,
+}
+
+/// Offers to start a cluster with one of the namespaces.
+#[component(OneNamespace)]
+fn one_namespace(Props { ui, at, namespaces }: &Props) -> Html {
+    let (t, select) = (ui.t, use_node_ref());
+    let (ui, at, chosen) = (ui.clone(), *at, select.clone());
+    let onclick =
+        move |_| snapshot::open_with_kubectl(&ui, at, chosen.cast::<HtmlSelectElement>().map(|s| s.value()));
+    html! {
+        <p class="snapshot-form">
+            <label for="one-namespace">{ t.s(msg::SNAPSHOT_ONE_NAMESPACE) }</label>
+            <select id="one-namespace" lang="en" ref={select}>
+                for (index, name) in namespaces.iter().enumerate() {
+                    <option value={name.clone()} selected={index == 0}>{ name }</option>
+                }
+            </select>
+            <button class="btn sm" data-do="kubectl-namespace" {onclick}>
+                { t.s(msg::SNAPSHOT_KUBECTL) }
+            </button>
+        </p>
+    }
+}
+
+fn exported(t: T, report: &ExportReport, as_stored: bool) -> Html {
+    let item = |message: Msg, objects: &[Identity]| {
+        html! {
+            <li>{ t.s(message) }{ " " }<span class="ink2" lang="en">{ backup::objects(objects) }</span></li>
+        }
+    };
+    let failures = report.failures.len();
+    html! {
+        <>
+            <p>
+                if report.written == 0 {
+                    <b>{ t.s(msg::SNAPSHOT_EXPORTED_NOTHING) }</b>
+                } else {
+                    <b>{ say!(t, msg::SNAPSHOT_EXPORTED, n = num(report.written), file = EXPORT_FILE) }</b>
+                    if !as_stored {
+                        { " " }
+                        { t.s(msg::SNAPSHOT_EXPORTED_APPLY) }
+                        { " " }
+                        <code lang="en">{ format!("{APPLY_COMMAND} {EXPORT_FILE}") }</code>
+                    }
+                }
+            </p>
+            if failures > 0 {
+                <p class="bad">
+                    <b>{ say!(t, msg::SNAPSHOT_EXPORTED_INCOMPLETE, n = num(failures as u64)) }</b>
+                </p>
+            }
+            <ul>
+                for failure in report.failures.iter().take(MAX_FAILURES) {
+                    <li class="bad">
+                        { format!("{}: {}", failure.object, backup::error(t, &failure.error)) }
+                    </li>
+                }
+                { for report.notes.iter().map(|(note, objects)| item(backup::note(*note), objects)) }
+                { for report.left_out.iter().map(|(reason, objects)| item(backup::omission(*reason), objects)) }
+            </ul>
+        </>
+    }
+}
