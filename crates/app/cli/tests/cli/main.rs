@@ -2,6 +2,7 @@
 
 mod archives;
 mod arguments;
+mod backup;
 mod changes;
 mod explain;
 mod files;

@@ -1,0 +1,331 @@
+//! Exports, comparisons and clusters from snapshots that upstream wrote (`tests/conformance/snapshots/backups.sh`).
+//!
+//! Between Monday's and Tuesday's, the namespace `shop` was deleted, and a second encryption key was added. In `keep`,
+//! a ConfigMap was added and one was changed; one Secret was rewritten, one was changed and one was truncated.
+
+use crate::inspect::{database, text};
+use serde_json::{Value, json};
+use std::path::PathBuf;
+use std::process::Command;
+
+const KEYS: &str = "--encryption-config keys.yaml";
+
+/// A directory with the snapshots and their keys.
+struct Folder(PathBuf);
+
+struct Outcome {
+    status: i32,
+    stdout: String,
+    stderr: String,
+}
+
+impl Folder {
+    fn new() -> Folder {
+        let name = std::thread::current().name().unwrap().replace(':', "_");
+        let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
+        let _ = std::fs::remove_dir_all(&path); // It is missing in the first run.
+        std::fs::create_dir_all(&path).unwrap();
+        for name in ["monday", "tuesday", "kubernetes", "etcd-3.5"] {
+            std::fs::write(path.join(format!("{name}.db")), database(name)).unwrap();
+        }
+        std::fs::write(path.join("keys.yaml"), text("two-keys.yaml")).unwrap();
+        Folder(path)
+    }
+
+    /// Runs the program with these words, and then with a `script` for `run`.
+    fn run(&self, words: &str, script: &str) -> Outcome {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_etcdscope"));
+        command.current_dir(&self.0).args(words.split(' '));
+        let output = command.args(["-c", script].iter().filter(|_| !script.is_empty())).output().unwrap();
+        let [stdout, stderr] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+        Outcome { status: output.status.code().unwrap(), stdout, stderr }
+    }
+
+    fn inspect(&self, words: &str) -> Outcome {
+        self.run(&format!("inspect {words}"), "")
+    }
+
+    fn json(&self, words: &str) -> Value {
+        serde_json::from_str(&self.inspect(&format!("{words} --format json")).stdout).unwrap()
+    }
+
+    /// Returns the names and the contents of the files in a directory, in order.
+    fn files(&self, directory: &str) -> Vec<(String, String)> {
+        let read = |entry: std::fs::DirEntry| {
+            (entry.file_name().into_string().unwrap(), std::fs::read_to_string(entry.path()).unwrap())
+        };
+        let mut files: Vec<_> =
+            self.0.join(directory).read_dir().unwrap().map(Result::unwrap).map(read).collect();
+        files.sort();
+        files
+    }
+
+    /// Runs a script in a simulated cluster, and saves a snapshot of it as `made.db`.
+    fn make(&self, flags: &str, script: &str) {
+        let script = format!("{{ {script}; etcdctl snapshot save s.db; }} >/dev/null 2>&1; cat s.db");
+        let mut command = Command::new(env!("CARGO_BIN_EXE_etcdscope"));
+        command.current_dir(&self.0).args([
+            "run",
+            "--members=1",
+            "--nodes=0",
+            "--controllers=off",
+            "-c",
+            &script,
+        ]);
+        std::fs::write(
+            self.0.join("made.db"),
+            command.args(flags.split_whitespace()).output().unwrap().stdout,
+        )
+        .unwrap();
+    }
+}
+
+#[track_caller]
+fn assert_has(text: &str, part: &str) {
+    assert!(text.contains(part), "{part:?} is not in:\n{text}");
+}
+
+#[test]
+fn kubectl_returns_what_upstream_did_and_time_changes_nothing() {
+    let get = "kubectl get -n shop all,secrets,widgets -o yaml";
+    let count = "kubectl get events -A -o name | wc -l";
+    let script = format!("n=$({count}); sleep 4000; {get}; [ $n -gt 0 -a $n = $({count}) ]");
+    let outcome = Folder::new().run(&format!("run --snapshot monday.db {KEYS}"), &script);
+    assert_eq!((outcome.status, outcome.stdout), (0, text("monday-shop.yaml")));
+    assert_has(&outcome.stderr, "Updated at startup: Lease kube-system/apiserver-");
+    assert!(!outcome.stderr.contains("warning"), "{}", outcome.stderr);
+}
+
+#[test]
+fn a_cluster_starts_at_an_earlier_revision_with_plausible_ages() {
+    let folder = Folder::new();
+    let revision = &folder.json("monday.db")["revision"];
+    let get = "kubectl get deploy -n shop --no-headers; kubectl get secrets -n keep 2>&1 | wc -l";
+    let outcome = folder.run(&format!("run --snapshot tuesday.db --revision {revision} {KEYS}"), get);
+    let words: Vec<_> = outcome.stdout.split_whitespace().collect();
+    assert_eq!((&words[..4], words[5]), (&["web", "2/2", "2", "2"][..], "4"));
+    assert!((10..60).contains(&words[4].trim_end_matches('s').parse().unwrap()), "{words:?}");
+    let future = folder.run("run --snapshot monday.db --revision 99999", "true");
+    assert_has(&future.stderr, &format!("future revision; the file has revisions 1 to {revision}"));
+}
+
+#[test]
+fn the_existing_flags_rehearse_on_a_copy() {
+    let script = "kubectl scale deploy web -n shop --replicas=3; sleep 30; kubectl get pods -n shop -l app=web -o name | wc -l
+        etcdctl member list | wc -l";
+    for flags in ["--members 3", "--members 3 --profile kubeadm"] {
+        let outcome =
+            Folder::new().run(&format!("run --snapshot monday.db {KEYS} --controllers on {flags}"), script);
+        assert_eq!(outcome.stdout, "deployment.apps/web scaled\n3\n3\n", "{}", outcome.stderr);
+    }
+}
+
+#[test]
+fn what_cannot_be_served_is_said() {
+    let folder = Folder::new();
+    let outcome = folder.run("run --snapshot monday.db", "kubectl get ns shop -o name");
+    assert_eq!(outcome.stdout, "namespace/shop\n");
+    assert_has(&outcome.stderr, "warning: 6 of the secrets cannot be read");
+    assert_has(&folder.run("run --snapshot etcd-3.5.db", "true").stderr, "add --world etcd");
+    let outcome =
+        folder.run("run --snapshot etcd-3.5.db --world etcd", "etcdctl get /app/00001 --print-value-only");
+    assert_eq!(outcome.stdout, "second\n");
+    let outcome = folder.run("serve --dir served --snapshot monday.db --etcd-plaintext", "");
+    assert_eq!((outcome.status, folder.0.join("served").exists()), (2, false));
+    assert_eq!(folder.run("run --snapshot monday.db --trace ./monday.db", "true").status, 2);
+    assert!(std::fs::read(folder.0.join("monday.db")).unwrap() == database("monday"));
+}
+
+#[test]
+fn a_copy_has_the_prefix_and_the_ranges_of_its_cluster() {
+    let folder = Folder::new();
+    let flags = "--apiserver-flags=--etcd-prefix=/kubernetes.io";
+    folder.make(flags, "kubectl create configmap a; etcdctl put /kubernetes.io/gadgets/a {}");
+    let outcome = folder.run("run --snapshot made.db", "kubectl get configmap a -o name");
+    assert_eq!(outcome.stdout, "configmap/a\n");
+    assert_has(&outcome.stderr, "The resource gadgets (1 object) is not served here");
+    folder.make("--apiserver-flags=--service-cluster-ip-range=172.20.0.0/16", "true");
+    let script =
+        "kubectl create service clusterip a --tcp=80 -o jsonpath={.spec.clusterIP}; kubectl get events -A";
+    let outcome = folder.run("run --snapshot made.db", script);
+    assert!(
+        outcome.stdout.starts_with("172.20.") && outcome.stdout.ends_with("No resources found\n"),
+        "{}",
+        outcome.stdout
+    );
+}
+
+#[test]
+fn deleted_keys_are_listed_with_their_last_revision() {
+    let folder = Folder::new();
+    let [before, after] =
+        ["monday", "tuesday"].map(|day| folder.json(&format!("{day}.db -n shop --resource deploy")));
+    let ([live], [deleted]) =
+        (&before["keys"].as_array().unwrap()[..], &after["keys"].as_array().unwrap()[..])
+    else {
+        panic!("{before} {after}")
+    };
+    assert_eq!(live["deletedAt"], Value::Null);
+    assert!([&live["revision"], &deleted["revision"], &deleted["deletedAt"]].map(Value::as_i64).is_sorted());
+    assert_eq!(folder.json("monday.db --resource widget")["keys"].as_array().unwrap().len(), 3);
+    assert_has(
+        &folder.inspect("etcd-3.5.db --prefix /none").stderr,
+        "deletions before revision 104 have been compacted",
+    );
+    let history = folder.inspect("tuesday.db --key /registry/deployments/shop/web --format table");
+    assert_eq!((history.status, history.stdout.lines().last().unwrap().ends_with("tombstone")), (1, true));
+}
+
+#[test]
+fn an_export_has_what_a_cluster_needs_in_order() {
+    let folder = Folder::new();
+    assert_eq!(folder.inspect(&format!("monday.db -n shop --export out {KEYS}")).status, 0);
+    let files = folder.files("out");
+    let names = files.iter().map(|(name, _)| name[3..].trim_end_matches(".yaml").replace("_shop_", "/"));
+    assert_eq!(
+        names.collect::<Vec<_>>().join(" "),
+        "namespaces_shop serviceaccounts/default serviceaccounts/web secrets/blue secrets/db secrets/web-token \
+         configmaps/marker-of-a-name persistentvolumeclaims/data rolebindings/web services/db services/fixed \
+         services/web endpoints/fixed deployments/web jobs/import pods/debug statefulsets/db \
+         widgets.example.com/blue resourcequotas/pods"
+    );
+    let object = |end: &str| {
+        let (_, yaml) = files.iter().find(|(name, _)| name.ends_with(&format!("{end}.yaml"))).unwrap();
+        serde_json::from_slice::<Value>(&apimachinery::yaml::to_json(yaml.as_bytes()).unwrap().to_vec())
+            .unwrap()
+    };
+    let spec = |service: &str| object(&format!("services_shop_{service}"))["spec"].clone();
+    assert_eq!(
+        ["web", "fixed", "db"].map(|name| spec(name)["clusterIP"].clone()),
+        [json!(null), json!("10.96.0.50"), json!("None")]
+    );
+    assert_eq!([0, 1].map(|i| spec("web")["ports"][i]["nodePort"].clone()), [json!(null), json!(30443)]);
+    assert_eq!(object("secrets_shop_blue")["metadata"], json!({"name": "blue", "namespace": "shop"}));
+    assert_eq!(object("com_shop_blue")["status"]["note"], "a field like any other");
+
+    // The namespace was deleted on Tuesday, and its definitions are still there.
+    let script =
+        "kubectl apply --server-side --field-manager=restore -f out >/dev/null 2>&1; echo $?; sleep 60
+        kubectl get -f out -o name 2>/dev/null | wc -l";
+    let outcome =
+        folder.run(&format!("run --snapshot tuesday.db {KEYS} --controllers on --file out"), script);
+    assert_eq!(outcome.stdout, "0\n19\n");
+}
+
+#[test]
+fn a_definition_is_exported_in_the_version_that_is_served() {
+    let folder = Folder::new();
+    let report = folder.json("monday.db --resource crd,widgets,ns --export out");
+    assert_eq!(report["notes"][0]["reason"], "definition");
+    let apply = "kubectl apply --server-side -f out >/dev/null 2>&1; echo $?";
+    let outcome = folder
+        .run("run --file out", &format!("{apply}; sleep 1; {apply}; kubectl get widgets -A -o name | wc -l"));
+    assert_eq!(outcome.stdout, "1\n0\n3\n");
+}
+
+#[test]
+fn the_three_ways_to_export_a_deleted_namespace_agree() {
+    let folder = Folder::new();
+    folder.inspect(&format!("monday.db -n shop --export before {KEYS}"));
+    folder.inspect(&format!("tuesday.db --compare monday.db --export compared {KEYS}"));
+    assert_eq!(folder.files("compared"), folder.files("before"));
+    assert_has(&folder.inspect("tuesday.db -n shop --export none").stderr, "add --deleted");
+    folder.inspect(&format!("tuesday.db -n shop --deleted --export last {KEYS}"));
+    let bodies = |name| {
+        Vec::from_iter(
+            folder.files(name).into_iter().map(|(_, yaml)| yaml.split_once('\n').unwrap().1.to_owned()),
+        )
+    };
+    assert_eq!(bodies("last"), bodies("before"));
+}
+
+#[test]
+fn an_export_is_private_and_survives_bad_values_and_names() {
+    let folder = Folder::new();
+    let outcome = folder.inspect(&format!("tuesday.db -n keep --resource secrets --export out {KEYS}"));
+    assert_eq!((outcome.status, folder.files("out").len()), (1, 2));
+    assert_has(&outcome.stdout, "/registry/secrets/keep/old");
+    assert_eq!(folder.inspect("monday.db --export out").status, 2);
+    #[cfg(unix)]
+    for (path, mode) in [("out", 0o700), ("out/1-secrets_keep_api.yaml", 0o600)] {
+        assert_eq!(
+            std::os::unix::fs::MetadataExt::mode(&folder.0.join(path).metadata().unwrap()) & 0o777,
+            mode
+        );
+    }
+    folder.make("--world=etcd", "etcdctl put ../../up a; etcdctl put $'/a/\\e[2J' b; etcdctl put /registry/secrets/a/b k8s:enc:kms:v2:p:x");
+    let outcome = folder.inspect("made.db --export hostile --as-stored");
+    let names = Vec::from_iter(folder.files("hostile").into_iter().map(|(name, _)| name));
+    assert_eq!(names, ["1-_a___a___2J.yaml", "2-..__.._.._up.yaml"]);
+    assert_has(&outcome.stdout, "only the cluster's KMS plugin can decrypt");
+}
+
+#[test]
+fn a_comparison_hides_secrets_and_goes_on_after_a_bad_value() {
+    let folder = Folder::new();
+    let outcome = folder.inspect(&format!("monday.db --compare tuesday.db -n keep {KEYS}"));
+    let lines = outcome.stdout.lines().skip(1).map(|line| line.split(" (revision").next().unwrap());
+    let expected = "\
+0 objects were deleted, 3 changed and 1 added. 1 more differs, but cannot be read.
+
+added      ConfigMap keep/added
+changed    ConfigMap keep/app
+             data:
+           -   mode: fast
+           +   mode: slow
+           ~ metadata.managedFields
+changed    Secret keep/api
+             data:
+           -   password: '*** (before)'
+           +   password: '*** (after)'
+           ~ metadata.managedFields
+rewritten  Secret keep/db
+           Equal, but stored differently: k8s:enc:aescbc:v1:key1 → k8s:enc:aescbc:v1:key2
+unreadable Secret keep/old";
+    assert_eq!((outcome.status, lines.take(16).collect::<Vec<_>>().join("\n")), (1, expected.to_owned()));
+    let shown = folder.inspect(&format!("monday.db --compare tuesday.db -n keep {KEYS} --show-secrets"));
+    assert_has(&shown.stdout, "+   password: YXBpLTI=");
+
+    let files = folder.json(&format!("tuesday.db --compare monday.db {KEYS}"));
+    let revisions =
+        folder.json(&format!("tuesday.db --compare-revision {} {KEYS}", files["from"]["revision"]));
+    assert_eq!((&files["from"]["file"], &files["changes"]), (&json!("monday.db"), &revisions["changes"]));
+    assert!(files["folded"].as_u64() > Some(10) && !files.to_string().contains("/events/"));
+    assert_has(&folder.inspect("monday.db --compare kubernetes.db").stderr, "different clusters");
+}
+
+#[test]
+fn values_are_counted_as_etcdctl_does() {
+    let folder = Folder::new();
+    for (day, failures) in [("monday", 0), ("tuesday", 1)] {
+        let recorded: Value = serde_json::from_str(&text(&format!("{day}.json"))).unwrap();
+        let values = folder.json(&format!("{day}.db --check-values {KEYS}"));
+        let list = |name: &str| values[name].as_array().unwrap().iter();
+        let keys = list("encryption").filter(|used| used["current"] != 0);
+        let keys =
+            Value::from_iter(keys.map(|used| (used["prefix"].as_str().unwrap(), used["current"].clone())));
+        let widgets = list("versions").find(|row| row["resource"] == "widgets.example.com").unwrap();
+        assert_eq!((&keys, &widgets["counts"]), (&recorded["keys"], &recorded["widgets"]));
+        assert_eq!(list("failures").count(), failures);
+    }
+    let table = folder.inspect(&format!("monday.db --check-values {KEYS}")).stdout;
+    assert_has(table.lines().find(|line| line.contains("key2")).unwrap(), "No value uses it.");
+    assert_has(&table, "Rewrite 2 before you remove v1beta1.");
+}
+
+#[test]
+fn a_wal_segment_is_named() {
+    let folder = Folder::new();
+    folder.make("--profile kubeadm", "etcdctl() { cp /var/lib/etcd/member/wal/*.wal s.db; }");
+    assert_has(&folder.inspect("made.db").stderr, "write-ahead log (WAL)");
+}
+
+#[test]
+fn a_file_that_is_cut_off_says_so() {
+    let outcome =
+        Folder::new().run("run --world=etcd", "head -c 34000000 /dev/zero > a; echo $?; echo more >> a");
+    assert_eq!(
+        outcome.stdout,
+        format!("{0}153\n{0}", "File size limit exceeded (a file here has at most 32 MiB)\n")
+    );
+}
