@@ -82,7 +82,7 @@ advice:
     3. 各メンバーで同じスナップショットを上記のように復元します。1台構成でも、それぞれの`--name`と`--initial-advertise-peer-urls`、全メンバーを並べた`--initial-cluster`を指定します。etcd 3.6以降、復元できるのはetcdutlだけです。
     4. 新しいディレクトリでetcdを起動し、次にAPIサーバーを起動します。スケジューラー、コントローラーマネージャー、kubeletも再起動します。
 lesson: backup
-related: [etcdctl-certificates, quorum-lost, wal-and-snap]
+related: [deleted-by-accident, etcdctl-certificates, quorum-lost]
 upstream:
 - {title: Operating etcd clusters for Kubernetes, url: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/"}
 - {title: Disaster recovery, url: "https://etcd.io/docs/v3.7/op-guide/recovery/"}
