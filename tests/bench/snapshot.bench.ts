@@ -1,6 +1,10 @@
-// `cargo xtask bench snapshot`: opens the file SNAPSHOT with the native program and in Chromium. Linux only.
+// `cargo xtask bench snapshot`: works on the files in the directory SNAPSHOTS with the native program and in Chromium.
+// Linux only.
 
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser } from "@playwright/test";
+import type { App } from "../e2e/support/app";
 import { native } from "../e2e/support/files";
 import { expect, test } from "../e2e/support/fixtures";
 import { row, seconds } from "./report";
@@ -14,26 +18,79 @@ function peak(id: number) {
   }
 }
 
-test("snapshot", async ({ browser, open }) => {
-  const file = process.env.SNAPSHOT!;
-  const command = native("inspect", file, "--format", "json");
+const path = (name: string) => join(process.env.SNAPSHOTS!, name);
+
+/** Runs the program, reports its time and its peak memory with their targets, and returns its output. */
+async function measure(name: string, targets: [number, number?], ...args: string[]) {
+  const command = native(...args);
   let memory = 0;
   const sampler = setInterval(() => (memory = Math.max(memory, peak(command.child.pid!))), 20);
-  row("1 GB snapshot: etcdscope inspect, s", await seconds(() => command), 10);
+  row(`${name}, s`, await seconds(() => command), targets[0]);
   clearInterval(sampler);
-  row("1 GB snapshot: etcdscope inspect, peak memory, MB", memory, 500);
-  const { keys, rows, checksum } = JSON.parse((await command).stdout);
+  row(`${name}, peak memory, MB`, memory, targets[1]);
+  return (await command).stdout;
+}
+
+/** Returns a function for the peak memory of the largest tab in MB. */
+async function tabs(browser: Browser) {
+  const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
+  return () => Math.max(...processInfo.filter(({ type }) => type === "renderer").map(({ id }) => peak(id)));
+}
+
+async function choose(app: App, name: string) {
+  const [chooser] = await Promise.all([app.page.waitForEvent("filechooser"), app.do("open-snapshot")]);
+  await app.act(chooser.setFiles(path(name)));
+}
+
+test("snapshot", async ({ browser, open }) => {
+  const file = path("large.db");
+  const summary = await measure("1 GB snapshot: etcdscope inspect", [10, 500], "inspect", file, "--format", "json");
+  const { keys, rows, checksum } = JSON.parse(summary);
   expect(checksum).toBe("valid");
   row("1 GB snapshot: rows", rows);
 
   const app = await open({ realTime: true, view: "storage" });
-  const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
-  const tabPeak = () => Math.max(...processInfo.filter(({ type }) => type === "renderer").map(({ id }) => peak(id)));
+  const tabPeak = await tabs(browser);
   row("1 GB snapshot: peak memory of the tab before opening it, MB", tabPeak());
-  const [chooser] = await Promise.all([app.page.waitForEvent("filechooser"), app.do("open-snapshot")]);
-  row("1 GB snapshot: summary in Chromium, s", await seconds(() => app.act(chooser.setFiles(file))), 30);
+  row("1 GB snapshot: summary in Chromium, s", await seconds(() => choose(app, "large.db")), 30);
   await app.expectText('[data-cell="keys"]', keys.toLocaleString("en-US"));
   row("1 GB snapshot: Keys view in Chromium, s", await seconds(() => app.showView("keys")));
   await app.expectText(".headline-bar", keys.toLocaleString("en-US"));
   row("1 GB snapshot: peak memory of the whole tab, MB", tabPeak(), 500);
+});
+
+test("snapshot: commands", async () => {
+  const [monday, name] = [path("monday.db"), "300 MB live in 1 GB"];
+  const list = await measure(
+    `${name}: kubectl get ns`,
+    [30, 1500],
+    "run",
+    "--snapshot",
+    monday,
+    "-c",
+    "kubectl get ns",
+  );
+  expect(list).toContain("shop-1000 ");
+  await measure(`${name}: export a namespace`, [10], "inspect", monday, "-n", "shop-7", "--export", path("shop"));
+  const changes = await measure(`${name}: compare two`, [30, 700], "inspect", monday, "--compare", path("tuesday.db"));
+  expect(changes).toContain("deleted    Namespace shop-100 ");
+  await measure(`${name}: check every value`, [30], "inspect", monday, "--check-values");
+});
+
+test("snapshot: kubectl in the page", async ({ browser, open }) => {
+  const app = await open({ realTime: true, view: "storage" });
+  const tabPeak = await tabs(browser);
+  await choose(app, "small.db");
+  row("100 MB live: Open with kubectl in Chromium, s", await seconds(() => app.do("snapshot-kubectl")));
+  row("100 MB live: kubectl get pods -n, s", await seconds(() => app.run("kubectl get pods -n shop-7")));
+  expect(await app.terminal()).toContain("debug");
+  row("100 MB live: peak memory of the whole tab, MB", tabPeak());
+
+  await app.showView("storage");
+  await choose(app, "monday.db");
+  await app.do("snapshot-kubectl");
+  await app.expectText('[data-cell="snapshot-outcome"]', "etcdscope run --snapshot monday.db");
+  await app.select("#one-namespace", "shop-7");
+  row("300 MB live: one namespace with kubectl, s", await seconds(() => app.do("kubectl-namespace")));
+  expect(await app.run("kubectl get pods -A")).toContain("shop-7");
 });

@@ -21,7 +21,7 @@ pub enum Part {
     Engine,
     /// Native engine throughput, and grading
     Native,
-    /// Opening a 1 GB snapshot, natively and in Chromium
+    /// Opening, exporting and comparing 1 GB snapshots, and kubectl on one, natively and in Chromium
     Snapshot,
     /// `etcdscope serve` next to kube-apiserver and etcd, if tests/conformance/build.sh has built them
     Serve,
@@ -68,14 +68,19 @@ fn measure(part: Part, table: &mut Table) -> Result {
             sh::run(&mut cargo(&["build", "--release", "--quiet", "-p", "etcdscope-cli"]))?;
             let dir = target().join("xtask/snapshot");
             sh::recreate_dir(&dir)?;
-            let file = dir.join("large.db");
-            sh::run(
-                cargo(&["run", "--release", "-q", "-p", "etcdscope-bench", "--example", "large_snapshot"])
-                    .arg(&file),
-            )?;
+            for (example, file, sizes) in [
+                ("large_snapshot", "large.db", ""),
+                ("large_backup", "monday.db", "300 1000"),
+                ("large_backup", "tuesday.db", "300 1000 next-day"),
+                ("large_backup", "small.db", "100 200"),
+            ] {
+                let mut command =
+                    cargo(&["run", "--release", "-q", "-p", "etcdscope-bench", "--example", example]);
+                sh::run(command.arg(dir.join(file)).args(sizes.split_whitespace()))?;
+            }
             let program = target().join("release/etcdscope");
             let mut command = browser::playwright("bench")?;
-            table.collect(command.arg("snapshot.bench").env("SNAPSHOT", file).env("ETCDSCOPE", program))?;
+            table.collect(command.arg("snapshot.bench").env("SNAPSHOTS", &dir).env("ETCDSCOPE", program))?;
             sh::recreate_dir(&dir)
         }
         Part::Serve => serve(table),
