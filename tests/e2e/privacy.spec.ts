@@ -212,7 +212,11 @@ test("a cluster on a snapshot leaves nothing in storage, links, files or request
   await app.advance(60_000);
   await expectNoTrace();
 
+  await app.enter("kubectl get configmaps -n shop -w", 2);
+  await app.untilPrinted(PRIVATE.objectName, 2);
   await app.do("own");
+  expect(found(Buffer.from((await app.page.content()).replaceAll(typed, "")))).toEqual([]);
+  await app.expectAbsent(".notice");
   await write(app);
   await expectShared(app, ["typed"]);
   await app.reload();

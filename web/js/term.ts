@@ -224,6 +224,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     busy: (command) => editor.busy(command),
     clear: () => editor.clear(),
     forget() {
+      screen.status.textContent = "";
       editor.history.set([]);
       editor.reset(false);
     },

@@ -211,6 +211,7 @@ export class LineEditor {
     this.shellReady = false;
     this.held = false;
     this.search = undefined;
+    this.summary = undefined;
     this.programPrompts = false;
     if (typed) this.feed(typed);
   }

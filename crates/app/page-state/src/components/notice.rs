@@ -113,6 +113,7 @@ impl Topic {
             self,
             Topic::Worker(
                 ClusterReplaced
+                    | ClusterPrivate
                     | CopySaved
                     | LinkApproximate
                     | RelayLeft
