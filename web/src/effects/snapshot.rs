@@ -8,7 +8,7 @@ use crate::host::snapshot::Message;
 use crate::host::{self, snapshot};
 use crate::query::{self, Origin};
 use crate::state::components::notice::Topic;
-use crate::state::components::snapshot::{EXPORT_FILE, SnapshotAction, Status, Work};
+use crate::state::components::snapshot::{SnapshotAction, Status, Work};
 use crate::state::session::SessionAction;
 use crate::state::view::View;
 use crate::ui::Ui;
@@ -27,11 +27,11 @@ fn receive(ui: &Ui, message: Message) {
             Ok(Reply::OpenedOther(info)) => SnapshotAction::OpenedOther(info),
             Ok(Reply::NotCopied(refusal)) => work(Work::NotCopied(refusal)),
             Ok(Reply::ExportObjects(Err(refusal))) => work(Work::NotExported(refusal)),
-            Ok(Reply::ExportObjects(Ok((yaml, report)))) => {
+            Ok(Reply::ExportObjects(Ok((name, yaml, report)))) => {
                 if report.written > 0 {
-                    host::download(EXPORT_FILE, yaml.as_bytes());
+                    host::download(&name, yaml.as_bytes());
                 }
-                work(Work::Exported(report.into()))
+                work(Work::Exported(name, report.into()))
             }
             Ok(Reply::Configure(result)) => SnapshotAction::ConfigError(result.err()),
             Ok(Reply::Query { id, result }) => {

@@ -164,7 +164,8 @@ fn fields(old: &Json, new: &Json) -> Fields {
         (text.chars().count() <= SHORT_VALUE && !text.contains(char::is_control)).then_some(text)
     };
     let values = short(old).zip(short(new)).filter(|(old, new)| old != new).map(<[String; 2]>::from);
-    Fields { values, paths: paths.into_iter().collect(), diff, is_masked: false }
+    let is_recreated = paths.contains("metadata.uid");
+    Fields { values, paths: paths.into_iter().collect(), diff, is_recreated, is_masked: false }
 }
 
 /// Replaces the values of two Secrets with placeholders that differ where they do, as `kubectl diff` does. Annotations

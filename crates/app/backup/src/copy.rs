@@ -152,6 +152,10 @@ impl State<'_> {
                 gaps.push(Gap::ConversionWebhook { resource: resource.clone() });
             }
         }
+        let webhooks = ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"];
+        gaps.extend(
+            webhooks.iter().any(|name| resources.contains_key(*name)).then_some(Gap::AdmissionWebhooks),
+        );
         gaps.splice(..0, unreadable.into_values().map(|(count, first)| Gap::Unreadable { count, first }));
         (resources.into_iter().map(|(resource, (key, count))| (resource, key, count)).collect(), gaps)
     }

@@ -10,6 +10,9 @@ use sim::Duration;
 
 /// How long the API server's loops get for their first round after it has become ready, in virtual time.
 const FIRST_ROUND: Duration = Duration::from_secs(1);
+/// What keeps the objects as they are. A webhook has no server here, and would reject even the API server's own writes.
+const APISERVER_FLAGS: &str = "--watch-cache=false --etcd-compaction-interval=0 \
+    --disable-admission-plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook";
 /// etcd's default quota in bytes.
 const DEFAULT_QUOTA: u64 = 2 << 30;
 
@@ -60,7 +63,7 @@ impl crate::ClusterCopy {
             start_date: config.start_date.max(*start_date),
             encryption: encryption.clone(),
             apiserver_flags: format!(
-                "--watch-cache=false --etcd-compaction-interval=0 {} {}",
+                "{APISERVER_FLAGS} {} {}",
                 flags.unwrap_or_default(),
                 config.apiserver_flags
             ),

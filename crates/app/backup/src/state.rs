@@ -1,9 +1,11 @@
 //! The keys of a backup at one revision, and how the user selects some of them.
 
 use crate::Backup;
-use apimachinery::catalog::{self, Gvk, Resource};
+use apimachinery::catalog::{self, Gvk};
 use apimachinery::json::Json;
+use apimachinery::types::OrZero;
 use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
+use indexmap::IndexMap;
 use inspect::database::{Classifier, Group, History, Row};
 use inspect::snapshot::{Decrypter, LookupError};
 use protocol::backup::{Identity, ValueError};
@@ -35,32 +37,8 @@ pub struct Selection {
     pub prefix: Vec<u8>,
     /// Each includes its own Namespace object.
     pub namespaces: Vec<String>,
-    /// As kubectl takes them: `deploy`, `deployments.apps`, `widgets`.
+    /// As in [`Identity::resource`]; see [`State::resources_named`].
     pub resources: Vec<String>,
-}
-
-/// One of [`Selection::resources`].
-enum ResourceName {
-    BuiltIn(&'static Resource),
-    /// It may lack its group, or be a regular singular.
-    Other(String),
-}
-
-impl ResourceName {
-    fn resolve(name: &str) -> ResourceName {
-        let built_in = catalog::lookup_in(catalog::all().iter(), name);
-        built_in.map_or_else(|| ResourceName::Other(name.to_lowercase()), ResourceName::BuiltIn)
-    }
-
-    fn matches(&self, resource: &[u8]) -> bool {
-        let plural = resource.split(|byte| *byte == b'.').next().unwrap_or_default();
-        match self {
-            ResourceName::BuiltIn(built_in) => built_in.resource.as_bytes() == resource,
-            ResourceName::Other(name) => {
-                [Some(resource), Some(plural), plural.strip_suffix(b"s")].contains(&Some(name.as_bytes()))
-            }
-        }
-    }
 }
 
 /// A backup as of one revision.
@@ -112,16 +90,42 @@ impl<'a> State<'a> {
 
     /// Iterates in key order over the selected keys, both live and deleted.
     pub fn entries(&self, selection: &Selection) -> impl Iterator<Item = Entry<'a>> {
-        let resources: Vec<_> = selection.resources.iter().map(|name| ResourceName::resolve(name)).collect();
         let is_selected = move |history: &History| {
             let group = self.group(history.key);
             let namespace = if *group.resource == *b"namespaces" { group.name } else { group.namespace };
-            let namespaces = &selection.namespaces;
-            (namespaces.is_empty() || namespaces.iter().any(|name| name.as_bytes() == namespace))
-                && (resources.is_empty() || resources.iter().any(|name| name.matches(&group.resource)))
+            let allows = |names: &[String], own: &[u8]| {
+                names.is_empty() || names.iter().any(|name| name.as_bytes() == own)
+            };
+            allows(&selection.namespaces, namespace) && allows(&selection.resources, &group.resource)
         };
         let all = self.backup.snapshot.model.index().histories(&selection.prefix);
         all.filter(is_selected).filter_map(|history| self.entry(history))
+    }
+
+    /// Returns the resources that kubectl would take a name for, such as `deploy`, `Widget` or the category `all`. A
+    /// resource that is not built in is known only if the file has a key of it.
+    pub async fn resources_named(&self, name: &str) -> Vec<String> {
+        if let Some(built_in) = catalog::lookup_in(catalog::all().iter(), name) {
+            return vec![built_in.resource.clone()];
+        }
+        let name = name.to_lowercase();
+        let in_category = catalog::all().iter().filter(|known| known.categories.contains(&name));
+        let mut found: Vec<String> = in_category.map(|known| known.resource.clone()).collect();
+        let keys = self.backup.snapshot.model.index().histories(b"").map(|history| history.key);
+        let stored: IndexMap<_, _> = keys.map(|key| (self.group(key).resource, key)).collect();
+        for (resource, key) in stored {
+            let (resource, definition) = (String::from_utf8_lossy(&resource), self.definition(key).await);
+            let (plural, group) = resource.split_once('.').unwrap_or((&resource, ""));
+            let own = definition.as_ref().or_zero().spec().names();
+            let mut words =
+                [plural, own.singular()].into_iter().chain(own.short_names()).chain(own.categories());
+            if words.any(|word| word == name || format!("{word}.{group}") == name)
+                || own.kind().to_lowercase() == name
+            {
+                found.push(resource.to_string());
+            }
+        }
+        found
     }
 
     /// Says what a key stands for.

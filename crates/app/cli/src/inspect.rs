@@ -10,7 +10,7 @@ mod table;
 use crate::output::report;
 use crate::snapshot_file::{self, Failure, SnapshotFile, now};
 use apimachinery::json::Json;
-use backup::{Entry, Selection};
+use backup::{Objects, Selection, State};
 use inspect::snapshot::Decrypter;
 use std::io::{ErrorKind, Write};
 use std::path::PathBuf;
@@ -99,9 +99,25 @@ pub struct Options {
 }
 
 impl Options {
-    fn selection(&self) -> Selection {
+    /// Fails if no state knows one of the resources or namespaces.
+    fn selection(&self, states: &[&State]) -> Result<Selection, Failure> {
+        let mut resources = Vec::new();
+        for name in &self.resources {
+            let found: Vec<_> = states.iter().flat_map(|state| now(state.resources_named(name))).collect();
+            if found.is_empty() {
+                return Err(Failure::Data(format!("the snapshot doesn't have a resource type {name:?}")));
+            }
+            resources.extend(found);
+        }
+        // A single namespace without keys gives an empty result, which says more.
+        for name in self.namespaces.iter().filter(|_| self.namespaces.len() > 1) {
+            let own = Selection { namespaces: vec![name.clone()], ..Selection::default() };
+            if states.iter().all(|state| state.entries(&own).next().is_none()) {
+                return Err(Failure::Data(format!("the snapshot doesn't have a namespace {name:?}")));
+            }
+        }
         let prefix = self.prefix.clone().unwrap_or_default().into_bytes();
-        Selection { prefix, namespaces: self.namespaces.clone(), resources: self.resources.clone() }
+        Ok(Selection { prefix, namespaces: self.namespaces.clone(), resources })
     }
 
     fn selects_keys(&self) -> bool {
@@ -169,18 +185,21 @@ fn inspect(options: &Options) -> Result<bool, Failure> {
             compare::run(options, [&file, other.as_ref().unwrap_or(&file)], &decrypter)?
         }
         (_, Some(directory)) => {
-            let (state, selection) = (file.state(options.revision, &decrypter)?, options.selection());
-            let (entries, others): (Vec<Entry>, _) =
-                state.entries(&selection).partition(|entry| entry.deleted.is_some() == options.deleted);
-            if entries.is_empty() {
-                return Err(Failure::Data(list::nothing_found(options, &state, others.len())));
+            let state = file.state(options.revision, &decrypter)?;
+            let selection = options.selection(&[&state])?;
+            let objects = Objects::among(&state, state.entries(&selection), options.deleted);
+            let others = state.entries(&selection).count() - objects.entries.len();
+            if objects.is_empty() {
+                return Err(Failure::Data(list::nothing_found(options, &state, others)));
             }
-            if !options.deleted && !others.is_empty() {
-                report(&format!("{} deleted keys also match; to export those, use --deleted", others.len()));
+            if !options.deleted && others > 0 {
+                report(&format!(
+                    "{others} of the matching keys had been deleted; to export those, use --deleted"
+                ));
             }
-            export::run(options, &state, &entries, directory)?
+            export::run(options, &state, &objects, directory)?
         }
-        _ if options.selects_keys() => list::run(options, &file.state(options.revision, &decrypter)?),
+        _ if options.selects_keys() => list::run(options, &file.state(options.revision, &decrypter)?)?,
         _ => options.format(&summary::Summary::new(&file.backup.snapshot), table::summary).into(),
     };
     match std::io::stdout().write_all(output.text.as_bytes()) {

@@ -73,7 +73,10 @@ impl SnapshotFile {
         decrypter: &'a Decrypter,
     ) -> Result<State<'a>, Failure> {
         let [first, last] = self.backup.snapshot.info.revisions;
-        let range = format!("the file has revisions {first} to {last}");
+        let range = match first == last {
+            true => format!("the file has only revision {last}"),
+            false => format!("the file has revisions {first} to {last}"),
+        };
         let failure = |error: LookupError| Failure::Data(format!("{}: {error}; {range}", self.name));
         self.backup.state(revision, decrypter).map_err(failure)
     }

@@ -12,6 +12,7 @@ const MAX_NAMED: usize = 5;
 /// Says why objects were left out of an export.
 pub fn omission(reason: Omission) -> Msg {
     match reason {
+        Omission::ExistsAgain => msg::BACKUP_OMIT_EXISTS,
         Omission::Recreated => msg::BACKUP_OMIT_RECREATED,
         Omission::Finished => msg::BACKUP_OMIT_FINISHED,
         Omission::Record => msg::BACKUP_OMIT_RECORD,
@@ -27,6 +28,9 @@ pub fn note(note: Note) -> Msg {
         Note::Addresses => msg::BACKUP_NOTE_ADDRESSES,
         Note::JobSelector => msg::BACKUP_NOTE_JOB,
         Note::Placement => msg::BACKUP_NOTE_PLACEMENT,
+        Note::HiddenVariables => msg::BACKUP_NOTE_VARIABLES,
+        Note::NeedsCreate => msg::BACKUP_NOTE_CREATE,
+        Note::VersionChanged => msg::BACKUP_NOTE_CONVERTED,
         Note::Token => msg::BACKUP_NOTE_TOKEN,
         Note::Definition => msg::BACKUP_NOTE_DEFINITION,
         Note::VersionNotServed => msg::BACKUP_NOTE_VERSION,
@@ -90,12 +94,10 @@ pub fn change(t: T, change: &Change) -> String {
     match &change.kind {
         ChangeKind::Deleted => t.s(msg::BACKUP_DELETED).into(),
         ChangeKind::Added => t.s(msg::BACKUP_ADDED).into(),
+        ChangeKind::Changed(fields) if fields.is_recreated => t.s(msg::BACKUP_RECREATED).into(),
         ChangeKind::Changed(fields) => match (&fields.paths[..], &fields.values) {
             ([], _) => t.s(msg::BACKUP_CHANGED).into(),
             ([path], Some([before, after])) if !fields.is_masked => format!("{path}: {before} → {after}"),
-            (paths, _) if paths.iter().any(|path| path == "metadata.uid") => {
-                t.s(msg::BACKUP_RECREATED).into()
-            }
             (paths, _) => t.list(paths),
         },
         ChangeKind::Rewritten([before, after]) if before == after => t.s(msg::BACKUP_REWRITTEN).into(),
@@ -185,7 +187,7 @@ pub fn startup_writes(t: T, startup: &Startup) -> Vec<String> {
     [WriteKind::Created, WriteKind::Updated, WriteKind::Deleted].into_iter().filter_map(sentence).collect()
 }
 
-/// Says what kubectl cannot get.
+/// Says what does not work.
 pub fn gap(t: T, gap: &Gap) -> String {
     match gap {
         Gap::Unreadable { count, first } => say!(
@@ -200,6 +202,7 @@ pub fn gap(t: T, gap: &Gap) -> String {
             say!(t, msg::BACKUP_GAP_NOT_SERVED, resource = resource, n = num(*count))
         }
         Gap::ConversionWebhook { resource } => say!(t, msg::BACKUP_GAP_WEBHOOK, resource = resource),
+        Gap::AdmissionWebhooks => t.s(msg::BACKUP_GAP_ADMISSION).into(),
         Gap::Aggregated { name } => say!(t, msg::BACKUP_GAP_AGGREGATED, name = name),
     }
 }

@@ -94,6 +94,8 @@ pub struct ExportReport {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Omission {
+    /// It was deleted, but an object of that name exists again.
+    ExistsAgain,
     /// A controller, a kubelet or the API server creates it again.
     Recreated,
     /// It is a Job or a Pod that has finished, and would run again.
@@ -118,11 +120,17 @@ pub enum Note {
     JobSelector,
     /// A Pod's node and ephemeral containers were removed.
     Placement,
+    /// Environment variables that later ones of the same name hide were removed.
+    HiddenVariables,
+    /// A server-side apply would reject or change it, so it must be created instead.
+    NeedsCreate,
     /// A ServiceAccount's token was removed from its Secret.
     Token,
     /// It is a custom resource whose definition is exported too, and must be applied before it.
     Definition,
-    /// It is a custom resource in a version that its definition does not serve.
+    /// It is a custom resource whose `apiVersion` was changed to one that is served.
+    VersionChanged,
+    /// It is a custom resource in a version that is not served, and only a webhook can convert it.
     VersionNotServed,
     /// The stored value has protobuf fields that the modelled release lacks.
     UnknownFields,
@@ -197,6 +205,8 @@ pub struct Fields {
     /// The earlier and the later value, if only one field differs and both are short.
     pub values: Option<[String; 2]>,
     pub diff: Diff,
+    /// Whether the UID differs, so that the object was deleted and created again.
+    pub is_recreated: bool,
     /// Whether the values of a Secret have been replaced with placeholders.
     pub is_masked: bool,
 }
@@ -317,7 +327,7 @@ pub enum WriteKind {
     Deleted,
 }
 
-/// Something in a backup that kubectl cannot get from a cluster here.
+/// Something in a backup that does not work in a cluster here.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Gap {
     /// This many values of the resource cannot be read, which fails every list that includes one.
@@ -326,6 +336,8 @@ pub enum Gap {
     NotServed { resource: String, count: u64 },
     /// The custom resource is converted between versions by a webhook.
     ConversionWebhook { resource: String },
+    /// The file has admission webhooks, which are not called for writes to the copy.
+    AdmissionWebhooks,
     /// This APIService leads to another server.
     Aggregated { name: String },
 }

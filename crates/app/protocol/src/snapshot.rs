@@ -40,7 +40,8 @@ pub enum Baseline {
 /// The objects of an export.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Chosen {
-    /// Those whose keys contain a text, at a revision or the latest: either the live ones or the deleted ones.
+    /// Those in the namespace called `search`, or else whose keys contain that text, at a revision or the latest:
+    /// either the live ones or the deleted ones.
     Matching { search: String, at: Option<i64>, deleted: bool },
     /// The marked ones of a comparison, as they were in its earlier state.
     Compared(Baseline, Marks),
@@ -121,6 +122,9 @@ pub struct DeletedKeys {
     pub count: u64,
     /// The first ones.
     pub keys: Vec<DeletedKey>,
+    /// If the text is the name of a namespace: the numbers of its live and its deleted keys, including its own. An
+    /// export then has only those.
+    pub namespace: Option<[u64; 2]>,
     /// The deletions before this revision are unknown; 0 if all are known.
     pub compacted: i64,
 }
@@ -158,8 +162,8 @@ pub enum Reply {
     Configure(Result<(), String>),
     /// A file name and the YAML, or why the value cannot be decoded.
     Export(Result<(String, String), String>),
-    /// The YAML, and what to know about it.
-    ExportObjects(Result<(String, ExportReport), Refusal>),
+    /// A file name, the YAML, and what to know about it.
+    ExportObjects(Result<(String, String, ExportReport), Refusal>),
     NotCopied(Refusal),
 }
 

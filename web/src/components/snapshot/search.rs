@@ -31,6 +31,17 @@ pub fn search_results(Props { ui, state, search, at, live }: &Props) -> Html {
     let button = |label, count, deleted| {
         export::button(ui, state, label, count, Chosen::Matching { search: search.clone(), at: *at, deleted })
     };
+    let [live_count, deleted_count] = deleted.namespace.unwrap_or([*live, deleted.count]);
+    let [live_label, deleted_label] = match deleted.namespace {
+        Some(_) => [
+            say!(t, msg::SNAPSHOT_EXPORT_NAMESPACE, name = search, n = num(live_count)),
+            say!(t, msg::SNAPSHOT_EXPORT_NAMESPACE_DELETED, name = search, n = num(deleted_count)),
+        ],
+        None => [
+            say!(t, msg::SNAPSHOT_EXPORT_OBJECTS, n = num(live_count)),
+            say!(t, msg::SNAPSHOT_EXPORT_DELETED, n = num(deleted_count)),
+        ],
+    };
     let more = deleted.count - deleted.keys.len() as u64;
     let horizon =
         (deleted.compacted > 0).then(|| say!(t, msg::SNAPSHOT_DELETED_HORIZON, revision = deleted.compacted));
@@ -48,13 +59,9 @@ pub fn search_results(Props { ui, state, search, at, live }: &Props) -> Html {
                 <p class="pad ink2" role="status">{ t.s(msg::KEYS_UNMATCHED) }</p>
             }
             <div class="export-bar">
-                if *live > 0 {
-                    { button(say!(t, msg::SNAPSHOT_EXPORT_OBJECTS, n = num(*live)), *live, false) }
-                }
-                if deleted.count > 0 {
-                    { button(say!(t, msg::SNAPSHOT_EXPORT_DELETED, n = num(deleted.count)), deleted.count, true) }
-                }
-                if *live + deleted.count > 0 { { export::option(ui, state) } }
+                if live_count > 0 { { button(live_label, live_count, false) } }
+                if deleted_count > 0 { { button(deleted_label, deleted_count, true) } }
+                if live_count + deleted_count > 0 { { export::option(ui, state) } }
                 <span class="label">{ horizon }</span>
             </div>
         </>

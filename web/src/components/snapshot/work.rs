@@ -7,7 +7,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::actions::snapshot::{self, dispatch};
-use crate::state::components::snapshot::{EXPORT_FILE, OpenFile, Snapshot, SnapshotAction, Work};
+use crate::state::components::snapshot::{OpenFile, Snapshot, SnapshotAction, Work};
 use crate::state::shell::quoted;
 use crate::ui::{Ui, icon};
 
@@ -39,7 +39,7 @@ pub fn panel(ui: &Ui, state: &Snapshot, file: &OpenFile, at: Option<i64>, work: 
                 <code lang="en">{ error }</code>
             </p>
         },
-        Work::Exported(report) => exported(t, report, state.exports_as_stored),
+        Work::Exported(name, report) => exported(t, name, report, state.exports_as_stored),
         Work::NotExported(Refusal::Failed(error)) | Work::NotCopied(Refusal::Failed(error)) => {
             html! { <p class="bad"><code lang="en">{ error }</code></p> }
         }
@@ -110,7 +110,7 @@ fn one_namespace(Props { ui, at, namespaces }: &Props) -> Html {
     }
 }
 
-fn exported(t: T, report: &ExportReport, as_stored: bool) -> Html {
+fn exported(t: T, file: &str, report: &ExportReport, as_stored: bool) -> Html {
     let item = |message: Msg, objects: &[Identity]| {
         html! {
             <li>{ t.s(message) }{ " " }<span class="ink2" lang="en">{ backup::objects(objects) }</span></li>
@@ -123,12 +123,12 @@ fn exported(t: T, report: &ExportReport, as_stored: bool) -> Html {
                 if report.written == 0 {
                     <b>{ t.s(msg::SNAPSHOT_EXPORTED_NOTHING) }</b>
                 } else {
-                    <b>{ say!(t, msg::SNAPSHOT_EXPORTED, n = num(report.written), file = EXPORT_FILE) }</b>
+                    <b>{ say!(t, msg::SNAPSHOT_EXPORTED, n = num(report.written), file) }</b>
                     if !as_stored {
                         { " " }
                         { t.s(msg::SNAPSHOT_EXPORTED_APPLY) }
                         { " " }
-                        <code lang="en">{ format!("{APPLY_COMMAND} {EXPORT_FILE}") }</code>
+                        <code lang="en">{ format!("{APPLY_COMMAND} {file}") }</code>
                     }
                 }
             </p>

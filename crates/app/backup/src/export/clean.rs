@@ -10,6 +10,9 @@ use protocol::backup::Note;
 /// The fields of `metadata` that the API server sets.
 const SYSTEM_METADATA: &str = "uid resourceVersion generation creationTimestamp deletionTimestamp \
     deletionGracePeriodSeconds managedFields selfLink";
+/// The resources that have containers.
+const WORKLOADS: &str = "pods podtemplates replicationcontrollers replicasets deployments statefulsets daemonsets \
+    jobs cronjobs";
 /// The annotations in which a resource's controller keeps its progress.
 const PROGRESS: [(&str, &str); 6] = [
     ("deployments", "deployment.kubernetes.io/revision"),
@@ -33,7 +36,7 @@ pub(super) fn clean(resource: &str, object: &mut Json, keeps_status: bool) -> (V
         "services" => cleaner.service(),
         "jobs" => cleaner.job(),
         "secrets" => cleaner.secret(),
-        "pods" => cleaner.remove_with(Note::Placement, &["spec.nodeName", "spec.ephemeralContainers"]),
+        "pods" => cleaner.pod(),
         "persistentvolumeclaims" => cleaner.notes.push(Note::VolumeData),
         "persistentvolumes" => {
             // With only the claim's name left, the volume binds to the claim's successor.
@@ -42,6 +45,9 @@ pub(super) fn clean(resource: &str, object: &mut Json, keeps_status: bool) -> (V
             cleaner.notes.push(Note::VolumeData);
         }
         _ => {}
+    }
+    if WORKLOADS.split(' ').any(|name| name == resource) {
+        cleaner.hidden_variables();
     }
     cleaner.remove_with(Note::Owners, &["metadata.ownerReferences"]);
     for (_, name) in PROGRESS.iter().filter(|(own, _)| *own == resource) {
@@ -56,6 +62,18 @@ pub(super) fn clean(resource: &str, object: &mut Json, keeps_status: bool) -> (V
         metadata.retain(|_, value| value.as_obj().is_none_or(|map| !map.is_empty()));
     }
     (cleaner.removed, cleaner.notes)
+}
+
+/// Calls `visit` for every map in a value.
+fn for_each_map(value: &mut Json, visit: &mut dyn FnMut(&mut Map)) {
+    match value {
+        Json::Obj(map) => {
+            visit(map);
+            map.values_mut().for_each(|member| for_each_map(member, visit));
+        }
+        Json::Arr(items) => items.iter_mut().for_each(|item| for_each_map(item, visit)),
+        _ => {}
+    }
 }
 
 impl Cleaner<'_> {
@@ -98,6 +116,44 @@ impl Cleaner<'_> {
             }
         }
         self.remove_with(Note::Addresses, &paths);
+    }
+
+    /// Removes the node, and the expressions that the server has derived from `matchLabelKeys` and would derive again.
+    fn pod(&mut self) {
+        self.remove_with(Note::Placement, &["spec.nodeName", "spec.ephemeralContainers"]);
+        for_each_map(self.object, &mut |term| {
+            let lists =
+                ["matchLabelKeys", "mismatchLabelKeys"].map(|name| term.get(name).and_then(Json::as_arr));
+            let keys: Vec<Json> = lists.into_iter().flatten().flatten().cloned().collect();
+            let expressions =
+                term.get_mut("labelSelector").and_then(|selector| selector.get_mut("matchExpressions"));
+            let Some(expressions) = expressions.and_then(Json::as_arr_mut) else { return };
+            for derived in
+                expressions.extract_if(.., |item| item.get("key").is_some_and(|key| keys.contains(key)))
+            {
+                self.removed.push(format!("the expression {}", derived.to_text()));
+            }
+        });
+    }
+
+    /// Removes each environment variable that a later one of the same name hides, unless a value refers to it. A
+    /// client-side apply accepts those, but a server-side one does not.
+    fn hidden_variables(&mut self) {
+        let before = self.removed.len();
+        for_each_map(self.object, &mut |container| {
+            let Some(variables) = container.get_mut("env").and_then(Json::as_arr_mut) else { return };
+            let text =
+                |variable: &Json, field| variable.get(field).and_then(Json::as_str).unwrap_or("").to_owned();
+            for index in (0..variables.len()).rev() {
+                let (name, later) = (text(&variables[index], "name"), &variables[index + 1..]);
+                let Some(next) = later.iter().position(|other| text(other, "name") == name) else { continue };
+                if later[..=next].iter().all(|other| !text(other, "value").contains(&format!("$({name})"))) {
+                    variables.remove(index);
+                    self.removed.push(format!("the hidden variable {name}"));
+                }
+            }
+        });
+        self.notes.extend((self.removed.len() > before).then_some(Note::HiddenVariables));
     }
 
     /// Removes the selector and the labels that have the Job's UID.

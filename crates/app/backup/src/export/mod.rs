@@ -12,10 +12,13 @@ use crate::file::batches;
 use crate::{Entry, State};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
+use apimachinery::managedfields::{Duplicates, Shape, validate};
+use apimachinery::object::Struct;
+use apimachinery::types::OrZero;
 use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 use apimachinery::types::corev1::Service;
 use indexmap::{IndexMap, IndexSet};
-use inspect::database::Row;
+use inspect::database::{History, Row};
 use protocol::backup::{ExportReport, Failure, Identity, Note, Omission, ValueError};
 use std::collections::BTreeMap;
 use wire::mvccpb::KeyValue;
@@ -27,6 +30,34 @@ pub enum Form {
     Applicable,
     /// To be read: every selected value, with all its fields.
     AsStored,
+}
+
+/// What to export.
+#[derive(Default)]
+pub struct Objects<'a> {
+    /// The objects.
+    pub entries: Vec<Entry<'a>>,
+    /// The keys that would be among the deleted `entries`, had they not been created again. They are only reported.
+    pub existing_again: Vec<&'a [u8]>,
+}
+
+impl<'a> Objects<'a> {
+    /// Takes the live ones among `entries`, or the deleted ones.
+    pub fn among(state: &State, entries: impl Iterator<Item = Entry<'a>>, deleted: bool) -> Objects<'a> {
+        let (entries, others): (Vec<_>, Vec<_>) =
+            entries.partition(|entry| entry.deleted.is_some() == deleted);
+        let was_deleted = |history: &History| {
+            history.rows().any(|row| row.is_tombstone() && row.revision <= state.revision)
+        };
+        let recreated =
+            others.iter().map(|entry| entry.history).filter(|history| deleted && was_deleted(history));
+        Objects { entries, existing_again: recreated.map(|history| history.key).collect() }
+    }
+
+    /// Reports whether an export would have nothing to write or to say.
+    pub fn is_empty(&self) -> bool {
+        self.entries.is_empty() && self.existing_again.is_empty()
+    }
 }
 
 /// One exported object.
@@ -57,7 +88,7 @@ struct Exporter<'a> {
 /// The first error of `write`. A value that cannot be read is only reported.
 pub async fn export<'a>(
     state: &State<'a>,
-    entries: &[Entry<'a>],
+    Objects { entries, existing_again }: &Objects<'a>,
     form: Form,
     write: &mut dyn FnMut(Manifest) -> Result<(), String>,
 ) -> Result<ExportReport, String> {
@@ -71,6 +102,9 @@ pub async fn export<'a>(
         notes: BTreeMap::new(),
     };
     let (mut report, mut wanted) = (ExportReport::default(), Vec::<(&[u8], &Row)>::new());
+    for key in existing_again.iter().filter(|key| omit::by_key(state, key).is_none()) {
+        exporter.left_out.entry(Omission::ExistsAgain).or_default().push(state.identity(key));
+    }
     for Entry { history, put, deleted } in entries {
         let object = || state.identity(history.key);
         match (omit::by_key(state, history.key).filter(|_| form == Form::Applicable), put) {
@@ -154,17 +188,34 @@ impl Exporter<'_> {
         if identity.resource == "customresourcedefinitions" {
             self.written_definitions.insert(identity.name.clone());
         }
-        let stored = Gvk::of_json(object).version;
-        let definition = self.definitions.get(&identity.resource).and_then(Option::as_ref);
-        let version =
-            definition.and_then(|d| d.spec().versions().iter().find(|version| version.name() == stored));
-        // Without the subresource, the status of a custom resource is a field like any other.
-        let has_own_status = version.is_some_and(|v| v.subresources().and_then(|all| all.status()).is_none());
-        let (removed, mut notes) = clean::clean(&identity.resource, object, has_own_status);
-        if definition.is_some() && !version.is_some_and(|version| version.served()) {
-            notes.push(Note::VersionNotServed);
+        let (gvk, mut notes, mut has_own_status) = (Gvk::of_json(object), Vec::new(), false);
+        if let Some(spec) = self.definitions.get(&identity.resource).and_then(|d| Some(d.as_ref()?.spec())) {
+            let served = || spec.versions().iter().filter(|version| version.served());
+            let mut version = served().find(|version| version.name() == gvk.version);
+            if version.is_none() && spec.conversion().or_zero().strategy() != "Webhook" {
+                // This is all that the strategy `None` does.
+                version = served().find(|version| version.storage()).or(served().next());
+                if let Some((version, fields)) = version.zip(object.as_obj_mut()) {
+                    fields.insert("apiVersion".into(), format!("{}/{}", gvk.group, version.name()).into());
+                    notes.push(Note::VersionChanged);
+                }
+            }
+            notes.extend(version.is_none().then_some(Note::VersionNotServed));
+            // Without the subresource, the status of a custom resource is a field like any other.
+            has_own_status = version.is_some_and(|v| v.subresources().and_then(|all| all.status()).is_none());
         }
+        let (removed, changes) = clean::clean(&identity.resource, object, has_own_status);
+        notes.extend(changes);
+        notes.extend((!can_be_applied(&gvk, object)).then_some(Note::NeedsCreate));
         notes.extend(self.written_definitions.contains(&identity.resource).then_some(Note::Definition));
         (removed, notes)
     }
+}
+
+/// Reports whether a server-side apply takes an object as it is. It rejects list items with the same key, and parses
+/// kubectl's JSON as YAML, which rejects or changes some control characters.
+fn can_be_applied(gvk: &Gvk, object: &Json) -> bool {
+    let shape = Struct::of_kind(gvk).map(|empty| Shape::Struct(empty.ty()));
+    shape.is_none_or(|shape| validate(object, &shape, Duplicates::Rejected).is_ok())
+        && !object.to_text().contains(|c| matches!(c, '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}'))
 }

@@ -30,6 +30,12 @@ const MARKS: [(&str, &str); 5] = [
     ("endpoints.kubernetes.io/managed-by", "endpoint-controller"),
 ];
 
+/// Those that say that a user has taken such an object over, or has created it.
+const USER_MARKS: [(&str, &str); 2] = [
+    ("rbac.authorization.kubernetes.io/autoupdate", "false"),
+    ("cronjob.kubernetes.io/instantiate", "manual"),
+];
+
 /// Judges an object by its key, so that its value need not be readable.
 pub(super) fn by_key(state: &State, key: &[u8]) -> Option<Omission> {
     let group = state.group(key);
@@ -63,7 +69,7 @@ pub(super) fn by_content(identity: &Identity, object: &Json) -> Option<Omission>
         resource == "pods"
             || DERIVED.contains(&(resource, owner.kind())) && !owner.api_version().contains('.')
     });
-    if is_derived || MARKS.iter().any(has_mark) {
+    if (is_derived || MARKS.iter().any(has_mark)) && !USER_MARKS.iter().any(has_mark) {
         return Some(Omission::Recreated);
     }
     match resource {

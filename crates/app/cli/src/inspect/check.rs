@@ -47,10 +47,10 @@ pub(super) fn run(options: &Options, file: &SnapshotFile, decrypter: &Decrypter)
         (0, _) => None,
         (failed, _) => Some(format!("{failed} of the values cannot be read")),
     };
-    Output { text: options.format(&values, |values| tables(&census, &values.failures, has_keys)), shortfall }
+    Output { text: options.format(&values, |values| tables(&census, &values.failures)), shortfall }
 }
 
-fn tables(census: &Census, failures: &[Failed], has_keys: bool) -> String {
+fn tables(census: &Census, failures: &[Failed]) -> String {
     let t = T(Lang::En);
     let uses = census.encryption.iter().map(|used| {
         let key_id = if used.key_id.is_empty() { String::new() } else { format!(" ({})", used.key_id) };
@@ -71,20 +71,22 @@ fn tables(census: &Census, failures: &[Failed], has_keys: bool) -> String {
             i18n::backup::versions(t, resource),
         ]
     });
-    let unchecked = match census.unchecked() {
-        0 => String::new(),
-        n if has_keys => {
-            format!("{n} values were not checked: only the cluster's KMS plugin can decrypt them.\n")
+    let unchecked = |is_kms: bool, reason: &str| {
+        let uses = census.encryption.iter().filter(|used| used.prefix.starts_with("k8s:enc:kms:") == is_kms);
+        match uses.map(|used| used.unchecked).sum::<u64>() {
+            0 => String::new(),
+            n => format!("Encrypted values that were not checked: {n}; {reason}.\n"),
         }
-        n => format!("{n} encrypted values were not checked; to decrypt them, add --encryption-config.\n"),
     };
+    let unchecked = unchecked(false, "to decrypt them, add --encryption-config")
+        + &unchecked(true, "only the cluster's KMS plugin can decrypt them");
     let parts = [
         table::section(
             ["RESOURCE", "STORED AS", "CURRENT", "OLD REVISIONS", "IN FREE PAGES", "NOTE"],
             uses,
             0,
         ),
-        format!("The {} values of the other resources are plaintext.\n{unchecked}", census.other_values),
+        format!("Values of the other resources, all in plaintext: {}\n{unchecked}", census.other_values),
         table::section(["RESOURCE", "STORED VERSIONS", "NOTE"], versions, 0),
         table::section(["UNREADABLE", "ERROR"], failures.iter().map(|f| [f.key.clone(), f.error.clone()]), 0),
     ];

@@ -4,7 +4,7 @@ use super::summary::text;
 use super::{Options, Output, export};
 use crate::output::{printable, report};
 use crate::snapshot_file::{Failure, SnapshotFile, now};
-use backup::{Entry, Secrets, State};
+use backup::{Objects, Secrets, State};
 use i18n::{Lang, T, msg};
 use inspect::snapshot::Decrypter;
 use protocol::backup::{Change, ChangeKind, ComparisonSummary, Totals};
@@ -51,8 +51,11 @@ pub(super) fn run(
     sides.sort_by_key(|(_, state)| state.revision);
     let secrets = if options.show_secrets { Secrets::Shown } else { Secrets::Hidden };
     let (mut changes, [(_, old), (_, new)]) = (Vec::new(), &sides);
-    let summary =
-        now(backup::compare([old, new], &options.selection(), secrets, &mut |change| changes.push(change)));
+    let selection = options.selection(&[old, new])?;
+    if [old, new].iter().all(|state| state.entries(&selection).next().is_none()) {
+        return Err(Failure::Data("no key matches in either state".into()));
+    }
+    let summary = now(backup::compare([old, new], &selection, secrets, &mut |change| changes.push(change)));
     if summary.are_different_clusters {
         report(&format!("warning: {}", T(Lang::En).s(msg::BACKUP_OTHER_CLUSTER)));
     }
@@ -79,10 +82,16 @@ pub(super) fn run(
 }
 
 /// Returns the deleted objects as they were in the earlier state.
-fn deleted<'a>(old: &State<'a>, changes: &[Change]) -> Result<Vec<Entry<'a>>, Failure> {
-    let deleted = changes.iter().filter(|change| change.kind == ChangeKind::Deleted);
-    let entries: Vec<Entry> = deleted.filter_map(|change| old.find(&change.object.key)).collect();
-    if entries.is_empty() { Err(Failure::Data("no selected object was deleted".into())) } else { Ok(entries) }
+fn deleted<'a>(old: &State<'a>, changes: &'a [Change]) -> Result<Objects<'a>, Failure> {
+    let mut objects = Objects::default();
+    for Change { object, kind, .. } in changes {
+        match kind {
+            ChangeKind::Deleted => objects.entries.extend(old.find(&object.key)),
+            ChangeKind::Changed(fields) if fields.is_recreated => objects.existing_again.push(&object.key),
+            _ => {}
+        }
+    }
+    if objects.is_empty() { Err(Failure::Data("no selected object was deleted".into())) } else { Ok(objects) }
 }
 
 fn item(change: &Change) -> Item {
@@ -106,6 +115,7 @@ fn word(kind: &ChangeKind) -> &'static str {
     match kind {
         ChangeKind::Deleted => "deleted",
         ChangeKind::Added => "added",
+        ChangeKind::Changed(fields) if fields.is_recreated => "recreated",
         ChangeKind::Changed(_) => "changed",
         ChangeKind::Rewritten(_) => "rewritten",
         ChangeKind::Unreadable(_) => "unreadable",

@@ -6,11 +6,11 @@ use super::summary::text;
 use super::{Options, Output};
 use crate::output::printable;
 use crate::snapshot_file::{Failure, now};
-use backup::{Entry, Form, Manifest, State};
+use backup::{Form, Manifest, Objects, State};
 use i18n::{Lang, Msg, T};
 use protocol::backup::{APPLY_COMMAND, ExportReport, Identity, Note, Omission};
 use serde::Serialize;
-use std::fs::{DirBuilder, File};
+use std::fs::File;
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 
@@ -48,6 +48,7 @@ impl From<&protocol::backup::Failure> for Failed {
 /// Fails unless the directory is missing or empty. Other files in it would be applied with the export.
 pub(super) fn check_directory(directory: &Path) -> Result<(), Failure> {
     let reason = match directory.read_dir().map(|mut entries| entries.next()) {
+        _ if directory == "-" => "it needs the name of a directory".to_owned(),
         Ok(None) => return Ok(()),
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
         Ok(Some(_)) => "it is not empty; name a new directory".to_owned(),
@@ -59,17 +60,17 @@ pub(super) fn check_directory(directory: &Path) -> Result<(), Failure> {
 pub(super) fn run(
     options: &Options,
     state: &State,
-    entries: &[Entry],
+    objects: &Objects,
     directory: &Path,
 ) -> Result<Output, Failure> {
     let form = if options.as_stored { Form::AsStored } else { Form::Applicable };
-    let (mut number, digits) = (0, entries.len().to_string().len());
+    let (mut number, digits) = (0, objects.entries.len().to_string().len());
     let mut write = |Manifest { object, yaml }| {
         number += 1;
         let path = directory.join(format!("{number:0digits$}-{}.yaml", file_name(&object)));
         create(directory, &path, &yaml).map_err(|e| format!("{}: {e}", path.display()))
     };
-    let result = now(backup::export(state, entries, form, &mut write)).map_err(Failure::Input)?;
+    let result = now(backup::export(state, objects, form, &mut write)).map_err(Failure::Input)?;
     let report = Report {
         written: result.written,
         left_out: result.left_out.iter().map(reason).collect(),
@@ -77,7 +78,7 @@ pub(super) fn run(
         failures: result.failures.iter().map(Failed::from).collect(),
     };
     let shortfall = match (result.failures.len(), result.written) {
-        (0, 0) => Some("nothing was exported; --as-stored also writes what was left out".to_owned()),
+        (0, 0) => Some("nothing was exported, because every selected object was left out".to_owned()),
         (0, _) => None,
         (failed, _) => Some(format!("the export is incomplete: {failed} of the values cannot be read")),
     };
@@ -98,13 +99,13 @@ fn file_name(object: &Identity) -> String {
 
 /// Writes a new file, and its directory if that is missing. Only their owner can read them.
 fn create(directory: &Path, path: &Path, text: &str) -> io::Result<()> {
-    let (mut builder, mut options) = (DirBuilder::new(), File::options());
+    std::fs::create_dir_all(directory)?;
+    let mut options = File::options();
     #[cfg(unix)]
     {
-        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+        std::fs::set_permissions(directory, std::os::unix::fs::PermissionsExt::from_mode(0o700))?;
         std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     }
-    builder.recursive(true).create(directory)?;
     options.write(true).create_new(true).open(path)?.write_all(text.as_bytes())
 }
 
@@ -115,8 +116,8 @@ fn sentences(report: &ExportReport, form: Form, directory: &Path) -> String {
         (0, _) => String::new(),
         (n, Form::AsStored) => format!("Wrote {n} {objects} to {directory}, as stored.\n"),
         (n, Form::Applicable) => format!(
-            "Wrote {n} {objects} to {directory}, without their status, UIDs and other fields that the server assigns. \
-             Each file names them.\nTo restore the objects, run:\n\n    {APPLY_COMMAND} {}\n",
+            "Wrote {n} {objects} to {directory}. Each file names the fields that were removed, such as the status \
+             and the UID.\nTo restore what is in the directory, run:\n\n    {APPLY_COMMAND} {}\n",
             shell::quoted(&directory)
         ),
     };

@@ -3,6 +3,7 @@
 use super::summary::text;
 use super::{Options, Output, table};
 use crate::output::report;
+use crate::snapshot_file::Failure;
 use backup::{Entry, State};
 use serde::Serialize;
 
@@ -27,8 +28,8 @@ struct Key {
     deleted_at: Option<i64>,
 }
 
-pub(super) fn run(options: &Options, state: &State) -> Output {
-    let selection = options.selection();
+pub(super) fn run(options: &Options, state: &State) -> Result<Output, Failure> {
+    let selection = options.selection(&[state])?;
     let (entries, others): (Vec<Entry>, _) =
         state.entries(&selection).partition(|entry| entry.deleted.is_some() || !options.deleted);
     let describe = |Entry { history, put, deleted }: &Entry| {
@@ -55,7 +56,7 @@ pub(super) fn run(options: &Options, state: &State) -> Output {
         ),
     });
     let compact_revision = state.backup.snapshot.summary.compacted;
-    options.format(&Listing { revision: state.revision, compact_revision, keys }, rows).into()
+    Ok(options.format(&Listing { revision: state.revision, compact_revision, keys }, rows).into())
 }
 
 fn rows(listing: &Listing) -> String {

@@ -224,6 +224,79 @@ fn a_definition_is_exported_in_the_version_that_is_served() {
 }
 
 #[test]
+fn what_a_server_stores_but_would_not_accept_again_is_exported_so_that_it_does() {
+    let folder = Folder::new();
+    let objects = r#"{apiVersion: v1, kind: List, items: [
+      {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, labels: {a: b}}},
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: next-line}, data: {a: "x\x85y"}},
+      {apiVersion: v1, kind: Pod, metadata: {name: twice, labels: {k: v}}, spec: {
+        containers: [{name: c, image: i, env: [{name: A, value: "1"}, {name: A, value: "2"}]}],
+        affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution:
+          [{topologyKey: t, labelSelector: {}, matchLabelKeys: [k]}]}}}},
+      {apiVersion: v1, kind: Pod, metadata: {name: used}, spec: {
+        containers: [{name: c, image: i, env: [{name: A, value: "1"}, {name: A, value: "$(A)2"}]}]}}]}"#;
+    folder.make("", &format!("echo '# YAML\n{objects}' | kubectl create -f -"));
+    let report = folder.json("made.db -n default --export out");
+    let notes =
+        report["notes"].as_array().unwrap().iter().map(|note| format!("{} {}", note["reason"], note["keys"]));
+    assert_eq!(
+        notes.collect::<Vec<_>>(),
+        [
+            r#""hiddenVariables" ["/registry/pods/default/twice"]"#,
+            r#""needsCreate" ["/registry/configmaps/default/next-line","/registry/pods/default/used"]"#
+        ]
+    );
+    let script = "kubectl apply --server-side -f out >/dev/null 2>&1; kubectl get pods -o jsonpath={..env}";
+    assert_eq!(folder.run("run --file out", script).stdout, r#"[{"name":"A","value":"2"}]"#);
+}
+
+#[test]
+fn a_version_that_is_no_longer_served_is_changed() {
+    let folder = Folder::new();
+    let patch = r#"kubectl patch crd widgets.example.com --type=json -p '[{"op":"add","path":"/spec/versions/0/served","value":false}]'"#;
+    folder.make(&format!("--snapshot monday.db {KEYS}"), patch);
+    assert_eq!(
+        folder.json("made.db --resource Widget -n shop --export out")["notes"][0]["reason"],
+        "versionChanged"
+    );
+    assert_has(&folder.files("out")[0].1, "apiVersion: example.com/v1\n");
+}
+
+#[test]
+fn an_object_that_exists_again_is_named() {
+    let folder = Folder::new();
+    folder.make("--snapshot monday.db", "kubectl delete cm app -n keep; kubectl create cm app -n keep");
+    let expected = json!([{"reason": "existsAgain", "keys": ["/registry/configmaps/keep/app"]}]);
+    for words in ["--deleted", "--compare monday.db"] {
+        assert_eq!(folder.json(&format!("made.db -n keep {words} --export out"))["leftOut"], expected);
+    }
+}
+
+#[test]
+fn a_mistyped_name_is_not_an_empty_result() {
+    let folder = Folder::new();
+    for words in ["-n shpo", "-n shop -n kepe", "--resource secrts"] {
+        let outcome = folder.inspect(&format!("monday.db --compare tuesday.db {words}"));
+        assert_eq!((outcome.status, &outcome.stdout[..]), (1, ""));
+    }
+    assert_has(&folder.inspect("monday.db --resource all").stdout, "/registry/statefulsets/shop/db");
+}
+
+#[test]
+fn admission_webhooks_are_skipped() {
+    let folder = Folder::new();
+    let webhook = r#"{"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration",
+      "metadata": {"name": "all"}, "webhooks": [{"name": "a.b.c", "clientConfig": {"url": "https://a.b.c"},
+      "admissionReviewVersions": ["v1"], "sideEffects": "None",
+      "rules": [{"apiGroups": ["*"], "apiVersions": ["*"], "operations": ["*"], "resources": ["*"]}]}]}"#;
+    folder.make("", &format!("echo '{webhook}' | kubectl create -f -"));
+    let outcome =
+        folder.run("run --snapshot made.db", "kubectl get --raw /readyz; kubectl create configmap a -o name");
+    assert_eq!(outcome.stdout, "okconfigmap/a\n");
+    assert_has(&outcome.stderr, "admission webhooks do not run here");
+}
+
+#[test]
 fn the_three_ways_to_export_a_deleted_namespace_agree() {
     let folder = Folder::new();
     folder.inspect(&format!("monday.db -n shop --export before {KEYS}"));
@@ -266,7 +339,7 @@ fn a_comparison_hides_secrets_and_goes_on_after_a_bad_value() {
     let outcome = folder.inspect(&format!("monday.db --compare tuesday.db -n keep {KEYS}"));
     let lines = outcome.stdout.lines().skip(1).map(|line| line.split(" (revision").next().unwrap());
     let expected = "\
-0 objects were deleted, 3 changed and 1 added. 1 more differs, but cannot be read.
+0 objects were deleted, 3 changed and 1 added. 1 value differs, but cannot be read.
 
 added      ConfigMap keep/added
 changed    ConfigMap keep/app

@@ -62,7 +62,13 @@ impl Decrypter {
     /// Checks that the value of a Kubernetes key is an object, and returns its type. This is several times faster than
     /// [`Decrypter::object`].
     pub fn check(&self, kv: &KeyValue) -> Result<Gvk, ValueError> {
-        let plain = self.decrypt(kv)?;
+        let plain = self.decrypt(kv).map_err(|error| match error {
+            // kube-apiserver's message does not say which key it lacks.
+            ValueError::Invalid(text) => {
+                ValueError::Invalid(format!("{text} ({})", decode::value_prefix(&kv.value)))
+            }
+            other => other,
+        })?;
         if plain.starts_with(PROTOBUF_PREFIX) {
             let envelope = proto::check(&plain).and_then(|()| proto::envelope(&plain));
             return envelope.map(|envelope| envelope.gvk).map_err(|e| ValueError::Invalid(e.to_string()));

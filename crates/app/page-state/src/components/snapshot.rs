@@ -11,9 +11,6 @@ use crate::view::{Subject, View};
 use crate::views::keys::KeySelection;
 use crate::views::storage::StorageSelection;
 
-/// The name under which objects are exported.
-pub const EXPORT_FILE: &str = "objects.yaml";
-
 /// The file and the keys to decrypt it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
@@ -55,8 +52,8 @@ pub enum Work {
     OtherFailed(String, String),
     /// Objects are being exported, or copied for a cluster.
     Busy,
-    /// Objects have been exported.
-    Exported(Rc<ExportReport>),
+    /// Objects have been exported to the file with this name.
+    Exported(String, Rc<ExportReport>),
     /// They have not.
     NotExported(Refusal),
     /// No cluster has been started.

@@ -2,7 +2,7 @@
 //! hold.
 
 use super::OpenFile;
-use backup::{CopyOptions, Entry, Form, Manifest, Secrets, Selection, State};
+use backup::{CopyOptions, Entry, Form, Manifest, Objects, Secrets, Selection, State};
 use explain::views::keys::contains;
 use protocol::backup::{APPLY_COMMAND, Census, Change, ChangeKind, ExportReport, Identity};
 use protocol::query::storage::MAX_LISTED;
@@ -95,7 +95,15 @@ impl OpenFile {
 
     /// Returns `None` for a compacted revision.
     pub(super) fn deleted_keys(&self, query: &DeletedKeysQuery) -> Option<DeletedKeys> {
-        let entries = matching(&self.backup.state(query.at, &self.decrypter).ok()?, &query.search, true);
+        let state = self.backup.state(query.at, &self.decrypter).ok()?;
+        let entries = Vec::from_iter(
+            matching(&state, &query.search).into_iter().filter(|entry| entry.deleted.is_some()),
+        );
+        let namespace = in_namespace(&state, &query.search).map(|entries| {
+            [false, true].map(|deleted| {
+                entries.iter().filter(|entry| entry.deleted.is_some() == deleted).count() as u64
+            })
+        });
         let describe = |entry: &Entry| {
             let last_value = entry.put.map(|row| row.revision);
             Some(DeletedKey { key: entry.history.key.to_vec(), deleted: entry.deleted?, last_value })
@@ -103,22 +111,24 @@ impl OpenFile {
         let keys = entries.iter().take(MAX_LISTED).filter_map(describe).collect();
         Some(DeletedKeys {
             count: entries.len() as u64,
+            namespace,
             keys,
             compacted: self.backup.snapshot.summary.compacted,
         })
     }
 
-    /// Returns the objects as one YAML stream.
+    /// Returns the objects as one YAML stream, after a name for its file.
     pub(super) async fn export_objects(
         &mut self,
         objects: &Chosen,
         as_stored: bool,
-    ) -> Result<(String, ExportReport), Refusal> {
-        let (state, entries) = match objects {
+    ) -> Result<(String, String, ExportReport), Refusal> {
+        let (state, objects) = match objects {
             Chosen::Matching { search, at, deleted } => {
                 let state = self.backup.state(*at, &self.decrypter).map_err(failed)?;
-                let entries = matching(&state, search, *deleted);
-                (state, entries)
+                let entries = in_namespace(&state, search).unwrap_or_else(|| matching(&state, search));
+                let objects = Objects::among(&state, entries.into_iter(), *deleted);
+                (state, objects)
             }
             Chosen::Compared(baseline, marks) => {
                 let shows_secrets =
@@ -133,10 +143,10 @@ impl OpenFile {
                 let keys: Vec<_> = marked.map(|(object, _)| object.key.clone()).collect();
                 let ([old, _], _) = self.states(*baseline).map_err(failed)?;
                 let entries = keys.iter().filter_map(|key| old.find(key)).collect();
-                (old, entries)
+                (old, Objects { entries, ..Objects::default() })
             }
         };
-        let size = entries.iter().filter_map(|entry| entry.put).map(|row| u64::from(row.size)).sum();
+        let size = objects.entries.iter().filter_map(|entry| entry.put).map(|row| u64::from(row.size)).sum();
         if size > MAX_BYTES {
             return Err(Refusal::TooLarge { size, namespaces: Vec::new() });
         }
@@ -148,8 +158,9 @@ impl OpenFile {
             text.extend(["---\n", &yaml]);
             Ok(())
         };
-        let report = backup::export(&state, &entries, form, &mut write).await.map_err(failed)?;
-        Ok((text, report))
+        let report = backup::export(&state, &objects, form, &mut write).await.map_err(failed)?;
+        // A browser renames a download whose name is taken, and the command would then apply the earlier file.
+        Ok((format!("objects-{:08x}.yaml", crc32c::crc32c(text.as_bytes())), text, report))
     }
 
     /// Returns the body of a [`protocol::host::Op::BootCopy`].
@@ -175,8 +186,13 @@ impl OpenFile {
     }
 }
 
-/// Returns the live or the deleted keys that contain a text.
-fn matching<'a>(state: &State<'a>, search: &str, deleted: bool) -> Vec<Entry<'a>> {
-    let is_wanted = |entry: &Entry| entry.deleted.is_some() == deleted && contains(entry.history.key, search);
-    state.entries(&Selection::default()).filter(is_wanted).collect()
+/// Returns the keys that contain a text.
+fn matching<'a>(state: &State<'a>, search: &str) -> Vec<Entry<'a>> {
+    state.entries(&Selection::default()).filter(|entry| contains(entry.history.key, search)).collect()
+}
+
+/// Returns the keys of a namespace, if there is one of that name.
+fn in_namespace<'a>(state: &State<'a>, name: &str) -> Option<Vec<Entry<'a>>> {
+    let selection = Selection { namespaces: vec![name.to_owned()], ..Selection::default() };
+    Some(Vec::from_iter(state.entries(&selection))).filter(|entries| !name.is_empty() && !entries.is_empty())
 }

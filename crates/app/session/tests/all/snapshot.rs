@@ -221,7 +221,7 @@ fn the_marked_changes_of_a_comparison_are_exported_from_the_earlier_file() {
     marks.toggle(b"/registry/configmaps/keep/app");
     let request =
         Request::ExportObjects { objects: Chosen::Compared(Baseline::File(1), marks), as_stored: false };
-    let Reply::ExportObjects(Ok((yaml, report))) = worker.request(request) else { panic!() };
+    let Reply::ExportObjects(Ok((_, yaml, report))) = worker.request(request) else { panic!() };
     assert_eq!((report.written, yaml.matches("\n---\n").count()), (2, 2));
     assert!(
         yaml.contains("mode: fast") && yaml.contains("password: bWFya2VyLW9mLXRoZS1wYXNzd29yZA=="),
@@ -237,6 +237,20 @@ fn a_search_finds_deleted_keys_from_their_deletion_on() {
     assert_eq!((found.count, &found.keys[0].key[..]), (1, &b"/registry/deployments/shop/web"[..]));
     assert_eq!(worker.query(search(found.keys[0].last_value)).count, 0);
     assert_eq!(worker.query(search(Some(found.keys[0].deleted))).count, 1);
+}
+
+#[test]
+fn the_name_of_a_namespace_exports_only_that() {
+    let (mut worker, _) = Worker::open(named("monday")).unwrap();
+    let mut export = |search: &str| {
+        let objects = Chosen::Matching { search: search.into(), at: None, deleted: false };
+        let reply = worker.request(Request::ExportObjects { objects, as_stored: true });
+        let Reply::ExportObjects(Ok((_, yaml, _))) = reply else { panic!() };
+        yaml
+    };
+    // Every namespace has a ServiceAccount called `default`.
+    assert!(export("defaul").contains("namespace: shop") && !export("default").contains("namespace: shop"));
+    assert_eq!(worker.query(DeletedKeysQuery { search: "keep".into(), at: None }).namespace, Some([9, 0]));
 }
 
 #[test]
