@@ -118,6 +118,7 @@ impl ClusterFlags {
         let decrypter = snapshot_file::decrypter(self.encryption_config.as_deref())?;
         let file = SnapshotFile::open(path)?;
         file.verify();
+        file.verify_rows();
         crate::progress::show_now("Copying the keys");
         let options = CopyOptions {
             namespace: None,

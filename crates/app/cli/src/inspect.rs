@@ -192,10 +192,15 @@ fn inspect(options: &Options) -> Result<bool, Failure> {
             if objects.is_empty() {
                 return Err(Failure::Data(list::nothing_found(options, &state, others)));
             }
-            if !options.deleted && others > 0 {
-                report(&format!(
-                    "{others} of the matching keys had been deleted; to export those, use --deleted"
-                ));
+            match (others, options.deleted) {
+                (0, _) => {}
+                (_, false) => {
+                    report(&format!("{others} of the matching keys had been deleted; see --deleted"))
+                }
+                // The snapshot may be from the middle of a namespace's deletion.
+                (_, true) => report(&format!(
+                    "{others} of the matching keys were not deleted, or not yet; --revision exports an earlier state"
+                )),
             }
             export::run(options, &state, &objects, directory)?
         }
@@ -206,7 +211,11 @@ fn inspect(options: &Options) -> Result<bool, Failure> {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => return Err(Failure::Input(error.to_string())),
         _ => output.shortfall.iter().for_each(|reason| report(reason)),
     }
-    Ok(file.verify() & other.is_none_or(|other| other.verify()) && output.shortfall.is_none())
+    // The summary lists a row without a key, but nothing that goes by keys would notice it.
+    let goes_by_keys = options.selects_keys() || options.check_values || options.export.is_some();
+    let goes_by_keys = goes_by_keys || other.is_some() || options.compare_revision.is_some();
+    let verify = |file: &SnapshotFile| file.verify() & (!goes_by_keys || file.verify_rows());
+    Ok(verify(&file) & other.as_ref().is_none_or(verify) && output.shortfall.is_none())
 }
 
 /// Decodes one key. Its revisions are listed even if it has no readable value.

@@ -66,6 +66,20 @@ impl SnapshotFile {
         !is_wrong
     }
 
+    /// Reports the rows that are so damaged that their keys are unknown, and returns whether there are none.
+    pub fn verify_rows(&self) -> bool {
+        let index = self.backup.snapshot.model.index();
+        // The marker of a restore with `--bump-revision` is empty.
+        let count = index.rows().iter().filter(|row| row.size > 0 && index.history_of(row).is_none()).count();
+        if count > 0 {
+            report(&format!(
+                "{}: the keys of {count} damaged rows are unknown, so objects can be missing",
+                self.name
+            ));
+        }
+        count == 0
+    }
+
     /// Returns the state at a revision, by default the latest.
     pub fn state<'a>(
         &'a self,

@@ -273,6 +273,20 @@ fn an_object_that_exists_again_is_named() {
 }
 
 #[test]
+fn a_row_without_a_key_makes_a_result_incomplete() {
+    let (folder, mut data) = (Folder::new(), database("monday"));
+    let row = b"\x0a\x1d/registry/configmaps/keep/app";
+    while let Some(at) = data.windows(row.len()).position(|bytes| bytes == row) {
+        data[at] = 0xff;
+    }
+    // A member's own file has no checksum that would reveal it.
+    std::fs::write(folder.0.join("made.db"), &data[..data.len() - 32]).unwrap();
+    let outcome = folder.inspect("made.db -n keep");
+    assert_eq!(outcome.status, 1);
+    assert_has(&outcome.stderr, "objects can be missing");
+}
+
+#[test]
 fn a_mistyped_name_is_not_an_empty_result() {
     let folder = Folder::new();
     for words in ["-n shpo", "-n shop -n kepe", "--resource secrts"] {
