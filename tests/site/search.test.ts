@@ -33,6 +33,9 @@ test("the most common searches have their answer first", () => {
   assert.equal(find("base64")[0], "answer secrets-base64");
   assert.equal(find("why 3 members")[0], "answer odd-number-of-members");
   assert.equal(find("what is etcd")[0], "answer what-is-etcd");
+  assert.equal(find("I deleted a deployment by accident", "en")[0], "answer deleted-by-accident");
+  assert.equal(find("실수로 디플로이먼트를 삭제했어요", "ko")[0], "answer deleted-by-accident");
+  assert.equal(find("Deploymentを誤って削除した", "ja")[0], "answer deleted-by-accident");
 });
 
 test("an error message is found in a log line, in every language", () => {
@@ -75,11 +78,8 @@ test("the first half of the conflict error is enough", () => {
 
 test("a question without an answer has only weak results", () => {
   for (const [lang, query] of [
-    ["en", "I deleted a deployment by accident"],
     ["en", "horizontal pod autoscaler"],
-    ["ko", "실수로 디플로이먼트를 삭제했어요"],
     ["ko", "우분투에 도커 설치"],
-    ["ja", "Deploymentを誤って削除した"],
     ["ja", "ラーメンの作り方"],
   ])
     assert(isWeak(query, lang), query);

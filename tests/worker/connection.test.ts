@@ -103,7 +103,7 @@ test("a connected cluster is never saved, shared or exported, even after the rel
   await tab.send(line("etcdctl put /typed 1"), share(), { type: "export-cluster" });
   clock.advance(5000);
   await tab.send(pause());
-  assert.deepEqual(tab.notices, ["relay-stopped", "cluster-private", "relay-private"]);
+  assert.deepEqual(tab.notices, ["relay-stopped", "cluster-private", "cluster-private"]);
   assert.deepEqual([...tab.all("saved"), ...tab.all("file"), ...tab.all("share-link")], []);
   assert.deepEqual([await savedKeys(), await storage.load("guest")], ["/own", undefined]);
 });

@@ -42,7 +42,10 @@ fn a_bad_path_is_refused_by_name() {
     fs::write(dir.join("app/secret"), "").unwrap();
     for (flags, error) in [
         ("--file missing", "--file missing: "),
-        ("--file app/", "--file app/large: too large: the limit for all files is 32 MiB\n"),
+        (
+            "--file app/",
+            "--file app/large: too large: the limit for all files is 32 MiB; to start on a snapshot, use --snapshot\n",
+        ),
         ("--file secret --file app/secret", "--file app/secret: secret is also copied to ~/secret\n"),
     ] {
         let (status, output, message) = run(&dir, flags, "echo ran");
