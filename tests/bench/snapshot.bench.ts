@@ -78,7 +78,7 @@ test("snapshot: commands", async () => {
 });
 
 test("snapshot: kubectl in the page", async ({ browser, open }) => {
-  const app = await open({ realTime: true, view: "storage" });
+  const app = await open({ view: "storage" });
   const tabPeak = await tabs(browser);
   await choose(app, "small.db");
   row("100 MB live: Open with kubectl in Chromium, s", await seconds(() => app.do("snapshot-kubectl")));
