@@ -104,6 +104,15 @@ class XtermScreen implements Screen {
     this.term.clear();
   }
 
+  // xterm.js redraws its rows for screen readers up to a second late, and no row while it is off screen.
+  forget() {
+    if (this.batch) this.batch.text = "";
+    this.status.textContent = "";
+    this.term.reset();
+    for (const row of this.host.querySelectorAll(".xterm-rows > div, .xterm-accessibility-tree > div"))
+      row.replaceChildren();
+  }
+
   // xterm.js applies a new size to its scrollbar only when it next draws, which is an unknown number of frames later
   // for a terminal that was off screen. Until then the old scrollbar can move the text, so scroll after that drawing.
   scrollToEnd() {
@@ -224,7 +233,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     busy: (command) => editor.busy(command),
     clear: () => editor.clear(),
     forget() {
-      screen.status.textContent = "";
+      screen.forget();
       editor.history.set([]);
       editor.reset(false);
     },
