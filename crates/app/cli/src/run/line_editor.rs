@@ -1,6 +1,6 @@
 //! Reads lines from the terminal, on a thread of its own so that the cluster keeps running meanwhile.
 
-#![expect(clippy::disallowed_methods, reason = "the thread only waits for the keyboard")]
+#![expect(clippy::disallowed_methods, reason = "the threads only wait for the keyboard and for a signal")]
 
 use crate::output::report;
 use rustyline::completion::{Completer, Pair};
@@ -65,6 +65,8 @@ impl LineEditor {
                 report(&format!("the command does not respond. To quit and discard the cluster, {key}"));
             }
         })?;
+        #[cfg(unix)]
+        restore_terminal_at_sigterm()?;
         let mut editor = Editor::<Helper, DefaultHistory>::new()?;
         editor.set_completion_type(CompletionType::List);
         editor.set_helper(Some(Helper(sender.clone())));
@@ -94,6 +96,25 @@ impl LineEditor {
     pub fn read(&self, prompt: String, reader: Reader) {
         self.prompts.send((prompt, reader)).expect("the thread runs as long as the editor exists");
     }
+}
+
+/// Makes SIGTERM restore the terminal's present mode before it ends the program. The editor does that only when its
+/// line ends.
+#[cfg(unix)]
+fn restore_terminal_at_sigterm() -> std::io::Result<()> {
+    use nix::sys::termios::{SetArg, tcgetattr, tcsetattr};
+    use tokio::signal::unix::{SignalKind, signal};
+    let mode = tcgetattr(std::io::stdin())?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
+    let mut terminate = runtime.block_on(async { signal(SignalKind::terminate()) })?;
+    std::thread::spawn(move || {
+        runtime.block_on(terminate.recv());
+        let _ = tcsetattr(std::io::stdin(), SetArg::TCSANOW, &mode);
+        // This ends bracketed paste. The lock of standard output could be held by a write that is blocked.
+        let _ = nix::unistd::write(std::io::stdout(), b"\x1b[?2004l\n");
+        std::process::exit(128 + SignalKind::terminate().as_raw_value());
+    });
+    Ok(())
 }
 
 fn typed(line: rustyline::Result<String>) -> Typed {

@@ -1,6 +1,7 @@
 //! What `etcdscope` does on a terminal.
 
 use nix::sys::signal::{Signal, kill};
+use nix::sys::termios::{LocalFlags, tcgetattr};
 use nix::unistd::Pid;
 use std::fs::File;
 use std::io::{Read, Write};
@@ -81,6 +82,18 @@ fn lines_are_edited_and_reach_whoever_reads_them() {
     terminal.press(pasted, &["HERE\r\n21\r\n", PROMPT]);
     terminal.press("\x04", &["\n"]);
     assert_eq!(terminal.child.wait().unwrap().code(), Some(0));
+}
+
+#[test]
+fn sigterm_restores_the_mode_of_the_terminal() {
+    let mut terminal = Terminal::start(&["run"]);
+    let echoes =
+        |terminal: &Terminal| tcgetattr(&terminal.master).unwrap().local_flags.contains(LocalFlags::ECHO);
+    terminal.press("", &[PROMPT]);
+    assert!(!echoes(&terminal));
+    kill(Pid::from_raw(terminal.child.id() as i32), Signal::SIGTERM).unwrap();
+    assert_eq!(terminal.child.wait().unwrap().code(), Some(143));
+    assert!(echoes(&terminal));
 }
 
 #[test]
