@@ -55,3 +55,12 @@ test("a restored screen appears above what was already typed", async () => {
   term.editor.load("$ ls\nfile", []);
   assert.equal(await term.prompt().screen(), "$ ls\nfile\n$ ty|");
 });
+
+test("hidden input is sent, but neither drawn nor carried over to the prompt", async () => {
+  const term = atPrompt().start("read -s -p 'Password: '");
+  term.editor.echo(false);
+  term.print("Password: ").press("secret", ENTER, "more");
+  assert.equal(await term.screen(), "$ read -s -p 'Password: '\nPassword: |");
+  assert.equal(term.sent.at(-1), "secret");
+  assert.equal(await term.prompt().press("ls").screen(), "$ read -s -p 'Password: '\nPassword: \n$ ls|");
+});

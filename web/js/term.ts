@@ -17,7 +17,7 @@ export interface TermHooks extends InputHooks {
 }
 
 export interface Term
-  extends Pick<LineEditor, "prompt" | "busy" | "clear" | "reset" | "hold" | "completions" | "type"> {
+  extends Pick<LineEditor, "prompt" | "busy" | "echo" | "clear" | "reset" | "hold" | "completions" | "type"> {
   write(text: string): void;
   // Clears the screen, the line being edited and the history.
   forget(): void;
@@ -231,6 +231,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     },
     prompt: (text, more) => editor.prompt(text, more),
     busy: (command) => editor.busy(command),
+    echo: (on) => editor.echo(on),
     clear: () => editor.clear(),
     forget() {
       screen.forget();

@@ -69,6 +69,7 @@ pub fn deliver(seq: u64, event: &Event) {
         | Event::Prompt { term, .. }
         | Event::Busy { term, .. }
         | Event::Running { term, .. }
+        | Event::Echo { term, .. }
         | Event::Clear { term } => *term,
         Event::Completions { list, from, .. } => {
             // The response does not name a terminal, so it goes to the last one that requested completions.
@@ -112,6 +113,7 @@ fn show(term: &Term, event: &Event) {
         Event::Prompt { prompt, more, .. } => term.prompt(prompt, *more),
         Event::Busy { command, .. } => term.busy(command),
         Event::Clear { .. } => term.clear(),
+        Event::Echo { on, .. } => term.echo(*on),
         _ => {}
     }
 }

@@ -61,6 +61,8 @@ export class LineEditor {
   private firstPrompt = "";
   /** Whether the running program shows its own prompts, as a shell in a Pod does. */
   private programPrompts = false;
+  /** Whether the running program has asked not to show its input. */
+  private isHidden = false;
   /** The output of the command that was entered here, until it finishes. */
   private summary: OutputSummary | undefined;
 
@@ -107,7 +109,8 @@ export class LineEditor {
 
   /** Writes a program's output, above the line if one is being typed. */
   output(text: string) {
-    const typing = this.atPrompt ? this.currentPrompt !== "" : this.programPrompts && this.line.length > 0;
+    const showsInput = this.programPrompts && this.line.length > 0 && !this.isHidden;
+    const typing = this.atPrompt ? this.currentPrompt !== "" : showsInput;
     if (typing) this.screen.write(this.eraseSequence());
     this.screen.write(text);
     this.summary?.add(text);
@@ -129,6 +132,7 @@ export class LineEditor {
 
   /** Shows the shell's prompt and what was typed ahead. With `more`, the prompt continues an incomplete command. */
   prompt(text: string, more: boolean) {
+    this.echo(true);
     if (this.outputColumn > 0 && !more) this.screen.write("\r\n");
     this.outputColumn = 0;
     this.currentPrompt = text;
@@ -174,6 +178,12 @@ export class LineEditor {
     this.leavePrompt();
   }
 
+  /** Shows or hides what is typed for the running program. A hidden line that was not entered is discarded. */
+  echo(on: boolean) {
+    if (on && this.isHidden) this.line.set("");
+    this.isHidden = !on && !this.atPrompt;
+  }
+
   /** Completes the word that starts at byte offset `from` as far as `words` agree, or else lists them. */
   completions(from: number, words: string[]) {
     const { line } = this;
@@ -203,6 +213,7 @@ export class LineEditor {
 
   /** Clears the screen and waits for a new shell. With `keep`, input that was not sent yet is preserved. */
   reset(keep: boolean) {
+    this.echo(true);
     const typed = keep ? this.unsent + this.line.text + this.typeAhead : "";
     this.screen.write("\x1bc");
     this.discardInput();
@@ -348,6 +359,10 @@ export class LineEditor {
   private enter() {
     this.screen.scrollToEnd();
     const { text, cursor, length } = this.line;
+    if (this.isHidden) {
+      this.line.set("");
+      return this.send(text);
+    }
     if (cursor < length || this.fitsOnScreen()) this.show(text);
     if (this.atPrompt) {
       if (this.echoedLines === 0) this.screen.markCommand(this.rowsAbove);
@@ -419,6 +434,7 @@ export class LineEditor {
 
   /** Draws the prompt and the line, and places the cursor. `appended` is set if that text is the only change. */
   private redraw({ prompt = this.currentPrompt, appended = "" } = {}) {
+    if (this.isHidden) return;
     const cols = this.screen.cols();
     const text = prompt + this.line.text;
     const cursor = cells(prompt + this.line.beforeCursor());

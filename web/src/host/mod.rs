@@ -128,6 +128,9 @@ extern "C" {
     pub fn busy(this: &Term, command: &str);
     #[wasm_bindgen(method)]
     pub fn clear(this: &Term);
+    /// Shows or hides what is typed for the running command.
+    #[wasm_bindgen(method)]
+    pub fn echo(this: &Term, on: bool);
     /// Clears the screen. With `keep`, the line being edited is preserved.
     #[wasm_bindgen(method)]
     pub fn reset(this: &Term, keep: bool);

@@ -516,6 +516,7 @@ impl Session {
             | Event::Selected(_)
             | Event::Ended { .. }
             | Event::Clear { .. }
+            | Event::Echo { .. }
             | Event::Running { .. }
             | Event::Completions { .. }
             | Event::Suggestions { .. } => {}

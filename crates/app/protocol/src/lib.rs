@@ -381,6 +381,8 @@ pub enum Event {
     Upgraded(Vec<Replacement>),
     /// The cluster has started on a copy of a backup.
     Restored(backup::Startup),
+    /// A terminal is to show or hide what is typed for its running command, as `read -s` asks.
+    Echo { term: TermId, on: bool },
 }
 
 /// A version, an image or a flag that an upgrade has replaced.

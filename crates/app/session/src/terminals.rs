@@ -164,4 +164,7 @@ impl Host for PageHost {
     fn clear(&self) {
         self.outbox.push(Event::Clear { term: self.term });
     }
+    fn set_echo(&self, on: bool) {
+        self.outbox.push(Event::Echo { term: self.term, on });
+    }
 }

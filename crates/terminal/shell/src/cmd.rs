@@ -25,6 +25,8 @@ pub trait Host {
     fn has_editor(&self) -> bool;
     /// Clears the terminal.
     fn clear(&self);
+    /// Shows or hides what the user types for the running command.
+    fn set_echo(&self, _on: bool) {}
 }
 
 /// A host without a user interface, for scripts.

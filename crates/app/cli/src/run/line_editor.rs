@@ -6,11 +6,13 @@ use crate::output::report;
 use rustyline::completion::{Completer, Pair};
 use rustyline::config::Configurer;
 use rustyline::error::ReadlineError;
+use rustyline::highlight::{CmdKind, Highlighter};
 use rustyline::history::DefaultHistory;
 use rustyline::{
-    Cmd, CompletionType, ConditionalEventHandler, Context, Editor, EventContext, EventHandler, KeyEvent,
-    RepeatCount,
+    Cmd, ColorMode, CompletionType, ConditionalEventHandler, Context, Editor, EventContext, EventHandler,
+    KeyEvent, RepeatCount,
 };
+use std::borrow::Cow;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::time::Duration;
 
@@ -45,6 +47,8 @@ pub enum Reader {
     Shell,
     /// The running command. Its input is data: it has no history or completion, and pasted lines arrive at once.
     Command,
+    /// The same, for input that must not be shown.
+    Hidden,
 }
 
 pub struct LineEditor {
@@ -69,12 +73,15 @@ impl LineEditor {
         restore_terminal_at_sigterm()?;
         let mut editor = Editor::<Helper, DefaultHistory>::new()?;
         editor.set_completion_type(CompletionType::List);
-        editor.set_helper(Some(Helper(sender.clone())));
+        // Hiding a line is highlighting, which NO_COLOR must not turn off.
+        editor.set_color_mode(ColorMode::Forced);
+        editor.set_helper(Some(Helper { events: sender.clone(), hides_line: false }));
         // As in bash. The editor could not restore the terminal's mode after `fg` from this thread.
         editor.bind_sequence(KeyEvent::ctrl('Z'), Cmd::Noop);
         std::thread::spawn(move || {
             requests.iter().all(|(prompt, reader)| {
                 let is_shell = reader == Reader::Shell;
+                editor.helper_mut().expect("it has been set").hides_line = reader == Reader::Hidden;
                 editor.set_auto_add_history(is_shell);
                 editor.enable_bracketed_paste(is_shell);
                 let tab = if is_shell { Cmd::Complete } else { Cmd::Insert(1, "\t".into()) };
@@ -136,18 +143,21 @@ struct EndKey(Reader);
 impl ConditionalEventHandler for EndKey {
     fn handle(&self, _: &rustyline::Event, _: RepeatCount, _: bool, context: &EventContext) -> Option<Cmd> {
         let command = if context.line().is_empty() { Cmd::EndOfFile } else { Cmd::AcceptLine };
-        (self.0 == Reader::Command).then_some(command)
+        (self.0 != Reader::Shell).then_some(command)
     }
 }
 
-struct Helper(Sender<Event>);
+struct Helper {
+    events: Sender<Event>,
+    hides_line: bool,
+}
 
 impl Completer for Helper {
     type Candidate = Pair;
 
     fn complete(&self, line: &str, cursor: usize, _: &Context) -> rustyline::Result<(usize, Vec<Pair>)> {
         let (reply, response) = mpsc::channel();
-        let _ = self.0.send(Event::Complete { line: line.to_owned(), cursor, reply });
+        let _ = self.events.send(Event::Complete { line: line.to_owned(), cursor, reply });
         let (start, words) = response.recv().unwrap_or_default();
         let candidate = |word: String| {
             let separator = if word.ends_with(['/', '=']) { "" } else { " " };
@@ -160,6 +170,14 @@ impl Completer for Helper {
 impl rustyline::hint::Hinter for Helper {
     type Hint = String;
 }
-impl rustyline::highlight::Highlighter for Helper {}
+impl Highlighter for Helper {
+    fn highlight<'l>(&self, line: &'l str, _: usize) -> Cow<'l, str> {
+        if self.hides_line { " ".repeat(line.chars().count()).into() } else { line.into() }
+    }
+
+    fn highlight_char(&self, _: &str, _: usize, _: CmdKind) -> bool {
+        self.hides_line
+    }
+}
 impl rustyline::validate::Validator for Helper {}
 impl rustyline::Helper for Helper {}

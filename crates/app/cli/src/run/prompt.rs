@@ -10,6 +10,7 @@ use super::line_editor::{Event, LineEditor, Reader, Typed};
 use crate::output::{print, report};
 use cluster::World;
 use shell::{Host, Session, SessionEvent};
+use std::cell::Cell;
 use std::collections::VecDeque;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -54,6 +55,8 @@ struct Prompt<'a> {
     shell_events: Receiver<SessionEvent>,
     editor: LineEditor,
     is_reading: bool,
+    /// Whether what is typed for the running command is shown.
+    echoes: Rc<Cell<bool>>,
     /// Pasted lines that nothing has asked for yet.
     pasted: VecDeque<String>,
     /// The output since the last line feed. It is the prompt of a command that asks a question.
@@ -69,7 +72,8 @@ impl<'a> Prompt<'a> {
     fn open(world: &'a World, hints: &'a FileHints) -> Result<Prompt<'a>, String> {
         let editor = LineEditor::start().map_err(|e| format!("the terminal: {e}"))?;
         let (sender, shell_events) = mpsc::channel();
-        let screen = Rc::new(Screen(sender.clone()));
+        let echoes = Rc::new(Cell::new(true));
+        let screen = Rc::new(Screen { output: sender.clone(), echoes: echoes.clone() });
         let shell = world.terminal(None, screen, move |event| drop(sender.send(event)));
         let example = if world.config().kube { "kubectl get nodes" } else { "etcdctl put greeting hello" };
         report(&format!(
@@ -89,6 +93,7 @@ impl<'a> Prompt<'a> {
             shell_events,
             editor,
             is_reading: false,
+            echoes,
             pasted: VecDeque::new(),
             line: Vec::new(),
             prompt: Default::default(),
@@ -152,7 +157,8 @@ impl<'a> Prompt<'a> {
             self.end_line();
         }
         if self.shell.busy() {
-            self.editor.read(String::from_utf8_lossy(&self.line).into_owned(), Reader::Command);
+            let reader = if self.echoes.get() { Reader::Command } else { Reader::Hidden };
+            self.editor.read(String::from_utf8_lossy(&self.line).into_owned(), reader);
         } else {
             self.editor.read(self.prompt.0.clone(), Reader::Shell);
         }
@@ -207,7 +213,10 @@ impl<'a> Prompt<'a> {
 const CLEAR: &[u8] = b"\x1b[H\x1b[2J";
 
 /// A terminal that can be cleared, and has no editor.
-struct Screen(mpsc::Sender<SessionEvent>);
+struct Screen {
+    output: mpsc::Sender<SessionEvent>,
+    echoes: Rc<Cell<bool>>,
+}
 
 impl Host for Screen {
     fn edit(&self, _: &str, _: &str) -> Pin<Box<dyn Future<Output = Option<String>>>> {
@@ -219,6 +228,10 @@ impl Host for Screen {
     }
 
     fn clear(&self) {
-        let _ = self.0.send(SessionEvent::Output(CLEAR.into()));
+        let _ = self.output.send(SessionEvent::Output(CLEAR.into()));
+    }
+
+    fn set_echo(&self, on: bool) {
+        self.echoes.set(on);
     }
 }

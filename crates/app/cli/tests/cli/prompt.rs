@@ -25,8 +25,9 @@ impl Terminal {
         Terminal { child, master: pty.master.into() }
     }
 
-    /// Types keys, and reads the screen up to each of the texts in turn.
-    fn press(&mut self, keys: &str, expected: &[&str]) {
+    /// Types keys, and reads the screen up to each of the texts in turn. Returns what it has read.
+    fn press(&mut self, keys: &str, expected: &[&str]) -> String {
+        let mut all = String::new();
         self.master.write_all(keys.as_bytes()).unwrap();
         for text in expected {
             let (mut screen, mut byte) = (Vec::new(), [0]);
@@ -35,7 +36,9 @@ impl Terminal {
                 assert!(is_read, "no {text:?} in {:?}", String::from_utf8_lossy(&screen));
                 screen.extend(byte);
             }
+            all += &String::from_utf8_lossy(&screen);
         }
+        all
     }
 
     /// Waits for output. The limit only keeps a failure from hanging.
@@ -82,6 +85,18 @@ fn lines_are_edited_and_reach_whoever_reads_them() {
     terminal.press(pasted, &["HERE\r\n21\r\n", PROMPT]);
     terminal.press("\x04", &["\n"]);
     assert_eq!(terminal.child.wait().unwrap().code(), Some(0));
+}
+
+#[test]
+fn read_can_hide_its_input() {
+    let mut terminal = Terminal::start(&["run"]);
+    terminal.press("", &[PROMPT]);
+    // The editor has the terminal once it draws the question again.
+    terminal.press("read -sp $((6 * 7)): p; echo ${#p} letters\r", &["42:", "42:"]);
+    let screen = terminal.press("qqq\r", &["3 letters", PROMPT]);
+    assert!(!screen.contains('q'), "{screen:?}");
+    terminal.press("read -p $((6 * 7)): p\r", &["42:", "42:"]);
+    terminal.press("qqq\r", &["qqq", PROMPT]);
 }
 
 #[test]

@@ -6,6 +6,22 @@ use crate::fs::Fs;
 use crate::io::Io;
 use crate::state::Elements;
 
+/// Hides what the user types until it is dropped, which an interrupt or a timeout also does.
+struct HiddenInput<'a>(&'a dyn crate::Host);
+
+impl HiddenInput<'_> {
+    fn new(host: &dyn crate::Host) -> HiddenInput<'_> {
+        host.set_echo(false);
+        HiddenInput(host)
+    }
+}
+
+impl Drop for HiddenInput<'_> {
+    fn drop(&mut self) {
+        self.0.set_echo(true);
+    }
+}
+
 impl Shell {
     /// `export`, `readonly`, `declare`, `typeset`, `local` with their options.
     pub(super) async fn declare(&self, name: &str, args: &[String], io: &Io) -> Result<i32, Flow> {
@@ -206,7 +222,7 @@ impl Shell {
     pub(super) async fn read(&self, args: &[String], io: &Io) -> i32 {
         let mut names = Vec::new();
         let (mut raw, mut array, mut prompt, mut end, mut count) = (false, None, None, b'\n', None);
-        let (mut timeout, mut from) = (None, None);
+        let (mut timeout, mut from, mut is_silent) = (None, None, false);
         let mut it = args.iter();
         while let Some(a) = it.next() {
             let Some(flags) = a.strip_prefix('-').filter(|f| !f.is_empty() && names.is_empty()) else {
@@ -220,7 +236,8 @@ impl Shell {
                 };
                 match c {
                     'r' => raw = true,
-                    's' | 'e' => {}
+                    's' => is_silent = true,
+                    'e' => {}
                     'p' => prompt = Some(value()),
                     'a' => array = Some(value()),
                     'd' => end = value().bytes().next().unwrap_or(0),
@@ -250,6 +267,7 @@ impl Shell {
                 }
             }
         }
+        let _hidden = is_silent.then(|| HiddenInput::new(&*self.shared.host));
         if let Some(p) = prompt.filter(|_| self.state().interactive) {
             let _ = io.stderr.write(p).await; // the reader may have closed
         }
