@@ -60,7 +60,8 @@ for (const singleFile of [false, true]) {
     await app.expectAbsent(NOTICE);
     await app.page.evaluate(() => void etcdscope.advance(-1));
     await app.expectText(NOTICE, "cannot advance");
-    await app.reload();
+    await app.click(button("close"));
+    await app.expectAbsent(NOTICE);
     await app.page.evaluate("setTimeout(etcdscope.random, 0, -1)");
     await app.expectText(NOTICE, "RangeError");
   });

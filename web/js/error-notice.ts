@@ -56,7 +56,7 @@ export class ErrorNotice {
     return false;
   }
 
-  // Shows the first error. Later ones are usually its consequences.
+  // Shows the first error. Later ones are usually its consequences, and bring the notice back once it has been closed.
   show(detail: string) {
     if (this.element) return;
     document.body.insertAdjacentHTML("afterbegin", markup[document.documentElement.lang as Lang] ?? markup.en);
@@ -66,6 +66,12 @@ export class ErrorNotice {
     this.part("progress").onclick = () => this.post({ type: "export-progress", learner: pref("name") ?? "" });
     this.part("reopen").onclick = this.reopen;
     this.part("reload").onclick = () => location.reload();
+    const focused = document.activeElement as HTMLElement | null;
+    this.part("close").onclick = () => {
+      this.element!.remove();
+      this.element = undefined;
+      focused?.focus();
+    };
     // An embedded view has no start screen.
     this.part(param("embed") === null ? "reload" : "reopen").remove();
     this.offerSaving();
