@@ -95,6 +95,15 @@ for (const type of ["return-to-guest", "discard-guests"] as const) {
   });
 }
 
+test("opening a link offers the work in the guest that it replaces, and guards the tab", async () => {
+  const link = await shared();
+  await (await new Tab().load({ link })).send(line("etcdctl put /guest 1"));
+  const tab = await new Tab().load({ link });
+  assert.deepEqual([await tab.keys(), tab.notices, tab.last("at-risk").atRisk], ["/a /c", ["guest-replaced"], true]);
+  await tab.send({ type: "return-to-guest" });
+  assert.equal(await (await new Tab().load()).keys(), "/a /c /guest");
+});
+
 test("reopening after an error starts the user's own cluster, and offers the work in the guest", async () => {
   await (await new Tab().load({ link: await shared() })).send(line("etcdctl put /guest 1"));
   const tab = await new Tab().load({ reopened: true });

@@ -18,6 +18,9 @@ export interface Platform {
   openSocket: typeof openSocket;
 }
 
+const otherVersion = ({ replayVersion }: Guest) =>
+  new Error(`replay version ${replayVersion}: this program runs ${REPLAY_VERSION}`);
+
 export class Startup {
   // Set once the first cluster runs.
   supervisor: Supervisor | undefined;
@@ -58,7 +61,10 @@ export class Startup {
     } else if (link) {
       // A link that fails must not cost the user their work in the previous one.
       if (guest && !(guest.kind === "link" && guest.edited)) await store.forget("guest");
-      if (await this.startLink(supervisor, module, link)) return supervisor;
+      if (await this.startLink(supervisor, module, link)) {
+        if (guest?.kind === "link" && guest.edited) await this.keepWork(supervisor, guest);
+        return supervisor;
+      }
     } else if (reopened && guest?.replayVersion === REPLAY_VERSION) {
       await store.forget("guest");
       await supervisor.startOwn(saved);
@@ -102,12 +108,16 @@ export class Startup {
     }
   }
 
+  // Offers the work in a stored guest, whose record another is about to replace.
+  private async keepWork(supervisor: Supervisor, guest: Guest) {
+    if (guest.replayVersion === REPLAY_VERSION) supervisor.offerGuest(guest);
+    else await supervisor.unreadable.setAside("guest", guest, otherVersion(guest));
+  }
+
   // Replays a stored guest. If that fails, sets it aside and returns false.
   private async resumeGuest(supervisor: Supervisor, guest: Guest) {
     try {
-      if (guest.replayVersion !== REPLAY_VERSION) {
-        throw new Error(`replay version ${guest.replayVersion}: this program runs ${REPLAY_VERSION}`);
-      }
+      if (guest.replayVersion !== REPLAY_VERSION) throw otherVersion(guest);
       this.outbox.post({ type: "watchdog", enabled: guest.kind === "link" });
       this.outbox.batch(() => supervisor.startGuest(guest));
       return true;
