@@ -78,9 +78,29 @@ test("the start screen on a slow link", async ({ newTab }) => {
   row("first visit at 1.6 Mbit/s: the cluster runs, ms", median(visits.map((v) => v.usable)));
 });
 
+test("the illustrated article on a slow link", async ({ newTab }) => {
+  const { host, traffic } = await startLink(SLOW);
+  const { page } = await newTab();
+  await page.goto(`${host.url}learn/ja/one-write/`, { waitUntil: "networkidle" });
+  row("the illustrated article with everything that it loads, gzip, bytes", traffic.bytes, 80_000);
+  const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime);
+  row("that article at 1.6 Mbit/s: readable, ms", painted, 1000);
+
+  for (const [module, screen] of Object.entries({ page: ".first-screen", engine: ".app" })) {
+    const { page } = await newTab({ realTime: true });
+    await page.goto(host.url, { waitUntil: "commit" });
+    await page.locator(screen).getByRole("link", { name: "One write" }).click();
+    const start = performance.now();
+    await page.locator(".reader .article").waitFor();
+    row(`that article during the download of the ${module}: readable, ms`, performance.now() - start, 3000);
+    await page.close();
+  }
+  host.close();
+});
+
 test("an answer on a slow link", async ({ newTab }) => {
   const { host, compressed, traffic } = await startLink(SLOW);
-  const answers = [...compressed].filter(([name]) => /^learn\/\w+\/.+\//.test(name));
+  const answers = [...compressed].filter(([name]) => /^learn\/\w+\/(?!one-write).+\//.test(name));
   const [[largest]] = answers.sort(([, a], [, b]) => b.length - a.length);
   const { page } = await newTab();
   await page.goto(host.url + largest, { waitUntil: "networkidle" });

@@ -1,5 +1,7 @@
 // The pages under learn/, with the site under a subdirectory.
 
+import { sectionScenarios } from "../../web/site/illustrated/scenarios";
+import { readIllustrated } from "../../web/site/illustrated/sources";
 import { readAnswers } from "../../web/site/sources";
 import { JOURNEY, PHONE, expect, test } from "./support/fixtures";
 import { expectStep, readExercises } from "./support/lessons";
@@ -11,6 +13,7 @@ test("every internal link leads to a file, an answer or a lesson", JOURNEY, asyn
   const root = new URL(SITE, baseURL).href;
   const lessons = [...readExercises("lessons").values()].map((text) => /^id: (.*)$/m.exec(text)![1]);
   const scenarios = ANSWERS.filter(({ scenario }) => scenario).map(({ id }) => id);
+  scenarios.push(...Object.keys(sectionScenarios(readIllustrated())).map((name) => `one-write.${name}`));
   const [files, fragments] = [new Set([root]), new Set<string>()];
   for (const file of files) {
     const response = await fetch(file, { method: file.endsWith("/") ? "GET" : "HEAD" });
@@ -23,7 +26,7 @@ test("every internal link leads to a file, an answer or a lesson", JOURNEY, asyn
   }
   const known = new RegExp(`^(lang=(en|ko|ja)|lesson=(${lessons.join("|")})|answer=(${scenarios.join("|")}))$`);
   expect([...fragments].filter((param) => !known.test(param))).toEqual([]);
-  expect([...files].filter((file) => file.includes("/learn/"))).toHaveLength(3 * (ANSWERS.length + 1));
+  expect([...files].filter((file) => file.includes("/learn/"))).toHaveLength(3 * (ANSWERS.length + 2));
 });
 
 test("on a phone, an error message leads to its answer, its cluster and its lesson", JOURNEY, async ({ newTab }) => {
@@ -49,7 +52,8 @@ test("on a phone, an error message leads to its answer, its cluster and its less
 test("without JavaScript, an answer is readable, dark on screen and light on paper", async ({ browser, baseURL }) => {
   const page = await browser.newPage({ baseURL, javaScriptEnabled: false, colorScheme: "dark" });
   await page.goto(SITE);
-  await page.getByRole("link", { name: "Are Secrets encrypted?" }).click();
+  await page.getByRole("link", { name: "All questions" }).click();
+  await page.getByRole("link", { name: "Are Secrets encrypted in etcd" }).click();
   await expect(page.locator("mark")).toHaveText("hunter2");
   await expect(page.locator(".search-field")).toBeHidden();
   await expect(page.locator("body")).toHaveCSS("background-color", "rgb(15, 17, 19)");

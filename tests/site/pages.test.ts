@@ -19,7 +19,8 @@ test("only a base URL adds the sitemap and link previews", () => {
   const baseUrl = "https://example.org/scope/";
   const absolute = buildPages(sources, { ...site, baseUrl });
   const listed = [...absolute.get("sitemap.xml")!.matchAll(/<loc>(.*?)<\/loc>/g)].map(([, url]) => url);
-  assert.deepEqual(listed, [baseUrl, ...[...relative.keys()].map((path) => baseUrl + path.replace("index.html", ""))]);
+  const pages = [...relative.keys()].filter((path) => path.endsWith("index.html"));
+  assert.deepEqual(listed, [baseUrl, ...pages.map((path) => baseUrl + path.replace("index.html", ""))]);
   for (const tag of [
     `<link rel="canonical" href="${baseUrl}${PAGE}">`,
     `<link rel="alternate" hreflang="ja" href="${baseUrl}learn/ja/secrets-base64/">`,
@@ -41,7 +42,7 @@ test("no Markdown is left unrendered, as emphasis beside Korean or Japanese punc
 test("HTML in a text or an output is escaped, and a link to a missing answer fails the build", () => {
   const build = (text: string) => {
     const output = secrets.output.map(() => [{ command: text, output: [text] }]);
-    const answers = [{ ...secrets, output, related: [], advice: { en: text, ko: text, ja: text } }];
+    const answers = [{ ...secrets, output, related: [], advice: { en: text, ko: text, ja: text } }, ...sources.answers];
     return buildCatalog({ ...sources, answers }, "en").answers[0].html;
   };
   assert.equal(build("<img>").split("&lt;img&gt;").length - 1, 5);

@@ -32,6 +32,7 @@ test("nine in ten queries have their answer among the first three results", (t) 
 test("the most common searches have their answer first", () => {
   assert.equal(find("base64")[0], "answer secrets-base64");
   assert.equal(find("why 3 members")[0], "answer odd-number-of-members");
+  assert.equal(find("illustrated")[0], "answer one-write");
   assert.equal(find("what is etcd")[0], "answer what-is-etcd");
   assert.equal(find("I deleted a deployment by accident", "en")[0], "answer deleted-by-accident");
   assert.equal(find("실수로 디플로이먼트를 삭제했어요", "ko")[0], "answer deleted-by-accident");

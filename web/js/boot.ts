@@ -15,6 +15,7 @@ import * as files from "./files";
 import { JobPool } from "./jobs";
 import type { Lang } from "./learn/catalog";
 import { loadCatalog, loadSearch } from "./learn/load";
+import { LoadMonitor } from "./load-monitor";
 import { type Message, type Request, type SizingMessage, type SnapshotMessage, errorMessage } from "./messages";
 import { nextFrame, setPending, settled, track, watchRenderer } from "./pending";
 import { param, pref, repairLanguage, setPref } from "./settings";
@@ -51,7 +52,11 @@ const worker = new WorkerClient(workerUrl, manualClock, () => {
   reload();
 });
 const errorNotice = new ErrorNotice((request) => worker.post(request), reopen);
-worker.intercept = (message) => errorNotice.intercept(message);
+const monitor = new LoadMonitor(() => worker.post({ type: "retry-download" }));
+worker.intercept = (message) => {
+  monitor.see(message);
+  return errorNotice.intercept(message);
+};
 const jobs = new JobPool(workerUrl, worker.engine);
 const snapshot = new SnapshotFile(workerUrl, worker.engine, (file, copy) =>
   worker.post({ type: "start-backup", file, copy }),
@@ -138,7 +143,9 @@ const api = {
       const from = new URLSearchParams(location.hash.slice(1));
       const differs = (name: string) => from.get(name) !== params.get(name);
       const isNewEntry = from.has("view") && (differs("learn") || (differs("view") && !params.has("answer")));
-      history[isNewEntry ? "pushState" : "replaceState"](null, "", `#${params}`);
+      // The state is that of reader.ts.
+      if (isNewEntry && !history.state) history.pushState(null, "", `#${params}`);
+      else history.replaceState(history.state, "", `#${params}`);
     });
   },
   glossary(lang: string): Promise<unknown> {
@@ -241,7 +248,7 @@ if (offline) {
 if (pageJs) {
   try {
     const page = await import(pageJs);
-    await page.default({ module_or_path: assetUrl("page-wasm") });
+    await page.default({ module_or_path: monitor.fetchPage(assetUrl("page-wasm")!) });
   } finally {
     setPending(api, false);
   }

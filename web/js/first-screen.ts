@@ -1,6 +1,9 @@
 // The inline script of index.html. It shows the first screen (web/site/templates/first-screen.eta) in the reader's
 // language and theme, remembers a click on it, and starts the download of the application, which replaces it.
+// Meanwhile, the user can open the illustrated article (reader.ts).
 
+import { reportLoading, watchLoading } from "./loading";
+import { Reader } from "./reader";
 import { param, pref } from "./settings";
 
 // A link with one of these does not lead to the start screen.
@@ -39,15 +42,25 @@ function rememberClicks(screen: HTMLElement) {
 function start() {
   applyPreferences();
   const screen = root.querySelector<HTMLElement>(".first-screen")!;
-  screen.classList.toggle("elsewhere", DESTINATIONS.some(has) || (param("view") ?? "overview") !== "overview");
+  const followUrl = () =>
+    screen.classList.toggle("elsewhere", DESTINATIONS.some(has) || (param("view") ?? "overview") !== "overview");
+  followUrl();
+  addEventListener("popstate", followUrl);
   screen.classList.toggle("embed", has("embed"));
   rememberClicks(screen);
   const show = (state: "waiting" | "loading" | "failed") => {
     for (const part of screen.querySelectorAll<HTMLElement>("[data-when]")) part.hidden = part.dataset.when !== state;
   };
+  const reader = new Reader(root, followUrl);
+  watchLoading((loading) => {
+    reader.update(loading);
+    if (loading.state === "failed") show("failed");
+  });
   const load = () => {
     show("loading");
-    addEventListener("error", () => show("failed"), { capture: true, once: true });
+    // The application reports its own errors.
+    const fail = () => screen.isConnected && reportLoading({ state: "failed" });
+    addEventListener("error", fail, { capture: true, once: true });
     document.head.append(document.importNode(template("application")!.content, true));
   };
   screen.querySelector<HTMLElement>("[data-when=waiting] button")!.onclick = load;

@@ -1,6 +1,8 @@
 // Builds the catalog of a language, which Learn and the search load.
 
-import type { Answer, Catalog, Lang } from "../js/learn/catalog";
+import { type Answer, type Catalog, ILLUSTRATED, type Lang } from "../js/learn/catalog";
+import { renderIllustrated } from "./illustrated/render";
+import { sectionScenarios } from "./illustrated/scenarios";
 import { Renderer, plain } from "./renderer";
 import { type AnswerFile, type Sources, readGlossary } from "./sources";
 
@@ -27,11 +29,29 @@ function answer(renderer: Renderer, file: AnswerFile): Answer {
   };
 }
 
+function illustrated(renderer: Renderer): Answer {
+  const { lang, sources } = renderer;
+  const { summary, keywords, sections } = sources.illustrated;
+  return {
+    kind: "answer",
+    id: ILLUSTRATED,
+    track: "",
+    title: renderer.t("illustrated.title"),
+    summary: plain(summary[lang]),
+    keywords: lang === "en" ? keywords.en : `${keywords[lang]} ${keywords.en}`,
+    errors: [],
+    body: plain(sections.map(({ text }) => text[lang]).join(" ")),
+    lessons: [],
+    html: renderIllustrated(renderer, 2),
+    parts: sectionScenarios(sources.illustrated),
+  };
+}
+
 export function buildCatalog(sources: Sources, lang: Lang): Catalog {
   const renderer = new Renderer(sources, lang);
   const english = new Map(readGlossary("en").map(({ id, term }) => [id, term]));
   return {
-    answers: sources.answers.map((file) => answer(renderer, file)),
+    answers: [...sources.answers.map((file) => answer(renderer, file)), illustrated(renderer)],
     lessons: renderer.lessons(),
     terms: readGlossary(lang).map(({ id, term, text }) => ({
       kind: "term",

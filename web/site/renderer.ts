@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { Eta } from "eta";
 import MarkdownIt from "markdown-it";
 import { ETCD, KUBERNETES } from "../js/generated/protocol";
-import type { Lang, Lesson } from "../js/learn/catalog";
+import { ILLUSTRATED, type Lang, type Lesson } from "../js/learn/catalog";
 import { type AnswerFile, type LessonFile, type Sources, readLocale } from "./sources";
 
 // A page of the site, an answer's cluster or a lesson. The names are the application's URL parameters.
@@ -97,6 +97,13 @@ export class Renderer {
 
   // Renders a template, which has this renderer as `r`.
   render(name: string, data: object = {}): string {
-    return templates.render(name, { r: this, t: this.t, lang: this.lang, root: this.root, ...data });
+    return templates.render(name, {
+      r: this,
+      t: this.t,
+      lang: this.lang,
+      root: this.root,
+      illustrated: ILLUSTRATED,
+      ...data,
+    });
   }
 }

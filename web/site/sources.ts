@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { parse } from "yaml";
 import { LANGUAGES, type Lang } from "../js/learn/catalog";
+import { readIllustrated } from "./illustrated/sources";
 
 export type Text = Record<Lang, string>;
 
@@ -73,7 +74,7 @@ function readAnswer(path: string): AnswerFile {
 
 export const readAnswers = () => yamlFiles("static/answers").map(readAnswer);
 
-// Reads every answer and lesson, in order. Throws if an answer is invalid.
+// Reads every answer and lesson, in order, and the illustrated article. Throws if an answer is invalid.
 export function readSources() {
   const lessons = yamlFiles("static/lessons").map((path): LessonFile => parse(read(path)));
   const answers = readAnswers();
@@ -82,7 +83,7 @@ export function readSources() {
     assert(tracks.includes(track), `${id}: unknown track ${track}`);
     for (const name of [lesson, ...recaps]) assert(ids.includes(name), `${id}: unknown lesson ${name}`);
   }
-  return { lessons, answers };
+  return { lessons, answers, illustrated: readIllustrated() };
 }
 export type Sources = ReturnType<typeof readSources>;
 

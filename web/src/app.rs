@@ -107,6 +107,7 @@ fn frame(props: &Props) -> Html {
     effects::browser::use_theme(&prefs);
     effects::browser::use_shortcuts(&keys);
     effects::browser::use_address(&ui, &session, &view, embedded);
+    crate::learn::article::use_links(&ui);
     effects::snapshot::use_file(&ui, &view);
     effects::page::use_effects(&ui, &session, &view, &channels);
     effects::highlight::use_pin(&ui, &session, &view, &inspected);

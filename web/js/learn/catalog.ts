@@ -4,6 +4,9 @@
 export const LANGUAGES = ["en", "ko", "ja"] as const;
 export type Lang = (typeof LANGUAGES)[number];
 
+// The ID of the article "One write, illustrated", which is among the answers but in no track.
+export const ILLUSTRATED = "one-write";
+
 // What the search finds. All texts are plain.
 export interface Entry {
   kind: "answer" | "lesson" | "term";
@@ -28,6 +31,8 @@ export interface Answer extends Entry {
   scenario?: string;
   // If that ends at a failure, the document that goes on to repair it.
   repair?: string;
+  // Further documents, by their names. A link names one as ID.NAME.
+  parts?: Record<string, string>;
 }
 
 // Its `title` is the lesson's question, and its `summary` the lesson's title.

@@ -1,11 +1,11 @@
 // Downloads the engine module and compiles it while it streams.
 
+import { measure } from "../progress";
+
 // Defined by `cargo xtask build`. The file is beside the worker's script. The size is uncompressed, like the bytes that
 // a response body yields; Content-Length is not.
 declare const ENGINE_FILE: string;
 declare const ENGINE_SIZE: number;
-
-const REPORT_INTERVAL_MS = 100;
 
 export interface DownloadOptions {
   // Whether to store the module in the service worker's cache, so that the service worker does not download it again.
@@ -43,21 +43,7 @@ export async function downloadEngine(options: DownloadOptions): Promise<WebAssem
 }
 
 async function trackProgress(response: Response, onProgress: DownloadOptions["onProgress"]) {
-  const reader = response.body!.getReader();
-  let received = 0;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const report = () => {
-    timer = undefined;
-    onProgress(Math.floor(100 * Math.min(1, received / ENGINE_SIZE)));
-  };
-  try {
-    for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
-      received += chunk.value.length;
-      timer ||= setTimeout(report, REPORT_INTERVAL_MS);
-    }
-  } finally {
-    clearTimeout(timer);
-  }
+  const received = await measure(response, (bytes) => onProgress(Math.floor(100 * Math.min(1, bytes / ENGINE_SIZE))));
   // A module that is cut between two sections still compiles.
   if (received !== ENGINE_SIZE) throw new Error(`received ${received} of ${ENGINE_SIZE} bytes`);
 }

@@ -1,6 +1,8 @@
 //! An answer. Its HTML comes from the build, which makes the static page from the same template.
 
+use gloo::events::{EventListener, EventListenerOptions};
 use i18n::msg;
+use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -27,16 +29,11 @@ pub fn article(Props { ui, title, html, scenario }: &Props) -> Html {
         document.set_title(&format!("{title} · etcdscope"));
         move || document.set_title("etcdscope")
     });
-    let (t, follower) = (ui.t, ui.clone());
-    let onclick = move |click: MouseEvent| {
-        if let Some(action) = click.target_dyn_into().and_then(destination) {
-            learn_link::follow(&follower, &click, action);
-        }
-    };
+    let t = ui.t;
     html! {
         <>
             { learn_link::to_page(ui, LearnPage::Answers, t.s(msg::LEARN_ALL).into()) }
-            <div {onclick}>{ Html::from_html_unchecked(html.clone()) }</div>
+            <div>{ Html::from_html_unchecked(html.clone()) }</div>
             if let Some(id) = scenario.as_ref().filter(|_| host::has_links()) {
                 <details class="embed-code">
                     <summary>{ t.s(msg::ARTICLE_EMBED) }</summary>
@@ -45,6 +42,22 @@ pub fn article(Props { ui, title, html, scenario }: &Props) -> Html {
             }
         </>
     }
+}
+
+/// Follows the links of every article, which includes the one that `web/js/reader.ts` shows outside the application.
+#[hook]
+pub fn use_links(ui: &Ui) {
+    let view = ui.view.clone();
+    use_effect_with((), move |()| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let listener =
+            EventListener::new_with_options(&gloo::utils::document(), "click", options, move |click| {
+                if let Some(action) = click.target_dyn_into().and_then(destination) {
+                    learn_link::follow(&view, click.unchecked_ref(), action);
+                }
+            });
+        move || drop(listener)
+    });
 }
 
 /// Returns the action of the link around an element, unless it leads to another site.

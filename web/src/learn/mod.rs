@@ -1,6 +1,6 @@
 //! Learn, which replaces the view: the search, the lessons and the answers.
 
-mod article;
+pub mod article;
 mod assignments;
 mod course;
 mod progress;
@@ -21,7 +21,7 @@ use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::Course;
 use crate::state::learn::LearnPage;
-use crate::state::learn::catalog::{Catalog, Lesson};
+use crate::state::learn::catalog::{Catalog, ILLUSTRATED, Lesson};
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 
@@ -79,7 +79,7 @@ fn use_position(page: &LearnPage, query: &AttrValue, is_loaded: bool) {
         let has_returned = match previous.replace(page.clone()) {
             _ if dom::exists("#deeper .segmented :focus") => true,
             LearnPage::Answer(id) if query.is_empty() && !is_typing => {
-                dom::focus(&format!(".learn-tracks [href='#learn={id}']"))
+                dom::focus(&format!(".learn-content [href='#learn={id}']"))
             }
             _ => false,
         };
@@ -112,6 +112,13 @@ fn index(props @ Props { ui, page, query, course }: &Props, catalog: &Ptr<Catalo
             <search::Results ui={ui.clone()} {query} catalog={catalog.clone()} />
             { assignments::list(ui, course) }
             { course::essentials(ui, course, catalog) }
+            if let Some(article) = catalog.answer(ILLUSTRATED) {
+                <p class="illustrated-offer">
+                    { learn_link::to_answer(ui, ILLUSTRATED, html! { <b>{ &article.title }</b> }) }
+                    { " " }
+                    { &article.summary }
+                </p>
+            }
             { deeper(props, catalog) }
             { progress::section(ui, course) }
         </>

@@ -61,7 +61,8 @@ pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
             }
         })
     };
-    let restart = start(answer.and_then(|answer| answer.scenario.clone()), false);
+    let restart =
+        start(catalog.as_ref().and_then(|catalog| catalog.scenario(&scenario.answer).cloned()), false);
     let is_repaired = repaired.as_ref() == Some(&scenario.answer);
     let repair = start(answer.filter(|_| !is_repaired).and_then(|answer| answer.repair.clone()), true);
     let dispatcher = ui.view.clone();

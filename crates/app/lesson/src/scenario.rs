@@ -45,6 +45,8 @@ pub struct Playback {
     pub run: Run,
     /// What the page opens and outlines.
     pub evidence: page::Evidence,
+    /// The cluster after the last step.
+    pub cluster: LessonSession,
 }
 
 impl Scenario {
@@ -119,6 +121,7 @@ impl Scenario {
             commands,
             evidence,
             run: Run { end: player.engine.progress().event, inputs: player.log },
+            cluster: player.engine,
         })
     }
 }

@@ -238,11 +238,14 @@ pub fn build(profile: Profile, base_url: Option<&str>) -> Result {
 
     let files = sh::file_names(&dist);
     let (boot, worker) = (hashed_name(&dist, "boot.js")?, hashed_name(&dist, "worker.js")?);
+    let size = |name: &str| sh::read(&dist.join(name)).map(|bytes| bytes.len());
+    let (page_bytes, engine_bytes) = (size(&page_wasm)?, size(&hashed_name(&dist, "engine.wasm")?)?);
+    let sizes = format!(r#"data-page-bytes="{page_bytes}" data-engine-bytes="{engine_bytes}""#);
     // The engine is not preloaded: a worker cannot use the document's preloads and would fetch it again.
     let links = format!(
         r#"<link rel="manifest" href="./{manifest}">
 <link rel="modulepreload" id="page-js" href="./{page_js}">
-<link rel="preload" as="fetch" crossorigin id="page-wasm" href="./{page_wasm}">
+<link rel="preload" as="fetch" crossorigin id="page-wasm" href="./{page_wasm}" {sizes}>
 <link rel="modulepreload" id="worker-js" href="./{worker}">
 <script type="module" src="./{boot}"></script>"#
     );

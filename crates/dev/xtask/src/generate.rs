@@ -31,7 +31,7 @@ pub enum Part {
     Schema,
     /// docs/SCORECARD.md, from a replay of every recording
     Scorecard,
-    /// static/answers/*.output.json, from their scenarios, whose claims must still hold
+    /// *.output.json in static/answers and static/illustrated, from their scenarios, whose claims must still hold
     Answers,
 }
 

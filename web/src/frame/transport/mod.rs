@@ -10,12 +10,14 @@ use yew::prelude::*;
 use self::breakpoints::Breakpoints;
 use crate::actions::primary;
 use crate::actions::step;
+use crate::components::learn_link;
 use crate::components::popover::use_popover;
 use crate::dom;
 use crate::state::frame::FrameAction;
 use crate::state::frame::transport;
 use crate::state::frame::transport::primary::Primary;
 use crate::state::frame::transport::status::{self, Tone};
+use crate::state::learn::catalog::ILLUSTRATED;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::View;
@@ -59,6 +61,7 @@ pub fn transport(props: &Props) -> Html {
             dom::focus_primary();
         }
     });
+    let embedded = *use_memo((), |()| crate::host::embedded());
     let toggle = t.s(if running { msg::CLOCK_PAUSE } else { msg::DO_RESUME });
     html! {
         <section
@@ -116,28 +119,32 @@ pub fn transport(props: &Props) -> Html {
                     <p class="late">{ t.s(msg::NOW_REWINDING) }</p>
                 }
             </div>
-            { super::availability::button(&props.ui, &s.cluster.availability) }
-            <button
-                class="tool clock"
-                data-do={if running { "pause" } else { "run" }}
-                title={toggle}
-                disabled={!s.has_cluster()}
-                onclick={props.on_click(step::toggle_run)}
-            >
-                { icon(if running { "clock-pause" } else { "clock-run" }) }
-                <span class={has_steps.then_some("visually-hidden")}>{ toggle }</span>
-                <span class="mono time">{ clock(s.progress.now).0 }</span>
-            </button>
-            <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
-            <button
-                class="tool"
-                data-do="timeline"
-                aria-expanded={v.frame.timeline.to_string()}
-                onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}
-            >
-                <span>{ t.s(msg::TIMELINE_TITLE) }</span>
-                { icon(if v.frame.timeline { "down" } else { "up" }) }
-            </button>
+            if s.lifecycle == Lifecycle::Loading && !embedded {
+                { learn_link::to_answer(&props.ui, ILLUSTRATED, t.s(msg::FIRST_READ).into()) }
+            } else {
+                { super::availability::button(&props.ui, &s.cluster.availability) }
+                <button
+                    class="tool clock"
+                    data-do={if running { "pause" } else { "run" }}
+                    title={toggle}
+                    disabled={!s.has_cluster()}
+                    onclick={props.on_click(step::toggle_run)}
+                >
+                    { icon(if running { "clock-pause" } else { "clock-run" }) }
+                    <span class={has_steps.then_some("visually-hidden")}>{ toggle }</span>
+                    <span class="mono time">{ clock(s.progress.now).0 }</span>
+                </button>
+                <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
+                <button
+                    class="tool"
+                    data-do="timeline"
+                    aria-expanded={v.frame.timeline.to_string()}
+                    onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}
+                >
+                    <span>{ t.s(msg::TIMELINE_TITLE) }</span>
+                    { icon(if v.frame.timeline { "down" } else { "up" }) }
+                </button>
+            }
         </section>
     }
 }

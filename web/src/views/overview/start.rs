@@ -15,6 +15,7 @@ use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::NextLesson;
 use crate::state::frame::transport::primary::Primary;
 use crate::state::frame::transport::start_screen_has_primary;
+use crate::state::learn::catalog::ILLUSTRATED;
 use crate::state::learn::{Launch, LearnPage};
 use crate::state::scenario::translate;
 use crate::state::session::Session;
@@ -185,13 +186,13 @@ fn examples(Props { ui, session, view }: &Props) -> Html {
     }
 }
 
-/// Renders links to one answer, and to all.
+/// Renders links to the illustrated article and to the answers.
 fn answers(ui: &Ui) -> Html {
     let t = ui.t;
     html! {
         <div class="start-links">
             <span>{ t.s(msg::START_ANSWERS) }</span>
-            { learn_link::to_answer(ui, "secrets-base64", t.s(msg::START_ANSWERS_SECRETS).into()) }
+            { learn_link::to_answer(ui, ILLUSTRATED, t.s(msg::ILLUSTRATED_TITLE).into()) }
             { learn_link::to_page(ui, LearnPage::Answers, t.s(msg::LEARN_ALL).into()) }
         </div>
     }

@@ -1,6 +1,11 @@
 //! The answers and lessons of one language, as the build writes them (`web/js/learn/catalog.ts`). Texts are plain.
 
+use std::collections::BTreeMap;
+
 use serde::Deserialize;
+
+/// The ID of the article "One write, illustrated", which is among the answers but in no track.
+pub const ILLUSTRATED: &str = "one-write";
 
 /// Everything that Learn lists. It needs no engine.
 #[derive(Debug, Deserialize)]
@@ -12,9 +17,16 @@ pub struct Catalog {
 }
 
 impl Catalog {
-    /// Returns the answer with this ID.
+    /// Returns the answer with this ID, or the one that has the part `ID.NAME`.
     pub fn answer(&self, id: &str) -> Option<&Answer> {
+        let id = id.split_once('.').map_or(id, |(id, _)| id);
         self.answers.iter().find(|answer| answer.id == id)
+    }
+
+    /// Returns the [`Answer::scenario`] of an ID, or for `ID.NAME` one of the [`Answer::parts`].
+    pub fn scenario(&self, id: &str) -> Option<&String> {
+        let answer = self.answer(id)?;
+        id.split_once('.').map_or(answer.scenario.as_ref(), |(_, name)| answer.parts.get(name))
     }
 }
 
@@ -37,6 +49,9 @@ pub struct Answer {
     pub scenario: Option<String>,
     /// If that ends at a failure, the text of the whole scenario, which goes on to repair it.
     pub repair: Option<String>,
+    /// The texts of further scenarios, by their names.
+    #[serde(default)]
+    pub parts: BTreeMap<String, String>,
 }
 
 /// A built-in lesson or incident.

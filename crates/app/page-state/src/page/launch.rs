@@ -19,7 +19,7 @@ impl Page {
             Launch::Scenario { answer, keep_running } => {
                 let Some(catalog) = &self.catalog else { return };
                 let is_running = session.scenario.as_ref().is_some_and(|running| running.answer == answer);
-                match catalog.answer(&answer).and_then(|answer| answer.scenario.clone()) {
+                match catalog.scenario(&answer).cloned() {
                     None => self.change_view(ViewAction::Learn(Some(LearnPage::Answer(answer)))),
                     Some(_) if !is_ready => return,
                     Some(_) if keep_running && is_running => {}

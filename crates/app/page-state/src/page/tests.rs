@@ -333,6 +333,7 @@ fn a_link_to_an_answer_starts_its_scenario_or_else_opens_its_article() {
             id,
             scenario,
             repair: None,
+            parts: Default::default(),
             track: text(),
             title: text(),
             summary: text(),

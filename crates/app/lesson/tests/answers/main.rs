@@ -1,14 +1,17 @@
 //! Plays the scenario of every answer in `static/answers`, as a test named `answers/NN-NAME`. Its claims must hold, its
 //! output must be the committed one, and its commands must be in a recording of upstream.
+//! The test `answers/one-write` does the same for the [illustrated] article.
 //!
 //! `main` lists the tests; `#[test]` has no effect in this file.
+
+mod illustrated;
 
 use apimachinery::json::Json;
 use lesson::scenario::Scenario;
 use libtest_mimic::{Arguments, Failed, Trial};
 use protocol::lesson::Lang;
 use protocol::slides::Script;
-use serde_json::json;
+use serde_json::{Value, json};
 use session::CommandRecord;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -27,8 +30,12 @@ fn main() -> ExitCode {
             check(&file)
         })
     };
-    let tests: Vec<Trial> = files.map(test).collect();
+    let mut tests: Vec<Trial> = files.map(test).collect();
     assert!(!tests.is_empty(), "static/answers has no answers");
+    tests.push(Trial::test("answers/one-write", || {
+        let file = root().join("static/illustrated/one-write.yaml");
+        check_committed(&file.with_extension("output.json"), &illustrated::play(&fs::read_to_string(&file)?)?)
+    }));
     libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
 }
 
@@ -47,7 +54,7 @@ fn check(file: &Path) -> Result<(), Failed> {
     if std::env::var_os("ETCDSCOPE_FULL").is_some() {
         check_presentation(text)?;
     }
-    check_output(&file.with_extension("output.json"), &steps)?;
+    check_committed(&file.with_extension("output.json"), &transcript(&steps))?;
     check_recording(&answer, &steps.concat())
 }
 
@@ -75,16 +82,20 @@ fn check_failure(answer: &Json) -> Result<(), Failed> {
         .map_err(|reason| format!("failure: {reason}").into())
 }
 
-/// Compares the commands with the committed file, which is written first if `ETCDSCOPE_GENERATE` is set.
-fn check_output(file: &Path, steps: &[Vec<CommandRecord>]) -> Result<(), Failed> {
+/// Returns the commands of each step, with their lines of output.
+fn transcript(steps: &[Vec<CommandRecord>]) -> Value {
     let command = |command: &CommandRecord| {
         let output = String::from_utf8_lossy(&command.output);
         let is_binary = output.contains(|c: char| c == '\u{fffd}' || c.is_control() && !c.is_whitespace());
         assert!(!is_binary, "a page cannot show the output of `{}`: {output:?}", command.line);
         json!({"command": command.line, "output": output.trim_end().lines().collect::<Vec<_>>()})
     };
-    let steps: Vec<Vec<_>> = steps.iter().map(|step| step.iter().map(command).collect()).collect();
-    let actual = serde_json::to_string_pretty(&steps)? + "\n";
+    steps.iter().map(|step| step.iter().map(command).collect::<Value>()).collect()
+}
+
+/// Compares an output with the committed file, which is written first if `ETCDSCOPE_GENERATE` is set.
+fn check_committed(file: &Path, output: &Value) -> Result<(), Failed> {
+    let actual = serde_json::to_string_pretty(output)? + "\n";
     if std::env::var_os("ETCDSCOPE_GENERATE").is_some() {
         fs::write(file, &actual)?;
     }

@@ -1,0 +1,53 @@
+// The illustrated article as text. tests/e2e/illustrated.spec.ts has what needs a browser.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { LANGUAGES } from "../../web/js/learn/catalog";
+import { buildCatalog } from "../../web/site/catalog";
+import { Marker } from "../../web/site/illustrated/marker";
+import { readSources } from "../../web/site/sources";
+
+const sources = readSources();
+const articles = LANGUAGES.map((lang) => buildCatalog(sources, lang).answers.find(({ id }) => id === "one-write")!);
+
+test("every copy of the password is marked", () => {
+  for (const { html } of articles) assert.doesNotMatch(html.replace(/<mark.*?<\/mark>/g, ""), /hunter2|aHVudGVyMg/);
+});
+
+test("encryption removes the copies from the figures of etcd, and from no other", () => {
+  const sections = articles[0].html.split('data-section="').slice(1);
+  const marked = sections.map((html) => {
+    const figures = html.match(/<figure.*?<\/figure>/gs)!;
+    return [html.slice(0, html.indexOf('"')), [figures[0], figures.at(-1)!].map((figure) => figure.includes("<mark"))];
+  });
+  const [always, unlessEncrypted] = [true, false].map((ifEncrypted) => [true, ifEncrypted]);
+  assert.deepEqual(Object.fromEntries(marked), {
+    request: always,
+    admission: always,
+    key: [false, false],
+    encode: always,
+    encrypt: unlessEncrypted,
+    replicate: unlessEncrypted,
+    store: unlessEncrypted,
+    respond: always,
+    notify: always,
+    disk: unlessEncrypted,
+    read: always,
+  });
+});
+
+test("every section links to a scenario for each run", () => {
+  const [{ html, parts }] = articles;
+  const linked = [...html.matchAll(/data-to-answer="one-write\.(.*?)"/g)].map(([, name]) => name);
+  assert.deepEqual([linked.length, linked], [22, Object.keys(parts!)]);
+  assert.deepEqual([parts!.key.includes("aescbc"), parts!["key.encrypted"].includes("aescbc")], [false, true]);
+});
+
+test("a copy that crosses a line of a dump is marked in both lines", () => {
+  const [lines] = new Marker("hunter2", String).dump("\0\0\0password\x12\x07hunter2\x1a".padEnd(32, "."), []);
+  assert.deepEqual(
+    lines.map(({ ascii }) => ascii),
+    ["···password··<mark>hun</mark>", "<mark>ter2</mark>·..........."],
+  );
+  assert.match(lines[0].hex, /^00 00 00 70 .* 12 07 <mark>68 75 6e<\/mark>$/);
+});
