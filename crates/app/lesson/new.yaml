@@ -3,7 +3,7 @@
 #
 # Markup: `code`, *term* at its first use, {expression} evaluated against the cluster; a blank line starts a paragraph.
 # Expressions are CEL and can use: revision, compacted, key(NAME), key(NAME, REVISION), keys(PREFIX), object(RESOURCE, NAMESPACE, NAME),
-# objects(RESOURCE, NAMESPACE), members, leader, requests, all_requests, commands, selected, was. docs/LESSONS.md has their fields.
+# objects(RESOURCE, NAMESPACE), members, leader, requests, all_requests, commands, selected, was. docs/reference/LESSONS.md has their fields.
 format: 1
 id: NAME
 title: {en: A new lesson, ko: 새 실습, ja: 新しいレッスン}

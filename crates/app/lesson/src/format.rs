@@ -1,4 +1,4 @@
-//! The lesson file format: one YAML document. See `docs/LESSONS.md`.
+//! The lesson file format: one YAML document. See `docs/reference/LESSONS.md`.
 
 use crate::action::{Action, Kind};
 use crate::advice::Advice;

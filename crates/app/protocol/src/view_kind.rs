@@ -77,7 +77,7 @@ mod tests {
     fn the_guides_list_every_view() {
         let ids = ViewKind::ALL.map(ViewKind::id);
         let lists = [
-            ("docs/LESSONS.md", format!("({})", ids.join(", "))),
+            ("docs/reference/LESSONS.md", format!("({})", ids.join(", "))),
             ("docs/HOSTING.md", format!("({})", ids.join(", "))),
         ];
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 const INTRODUCTION: &str = "
 ## Generated requests
 
-The [differential suite](../tests/conformance/kube/differential/README.md) sends the same random requests to upstream and to
+The [differential suite](../../tests/conformance/kube/differential/README.md) sends the same random requests to upstream and to
 `etcdscope serve`, and compares the responses, watch events, revisions and stored values. *Every kind* is one fixed sequence
 for each stored resource. These are the counts of its last run, which had no difference other than the listed ones.
 ";

@@ -4,8 +4,8 @@
 const INTRODUCTION: &str = "
 ## Upstream test suites
 
-[suites.sh](../tests/conformance/README.md#upstream-test-suites) runs other projects' tests and programs, outside
-`cargo xtask test`, and these are the [verdicts](../tests/golden/suites) of its last run. A case that uses
+[suites.sh](../../tests/conformance/README.md#upstream-test-suites) runs other projects' tests and programs, outside
+`cargo xtask test`, and these are the [verdicts](../../tests/golden/suites) of its last run. A case that uses
 `etcdscope serve` is counted only if it passes against upstream's servers on the same machine.
 ";
 
@@ -40,7 +40,7 @@ Real kubectl, etcdctl and Helm use a served cluster, without flags that work aro
 ";
 
 const CONTROLLER: &str = "\
-Our [example controller](examples/controller) reconciles a custom resource on a served cluster. We wrote the cases.
+Our [example controller](../examples/controller) reconciles a custom resource on a served cluster. We wrote the cases.
 ";
 
 /// The detail of a storage test that passes without reaching our code.

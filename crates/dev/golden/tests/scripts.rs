@@ -113,15 +113,16 @@ fn check_documents(score: &Scorecard) -> Result<(), Failed> {
     let is_current = |(path, text): &(_, String)| std::fs::read_to_string(path).is_ok_and(|old| old == *text);
     if !is_current(&differences) {
         let bless = "cargo xtask golden --bless";
-        return Err(
-            format!("the replays do not match docs/DIFFERENCES.md; to accept that, run `{bless}`").into()
-        );
+        return Err(format!(
+            "the replays do not match docs/reference/DIFFERENCES.md; to accept that, run `{bless}`"
+        )
+        .into());
     }
     if std::env::var_os("ETCDSCOPE_GENERATE").is_some() {
         std::fs::write(&scorecard.0, &scorecard.1)?;
     }
     if !is_current(&scorecard) {
-        return Err("docs/SCORECARD.md is stale: run `cargo xtask generate scorecard`".into());
+        return Err("docs/reference/SCORECARD.md is stale: run `cargo xtask generate scorecard`".into());
     }
     Ok(())
 }

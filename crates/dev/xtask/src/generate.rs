@@ -29,7 +29,7 @@ pub enum Part {
     Types,
     /// static/lesson.schema.json, from the parser of exercises
     Schema,
-    /// docs/SCORECARD.md, from a replay of every recording
+    /// docs/reference/SCORECARD.md, from a replay of every recording
     Scorecard,
     /// *.output.json in static/answers and static/illustrated, from their scenarios, whose claims must still hold
     Answers,
@@ -41,7 +41,7 @@ pub fn generate(parts: &[Part]) -> Result {
         let (files, tests) = match part {
             Part::Types => ("web/js/generated", ["--tests", "the_generated_typescript_is_current"]),
             Part::Schema => ("static/lesson.schema.json", ["--test=all", "the_generated_schema_is_current"]),
-            Part::Scorecard => ("docs/SCORECARD.md", ["--test=scripts", "scorecard"]),
+            Part::Scorecard => ("docs/reference/SCORECARD.md", ["--test=scripts", "scorecard"]),
             Part::Answers => ("static/answers", ["--test=answers", "answers/"]),
         };
         step(&format!("generating {files}"), || run_tests(tests))?;

@@ -1,5 +1,5 @@
 // Bench creates the same Pods on `etcdscope serve`, and then on kube-apiserver with three etcd members. It prints
-// `name<TAB>value<TAB>target` rows for `cargo xtask bench serve`. docs/PERFORMANCE.md describes the method.
+// `name<TAB>value<TAB>target` rows for `cargo xtask bench serve`. docs/reference/PERFORMANCE.md describes the method.
 //
 //	go run ./cmd/bench [-pods N] [-fsync] ../../target/release/etcdscope
 package main

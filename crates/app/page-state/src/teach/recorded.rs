@@ -1,4 +1,4 @@
-//! What a recording writes into a draft: moves, actions and steps, in the format of `docs/LESSONS.md`.
+//! What a recording writes into a draft: moves, actions and steps, in the format of `docs/reference/LESSONS.md`.
 
 use std::collections::BTreeMap;
 

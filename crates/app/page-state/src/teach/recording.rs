@@ -1,4 +1,5 @@
-//! Records the inputs that the page sends as the moves, actions or steps of an exercise (see `docs/LESSONS.md`).
+//! Records the inputs that the page sends as the moves, actions or steps of an exercise.
+//! See `docs/reference/LESSONS.md`.
 
 use i18n::{Msg, T, msg, say, terms};
 use protocol::lesson::{Selected, Selection, SelectionKind, SentRequest};
