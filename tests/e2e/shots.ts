@@ -1,15 +1,15 @@
-// `cargo xtask shots` writes the guides' screenshots to docs/images. To target/shots, it writes the README's animation
-// and one contact sheet per state of the page, in three sizes, three languages and both themes.
-// ONLY=guide,walkthrough,bytes selects among them.
+// `cargo xtask shots` writes the screenshots of the README and the guides to docs/images. To target/shots, it writes
+// one contact sheet per state of the page, in three sizes, three languages and both themes.
+// ONLY=guide,bytes selects among them.
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import gifenc from "gifenc";
 import { PNG } from "pngjs";
+import { parse, stringify } from "yaml";
 import { type App, PRIMARY } from "./support/app";
 import { LAPTOP, PHONE, test } from "./support/fixtures";
 import { Learner, saveResult } from "./support/lessons";
-import { currentScreen, panelTab, showStages, step, stepToScreen } from "./support/stepping";
+import { panelTab, showStages, stepToScreen } from "./support/stepping";
 import { grade, openEditor } from "./support/teaching";
 
 const DIR = process.env.SHOTS ?? "target/shots";
@@ -21,8 +21,21 @@ const wanted = (name: string) => process.env.ONLY?.split(",").includes(name) ?? 
 
 test.beforeAll(() => Promise.all([DIR, IMAGES].map((path) => mkdir(path, { recursive: true }))));
 
-// The examples of docs/PAGE.md, each in a new cluster. Change an example and its section together.
+const SHOP = [
+  "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}",
+  "{apiVersion: v1, kind: Secret, metadata: {name: db, namespace: shop}, stringData: {password: hunter2}}",
+  "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: shop}, dta: {color: red}}",
+].map((object) => stringify(parse(object)));
+
+// The examples of the README and of docs/PAGE.md, each in a new cluster. Change an example and its section together.
 const EXAMPLES = Object.entries<(app: App) => Promise<void>>({
+  start: async () => {},
+  command: async (app) => {
+    await app.writeFile("shop.yaml", SHOP.join("---\n"));
+    await app.run("head -4 shop.yaml | kubectl apply -f -");
+    await app.run("clear");
+    await app.run("kubectl apply -f shop.yaml");
+  },
   overview: (app) => stepToScreen(app, "encode"),
   changes: async (app) => {
     await app.run("kubectl apply -f web.yaml");
@@ -89,7 +102,7 @@ const EXAMPLES = Object.entries<(app: App) => Promise<void>>({
 });
 
 // The other images show only the view, so that its text is legible at the width of a document.
-const WHOLE_WINDOW = ["overview", "lesson", "present", "editor", "results"];
+const WHOLE_WINDOW = ["start", "command", "overview", "lesson", "present", "editor", "results"];
 
 async function saveImage(app: App, name: string) {
   await app.act(app.page.mouse.move(0, 0));
@@ -140,47 +153,6 @@ test.describe("guide", () => {
     await grade(app, results, 5);
     await saveImage(app, "results");
   });
-});
-
-// Records the first walk as a GIF: each phase of the write and of the read, after the token's way there.
-test("walkthrough", async ({ open }) => {
-  test.skip(!wanted("walkthrough"));
-  const app = await open({ ...LAPTOP, motion: true });
-  await app.page.addStyleTag({
-    content: ".token { animation-play-state: paused !important } * { transition: none !important }",
-  });
-  const gif = gifenc.GIFEncoder();
-  let previous: Buffer | undefined;
-  async function record(delay: number) {
-    const { data, width, height } = PNG.sync.read(await app.page.screenshot());
-    const colours = gifenc.quantize(data, 63);
-    // Pixels that have not changed are transparent, which halves the file.
-    const transparentIndex = colours.length;
-    const unchanged = (i: number) => previous?.readUInt32LE(4 * i) === data.readUInt32LE(4 * i);
-    const indexed: Uint8Array = gifenc.applyPalette(data, colours);
-    const pixels = indexed.map((colour, i) => (unchanged(i) ? transparentIndex : colour));
-    const palette = [...colours, [0, 0, 0]];
-    gif.writeFrame(pixels, width, height, { palette, transparent: true, transparentIndex, dispose: 1, delay });
-    previous = data;
-  }
-  const seek = (fraction: number) => {
-    for (const animation of document.getAnimations())
-      animation.currentTime = fraction * Number(animation.effect!.getTiming().duration);
-  };
-  for (const last of ["disk", "respond"]) {
-    do {
-      await step(app);
-      while (await app.has(".moving")) {
-        for (const fraction of [0.2, 0.4, 0.6, 0.8, 1]) {
-          await record(70);
-          await app.act(app.page.evaluate(seek, fraction));
-        }
-      }
-      await record(1800);
-    } while ((await currentScreen(app)) !== last);
-  }
-  gif.finish();
-  await writeFile(`${DIR}/walkthrough.gif`, gif.bytes());
 });
 
 /** Runs a command in the first terminal and waits for its output. */

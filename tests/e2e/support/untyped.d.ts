@@ -1,4 +1,3 @@
 // Packages without type declarations.
 
-declare module "gifenc";
 declare module "pngjs";
