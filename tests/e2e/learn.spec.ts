@@ -137,7 +137,7 @@ test("Learn offers the tour until an essential lesson is begun, and says what th
 });
 
 test("a search that matches nothing well says so", async ({ app }) => {
-  await app.fill(".top .search-field", "I deleted a deployment by accident");
+  await app.fill(".top .search-field", "horizontal pod autoscaler");
   await app.expectText(".search-results", "Nothing matches well");
 });
 
