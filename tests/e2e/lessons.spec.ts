@@ -93,6 +93,8 @@ test("the first hour hides other controls and later goals, and advises only afte
   await expect(app.locator(".step-actions > li")).toHaveCount(1);
   await app.do("all-controls");
   await app.expectVisible('[data-view="raft"]');
+  await app.do("fewer-controls");
+  await app.expectHidden('[data-view="raft"]');
 });
 
 test("typing replaces the value to edit, and an error appears beside the file", async ({ open }) => {

@@ -211,7 +211,7 @@ fn frame(props: &Props) -> Html {
                             saved={session.saved_revision()}
                             focus={crate::state::share::focus(&session, &view.stepper)}
                             narrow={layout.tools_in_menu}
-                            {is_focused}
+                            is_focused={can_focus.then_some(is_focused)}
                         />
                     }
                     { notice::notices(&ui, &session, extra_notices) }

@@ -43,8 +43,8 @@ pub struct Props {
     pub focus: protocol::view::Focus,
     /// Cluster, Share and the language are in the menu.
     pub narrow: bool,
-    /// Whether the controls that a lesson's step does not use are hidden.
-    pub is_focused: bool,
+    /// Whether the controls that a lesson's step does not use are hidden; `None` if the step cannot hide them.
+    pub is_focused: Option<bool>,
 }
 
 #[component(TopBar)]
@@ -60,11 +60,6 @@ pub fn top_bar(props: &Props) -> Html {
         let tab = if crate::host::recorder::is_active() { TeachTab::Editor } else { TeachTab::Results };
         view.dispatch(ViewAction::Teach(Some(tab)));
     };
-    let show_all = ui.on_frame(FrameAction::ShowAllControls).reform(|click| {
-        // The button is about to go.
-        crate::dom::focus("[data-do=home]");
-        click
-    });
     let (sender, focus) = (ui.clone(), props.focus);
     let share = Callback::from(move |()| cluster::share(&sender, focus));
     let members = (props.members > 0).then(|| say!(t, msg::CLUSTER_MEMBER_COUNT, n = props.members));
@@ -90,9 +85,13 @@ pub fn top_bar(props: &Props) -> Html {
                 </button>
             </h1>
             { views(props) }
-            if props.is_focused {
-                <button class="tool" data-do="all-controls" onclick={show_all}>
-                    { t.s(msg::LESSON_ALL_CONTROLS) }
+            if let Some(is_focused) = props.is_focused {
+                <button
+                    class="tool focus-toggle"
+                    data-do={if is_focused { "all-controls" } else { "fewer-controls" }}
+                    onclick={ui.on_frame(FrameAction::ToggleAllControls)}
+                >
+                    { t.s(if is_focused { msg::LESSON_ALL_CONTROLS } else { msg::LESSON_FEWER_CONTROLS }) }
                 </button>
             }
             <div

@@ -163,8 +163,8 @@ pub enum FrameAction {
     Present(bool),
     /// Changes [`Frame::size`] by this many steps.
     Resize(i8),
-    /// Sets [`LessonDock::all_controls`].
-    ShowAllControls,
+    /// Toggles [`LessonDock::all_controls`].
+    ToggleAllControls,
     /// A lesson shows another step.
     NewStep,
     /// Sets [`LessonDock::needs`].
@@ -204,7 +204,7 @@ impl Frame {
             FrameAction::ToggleWiden => self.widened = !self.widened,
             FrameAction::ToggleTimeline => self.timeline = !self.timeline,
             FrameAction::ToggleEven => self.even = !self.even,
-            FrameAction::ShowAllControls => self.lesson.all_controls = true,
+            FrameAction::ToggleAllControls => self.lesson.all_controls = !self.lesson.all_controls,
             FrameAction::NewStep => self.lesson = LessonDock::default(),
             FrameAction::Needs(needs) => self.lesson.needs = needs,
             FrameAction::ShowTransport => self.lesson.needs.transport = true,
