@@ -47,7 +47,7 @@ mod tests {
     fn a_cache_that_missed_a_restore_is_not_called_latest() {
         let cache = Cache { missed_restore: true, ..Cache::default() };
         let text = |source| freshness(T::default(), &cache, &served(Rule::Latest, source)).unwrap();
-        assert!(text(ReadSource::WatchCache).ends_with("may be from before the restore."));
+        assert!(text(ReadSource::WatchCache).ends_with("may be from before etcd's data was replaced."));
         assert_eq!(text(ReadSource::Etcd), "Latest: revision 305.");
     }
 

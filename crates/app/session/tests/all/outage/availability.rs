@@ -84,9 +84,12 @@ fn a_process_that_has_missed_a_restore_is_doubted_until_it_restarts() {
     assert!(cluster(page).members[0].revision > before);
     for capability in [Scheduling, Controllers] {
         let row = row(page, capability);
-        assert!(row.ends_with("still has its caches from before the restore. Restart it."), "{row}");
+        assert!(row.ends_with("has caches from before etcd's data was replaced. Restart it."), "{row}");
     }
-    assert_eq!(nodes(page)[0], "node-1: late · restart its kubelet, whose cache is from before the restore");
+    assert_eq!(
+        nodes(page)[0],
+        "node-1: late · restart its kubelet, whose cache is from etcd's previous data"
+    );
     run(page, "systemctl restart kubelet; pkill -f 'kube-scheduler|kube-controller-manager'; sleep 30");
     assert_eq!((cluster(page).availability.is_degraded(), &*nodes(page)[0]), (false, "node-1: no Pods"));
 }
