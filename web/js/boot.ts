@@ -190,7 +190,9 @@ const api = {
   outline,
   outlineOutput,
   exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
-  savePicture: (name: string) => lazy(import("./picture").then(async (m) => files.download(name, await m.drawView()))),
+  // Resolves to the reason if the view cannot be drawn.
+  savePicture: (name: string) =>
+    lazy(import("./picture")).then((m) => track(m.drawView().then((png) => files.download(name, png), errorMessage))),
   // Compression of text for URLs.
   pack: (text: string) => lazy(import("./input-log")).then((m) => track(m.pack(new TextEncoder().encode(text)))),
   unpack: (packed: string) =>

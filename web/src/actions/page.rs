@@ -5,6 +5,8 @@ use protocol::ViewKind;
 
 use super::step;
 use crate::host::{self, messages::Request};
+use crate::state::components::notice::Topic;
+use crate::state::session::SessionAction;
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
@@ -27,8 +29,13 @@ pub fn retry_download() {
 }
 
 /// Downloads the view that is on screen as a picture.
-pub fn save_picture(view: ViewKind) {
-    host::then(host::save_picture(&format!("etcdscope-{}.png", view.id())), |_| {});
+pub fn save_picture(ui: &Ui, view: ViewKind) {
+    let session = ui.session.clone();
+    host::then(host::save_picture(&format!("etcdscope-{}.png", view.id())), move |failure| {
+        if let Some(reason) = failure.as_string() {
+            session.dispatch(SessionAction::Notify(Topic::PictureFailed, reason));
+        }
+    });
 }
 
 /// Returns the HTML that embeds a view of a new cluster in another page.

@@ -55,7 +55,8 @@ pub fn menu(props: &Props) -> Html {
     let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
     let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
     let present = || ViewAction::Frame(FrameAction::Present(true));
-    let picture = props.view_kind.map(|kind| Callback::from(move |()| page::save_picture(kind)));
+    let ui = props.ui.clone();
+    let picture = props.view_kind.map(|kind| Callback::from(move |()| page::save_picture(&ui, kind)));
     html! {
         <div class="menu" ref={root} {onkeydown}>
             <button

@@ -205,8 +205,12 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
     let open_panel = move || view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));
     add(msg::FIND_RESET, t.s(msg::CLUSTER_RESET).to_string(), Box::new(open_panel));
     if props.view.shows_view() {
-        let kind = props.view.view_kind;
-        add(msg::FIND_PICTURE, t.s(msg::MENU_PICTURE).into(), Box::new(move || page::save_picture(kind)));
+        let (ui, kind) = (props.ui.clone(), props.view.view_kind);
+        add(
+            msg::FIND_PICTURE,
+            t.s(msg::MENU_PICTURE).into(),
+            Box::new(move || page::save_picture(&ui, kind)),
+        );
     }
     if host::has_links() {
         let (name, code) = match &props.session.scenario {

@@ -29,6 +29,8 @@ pub enum Topic {
     TooManyExercises,
     /// A value of the database file cannot be exported.
     ExportFailed,
+    /// The browser could not draw the view into a file.
+    PictureFailed,
     /// An example of the start screen was abandoned.
     ExampleFailed,
     /// The same for a Raft scenario.
@@ -86,6 +88,7 @@ impl Topic {
             Topic::ExerciseUnsaved => msg::NOTICE_EXERCISE_UNSAVED,
             Topic::TooManyExercises => msg::NOTICE_TOO_MANY_EXERCISES,
             Topic::ExportFailed => msg::SNAPSHOT_EXPORT_FAILED,
+            Topic::PictureFailed => msg::NOTICE_PICTURE_FAILED,
             Topic::ExampleFailed => msg::NOTICE_EXAMPLE_FAILED,
             Topic::ScenarioFailed => msg::NOTICE_SCENARIO_FAILED,
             Topic::ScenarioDisplaced => msg::NOTICE_SCENARIO_DISPLACED,
