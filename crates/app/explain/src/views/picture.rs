@@ -1,6 +1,5 @@
-//! Reads single fields for the simple picture of Overview.
+//! Reads single fields for the simple picture of Overview. It shows what etcd has, so nothing is decrypted.
 
-use crate::compare::Decrypt;
 use crate::store::prefix_range;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::proto::MAGIC;
@@ -19,11 +18,8 @@ const KEYS: usize = 8;
 const STOPS: usize = 40;
 
 /// Reads `field`, such as `data.color`, from the latest versions of `key`, and from each running member.
-pub fn picture(world: &World, decrypt: Decrypt, key: &[u8], field: &str) -> Picture {
-    let read = |stored: Option<Bytes>| match stored.map(|stored| decrypt(key, &stored)) {
-        Some(Err(_)) => FieldValue::Unreadable,
-        plain => field_value(plain.and_then(Result::ok).as_ref(), field),
-    };
+pub fn picture(world: &World, key: &[u8], field: &str) -> Picture {
+    let read = |stored: Option<Bytes>| field_value(stored.as_ref(), field);
     let copy = |slot: &cluster::Slot| {
         let newest = slot.with_store(|store| history(store, key))?.into_iter().next();
         Some((slot.name(), read(newest.and_then(|(_, stored)| stored))))

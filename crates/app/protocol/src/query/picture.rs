@@ -45,9 +45,9 @@ pub struct ListedKey {
 pub enum FieldValue {
     /// The key does not exist, or this version is its deletion.
     NoKey,
-    /// The value cannot be decrypted, or is not an object.
+    /// The value is not an object.
     Unreadable,
-    /// The value is encrypted, and was left so.
+    /// The value is encrypted.
     Encrypted,
     /// The object has no such field.
     NoField,

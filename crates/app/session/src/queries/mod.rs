@@ -177,7 +177,7 @@ impl QueryContext<'_> {
                 let values = Values::read(world, &decrypt, &q.key, q.from, q.to);
                 q.found(values.map_or_else(|reason| reason, |v| v.comparison()))
             }
-            AnyQuery::Picture(q) => q.found(views::picture::picture(world, &decrypt, &q.key, &q.field)),
+            AnyQuery::Picture(q) => q.found(views::picture::picture(world, &q.key, &q.field)),
             AnyQuery::Listing(q) => q.found_if_available(views::picture::listing(world, server, q)),
             AnyQuery::Changes(q) => q.found(changes::view(world, &decrypt, &q.selection)),
             AnyQuery::CommandWrites(q) => {

@@ -24,6 +24,9 @@ fn a_listing_has_what_etcd_had_at_a_revision() {
     let token = Entries(vec![("token".into(), "abc".into())]);
     assert_eq!(read(Some(deleted - 1)), [(Some(created), token), (None, NoKey)]);
     assert_eq!(read(None), [(Some(deleted), NoKey), (Some(put), Encrypted)]);
+    let picture =
+        page.query(PictureQuery { key: "/registry/secrets/default/b".into(), field: "data".into() });
+    assert_eq!(picture.versions.unwrap(), [(put, Encrypted)]);
 
     page.enter(1, &format!("etcdctl compact {put}; sleep 1"));
     let listing = list(page, Some(created));
