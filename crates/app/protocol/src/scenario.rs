@@ -64,6 +64,11 @@ impl Example {
             Self::LeaderCrash | Self::Outage => Phase::Replicate,
         }
     }
+
+    /// Reports whether its point includes what the controllers write in response.
+    pub fn is_about_controllers(self) -> bool {
+        self == Self::Deployment
+    }
 }
 
 /// A scenario of the Raft view.

@@ -74,7 +74,7 @@ fn follow_request(writer: &mut Writer, example: Example) {
             break;
         }
     }
-    if example == Example::Deployment {
+    if example.is_about_controllers() {
         writer.player.wait(SETTLING, |_| false);
         writer.open(&view(ViewKind::Changes));
         writer.push();
