@@ -5,6 +5,7 @@ pub mod drafts;
 pub mod edits;
 pub mod goal_presets;
 pub mod library;
+pub mod links;
 pub mod names;
 pub mod problems;
 pub mod recorded;

@@ -1,4 +1,4 @@
-//! The names that the exercise editor gives to new drafts, files and variables, and the host name of its links.
+//! The names that the exercise editor gives to new drafts, files and variables.
 
 use i18n::{Msg, msg};
 
@@ -14,13 +14,6 @@ pub fn unused_id(id: &str, taken: &[String]) -> String {
 /// Returns the name of an exercise's file.
 pub fn file_name(id: &str, suffix: &str) -> String {
     format!("{}{suffix}.yaml", if id.is_empty() { "exercise" } else { id })
-}
-
-/// Reports whether the host name of a URL leads to whichever computer opens it.
-pub fn is_loopback(host: &str) -> bool {
-    let is_local = |address: std::net::IpAddr| address.is_loopback() || address.is_unspecified();
-    host.trim_end_matches('.').rsplit('.').next() == Some("localhost")
-        || host.trim_matches(['[', ']']).parse().is_ok_and(is_local)
 }
 
 /// The declaration of a variable, as it is added to a draft.
@@ -53,13 +46,6 @@ impl NewVariable {
 
 #[cfg(test)]
 mod tests {
-    #[test]
-    fn a_link_to_this_computer_is_recognized() {
-        let own = ["localhost", "class.localhost", "127.0.0.1", "127.1.2.3", "[::1]", "0.0.0.0"];
-        let others = ["example.org", "localhost.example.org", "192.168.1.10", "127.example.org"];
-        assert_eq!((own.map(super::is_loopback), others.map(super::is_loopback)), ([true; 6], [false; 4]));
-    }
-
     #[test]
     fn a_copy_gets_an_unused_id() {
         let taken = ["apply".to_owned(), "apply-2".to_owned()];
