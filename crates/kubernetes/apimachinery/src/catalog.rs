@@ -151,10 +151,6 @@ impl Resource {
         (!self.storage_version.is_empty())
             .then(|| Gvk::new(&self.storage_group, &self.storage_version, &self.kind))
     }
-    /// Returns whether the resource itself, not a subresource, serves this verb.
-    pub fn has_verb(&self, verb: &str) -> bool {
-        self.verbs.iter().any(|v| v == verb)
-    }
     /// Looks up a subresource by name.
     pub fn subresource(&self, name: &str) -> Option<&Subresource> {
         self.subresources.iter().find(|s| s.name == name)

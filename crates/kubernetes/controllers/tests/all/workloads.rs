@@ -129,7 +129,7 @@ fn deletion_propagation_policies() {
 }
 
 #[test]
-pub fn namespace_contents_are_deleted_first() {
+fn namespace_contents_are_deleted_first() {
     let w = World::new(Config { nodes: 0, ..Config::default() });
     w.post("/api/v1/namespaces", r#"{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"team"}}"#);
     let maps = "/api/v1/namespaces/team/configmaps";
