@@ -69,9 +69,8 @@ pub fn listing(world: &World, server: Option<&ApiServerSupervisor>, query: &List
 fn cached(server: &ApiServerSupervisor, query: &ListingQuery) -> Option<Vec<String>> {
     let (resource, group) = query.cache.split_once('.').unwrap_or((&query.cache, ""));
     let registry = server.with_server(|server| server.registry(group, resource))??;
-    let cacher = registry.storage.cacher.as_ref().filter(|cacher| cacher.ready())?;
     let prefix = query.prefix.strip_prefix(&registry.storage.store.etcd_key(""))?;
-    Some(cacher.peek_all(prefix).iter().map(|object| object.name().to_owned()).collect())
+    registry.storage.cacher.as_ref()?.peek_names(prefix)
 }
 
 /// Returns the versions of a key with their revisions, newest first. A deletion has no value.

@@ -224,11 +224,10 @@ impl Probe<'_> {
         server: Option<&str>,
     ) -> Result<Vec<String>, String> {
         self.with_registry(resource, server, |r| {
-            let cacher = r.storage.cacher.as_ref().filter(|cacher| cacher.ready());
-            let cacher = cacher.ok_or_else(|| format!("there is no ready watch cache of {resource}"))?;
             let scope = if namespace.is_empty() { String::new() } else { format!("{namespace}/") };
-            let objects = cacher.peek_all(&format!("{}/{scope}", r.storage.store.resource_prefix));
-            Ok(objects.iter().map(|object| object.name().to_owned()).collect())
+            let prefix = format!("{}/{scope}", r.storage.store.resource_prefix);
+            let names = r.storage.cacher.as_ref().and_then(|cacher| cacher.peek_names(&prefix));
+            names.ok_or_else(|| format!("there is no ready watch cache of {resource}"))
         })
     }
 

@@ -320,6 +320,11 @@ impl Cacher {
         self.state.borrow().objects.range(range, None).map(|(_, c)| self.object(c)).collect()
     }
 
+    /// Returns the names of those objects, or `None` while the cache is not ready.
+    pub fn peek_names(&self, prefix: &str) -> Option<Vec<String>> {
+        self.ready().then(|| self.peek_all(prefix).iter().map(|object| object.name().to_owned()).collect())
+    }
+
     /// Calls `handler` after each event. With [`Cacher::peek`], this stands in for the server's own informers.
     pub fn add_handler(&self, handler: EventHandler) {
         self.handlers.borrow_mut().push(handler);
