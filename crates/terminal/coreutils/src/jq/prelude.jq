@@ -81,3 +81,10 @@ def recurse(f): def r: __iteration | (., (f | r)); r;
 def recurse(f; cond): recurse(f | select(cond));
 def while(cond; update): def r: __iteration | if cond then ., (update | r) else empty end; r;
 def until(cond; update): def r: __iteration | if cond then . else update | r end; r;
+# jaq's own divide by zero, which is an error here.
+def infinite: 1e308 * 10;
+def nan: infinite - infinite;
+def isinfinite: . == infinite or . == -infinite;
+def isnan: type == "number" and . < .;
+def isfinite: type == "number" and (isinfinite | not);
+def isnormal: type == "number" and (. == 0 or isnan or isinfinite | not);
