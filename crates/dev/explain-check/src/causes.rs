@@ -2,6 +2,7 @@
 
 use crate::Verdict;
 use crate::history::History;
+use crate::outcome::is_marked;
 use explain::Context;
 use i18n::{Lang, T, changes as words};
 use protocol::explanation::changes::{Changes, Scope, Selection, Verb};
@@ -25,7 +26,8 @@ pub fn check(context: Context, history: &History) -> Checked {
     checked.violations.clone_from(&history.unattributed);
     let journal = &*context.sim.journal().records();
     for change in journal.changes() {
-        let verdict = causes(context, history, journal, change, &mut checked.deliveries);
+        let verdict = causes(context, history, journal, change, &mut checked.deliveries)
+            .and_then(|()| deletion_mark(history, change));
         let write = || words::write(T::default(), &explain::views::changes::describe(change));
         checked.violations.extend(verdict.err().map(|e| format!("{e} | {}: {}", change.revision, write())));
     }
@@ -48,6 +50,21 @@ pub fn is_attributed(journal: &Records, revision: i64, row: &mvcc::Row) -> bool 
     let size = row.kv.value.len() as u32;
     let effect = if row.tombstone { Effect::Delete } else { Effect::Put { version: row.kv.version, size } };
     journal.at(revision).any(|change| change.subject.key == row.kv.key && change.effect == effect)
+}
+
+/// Checks that an object that is said to be marked for deletion was stored with the mark, unless it is encrypted.
+fn deletion_mark(history: &History, change: &Change) -> Verdict {
+    if explain::views::changes::describe(change).verb != Verb::Marked {
+        return Ok(());
+    }
+    // After a restore, a revision can appear again with other rows.
+    let rows = history.writes.iter().filter(|write| write.revision == change.revision).flat_map(|w| &w.rows);
+    let objects: Vec<_> = rows
+        .filter(|row| row.kv.key == change.subject.key)
+        .filter_map(|row| inspect::decode::object_json(&row.kv.value).ok().flatten())
+        .collect();
+    ensure!(objects.is_empty() || objects.iter().any(is_marked), "it was stored without a deletionTimestamp");
+    Ok(())
 }
 
 fn causes(

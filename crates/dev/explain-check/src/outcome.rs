@@ -81,17 +81,21 @@ fn response(case: &Case) -> Verdict {
     if let (Outcome::NotWritten(NoWrite::AlreadyTerminating), Some(body)) = (outcome, &case.body) {
         let objects =
             if body.at("items").is_some() { body.items_at("items") } else { std::slice::from_ref(body) };
-        let is_marked = |object: &Json| object.at("metadata.deletionTimestamp").is_some();
         ensure!(body.str_at("kind") == "Status" || objects.iter().all(is_marked), "not terminating");
     }
     Ok(())
+}
+
+/// Reports whether an object is marked for deletion.
+pub fn is_marked(object: &Json) -> bool {
+    object.at("metadata.deletionTimestamp").is_some()
 }
 
 /// Compares a successful write with its rows.
 fn stored(case: &Case, change: &Change, write: &Write) -> Verdict {
     let row = &write.rows[0];
     let new = object_json(&row.kv.value).ok().flatten();
-    let marked = new.as_ref().map(|object| object.at("metadata.deletionTimestamp").is_some());
+    let marked = new.as_ref().map(is_marked);
     let agrees = match change {
         Change::Created => !row.tombstone && row.kv.version == 1,
         Change::Updated(_) => row.kv.version > 1,
