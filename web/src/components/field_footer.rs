@@ -92,7 +92,7 @@ fn describe(props: &Props, value: &Value, index: usize) -> String {
         parts.push(field.kind.clone());
     }
     if let Some((a, b)) = range(value, index) {
-        parts.push(say!(t, msg::FOOTER_RANGE, n = b - a, from = format!("{a:x}")));
+        parts.push(say!(t, msg::FOOTER_RANGE, n = b - a, from = format!("{a:#x}")));
     }
     if let Some(stored) = value.layers.iter().find(|l| l.block > 0) {
         let covering = || stored.marks.iter().filter(|m| m.field as usize == index && m.role == Role::Covers);
