@@ -132,7 +132,7 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
                 for state in [EntryState::Committed, EntryState::Uncommitted, EntryState::CommitPending] {
                     <span><i class={entry_class(state)} />{ t.s(i18n::raft::entry_state(state)) }</span>
                 }
-                <span>{ t.s(msg::RAFT_LOG_COLOUR) }</span>
+                <span>{ t.s(msg::RAFT_LOG_COLOR) }</span>
             </p>
         </section>
     }
