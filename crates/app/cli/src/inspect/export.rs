@@ -8,7 +8,7 @@ use crate::output::printable;
 use crate::snapshot_file::{Failure, now};
 use backup::{Form, Manifest, Objects, State};
 use i18n::{Lang, Msg, T};
-use protocol::backup::{APPLY_COMMAND, ExportReport, Identity, Note, Omission};
+use protocol::backup::{APPLY_COMMAND, ExportReport, Identity, Note, Omission, ValueError};
 use serde::Serialize;
 use std::fs::File;
 use std::io::{self, ErrorKind, Write};
@@ -112,7 +112,16 @@ fn create(directory: &Path, path: &Path, text: &str) -> io::Result<()> {
 fn sentences(report: &ExportReport, form: Form, directory: &Path) -> String {
     let (t, directory) = (T(Lang::En), directory.display().to_string());
     let objects = if report.written == 1 { "object" } else { "objects" };
-    let mut text = match (report.written, form) {
+    let mut text = match report.failures.len() {
+        0 => String::new(),
+        n => format!(
+            "The export is incomplete: {n} of the values cannot be read. They are listed at the end.\n"
+        ),
+    };
+    if report.failures.iter().any(|failure| matches!(failure.error, ValueError::NoConfiguration(_))) {
+        text += "To decrypt them, add --encryption-config FILE, and name a new directory.\n";
+    }
+    text += &match (report.written, form) {
         (0, _) => String::new(),
         (n, Form::AsStored) => format!("Wrote {n} {objects} to {directory}, as stored.\n"),
         (n, Form::Applicable) => format!(

@@ -273,6 +273,14 @@ fn an_object_that_exists_again_is_named() {
 }
 
 #[test]
+fn an_incomplete_export_says_so_first() {
+    let outcome = Folder::new().inspect("monday.db -n shop --export shop");
+    let first = "The export is incomplete: 3 of the values cannot be read. They are listed at the end.";
+    assert_eq!((outcome.status, outcome.stdout.lines().next()), (1, Some(first)));
+    assert_has(&outcome.stdout, "add --encryption-config FILE");
+}
+
+#[test]
 fn a_row_without_a_key_makes_a_result_incomplete() {
     let (folder, mut data) = (Folder::new(), database("monday"));
     let row = b"\x0a\x1d/registry/configmaps/keep/app";
