@@ -70,7 +70,7 @@ impl LineEditor {
             }
         })?;
         #[cfg(unix)]
-        restore_terminal_at_sigterm()?;
+        restore_terminal_at_signals()?;
         let mut editor = Editor::<Helper, DefaultHistory>::new()?;
         editor.set_completion_type(CompletionType::List);
         // Hiding a line is highlighting, which NO_COLOR must not turn off.
@@ -105,21 +105,27 @@ impl LineEditor {
     }
 }
 
-/// Makes SIGTERM restore the terminal's present mode before it ends the program. The editor does that only when its
-/// line ends.
+/// Makes SIGTERM and SIGHUP restore the terminal's present mode before they end the program. The editor does that only
+/// when its line ends.
 #[cfg(unix)]
-fn restore_terminal_at_sigterm() -> std::io::Result<()> {
+fn restore_terminal_at_signals() -> std::io::Result<()> {
     use nix::sys::termios::{SetArg, tcgetattr, tcsetattr};
     use tokio::signal::unix::{SignalKind, signal};
     let mode = tcgetattr(std::io::stdin())?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
-    let mut terminate = runtime.block_on(async { signal(SignalKind::terminate()) })?;
+    let listen = |kind| runtime.block_on(async { signal(kind) });
+    let (mut terminate, mut hangup) = (listen(SignalKind::terminate())?, listen(SignalKind::hangup())?);
     std::thread::spawn(move || {
-        runtime.block_on(terminate.recv());
+        let received = runtime.block_on(async {
+            tokio::select! {
+                _ = terminate.recv() => SignalKind::terminate(),
+                _ = hangup.recv() => SignalKind::hangup(),
+            }
+        });
         let _ = tcsetattr(std::io::stdin(), SetArg::TCSANOW, &mode);
         // This ends bracketed paste. The lock of standard output could be held by a write that is blocked.
         let _ = nix::unistd::write(std::io::stdout(), b"\x1b[?2004l\n");
-        std::process::exit(128 + SignalKind::terminate().as_raw_value());
+        std::process::exit(128 + received.as_raw_value());
     });
     Ok(())
 }

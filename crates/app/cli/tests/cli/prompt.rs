@@ -100,15 +100,17 @@ fn read_can_hide_its_input() {
 }
 
 #[test]
-fn sigterm_restores_the_mode_of_the_terminal() {
-    let mut terminal = Terminal::start(&["run"]);
+fn a_signal_restores_the_mode_of_the_terminal() {
     let echoes =
         |terminal: &Terminal| tcgetattr(&terminal.master).unwrap().local_flags.contains(LocalFlags::ECHO);
-    terminal.press("", &[PROMPT]);
-    assert!(!echoes(&terminal));
-    kill(Pid::from_raw(terminal.child.id() as i32), Signal::SIGTERM).unwrap();
-    assert_eq!(terminal.child.wait().unwrap().code(), Some(143));
-    assert!(echoes(&terminal));
+    for (signal, status) in [(Signal::SIGTERM, 143), (Signal::SIGHUP, 129)] {
+        let mut terminal = Terminal::start(&["run"]);
+        terminal.press("", &[PROMPT]);
+        assert!(!echoes(&terminal));
+        kill(Pid::from_raw(terminal.child.id() as i32), signal).unwrap();
+        assert_eq!(terminal.child.wait().unwrap().code(), Some(status));
+        assert!(echoes(&terminal));
+    }
 }
 
 #[test]
