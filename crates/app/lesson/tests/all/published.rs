@@ -13,7 +13,7 @@ use session::Session;
 use session::share_link::ShareLink;
 use std::io::Read;
 
-const VERSIONS: [&str; 2] = ["0.1.0", "0.2.0"];
+const VERSIONS: [&str; 3] = ["0.1.0", "0.2.0", "0.3.0"];
 
 fn read(version: &str, file: &str) -> Vec<u8> {
     std::fs::read(format!("{}/tests/published/{version}/{file}", env!("CARGO_MANIFEST_DIR"))).unwrap()
