@@ -23,6 +23,7 @@ scenario:
         name: db
       data:
         password: aHVudGVyMg==
+  open: ~/db.yaml
   steps:
   - moves:
     - kubectl get secrets --watch -o json > events.json &

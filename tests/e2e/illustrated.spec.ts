@@ -85,6 +85,8 @@ test("it stays in place while the application loads, and a section opens its pha
   await app.expectText(".scenario-bar", TITLE);
   expect(await currentScreen(app)).toBe("encrypt");
   await app.expectText(".main", "aescbc");
+  await app.showTab("editor");
+  await app.expectText(".cm-content", "password: aHVudGVyMg==");
   await app.page.goBack();
   await expect(app.locator(ON)).toBeChecked();
   await expect(app.locator(link("encrypt"))).toBeInViewport();

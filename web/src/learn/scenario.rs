@@ -30,10 +30,16 @@ pub struct Props {
 pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
     let (t, opener) = (ui.t, ui.clone());
     let catalog = use_catalog(t.0, true);
+    let is_edited = view.editor.doc.edited;
     use_effect_with((scenario.evidence.clone(), *cluster), move |(evidence, _)| {
         let Some(evidence) = evidence else { return };
         let mut view = evidence.view.clone();
         view.view.get_or_insert(ViewKind::Overview);
+        // The file comes first, so that the view decides whether the editor is in front. Unsaved text stays there.
+        let file = std::mem::take(&mut view.open);
+        if !file.is_empty() && !is_edited {
+            opener.view.dispatch(ViewAction::Opening(Some(file)));
+        }
         lesson::open_view(&opener, &view, evidence.selections.clone());
         let tab = step::tab_of(evidence, gloo::utils::document_element().client_width());
         opener.frame(FrameAction::Select(tab.unwrap_or(Tab::Terminal(1))));

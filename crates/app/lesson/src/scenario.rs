@@ -27,6 +27,8 @@ pub struct Scenario {
     pub(crate) setup: Vec<Move>,
     pub(crate) steps: Vec<Step>,
     evidence: Evidence,
+    /// The file that the editor shows, if the scenario chooses one.
+    open: Option<String>,
 }
 
 pub(crate) struct Step {
@@ -58,10 +60,14 @@ impl Scenario {
         let json = apimachinery::yaml::to_json_strict(text.as_bytes()).map_err(|e| e.to_string())?;
         let diagnostics = Diagnostics::new(text, Rules::Strict);
         let node = Node::root(&json, &diagnostics).get("scenario");
-        node.allow_fields(&["world", "files", "setup", "steps", "evidence"]);
+        node.allow_fields(&["world", "files", "setup", "steps", "evidence", "open"]);
         let config = format::config(&node.get("world"));
-        let files =
-            format::files(&node.get("files")).into_iter().map(|(path, text)| Move::File { path, text });
+        let files = format::files(&node.get("files"));
+        let open = node.get("open").json.as_str().map(str::to_owned);
+        if !node.get("open").is_missing() && !files.iter().any(|(path, _)| Some(path) == open.as_ref()) {
+            node.get("open").report("must be one of `files`");
+        }
+        let files = files.into_iter().map(|(path, text)| Move::File { path, text });
         let setup = files.chain(moves(&node.get("setup"))).collect();
         let steps: Vec<Step> = node.get("steps").items().iter().map(step).collect();
         if steps.iter().all(|step| step.claims.is_empty()) {
@@ -70,7 +76,7 @@ impl Scenario {
         let evidence = Evidence::parse(&node.get("evidence").required_if_strict());
         let problems: Vec<String> = diagnostics.into_list().iter().map(ToString::to_string).collect();
         let evidence = evidence.filter(|_| problems.is_empty()).ok_or_else(|| problems.join("\n"))?;
-        Ok(Scenario { config, setup, steps, evidence })
+        Ok(Scenario { config, setup, steps, evidence, open })
     }
 
     /// Plays the scenario in a new cluster.
@@ -111,7 +117,8 @@ impl Scenario {
             commands.push(context.commands().skip(first).collect());
         }
         let scope = GoalScope { session: player.engine.session(), context };
-        let evidence = self.evidence.resolve(&scope).map_err(|reason| format!("evidence: {reason}"))?;
+        let mut evidence = self.evidence.resolve(&scope).map_err(|reason| format!("evidence: {reason}"))?;
+        evidence.view.open = self.open.clone().unwrap_or_default();
         if let Some(Mark::Output { text, .. }) = &evidence.mark
             && !context.commands().any(|command| String::from_utf8_lossy(&command.output).contains(text))
         {
