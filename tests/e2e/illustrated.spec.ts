@@ -99,10 +99,22 @@ test("a section that is chosen before the application runs opens once it does", 
   await app.page.click(".first-screen [data-to-learn]");
   await app.page.click(link("replicate"));
   await app.expectVisible(".first-screen.elsewhere progress");
+  await app.page.click(".first-status [data-to-learn]:visible");
+  await expect(app.locator(link("replicate"))).toBeInViewport();
+  await app.page.click(link("replicate"));
   page("continue");
   await app.act(app.locator(".scenario-bar").waitFor());
   await app.expectText(".scenario-bar", "그림으로 보는");
   expect(await currentScreen(app)).toBe("replicate");
+});
+
+test("while a section of its own page is loading, the article opens at that section", async ({ newTab }) => {
+  const app = await newTab(PHONE);
+  await hold(app, "page");
+  await app.page.goto(`${app.baseUrl}#answer=one-write.store.encrypted`, { waitUntil: "domcontentloaded" });
+  await app.page.getByRole("link", { name: "Read while you wait" }).click();
+  await expect(app.locator(ON)).toBeChecked();
+  await expect(app.locator(`${section("store")} h2, ${section("store")} h3`)).toBeInViewport();
 });
 
 for (const module of ["page", "engine"] as const) {
@@ -137,5 +149,11 @@ test("the single file has it in Learn, and every section opens what it shows", a
     else expect(await currentScreen(app)).toBe(id === "read" ? "range" : id);
     if (id === "store") await app.expectText(".outcome-line", `revision ${revision}`);
     await app.click(".scenario-bar b a");
+    await expect(app.locator(link(id))).toBeFocused();
   }
+  await app.click(ON);
+  await app.click(link("store"));
+  await app.click(".scenario-bar b a");
+  await expect(app.locator(ON)).toBeChecked();
+  await expect(app.locator(`${section("store")} h3`)).toBeInViewport();
 });

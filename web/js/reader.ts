@@ -5,6 +5,7 @@
 
 import { ILLUSTRATED } from "./learn/catalog";
 import type { Loading } from "./loading";
+import { param } from "./settings";
 
 // Where the user was in the article.
 interface Place {
@@ -20,6 +21,8 @@ export class Reader {
   private element: HTMLElement | undefined;
   // What had the focus before.
   private opener: Element | null = null;
+  // Where the user left it.
+  private last: Place = { scrollTop: 0 };
 
   constructor(
     private readonly app: HTMLElement,
@@ -34,7 +37,7 @@ export class Reader {
       if (!link || opensElsewhere(click) || this.loading.state === "ready") return;
       click.preventDefault();
       click.stopPropagation();
-      history.pushState({ reader: { scrollTop: 0 } }, "");
+      history.pushState({ reader: this.last }, "");
       this.followHistory();
     };
     app.addEventListener("click", open, { capture: true });
@@ -55,10 +58,15 @@ export class Reader {
     return this.element!.querySelector<T>(selector)!;
   }
 
+  private currentPlace(): Place {
+    return { scrollTop: this.find("main").scrollTop, run: this.find<HTMLInputElement>("input:checked")?.value };
+  }
+
   private followHistory() {
     if (!!place() === !!this.element) return;
     this.app.inert = !!place();
     if (place()) return this.show();
+    this.last = this.currentPlace();
     this.element!.remove();
     this.element = undefined;
     (this.opener as HTMLElement | null)?.focus();
@@ -88,8 +96,12 @@ export class Reader {
     [waiting.hidden, failed.hidden] = [true, !!html];
     if (!html) return;
     main.firstElementChild!.innerHTML = html;
-    for (const input of main.querySelectorAll("input")) input.checked ||= input.value === place()?.run;
-    main.scrollTop = place()?.scrollTop ?? 0;
+    // The user may have come from a section of the article's own page.
+    const link = main.querySelector<HTMLElement>(`[data-to-answer="${CSS.escape(param("answer") ?? "")}"]`);
+    const run = place()?.run ?? link?.dataset.run;
+    for (const input of main.querySelectorAll("input")) input.checked ||= input.value === run;
+    if (place()?.run) main.scrollTop = place()!.scrollTop;
+    else link?.scrollIntoView({ block: "end" });
   }
 
   private click(click: MouseEvent) {
@@ -97,8 +109,7 @@ export class Reader {
     if (!target || opensElsewhere(click)) return;
     const action = target.dataset.reader;
     if (action === "fetch") return void this.fetchArticle();
-    const run = this.element!.querySelector<HTMLInputElement>("input:checked")?.value;
-    history.replaceState({ reader: { scrollTop: this.find("main").scrollTop, run } satisfies Place }, "");
+    history.replaceState({ reader: this.currentPlace() }, "");
     if (action === "retry") return void this.retry();
     // A running application gets this click next, and one that starts later reads the URL. Neither loads a page.
     click.preventDefault();
@@ -109,6 +120,8 @@ export class Reader {
 
   private async retry() {
     if (this.loading.state !== "failed") return;
+    // The button is about to be hidden.
+    this.find("main").focus();
     if (this.loading.retry) return this.loading.retry();
     // Without a connection, a reload would replace the article with the browser's error page.
     this.update({ state: "loading" });

@@ -253,6 +253,7 @@ fn frame(props: &Props) -> Html {
                             {page}
                             query={view.search.clone()}
                             course={session.course.clone()}
+                            scenario={session.scenario.as_ref().map(|running| running.answer.clone())}
                         />
                     }
                     if view.shows_view() {

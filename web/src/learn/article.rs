@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::actions::page;
 use crate::components::learn_link;
+use crate::dom;
 use crate::host;
 use crate::state::learn::{Launch, LearnPage};
 use crate::state::view::ViewAction;
@@ -42,6 +43,18 @@ pub fn article(Props { ui, title, html, scenario }: &Props) -> Html {
             }
         </>
     }
+}
+
+/// Shows the section of the illustrated article that links to a scenario, with the switch set as it was for that link.
+/// Returns false if Learn shows no such section.
+pub fn return_to_section(scenario: &str) -> bool {
+    let link = format!(".learn .illustrated-open [data-to-answer='{scenario}']");
+    let Ok(Some(element)) = gloo::utils::document().query_selector(&link) else { return false };
+    let run = element.get_attribute("data-run").unwrap_or_default();
+    dom::press(&format!(".learn .illustrated-switch [value='{run}']"));
+    dom::focus(&link);
+    dom::scroll_to_top(&format!("section:has([data-to-answer='{scenario}'])"), Some(".illustrated-switch"));
+    true
 }
 
 /// Follows the links of every article, which includes the one that `web/js/reader.ts` shows outside the application.

@@ -31,13 +31,15 @@ pub struct Props {
     pub page: LearnPage,
     pub query: AttrValue,
     pub course: Course,
+    /// The ID of the scenario whose cluster is running.
+    pub scenario: Option<String>,
 }
 
 #[component(Learn)]
 pub fn learn(props: &Props) -> Html {
     let Props { ui, page, .. } = props;
     let catalog = use_catalog(ui.t.0, true);
-    use_position(page, &props.query, catalog.is_some());
+    use_position(page, &props.query, props.scenario.clone(), catalog.is_some());
     let answer = match (page, &catalog) {
         (LearnPage::Answer(id), Some(catalog)) => catalog.answer(id),
         _ => None,
@@ -70,14 +72,16 @@ pub fn learn(props: &Props) -> Html {
     }
 }
 
-/// Scrolls to the start of each page and focuses it. Back in the index, it returns to the link of the last answer.
+/// Scrolls to the start of each page and focuses it. Back in the index, it returns to the link of the last answer,
+/// and in the illustrated article to the section that has opened the running `scenario`.
 #[hook]
-fn use_position(page: &LearnPage, query: &AttrValue, is_loaded: bool) {
+fn use_position(page: &LearnPage, query: &AttrValue, scenario: Option<String>, is_loaded: bool) {
     let previous = use_mut_ref(|| LearnPage::Index);
     use_effect_with((page.clone(), query.clone(), is_loaded), move |(page, query, _)| {
         let is_typing = dom::exists(":is(.search-field, .palette *):focus");
         let has_returned = match previous.replace(page.clone()) {
             _ if dom::exists("#deeper .segmented :focus") => true,
+            _ if !is_typing && scenario.as_deref().is_some_and(article::return_to_section) => true,
             LearnPage::Answer(id) if query.is_empty() && !is_typing => {
                 dom::focus(&format!(".learn-content [href='#learn={id}']"))
             }
@@ -95,7 +99,7 @@ fn use_position(page: &LearnPage, query: &AttrValue, is_loaded: bool) {
     });
 }
 
-fn index(props @ Props { ui, page, query, course }: &Props, catalog: &Ptr<Catalog>) -> Html {
+fn index(props @ Props { ui, page, query, course, .. }: &Props, catalog: &Ptr<Catalog>) -> Html {
     let t = ui.t;
     html! {
         <>
