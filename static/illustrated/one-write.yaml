@@ -51,9 +51,9 @@ sections:
   evidence: {phase: request}
   title: {en: It is sent, ko: 전송합니다, ja: 送信する}
   text:
-    en: kubectl turns the YAML into JSON, and sends it to the API server, the only part of Kubernetes that talks to etcd. It also adds the whole manifest as an annotation, to compare with at the next apply. So the password is already there twice.
-    ko: kubectl은 YAML을 JSON으로 바꿔 API 서버에 보냅니다. 쿠버네티스에서 etcd와 통신하는 것은 API 서버뿐입니다. 이때 다음 적용에서 비교하려고 매니페스트 전체를 어노테이션으로 덧붙이므로, 비밀번호는 벌써 두 번 들어 있습니다.
-    ja: kubectlはYAMLをJSONに変換し、Kubernetesの中で唯一etcdと通信するAPIサーバーに送ります。次回の適用で比較するため、マニフェスト全体もアノテーションとして付けます。そのため、パスワードはこの時点ですでに2か所にあります。
+    en: kubectl turns the YAML into JSON, and sends it to the API server, the only part of Kubernetes that talks to etcd. kubectl also adds the whole manifest as an annotation, to compare with at the next apply. So the password is already there twice.
+    ko: kubectl은 YAML을 JSON으로 바꿔 API 서버에 보냅니다. 쿠버네티스에서 etcd와 통신하는 것은 API 서버뿐입니다. 이때 kubectl이 다음 적용에서 비교하려고 매니페스트 전체를 어노테이션으로 덧붙이므로, 비밀번호는 벌써 두 번 들어 있습니다.
+    ja: kubectlはYAMLをJSONに変換し、Kubernetesの中で唯一etcdと通信するAPIサーバーに送ります。kubectlは次回の適用で比較するため、マニフェスト全体もアノテーションとして付けます。そのため、パスワードはこの時点ですでに2か所にあります。
 - id: admission
   evidence: {phase: admission}
   title: {en: It is completed and checked, ko: 채우고 검사합니다, ja: 補完して検証する}
@@ -79,23 +79,23 @@ sections:
   evidence: {phase: encrypt}
   title: {en: It can be encrypted, ko: 암호화할 수 있습니다, ja: 暗号化もできる}
   text:
-    en: By default it is not. With *encryption at rest*, the API server encrypts the whole value, so that etcd sees neither copy of the password. The key from step 3 stays readable, and with it the Secret's name and namespace.
-    ko: 기본 설정에서는 암호화하지 않습니다. 저장 데이터 암호화를 켜면 API 서버가 값 전체를 암호화하므로 etcd는 비밀번호의 두 사본을 모두 볼 수 없습니다. 3단계의 키는 암호화되지 않아서 시크릿의 이름과 네임스페이스는 그대로 보입니다.
-    ja: デフォルトでは暗号化されません。保存時の暗号化を有効にすると、APIサーバーが値全体を暗号化するため、etcdからはパスワードのどちらのコピーも見えません。ステップ3のキーは暗号化されないため、Secretの名前と名前空間は読めるままです。
+    en: By default it is not. With *encryption at rest*, the API server encrypts the whole value with an encryption key from its own configuration file, so that etcd sees neither copy of the password. etcd's key from step 3 stays readable, and with it the Secret's name and namespace.
+    ko: 기본 설정에서는 암호화하지 않습니다. 저장 데이터 암호화를 켜면 API 서버가 자신의 설정 파일에 있는 암호화 키로 값 전체를 암호화하므로 etcd는 비밀번호의 두 사본을 모두 볼 수 없습니다. 3단계에서 정한 etcd 키는 암호화되지 않아서 시크릿의 이름과 네임스페이스는 그대로 보입니다.
+    ja: デフォルトでは暗号化されません。保存時の暗号化を有効にすると、APIサーバーが自身の設定ファイルにある暗号鍵で値全体を暗号化するため、etcdからはパスワードのどちらのコピーも見えません。ステップ3で決めたetcdのキーは暗号化されないため、Secretの名前と名前空間は読めるままです。
 - id: replicate
   evidence: {phase: replicate}
   title: {en: It is copied to three disks, ko: 디스크 3개에 복사합니다, ja: ディスク3台に複製する}
   text:
-    en: etcd's three machines are its *members*. One is the leader, and sends the write to the others; each appends it to a file on its disk, the write-ahead log (WAL). **Once two of the three have it, the write is safe:** it survives the loss of any one member.
-    ko: etcd의 머신 3대를 멤버라고 합니다. 그중 리더가 쓰기를 나머지 멤버에게 보내면, 각 멤버는 디스크에 있는 WAL(write-ahead log) 파일 끝에 기록합니다. **3개 중 2개가 기록하면 쓰기는 안전해지며**, 어느 멤버 하나를 잃어도 남습니다.
-    ja: etcdの3台のマシンをメンバーと呼びます。そのうちのリーダーが書き込みをほかのメンバーに送り、それぞれがディスク上のWAL(先行書き込みログ)というファイルに追記します。**3台中2台が記録した時点で書き込みは安全になり**、どの1台を失っても残ります。
+    en: etcd's three machines are its *members*. One is the leader, and sends the write to the others; each appends it as a numbered entry to a file on its disk, the write-ahead log (WAL). **Once two of the three have it, the write is safe:** it survives the loss of any one member.
+    ko: etcd의 머신 3대를 멤버라고 합니다. 그중 리더가 쓰기를 나머지 멤버에게 보내면, 각 멤버는 디스크에 있는 WAL(write-ahead log) 파일 끝에 번호가 붙은 항목으로 기록합니다. **3개 중 2개가 기록하면 쓰기는 안전해지며**, 어느 멤버 하나를 잃어도 남습니다.
+    ja: etcdの3台のマシンをメンバーと呼びます。そのうちのリーダーが書き込みをほかのメンバーに送り、それぞれがディスク上のWAL(先行書き込みログ)というファイルに、番号付きのエントリとして追記します。**3台中2台が記録した時点で書き込みは安全になり**、どの1台を失っても残ります。
 - id: store
   evidence: {phase: store}
   title: {en: It gets a revision, ko: 리비전을 붙입니다, ja: リビジョンが付く}
   text:
-    en: Each member now adds the value to its database. One counter, the *revision*, numbers all the writes of the cluster. A later change would add another row, and this one would stay until etcd clears out its history.
-    ko: 이제 각 멤버가 값을 자신의 데이터베이스에 추가합니다. 클러스터의 모든 쓰기에는 리비전이라는 카운터 하나로 번호가 붙습니다. 나중에 값을 바꾸면 행이 하나 더 생기고, 이 행은 etcd가 이력을 정리할 때까지 남습니다.
-    ja: 各メンバーが値を自分のデータベースに追加します。クラスターのすべての書き込みには、リビジョンという1つのカウンターで番号が付きます。あとで値を変更すると行が増え、この行はetcdが履歴を整理するまで残ります。
+    en: Each member now adds the value to its database, at first only in memory. The write gets the next *revision*, a number that counts only changes to keys, and so differs from the entry's. A later change would add a second version, and this one would stay until etcd clears out its history.
+    ko: 이제 각 멤버가 값을 자신의 데이터베이스에 추가하는데, 처음에는 메모리에만 있습니다. 쓰기에는 다음 리비전이 붙는데, 리비전은 키의 변경만 세는 번호라서 항목 번호와 다릅니다. 나중에 값을 바꾸면 두 번째 버전이 생기고, 지금 버전은 etcd가 이력을 정리할 때까지 남습니다.
+    ja: 各メンバーが値を自分のデータベースに追加しますが、最初はメモリ上だけです。書き込みには次のリビジョンが付きます。これはキーの変更だけを数える番号なので、エントリの番号とは異なります。あとで値を変更すると2つ目のバージョンができ、このバージョンはetcdが履歴を整理するまで残ります。
 - id: respond
   evidence: {phase: respond}
   title: {en: kubectl gets its response, ko: kubectl이 응답을 받습니다, ja: kubectlに応答する}
@@ -114,17 +114,17 @@ sections:
   evidence: {page: {key: /registry/secrets/default/db}}
   title: {en: It reaches the database file, ko: 데이터베이스 파일에 기록합니다, ja: データベースファイルに書く}
   text:
-    en: A moment later, each member writes the new row to a page of its database file. **Every member now has the value in two files,** `member/snap/db` and the WAL. Without encryption, anyone who can read one of them, or a backup, can read the password.
-    ko: 잠시 뒤 각 멤버가 새 행을 데이터베이스 파일의 한 페이지에 씁니다. **이제 모든 멤버의 파일 두 곳**, 즉 `member/snap/db`와 WAL에 값이 있습니다. 암호화하지 않았다면 이 파일이나 백업을 읽을 수 있는 사람은 누구나 비밀번호를 볼 수 있습니다.
-    ja: 少しあとで、各メンバーが新しい行をデータベースファイルのページに書きます。**これで値は、すべてのメンバーの2つのファイルにあります**。`member/snap/db`とWALです。暗号化していなければ、どちらかのファイルかバックアップを読める人は誰でもパスワードを読めます。
+    en: A moment later, each member writes the value from memory to a page of its database file. **Every member now has the value in two files** of its data directory, `member/snap/db` and the WAL in `member/wal`. Without encryption, anyone who can read one of them, or a backup, can read the password.
+    ko: 잠시 뒤 각 멤버가 메모리에 있던 값을 데이터베이스 파일의 한 페이지에 씁니다. **이제 모든 멤버의 파일 두 곳**, 즉 데이터 디렉터리의 `member/snap/db`와 `member/wal`의 WAL에 값이 있습니다. 암호화하지 않았다면 이 파일이나 백업을 읽을 수 있는 사람은 누구나 비밀번호를 볼 수 있습니다.
+    ja: 少しあとで、各メンバーがメモリ上の値をデータベースファイルのページに書きます。**これで値は、すべてのメンバーの2つのファイルにあります**。データディレクトリの`member/snap/db`と、`member/wal`にあるWALです。暗号化していなければ、どちらかのファイルかバックアップを読める人は誰でもパスワードを読めます。
 - id: read
   steps: 2
-  evidence: {phase: range}
+  evidence: {phase: decode}
   title: {en: It is read back, ko: 다시 읽습니다, ja: 読み戻す}
   text:
-    en: "For `kubectl get`, the API server reads the key from etcd, decrypts the value if it has to, and turns it into JSON again. So **encryption hides the password from disks and backups, but not from the API:** whoever may get the Secret sees it."
-    ko: "`kubectl get`을 실행하면 API 서버가 etcd에서 키를 읽고, 필요하면 값을 복호화한 뒤 다시 JSON으로 바꿉니다. 따라서 **암호화는 디스크와 백업에서는 비밀번호를 숨기지만 API에서는 숨기지 않습니다**. 시크릿을 조회할 권한이 있으면 누구나 볼 수 있습니다."
-    ja: "`kubectl get`を実行すると、APIサーバーはetcdからキーを読み、必要なら値を復号して、再びJSONにします。つまり、**暗号化はディスクやバックアップからはパスワードを隠しますが、APIからは隠しません**。Secretを取得する権限があれば誰でも読めます。"
+    en: "For `kubectl get`, the API server reads the value from etcd, decrypts it if it has to, and turns it into JSON again. So **encryption hides the password from etcd's files and backups, but not from the API:** whoever may get the Secret sees it."
+    ko: "`kubectl get`을 실행하면 API 서버가 etcd에서 값을 읽고, 필요하면 복호화한 뒤 다시 JSON으로 바꿉니다. 따라서 **암호화는 etcd의 파일과 백업에서는 비밀번호를 숨기지만 API에서는 숨기지 않습니다**. 시크릿을 조회할 권한이 있으면 누구나 볼 수 있습니다."
+    ja: "`kubectl get`を実行すると、APIサーバーはetcdから値を読み、必要なら復号して、再びJSONにします。つまり、**暗号化はetcdのファイルやバックアップからはパスワードを隠しますが、APIからは隠しません**。Secretを取得する権限があれば誰でも読めます。"
 
 labels:
   provenance: {en: Every byte below is from a run that you can open., ko: 아래의 모든 바이트는 직접 열어 볼 수 있는 실행 결과입니다., ja: 以下のバイトはすべて、実際に開ける実行結果です。}
@@ -132,18 +132,18 @@ labels:
   switch: {en: Encryption at rest, ko: 저장 데이터 암호화, ja: 保存時の暗号化}
   default: {en: Off (default), ko: 끔(기본값), ja: オフ(デフォルト)}
   encrypted: {en: "On", ko: 켬, ja: オン}
-  added: {en: "+ marks what the API server added.", ko: "+ 표시는 API 서버가 추가한 값입니다.", ja: "+はAPIサーバーが追加した値です。"}
+  added: {en: "+ marks what the API server added. managedFields is its record of who set each field.", ko: "+ 표시는 API 서버가 추가한 값입니다. managedFields는 각 필드를 누가 설정했는지에 대한 기록입니다.", ja: "+はAPIサーバーが追加した値です。managedFieldsは、各フィールドを誰が設定したかの記録です。"}
   prefix: {en: Prefix, ko: 접두사, ja: プレフィックス}
   resource: {en: Resource, ko: 리소스, ja: リソース}
   namespace: {en: Namespace, ko: 네임스페이스, ja: 名前空間}
   name: {en: Name, ko: 이름, ja: 名前}
-  field: {en: "Field {n}", ko: "필드 {n}", ja: "フィールド{n}"}
+  field: {en: "Field number {n}", ko: "필드 번호 {n}", ja: "フィールド番号{n}"}
   value: {en: Value, ko: 값, ja: 値}
   annotation: {en: In the annotation, ko: 어노테이션 안, ja: アノテーションの中}
   bytes: {en: "{n} bytes", ko: "{n}바이트", ja: "{n}バイト"}
   all-bytes: {en: "All {n} bytes, explained", ko: "{n}바이트 전체 설명", ja: "全{n}バイトの説明"}
-  unchanged: {en: "The same {n} bytes, as text", ko: "같은 {n}바이트를 텍스트로 표시", ja: "同じ{n}バイトをテキストで表示"}
-  cipher: {en: The cipher and the name of its secret key, ko: 암호 방식과 암호화 키의 이름, ja: 暗号方式と暗号鍵の名前}
+  unchanged: {en: "Two parts of the same {n} bytes, as text. A dot is a byte that is not a character.", ko: "같은 {n}바이트 중 두 부분을 텍스트로 표시. 점은 문자가 아닌 바이트입니다.", ja: "同じ{n}バイトのうち2か所をテキストで表示。点は文字ではないバイトです。"}
+  cipher: {en: "The cipher, and the name of the encryption key", ko: "암호 방식과 암호화 키의 이름", ja: "暗号方式と暗号鍵の名前"}
   iv: {en: Random bytes (IV), ko: 난수(IV), ja: 乱数(IV)}
   ciphertext: {en: The encrypted object, ko: 암호화된 오브젝트, ja: 暗号化されたオブジェクト}
   leader: {en: leader, ko: 리더, ja: リーダー}
@@ -155,5 +155,5 @@ labels:
   page: {en: "Page {n} of {member}'s file, which has {all} pages of {size} bytes", ko: "{member}의 파일({size}바이트 페이지 {all}개) 중 {n}번 페이지", ja: "{member}のファイル({size}バイトのページが{all}個)のページ{n}"}
   from-etcd: {en: From etcd to the API server, ko: etcd에서 API 서버로, ja: etcdからAPIサーバーへ}
   from-server: {en: From the API server to you, ko: API 서버에서 사용자에게, ja: APIサーバーから手元へ}
-  next: {en: "Now change the value yourself, and crash the leader.", ko: 이제 직접 값을 바꾸고 리더를 강제 종료해 보세요., ja: 次は自分で値を変更し、リーダーをクラッシュさせてみてください。}
+  next: {en: "Next, apply and change a ConfigMap yourself, and crash the leader.", ko: "다음으로 컨피그맵을 직접 적용하고 바꾼 뒤, 리더를 강제 종료해 보세요.", ja: "次はConfigMapを自分で適用して変更し、リーダーをクラッシュさせてみてください。"}
 related: [enable-encryption, what-is-raft, backup-and-restore]

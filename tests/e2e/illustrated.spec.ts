@@ -146,7 +146,7 @@ test("the single file has it in Learn, and every section opens what it shows", a
   for (const id of [...phases, "read", "disk"]) {
     await app.click(link(id));
     if (id === "disk") await app.expectText(".dock", page.match(/Page \d+/)![0]);
-    else expect(await currentScreen(app)).toBe(id === "read" ? "range" : id);
+    else expect(await currentScreen(app)).toBe(id === "read" ? "decode" : id);
     if (id === "store") await app.expectText(".outcome-line", `revision ${revision}`);
     await app.click(".scenario-bar b a");
     await expect(app.locator(link(id))).toBeFocused();

@@ -7,8 +7,8 @@ import { Marker, fromHex, toHex } from "./marker";
 import { partName } from "./scenarios";
 import { RUNS, type Run, type Section } from "./sources";
 
-// How many bytes after the prefix of an encrypted value are in an excerpt, and at least in a hex dump.
-const CIPHERTEXT_SHOWN = 5;
+// How many bytes of each random part of an encrypted value are in an excerpt, and of all at least in a hex dump.
+const CIPHERTEXT_SHOWN = 3;
 const CIPHERTEXT_DUMPED = 48;
 
 // The article's title is a heading of `level`.
@@ -20,14 +20,19 @@ export function renderIllustrated(r: Renderer, level: number): string {
     return text.replace(/\{(.+?)\}/g, (_, name) => String(values[name] ?? assert.fail(`${text} needs ${name}`)));
   };
   const figure = ({ id }: Section, run: Run) => {
-    const [stored, [prefix]] = [fromHex(run.encrypt.stored), run.encrypt.parts];
+    const [stored, [prefix, ...rest]] = [fromHex(run.encrypt.stored), run.encrypt.parts];
     const [name, random] = prefix ? [stored.slice(0, prefix[1]), stored.slice(prefix[1])] : ["", ""];
-    // Shows the `others` and the stored value among some bytes: its copies, or else the start of its ciphertext.
+    let offset = 0;
+    const starts = rest.map(([kind, length]) => {
+      const start = random.slice(offset, offset + CIPHERTEXT_SHOWN);
+      offset += length;
+      return ` <span data-holds="${kind.toLowerCase()}">${toHex(start)} …</span>`;
+    });
+    // Shows the `others` and the stored value among some bytes: its copies, or else the starts of its parts.
     const excerpt = (bytes: string, ...others: string[]) => {
       assert(bytes.includes(stored));
       const pieces = marker.excerpts(bytes, name ? [...others, name] : others).map((html) => `<span>${html}</span>`);
-      const ciphertext = name && ` <span data-holds="ciphertext">${toHex(random.slice(0, CIPHERTEXT_SHOWN))} …</span>`;
-      return name ? pieces.join(" … ") + ciphertext : `${others.length > 0 ? "" : "… "}${pieces.join(" … ")} …`;
+      return name ? pieces.join(" … ") + starts.join("") : `${others.length > 0 ? "" : "… "}${pieces.join(" … ")} …`;
     };
     const head = name ? [name + random.slice(0, CIPHERTEXT_DUMPED)] : [];
     return r.render(`figures/${id}`, { data: run[id], run, stored, head, excerpt, marker, label, fromHex, toHex });
