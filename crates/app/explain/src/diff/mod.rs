@@ -1,6 +1,6 @@
 //! Compares two objects as lines of YAML.
 //!
-//! Maps are compared by key and lists by [item](pairs), so a diff agrees with the count of changed fields.
+//! Maps are compared by key and lists by item, so a diff agrees with the count of changed fields.
 
 mod differ;
 mod excerpt;
