@@ -87,3 +87,9 @@ test("Esc accepts the match without leaving the terminal", async () => {
 test("Ctrl-G cancels the search", async () => {
   assert.equal(await withHistory().press(ctrl("R"), "get", ctrl("G"), "x").screen(), "$ x|");
 });
+
+test("the history keeps 500 lines, and only the newest that fit are saved", () => {
+  const { editor } = atPrompt();
+  editor.busy(Array.from({ length: 600 }, (_, n) => `line${n}`).join("\n"));
+  assert.deepEqual([editor.history.entries[0], editor.history.newest(20)], ["line100", ["line598", "line599"]]);
+});

@@ -5,6 +5,7 @@ import { type IMarker, type ITheme, Terminal } from "@xterm/xterm";
 import { nextFrame, setPending, track } from "./pending";
 import { type InputHooks, LineEditor, type Screen } from "./terminal/line-editor";
 import type { OutputSummary } from "./terminal/output-summary";
+import { limitCells, sanitize } from "./terminal/sanitize";
 
 export interface TermHooks extends InputHooks {
   // The last command and its output take this many rows, with the prompt after them.
@@ -21,6 +22,7 @@ export interface Term
   write(text: string): void;
   // Clears the screen, the line being edited and the history.
   forget(): void;
+  forgetHistory(): void;
   cols(): number;
   rows(): number;
   focus(): void;
@@ -33,9 +35,8 @@ export interface Term
   dispose(): void;
 }
 
-// Limits on the saved screen and history, in characters and commands.
+// The limit on the saved screen, and on the saved history, in characters.
 const SAVED_CHARACTERS = 1 << 16;
-const COMMANDS = 500;
 // Scrollback length, in lines.
 const LINES = 20_000;
 // The page shows no more rows than this because of a command's output.
@@ -150,7 +151,7 @@ class XtermScreen implements Screen {
 
   private writeNow(text: string) {
     this.countUnparsed(1);
-    this.term.write(text, () => {
+    this.term.write(limitCells(text), () => {
       this.reportUsedRows();
       this.countUnparsed(-1);
     });
@@ -235,9 +236,10 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     clear: () => editor.clear(),
     forget() {
       screen.forget();
-      editor.history.set([]);
+      api.forgetHistory();
       editor.reset(false);
     },
+    forgetHistory: () => editor.history.set([]),
     reset: (keep) => editor.reset(keep),
     hold: (on) => editor.hold(on),
     cols: () => term.cols,
@@ -281,12 +283,13 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     serialize(running) {
       const lines = api.text().split("\n");
       const text = (editor.isAtPrompt ? lines.slice(0, -1) : lines).join("\n").slice(-SAVED_CHARACTERS);
-      return JSON.stringify([text, editor.history.entries.slice(-COMMANDS), running]);
+      return JSON.stringify([text, editor.history.newest(SAVED_CHARACTERS), running]);
     },
     load(saved) {
       const [text, commands, running] = JSON.parse(saved) as [string, string[], string[]];
       editor.load(text, commands);
-      if (running.length > 0) screen.write(`\x1b[90m${hooks.ended.replace("{list}", running.join("; "))}\x1b[0m\r\n`);
+      const ended = sanitize(hooks.ended.replace("{list}", running.join("; ")));
+      if (running.length > 0) screen.write(`\x1b[90m${ended}\x1b[0m\r\n`);
     },
     dispose() {
       watching.disconnect();

@@ -80,10 +80,10 @@ fn receive_response(session: &Dispatcher<SessionAction>, response: Response) -> 
     let Response { bytes, cause, newest, sequence, replayed_at, start } = response;
     let (progress, body) = protocol::host::split(&bytes)?;
     let events: Vec<Event> = protocol::decode(body)?;
-    match cause {
-        Cause::Started | Cause::Replaying => terminals::begin(cause == Cause::Replaying),
-        Cause::Rewound => terminals::rewind(sequence, progress.event < newest),
-        Cause::Update => {}
+    if let Some(start) = &start {
+        terminals::begin(start.kind, cause == Cause::Replaying);
+    } else if cause == Cause::Rewound {
+        terminals::rewind(sequence, progress.event < newest);
     }
     for event in &events {
         terminals::deliver(sequence, event);

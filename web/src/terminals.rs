@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use js_sys::{Array, JSON};
 use protocol::query::Stride;
+use protocol::worker::ClusterKind;
 use protocol::{Event, Input, Run, TermId, View};
 use wasm_bindgen::prelude::*;
 use yew::Callback;
@@ -14,7 +15,8 @@ use crate::state::frame::MAX_TERMINALS;
 
 thread_local! {
     static STEP_COMMANDS: Cell<Option<Stride>> = const { Cell::new(None) };
-    static STARTED: Cell<bool> = const { Cell::new(false) };
+    /// The kind of the running cluster, once one has started.
+    static STARTED: Cell<Option<ClusterKind>> = const { Cell::new(None) };
     static ON_COMMAND: RefCell<Callback<TermId>> = RefCell::default();
     static ON_ALL_BUSY: RefCell<Callback<bool>> = RefCell::default();
     static COMPLETING: Cell<TermId> = const { Cell::new(1) };
@@ -315,11 +317,17 @@ pub fn load_screens() {
 }
 
 /// Opens the terminals in a cluster that has just started, or whose inputs are `replaying`.
-pub fn begin(replaying: bool) {
-    TERMS.with(|terms| terms.borrow_mut().values_mut().for_each(|slot| slot.before.clear()));
+pub fn begin(kind: ClusterKind, replaying: bool) {
+    // A guest's commands can be a stranger's, and must not be one key away in the next cluster.
+    let follows_guest = STARTED.replace(Some(kind)).is_some_and(|last| last != ClusterKind::Own);
+    TERMS.with_borrow_mut(|terms| {
+        for slot in terms.values_mut() {
+            slot.before.clear();
+            slot.term.iter().filter(|_| follows_guest).for_each(Term::forget_history);
+        }
+    });
     // Keep what was typed while it started.
     redraw(0, true, true);
-    STARTED.set(true);
     let open = || {
         // Terminal 1 cannot have been closed, so it continues in the replayed shell, with its variables.
         let is_idle = |(id, slot): &(&TermId, &Slot)| {
@@ -334,7 +342,7 @@ pub fn begin(replaying: bool) {
 }
 
 fn open_shell(id: TermId) {
-    if !STARTED.get() {
+    if STARTED.get().is_none() {
         return;
     }
     let term = TERMS.with(|terms| terms.borrow().get(&id).and_then(|slot| slot.term.clone()));

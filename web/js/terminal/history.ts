@@ -1,3 +1,6 @@
+/** The most lines that are kept. */
+const LIMIT = 500;
+
 /** The lines that were entered, and the one that the user has recalled. */
 export class History {
   private lines: string[] = [];
@@ -15,9 +18,18 @@ export class History {
     return this.lines[this.at];
   }
 
+  /** Returns the newest lines that have at most this many characters together. */
+  newest(characters: number): string[] {
+    let first = this.lines.length;
+    for (let left = characters; first > 0 && this.lines[first - 1].length <= left; first--)
+      left -= this.lines[first - 1].length;
+    return this.lines.slice(first);
+  }
+
   /** Adds a line, unless it is blank or repeats the last one. */
   add(line: string) {
     if (line.trim() && this.lines.at(-1) !== line) this.lines.push(line);
+    if (this.lines.length > LIMIT) this.lines.shift();
     this.moveToEnd();
   }
 

@@ -12,6 +12,7 @@ import { commandOf, type EditingCommand, isPlainText, splitLines } from "./keys"
 import { cells, columns } from "./layout";
 import { LineBuffer } from "./line-buffer";
 import { OutputSummary } from "./output-summary";
+import { sanitize } from "./sanitize";
 
 /** What the editor draws on. */
 export interface Screen {
@@ -112,7 +113,7 @@ export class LineEditor {
     const showsInput = this.programPrompts && this.line.length > 0 && !this.isHidden;
     const typing = this.atPrompt ? this.currentPrompt !== "" : showsInput;
     if (typing) this.screen.write(this.eraseSequence());
-    this.screen.write(text);
+    this.write(text);
     this.summary?.add(text);
     const last = text.slice(text.lastIndexOf("\n") + 1);
     this.outputColumn = text.includes("\n") ? last.length : this.outputColumn + last.length;
@@ -123,7 +124,7 @@ export class LineEditor {
       this.programPrompts ||= isPrompt;
     }
     if (typing) {
-      if (this.outputColumn > 0 && (this.atPrompt || !this.currentPrompt)) this.screen.write("\r\n");
+      if (this.outputColumn > 0 && (this.atPrompt || !this.currentPrompt)) this.write("\r\n");
       this.outputColumn = 0;
       this.rowsAbove = 0;
       this.redraw();
@@ -133,7 +134,7 @@ export class LineEditor {
   /** Shows the shell's prompt and what was typed ahead. With `more`, the prompt continues an incomplete command. */
   prompt(text: string, more: boolean) {
     this.echo(true);
-    if (this.outputColumn > 0 && !more) this.screen.write("\r\n");
+    if (this.outputColumn > 0 && !more) this.write("\r\n");
     this.outputColumn = 0;
     this.currentPrompt = text;
     // Each line of a paste has a prompt, which replaces the one before it.
@@ -199,7 +200,7 @@ export class LineEditor {
       this.redraw();
     } else {
       this.moveTo(line.length);
-      this.screen.write(`\r\n${columns(matches, this.screen.cols())}\r\n`);
+      this.write(`\r\n${columns(matches, this.screen.cols())}\r\n`);
       this.rowsAbove = 0;
       this.moveTo(cursor);
     }
@@ -240,7 +241,7 @@ export class LineEditor {
   load(text: string, history: string[]) {
     // The edited line is redrawn with the prompt.
     if (this.line.length > 0) this.screen.write("\r\x1b[J");
-    if (text) this.screen.write(`${text}\r\n`);
+    if (text) this.write(`${text}\r\n`);
     if (this.history.entries.length === 0) this.history.set(history);
   }
 
@@ -341,7 +342,7 @@ export class LineEditor {
     const isContinued = this.atPrompt && partial !== "" && lines.every((text) => text.endsWith("\\"));
     const echoes = isContinued || this.programPrompts;
     this.enter();
-    if (echoes) for (const text of further) this.screen.write(`${CONTINUATION_PROMPT}${text}\r\n`);
+    if (echoes) for (const text of further) this.write(`${CONTINUATION_PROMPT}${text}\r\n`);
     for (const text of further) {
       this.history.add(text);
       this.send(text);
@@ -373,6 +374,11 @@ export class LineEditor {
     this.finishLine();
     this.leavePrompt();
     this.send(text);
+  }
+
+  /** Writes text that is not one of the editor's own control sequences. */
+  private write(text: string) {
+    this.screen.write(sanitize(text));
   }
 
   private send(text: string) {
@@ -417,7 +423,7 @@ export class LineEditor {
 
   /** Leaves the line on screen, and starts an empty one below it. */
   private finishLine() {
-    this.screen.write("\r\n");
+    this.write("\r\n");
     this.line.set("");
     this.rowsAbove = 0;
     this.outputColumn = 0;
@@ -440,7 +446,7 @@ export class LineEditor {
     const cursor = cells(prompt + this.line.beforeCursor());
     const end = cells(text);
     // Rows that have scrolled off screen cannot be redrawn.
-    const drawn = appended && !this.fitsOnScreen() ? appended : this.eraseSequence() + text;
+    const drawn = appended && !this.fitsOnScreen() ? sanitize(appended) : this.eraseSequence() + sanitize(text);
     // A terminal stays in a full row until the next character arrives.
     const wrap = end > 0 && end % cols === 0 ? "\r\n" : "";
     this.rowsAbove = Math.floor(cursor / cols);

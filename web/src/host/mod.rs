@@ -139,6 +139,8 @@ extern "C" {
     pub fn hold(this: &Term, on: bool);
     #[wasm_bindgen(method)]
     pub fn forget(this: &Term);
+    #[wasm_bindgen(method, js_name = forgetHistory)]
+    pub fn forget_history(this: &Term);
     #[wasm_bindgen(method)]
     pub fn cols(this: &Term) -> u16;
     #[wasm_bindgen(method)]
