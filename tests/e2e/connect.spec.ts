@@ -67,6 +67,6 @@ test("one tab is connected, and nothing of its cluster outlasts a reload", async
   // Leaving saves the terminals. There is no server left to reload from.
   await app.page.evaluate(() => dispatchEvent(new Event("pagehide")));
   const stored = await app.page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
-  expect(stored).toContain("etcdscope.terminals");
+  expect(stored).toContain("etcdscope:/.terminals");
   expect(stored).not.toMatch(/secret|connect/);
 });

@@ -40,7 +40,7 @@ test("a saved cluster that cannot be read can be downloaded", async ({ open }) =
   await app.page.evaluate(async (text) => {
     const result = <T>(request: IDBRequest<T>) =>
       new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
-    const transaction = (await result(indexedDB.open("etcdscope"))).transaction("world", "readwrite");
+    const transaction = (await result(indexedDB.open("etcdscope:/"))).transaction("world", "readwrite");
     const store = transaction.objectStore("world");
     store.put({ ...(await result(store.get("saved"))), blob: new TextEncoder().encode(text) }, "saved");
     await new Promise((done) => (transaction.oncomplete = done));
@@ -78,7 +78,7 @@ for (const updated of [false, true]) {
     if (updated) {
       // A service worker with a new URL finds the previous build's page in the cache.
       await app.page.evaluate(async () => {
-        await (await caches.open("etcdscope")).put("./", new Response("the page before"));
+        await (await caches.open("etcdscope:/")).put("./", new Response("the page before"));
         const worker = (await navigator.serviceWorker.register("./sw.js?next")).installing!;
         await new Promise<void>((done) => (worker.onstatechange = () => worker.state === "installed" && done()));
       });

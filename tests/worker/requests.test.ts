@@ -47,7 +47,7 @@ test("rejected requests are answered, also if no cluster starts", async () => {
   assert.deepEqual(tab.notices, ["rejected", "rejected", "rejected"]);
   clearStorage();
   const broken = new Tab();
-  await broken.send({ type: "start", boot: GARBAGE, persistent: true, offline: false }, go());
+  await broken.send({ type: "start", boot: GARBAGE, offline: false }, go());
   await broken.send(share());
   assert.deepEqual(broken.notices, ["fatal"]);
 });

@@ -119,3 +119,23 @@ test("a download deletes only what that tab has downloaded", async () => {
   await second.send({ type: "export-unreadable" });
   assert.deepEqual([second.all("file").length, (await new Tab().load()).notices], [1, ["saved-cluster-damaged"]]);
 });
+
+test("each hosted copy starts with the records under the shared name, and changes only its own", async () => {
+  const put = async (database: string, key: string) => {
+    const tab = await new Tab().load({ database });
+    await tab.send(line(`etcdctl put ${key} 1`));
+    return tab.keys();
+  };
+  assert.equal(await put("etcdscope", "/old"), "/old");
+  assert.equal(await put("etcdscope:/a/", "/a"), "/a /old");
+  assert.equal(await put("etcdscope", "/file"), "/file /old");
+  assert.equal(await put("etcdscope:/a/", "/again"), "/a /again /old");
+});
+
+test("an embedded view creates no database, even for a lesson", async () => {
+  const tab = await new Tab().load({ database: undefined });
+  const lesson = boot("{format: 1, id: a, title: A, world: {kube: false}, steps: [{text: B}]}");
+  await tab.send({ type: "start-lesson", boot: lesson, keepRunning: false }, { type: "load-progress", boots: [lesson] });
+  await tab.send(openTerminal(), line("etcdctl put /a 1"));
+  assert.deepEqual([tab.notices, tab.last("progress").lessons.length, await indexedDB.databases()], [[], 1, []]);
+});

@@ -15,13 +15,17 @@ import { Dispatcher } from "../../web/js/worker/dispatcher";
 import { parseHead } from "../../web/js/worker/engine";
 import { Outbox } from "../../web/js/worker/outbox";
 import { openSocket } from "../../web/js/worker/socket";
+import { useDatabase } from "../../web/js/worker/storage";
 import { encode, encodeBoot, module } from "../wasm/encode";
 
 export const engine = module;
 
+const DATABASE = "etcdscope:/";
+
 // Discards everything stored, like a new browser profile.
 export function clearStorage() {
   globalThis.indexedDB = new IDBFactory();
+  useDatabase(DATABASE);
 }
 beforeEach(clearStorage);
 
@@ -78,7 +82,7 @@ export class Tab {
 
   // Loads the page, which starts a cluster, opens a terminal and lets the cluster run.
   async load(options: Partial<StartOptions> = {}) {
-    await this.send({ type: "start", boot: boot(), persistent: true, offline: false, ...options });
+    await this.send({ type: "start", boot: boot(), database: DATABASE, offline: false, ...options });
     await this.send(openTerminal(), go());
     return this;
   }

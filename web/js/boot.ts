@@ -17,12 +17,15 @@ import type { Lang } from "./learn/catalog";
 import { loadCatalog, loadSearch } from "./learn/load";
 import { LoadMonitor } from "./load-monitor";
 import { type Message, type Request, type SizingMessage, type SnapshotMessage, errorMessage } from "./messages";
+import { param, repairLanguage } from "./params";
 import { nextFrame, setPending, settled, track, watchRenderer } from "./pending";
-import { param, pref, repairLanguage, setPref } from "./settings";
+import { pref, setPref, watchFailures } from "./prefs";
 import { startSizing } from "./sizing-run";
 import { SnapshotFile } from "./snapshot-file";
 import type { Term, TermHooks } from "./term";
 import { takeToken } from "./token";
+import { STORAGE_NAME, isEmbed } from "./web-storage";
+import { useDatabase } from "./worker/storage";
 import { WorkerClient } from "./worker-client";
 
 // A test's init script selects the manual clock, under which virtual time moves only on demand (worker/runner.ts).
@@ -45,6 +48,8 @@ function reopen() {
 
 repairLanguage();
 
+const database = isEmbed ? undefined : STORAGE_NAME;
+useDatabase(database);
 const token = takeToken();
 const workerUrl = assetUrl("worker-js") ?? "parts/worker.js";
 const worker = new WorkerClient(workerUrl, manualClock, () => {
@@ -57,6 +62,10 @@ worker.intercept = (message) => {
   monitor.see(message);
   return errorNotice.intercept(message);
 };
+watchFailures((isFailing) => {
+  const kind = "local-storage-failed";
+  worker.receive(isFailing ? { type: "notice", kind, detail: "" } : { type: "resolved", kind });
+});
 const jobs = new JobPool(workerUrl, worker.engine);
 const snapshot = new SnapshotFile(workerUrl, worker.engine, (file, copy) =>
   worker.post({ type: "start-backup", file, copy }),
@@ -76,7 +85,7 @@ terms.catch(() => undefined);
 const warmedUp = worker.started.then(() => track(new Promise((done) => setTimeout(done, manualClock ? 0 : 1000))));
 // Only `cargo xtask build` emits this link and the service worker; Trunk does not.
 const pageJs = assetUrl("page-js");
-const offline = pageJs !== undefined && !embedded && "serviceWorker" in navigator;
+const offline = pageJs !== undefined && !embedded && !isEmbed && "serviceWorker" in navigator;
 
 // Defined by `cargo xtask`: the file that holds every lesson in static/lessons.
 declare const LESSONS_FILE: string;
@@ -116,12 +125,12 @@ const api = {
     request: (slot: number, bytes: Uint8Array) => snapshot.request(slot, bytes.slice()),
     close: () => snapshot.close(),
   },
-  start(boot: Uint8Array, persistent: boolean) {
+  start(boot: Uint8Array) {
     // Until now, the first screen or the single file reports a failure.
     errorNotice.watch();
     const [link, timedOut] = [param("world") ?? undefined, param("timed-out") !== null];
     const reopened = param("reopened") !== null;
-    void track(worker.start({ boot: boot.slice(), persistent, link, token, timedOut, reopened, offline }));
+    void track(worker.start({ boot: boot.slice(), database, link, token, timedOut, reopened, offline }));
     setPending(api, false);
   },
   param,

@@ -8,7 +8,8 @@ import { embedded } from "./assets";
 import { download } from "./files";
 import type { Lang } from "./learn/catalog";
 import { KINDS, type Message, type Request } from "./messages";
-import { param, pref } from "./settings";
+import { pref } from "./prefs";
+import { isEmbed } from "./web-storage";
 
 // Reports whether a stack trace names a script or module of this build. Code that an extension or the browser has
 // injected has another scheme, or the document's URL.
@@ -73,7 +74,7 @@ export class ErrorNotice {
       focused?.focus();
     };
     // An embedded view has no start screen.
-    this.part(param("embed") === null ? "reload" : "reopen").remove();
+    this.part(isEmbed ? "reopen" : "reload").remove();
     this.offerSaving();
     // The page's shortcuts must not take keys from the buttons.
     this.element.onkeydown = (e) => e.stopPropagation();

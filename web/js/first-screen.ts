@@ -3,8 +3,9 @@
 // Meanwhile, the user can open the illustrated article (reader.ts).
 
 import { reportLoading, watchLoading } from "./loading";
+import { param } from "./params";
+import { pref } from "./prefs";
 import { Reader } from "./reader";
-import { param, pref } from "./settings";
 
 // A link with one of these does not lead to the start screen.
 const DESTINATIONS = ["answer", "connect", "embed", "learn", "lesson", "pack", "teach", "world"];

@@ -8,8 +8,8 @@ export * from "./generated/protocol";
 export interface StartOptions {
   // The boot message of a new cluster.
   boot: Bytes;
-  // Whether to load from and save to browser storage.
-  persistent: boolean;
+  // The name of the IndexedDB database. Without one, nothing is loaded or saved.
+  database?: string;
   // Whether the tab that saves the cluster is open, in which case this one runs a copy.
   ownerIsOpen?: boolean;
   // Whether the watchdog has reloaded the page.

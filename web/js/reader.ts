@@ -5,7 +5,7 @@
 
 import { ILLUSTRATED } from "./learn/catalog";
 import type { Loading } from "./loading";
-import { param } from "./settings";
+import { param } from "./params";
 
 // Where the user was in the article.
 interface Place {

@@ -2,7 +2,7 @@
 
 import type { Entry, Lang } from "./learn/catalog";
 import { loadSearch } from "./learn/load";
-import { pref } from "./settings";
+import { pref } from "./prefs";
 
 const page = document.documentElement;
 const field = document.querySelector<HTMLInputElement>("[type=search]")!;

@@ -1,8 +1,9 @@
 // The service worker caches this build for offline use. File names contain a content hash, so cached files are never
 // stale; only index.html is fetched from the network first.
 
+import { SHARED_NAME, siteName } from "./site";
+
 declare const self: ServiceWorkerGlobalScope;
-export {};
 
 // Defined by `cargo xtask build`: the hashed files in dist/.
 declare const ASSETS: string[];
@@ -10,7 +11,7 @@ const FILES = [...ASSETS, "./"];
 // Like index.html, it has the same name in every build.
 const SCHEMA = "lesson.schema.json";
 // worker/download.ts adds the engine to this cache.
-const CACHE = "etcdscope";
+const CACHE = siteName(self.location.href);
 
 self.addEventListener("install", (e) => {
   e.waitUntil(
@@ -35,6 +36,11 @@ self.addEventListener("activate", (e) => {
       const cache = await caches.open(CACHE);
       const wanted = new Set(FILES.map((f) => new URL(f, self.registration.scope).href));
       for (const request of await cache.keys()) if (!wanted.has(request.url)) await cache.delete(request);
+      // Earlier versions had one cache for all copies on an origin.
+      if (await caches.has(SHARED_NAME)) {
+        const shared = await caches.open(SHARED_NAME);
+        for (const request of await shared.keys()) if (siteName(request.url) === CACHE) await shared.delete(request);
+      }
       await self.clients.claim();
     })(),
   );

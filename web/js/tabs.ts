@@ -2,24 +2,16 @@
 // worker/cluster-store.ts keeps two tabs from writing even if an answer is late or lost.
 
 import { track } from "./pending";
+import { STORAGE_NAME, local, session } from "./web-storage";
 
 // In local storage while a tab is the owner, so that a first tab need not wait for an answer. In session storage while
-// the owner reloads.
-const KEY = "etcdscope.owner";
+// the owner reloads. If storage is denied or full, the newest tab takes over without asking.
+const KEY = "owner";
 
 type Signal = "query" | "owner-open" | "owner-closed";
 
-// Storage may be denied or full. The newest tab then takes over without asking.
-function attempt<T>(work: () => T): T | undefined {
-  try {
-    return work();
-  } catch {
-    return undefined;
-  }
-}
-
 export class Tabs {
-  private readonly channel = new BroadcastChannel("etcdscope");
+  private readonly channel = new BroadcastChannel(STORAGE_NAME);
   // Undefined until the worker has reported it.
   private isOwner: boolean | undefined;
   private readonly queries: ((ownerIsOpen: boolean) => void)[] = [];
@@ -39,19 +31,19 @@ export class Tabs {
   // Returns whether a page that is loading should leave the saved cluster to another tab.
   async shouldYield(): Promise<boolean> {
     const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-    const wasOwner = attempt(() => sessionStorage.getItem(KEY));
-    attempt(() => sessionStorage.removeItem(KEY));
+    const wasOwner = session.get(KEY);
+    session.set(KEY, null);
     return !(wasOwner && navigation?.type === "reload") && this.ownerIsOpen();
   }
 
   setOwner(isOwner: boolean) {
-    if (isOwner) attempt(() => localStorage.setItem(KEY, "open"));
+    if (isOwner) local.set(KEY, "open");
     if (isOwner && !this.isOwner) this.send("owner-open");
     this.isOwner = isOwner;
   }
 
   private async ownerIsOpen(): Promise<boolean> {
-    if (!attempt(() => localStorage.getItem(KEY))) return false;
+    if (!local.get(KEY)) return false;
     this.send("query");
     return new Promise((resolve) => {
       this.queries.push(resolve);
@@ -74,8 +66,8 @@ export class Tabs {
   private leave() {
     if (!this.isOwner) return;
     this.isOwner = undefined;
-    attempt(() => localStorage.removeItem(KEY));
-    attempt(() => sessionStorage.setItem(KEY, "reloading"));
+    local.set(KEY, null);
+    session.set(KEY, "reloading");
     this.send("owner-closed");
   }
 

@@ -1,6 +1,8 @@
 // The token of a link from `etcdscope serve --page`. It is kept for this tab only, so that a reload connects again.
 
-const KEY = "etcdscope.connect";
+import { session } from "./web-storage";
+
+const KEY = "connect";
 
 // Returns the token, and removes it from the URL, where it could be shared by accident.
 export function takeToken(): string | undefined {
@@ -10,18 +12,8 @@ export function takeToken(): string | undefined {
   if (linked !== undefined) history.replaceState(null, "", `#${params}`);
   // No relay serves any other origin.
   if (location.protocol !== "http:" || location.hostname !== "127.0.0.1") return undefined;
-  try {
-    if (linked) sessionStorage.setItem(KEY, linked);
-    return sessionStorage.getItem(KEY) ?? undefined;
-  } catch {
-    return linked;
-  }
+  if (linked) session.set(KEY, linked);
+  return linked || (session.get(KEY) ?? undefined);
 }
 
-export function forgetToken() {
-  try {
-    sessionStorage.removeItem(KEY);
-  } catch {
-    // Storage is unavailable, so nothing was kept.
-  }
-}
+export const forgetToken = () => session.set(KEY, null);

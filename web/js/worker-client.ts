@@ -89,7 +89,7 @@ export class WorkerClient {
   // Requests the first cluster, once it is known whether another tab saves it.
   async start(options: StartOptions) {
     const onChange = (ownerIsOpen: boolean) => this.post({ type: "tabs-changed", ownerIsOpen });
-    if (options.persistent) this.tabs = new Tabs(OWNER_TIMEOUT_MS[this.manualClock ? "test" : "normal"], onChange);
+    if (options.database) this.tabs = new Tabs(OWNER_TIMEOUT_MS[this.manualClock ? "test" : "normal"], onChange);
     const engine = await embedded?.["engine-wasm"]?.blob.arrayBuffer();
     this.post({ type: "start", ...options, engine, ownerIsOpen: await this.tabs?.shouldYield() });
   }
@@ -111,7 +111,9 @@ export class WorkerClient {
   // Queues a message for the page, as if the worker had sent it.
   receive(message: Message) {
     if (!this.intercept(message)) this.messages.push(message);
-    this.deliver();
+    // The page itself can be the cause, and must not be called back in the middle of that.
+    queueMicrotask(() => this.deliver());
+    this.reportPending();
   }
 
   terminate() {

@@ -37,7 +37,7 @@ fn main() {
     drop(std::hint::black_box(Vec::<u8>::with_capacity(HEAP)));
     let boot = protocol::encode(&Boot { config: Config::page(), ..Boot::default() });
     host::pending::watch_renderer();
-    host::start(&boot, !host::embedded());
+    host::start(&boot);
     // A new worker gets its messages only between this thread's tasks, so yield to start the cluster before rendering.
     host::timeout(0, draw).forget();
 }

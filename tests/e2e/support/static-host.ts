@@ -21,11 +21,11 @@ const paths = () =>
 /** Returns the files of the built site, by path. */
 export const readDist = () => new Map(paths().map((name) => [name, readFileSync(new URL(name, DIST))]));
 
-/** Starts the host. `send` writes the body of each file. */
-export async function startHost(send: (name: string, response: ServerResponse) => void) {
+/** Starts the host. `send` writes the body of each file. The site is in each folder that `folders` matches. */
+export async function startHost(send: (name: string, response: ServerResponse) => void, folders = /^\//) {
   const names = paths();
   const server = createServer((request, response) => {
-    const name = request.url!.split("?")[0].replace(/\/$/, "/index.html").slice(1);
+    const name = request.url!.split("?")[0].replace(/\/$/, "/index.html").replace(folders, "");
     if (!names.includes(name)) return response.writeHead(404).end();
     response.setHeader("Content-Type", TYPES[extname(name)] ?? "application/octet-stream");
     response.setHeader("Cache-Control", basename(name).includes("-") ? "max-age=31536000, immutable" : "no-cache");

@@ -8,6 +8,9 @@ import type { Outbox } from "./outbox";
 import * as storage from "./storage";
 import { type Clusters, type Saved, ignore } from "./storage";
 
+// The most bytes of disks that are stored for a guest. A link could otherwise leave no room for the user's own cluster.
+export const GUEST_BUDGET = 64e6;
+
 export class ClusterStore {
   private state: Ownership = "other-tab";
   private readonly token = Math.random();
@@ -78,6 +81,7 @@ export class ClusterStore {
     const keys = Object.keys(changes) as (keyof Clusters)[];
     const written = await this.transact((store) => {
       if (changes.saved && this.loadError) throw this.loadError;
+      if ((changes.guest?.origin.saved?.length ?? 0) > GUEST_BUDGET) throw new Error("a link's disks exceed 64 MB");
       for (const key of keys) changes[key] ? store.put(changes[key], key) : store.delete(key);
     });
     for (const key of keys) if (written && this.unstored[key] === changes[key]) delete this.unstored[key];

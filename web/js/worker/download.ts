@@ -1,6 +1,7 @@
 // Downloads the engine module and compiles it while it streams.
 
 import { measure } from "../progress";
+import { siteName } from "../site";
 
 // Defined by `cargo xtask build`. The file is beside the worker's script. The size is uncompressed, like the bytes that
 // a response body yields; Content-Length is not.
@@ -24,7 +25,7 @@ export async function downloadEngine(options: DownloadOptions): Promise<WebAssem
   const response = await fetch(ENGINE_FILE, { cache: reload ? "reload" : "default" });
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
   // Caching is best effort: storage may be disabled or full.
-  const cache = offline ? await caches.open("etcdscope").catch(() => undefined) : undefined;
+  const cache = offline ? await caches.open(siteName(location.href)).catch(() => undefined) : undefined;
   const cached = await cache?.match(ENGINE_FILE, { ignoreVary: true }).catch(() => undefined);
   const stored = cached ?? cache?.put(ENGINE_FILE, response.clone()).catch(() => undefined);
   const [received, compiled] = await Promise.allSettled([

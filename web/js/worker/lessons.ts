@@ -7,7 +7,6 @@ import type { Outbox } from "./outbox";
 import * as progress from "./progress";
 import type { RunningCluster } from "./saver";
 import type { Timeline } from "./timeline";
-import type { Unreadable } from "./unreadable";
 
 // Returns the engine's result. Earlier attempts are added when it is stored.
 const resultOf = (engine: Engine, log: LoggedInput[]): progress.Result =>
@@ -26,7 +25,6 @@ const hasStoredId = (all: progress.Progress, text: string) =>
   all.entries.some(({ result }) => new RegExp(`\\bid["']?\\s*:\\s*["']?${result.lesson.id}(?![a-z0-9-])`).test(text));
 
 export class Lessons {
-  readonly store: progress.Store;
   // The exercises whose progress the page shows.
   private listed: { boot: Bytes; hash: string; text: string }[] = [];
   private reported = "";
@@ -36,10 +34,8 @@ export class Lessons {
     private readonly module: WebAssembly.Module,
     private readonly outbox: Outbox,
     private readonly cluster: RunningCluster,
-    unreadable: Unreadable,
-  ) {
-    this.store = new progress.Store(unreadable);
-  }
+    readonly store: progress.Store,
+  ) {}
 
   // Stores the running lesson's state, unless an earlier moment is shown. Returns all progress.
   async save(): Promise<progress.Progress> {

@@ -3,7 +3,7 @@
 
 import { RESULT_FORMAT, RESULT_VERSION, type AttemptLog, type ResultFile } from "../generated/result";
 import { type Bytes, type FirstTry, REPLAY_VERSION } from "../messages";
-import { update } from "./storage";
+import { ignore, update } from "./storage";
 import type { Unreadable } from "./unreadable";
 
 export type Result = ResultFile;
@@ -107,7 +107,11 @@ export class Store {
   private memory: Progress = { entries: [], versions: {} };
   unsaved = false;
 
-  constructor(private readonly unreadable: Unreadable) {}
+  constructor(
+    private readonly unreadable: Unreadable,
+    // False for an embedded view, whose progress is only in memory.
+    private readonly persistent: boolean,
+  ) {}
 
   load(): Promise<Progress> {
     return this.change(() => {});
@@ -125,10 +129,7 @@ export class Store {
       edited = true;
       return this.memory;
     };
-    this.unsaved = await update<Progress>("lessons", apply).then(
-      () => false,
-      () => true,
-    );
+    if (this.persistent) this.unsaved = !(await update<Progress>("lessons", apply).catch(ignore));
     if (!edited) edit(this.memory);
     await setAside;
     return this.memory;

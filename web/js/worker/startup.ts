@@ -9,7 +9,7 @@ import { EngineError, EnginePanic, OutOfMemory } from "./engine";
 import type { Outbox } from "./outbox";
 import { openLink } from "./share";
 import type { openSocket } from "./socket";
-import type { Guest } from "./storage";
+import { type Guest, useDatabase } from "./storage";
 import { Supervisor } from "./supervisor";
 
 // The services that only a browser has.
@@ -41,9 +41,11 @@ export class Startup {
 
   // Starts the first that there is of a share link, a connected cluster, an unfinished guest and the user's own.
   private async startFirstCluster(options: StartOptions): Promise<Supervisor> {
-    const { boot, persistent, ownerIsOpen, link, token, timedOut, reopened, offline, engine } = options;
+    const { boot, database, ownerIsOpen, link, token, timedOut, reopened, offline, engine } = options;
     const { outbox } = this;
     const download = this.download(offline, engine);
+    const persistent = database !== undefined;
+    useDatabase(database);
     const store = new ClusterStore(outbox, persistent);
     if (persistent && !ownerIsOpen) await store.claim();
     if (persistent) store.setState(ownerIsOpen ? "other-tab" : "this-tab");

@@ -2,6 +2,7 @@
 
 import type { Run } from "../input-log";
 import type { Bytes, ClusterKind } from "../messages";
+import { SHARED_NAME } from "../site";
 import type { Origin } from "./timeline";
 
 // The records: the user's own cluster, its backup, a guest cluster and the lesson progress.
@@ -18,49 +19,80 @@ export interface Saved {
   runs?: Run[];
 }
 
-const NAME = "etcdscope";
 const STORE = "world";
+// Set once the records under the shared name have been copied.
+const COPIED = "copied";
 
-function open(): Promise<IDBDatabase> {
+let database: { name: string; prepared?: Promise<void> } | undefined;
+
+// Selects the database of this page or worker. Without one, every access fails.
+export function useDatabase(name: string | undefined) {
+  database = name === undefined ? undefined : { name };
+}
+
+// Opens a database. Unless it `mayCreate` one, it fails if there is none.
+function open(name: string, mayCreate: boolean): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
-    const request = indexedDB.open(NAME, 1);
-    request.onupgradeneeded = () => request.result.createObjectStore(STORE);
+    const request = indexedDB.open(name, 1);
+    request.onupgradeneeded = () => (mayCreate ? request.result.createObjectStore(STORE) : request.transaction!.abort());
     request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error);
+    request.onerror = (event) => {
+      // Firefox would also report it as an uncaught error.
+      event.preventDefault();
+      reject(request.error);
+    };
   });
 }
 
-// Runs one transaction. `next` continues it with the first request's result.
-function run<T>(
-  mode: IDBTransactionMode,
-  work: (store: IDBObjectStore) => IDBRequest<T>,
-  next?: (store: IDBObjectStore, result: T) => void,
-): Promise<T> {
-  return open().then(
-    (db) =>
-      new Promise<T>((resolve, reject) => {
-        const tx = db.transaction(STORE, mode, { durability: "relaxed" });
-        const request = work(tx.objectStore(STORE));
-        request.onsuccess = () => {
-          // An exception in an event handler would be reported as a crash of the worker.
-          try {
-            next?.(tx.objectStore(STORE), request.result);
-          } catch (error) {
-            reject(error);
-            tx.abort();
-          }
-        };
-        tx.oncomplete = () => {
-          db.close();
-          resolve(request.result);
-        };
-        // A failed request aborts the transaction, which has no error until then.
-        tx.onabort = () => {
-          db.close();
-          reject(tx.error);
-        };
-      }),
-  );
+type First<T> = (store: IDBObjectStore) => IDBRequest<T>;
+type Next<T> = (store: IDBObjectStore, result: T) => void;
+
+// Runs one transaction, and closes the database. `next` continues it with the first request's result.
+function transact<T>(db: IDBDatabase, mode: IDBTransactionMode, work: First<T>, next?: Next<T>): Promise<T> {
+  return new Promise<T>((resolve, reject) => {
+    const tx = db.transaction(STORE, mode, { durability: "relaxed" });
+    const request = work(tx.objectStore(STORE));
+    request.onsuccess = () => {
+      // An exception in an event handler would be reported as a crash of the worker.
+      try {
+        next?.(tx.objectStore(STORE), request.result);
+      } catch (error) {
+        reject(error);
+        tx.abort();
+      }
+    };
+    tx.oncomplete = () => resolve(request.result);
+    // A failed request aborts the transaction, which has no error until then.
+    tx.onabort = () => reject(tx.error);
+  }).finally(() => db.close());
+}
+
+// Gives a hosted copy the records that earlier versions have stored, once, and leaves those for the other copies.
+async function copySharedRecords(name: string) {
+  const isCopied: First<number> = (store) => store.count(COPIED);
+  if (name === SHARED_NAME || (await transact(await open(name, true), "readonly", isCopied))) return;
+  const records = new Map<IDBValidKey, unknown>([[COPIED, true]]);
+  const read: Next<IDBCursorWithValue | null> = (_, cursor) => {
+    if (cursor && cursor.key !== "owner") records.set(cursor.key, cursor.value);
+    cursor?.continue();
+  };
+  const shared = await open(SHARED_NAME, false).catch(ignore);
+  if (shared) await transact(shared, "readonly", (store) => store.openCursor(), read);
+  await transact(await open(name, true), "readwrite", isCopied, (store, count) => {
+    if (count === 0) for (const [key, value] of records) store.put(value, key);
+  });
+}
+
+// Runs one transaction in the selected database. Transactions start in the order of the calls.
+async function run<T>(mode: IDBTransactionMode, work: First<T>, next?: Next<T>): Promise<T> {
+  const selected = database;
+  if (!selected) throw new Error("an embedded view stores nothing");
+  selected.prepared ??= copySharedRecords(selected.name).catch((error) => {
+    selected.prepared = undefined;
+    throw error;
+  });
+  await selected.prepared;
+  return transact(await open(selected.name, true), mode, work, next);
 }
 
 // Reads and writes in one transaction, so that no tab undoes what another has just written.

@@ -21,6 +21,7 @@ import { Engine, EngineError, EnginePanic, MEMORY_LIMIT, OutOfMemory } from "./e
 import { Lessons } from "./lessons";
 import type { Outbox } from "./outbox";
 import { Presenter } from "./presenter";
+import * as progress from "./progress";
 import { Runner } from "./runner";
 import { type RunningCluster, Saver } from "./saver";
 import type * as storage from "./storage";
@@ -56,7 +57,7 @@ export class Supervisor implements RunningCluster {
     private readonly store: ClusterStore,
   ) {
     this.unreadable = new Unreadable(outbox);
-    this.lessons = new Lessons(module, outbox, this, this.unreadable);
+    this.lessons = new Lessons(module, outbox, this, new progress.Store(this.unreadable, store.persistent));
     this.saver = new Saver(this, outbox, clock, store);
     this.runner = new Runner(this, outbox, clock, this.saver);
   }

@@ -1,11 +1,13 @@
 //! Stores the learner's assignments, and starts their exercises.
 
+use std::cell::RefCell;
+
 use protocol::host::Boot;
 use serde_bytes::Bytes;
 
 use crate::host::{self, messages::Request};
 use crate::state::Ptr;
-use crate::state::components::lesson::assignment::{Assignment, Exercise, find};
+use crate::state::components::lesson::assignment::{Assignment, Exercise, find, keep_within_budget};
 use crate::state::components::lesson::course::CourseAction;
 use crate::state::components::notice::Topic;
 use crate::state::learn::LearnPage;
@@ -17,16 +19,26 @@ use crate::ui::Ui;
 const ASSIGNMENTS: &str = "assignments";
 const EXERCISE: &str = "assignment.exercise";
 
+thread_local! {
+    /// The assignment that was used last, if there was no room to store it.
+    static UNSTORED: RefCell<Option<Assignment>> = const { RefCell::new(None) };
+}
+
 /// Returns the assignments, the one used last first.
 pub fn stored() -> Vec<Assignment> {
-    host::stored::load(ASSIGNMENTS)
+    UNSTORED.with_borrow(Clone::clone).into_iter().chain(host::stored::load(ASSIGNMENTS)).collect()
 }
 
 /// Changes the list. The results of an assignment that is removed stay stored.
 pub fn change(ui: &Ui, edit: impl FnOnce(&mut Vec<Assignment>)) {
-    if !host::stored::change(ASSIGNMENTS, edit) {
-        ui.session.dispatch(SessionAction::Notify(Topic::ExerciseUnsaved, String::new()));
+    let mut all = stored();
+    edit(&mut all);
+    let unstored = keep_within_budget(&mut all, &host::stored::load(ASSIGNMENTS));
+    host::stored::save(ASSIGNMENTS, &all);
+    if unstored.is_some() {
+        ui.session.dispatch(SessionAction::Notify(Topic::AssignmentUnsaved, String::new()));
     }
+    UNSTORED.set(unstored);
     ui.session.dispatch(SessionAction::Course(CourseAction::Assign(stored())));
 }
 

@@ -43,8 +43,8 @@ pub fn save_and_follow(ui: &Ui, doc: &Doc) {
     host::run(run);
 }
 
-/// The size limit of all stored texts, in bytes. Browsers allow about 5 MB of local storage.
-const MAX_STORED: usize = 1 << 20;
+/// The size limit of a stored text that the user has not edited, in bytes. It can be a link's, and its file has it too.
+const MAX_UNEDITED: usize = 1 << 18;
 
 /// Stores the open document and the drafts for the next visit. A document that a command is waiting for is not
 /// stored, because a reload ends the command.
@@ -52,11 +52,10 @@ pub fn store(doc: &Doc, drafts: &BTreeMap<String, Rc<str>>) {
     if doc.effect.is_some() {
         return;
     }
-    let mut remaining = MAX_STORED;
     let rows: Array = [(&doc.path, &doc.text, doc.edited)]
         .into_iter()
         .chain(drafts.iter().map(|(path, text)| (path, text, true)))
-        .filter(|(_, text, _)| remaining.checked_sub(text.len()).map(|left| remaining = left).is_some())
+        .filter(|(_, text, edited)| *edited || text.len() <= MAX_UNEDITED)
         .map(|(path, text, edited)| Array::of3(&path.as_str().into(), &(&**text).into(), &edited.into()))
         .collect();
     if let Ok(rows) = JSON::stringify(&rows) {

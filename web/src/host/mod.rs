@@ -29,9 +29,9 @@ extern "C" {
     fn set_listener(listener: &Closure<dyn FnMut(JsValue)>);
     #[wasm_bindgen(js_namespace = etcdscope, js_name = post)]
     fn post_value(request: JsValue);
-    /// Starts the first cluster. Only a `persistent` one is loaded from and saved to browser storage.
+    /// Starts the first cluster.
     #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn start(boot: &[u8], persistent: bool);
+    pub fn start(boot: &[u8]);
     /// Reads a parameter from the URL's fragment or query.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn param(name: &str) -> Option<String>;
@@ -110,9 +110,9 @@ extern "C" {
     /// Reads a preference from browser storage.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pref(key: &str) -> Option<String>;
-    /// Writes a preference to browser storage.
+    /// Writes a preference, and returns whether the browser has stored it. A failure gets a notice.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = setPref)]
-    pub fn set_pref(key: &str, value: &str);
+    pub fn set_pref(key: &str, value: &str) -> bool;
 
     /// One terminal (term.ts).
     #[derive(Clone)]

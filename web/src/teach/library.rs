@@ -34,7 +34,8 @@ async fn add(file: String) -> Result<(), (Topic, String)> {
             return Err((Topic::InvalidExercise, problem.to_string()));
         }
     }
-    if remember(&file) { Ok(()) } else { Err((Topic::ExerciseUnsaved, String::new())) }
+    remember(&file);
+    Ok(())
 }
 
 /// Renders the copies, and the button that adds one. They are folded unless `open` is set.

@@ -23,9 +23,7 @@ impl Store for LocalStorage {
 
     fn write(&mut self, list: &[Draft]) -> bool {
         let json = serde_wasm_bindgen::to_value(list).ok().and_then(|value| JSON::stringify(&value).ok());
-        let json = json.map(String::from).expect("drafts are strings");
-        host::set_pref(KEY, &json);
-        host::pref(KEY) == Some(json)
+        host::set_pref(KEY, &json.map(String::from).expect("drafts are strings"))
     }
 
     fn new_key(&mut self) -> String {

@@ -197,7 +197,6 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     open_file={upload::on_click(ui, file_target)}
                 />
                 if drafts.forked { <p class="err" role="alert">{ t.s(msg::EXERCISE_FORKED) }</p> }
-                if drafts.is_unsaved() { <p class="err" role="alert">{ t.s(msg::EXERCISE_UNSAVED) }</p> }
                 <div class="exercise-panes">
                     <div class="exercise-form scroll">
                         if let Some(form) = &form {

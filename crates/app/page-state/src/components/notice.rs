@@ -23,8 +23,8 @@ pub enum Topic {
     LessonNotFound,
     /// An opened exercise has errors.
     InvalidExercise,
-    /// The browser refused to store an assignment or a teacher's copy.
-    ExerciseUnsaved,
+    /// An assignment was not stored, because the others have used up their budget.
+    AssignmentUnsaved,
     /// An assignment has more exercises than can be graded.
     TooManyExercises,
     /// A value of the database file cannot be exported.
@@ -55,6 +55,7 @@ impl Topic {
             Topic::Worker(NoticeKind::ScriptUnavailable) => msg::NOTICE_SCRIPT_UNAVAILABLE,
             Topic::Worker(NoticeKind::ClusterLarge) => msg::NOTICE_CLUSTER_LARGE,
             Topic::Worker(NoticeKind::ProgressUnsaved) => msg::NOTICE_PROGRESS_UNSAVED,
+            Topic::Worker(NoticeKind::LocalStorageFailed) => msg::NOTICE_LOCAL_STORAGE_FAILED,
             Topic::Worker(NoticeKind::CopySaved) => msg::NOTICE_COPY_SAVED,
             Topic::Worker(NoticeKind::NothingToUndo) => msg::NOTICE_NOTHING_TO_UNDO,
             Topic::Worker(NoticeKind::LinkApproximate) => msg::NOTICE_LINK_APPROXIMATE,
@@ -85,7 +86,7 @@ impl Topic {
             Topic::FileNotFound => msg::NOTICE_FILE_NOT_FOUND,
             Topic::LessonNotFound => msg::NOTICE_LESSON_NOT_FOUND,
             Topic::InvalidExercise => msg::NOTICE_INVALID_EXERCISE,
-            Topic::ExerciseUnsaved => msg::NOTICE_EXERCISE_UNSAVED,
+            Topic::AssignmentUnsaved => msg::NOTICE_ASSIGNMENT_UNSAVED,
             Topic::TooManyExercises => msg::NOTICE_TOO_MANY_EXERCISES,
             Topic::ExportFailed => msg::SNAPSHOT_EXPORT_FAILED,
             Topic::PictureFailed => msg::NOTICE_PICTURE_FAILED,
@@ -104,7 +105,7 @@ impl Topic {
         match self {
             Topic::OtherTab | Topic::UnsavedCopy | Topic::Upgraded => true,
             Topic::Worker(SaveFailed | ClusterLarge | ProgressUnsaved | GuestReplaced) => true,
-            Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => true,
+            Topic::Worker(SavedClusterDamaged | SavedProgressDamaged | LocalStorageFailed) => true,
             _ => self.ends_with_cluster(),
         }
     }

@@ -66,11 +66,6 @@ impl Drafts {
         self.list.get(self.open)
     }
 
-    /// Whether the browser has refused to store a change.
-    pub fn is_unsaved(&self) -> bool {
-        self.list != self.stored
-    }
-
     /// Applies an action, and merges the result with what other tabs have stored.
     pub fn apply(&mut self, action: Action, store: &mut impl Store) {
         match action {
@@ -174,9 +169,9 @@ mod tests {
         store.full = true;
         tab.apply(edit("b"), &mut store);
         tab.apply(Action::Refresh, &mut store);
-        assert!(tab.is_unsaved());
+        assert_eq!([texts(&tab.list), texts(&store.list)], [["b"], ["a"]]);
         store.full = false;
         tab.apply(Action::Add("c".into()), &mut store);
-        assert_eq!((texts(&store.list), tab.is_unsaved()), (vec!["b", "c"], false));
+        assert_eq!(texts(&store.list), ["b", "c"]);
     }
 }

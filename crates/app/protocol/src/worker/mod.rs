@@ -225,6 +225,8 @@ pub enum NoticeKind {
     ClusterLarge,
     /// Lesson progress could not be stored. See [`Request::ExportProgress`].
     ProgressUnsaved,
+    /// The page could not write to local storage. A [`Message::Resolved`] follows once everything is stored.
+    LocalStorageFailed,
     /// This tab's copy replaced the saved cluster, which is available through [`Request::OpenBackup`].
     CopySaved,
     NothingToUndo,

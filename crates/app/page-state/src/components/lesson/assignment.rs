@@ -4,6 +4,10 @@ use protocol::host::Boot;
 use protocol::lesson::Variant;
 use serde::{Deserialize, Serialize};
 
+/// The most bytes of exercises that are stored. Browsers allow about 5 MB of local storage, and a link from anyone can
+/// add an assignment, so the rest is reserved for the user's own drafts.
+const BUDGET: usize = 1_000_000;
+
 /// An exercise of an assignment.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Exercise {
@@ -59,6 +63,16 @@ impl Assignment {
     }
 }
 
+/// Removes the assignments that are not `stored` yet, if the list exceeds its budget. If the first is one of them, it
+/// is in use, and is returned.
+pub fn keep_within_budget(all: &mut Vec<Assignment>, stored: &[Assignment]) -> Option<Assignment> {
+    let size: usize = all.iter().flat_map(|a| &a.exercises).map(|exercise| exercise.text.len()).sum();
+    let is_kept = |a: &Assignment| size <= BUDGET || stored.iter().any(|old| old.exercises == a.exercises);
+    let in_use = all.first().filter(|first| !is_kept(first)).cloned();
+    all.retain(is_kept);
+    in_use
+}
+
 /// Returns the assignment and the index of the exercise with this ID, by preference the `last` one started.
 pub fn find<'a>(all: &'a [Assignment], id: &str, last: Option<usize>) -> Option<(&'a Assignment, usize)> {
     let every = all.iter().flat_map(|a| (0..a.exercises.len()).map(move |index| (a, index)));
@@ -86,6 +100,17 @@ pub(crate) mod tests {
             ["a", "b", "d"].map(|id| find(&all, id, Some(1))),
             [Some((&all[0], 1)), Some((&all[1], 0)), None]
         );
+    }
+
+    #[test]
+    fn a_new_assignment_is_not_stored_beyond_the_budget_and_displaces_none() {
+        let mut large = of("b");
+        large.exercises[0].text = "b".repeat(BUDGET);
+        let mut all = vec![large.clone()];
+        assert_eq!((keep_within_budget(&mut all, &[]), all.len()), (None, 1));
+        of("a").put_first(&mut all);
+        assert_eq!(keep_within_budget(&mut all, std::slice::from_ref(&large)), Some(of("a")));
+        assert_eq!(all, [large]);
     }
 
     #[test]
