@@ -170,7 +170,7 @@ const api = {
     const [label, input] = [document.createElement("label"), document.createElement("input")];
     let typed = "";
     label.className = "early";
-    input.setAttribute("aria-label", hooks.label);
+    Object.assign(input, { ariaLabel: hooks.label, autocomplete: "off", spellcheck: false });
     input.addEventListener("keydown", (e) => {
       if (e.key !== "Enter" || e.isComposing) return;
       typed += `${input.value}\n`;

@@ -190,7 +190,8 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   const fitter = new FitAddon();
   term.loadAddon(fitter);
   term.open(host);
-  if (term.textarea) term.textarea.setAttribute("aria-label", hooks.label);
+  // As for any text field (web/src/components/text_field.rs). xterm.js turns the spell check off itself.
+  Object.assign(term.textarea!, { ariaLabel: hooks.label, autocomplete: "off" });
 
   const screen = new XtermScreen(term, host, hooks);
   const editor = new LineEditor(screen, hooks);

@@ -34,7 +34,8 @@ export function useDatabase(name: string | undefined) {
 function open(name: string, mayCreate: boolean): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
     const request = indexedDB.open(name, 1);
-    request.onupgradeneeded = () => (mayCreate ? request.result.createObjectStore(STORE) : request.transaction!.abort());
+    request.onupgradeneeded = () =>
+      mayCreate ? request.result.createObjectStore(STORE) : request.transaction!.abort();
     request.onsuccess = () => resolve(request.result);
     request.onerror = (event) => {
       // Firefox would also report it as an uncaught error.

@@ -5,6 +5,7 @@ use protocol::query::Program;
 use yew::prelude::*;
 
 use crate::actions::cluster;
+use crate::components::text_field::TextField;
 use crate::host;
 use crate::state::components::connection::{Status, WATCH_DELAY};
 use crate::state::session::Session;
@@ -74,7 +75,9 @@ fn setup(SetupProps { ui, command }: &SetupProps) -> Html {
     html! {
         <div class="setup">
             <label for="setup-command">{ ui.t.s(msg::CONNECTION_SETUP) }</label>
-            <input id="setup-command" class="mono" lang="en" readonly=true value={command} />
+            <TextField>
+                <input id="setup-command" class="mono" lang="en" readonly=true value={command} />
+            </TextField>
             <button class="btn sm" {onclick} onblur={move |_| reset.set(false)}>
                 { ui.t.s(if *copied { msg::HANDOUT_COPIED } else { msg::CONNECTION_COPY }) }
             </button>

@@ -6,6 +6,7 @@ use i18n::msg;
 use yew::prelude::*;
 
 use crate::actions::glossary;
+use crate::components::text_field::TextField;
 use crate::dom::reveal;
 use crate::state::components::glossary::{Term, next_term};
 use crate::state::view::{Panel, ViewAction};
@@ -90,14 +91,16 @@ pub fn glossary_panel(props: &Props) -> Html {
     html! {
         <>
             <p><button class="link" onclick={keys}>{ t.s(msg::HELP_TITLE) }</button></p>
-            <input
-                type="search"
-                class="find"
-                aria-label={t.s(msg::GLOSSARY_FIND)}
-                placeholder={t.s(msg::GLOSSARY_FIND)}
-                value={(*wanted).clone()}
-                oninput={find}
-            />
+            <TextField>
+                <input
+                    type="search"
+                    class="find"
+                    aria-label={t.s(msg::GLOSSARY_FIND)}
+                    placeholder={t.s(msg::GLOSSARY_FIND)}
+                    value={(*wanted).clone()}
+                    oninput={find}
+                />
+            </TextField>
             <dl class="words">
                 for term in glossary.0.iter().filter(fits) {
                     <div

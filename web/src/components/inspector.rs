@@ -132,7 +132,7 @@ fn layer_select(t: T, value: &Value, selected: usize, select: UseStateSetter<Opt
     // YAML is only a rendering, unless it is the value's only layer.
     let layers = value.layers.iter().enumerate().filter(|(i, l)| l.form != Form::Yaml || *i == selected);
     html! {
-        <select class="pick" aria-label={t.s(msg::INSPECTOR_LAYER)} {onchange}>
+        <select autocomplete="off" class="pick" aria-label={t.s(msg::INSPECTOR_LAYER)} {onchange}>
             for (i, l) in layers {
                 <option value={i.to_string()} selected={i == selected}>{ t.s(layer_key(l.form)) }</option>
             }

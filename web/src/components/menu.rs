@@ -125,7 +125,7 @@ pub fn language_select(t: T, prefs: &UseReducerHandle<Prefs>) -> Html {
     };
     html! {
         <span class="language">
-            <select class="tool lang" aria-label={t.s(msg::LANGUAGE)} {onchange}>
+            <select autocomplete="off" class="tool lang" aria-label={t.s(msg::LANGUAGE)} {onchange}>
                 for lang in Lang::ALL {
                     <option value={lang.tag()} lang={lang.tag()} selected={lang == prefs.lang}>
                         { lang.own_name() }

@@ -32,6 +32,7 @@ pub mod splitter;
 pub mod tabs;
 pub mod terminal_pane;
 pub mod text;
+pub mod text_field;
 pub mod timeline;
 pub mod top_bar;
 pub mod tree;

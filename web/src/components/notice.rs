@@ -6,6 +6,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::actions::{cluster, files, lesson, page};
+use crate::components::text_field::TextField;
 use crate::state::components::notice::{Remedy, Topic};
 use crate::state::session::{Fork, Session, SessionAction, Share};
 use crate::state::view::{View, ViewAction};
@@ -256,12 +257,14 @@ fn share(ui: &Ui, session: &Session) -> Html {
             <span role="alert">{ t.s(key) }</span>
             <span class="spacer" />
             if let Share::Uncopied(link) = share {
-                <input
-                    readonly=true
-                    aria-label={t.s(msg::CLUSTER_LINK)}
-                    value={link.clone()}
-                    onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
-                />
+                <TextField>
+                    <input
+                        readonly=true
+                        aria-label={t.s(msg::CLUSTER_LINK)}
+                        value={link.clone()}
+                        onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
+                    />
+                </TextField>
                 <button class="btn sm" data-do="copy-link" onclick={copy(link)}>
                     { t.s(msg::HANDOUT_COPY) }
                 </button>

@@ -3,10 +3,11 @@
 use i18n::{Msg, msg};
 use yew::prelude::*;
 
+use crate::components::text_field::TextField;
 use crate::state::view::ViewAction;
 use crate::ui::{Ui, typed};
 
-/// Renders the field. It has no spell check, which some browsers do on a server. Enter moves to the first result.
+/// Renders the field. Enter moves to the first result.
 pub fn search_field(ui: &Ui, query: &AttrValue, hint: Msg) -> Html {
     let view = ui.view.clone();
     let onkeydown = |e: KeyboardEvent| {
@@ -15,17 +16,16 @@ pub fn search_field(ui: &Ui, query: &AttrValue, hint: Msg) -> Html {
         }
     };
     html! {
-        <input
-            type="search"
-            class="search-field"
-            aria-label={ui.t.s(msg::SEARCH_TITLE)}
-            placeholder={ui.t.s(hint)}
-            autocomplete="off"
-            autocapitalize="off"
-            spellcheck="false"
-            value={query}
-            oninput={move |e| view.dispatch(ViewAction::Search(typed(&e).into()))}
-            {onkeydown}
-        />
+        <TextField>
+            <input
+                type="search"
+                class="search-field"
+                aria-label={ui.t.s(msg::SEARCH_TITLE)}
+                placeholder={ui.t.s(hint)}
+                value={query}
+                oninput={move |e| view.dispatch(ViewAction::Search(typed(&e).into()))}
+                {onkeydown}
+            />
+        </TextField>
     }
 }

@@ -168,7 +168,7 @@ fn views(props: &Props) -> Html {
                 }
             }) }
             <MoreViews ui={props.ui.clone()} current={props.view_kind.filter(is_under_more)} />
-            <select class="view-select" aria-label={t.s(msg::VIEWS_LABEL)} {onchange}>
+            <select autocomplete="off" class="view-select" aria-label={t.s(msg::VIEWS_LABEL)} {onchange}>
                 if props.view_kind.is_none() {
                     <option selected=true>
                         { t.s(if props.in_learn { msg::LEARN_TITLE } else { msg::TEACH_TITLE }) }

@@ -8,6 +8,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::actions::{cluster, command, encrypt, open, page, primary, step, upload};
+use crate::components::text_field::TextField;
 use crate::dom::{self, reveal};
 use crate::highlight::use_highlight;
 use crate::host::{self, learn::use_search};
@@ -407,22 +408,22 @@ pub fn palette(props: &Props) -> Html {
     let away = Callback::from(move |_: FocusEvent| close());
     html! {
         <div class="palette" role="dialog" aria-label={t.s(msg::PALETTE_TITLE)} onfocusout={away}>
-            <input
-                ref={field}
-                type="text"
-                autocomplete="off"
-                spellcheck="false"
-                role="combobox"
-                aria-expanded="true"
-                aria-controls="do"
-                aria-autocomplete="list"
-                aria-activedescendant={format!("do-{at}")}
-                aria-label={t.s(msg::PALETTE_TITLE)}
-                placeholder={t.s(msg::PALETTE_HINT)}
-                value={(*text).clone()}
-                {oninput}
-                {onkeydown}
-            />
+            <TextField>
+                <input
+                    ref={field}
+                    type="text"
+                    role="combobox"
+                    aria-expanded="true"
+                    aria-controls="do"
+                    aria-autocomplete="list"
+                    aria-activedescendant={format!("do-{at}")}
+                    aria-label={t.s(msg::PALETTE_TITLE)}
+                    placeholder={t.s(msg::PALETTE_HINT)}
+                    value={(*text).clone()}
+                    {oninput}
+                    {onkeydown}
+                />
+            </TextField>
             <ul id="do" role="listbox" aria-label={t.s(msg::PALETTE_TITLE)}>
                 { for names.into_iter().enumerate().map(|(i, (name, key))| {
                     let act = act.clone();

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::{availability, hosts};
 use crate::actions::{cluster, upload};
 use crate::components::glossary::{GlossaryPanel, Prose};
+use crate::components::text_field::TextField;
 use crate::components::{help, processes};
 use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
@@ -161,7 +162,9 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
         html! {
             <label class="wide">
                 { t.s(title) }
-                <select data-do={name} {onchange}>{ for values.into_iter().enumerate().map(option) }</select>
+                <select autocomplete="off" data-do={name} {onchange}>
+                    { for values.into_iter().enumerate().map(option) }
+                </select>
             </label>
         }
     };
@@ -195,16 +198,22 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                 }
                 <label>
                     { t.s(msg::CLUSTER_SEED) }
-                    <input
-                        type="number"
-                        min="0"
-                        value={config.seed.to_string()}
-                        onchange={number(|c, n| c.seed = n)}
-                    />
+                    <TextField>
+                        <input
+                            type="number"
+                            min="0"
+                            value={config.seed.to_string()}
+                            onchange={number(|c, n| c.seed = n)}
+                        />
+                    </TextField>
                 </label>
                 <label class="wide">
                     { t.s(msg::CLUSTER_SIZE) }
-                    <select data-do="members" onchange={number(|c, n| c.members = n as u8)}>
+                    <select
+                        autocomplete="off"
+                        data-do="members"
+                        onchange={number(|c, n| c.members = n as u8)}
+                    >
                         for n in 1..=protocol::MAX_MEMBERS {
                             <option value={n.to_string()} selected={config.members == n}>
                                 { i18n::raft::size(t, n.into()) }
@@ -214,7 +223,11 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                 </label>
                 <label>
                     { t.s(msg::SERVERS_COUNT) }
-                    <select data-do="apiservers" onchange={number(|c, n| c.apiservers = n as u8)}>
+                    <select
+                        autocomplete="off"
+                        data-do="apiservers"
+                        onchange={number(|c, n| c.apiservers = n as u8)}
+                    >
                         for n in 1..=protocol::MAX_APISERVERS {
                             <option value={n.to_string()} selected={config.apiservers == n}>{ n }</option>
                         }
@@ -222,13 +235,15 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                 </label>
                 <label>
                     { t.s(msg::CLUSTER_NODES) }
-                    <input
-                        type="number"
-                        min="0"
-                        max={MAX_NODES.to_string()}
-                        value={config.nodes.to_string()}
-                        onchange={number(|c, n| c.nodes = n.min(MAX_NODES) as u16)}
-                    />
+                    <TextField>
+                        <input
+                            type="number"
+                            min="0"
+                            max={MAX_NODES.to_string()}
+                            value={config.nodes.to_string()}
+                            onchange={number(|c, n| c.nodes = n.min(MAX_NODES) as u16)}
+                        />
+                    </TextField>
                 </label>
                 <label class="check">
                     <input

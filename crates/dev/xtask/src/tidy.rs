@@ -3,6 +3,7 @@
 mod contrast;
 mod cycles;
 mod file_size;
+mod form_controls;
 mod i18n;
 mod layout;
 mod line_width;
@@ -54,6 +55,7 @@ pub fn tidy() -> Result {
     references::links(&files, &mut report);
     i18n::locales(&files, &mut report);
     i18n::page_strings(&files, &mut report);
+    form_controls::check(&files, &mut report);
     contrast::contrast(&files, &mut report);
     for warning in &report.warnings {
         eprintln!("warning: {warning}");

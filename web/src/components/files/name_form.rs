@@ -3,6 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::components::text_field::TextField;
 use crate::state::components::files::rules::{NameError, Taken, check_name};
 use crate::ui::typed;
 use i18n::{T, msg, say};
@@ -51,18 +52,17 @@ pub fn name_form(props: &Props) -> Html {
     html! {
         <form {onsubmit}>
             <label for="file-name">{ t.s(msg::FILES_NAME) }</label>
-            <input
-                id="file-name"
-                class="mono"
-                ref={input}
-                value={(*value).clone()}
-                oninput={move |e| setter.set(typed(&e))}
-                autocomplete="off"
-                autocapitalize="off"
-                spellcheck="false"
-                aria-invalid={error.is_some().to_string()}
-                aria-describedby="file-message"
-            />
+            <TextField>
+                <input
+                    id="file-name"
+                    class="mono"
+                    ref={input}
+                    value={(*value).clone()}
+                    oninput={move |e| setter.set(typed(&e))}
+                    aria-invalid={error.is_some().to_string()}
+                    aria-describedby="file-message"
+                />
+            </TextField>
             <p id="file-message" class="name-error" role="alert">{ message }</p>
             <div class="dialog-buttons">
                 <button class="btn" type="button" onclick={&props.oncancel}>

@@ -5,6 +5,7 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use crate::actions::{assignment, lesson};
+use crate::components::text_field::TextField;
 use crate::state::Ptr;
 use crate::state::components::lesson::assignment::Assignment;
 use crate::state::components::lesson::course::{Course, CourseAction};
@@ -13,18 +14,19 @@ use crate::ui::{Ui, typed};
 
 fn field(ui: &Ui, id: String, value: &str, oninput: impl Fn(String) + 'static) -> Html {
     html! {
-        <input
-            class="learner-name"
-            data-do={id}
-            aria-label={ui.t.s(msg::LESSON_NAME)}
-            placeholder={ui.t.s(msg::LESSON_NAME)}
-            required=true
-            pattern=r".*\S.*"
-            maxlength="100"
-            autocomplete="off"
-            value={value.to_owned()}
-            oninput={move |e: InputEvent| oninput(typed(&e))}
-        />
+        <TextField>
+            <input
+                class="learner-name"
+                data-do={id}
+                aria-label={ui.t.s(msg::LESSON_NAME)}
+                placeholder={ui.t.s(msg::LESSON_NAME)}
+                required=true
+                pattern=r".*\S.*"
+                maxlength="100"
+                value={value.to_owned()}
+                oninput={move |e: InputEvent| oninput(typed(&e))}
+            />
+        </TextField>
     }
 }
 

@@ -5,6 +5,7 @@ use protocol::lesson::{LessonAction, Selection, SelectionKind};
 use yew::prelude::*;
 
 use crate::actions::lesson;
+use crate::components::text_field::TextField;
 use crate::highlight::use_highlight;
 use crate::state::session::Session;
 use crate::state::view::View;
@@ -73,19 +74,18 @@ pub fn value_form(ValueProps { t, step, action, label }: &ValueProps) -> Html {
     };
     html! {
         <form class="row value-form" {onsubmit}>
-            <input
-                ref={input}
-                class="mono"
-                data-do="value"
-                aria-label={label.clone()}
-                placeholder={t.s(msg::LESSON_VALUE)}
-                maxlength="2000"
-                autocomplete="off"
-                autocapitalize="off"
-                spellcheck="false"
-                value={(*text).clone()}
-                oninput={move |e: InputEvent| setter.set(typed(&e))}
-            />
+            <TextField>
+                <input
+                    ref={input}
+                    class="mono"
+                    data-do="value"
+                    aria-label={label.clone()}
+                    placeholder={t.s(msg::LESSON_VALUE)}
+                    maxlength="2000"
+                    value={(*text).clone()}
+                    oninput={move |e: InputEvent| setter.set(typed(&e))}
+                />
+            </TextField>
             <button class="btn" data-do="check" {disabled}>{ t.s(msg::LESSON_CHECK) }</button>
         </form>
     }

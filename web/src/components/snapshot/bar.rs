@@ -9,6 +9,7 @@ use super::compare_form::CompareForm;
 use super::work;
 use crate::actions::snapshot::{self, dispatch};
 use crate::actions::upload;
+use crate::components::text_field::TextField;
 use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::snapshot::{SnapshotAction, Status, Work};
@@ -191,17 +192,17 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
         <div class="snapshot-config">
             <label>
                 <span class="label">{ t.s(msg::SNAPSHOT_CONFIG) }</span>
-                <textarea
-                    class="mono area"
-                    data-do="snapshot-config"
-                    lang="en"
-                    rows="4"
-                    spellcheck="false"
-                    autocomplete="off"
-                    placeholder="kind: EncryptionConfiguration"
-                    value={view.cluster.snapshot.config.to_string()}
-                    oninput={move |e| dispatch(&input_ui, SnapshotAction::Config(typed(&e).into()))}
-                />
+                <TextField>
+                    <textarea
+                        class="mono area"
+                        data-do="snapshot-config"
+                        lang="en"
+                        rows="4"
+                        placeholder="kind: EncryptionConfiguration"
+                        value={view.cluster.snapshot.config.to_string()}
+                        oninput={move |e| dispatch(&input_ui, SnapshotAction::Config(typed(&e).into()))}
+                    />
+                </TextField>
             </label>
             <button class="btn sm" onclick={upload::on_click(ui, Target::SnapshotConfig)}>
                 { t.s(msg::OWN_OPEN) }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::actions::snapshot::dispatch;
 use crate::actions::upload;
+use crate::components::text_field::TextField;
 use crate::state::components::files::upload::Target;
 use crate::state::components::snapshot::SnapshotAction;
 use crate::ui::{Ui, typed};
@@ -40,15 +41,17 @@ pub fn compare_form(Props { ui, info }: &Props) -> Html {
                 <label for="compare-revision">
                     { say!(t, msg::SNAPSHOT_COMPARE_REVISION, first, last = last - 1) }
                 </label>
-                <input
-                    id="compare-revision"
-                    type="number"
-                    required=true
-                    min={first.to_string()}
-                    max={(last - 1).to_string()}
-                    value={(*text).clone()}
-                    oninput={move |e| setter.set(typed(&e))}
-                />
+                <TextField>
+                    <input
+                        id="compare-revision"
+                        type="number"
+                        required=true
+                        min={first.to_string()}
+                        max={(last - 1).to_string()}
+                        value={(*text).clone()}
+                        oninput={move |e| setter.set(typed(&e))}
+                    />
+                </TextField>
                 <button class="btn sm" data-do="compare-revision">
                     { t.s(msg::SNAPSHOT_COMPARE_START) }
                 </button>

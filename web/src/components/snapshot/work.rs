@@ -98,7 +98,7 @@ fn one_namespace(Props { ui, at, namespaces }: &Props) -> Html {
     html! {
         <p class="snapshot-form">
             <label for="one-namespace">{ t.s(msg::SNAPSHOT_ONE_NAMESPACE) }</label>
-            <select id="one-namespace" lang="en" ref={select}>
+            <select autocomplete="off" id="one-namespace" lang="en" ref={select}>
                 for (index, name) in namespaces.iter().enumerate() {
                     <option value={name.clone()} selected={index == 0}>{ name }</option>
                 }

@@ -6,6 +6,7 @@ use protocol::view::Breakpoint;
 use trace::Stage;
 use yew::prelude::*;
 
+use crate::components::text_field::TextField;
 use crate::state::view::ViewAction;
 use crate::ui::{Ui, icon, typed};
 
@@ -70,6 +71,7 @@ pub fn breakpoints(props: &Props) -> Html {
             </ul>
             <div class="row wrap">
                 <select
+                    autocomplete="off"
                     class="sm"
                     aria-label={t.s(msg::BREAK_STAGE)}
                     onchange={Callback::from(move |e: Event| stage(select(&e)))}
@@ -79,6 +81,7 @@ pub fn breakpoints(props: &Props) -> Html {
                     }
                 </select>
                 <select
+                    autocomplete="off"
                     class="sm"
                     aria-label={t.s(msg::BREAK_VERB)}
                     onchange={Callback::from(move |e: Event| verb(select(&e)))}
@@ -89,15 +92,16 @@ pub fn breakpoints(props: &Props) -> Html {
                         </option>
                     }
                 </select>
-                <input
-                    class="find sm mono"
-                    lang="en"
-                    spellcheck="false"
-                    aria-label={t.s(msg::BREAK_RESOURCE)}
-                    placeholder="configmaps"
-                    value={next.resource.clone()}
-                    oninput={Callback::from(move |e: InputEvent| resource(typed(&e)))}
-                />
+                <TextField>
+                    <input
+                        class="find sm mono"
+                        lang="en"
+                        aria-label={t.s(msg::BREAK_RESOURCE)}
+                        placeholder="configmaps"
+                        value={next.resource.clone()}
+                        oninput={Callback::from(move |e: InputEvent| resource(typed(&e)))}
+                    />
+                </TextField>
                 <button class="btn sm" data-do="break" onclick={set(more)}>{ t.s(msg::BREAK_SET) }</button>
             </div>
             <p class="label">{ t.s(msg::BREAK_HINT) }</p>

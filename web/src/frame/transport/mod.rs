@@ -230,7 +230,7 @@ fn options(props: &Props) -> Html {
                     <label class="row">
                         <span>{ t.s(msg::CLOCK_SPEED) }</span>
                         <span class="spacer" />
-                        <select class="speed" onchange={set_speed}>
+                        <select autocomplete="off" class="speed" onchange={set_speed}>
                             for (speed, name) in step::SPEEDS.iter() {
                                 <option value={speed.to_string()} selected={*speed == v.cluster.speed}>
                                     { *name }

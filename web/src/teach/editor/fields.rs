@@ -4,6 +4,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::problems::{self, Located};
+use crate::components::text_field::TextField;
 use crate::host::exercise::{Draft, Exercise, Tools};
 use crate::state::teach::edits::{self, Document};
 use crate::ui::{icon, typed};
@@ -75,16 +76,16 @@ impl Form {
         let code = matches!(kind, Kind::Code | Kind::Command);
         let rows = value.split('\n').map(|line| line.len() / 60 + 1).sum::<usize>().min(8);
         html! {
-            <textarea
-                class={classes!("area", code.then_some("mono"))}
-                data-field={path.to_owned()}
-                aria-label={label}
-                rows={rows.to_string()}
-                spellcheck={(!code).to_string()}
-                autocapitalize={code.then_some("off")}
-                {value}
-                {oninput}
-            />
+            <TextField is_prose={!code}>
+                <textarea
+                    class={classes!("area", code.then_some("mono"))}
+                    data-field={path.to_owned()}
+                    aria-label={label}
+                    rows={rows.to_string()}
+                    {value}
+                    {oninput}
+                />
+            </TextField>
         }
     }
 
@@ -110,7 +111,7 @@ impl Form {
         html! {
             <label class="field">
                 <span>{ label }</span>
-                <select class="pick" data-field={path.to_owned()} {onchange}>
+                <select autocomplete="off" class="pick" data-field={path.to_owned()} {onchange}>
                     { for options.into_iter().map(option) }
                 </select>
             </label>

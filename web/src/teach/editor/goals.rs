@@ -6,6 +6,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::fields::{Form, Kind, focus};
+use crate::components::text_field::TextField;
 use crate::state::teach::edits::{self, Document};
 use crate::state::teach::goal_presets::{PRESETS, Parameter};
 use crate::ui::{icon, typed};
@@ -155,16 +156,17 @@ fn picker(Props { form, step }: &Props) -> Html {
                 <label class="field" key={format!("{index}-{n}")}>
                     <span>{ t.s(*label) }</span>
                     if choices.is_empty() {
-                        <input
-                            class="mono"
-                            data-parameter={*name}
-                            spellcheck="false"
-                            autocapitalize="off"
-                            value={values[n].clone()}
-                            oninput={set.reform(|e: InputEvent| typed(&e))}
-                        />
+                        <TextField>
+                            <input
+                                class="mono"
+                                data-parameter={*name}
+                                value={values[n].clone()}
+                                oninput={set.reform(|e: InputEvent| typed(&e))}
+                            />
+                        </TextField>
                     } else {
                         <select
+                            autocomplete="off"
                             class="pick"
                             data-parameter={*name}
                             onchange={set.reform(|e: Event| e.target_unchecked_into::<HtmlSelectElement>().value())}
@@ -194,7 +196,13 @@ fn picker(Props { form, step }: &Props) -> Html {
     });
     html! {
         <div class="goal-picker">
-            <select class="pick" data-do="goal-kind" aria-label={t.s(msg::EXERCISE_GOAL_CHOOSE)} {onchange}>
+            <select
+                autocomplete="off"
+                class="pick"
+                data-do="goal-kind"
+                aria-label={t.s(msg::EXERCISE_GOAL_CHOOSE)}
+                {onchange}
+            >
                 { for options }
             </select>
             { details }

@@ -11,6 +11,7 @@ use super::drafts::Drafts;
 use super::fields::focus;
 use super::worksheet::Print;
 use crate::actions::page;
+use crate::components::text_field::TextField;
 use crate::host::exercise::Tools;
 use crate::host::{self, jobs};
 use crate::state::teach::links::is_loopback;
@@ -281,13 +282,15 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                 if has_links {
                     <label class="field">
                         <span>{ t.s(msg::HANDOUT_LINK) }</span>
-                        <input
-                            class="mono"
-                            data-cell="handout-link"
-                            readonly=true
-                            value={link.clone()}
-                            onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
-                        />
+                        <TextField>
+                            <input
+                                class="mono"
+                                data-cell="handout-link"
+                                readonly=true
+                                value={link.clone()}
+                                onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
+                            />
+                        </TextField>
                     </label>
                 } else {
                     <p>{ t.s(msg::HANDOUT_FILE_TEXT) }</p>

@@ -70,6 +70,7 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
             <label class="row">
                 { t.s(msg::EXERCISE_DRAFT) }
                 <select
+                    autocomplete="off"
                     class="pick"
                     data-do="draft"
                     onchange={move |e| dispatcher.dispatch(Action::Open(index(e)))}
@@ -98,7 +99,12 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
             <span class="spacer" />
             <label class="row">
                 { t.s(msg::EXERCISE_FROM) }
-                <select class="pick" data-do="draft-source" onchange={move |e| setter.set(index(e))}>
+                <select
+                    autocomplete="off"
+                    class="pick"
+                    data-do="draft-source"
+                    onchange={move |e| setter.set(index(e))}
+                >
                     <optgroup label={t.s(msg::EXERCISE_TEMPLATES)}>{ group(0..templates) }</optgroup>
                     <optgroup label={t.s(msg::EXERCISE_BUILT_IN)}>
                         { group(templates..sources.len()) }

@@ -189,7 +189,9 @@ fn exercise_select(props: &Props, classes: &[Class], chosen: usize) -> Html {
         }
     };
     html! {
-        <select class="pick" aria-label={props.ui.t.s(msg::RESULTS_EXERCISE)} {onchange}>{ options }</select>
+        <select autocomplete="off" class="pick" aria-label={props.ui.t.s(msg::RESULTS_EXERCISE)} {onchange}>
+            { options }
+        </select>
     }
 }
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::actions::upload;
+use crate::components::text_field::TextField;
 use crate::host;
 use crate::state::components::files::upload::Target;
 use crate::state::view::{DecoderInput, ViewAction};
@@ -59,17 +60,17 @@ pub fn decoder_form(props: &Props) -> Html {
             <div class="input">
                 <label>
                     <span class="label">{ t.s(msg::OWN_BYTES) }{ file_note }</span>
-                    <textarea
-                        class="mono area"
-                        data-do="paste"
-                        lang="en"
-                        spellcheck="false"
-                        autocomplete="off"
-                        value={text}
-                        oninput={write}
-                        onpaste={paste}
-                        placeholder="00000000  6b 38 73 00 …  |k8s.…|"
-                    />
+                    <TextField>
+                        <textarea
+                            class="mono area"
+                            data-do="paste"
+                            lang="en"
+                            value={text}
+                            oninput={write}
+                            onpaste={paste}
+                            placeholder="00000000  6b 38 73 00 …  |k8s.…|"
+                        />
+                    </TextField>
                 </label>
                 <button class="btn sm" onclick={upload::on_click(ui, Target::DecoderValue)}>
                     { t.s(msg::OWN_OPEN) }
@@ -78,31 +79,31 @@ pub fn decoder_form(props: &Props) -> Html {
             <div class="more">
                 <label>
                     <span class="label">{ t.s(msg::OWN_KEY) }</span>
-                    <input
-                        class="mono"
-                        lang="en"
-                        spellcheck="false"
-                        autocomplete="off"
-                        value={props.own.key.clone()}
-                        oninput={key}
-                        placeholder="/registry/secrets/default/…"
-                    />
+                    <TextField>
+                        <input
+                            class="mono"
+                            lang="en"
+                            value={props.own.key.clone()}
+                            oninput={key}
+                            placeholder="/registry/secrets/default/…"
+                        />
+                    </TextField>
                 </label>
                 <label
                     data-drop={upload::hint(ui, &Target::DecoderConfig)}
                     ondrop={upload::on_drop(ui, Target::DecoderConfig)}
                 >
                     <span class="label">{ t.s(msg::OWN_CONFIG) }</span>
-                    <textarea
-                        class="mono area"
-                        data-do="config"
-                        lang="en"
-                        spellcheck="false"
-                        autocomplete="off"
-                        value={props.own.config.clone()}
-                        oninput={config}
-                        placeholder="kind: EncryptionConfiguration"
-                    />
+                    <TextField>
+                        <textarea
+                            class="mono area"
+                            data-do="config"
+                            lang="en"
+                            value={props.own.config.clone()}
+                            oninput={config}
+                            placeholder="kind: EncryptionConfiguration"
+                        />
+                    </TextField>
                 </label>
             </div>
         </div>

@@ -8,6 +8,7 @@ use trace::Stage;
 use yew::prelude::*;
 
 use super::Props;
+use crate::components::text_field::TextField;
 use crate::evidence::Item;
 use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
@@ -74,6 +75,7 @@ pub fn request(props: &Props, requests: &[Request]) -> Html {
     html! {
         <>
             <select
+                autocomplete="off"
                 class="pick wide mono subject"
                 lang="en"
                 aria-label={t.s(msg::SOURCE_REQUEST)}
@@ -89,7 +91,7 @@ pub fn request(props: &Props, requests: &[Request]) -> Html {
             <label class="label">
                 { t.s(msg::BYTES_STAGE) }
                 { " " }
-                <select class="pick mono subject" data-do="stage" onchange={at}>
+                <select autocomplete="off" class="pick mono subject" data-do="stage" onchange={at}>
                     <option value="" selected={props.selection.span.is_none()}>
                         { t.s(msg::BYTES_STAGE_LAST) }
                     </option>
@@ -135,19 +137,19 @@ pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) 
     let shown = revisions.iter().map(|r| r.mod_revision).find(|r| props.revision.is_none_or(|at| *r <= at));
     html! {
         <>
-            <input
-                class="prefix mono subject"
-                data-part={Item::Key.name()}
-                lang="en"
-                aria-label={t.s(msg::KEYS_KEY)}
-                value={name}
-                oninput={typing}
-                onchange={key}
-                list="suggestions"
-                autocomplete="off"
-                spellcheck="false"
-                placeholder="/registry/…"
-            />
+            <TextField>
+                <input
+                    class="prefix mono subject"
+                    data-part={Item::Key.name()}
+                    lang="en"
+                    aria-label={t.s(msg::KEYS_KEY)}
+                    value={name}
+                    oninput={typing}
+                    onchange={key}
+                    list="suggestions"
+                    placeholder="/registry/…"
+                />
+            </TextField>
             <datalist id="suggestions">
                 for row in suggestions.iter().flat_map(|keys| &keys.rows) {
                     <option value={key_text(&row.key)} />
@@ -157,7 +159,7 @@ pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) 
                 <label class="label">
                     { t.s(msg::BYTES_REVISION) }
                     { " " }
-                    <select class="pick mono" onchange={at}>
+                    <select autocomplete="off" class="pick mono" onchange={at}>
                         for r in revisions.iter() {
                             <option
                                 value={r.mod_revision.to_string()}

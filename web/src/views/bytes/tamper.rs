@@ -7,6 +7,7 @@ use protocol::{Tamper, ViewKind};
 use yew::prelude::*;
 
 use crate::actions::{apply, encrypt};
+use crate::components::text_field::TextField;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::bytes::rows::node_at;
@@ -130,14 +131,16 @@ pub fn tamper_panel(props: &Props) -> Html {
             <div class="row wrap">
                 <label class="row">
                     { t.s(if props.hex { msg::TAMPER_OFFSET } else { msg::BYTES_OFFSET }) }
-                    <input
-                        class="mono"
-                        size="7"
-                        data-do="tamper-offset"
-                        value={offset_text}
-                        aria-invalid={offset.is_none().to_string()}
-                        oninput={move |e| typed_offset.set(Some(typed(&e)))}
-                    />
+                    <TextField>
+                        <input
+                            class="mono"
+                            size="7"
+                            data-do="tamper-offset"
+                            value={offset_text}
+                            aria-invalid={offset.is_none().to_string()}
+                            oninput={move |e| typed_offset.set(Some(typed(&e)))}
+                        />
+                    </TextField>
                 </label>
                 <button
                     class="btn sm"
@@ -159,15 +162,16 @@ pub fn tamper_panel(props: &Props) -> Html {
             <div class="row wrap">
                 <label class="row other">
                     { t.s(msg::TAMPER_OTHER) }
-                    <input
-                        class="mono"
-                        lang="en"
-                        data-do="tamper-other"
-                        list="siblings"
-                        spellcheck="false"
-                        value={other}
-                        oninput={move |e| typed_other.set(Some(typed(&e)))}
-                    />
+                    <TextField>
+                        <input
+                            class="mono"
+                            lang="en"
+                            data-do="tamper-other"
+                            list="siblings"
+                            value={other}
+                            oninput={move |e| typed_other.set(Some(typed(&e)))}
+                        />
+                    </TextField>
                 </label>
                 <datalist id="siblings">
                     { for siblings().map(|value| html! { <option {value} /> }) }

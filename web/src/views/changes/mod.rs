@@ -137,7 +137,13 @@ fn selector(ui: &Ui, changes: &Changes) -> Html {
         html! { <option key="none" selected=true disabled=true>{ ui.t.s(msg::CHANGES_COMMAND) }</option> }
     });
     html! {
-        <select class="mono" data-do="changes-scope" aria-label={ui.t.s(msg::CHANGES_COMMAND)} {onchange}>
+        <select
+            autocomplete="off"
+            class="mono"
+            data-do="changes-scope"
+            aria-label={ui.t.s(msg::CHANGES_COMMAND)}
+            {onchange}
+        >
             { for prompt.into_iter().chain(commands).chain([everything]) }
         </select>
     }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::servers::restart_note;
 use crate::actions::encrypt;
+use crate::components::text_field::TextField;
 use crate::query::use_query;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::EncryptionAction;
@@ -97,15 +98,16 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                 }
             </div>
             if let Some(text) = draft {
-                <textarea
-                    class="mono"
-                    data-do="config"
-                    spellcheck="false"
-                    lang="en"
-                    aria-label={t.s(msg::ENCRYPTION_CONFIG)}
-                    value={text.to_string()}
-                    {oninput}
-                />
+                <TextField>
+                    <textarea
+                        class="mono"
+                        data-do="config"
+                        lang="en"
+                        aria-label={t.s(msg::ENCRYPTION_CONFIG)}
+                        value={text.to_string()}
+                        {oninput}
+                    />
+                </TextField>
                 <div aria-live="polite">
                     if let Some(Err(why)) = &e.draft {
                         <p class="err"><code lang="en">{ why }</code></p>

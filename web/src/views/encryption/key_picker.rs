@@ -8,6 +8,7 @@ use protocol::query::Keys;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::components::text_field::TextField;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::EncryptionAction;
@@ -118,17 +119,17 @@ pub fn key_picker(props: &Props) -> Html {
         t.s(if props.pinned { msg::ENCRYPTION_VALUE_SEARCH_RESET } else { msg::ENCRYPTION_VALUE_SEARCH });
     html! {
         <span class="key-picker" data-part={Part::Values.name()}>
-            <input
-                ref={field}
-                list={list.clone()}
-                aria-label={t.s(msg::ENCRYPTION_VALUE_CHOOSE)}
-                {placeholder}
-                autocomplete="off"
-                spellcheck="false"
-                {oninput}
-                {onkeydown}
-                onblur={move |_| searching.set(false)}
-            />
+            <TextField>
+                <input
+                    ref={field}
+                    list={list.clone()}
+                    aria-label={t.s(msg::ENCRYPTION_VALUE_CHOOSE)}
+                    {placeholder}
+                    {oninput}
+                    {onkeydown}
+                    onblur={move |_| searching.set(false)}
+                />
+            </TextField>
             <datalist id={list}>
                 for row in props.suggestions.iter().flat_map(|keys| &keys.rows) {
                     <option value={key_text(&row.key)} />

@@ -4,6 +4,7 @@ use i18n::{T, msg, say};
 use protocol::query::versions::Versions;
 use yew::prelude::*;
 
+use crate::components::text_field::TextField;
 use crate::state::view::KeysAction;
 use crate::state::views::keys::{RevisionError, parse_revision};
 use crate::ui::{Ui, icon};
@@ -86,17 +87,18 @@ fn revision_field(FieldProps { t, cursor, latest, go }: &FieldProps) -> Html {
     let (style, leave) = (format!("width:{}ch", value.len().clamp(2, 19) + 1), draft.setter());
     html! {
         <>
-            <input
-                id="revision"
-                inputmode="numeric"
-                autocomplete="off"
-                aria-labelledby="revision-label"
-                {style}
-                {value}
-                {onchange}
-                onblur={move |_| leave.set(None)}
-                oninput={move |e| draft.set(Some(crate::ui::typed(&e)))}
-            />
+            <TextField>
+                <input
+                    id="revision"
+                    inputmode="numeric"
+                    aria-labelledby="revision-label"
+                    {style}
+                    {value}
+                    {onchange}
+                    onblur={move |_| leave.set(None)}
+                    oninput={move |e| draft.set(Some(crate::ui::typed(&e)))}
+                />
+            </TextField>
             if let Some(Err(error)) = parsed {
                 <span class="revision-error" role="alert">
                     if error == RevisionError::Future { <code lang="en">{ FUTURE }</code> }

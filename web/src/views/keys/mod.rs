@@ -17,6 +17,7 @@ use crate::actions::{command, step};
 use crate::components::headline_bar::headline_bar;
 use crate::components::size::Size;
 use crate::components::snapshot::SearchResults;
+use crate::components::text_field::TextField;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::components::snapshot::Snapshot;
@@ -128,15 +129,16 @@ pub fn keys_view(props: &Props) -> Html {
     html! {
         <div class={classes!("keys-view", is_search.then_some("searching"), list_columns)}>
             <div class="panel-head">
-                <input
-                    class="prefix mono"
-                    lang="en"
-                    aria-label={t.s(msg::KEYS_SEARCH)}
-                    placeholder={t.s(msg::KEYS_SEARCH)}
-                    value={selection.list.search.clone()}
-                    spellcheck="false"
-                    oninput={move |e| select(&searcher, KeysAction::List(KeyListAction::Search(typed(&e))))}
-                />
+                <TextField>
+                    <input
+                        class="prefix mono"
+                        lang="en"
+                        aria-label={t.s(msg::KEYS_SEARCH)}
+                        placeholder={t.s(msg::KEYS_SEARCH)}
+                        value={selection.list.search.clone()}
+                        oninput={move |e| select(&searcher, KeysAction::List(KeyListAction::Search(typed(&e))))}
+                    />
+                </TextField>
                 if title.is_empty() || is_list {
                     <span class="spacer folder">if has_diagram { { t.s(all_keys) } }</span>
                 } else {

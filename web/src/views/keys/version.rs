@@ -180,7 +180,7 @@ fn base_select(ui: &Ui, others: &[i64], base: Option<i64>, no_base: Msg) -> Html
             { "· " }
             { t.s(msg::COMPARE_WITH) }
             { " " }
-            <select data-do="compare-base" {onchange}>
+            <select autocomplete="off" data-do="compare-base" {onchange}>
                 { for [None].into_iter().chain(others.iter().copied().map(Some)).map(option) }
             </select>
         </label>

@@ -126,7 +126,7 @@ fn choice(label: String, values: &[u64], now: u64, text: fn(u64) -> String, choo
         }
     });
     html! {
-        <select class="sm" aria-label={label} {onchange}>
+        <select autocomplete="off" class="sm" aria-label={label} {onchange}>
             for n in values.iter() { <option value={n.to_string()} selected={*n == now}>{ text(*n) }</option> }
         </select>
     }
@@ -147,6 +147,7 @@ fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
     let held = |kind: &str| rules.first().is_some_and(|r| r.kind == kind);
     html! {
         <select
+            autocomplete="off"
             class="sm holds"
             aria-label={label(t, msg::LINKS_HOLDS_LABEL, l)}
             data-hold={format!("{}-{}", l.from, l.to)}

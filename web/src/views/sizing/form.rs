@@ -6,6 +6,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::dispatch;
+use crate::components::text_field::TextField;
 use crate::state::views::sizing::{Form, SizingAction};
 use crate::ui::{Ui, typed};
 
@@ -100,16 +101,17 @@ fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
         <div>
             <label class="sizing-field">
                 <span>{ label(t, parameter) }</span>
-                <input
-                    name={parameter.name()}
-                    inputmode="numeric"
-                    autocomplete="off"
-                    value={form.text(parameter)}
-                    title={limit.clone()}
-                    aria-invalid={refused.to_string()}
-                    aria-describedby={refused.then(|| id.clone())}
-                    {oninput}
-                />
+                <TextField>
+                    <input
+                        name={parameter.name()}
+                        inputmode="numeric"
+                        value={form.text(parameter)}
+                        title={limit.clone()}
+                        aria-invalid={refused.to_string()}
+                        aria-describedby={refused.then(|| id.clone())}
+                        {oninput}
+                    />
+                </TextField>
             </label>
             if refused {
                 <p class="sizing-refusal" {id} role="alert">{ limit }</p>

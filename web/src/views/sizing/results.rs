@@ -94,13 +94,19 @@ fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
         <div class="sizing-tools">
             <label>
                 { t.s(msg::SIZING_SHOW) }
-                <select class="sm" name="shown" onchange={onchange(|number| number.map(SizingAction::Show))}>
+                <select
+                    autocomplete="off"
+                    class="sm"
+                    name="shown"
+                    onchange={onchange(|number| number.map(SizingAction::Show))}
+                >
                     { for runs.iter().map(|run| of_run(run, run == shown)) }
                 </select>
             </label>
             <label>
                 { t.s(msg::SIZING_COMPARE) }
                 <select
+                    autocomplete="off"
                     class="sm"
                     name="compared"
                     onchange={onchange(|number| Some(SizingAction::Compare(number)))}

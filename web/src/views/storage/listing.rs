@@ -72,7 +72,7 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
     html! {
         <section class="listing">
             <div class="section-head">
-                <select data-do="listing" aria-label={t.s(msg::STORAGE_BY)} {onchange}>
+                <select autocomplete="off" data-do="listing" aria-label={t.s(msg::STORAGE_BY)} {onchange}>
                     for &(option, title) in &LISTINGS[..LISTINGS.len() - usize::from(database.owner.is_some())] {
                         <option
                             key={format!("{option:?}{}", option == listing)}

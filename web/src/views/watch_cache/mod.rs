@@ -109,6 +109,7 @@ pub fn cache_view(props: &Props) -> Html {
         <div class="watch-cache">
             <div class="panel-head">
                 <select
+                    autocomplete="off"
                     class="pick mono subject"
                     lang="en"
                     aria-label={t.s(msg::CACHE_RESOURCE)}
