@@ -45,7 +45,9 @@ test("a draft that does not fit is reported, until it does", async ({ app }) => 
 test("an assignment beyond the budget runs, but is not stored and displaces none", async ({ app }) => {
   const padding = `# ${randomBytes(30).toString("hex")}\n`.repeat(10_000);
   for (const id of ["first", "second"]) {
-    await app.goto(pack(`format: 1\nid: ${id}\ntitle: The ${id}\nworld: {kube: false}\nsteps: [{text: B}]\n${padding}`));
+    await app.goto(
+      pack(`format: 1\nid: ${id}\ntitle: The ${id}\nworld: {kube: false}\nsteps: [{text: B}]\n${padding}`),
+    );
     await app.expectText(".lesson", `The ${id}`);
     expect(await app.has('.notice:has-text("was not stored")')).toBe(id === "second");
   }

@@ -10,7 +10,8 @@ test("only colors and styles remain", () => {
   assert.equal(sanitize(kept), kept);
   const loops = [..."LMSTbIZ@PX"].map((final) => `\x1b[2147483647${final}`);
   const others = ["\x1b]8;;https://example.org\x1b\\", "\x1b]0;title\x07", "\x1bP$qm\x1b\\", "\x1b[6n", "\x1b[?1049h"];
-  for (const sequence of [...loops, ...others, `\x1b[${"1;".repeat(16)}1m`]) assert.equal(sanitize(`a${sequence}b`), "ab");
+  for (const sequence of [...loops, ...others, `\x1b[${"1;".repeat(16)}1m`])
+    assert.equal(sanitize(`a${sequence}b`), "ab");
 });
 
 test("no sequence is formed by 8-bit controls, by nesting or across two writes", () => {

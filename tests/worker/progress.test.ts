@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Op } from "../../web/js/messages";
+import { Engine } from "../../web/js/worker/engine";
 import { type Progress, type Result, parse, serialize } from "../../web/js/worker/progress";
 import * as storage from "../../web/js/worker/storage";
 import { Tab, answer, boot, clearStorage, go, line, openTerminal } from "./tab";
@@ -186,4 +188,17 @@ test("a lesson that was finished in another version is reported as finished", as
   const bytes = serialize({ ...old, claims, lesson: { ...old.lesson, digest: "earlier" } });
   await tab.send({ type: "import-progress", bytes });
   assert.deepEqual([tab.last("progress").finished, tab.last("progress").lessons], [["first"], HALF_DONE]);
+});
+
+test("listing and exporting an exercise that was never opened does not run its set-up", async (t) => {
+  await halfDone();
+  const tab = await listed();
+  const call = t.mock.method(Engine.prototype, "call");
+  // Its ID is that of a stored result, so its digest is needed.
+  const other = boot("{format: 1, id: first, title: A, setup: [echo], steps: [{text: B}]}");
+  await tab.send({ type: "load-progress", boots: [other] });
+  await tab.send({ type: "export-result", learner: "Ann", assignment: [other] });
+  const { claims, end }: Result = parse(tab.last("file").bytes);
+  assert.deepEqual([claims.length, end, tab.last("progress").lessons], [1, 0, [null]]);
+  assert.ok(call.mock.calls.every(({ arguments: [op] }) => op !== Op.Boot));
 });

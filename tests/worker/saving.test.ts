@@ -135,7 +135,10 @@ test("each hosted copy starts with the records under the shared name, and change
 test("an embedded view creates no database, even for a lesson", async () => {
   const tab = await new Tab().load({ database: undefined });
   const lesson = boot("{format: 1, id: a, title: A, world: {kube: false}, steps: [{text: B}]}");
-  await tab.send({ type: "start-lesson", boot: lesson, keepRunning: false }, { type: "load-progress", boots: [lesson] });
+  await tab.send(
+    { type: "start-lesson", boot: lesson, keepRunning: false },
+    { type: "load-progress", boots: [lesson] },
+  );
   await tab.send(openTerminal(), line("etcdctl put /a 1"));
   assert.deepEqual([tab.notices, tab.last("progress").lessons.length, await indexedDB.databases()], [[], 1, []]);
 });

@@ -545,6 +545,7 @@ export enum Op {
   Scenario = 21,
   Transcript = 22,
   BootCopy = 23,
+  BlankResult = 24,
 }
 export const REPLAY_VERSION = 15;
 export const KUBERNETES = "1.37";

@@ -136,12 +136,10 @@ export class Lessons {
     return this.attempt;
   }
 
-  // Returns the result of an exercise in which nothing was done, if it can be started.
+  // Returns the result of an exercise that was never started, if it is valid. Nothing of the exercise runs.
   private blankResult(boot: Bytes): progress.Result | undefined {
     try {
-      const engine = new Engine(this.module, MEMORY_LIMIT);
-      engine.call(Op.Boot, boot);
-      return resultOf(engine, []);
+      return progress.parse(new Engine(this.module, MEMORY_LIMIT).query(Op.BlankResult, boot));
     } catch {
       return undefined;
     }

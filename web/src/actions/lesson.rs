@@ -1,5 +1,8 @@
 //! Loads and starts lessons, and opens the view that a step refers to.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use js_sys::Array;
 use protocol::explanation::changes::Scope;
 use protocol::host::Boot;
@@ -8,15 +11,15 @@ use protocol::lesson::{
     Variant, ViewSelection, ViewTab,
 };
 use protocol::query::Stride;
-use protocol::teach::exercise_id;
+use protocol::teach::{Job, JobResult, exercise_id};
 use protocol::worker::NoticeKind;
-use protocol::{Input, View as ViewCommand, ViewKind, view::Breakpoint};
+use protocol::{Input, ViewKind, view::Breakpoint};
 use serde_bytes::ByteBuf;
 
 use super::assignment::{self, start};
-use crate::host::{self, messages::Request};
+use crate::host::{self, jobs, messages::Request};
 use crate::state::components::lesson::assignment::{Assignment, built_in};
-use crate::state::components::lesson::course::{self, CourseAction, NextLesson};
+use crate::state::components::lesson::course::{self, CourseAction, NextLesson, Summaries};
 use crate::state::components::lesson::step::{self, Offer};
 use crate::state::components::notice::Topic;
 use crate::state::frame::{FrameAction, Tab};
@@ -24,6 +27,7 @@ use crate::state::highlight::HighlightAction;
 use crate::state::learn::{LessonSource, LinkedLesson};
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
+use crate::state::teach::problems;
 use crate::state::view::{KeysAction, View, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::state::views::sizing::SizingAction;
@@ -53,11 +57,25 @@ pub fn load(done: impl FnOnce(Vec<String>) + 'static) {
     });
 }
 
-/// Requests each lesson's summary. The request IDs count from `first`.
-pub fn request_summaries<'a>(first: u32, texts: impl Iterator<Item = &'a String>, lang: Lang) {
-    for (request_id, text) in (first..).zip(texts) {
-        host::view(ViewCommand::Lesson { request_id, text: text.clone(), lang: language(lang) });
-    }
+/// Has exercises parsed outside the cluster's worker, because they may be a stranger's. Returns a function that cancels
+/// that.
+pub fn summarize(
+    session: Dispatcher<SessionAction>,
+    exercises: Vec<String>,
+    lang: Lang,
+    done: fn(Summaries) -> CourseAction,
+) -> impl FnOnce() {
+    let (count, is_wanted) = (exercises.len(), Rc::new(Cell::new(true)));
+    let wanted = is_wanted.clone();
+    jobs::run(&Job::Summarize { exercises, lang: language(lang) }, move |outcome| {
+        let summaries = match outcome {
+            _ if !is_wanted.get() => return,
+            Ok(JobResult::Summarize(summaries)) => summaries,
+            failed => vec![Err(problems::found(failed).into_iter().map(|p| p.message).collect()); count],
+        };
+        session.dispatch(SessionAction::Course(done(summaries)));
+    });
+    move || wanted.set(false)
 }
 
 /// Starts the essential lesson with this number, or the last if the course has become shorter.

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::actions::{assignment, lesson};
-use crate::state::components::lesson::course::{CourseAction, documents, request};
+use crate::state::components::lesson::course::{CourseAction, documents};
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::View;
 use crate::ui::Ui;
@@ -33,20 +33,18 @@ pub fn use_course(ui: &Ui, session: &Session, view: &View) {
             lesson::load_progress(all.boots());
         }
     });
-    // The summaries are discarded with their cluster.
-    let (lang, course) = (ui.t.0, course.clone());
-    use_effect_with(
-        (listing && session.has_cluster(), session.cluster_number, lang, files.0),
-        move |(wanted, ..)| {
-            if *wanted {
-                lesson::request_summaries(request::ASSIGNMENT, course.assigned(), lang);
-            }
-        },
-    );
-    let opened = session.course.opened.clone().filter(|_| session.has_cluster());
-    use_effect_with((opened, session.cluster_number), move |(opened, _)| {
-        opened
-            .iter()
-            .for_each(|text| lesson::request_summaries(request::OPENED, documents(text).iter(), lang));
+    let (lang, course, dispatcher) = (ui.t.0, course.clone(), ui.session.clone());
+    use_effect_with((listing && !files.0.is_empty(), lang, files.0), move |(wanted, ..)| {
+        let assigned = course.assigned().cloned();
+        let cancel =
+            wanted.then(|| lesson::summarize(dispatcher, assigned.collect(), lang, CourseAction::Summaries));
+        move || cancel.into_iter().for_each(|cancel| cancel())
+    });
+    let dispatcher = ui.session.clone();
+    use_effect_with(session.course.opened.clone(), move |opened| {
+        let texts = opened.as_ref().map(|text| documents(text));
+        let cancel =
+            texts.map(|texts| lesson::summarize(dispatcher, texts, lang, CourseAction::OpenedSummaries));
+        move || cancel.into_iter().for_each(|cancel| cancel())
     });
 }

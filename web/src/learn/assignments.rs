@@ -9,7 +9,7 @@ use crate::actions::assignment;
 use crate::components::lesson::name::save_form;
 use crate::components::lesson::text::plain;
 use crate::state::components::lesson::assignment::Assignment;
-use crate::state::components::lesson::course::{Course, Standing, request};
+use crate::state::components::lesson::course::{Course, Standing};
 use crate::ui::Ui;
 
 /// Renders the assignments once the engine has summarized all their exercises.
@@ -28,8 +28,7 @@ pub fn list(ui: &Ui, course: &Course) -> Html {
 /// Renders an assignment that follows `skipped` exercises of others. An invalid exercise is left out.
 fn assigned(ui: &Ui, course: &Course, of: &Assignment, skipped: usize) -> Option<Html> {
     let (t, indexes) = (ui.t, skipped..skipped + of.exercises.len());
-    let summary = |index| course.summaries.get(&(request::ASSIGNMENT + index as u32));
-    let summaries: Vec<_> = indexes.clone().map(summary).collect::<Option<_>>()?;
+    let summaries = course.summaries.get(indexes.clone())?;
     let standings: Vec<_> = indexes.map(|index| course.standing(index)).collect();
     let item = |index: usize, about: &LessonSummary| {
         let (ui, of, standing) = (ui.clone(), of.clone(), Some(standings[index]));

@@ -7,7 +7,7 @@ use lesson::scenario::{Playback, Scenario};
 use protocol::host::{self, Boot, Op};
 use protocol::json::{PlainMessage, PlayedScenario, ScriptRequest, ScriptResult, Status, Transcript};
 use protocol::sizing::Update;
-use protocol::{Command, Event, Input, Run, RunProgress, View};
+use protocol::{Command, Event, Input, Run, RunProgress};
 use serde::{Serialize, de::DeserializeOwned};
 use session::{Session, SnapshotSession};
 
@@ -52,6 +52,10 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             [&[kind as u8], text.as_bytes()].concat()
         }
         (Op::Open, _) => ResultFile::replay_message(body)?,
+        (Op::BlankResult, _) => {
+            let Boot { lesson, variant, .. } = protocol::decode(body)?;
+            ResultFile::blank(&lesson.ok_or("there is no lesson")?, (&variant).into())?.to_bytes()
+        }
         (Op::OpenLink, _) => {
             session::share_link::open(body).map(|(opened, log)| write_json(&opened, &log))?
         }
@@ -109,11 +113,6 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
 
 /// Applies a command, and returns the events to send with its response.
 fn handle(cluster: &mut RunningCluster, command: Command) -> Vec<Event> {
-    if let Command::View(View::Lesson { request_id, text, lang }) = command {
-        let mut events = cluster.take_events();
-        events.push(Event::Lesson { request_id, about: lesson::summary(&text, lang) });
-        return events;
-    }
     let is_external = matches!(command, Command::Input(Input::External(..)));
     cluster.handle(command);
     if is_external { Vec::new() } else { cluster.take_events() }
@@ -195,17 +194,10 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_without_a_lesson_summarizes_one_and_has_no_result() {
+    fn a_cluster_without_a_lesson_has_no_result() {
         let state = &mut State::default();
         let boot = Boot { config: Config { kube: false, ..Config::default() }, ..Boot::default() };
         call(state, Op::Boot, &protocol::encode(&boot)).unwrap();
-        let text = "{format: 1, id: a, title: A, steps: [{text: B}]}".into();
-        let command = Command::View(View::Lesson { request_id: 7, text, lang: Default::default() });
-        let (_, events) = call(state, Op::Command, &protocol::encode(&command)).unwrap();
-        let events: Vec<Event> = protocol::decode(&events).unwrap();
-        assert!(
-            matches!(&events[..], [Event::Lesson { request_id: 7, about: Ok(about) }] if about.id == "a")
-        );
         assert_eq!(call(state, Op::Result, &[]).unwrap_err(), "no lesson is running");
     }
 

@@ -88,6 +88,9 @@ fn find_exercise<'a>(result: &ResultFile, all: &'a MarkingSchemes) -> Result<Exe
 /// Replays one of a result's attempts.
 fn replay(attempt: &AttemptLog, result: &ResultFile, exercise: &Exercise) -> Result<Replayer, String> {
     let mut replayer = Replayer::new(exercise.text, (&exercise.lesson.variant).into())?;
+    if attempt.is_blank() {
+        return Ok(replayer);
+    }
     if attempt.replay_version == REPLAY_VERSION && result.lesson == LessonVersion::of(&exercise.lesson) {
         replayer.by_event(attempt)?;
     } else {
@@ -131,6 +134,8 @@ fn discrepancy(result: &ResultFile, lesson: &Lesson, found: &[Claim]) -> Option<
         _ if lesson.learner().is_some_and(|name| !name.contains(char::is_alphanumeric)) => {
             "it has no name, so its variant could be anyone's"
         }
+        // The set-up alone can meet a goal, which a blank result cannot know.
+        variant if variant == expected.variant && result.attempt.is_blank() => return None,
         variant if variant == expected.variant => {
             let mismatch = first_mismatch(&result.attempt.claims, found)?;
             let is_exact = result.attempt.replay_version == REPLAY_VERSION;

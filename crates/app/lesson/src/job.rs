@@ -1,7 +1,7 @@
 //! Runs the jobs of the teacher's tools.
 
 use crate::worksheet::{solved_worksheet, worksheet};
-use crate::{Lesson, Player, Rules, check, grade, slides};
+use crate::{Lesson, Player, Rules, check, grade, slides, summary};
 use protocol::teach::{Job, JobResult, Problem, exercises};
 use session::share_link::{Run, replay_message};
 
@@ -15,6 +15,9 @@ pub fn run(job: Job) -> JobResult {
             JobResult::Solve(solve(&exercise, steps, with_actions))
         }
         Job::Present { script, lang } => JobResult::Present(slides::deck(&script, lang)),
+        Job::Summarize { exercises, lang } => {
+            JobResult::Summarize(exercises.iter().map(|text| summary(text, lang)).collect())
+        }
         Job::Worksheet { exercise, lang, is_solved } => JobResult::Worksheet(if is_solved {
             solved_worksheet(&exercise, lang)
         } else {

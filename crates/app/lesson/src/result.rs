@@ -91,9 +91,20 @@ pub fn claims(attempt: &Attempt) -> Vec<Claim> {
                 .collect(),
             done: attempt.done || i + 1 < attempt.steps.len(),
         },
-        None => Claim { goals: vec![false; step.actions.len()], ..Claim::default() },
+        None => not_started(step),
     };
     attempt.lesson.steps.iter().enumerate().map(claim).collect()
+}
+
+fn not_started(step: &crate::format::Step) -> Claim {
+    Claim { goals: vec![false; step.actions.len()], ..Claim::default() }
+}
+
+impl AttemptLog {
+    /// Reports whether it is that of [`ResultFile::blank`]. Any cluster has run some events by the time it starts.
+    pub(crate) fn is_blank(&self) -> bool {
+        self.end == 0 && self.inputs.is_empty()
+    }
 }
 
 impl LessonSession {
@@ -111,24 +122,41 @@ impl LessonSession {
         for (input, time) in inputs.iter_mut().zip(&attempt.input_times) {
             input.time = Some(*time);
         }
-        Ok(ResultFile {
-            format: FORMAT.to_owned(),
-            version: VERSION,
-            lesson: LessonVersion::of(&attempt.lesson),
-            learner: attempt.lesson.learner().unwrap_or_default().to_owned(),
-            earlier: Vec::new(),
-            attempt: AttemptLog {
-                replay_version: REPLAY_VERSION,
-                claims: claims(attempt),
-                end: self.progress().event,
-                duration: self.progress().now - attempt.start,
-                inputs,
-            },
-        })
+        let log = AttemptLog {
+            replay_version: REPLAY_VERSION,
+            claims: claims(attempt),
+            end: self.progress().event,
+            duration: self.progress().now - attempt.start,
+            inputs,
+        };
+        Ok(ResultFile::new(&attempt.lesson, log))
     }
 }
 
 impl ResultFile {
+    fn new(lesson: &Lesson, attempt: AttemptLog) -> ResultFile {
+        ResultFile {
+            format: FORMAT.to_owned(),
+            version: VERSION,
+            lesson: LessonVersion::of(lesson),
+            learner: lesson.learner().unwrap_or_default().to_owned(),
+            earlier: Vec::new(),
+            attempt,
+        }
+    }
+
+    /// Returns the result of an exercise that was never started. Its set-up, which may be a stranger's, does not run.
+    ///
+    /// # Errors
+    /// Fails if the exercise is invalid.
+    pub fn blank(text: &str, variant: crate::Variant) -> Result<ResultFile, String> {
+        let lesson = crate::lesson_session::parse(text, variant)?;
+        let claims = lesson.steps.iter().map(not_started).collect();
+        let log =
+            AttemptLog { replay_version: REPLAY_VERSION, claims, end: 0, duration: 0, inputs: Vec::new() };
+        Ok(ResultFile::new(&lesson, log))
+    }
+
     /// Converts a result file to a replay message without a boot message.
     ///
     /// # Errors

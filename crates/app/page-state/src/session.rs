@@ -493,7 +493,6 @@ impl Session {
             Event::Edit { effect, term, name, text } => {
                 self.terminals.edit = Some(EditRequest { effect, term, name, text })
             }
-            Event::Lesson { request_id, about } => self.course.add_summary(request_id, about),
             Event::Diagnostics { list, .. } => self.diagnostics = Ptr::new(list),
             Event::Rejected { subject, reason } => {
                 self.notices.push(Topic::Worker(NoticeKind::Rejected), format!("{subject}: {reason}"))

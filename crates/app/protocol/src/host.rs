@@ -96,16 +96,19 @@ pub enum Op {
     Transcript = 22,
     /// Like [`Op::Boot`], for a cluster on a copy of a backup. Body: a [`crate::snapshot::Step::Copied`].
     BootCopy = 23,
+    /// Returns the JSON result file of an exercise that was never started, without running any of it. Body: postcard
+    /// [`Boot`].
+    BlankResult = 24,
 }
 
 impl Op {
     /// Every operation.
     #[rustfmt::skip]
-    pub const ALL: [Op; 24] = [
+    pub const ALL: [Op; 25] = [
         Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job,
         Op::SnapshotOpen, Op::SnapshotData, Op::SnapshotRequest, Op::SizingStart, Op::SizingAdvance,
         Op::Load, Op::SetSpeed, Op::Describe, Op::Status, Op::OpenLink, Op::Encode, Op::TakeReplies,
-        Op::Scenario, Op::Transcript, Op::BootCopy,
+        Op::Scenario, Op::Transcript, Op::BootCopy, Op::BlankResult,
     ];
 
     /// Decodes the first byte of a request.

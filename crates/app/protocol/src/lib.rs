@@ -371,8 +371,6 @@ pub enum Event {
     Rejected { subject: String, reason: String },
     /// A [`Fault::Lead`] did not make this member the leader.
     LeaderTransferFailed { process: String },
-    /// The response to [`View::Lesson`], or the errors in the lesson file.
-    Lesson { request_id: u32, about: Result<lesson::LessonSummary, String> },
     /// The response to a [`lesson::LessonAction::Select`].
     Selected(lesson::Selected),
     /// A command has ended in a lesson's cluster with this exit status. `requests` are its writes, or else its reads.

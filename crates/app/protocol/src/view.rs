@@ -3,7 +3,6 @@
 use serde::{Deserialize, Serialize};
 use trace::{Phase, Stage};
 
-use crate::lesson::Lang;
 use crate::query::{AnyQuery, SubscriptionId};
 use crate::{TermId, TraceId};
 
@@ -30,8 +29,6 @@ pub enum View {
     Suggest { request_id: u32, text: String, at: u32 },
     /// Requests [`crate::Event::Completions`] for byte offset `at` of a command line.
     Complete { request_id: u32, term: TermId, line: String, at: u32 },
-    /// Requests the summary of a lesson file, as [`crate::Event::Lesson`].
-    Lesson { request_id: u32, text: String, lang: Lang },
     /// Replaces the steps of the running lesson with those of a draft, and makes the step with this index current.
     /// An invalid draft is ignored. Only for previews: the inputs no longer reproduce the result.
     Draft { text: String, step: usize },

@@ -292,7 +292,7 @@ impl Session {
                     shell_completion::complete(&self.world, self.terminals.cwd(term), &line, at as usize);
                 self.outbox.push(Event::Completions { request_id, from: from as u32, list });
             }
-            View::Lesson { .. } | View::Draft { .. } => {} // Handled by `engine` and `lesson`.
+            View::Draft { .. } => {} // Handled by `lesson`.
         }
     }
 

@@ -2,7 +2,7 @@
 
 use lesson::grade::grade;
 use lesson::result::ResultFile;
-use lesson::{Move, Player, Rules};
+use lesson::{Move, Player, Rules, Variant};
 use protocol::lesson::{Lang, LessonAction, Run};
 use protocol::query::{LessonQuery, PathQuery, SubscriptionId};
 use protocol::teach::gradebook::{Gradebook, Graded};
@@ -335,6 +335,18 @@ fn answers_and_hints_are_hidden_until_requested() {
         2,
         "the solution omits the answer"
     );
+}
+
+#[test]
+fn a_blank_result_is_graded_like_that_of_an_untouched_cluster() {
+    let graded = |result: ResultFile| {
+        let work = grade(&result.to_bytes(), &assigned(LESSON), Lang::En).remove(0);
+        (work.grade, work.marks)
+    };
+    let blank = ResultFile::blank(LESSON, Variant::Default).unwrap();
+    let (blank, marks) = graded(ResultFile { learner: "piyo".to_owned(), ..blank });
+    assert!(!marks.is_started);
+    assert_eq!((blank, marks), graded(result_file(&Player::new(LESSON).unwrap())));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use trace::{Client, Phase};
 use super::Effect::{CatchUp, ClearHighlight, DiscardText, OpenLesson};
 use super::*;
 use crate::components::documents::Documents;
-use crate::components::lesson::course::{CourseAction, request};
+use crate::components::lesson::course::CourseAction;
 use crate::components::notice::Topic;
 use crate::learn::catalog::Answer;
 use crate::learn::{Launch, LearnPage, LessonSource};
@@ -366,8 +366,7 @@ fn an_opened_exercise_is_assigned_only_if_it_is_valid() {
         let mut page = running(ClusterKind::Own);
         page.report(SessionAction::Course(CourseAction::Opened(Some("id: a".into()))));
         assert_eq!(page.render(), []);
-        let events = vec![Event::Lesson { request_id: request::OPENED, about }];
-        page.respond(Response { events, ..response(Cause::Update, 9) });
+        page.report(SessionAction::Course(CourseAction::OpenedSummaries(vec![about])));
         assert_eq!(matches!(page.render()[..], [Effect::Assign(_)]), is_valid);
         assert_eq!((page.session.notices.list.is_empty(), page.render()), (is_valid, vec![]));
     }

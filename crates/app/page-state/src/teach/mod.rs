@@ -24,7 +24,8 @@ pub fn time_limit(job: &Job) -> u32 {
         // They play the whole solution, and the check does so several times, once with minutes of pauses.
         Job::Check { .. } | Job::Present { .. } => 300,
         // The default of `etcdscope grade`.
-        Job::Grade { .. } | Job::Parse { .. } | Job::Solve { .. } | Job::Worksheet { .. } => 60,
+        Job::Grade { .. } | Job::Solve { .. } | Job::Worksheet { .. } => 60,
+        Job::Parse { .. } | Job::Summarize { .. } => 60,
     }
 }
 

@@ -108,6 +108,8 @@ pub enum Job {
     Worksheet { exercise: String, lang: Lang, is_solved: bool },
     /// Plays a script, and divides it into slides in a language.
     Present { script: Script, lang: Lang },
+    /// Validates exercises without starting their clusters, and describes them for a list.
+    Summarize { exercises: Vec<String>, lang: Lang },
 }
 
 /// The result of the [`Job`] of the same name.
@@ -121,6 +123,8 @@ pub enum JobResult {
     Solve(Result<Vec<u8>, String>),
     Worksheet(Result<Vec<Block>, String>),
     Present(Result<Deck, Refusal>),
+    /// The summary or the errors of each exercise.
+    Summarize(Vec<Result<LessonSummary, String>>),
 }
 
 /// A part of a worksheet or of its answer key.

@@ -1,8 +1,5 @@
 //! The learner's name, assignments and progress. They outlast the running cluster.
 
-use std::collections::BTreeMap;
-use std::rc::Rc;
-
 use protocol::host::Boot;
 use protocol::lesson::LessonSummary;
 use protocol::teach::{exercise_id, exercises, followed_lesson, is_essential};
@@ -15,13 +12,8 @@ use crate::components::notice::Topic;
 /// The most exercises in one assignment.
 const MAX_EXERCISES: usize = 50;
 
-/// The first ID of a request for a lesson's summary, for each list of files.
-pub mod request {
-    /// For the assignments' exercises.
-    pub const ASSIGNMENT: u32 = 1000;
-    /// For a link or file that is being validated.
-    pub const OPENED: u32 = 1_000_000;
-}
+/// The summary or the errors of each of several exercises.
+pub type Summaries = Vec<Result<LessonSummary, String>>;
 
 /// How far the learner has got in an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,6 +96,8 @@ pub struct Course {
     pub naming: Option<(Ptr<Assignment>, usize)>,
     /// The text of a link or file that is being validated.
     pub opened: Option<Ptr<String>>,
+    /// Those of its [`documents`]; empty until they have been parsed.
+    pub opened_summaries: Ptr<Summaries>,
     /// The progress of each of [`Course::boots`].
     pub progress: Ptr<Vec<Option<LessonProgress>>>,
     /// The IDs of the exercises that were finished in a version or variant that is not among [`Course::boots`].
@@ -112,8 +106,8 @@ pub struct Course {
     pub next_lesson: NextLesson,
     /// The lesson that the learner is taking.
     pub running: Option<RunningLesson>,
-    /// The summary or the errors of each lesson file, by the ID of its [`request`].
-    pub summaries: Ptr<BTreeMap<u32, Result<LessonSummary, String>>>,
+    /// Those of [`Course::assigned`]; empty until they have been parsed.
+    pub summaries: Ptr<Summaries>,
     /// The number of lessons in the progress file that was just imported.
     pub imported: Option<u32>,
 }
@@ -130,6 +124,10 @@ pub enum CourseAction {
     Naming(Option<(Ptr<Assignment>, usize)>),
     /// Starts or ends the validation of a link or file.
     Opened(Option<String>),
+    /// Sets [`Course::summaries`].
+    Summaries(Summaries),
+    /// Sets [`Course::opened_summaries`].
+    OpenedSummaries(Summaries),
     /// The worker has reported the stored progress.
     Progress {
         /// See [`Course::progress`].
@@ -176,13 +174,14 @@ impl Course {
             CourseAction::Naming(naming) => self.naming = naming,
             CourseAction::Assign(all) if all == **self.assignments => {}
             CourseAction::Assign(all) => {
-                self.forget_summaries(request::ASSIGNMENT);
+                self.summaries = Ptr::default();
                 (self.assignments, self.progress, self.running) = (Ptr::new(all), Ptr::default(), None)
             }
             CourseAction::Opened(text) => {
-                self.forget_summaries(request::OPENED);
-                self.opened = text.map(Ptr::new);
+                (self.opened, self.opened_summaries) = (text.map(Ptr::new), Ptr::default())
             }
+            CourseAction::Summaries(all) => self.summaries = Ptr::new(all),
+            CourseAction::OpenedSummaries(all) => self.opened_summaries = Ptr::new(all),
             CourseAction::Imported(count) => self.imported = Some(count),
             CourseAction::NextLesson(next) => self.next_lesson = next,
             CourseAction::Progress { lessons: all, finished, running } => {
@@ -227,17 +226,8 @@ impl Course {
         !self.built_in.is_empty() && self.progress.len() == self.assigned().count() + self.built_in.len()
     }
 
-    pub(crate) fn add_summary(&mut self, request: u32, summary: Result<LessonSummary, String>) {
-        Rc::make_mut(&mut self.summaries.0).insert(request, summary);
-    }
-
-    /// Drops the summaries of the requests from `first` on, whose files have been replaced.
-    fn forget_summaries(&mut self, first: u32) {
-        Rc::make_mut(&mut self.summaries.0).retain(|request, _| *request < first);
-    }
-
     pub(crate) fn forget_cluster(&mut self) {
-        (self.running, self.summaries, self.imported) = (None, Ptr::default(), None);
+        (self.running, self.imported) = (None, None);
     }
 
     /// Returns the exercises of all assignments.
@@ -290,7 +280,7 @@ impl Course {
     /// Returns the exercises of the opened file, or the notice that rejects it, once the engine has parsed them.
     pub fn validated(&self) -> Option<Result<Vec<Exercise>, (Topic, String)>> {
         let texts = split(self.opened.as_ref()?);
-        let parsed = || self.summaries.range(request::OPENED..).map(|(_, summary)| summary.clone());
+        let parsed = || self.opened_summaries.iter().cloned();
         let errors: Vec<String> = parsed().filter_map(Result::err).collect();
         let exercise = |(about, text): (LessonSummary, _)| Exercise {
             id: about.id,
@@ -299,7 +289,7 @@ impl Course {
         };
         Some(match texts.len() {
             count if count > MAX_EXERCISES => Err((Topic::TooManyExercises, String::new())),
-            count if parsed().count() < count.max(1) => return None,
+            _ if self.opened_summaries.is_empty() => return None,
             _ if errors.is_empty() => Ok(parsed().flatten().zip(texts).map(exercise).collect()),
             _ => Err((Topic::InvalidExercise, errors.join("\n"))),
         })
