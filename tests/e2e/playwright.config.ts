@@ -1,5 +1,6 @@
 // The projects that drive the page in Chromium. `cargo xtask` builds and serves the page, and sets the environment:
 // PAGE is the page's URL, CHROMIUM the browser, and ETCDSCOPE the native program, built from the same sources.
+// In the full tier, WHOLE_CHROMIUM is a browser that is not the headless shell.
 
 import { availableParallelism } from "node:os";
 import { defineConfig } from "@playwright/test";

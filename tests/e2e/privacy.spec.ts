@@ -2,7 +2,8 @@
 // with keys enters the simulated cluster only after a warning.
 
 import { createCipheriv } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { gunzipSync, inflateRawSync } from "node:zlib";
 import type { App } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
@@ -45,9 +46,11 @@ const VALUE_BOX = '[data-do="paste"]';
 const CONFIG_BOX = '.own [data-do="config"]';
 const DECRYPT_BOX = '[data-do="snapshot-config"]';
 
-/** Returns the names of the inputs that occur in `bytes`: raw, in hex, in base64 or as a JSON array. */
+/** Returns the names of the inputs that occur in `bytes`: raw, in hex, in base64 or as a JSON array, in UTF-8 or 16. */
 function found(bytes: Buffer) {
-  const forms = (raw: Buffer) => [raw, raw.toString("hex"), raw.toString("base64"), raw.join(",")];
+  const texts = (raw: Buffer) => [raw.toString("latin1"), raw.toString("hex"), raw.toString("base64"), raw.join(",")];
+  const forms = (raw: Buffer) =>
+    texts(raw).flatMap((text) => [Buffer.from(text, "latin1"), Buffer.from(text, "utf16le")]);
   return Object.entries({ ...PRIVATE, ciphertext, typed })
     .filter(([, input]) => forms(Buffer.from(input)).some((form) => bytes.includes(form)))
     .map(([name]) => name);
@@ -222,6 +225,96 @@ test("a cluster on a snapshot leaves nothing in storage, links, files or request
   await app.reload();
   await expectNoTrace();
   expect(found(Buffer.from(requests.join("\n")))).toEqual([]);
+});
+
+/** Opens each place in which a cluster on a snapshot has text fields. */
+const PLACES: Record<string, (app: App) => Promise<void>> = {
+  "bytes, with tampering": async (app) => {
+    await app.fill(".keys-view .prefix", PRIVATE.objectName);
+    await app.click(app.locator(".key-row", PRIVATE.objectName));
+    await app.showView("bytes");
+    await app.do("tamper");
+  },
+  decoder: async (app) => {
+    await app.click("[data-source=own]");
+    await app.fill(VALUE_BOX, VALUE);
+  },
+  keys: (app) => app.showView("keys"),
+  "encryption, with the choice of a value": async (app) => {
+    await app.showView("encryption");
+    await app.do("choose-value");
+  },
+  configuration: (app) => app.do("encryption-edit"),
+  breakpoints: (app) => app.do("options"),
+  "a new file": async (app) => {
+    await app.menu("files");
+    await app.click('.sheet [data-do="new-file"]');
+  },
+  sizing: (app) => app.showView("sizing"),
+  glossary: (app) => app.menu("glossary"),
+  palette: (app) => app.menu("palette"),
+  learn: (app) => app.do("learn"),
+};
+
+/** Types into every text field on screen, and returns their number. */
+async function fillEveryField(app: App, text: string) {
+  // Outside Learn, its search would replace the view.
+  const skipped = `[type=checkbox], [type=number], [readonly], .app:not(.in-learn) .search-field`;
+  const fields = app.locator(`input:not(${skipped}):visible, textarea:not(.xterm *):visible`);
+  const count = await fields.count();
+  // What is typed can remove the fields below, as a search without results does.
+  for (let index = count - 1; index >= 0; index--) {
+    await fields.nth(index).focus();
+    await app.act(app.page.keyboard.insertText(text));
+  }
+  return count;
+}
+
+test("a browser's profile has nothing of a snapshot, whichever field it was typed into", async ({
+  newProfile,
+  open,
+}) => {
+  const { context, directory } = await newProfile();
+  const app = await open({ context });
+  const markers = [PRIVATE.password, PRIVATE.objectName, Buffer.from(PRIVATE.backupAesKey).toString("base64")].join(
+    " ",
+  );
+  await app.showView("storage");
+  await app.upload('[data-do="open-snapshot"]', PRIVATE.fileName, recording("monday.db.gz"));
+  await app.do("snapshot-decrypt");
+  await app.fill(DECRYPT_BOX, recording("two-keys.yaml").toString());
+  await app.do("snapshot-kubectl");
+  expect(await app.run("kubectl get secret db -n shop -o jsonpath={.data.password} | base64 -d; echo")).toBe(
+    PRIVATE.password,
+  );
+  await app.type(markers);
+  await app.showTab("editor");
+  await app.fill(".cm-content", markers);
+  // A field without the protection shows that the search reads the session file.
+  await app.page.evaluate(() =>
+    document.body.append(Object.assign(document.createElement("input"), { id: "control" })),
+  );
+  await app.locator("#control").evaluate((input) => (input.style.position = "fixed"));
+  await app.fill("#control", typed);
+  await app.locator("#control").evaluate((input) => input.setAttribute("readonly", ""));
+
+  for (const [place, show] of Object.entries(PLACES)) {
+    await show(app);
+    expect(await fillEveryField(app, markers), place).toBeGreaterThan(0);
+    // The browser records the state of a page's controls when it adds an entry to the history.
+    await app.page.evaluate(() => history.pushState(null, ""));
+    await app.press("Escape");
+  }
+  await context.close();
+
+  const paths = readdirSync(directory, { recursive: true, encoding: "utf8" }).map((name) => join(directory, name));
+  const files = paths.filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
+  const hits = files.flatMap((path) =>
+    found(readFileSync(path)).map((name) => `${name} in ${path.slice(directory.length)}`),
+  );
+  // The site's own files, which are cached, have a resource of that name too.
+  expect(hits.filter((hit) => !/^(typed|resource in .*Cache)/.test(hit))).toEqual([]);
+  expect(hits).toContainEqual(expect.stringMatching(/^typed in .*Session_/));
 });
 
 test("the hint over a control says where a dragged file will go", async ({ open }) => {

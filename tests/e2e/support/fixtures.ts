@@ -49,6 +49,8 @@ interface Fixtures {
   newTab(options?: OpenOptions): Promise<App>;
   /** Creates a tab, loads the page and waits until it has settled. */
   open(options?: OpenOptions): Promise<App>;
+  /** Starts a whole browser, which unlike the headless shell keeps its sessions and history in a directory. */
+  newProfile(): Promise<{ context: BrowserContext; directory: string }>;
   /** The page, opened with the default options. */
   app: App;
 }
@@ -142,6 +144,23 @@ export const test = base.extend<Fixtures & ProjectOptions>({
     const unexpected = [...errors];
     await Promise.all(owned.map((it) => it.close()));
     expect(unexpected, "errors in the page").toEqual([]);
+  },
+
+  newProfile: async ({ playwright, launchOptions, baseURL }, use, testInfo) => {
+    const directory = testInfo.outputPath("profile");
+    let context: BrowserContext | undefined;
+    await use(async () => {
+      context = await playwright.chromium.launchPersistentContext(directory, {
+        ...launchOptions,
+        executablePath: process.env.WHOLE_CHROMIUM ?? "/usr/bin/chromium",
+        baseURL,
+        viewport: { width: 1440, height: 900 },
+        locale: "en-US",
+        reducedMotion: "reduce",
+      });
+      return { context, directory };
+    });
+    await context?.close();
   },
 
   open: ({ newTab }, use) =>

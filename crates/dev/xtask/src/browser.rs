@@ -20,17 +20,25 @@ const CHROMIUM_PATHS: [&str; 6] = [
 /// Returns the path of Chromium or Chrome. Installs Chromium if it is missing and we are root on Debian.
 pub fn chromium() -> Result<String> {
     static PATH: OnceLock<Result<String>> = OnceLock::new();
-    PATH.get_or_init(|| std::env::var("CHROMIUM").or_else(|_| find_or_install())).clone()
+    let find = || find_or_install(&CHROMIUM_PATHS, "chromium-headless-shell", "CHROMIUM");
+    PATH.get_or_init(find).clone()
 }
 
-fn find_or_install() -> Result<String> {
-    let find = || CHROMIUM_PATHS.into_iter().find(|path| Path::new(path).exists());
+/// Like [`chromium`], without the headless shell, which writes no session or history to its profile.
+pub fn whole_chromium() -> Result<String> {
+    find_or_install(&CHROMIUM_PATHS[1..], "chromium", "WHOLE_CHROMIUM")
+}
+
+/// Returns the value of an environment variable, or else the first path that exists once the package is installed.
+fn find_or_install(paths: &[&str], package: &str, variable: &str) -> Result<String> {
+    let existing = || paths.iter().find(|path| Path::new(path).exists()).map(|path| path.to_string());
+    let find = || std::env::var(variable).ok().or_else(existing);
     if find().is_none() {
-        tools::debian_packages(&["chromium-headless-shell", "fonts-noto-cjk"])?;
+        tools::debian_packages(&[package, "fonts-noto-cjk"])?;
     }
-    Ok(find()
-        .ok_or("browser tests require Chromium or Chrome: install it, or set CHROMIUM to its path")?
-        .into())
+    find().ok_or_else(|| {
+        format!("browser tests require Chromium or Chrome: install it, or set {variable} to its path")
+    })
 }
 
 /// Serves `dist/` and returns a command that runs a project of `tests/e2e/playwright.config.ts`.

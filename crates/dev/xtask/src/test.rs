@@ -147,6 +147,9 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
         Part::Site => counts.run(&mut node_test(bundle_tests("site")?, options)),
         Part::E2e => {
             let mut command = browser::playwright(if options.full_tier() { "full" } else { "journeys" })?;
+            if options.full_tier() {
+                command.env("WHOLE_CHROMIUM", browser::whole_chromium()?);
+            }
             command.args(options.browser.iter().flat_map(|pattern| ["--grep", pattern]));
             counts.run(command.env("ETCDSCOPE", native_program()?))
         }
