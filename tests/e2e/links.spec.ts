@@ -1,4 +1,4 @@
-// What a share link restores besides the cluster, its time budget, and the Share button.
+// What a share link restores besides the cluster, and the Share button.
 
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import type { App } from "./support/app";
@@ -50,30 +50,6 @@ test("a link made in the middle of a request opens paused there", async ({ app, 
   ]);
   expect(await recipient.terminal()).toBe(await app.terminal());
   await stepToScreen(recipient, "store");
-});
-
-/** Makes the worker hang when it opens a link. */
-function hangOnLinks() {
-  self.atob = () => {
-    for (;;);
-  };
-}
-
-/** Makes the page's intervals, with which the watchdog counts seconds, pass at once. */
-function skipIntervals() {
-  const { setInterval } = window;
-  Object.assign(window, { setInterval: (work: () => void) => setInterval(work) });
-}
-
-test("a link that hangs the worker is stopped", async ({ open }) => {
-  const app = await open({ inWorker: hangOnLinks });
-  await app.run("etcdctl put /mine yes");
-  await app.page.addInitScript(skipIntervals);
-  await app.page.evaluate(() => (location.hash = "view=raft&world=AAAA"));
-  await app.act(app.locator(".notice", "took too long").waitFor());
-  expect(await app.run("etcdctl get /mine --print-value-only")).toBe("yes");
-  await app.reload();
-  await app.expectAbsent(".notice");
 });
 
 test("a link that the browser has refused to copy has a Copy button", async ({ app }) => {

@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { pack, unpack } from "../../web/js/input-log";
 import { Op } from "../../web/js/messages";
-import { BUDGET_SECONDS, Watchdog } from "../../web/js/watchdog";
 import { Engine, EnginePanic } from "../../web/js/worker/engine";
 import { FOCUS, Tab, boot, go, line, openTerminal, savedKeys, share } from "./tab";
 
@@ -25,7 +24,7 @@ const altered = async (link: string, from: string | RegExp, to: string) =>
 
 // Asserts that the tab has the user's own cluster, and that so has the next visit.
 async function assertStopped(tab: Tab, reason: string) {
-  assert.deepEqual([tab.notices, await tab.keys(), tab.last("watchdog").enabled], [[reason], "/a /c /own", false]);
+  assert.deepEqual([tab.notices, await tab.keys(), tab.watched.kind], [[reason], "/a /c /own", "own"]);
   const reloaded = await new Tab().load();
   assert.deepEqual([reloaded.notices, await reloaded.keys()], [[], "/a /c /own"]);
 }
@@ -143,7 +142,7 @@ test("a truncated link does not lead to the previous link's cluster", async () =
 
 test("a link is stopped at its memory budget while it is replayed", async () => {
   const link = await altered(await shared(), "etcdctl del /b", DOUBLING);
-  await assertStopped(await new Tab().load({ link }), "link-out-of-memory");
+  await assertStopped(await new Tab().load({ link }), "guest-out-of-memory");
 });
 
 test("a link is stopped at its memory budget after it has opened", async () => {
@@ -151,32 +150,25 @@ test("a link is stopped at its memory budget after it has opened", async () => {
   assert.deepEqual(tab.notices, []);
   await tab.send({ type: "advance", ms: 3000 });
   await tab.send(openTerminal());
-  await assertStopped(tab, "link-out-of-memory");
+  await assertStopped(tab, "guest-out-of-memory");
 });
 
-test("the set-up of a linked exercise has the same budgets", async () => {
+for (const type of ["start-lesson", "preview"] as const) {
+  test(`a set-up at the memory limit leaves the running cluster as it is after ${type}`, async () => {
+    const tab = await new Tab().load();
+    await tab.send(line("etcdctl put /own 1"));
+    await tab.send({ type, boot: boot(JSON.stringify({ ...EXERCISE, setup: [DOUBLING] })), keepRunning: true });
+    const watched = tab.all("watch").map(({ cluster }) => cluster.kind);
+    assert.deepEqual(watched, ["own", type === "preview" ? type : "lesson", "own"]);
+    assert.deepEqual([tab.notices, tab.starts.length, await tab.keys()], [["guest-out-of-memory"], 1, "/own"]);
+  });
+}
+
+test("a job at the memory limit costs the learner one input, and then stops the lesson", async () => {
   const tab = await new Tab().load();
-  const exercise = { ...EXERCISE, setup: [DOUBLING] };
-  await tab.send({ type: "start-lesson", boot: boot(JSON.stringify(exercise)), keepRunning: true });
-  const watched = tab.messages.flatMap((message) => (message.type === "watchdog" ? [message.enabled] : []));
-  assert.deepEqual([tab.notices, watched.slice(-2), await tab.keys()], [["link-out-of-memory"], [true, false], ""]);
-});
-
-test("a link that the watchdog has stopped is not resumed", async () => {
-  const link = await shared();
-  for (const options of [{ link }, {}]) assert.ok((await new Tab().load(options)).last("watchdog").enabled);
-  await assertStopped(await new Tab().load({ link, timedOut: true }), "link-timeout");
-});
-
-test("the watchdog expires only after the whole budget without a response", (t) => {
-  t.mock.timers.enable({ apis: ["setInterval"] });
-  const expire = t.mock.fn();
-  const watchdog = new Watchdog(() => {}, expire);
-  watchdog.setEnabled(true);
-  t.mock.timers.tick(5000);
-  watchdog.reset();
-  t.mock.timers.tick((BUDGET_SECONDS - 1) * 1000);
-  assert.equal(expire.mock.callCount(), 0);
-  t.mock.timers.tick(1000);
-  assert.equal(expire.mock.callCount(), 1);
+  const setup = [`(sleep 5; ${DOUBLING}) &`];
+  await tab.send({ type: "start-lesson", boot: boot(JSON.stringify({ ...EXERCISE, setup })), keepRunning: true });
+  await tab.send(openTerminal(), go(), line("etcdctl put /a 1"), line("etcdctl put /b 1"));
+  for (const _ of [1, 2]) await tab.send({ type: "advance", ms: 6000 });
+  assert.deepEqual([tab.notices, tab.starts.at(-1)!.kind], [["crashed", "guest-out-of-memory"], "own"]);
 });

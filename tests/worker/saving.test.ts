@@ -76,7 +76,8 @@ test("a reset and an import keep the previous cluster as a backup", async () => 
   await tab.send(openTerminal());
   assert.equal(await tab.keys(), "");
   await tab.send(line("etcdctl put /b 1"));
-  await tab.send({ type: "import-cluster", bytes: tab.last("file").bytes }, share());
+  await tab.send({ type: "import-cluster", bytes: tab.last("file").bytes });
+  await tab.send(share());
   assert.deepEqual([tab.notices, tab.all("share-unavailable").length], [["cluster-replaced", "cluster-replaced"], 1]);
   assert.equal(await savedKeys(), "/a");
   await tab.send({ type: "open-backup" });

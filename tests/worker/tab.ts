@@ -131,6 +131,11 @@ export class Tab {
     return this.all("response").flatMap(({ start }) => start ?? []);
   }
 
+  // The cluster that the page would blame for a freeze.
+  get watched() {
+    return this.last("watch").cluster;
+  }
+
   get notices() {
     return this.all("notice").map(({ kind }) => kind);
   }

@@ -39,10 +39,14 @@ function reload() {
   location.reload();
 }
 
-// Reloads without what could repeat an error: the URL's view and selection, and the guest cluster.
+// Removes the view, the selection and any link from the URL, because they could repeat an error or a freeze.
+function clearAddress(kept: Record<string, string>) {
+  history.replaceState(null, "", `${location.pathname}#${new URLSearchParams(kept)}`);
+}
+
+// Reloads on the start screen, and does not resume a guest.
 function reopen() {
-  const params = new URLSearchParams({ reopened: "", lang: document.documentElement.lang });
-  history.replaceState(null, "", `${location.pathname}#${params}`);
+  clearAddress({ reopened: "", lang: document.documentElement.lang });
   reload();
 }
 
@@ -52,10 +56,8 @@ const database = isEmbed ? undefined : STORAGE_NAME;
 useDatabase(database);
 const token = takeToken();
 const workerUrl = assetUrl("worker-js") ?? "parts/worker.js";
-const worker = new WorkerClient(workerUrl, manualClock, () => {
-  history.replaceState(null, "", "#timed-out");
-  reload();
-});
+const worker = new WorkerClient(workerUrl, manualClock);
+if (worker.freezes.beforeReload && !isEmbed) clearAddress(param("lang") ? { lang: param("lang")! } : {});
 const errorNotice = new ErrorNotice((request) => worker.post(request), reopen);
 const monitor = new LoadMonitor(() => worker.post({ type: "retry-download" }));
 worker.intercept = (message) => {
@@ -112,6 +114,11 @@ const api = {
     worker.post({ type: "advance", ms });
     await settled();
   },
+  // Lets seconds pass for the watchdog, which does not count them under the manual clock.
+  tick(seconds: number) {
+    for (let n = 0; n < seconds; n++) worker.watchdog.tick();
+  },
+  stop: () => worker.stop(),
   // Messages from and to worker.ts.
   listen: (listener: (message: Message) => void) => worker.listen(listener),
   post: (request: Request) => worker.post(request),
@@ -128,9 +135,8 @@ const api = {
   start(boot: Uint8Array) {
     // Until now, the first screen or the single file reports a failure.
     errorNotice.watch();
-    const [link, timedOut] = [param("world") ?? undefined, param("timed-out") !== null];
-    const reopened = param("reopened") !== null;
-    void track(worker.start({ boot: boot.slice(), database, link, token, timedOut, reopened, offline }));
+    const [link, reopened] = [param("world") ?? undefined, param("reopened") !== null];
+    void track(worker.start({ boot: boot.slice(), database, link, token, reopened, offline }));
     setPending(api, false);
   },
   param,
@@ -248,7 +254,9 @@ addEventListener("pageshow", (e) => {
 addEventListener("hashchange", () => {
   const params = new URLSearchParams(location.hash.slice(1));
   const isLink = ["world", "pack", "connect"].some((name) => params.has(name));
-  if (isLink || ((params.has("lesson") || params.has("answer")) && !params.has("view"))) reload();
+  if (!isLink && !((params.has("lesson") || params.has("answer")) && !params.has("view"))) return;
+  worker.freezes.update({ hasNewLink: true });
+  reload();
 });
 
 if (offline) {

@@ -1,9 +1,16 @@
 // The transport between the page's JavaScript and its workers. What the page's Rust code sends and receives is
 // defined in crates/app/protocol/src/worker, and generated from there.
 
-import type { Bytes, Message, Request } from "./generated/protocol";
+import type { Bytes, ClusterKind, Message, Request } from "./generated/protocol";
+import type { GuestInputs } from "./worker/storage";
 
 export * from "./generated/protocol";
+
+// Identifies a cluster that may freeze, also among the stored records.
+export interface WatchedCluster {
+  kind: ClusterKind;
+  id: string;
+}
 
 export interface StartOptions {
   // The boot message of a new cluster.
@@ -12,8 +19,10 @@ export interface StartOptions {
   database?: string;
   // Whether the tab that saves the cluster is open, in which case this one runs a copy.
   ownerIsOpen?: boolean;
-  // Whether the watchdog has reloaded the page.
-  timedOut?: boolean;
+  // The cluster with which the last visit or worker ended, if that has stopped responding.
+  frozen?: WatchedCluster;
+  // The work that the last worker offered to return to.
+  replacedGuests?: GuestInputs[];
   // Whether the user has reopened the page after an error, which resuming a guest could repeat.
   reopened?: boolean;
   // The payload of a share link.
@@ -23,8 +32,8 @@ export interface StartOptions {
   // Whether a service worker will cache the page.
   offline: boolean;
   // The engine module of the single file. A worker of a local file cannot fetch the page's blob URLs in Chromium, or
-  // read its blobs in WebKit.
-  engine?: ArrayBuffer;
+  // read its blobs in WebKit. A worker that replaces another gets the compiled module.
+  engine?: ArrayBuffer | WebAssembly.Module;
 }
 
 // `advance` moves the manual clock by `ms` virtual milliseconds. `tabs-changed` is from tabs.ts.
@@ -61,13 +70,15 @@ export type FromWorker =
   | Message
   // The one response to a request. It follows the messages, the step and the save that the request caused.
   | { type: "done"; id: number }
-  // Whether a link's cluster runs, which the watchdog then checks.
-  | { type: "watchdog"; enabled: boolean }
+  // The cluster that the worker is about to start or to continue with.
+  | { type: "watch"; cluster: WatchedCluster }
+  // The work that is only in this worker's memory, for a worker that may have to replace it.
+  | { type: "replaced-guests"; guests: GuestInputs[] }
   | { type: "pong" }
   // The cluster is not the connected one, so a reload must not connect.
   | { type: "forget-token" }
-  // Whether leaving the page would lose the user's work.
-  | { type: "at-risk"; atRisk: boolean }
+  // Whether leaving the page would lose the user's work, and whether replacing the worker would.
+  | { type: "at-risk"; atRisk: boolean; hasUnstoredWork: boolean }
   // The compiled engine, which the page's JavaScript keeps for the other workers.
   | { type: "compiled"; module: WebAssembly.Module };
 

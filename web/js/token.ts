@@ -16,4 +16,4 @@ export function takeToken(): string | undefined {
   return linked || (session.get(KEY) ?? undefined);
 }
 
-export const forgetToken = () => session.set(KEY, null);
+export const forgetToken = () => void session.set(KEY, null);

@@ -1,6 +1,7 @@
 // The page's end of the connection to the worker. It batches requests and paces the delivery of messages.
 
 import { embedded } from "./assets";
+import { FreezeRecord } from "./freeze-record";
 import type { Call, ClusterRequest, FromWorker, Message, Pace, StartOptions, ToWorker } from "./messages";
 import { nextFrame, setPending } from "./pending";
 import { Tabs } from "./tabs";
@@ -31,67 +32,77 @@ export class WorkerClient {
   // Resolves when the first cluster has started.
   readonly started: Promise<void>;
   readonly engine: Promise<WebAssembly.Module>;
+  readonly freezes = new FreezeRecord();
+  readonly watchdog = new Watchdog({
+    ping: () => this.worker.postMessage({ type: "ping" } satisfies ToWorker),
+    report: (cluster) => {
+      this.freezes.update({ isUnresponsive: cluster !== undefined });
+      const { hasUnstoredWork } = this;
+      this.receive({ type: "unresponsive", cluster: cluster ? { kind: cluster.kind, hasUnstoredWork } : null });
+    },
+    expire: () => this.stop(),
+  });
   // Sees each message as it arrives, even if the page has stopped. Returns true to withhold it from the listener.
   intercept: (message: Message) => boolean = () => false;
-  private readonly worker: Worker;
+  private worker: Worker;
+  // What a worker that replaces this one is started with.
+  private readonly successor = {} as StartOptions;
+  private hasUnstoredWork = false;
   private readonly batch: Call[] = [];
   private readonly messages: (Message | { type: "done"; id: number })[] = [];
   private readonly unanswered = new Set<number>();
   private nextId = 1;
-  // The number of clusters whose start has been delivered.
+  // The number of this worker's clusters whose start has been delivered.
   private cluster = 0;
   // Set while the worker cannot respond, because its script or the engine did not load.
   private stalled: "script" | "engine" | undefined;
   private listener: ((message: Message) => void) | undefined;
   private painting = false;
   private tabs: Tabs | undefined;
+  private onStarted!: () => void;
+  private onCompiled!: (module: WebAssembly.Module) => void;
 
   constructor(
-    url: string,
+    private readonly url: string,
     private readonly manualClock: boolean,
-    // Called after the worker has been terminated, because a link's cluster exceeded its time budget.
-    onTimeout: () => void,
   ) {
-    this.worker = new Worker(url);
+    this.worker = this.spawn();
     document.addEventListener("visibilitychange", () => this.acknowledge(0));
-    const watchdog = new Watchdog(
-      () => this.worker.postMessage({ type: "ping" } satisfies ToWorker),
-      () => {
-        this.terminate();
-        window.onbeforeunload = null;
-        onTimeout();
-      },
-    );
-    let compiled: (module: WebAssembly.Module) => void;
-    this.engine = new Promise((resolve) => (compiled = resolve));
-    this.started = new Promise((resolve) => {
-      this.worker.onmessage = ({ data }: MessageEvent<FromWorker[]>) => {
-        for (const message of data) {
-          if (message.type === "response") resolve();
-          if (message.type === "ownership") this.tabs?.setOwner(message.state === "this-tab");
-          if (message.type === "compiled") compiled(message.module);
-          else if (message.type === "watchdog") watchdog.setEnabled(message.enabled);
-          else if (message.type === "pong") watchdog.reset();
-          else if (message.type === "forget-token") forgetToken();
-          else if (message.type === "at-risk") window.onbeforeunload = message.atRisk ? confirmLeaving : null;
-          else if (message.type === "done" || !this.intercept(message)) this.messages.push(message);
-        }
-        this.deliver();
-      };
-    });
-    this.worker.onerror = (e) => {
-      // An event without a message means that the worker's script did not load.
-      if (!e.message) this.stalled = "script";
-      this.receive({ type: "notice", kind: e.message ? "fatal" : "script-unavailable", detail: e.message ?? "" });
-    };
+    // On a test machine, the length of a silence says nothing.
+    if (!manualClock) setInterval(() => this.watchdog.tick(), 1000);
+    this.engine = new Promise((resolve) => (this.onCompiled = resolve));
+    this.started = new Promise((resolve) => (this.onStarted = resolve));
   }
 
   // Requests the first cluster, once it is known whether another tab saves it.
   async start(options: StartOptions) {
-    const onChange = (ownerIsOpen: boolean) => this.post({ type: "tabs-changed", ownerIsOpen });
-    if (options.database) this.tabs = new Tabs(OWNER_TIMEOUT_MS[this.manualClock ? "test" : "normal"], onChange);
+    const { boot, database, offline } = options;
+    Object.assign(this.successor, { boot, database, offline });
+    const onChange = (ownerIsOpen: boolean) => {
+      // A frozen worker cannot report that another tab has taken over.
+      if (ownerIsOpen) this.setOwner(false);
+      this.post({ type: "tabs-changed", ownerIsOpen });
+    };
+    if (database) this.tabs = new Tabs(OWNER_TIMEOUT_MS[this.manualClock ? "test" : "normal"], onChange);
     const engine = await embedded?.["engine-wasm"]?.blob.arrayBuffer();
-    this.post({ type: "start", ...options, engine, ownerIsOpen: await this.tabs?.shouldYield() });
+    const ownerIsOpen = await this.tabs?.shouldYield();
+    const frozen = database ? this.freezes.last(ownerIsOpen) : undefined;
+    this.post({ type: "start", ...options, engine, ownerIsOpen, frozen });
+  }
+
+  // Stops a cluster that does not respond, and starts the user's own in a new worker. The page keeps what it has.
+  stop() {
+    const { cluster: frozen, isUnresponsive } = this.watchdog;
+    if (!isUnresponsive) return;
+    this.terminate();
+    this.worker = this.spawn();
+    this.batch.length = this.messages.length = this.cluster = 0;
+    this.unanswered.clear();
+    this.hasUnstoredWork = false;
+    window.onbeforeunload = null;
+    forgetToken();
+    this.receive({ type: "restarting" });
+    this.post({ type: "start", ...this.successor, frozen });
   }
 
   listen(listener: (message: Message) => void) {
@@ -117,7 +128,60 @@ export class WorkerClient {
   }
 
   terminate() {
+    this.worker.onmessage = null;
     this.worker.terminate();
+    // In this order, a freeze stays recorded.
+    this.freezes.detach();
+    this.watchdog.watch();
+  }
+
+  private spawn(): Worker {
+    const worker = new Worker(this.url);
+    worker.onmessage = ({ data }: MessageEvent<FromWorker[]>) => {
+      for (const message of data) this.handle(message);
+      this.deliver();
+    };
+    worker.onerror = (e) => {
+      // An event without a message means that the worker's script did not load.
+      if (!e.message) this.stalled = "script";
+      this.receive({ type: "notice", kind: e.message ? "fatal" : "script-unavailable", detail: e.message ?? "" });
+    };
+    return worker;
+  }
+
+  // Acts on a message of the worker, and queues it if it is for the page.
+  private handle(message: FromWorker) {
+    switch (message.type) {
+      case "compiled":
+        this.successor.engine = message.module;
+        return this.onCompiled(message.module);
+      case "watch":
+        this.watchdog.watch(message.cluster);
+        return this.freezes.start(message.cluster);
+      case "pong":
+        return this.watchdog.reset();
+      case "replaced-guests":
+        this.successor.replacedGuests = message.guests;
+        return;
+      case "forget-token":
+        return forgetToken();
+      case "at-risk":
+        this.hasUnstoredWork = message.hasUnstoredWork;
+        window.onbeforeunload = message.atRisk ? confirmLeaving : null;
+        return;
+      case "response":
+        this.onStarted();
+        break;
+      case "ownership":
+        this.tabs?.setOwner(message.state === "this-tab");
+        this.setOwner(message.state === "this-tab");
+    }
+    if (message.type === "done" || !this.intercept(message)) this.messages.push(message);
+  }
+
+  private setOwner(isOwner: boolean) {
+    this.successor.ownerIsOpen = !isOwner;
+    this.freezes.update({ isOwner });
   }
 
   private flush() {
@@ -151,6 +215,7 @@ export class WorkerClient {
   private deliver() {
     if (this.painting || !this.listener || this.messages.length === 0) return this.reportPending();
     this.painting = true;
+    const { worker } = this;
     let count = 0;
     for (const message of this.messages.splice(0)) {
       if (message.type === "response") count++;
@@ -162,7 +227,7 @@ export class WorkerClient {
     this.reportPending();
     void nextFrame().then(() => {
       this.painting = false;
-      if (count > 0) this.acknowledge(count);
+      if (count > 0 && worker === this.worker) this.acknowledge(count);
       this.deliver();
     });
   }

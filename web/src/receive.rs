@@ -21,7 +21,9 @@ pub fn listen(session: Dispatcher<SessionAction>, shows_own_cluster: impl Fn() -
     host::listen(move |message| {
         let replaces_terminals = matches!(
             &message,
-            Message::Switching | Message::Response(Response { cause: Cause::Rewound, .. })
+            Message::Switching
+                | Message::Restarting
+                | Message::Response(Response { cause: Cause::Rewound, .. })
         );
         if replaces_terminals && shows_own_cluster() {
             terminals::save_screens();
@@ -44,6 +46,11 @@ fn receive(session: &Dispatcher<SessionAction>, message: Message) {
             terminals::hold(true);
             session.dispatch(SessionAction::Switching);
         }
+        Message::Restarting => {
+            terminals::hold(true);
+            session.dispatch(SessionAction::Restarting);
+        }
+        Message::Unresponsive { cluster } => session.dispatch(SessionAction::Unresponsive(cluster)),
         Message::Disconnected => session.dispatch(SessionAction::Disconnected),
         Message::Saved { revision } => session.dispatch(SessionAction::Saved(revision)),
         Message::Loaded { revision } => {

@@ -9,6 +9,7 @@ declare global {
   var etcdscope: {
     settled(): Promise<void>;
     advance(ms: number): Promise<void>;
+    tick(seconds: number): void;
     sizing(plan: Uint8Array, memoryLimit: number, listener: unknown): unknown;
   };
   /** How often the page has called `window.print` (fixtures.ts). */

@@ -16,6 +16,9 @@ export type Request = { "type": "command", bytes: Bytes, }
   | { "type": "open-backup" }
   | { "type": "return-to-guest" }
   | { "type": "discard-guests" }
+  | { "type": "retry-own" }
+  | { "type": "export-own" }
+  | { "type": "retry-guest" }
   | { "type": "import-cluster", bytes: Bytes, }
   | { "type": "export-cluster" }
   | { "type": "share", focus: Bytes, }
@@ -38,6 +41,8 @@ export type Message = { "type": "response" } & Response
   | { "type": "download-failed", error: string, }
   | { "type": "reopening" }
   | { "type": "switching" }
+  | { "type": "unresponsive", cluster: Unresponsive | null, }
+  | { "type": "restarting" }
   | { "type": "disconnected" }
   | { "type": "saved", revision: number, }
   | { "type": "loaded", revision: number, }
@@ -99,8 +104,12 @@ export type NoticeKind = "rejected"
   | "link-damaged"
   | "link-incompatible"
   | "link-approximate"
-  | "link-timeout"
-  | "link-out-of-memory"
+  | "guest-stopped"
+  | "guest-frozen"
+  | "guest-out-of-memory"
+  | "attempt-frozen"
+  | "own-frozen"
+  | "own-frozen-with-backup"
   | "lesson-restarted"
   | "progress-unreadable"
   | "relay-refused"
@@ -132,7 +141,11 @@ relay?: RelayInfo,
 /**
  * The name of the snapshot that it runs on.
  */
-file?: string, };
+file?: string,
+/**
+ * Set if it has frozen before, so that the user can interrupt or undo a command before it runs on.
+ */
+paused?: boolean, };
 export type ClusterKind = "own"
   | "link"
   | "lesson"
@@ -140,12 +153,26 @@ export type ClusterKind = "own"
   | "preview"
   | "connected"
   | "presentation"
-  | "backup";
+  | "backup"
+  | "stand-in";
 export type KindProperties = { saving: Saving, sharing: Sharing,
 /**
  * Whether it runs an exercise, or is presented like one.
  */
-hasLesson: boolean, };
+hasLesson: boolean,
+/**
+ * Set if someone else can have written its commands.
+ */
+limits: Limits | null, };
+export type Limits = {
+/**
+ * How long its worker may fail to respond, as it does during a whole set-up or replay.
+ */
+seconds: number,
+/**
+ * The most memory that its engine may have, in bytes.
+ */
+memory: number, };
 export type Saving = "disks"
   | "inputs"
   | "progress"
@@ -153,15 +180,25 @@ export type Saving = "disks"
 export type Sharing = "inputs"
   | "exercise"
   | "never";
+export type Unresponsive = {
+/**
+ * It can be that of a cluster which has not finished starting.
+ */
+kind: ClusterKind,
+/**
+ * Its worker has work of the user's that could not be stored.
+ */
+hasUnstoredWork: boolean, };
 export const KINDS: Record<ClusterKind, KindProperties> = {
-  "own": {"saving":"disks","sharing":"inputs","hasLesson":false},
-  "link": {"saving":"inputs","sharing":"inputs","hasLesson":false},
-  "lesson": {"saving":"progress","sharing":"exercise","hasLesson":true},
-  "replay": {"saving":"never","sharing":"inputs","hasLesson":true},
-  "preview": {"saving":"never","sharing":"inputs","hasLesson":true},
-  "connected": {"saving":"never","sharing":"never","hasLesson":false},
-  "presentation": {"saving":"never","sharing":"inputs","hasLesson":true},
-  "backup": {"saving":"never","sharing":"never","hasLesson":false},
+  "own": {"saving":"disks","sharing":"inputs","hasLesson":false,"limits":null},
+  "link": {"saving":"inputs","sharing":"inputs","hasLesson":false,"limits":{"seconds":60,"memory":1073741824}},
+  "lesson": {"saving":"progress","sharing":"exercise","hasLesson":true,"limits":{"seconds":60,"memory":1073741824}},
+  "replay": {"saving":"never","sharing":"inputs","hasLesson":true,"limits":{"seconds":60,"memory":1073741824}},
+  "preview": {"saving":"never","sharing":"inputs","hasLesson":true,"limits":{"seconds":60,"memory":1073741824}},
+  "connected": {"saving":"never","sharing":"never","hasLesson":false,"limits":null},
+  "presentation": {"saving":"never","sharing":"inputs","hasLesson":true,"limits":{"seconds":60,"memory":1073741824}},
+  "backup": {"saving":"never","sharing":"never","hasLesson":false,"limits":null},
+  "stand-in": {"saving":"never","sharing":"inputs","hasLesson":false,"limits":null},
 };
 export type RunningLesson = {
 /**

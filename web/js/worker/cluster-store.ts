@@ -11,6 +11,8 @@ import { type Clusters, type Saved, ignore } from "./storage";
 // The most bytes of disks that are stored for a guest. A link could otherwise leave no room for the user's own cluster.
 export const GUEST_BUDGET = 64e6;
 
+export type Running = Partial<Pick<Clusters, "saved" | "guest">>;
+
 export class ClusterStore {
   private state: Ownership = "other-tab";
   private readonly token = Math.random();
@@ -92,13 +94,15 @@ export class ClusterStore {
     await this.write({ [key]: undefined }).catch(ignore);
   }
 
-  // Makes the user's cluster the backup, and returns whether there was one. It must be called before the next cluster
-  // is saved.
-  async backUp(): Promise<boolean> {
-    const before = await this.load("saved");
+  // Lets a reset or an import replace a saved cluster that could not be loaded.
+  allowReplacing() {
     this.loadError = undefined;
-    if (before) await this.write({ before }).catch(ignore);
-    return before !== undefined;
+  }
+
+  // Returns the user's own cluster, and the guest if this tab may resume it.
+  async loadRunning(): Promise<Running> {
+    const [guest, saved] = await Promise.all([this.isOwner ? this.load("guest") : undefined, this.load("saved")]);
+    return { guest, saved };
   }
 
   private async transact(work: (store: IDBObjectStore) => void): Promise<boolean> {

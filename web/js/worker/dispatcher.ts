@@ -108,6 +108,12 @@ export class Dispatcher {
         return supervisor.returnToGuest();
       case "discard-guests":
         return supervisor.discardGuests();
+      case "retry-own":
+        return supervisor.retryOwn();
+      case "export-own":
+        return supervisor.recovery.exportOwn();
+      case "retry-guest":
+        return supervisor.recovery.retryGuest();
       case "import-cluster":
         return supervisor.importCluster(request.bytes);
       case "start-lesson":

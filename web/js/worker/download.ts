@@ -14,14 +14,14 @@ export interface DownloadOptions {
   // Whether to bypass the HTTP cache, which may hold the bad response of a failed attempt.
   reload: boolean;
   // The module, if the page already has it.
-  engine?: ArrayBuffer;
+  engine?: ArrayBuffer | WebAssembly.Module;
   onProgress(percent: number): void;
 }
 
 // Returns the compiled module. Throws if the request fails or the response is incomplete or invalid.
 export async function downloadEngine(options: DownloadOptions): Promise<WebAssembly.Module> {
   const { offline, reload, engine, onProgress } = options;
-  if (engine) return WebAssembly.compile(engine);
+  if (engine) return engine instanceof ArrayBuffer ? WebAssembly.compile(engine) : engine;
   const response = await fetch(ENGINE_FILE, { cache: reload ? "reload" : "default" });
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
   // Caching is best effort: storage may be disabled or full.

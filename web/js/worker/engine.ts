@@ -1,6 +1,6 @@
 // Wraps an instance of the engine module. crates/app/protocol/src/host.rs defines the request and response formats.
 
-import { type Bytes, CommandKind, HEAD, KEEP_EVENTS, Op, PASS_STOPS, type Status } from "../messages";
+import { type Bytes, CommandKind, HEAD, KEEP_EVENTS, KINDS, Op, PASS_STOPS, type Status } from "../messages";
 
 export interface Exports {
   memory: WebAssembly.Memory;
@@ -40,8 +40,8 @@ export class EngineError extends Error {}
 // A panic: the instance must not be used again.
 export class EnginePanic extends Error {}
 
-// The memory budget for what comes from someone else, in bytes: a link, an exercise or a result.
-export const MEMORY_LIMIT = 1 << 30;
+// The memory limit of an instance that reads a link, an exercise or a result outside a cluster, in bytes.
+export const MEMORY_LIMIT = KINDS.link.limits!.memory;
 
 // The instance has reached its memory limit.
 export class OutOfMemory extends EnginePanic {}

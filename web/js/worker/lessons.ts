@@ -17,7 +17,7 @@ const named = (result: progress.Result, learner: string) =>
   result.lesson.variant && !result.lesson.practice ? result : { ...result, learner };
 
 // The length and the 32-bit FNV-1a hash of a boot message.
-const hash = (boot: Bytes) =>
+export const hash = (boot: Bytes) =>
   `${boot.length}-${boot.reduce((h, byte) => Math.imul(h ^ byte, 0x01000193), 0x811c9dc5) >>> 0}`;
 
 // Reports whether the text of an exercise seems to declare the ID of a stored result.
@@ -55,16 +55,25 @@ export class Lessons {
     const all = await this.save();
     const running = this.running();
     const entry = running && progress.find(all, all.versions[running.hash]);
-    return !!entry && entry.attempt !== running.id && progress.canResume(entry.result);
+    return !!entry && entry.attempt !== running.id && !entry.frozen && progress.canResume(entry.result);
   }
 
-  // Replays the stored result of the lesson that has just started, unless it is finished or from another version.
-  resume(all: progress.Progress) {
+  // Keeps the stored attempt at the exercise with this `hash` from being resumed by itself.
+  async markFrozen(hash: string) {
+    await this.store.change((all) => Object.assign(progress.find(all, all.versions[hash]) ?? {}, { frozen: true }));
+  }
+
+  // Returns the stored attempt at the lesson that has just started, unless it is finished.
+  unfinished(all: progress.Progress) {
+    const entry = progress.find(all, progress.versionOf(resultOf(this.cluster.timeline.engine, [])));
+    return entry && !progress.finished(entry.result) ? entry : undefined;
+  }
+
+  // Replays a result in the lesson that has just started, unless it is from another version.
+  resume(stored: progress.Result) {
     const { timeline } = this.cluster;
-    const stored = progress.find(all, progress.versionOf(resultOf(timeline.engine, [])))?.result;
     try {
-      if (stored && !progress.finished(stored))
-        timeline.replayRun(decodeLog(timeline.engine.query(Op.Open, progress.serialize(stored))).runs[0]);
+      timeline.replayRun(decodeLog(timeline.engine.query(Op.Open, progress.serialize(stored))).runs[0]);
     } catch (error) {
       if (!(error instanceof EngineError)) throw error;
       this.outbox.notice("lesson-restarted", error.message);

@@ -26,6 +26,11 @@ export class Outbox {
     else this.enqueue([message]);
   }
 
+  // Sends a message ahead of those that wait, because the worker may never get to send those.
+  postNow(message: FromWorker) {
+    this.send([message]);
+  }
+
   // Announces another cluster at once, because starting it takes a while.
   announceSwitch() {
     this.enqueue([...(this.batched?.splice(0) ?? []), { type: "switching" }]);

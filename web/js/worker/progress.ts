@@ -9,8 +9,9 @@ import type { Unreadable } from "./unreadable";
 export type Result = ResultFile;
 
 export interface Progress {
-  // `attempt` identifies the run of the exercise that produced the result.
-  entries: { result: Result; attempt?: number }[];
+  // `attempt` identifies the run of the exercise that produced the result. If that was `frozen`, it is resumed only
+  // on request.
+  entries: { result: Result; attempt?: number; frozen?: boolean }[];
   // The version of each exercise seen so far, by a hash of its boot message.
   versions: Record<string, string>;
 }
@@ -71,7 +72,7 @@ export function add(all: Progress, result: Result, attempt?: number) {
   const earlier = [old.result, result].flatMap(attemptsOf);
   const lead = compare(result, old.result);
   const replaces = attempt === undefined ? lead > 0 : lead >= 0 || (attempt === old.attempt && !finished(old.result));
-  if (replaces) Object.assign(old, { result, attempt });
+  if (replaces) Object.assign(old, { result, attempt, frozen: false });
   old.result = pruned({ ...old.result, earlier });
 }
 

@@ -52,7 +52,7 @@ export class Saver {
   // Why the last write of each record failed.
   private readonly errors: { saved?: string; guest?: string } = {};
   private readonly reported = new Set<NoticeKind>();
-  private atRisk = false;
+  private risk = { atRisk: false, hasUnstoredWork: false };
   // When the user last made an input or had a command running.
   private activeAt = 0;
 
@@ -144,6 +144,22 @@ export class Saver {
     if (this.needsSave()) this.save();
   }
 
+  // Saves the running cluster, and resolves once it is stored. The next one may never let a write finish.
+  async saveBeforeSwitch() {
+    this.cluster.guarded(() => this.saveNow());
+    this.cluster.guarded(() => this.keepCopy());
+    this.saveLesson();
+    await Promise.all([this.inProgress, this.lessonSaved]);
+  }
+
+  // Saves the running cluster as the user's own. The one that it replaces becomes the backup in the same transaction.
+  saveAsOwn(before: storage.Saved | undefined) {
+    void this.store.forget("guest");
+    this.store.allowReplacing();
+    this.markEdited();
+    this.save(before && { before });
+  }
+
   // Holds terminal output until the state is saved, so that an acknowledged write or a met goal survives an immediate
   // reload.
   saveBeforeOutput() {
@@ -182,7 +198,7 @@ export class Saver {
     return this.unsaved && (this.store.isOwner || this.saving === "progress") && !timeline.inPast;
   }
 
-  private save() {
+  private save(others?: Pick<storage.Clusters, "before">) {
     const { timeline, kind } = this.cluster;
     const { earlierRuns, truncations } = timeline;
     const start = this.clock.now();
@@ -194,8 +210,8 @@ export class Saver {
     this.saveLesson();
     const replayVersion = REPLAY_VERSION;
     const { origin, edited } = timeline;
-    if (blob)
-      this.write({ saved: { replayVersion, blob, revision, runs: earlierRuns && [...earlierRuns, run] } }, revision);
+    const runs = earlierRuns && [...earlierRuns, run];
+    if (blob) this.write({ saved: { replayVersion, blob, revision, runs, id: origin.id }, ...others }, revision);
     else this.write({ guest: { replayVersion, kind, origin, past: earlierRuns, run, edited } }, revision);
     const isLarge = this.last.bytes > WARNING_BYTES && this.store.isOwner;
     this.report("cluster-large", isLarge ? "" : undefined);
@@ -255,8 +271,10 @@ export class Saver {
     const isBehind = this.saving === "inputs" || (this.saving === "disks" && this.error !== undefined);
     const hasWork = this.hasUnstoredEdits || (isBehind && timeline.edited);
     const isUnsaved = hasWork && (!this.store.isOwner || this.error !== undefined);
-    const atRisk = this.store.persistent && (isUnsaved || hasReplacedGuests || this.reported.has("progress-unsaved"));
-    if (atRisk !== this.atRisk) this.outbox.post({ type: "at-risk", atRisk });
-    this.atRisk = atRisk;
+    const hasUnstoredWork = this.store.persistent && (isUnsaved || this.reported.has("progress-unsaved"));
+    const atRisk = hasUnstoredWork || (this.store.persistent && hasReplacedGuests);
+    if (atRisk === this.risk.atRisk && hasUnstoredWork === this.risk.hasUnstoredWork) return;
+    this.risk = { atRisk, hasUnstoredWork };
+    this.outbox.post({ type: "at-risk", ...this.risk });
   }
 }

@@ -26,14 +26,14 @@ export function share(outbox: Outbox, { timeline, kind }: RunningCluster, focus:
 
 // Decodes a link and replays all its runs but the last, each from the disks of the previous one. Returns the last run
 // and its origin. Throws an `EngineError` if the engine cannot read the link, or `OutOfMemory`.
-export async function openLink(module: WebAssembly.Module, outbox: Outbox, payload: string) {
+export async function openLink(module: WebAssembly.Module, outbox: Outbox, payload: string, id: string) {
   const engine = new Engine(module, MEMORY_LIMIT);
   const [{ focus, exact }, log] = engine.queryJson<OpenedLink>(Op.OpenLink, await unpack(payload));
   const link = decodeLog(log);
   const past: Run[] = [];
-  let origin: Origin = { boot: link.boot, memoryLimit: MEMORY_LIMIT };
+  let origin: Origin = { boot: link.boot, id };
   for (const run of link.runs.slice(0, -1)) {
-    const timeline = new Timeline(module, outbox, origin, undefined);
+    const timeline = new Timeline(module, outbox, MEMORY_LIMIT, origin, undefined);
     origin = { ...origin, saved: timeline.savedStateAfter(run) };
     past.push(timeline.run());
   }

@@ -7,19 +7,17 @@ import { Connection } from "./connection";
 import type { DownloadOptions } from "./download";
 import { EngineError, EnginePanic, OutOfMemory } from "./engine";
 import type { Outbox } from "./outbox";
+import { hasWork, otherVersion } from "./recovery";
 import { openLink } from "./share";
 import type { openSocket } from "./socket";
-import { type Guest, useDatabase } from "./storage";
-import { Supervisor } from "./supervisor";
+import { type Guest, type Saved, useDatabase } from "./storage";
+import { Supervisor, newId } from "./supervisor";
 
 // The services that only a browser has.
 export interface Platform {
   downloadEngine(options: DownloadOptions): Promise<WebAssembly.Module>;
   openSocket: typeof openSocket;
 }
-
-const otherVersion = ({ replayVersion }: Guest) =>
-  new Error(`replay version ${replayVersion}: this program runs ${REPLAY_VERSION}`);
 
 export class Startup {
   // Set once the first cluster runs.
@@ -41,7 +39,7 @@ export class Startup {
 
   // Starts the first that there is of a share link, a connected cluster, an unfinished guest and the user's own.
   private async startFirstCluster(options: StartOptions): Promise<Supervisor> {
-    const { boot, database, ownerIsOpen, link, token, timedOut, reopened, offline, engine } = options;
+    const { boot, database, ownerIsOpen, link, token, frozen, reopened, offline, engine } = options;
     const { outbox } = this;
     const download = this.download(offline, engine);
     const persistent = database !== undefined;
@@ -49,35 +47,28 @@ export class Startup {
     const store = new ClusterStore(outbox, persistent);
     if (persistent && !ownerIsOpen) await store.claim();
     if (persistent) store.setState(ownerIsOpen ? "other-tab" : "this-tab");
-    const [guest, saved] = await Promise.all([store.isOwner ? store.load("guest") : undefined, store.load("saved")]);
-    if (link || guest || saved) outbox.post({ type: "reopening" });
+    let stored = await store.loadRunning();
+    if (link || stored.guest || stored.saved) outbox.post({ type: "reopening" });
     const module = await download;
     const supervisor = new Supervisor(module, outbox, this.clock, boot, store);
+    const { recovery } = supervisor;
     if (store.isOwner) await supervisor.unreadable.load();
+    if (frozen) stored = await recovery.mark(frozen, stored);
+    const { guest, saved } = stored;
     if (token && !link && (await this.connect(supervisor, token))) return supervisor;
     if (token) outbox.post({ type: "forget-token" });
-    if (timedOut) {
-      if (guest?.edited) await supervisor.unreadable.setAside("guest", guest, "its replay may take too long");
-      await store.forget("guest");
-      outbox.notice("link-timeout");
-    } else if (link) {
+    if (link) {
       // A link that fails must not cost the user their work in the previous one.
-      if (guest && !(guest.kind === "link" && guest.edited)) await store.forget("guest");
-      if (await this.startLink(supervisor, module, link)) {
-        if (guest?.kind === "link" && guest.edited) await this.keepWork(supervisor, guest);
-        return supervisor;
-      }
-    } else if (reopened && guest?.replayVersion === REPLAY_VERSION) {
+      if (guest && !hasWork(guest)) await store.forget("guest");
+      if ((await this.startLink(supervisor, module, link, saved)) && hasWork(guest)) await recovery.offerWork(guest);
+    } else if (!guest || guest.frozen || reopened) {
+      await recovery.startOwn(stored);
+      for (const work of options.replacedGuests ?? []) supervisor.offerGuest(work);
+      if (frozen) recovery.report(frozen, stored);
+    } else if (!(await this.resumeGuest(supervisor, guest))) {
       await store.forget("guest");
       await supervisor.startOwn(saved);
-      // A lesson continues from its stored progress.
-      if (guest.kind === "link" && guest.edited) supervisor.offerGuest(guest);
-      return supervisor;
-    } else if (guest) {
-      if (await this.resumeGuest(supervisor, guest)) return supervisor;
-      await store.forget("guest");
     }
-    await supervisor.startOwn(saved);
     return supervisor;
   }
 
@@ -89,19 +80,21 @@ export class Startup {
     return welcome !== undefined;
   }
 
-  // Starts the cluster of a link. If that fails, reports why and returns false.
-  private async startLink(supervisor: Supervisor, module: WebAssembly.Module, payload: string) {
+  // Starts the cluster of a link. If that fails, starts the user's own, reports why and returns false.
+  private async startLink(supervisor: Supervisor, module: WebAssembly.Module, payload: string, saved?: Saved) {
     const { outbox } = this;
-    outbox.post({ type: "watchdog", enabled: true });
+    const id = newId();
+    supervisor.watch("link", id);
     try {
-      const { focus, exact, ...guest } = await openLink(module, outbox, payload);
+      const { focus, exact, ...guest } = await openLink(module, outbox, payload, id);
       outbox.batch(() => {
         supervisor.startGuest({ kind: "link", ...guest }, { focus });
         if (!exact) outbox.notice("link-approximate");
       });
       return true;
     } catch (error) {
-      if (error instanceof OutOfMemory) outbox.notice("link-out-of-memory");
+      await supervisor.startOwn(saved);
+      if (error instanceof OutOfMemory) outbox.notice("guest-out-of-memory");
       else if (error instanceof EngineError || error instanceof EnginePanic)
         outbox.notice("link-incompatible", error.message);
       // A link that does not decompress was truncated or altered.
@@ -110,17 +103,10 @@ export class Startup {
     }
   }
 
-  // Offers the work in a stored guest, whose record another is about to replace.
-  private async keepWork(supervisor: Supervisor, guest: Guest) {
-    if (guest.replayVersion === REPLAY_VERSION) supervisor.offerGuest(guest);
-    else await supervisor.unreadable.setAside("guest", guest, otherVersion(guest));
-  }
-
   // Replays a stored guest. If that fails, sets it aside and returns false.
   private async resumeGuest(supervisor: Supervisor, guest: Guest) {
     try {
       if (guest.replayVersion !== REPLAY_VERSION) throw otherVersion(guest);
-      this.outbox.post({ type: "watchdog", enabled: guest.kind === "link" });
       this.outbox.batch(() => supervisor.startGuest(guest));
       return true;
     } catch (error) {
@@ -132,7 +118,7 @@ export class Startup {
   }
 
   // Downloads the engine. After a failure, waits for the user to retry; saved data is not touched meanwhile.
-  private async download(offline: boolean, engine?: ArrayBuffer): Promise<WebAssembly.Module> {
+  private async download(offline: boolean, engine: StartOptions["engine"]): Promise<WebAssembly.Module> {
     const onProgress = (percent: number) => this.outbox.post({ type: "download-progress", percent });
     for (let reload = false; ; reload = true) {
       try {

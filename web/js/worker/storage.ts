@@ -17,6 +17,10 @@ export interface Saved {
   replayVersion: number;
   // Valid only for `replayVersion`; absent for an imported cluster.
   runs?: Run[];
+  // That of its `Origin`.
+  id?: string;
+  // Whether it has stopped responding, and so is started only on request.
+  frozen?: boolean;
 }
 
 const STORE = "world";
@@ -133,7 +137,11 @@ export interface Guest {
   run: Run;
   // Whether the user has added inputs.
   edited?: boolean;
+  // Whether it was stored when a cluster was stopped. It is then opened only on request, and paused.
+  frozen?: boolean;
 }
+
+export type GuestInputs = Omit<Guest, "replayVersion">;
 
 // A record that this version cannot read.
 export interface SetAside {

@@ -18,18 +18,19 @@ import type { Clock } from "./clock";
 import type { ClusterStore } from "./cluster-store";
 import type { Connection } from "./connection";
 import { Engine, EngineError, EnginePanic, MEMORY_LIMIT, OutOfMemory } from "./engine";
-import { Lessons } from "./lessons";
+import { Lessons, hash } from "./lessons";
 import type { Outbox } from "./outbox";
 import { Presenter } from "./presenter";
 import * as progress from "./progress";
+import { Recovery } from "./recovery";
 import { Runner } from "./runner";
 import { type RunningCluster, Saver } from "./saver";
-import type * as storage from "./storage";
-import { ignore } from "./storage";
+import { type GuestInputs, type Saved, ignore } from "./storage";
 import { type Origin, type Position, Timeline } from "./timeline";
 import { Unreadable } from "./unreadable";
 
-type GuestInputs = Omit<storage.Guest, "replayVersion">;
+// Returns the `id` of a new cluster's origin.
+export const newId = () => String(Math.random());
 
 export class Supervisor implements RunningCluster {
   // Set by the first successful start.
@@ -41,9 +42,12 @@ export class Supervisor implements RunningCluster {
   readonly runner: Runner;
   readonly lessons: Lessons;
   readonly unreadable: Unreadable;
+  readonly recovery: Recovery;
   private readonly saver: Saver;
   // The user's work in the clusters of answers and links that they have left, the next to return to last. Not stored.
   private readonly replacedGuests: GuestInputs[] = [];
+  // Whether an input of the running cluster has been undone to stay within its memory limit.
+  private hasRunOutOfMemory = false;
   private takingOver: Promise<void> | undefined;
   // Set while the engine is unusable and the saved cluster is being loaded.
   private restarting: Promise<void> | undefined;
@@ -58,6 +62,7 @@ export class Supervisor implements RunningCluster {
   ) {
     this.unreadable = new Unreadable(outbox);
     this.lessons = new Lessons(module, outbox, this, new progress.Store(this.unreadable, store.persistent));
+    this.recovery = new Recovery(this, outbox, store);
     this.saver = new Saver(this, outbox, clock, store);
     this.runner = new Runner(this, outbox, clock, this.saver);
   }
@@ -80,22 +85,40 @@ export class Supervisor implements RunningCluster {
     await this.saver.flush();
   }
 
+  // Tells the page which cluster is to blame if the worker stops responding from now on.
+  watch(kind: ClusterKind, id = "") {
+    this.outbox.postNow({ type: "watch", cluster: { kind, id } });
+  }
+
   // Starts the user's cluster from its saved disks, or a new one if there are none or they cannot be read. The input
   // log is kept only if it has this replay version.
-  async startOwn(saved: storage.Saved | undefined, key: "saved" | "before" = "saved") {
-    this.outbox.post({ type: "watchdog", enabled: false });
+  async startOwn(saved: Saved | undefined, key: "saved" | "before" = "saved") {
+    if (saved?.frozen) {
+      const hasBackup = (await this.store.load("before")) !== undefined;
+      this.start({ kind: "stand-in" }, { boot: this.newClusterBoot }, []);
+      return this.outbox.notice(hasBackup ? "own-frozen-with-backup" : "own-frozen");
+    }
     try {
       if (saved) {
         if (!(saved.blob instanceof Uint8Array)) throw new Error("not a saved cluster");
         const runs = saved.replayVersion === REPLAY_VERSION ? saved.runs : undefined;
-        this.start({ kind: "own" }, { boot: this.newClusterBoot, saved: saved.blob }, runs);
+        this.start({ kind: "own" }, { boot: this.newClusterBoot, saved: saved.blob, id: saved.id }, runs);
         return this.outbox.post({ type: "loaded", revision: Number(saved.revision) || 0 });
       }
     } catch (error) {
       await this.unreadable.setAside(key, saved, error);
       await this.store.forget(key);
     }
-    this.start({ kind: "own" }, { boot: this.newClusterBoot }, []);
+    this.start({ kind: "own" }, { boot: this.newClusterBoot, id: newId() }, []);
+  }
+
+  // Starts the user's cluster, although it has frozen before.
+  async retryOwn() {
+    await this.prepareSwitch();
+    const saved = await this.store.load("saved");
+    await this.startOwn(saved && { ...saved, frozen: false });
+    this.saver.markUnsaved();
+    this.guarded(() => this.saver.saveNow());
   }
 
   // Moves to another point of the timeline.
@@ -158,65 +181,73 @@ export class Supervisor implements RunningCluster {
   }
 
   // Starts a guest cluster and replays its last run.
-  startGuest({ kind, origin, past, run, edited = false }: GuestInputs, shown: Pick<Start, "evidence" | "focus"> = {}) {
-    this.start({ kind, answer: origin.answer, ...shown }, origin, past, "replaying");
+  startGuest(
+    { kind, origin, past, run, edited = false, frozen }: GuestInputs,
+    shown: Pick<Start, "evidence" | "focus"> = {},
+  ) {
+    this.start({ kind, answer: origin.answer, paused: frozen, ...shown }, origin, past, "replaying");
     this.timeline.replayRun(run);
     this.timeline.edited = edited;
   }
 
-  // Plays the scenario of an answer to get its inputs. They then start a guest, as those of a share link do.
-  startScenario(answer: string, text: string, keepEdited: boolean) {
-    if (keepEdited && this.timeline.origin.answer === answer && this.timeline.edited) return;
-    this.prepareSwitch();
-    const [played, log] = new Engine(this.module).queryJson<PlayedScenario>(
-      Op.Scenario,
-      new TextEncoder().encode(text),
-    );
-    const [{ boot, runs }, evidence] = [decodeLog(log), Uint8Array.from(played.evidence)];
-    this.startGuest({ kind: "link", origin: { boot, answer }, past: [], run: runs[0] }, { evidence });
+  reopenGuest(guest: GuestInputs) {
+    return this.switchCluster(() => this.startGuest(guest));
   }
 
-  // Starts or resumes a lesson. With `keepRunning`, does nothing if its furthest attempt is already running.
-  async startLesson(boot: Bytes, keepRunning: boolean) {
+  // Plays the scenario of an answer to get its inputs. They then start a guest, as those of a share link do.
+  async startScenario(answer: string, text: string, keepEdited: boolean) {
+    if (keepEdited && this.timeline.origin.answer === answer && this.timeline.edited) return;
+    await this.switchCluster(() => {
+      const [id, engine] = [newId(), new Engine(this.module, MEMORY_LIMIT)];
+      this.watch("link", id);
+      const [played, log] = engine.queryJson<PlayedScenario>(Op.Scenario, new TextEncoder().encode(text));
+      const [{ boot, runs }, evidence] = [decodeLog(log), Uint8Array.from(played.evidence)];
+      this.startGuest({ kind: "link", origin: { boot, answer, id }, past: [], run: runs[0] }, { evidence });
+    });
+  }
+
+  // Starts or resumes a lesson. With `keepRunning`, does nothing if its furthest attempt is already running. An attempt
+  // that has frozen is resumed only if this `isRetry`.
+  async startLesson(boot: Bytes, keepRunning: boolean, isRetry = false) {
     const isRunning = this.kind === "lesson" && String(boot) === String(this.timeline.origin.boot);
     if (keepRunning && isRunning && !(await this.lessons.isOvertaken())) return;
-    this.prepareSwitch();
-    const stored = await this.lessons.store.load();
-    // The set-up of a linked exercise has the budgets of any link.
-    this.outbox.post({ type: "watchdog", enabled: true });
-    try {
-      this.start({ kind: "lesson" }, { boot, memoryLimit: MEMORY_LIMIT }, []);
-    } catch (error) {
-      if (error instanceof OutOfMemory) return this.outbox.notice("link-out-of-memory");
-      throw error;
-    } finally {
-      this.outbox.post({ type: "watchdog", enabled: false });
-    }
-    this.lessons.resume(stored);
-    this.saver.saveLesson();
+    await this.prepareSwitch();
+    const all = await this.lessons.store.load();
+    this.tryToStart(() => {
+      this.start({ kind: "lesson", paused: isRetry || undefined }, { boot, id: hash(boot) }, []);
+      const stored = this.lessons.unfinished(all);
+      if (stored?.frozen && !isRetry) {
+        this.recovery.retryGuest = () => this.startLesson(boot, false, true);
+        this.outbox.notice("attempt-frozen");
+      } else if (stored) this.lessons.resume(stored.result);
+      this.saver.saveLesson();
+    });
   }
 
   // Starts a lesson with a learner's inputs as its future, and moves to `position`. The user's progress is not touched.
   replay(boot: Bytes, log: Bytes, position: Position) {
-    this.prepareSwitch();
-    this.start({ kind: "replay" }, { boot }, [], "replaying");
-    this.timeline.replayRun(decodeLog(log).runs[0], position);
+    return this.switchCluster(() => {
+      this.start({ kind: "replay" }, { boot }, [], "replaying");
+      this.timeline.replayRun(decodeLog(log).runs[0], position);
+    });
   }
 
   // Starts a draft from the exercise editor, and replays the inputs in `log`. Nothing of it is saved.
   preview(boot: Bytes, log?: Bytes) {
-    this.prepareSwitch();
-    this.start({ kind: "preview" }, { boot }, [], log ? "replaying" : "started");
-    if (log) this.timeline.replayRun(decodeLog(log).runs[0]);
+    return this.switchCluster(() => {
+      this.start({ kind: "preview" }, { boot }, [], log ? "replaying" : "started");
+      if (log) this.timeline.replayRun(decodeLog(log).runs[0]);
+    });
   }
 
   // Starts the cluster of a presentation, whose boot message and inputs are in `log`. Nothing of it is saved.
   present(log: Bytes) {
     const { boot, runs } = decodeLog(log);
-    this.prepareSwitch();
-    this.start({ kind: "presentation" }, { boot }, []);
-    const guarded = (work: () => void) => this.guarded(work);
-    this.presenter = new Presenter(this.timeline, runs[0].inputs, this.outbox, this.clock, guarded);
+    return this.switchCluster(() => {
+      this.start({ kind: "presentation" }, { boot }, []);
+      const guarded = (work: () => void) => this.guarded(work);
+      this.presenter = new Presenter(this.timeline, runs[0].inputs, this.outbox, this.clock, guarded);
+    });
   }
 
   // Starts a cluster for real programs. It can receive their secrets, so it is never saved, shared or exported.
@@ -229,8 +260,9 @@ export class Supervisor implements RunningCluster {
 
   // Starts a cluster on a copy of a snapshot. It has real secrets, so it is never saved, shared or exported.
   startBackup(file: string, copy: Bytes) {
-    this.prepareSwitch();
-    this.start({ kind: "backup", file }, { boot: this.newClusterBoot, copy }, undefined);
+    return this.switchCluster(() =>
+      this.start({ kind: "backup", file }, { boot: this.newClusterBoot, copy }, undefined),
+    );
   }
 
   // Returns to the user's own cluster.
@@ -249,17 +281,22 @@ export class Supervisor implements RunningCluster {
 
   // Starts a new cluster. The user's own is kept as a backup; resetting a guest leaves it untouched.
   async reset(boot: Bytes) {
-    this.prepareSwitch();
-    this.start({ kind: this.kind === "own" ? "own" : "link" }, { boot }, []);
-    if (this.kind !== "own") return;
-    this.newClusterBoot = boot;
-    await this.replaceOwn();
+    const origin = { boot, id: newId() };
+    if (this.kind === "own" || this.kind === "stand-in") await this.replaceOwn(origin, []);
+    else await this.switchCluster(() => this.start({ kind: "link" }, origin, []));
   }
 
-  // Undoes a reset or an import. The page saved that cluster's terminal contents when it was replaced.
+  importCluster(saved: Bytes) {
+    return this.replaceOwn({ boot: this.newClusterBoot, saved, id: newId() }, undefined);
+  }
+
+  // Exchanges the user's cluster and its backup. No switch is announced, because the page saved the backup's terminal
+  // contents when it was replaced.
   async openBackup() {
-    await this.startOwn(await this.store.load("before"), "before");
-    await this.saveAsOwn();
+    await this.saver.saveBeforeSwitch();
+    const [before, replaced] = await Promise.all([this.store.load("before"), this.store.load("saved")]);
+    await this.startOwn(before && { ...before, frozen: false }, "before");
+    this.guarded(() => this.saver.saveAsOwn(replaced));
   }
 
   get hasReplacedGuests() {
@@ -268,36 +305,35 @@ export class Supervisor implements RunningCluster {
 
   // Keeps the user's work in a cluster that is no longer running, and offers to return to it.
   offerGuest(work: GuestInputs) {
+    // After a freeze, it can be both stored and among the last worker's.
+    if (this.replacedGuests.some(({ origin }) => origin.id !== undefined && origin.id === work.origin.id)) return;
     this.replacedGuests.push(work);
     this.outbox.notice("guest-replaced");
-    this.saver.reportRisk();
+    this.reportGuests();
   }
 
   // Returns to the user's work in the cluster of an answer or a link.
-  returnToGuest() {
+  async returnToGuest() {
     const guest = this.replacedGuests.pop();
     if (!guest) return;
     const others = this.replacedGuests.length;
     if (others === 0) this.outbox.post({ type: "resolved", kind: "guest-replaced" });
-    this.prepareSwitch();
-    // Only a link's cluster has budgets.
-    this.outbox.post({ type: "watchdog", enabled: guest.origin.memoryLimit !== undefined });
-    this.startGuest(guest);
+    await this.reopenGuest(guest);
     // Work that this has replaced waits behind the others, or two clusters would alternate and hide a third.
     this.replacedGuests.unshift(...this.replacedGuests.splice(others));
-    this.saver.reportRisk();
+    this.reportGuests();
   }
 
-  discardGuests() {
+  async discardGuests() {
     this.replacedGuests.length = 0;
-    this.saver.reportRisk();
+    this.reportGuests();
     this.outbox.post({ type: "resolved", kind: "guest-replaced" });
+    if (this.kind !== "link" && this.kind !== "lesson") await this.store.forget("guest");
   }
 
-  async importCluster(saved: Bytes) {
-    this.prepareSwitch();
-    this.start({ kind: "own" }, { boot: this.newClusterBoot, saved }, undefined);
-    await this.replaceOwn();
+  private reportGuests() {
+    this.outbox.postNow({ type: "replaced-guests", guests: [...this.replacedGuests] });
+    this.saver.reportRisk();
   }
 
   exportCluster() {
@@ -319,8 +355,11 @@ export class Supervisor implements RunningCluster {
   // Replaces the running cluster. If the engine rejects the boot message, throws and changes nothing.
   private start(start: Start, origin: Origin, earlierRuns: Run[] | undefined, cause: Cause = "started") {
     const work = this.guestWork();
-    this.timeline = new Timeline(this.module, this.outbox, origin, earlierRuns, { cause, start });
+    const memoryLimit = KINDS[start.kind].limits?.memory;
+    this.watch(start.kind, origin.id);
+    this.timeline = new Timeline(this.module, this.outbox, memoryLimit, origin, earlierRuns, { cause, start });
     this.kind = start.kind;
+    this.hasRunOutOfMemory = false;
     this.presenter?.cancel();
     this.presenter = undefined;
     if (work) this.offerGuest(work);
@@ -338,35 +377,52 @@ export class Supervisor implements RunningCluster {
     return { kind: this.kind, origin, past: earlierRuns, run: this.timeline.wholeRun(), edited: true };
   }
 
-  // Announces another cluster, and saves the user's own or the lesson so that it can be returned to.
+  // Announces another cluster, and saves the running one so that it can be returned to.
   private prepareSwitch() {
-    this.outbox.post({ type: "watchdog", enabled: false });
     this.outbox.announceSwitch();
-    if (this.kind === "own") this.guarded(() => this.saver.saveNow());
-    this.guarded(() => this.saver.keepCopy());
-    this.saver.saveLesson();
+    return this.saver.saveBeforeSwitch();
   }
 
-  // Saves the cluster that has just started as the user's own, and keeps the previous one as the backup.
-  private async replaceOwn() {
-    // IndexedDB transactions run in order, so the backup is read before the save.
-    const [hasBackup] = await Promise.all([this.store.backUp(), this.saveAsOwn()]);
-    if (hasBackup) this.outbox.notice("cluster-replaced");
+  // Runs `work`, which replaces the cluster. If the new one does not boot, the running one continues as it is.
+  private tryToStart(work: () => void) {
+    const { timeline, kind } = this;
+    this.outbox.batch(() => {
+      try {
+        work();
+      } catch (error) {
+        if (this.timeline !== timeline && error instanceof EnginePanic) return this.recover(error);
+        if (this.timeline === timeline) this.watch(kind, timeline.origin.id);
+        if (error instanceof OutOfMemory) this.outbox.notice("guest-out-of-memory");
+        else this.outbox.notice("rejected", errorMessage(error));
+      }
+    });
   }
 
-  private async saveAsOwn() {
-    this.saver.markEdited();
-    this.guarded(() => this.saver.saveNow());
-    await this.store.forget("guest");
+  private async switchCluster(work: () => void) {
+    await this.prepareSwitch();
+    this.tryToStart(work);
+  }
+
+  // Starts a cluster as the user's own, and keeps the previous one as the backup.
+  private async replaceOwn(origin: Origin, earlierRuns: Run[] | undefined) {
+    await this.prepareSwitch();
+    const before = await this.store.load("saved");
+    this.tryToStart(() => {
+      this.start({ kind: "own" }, origin, earlierRuns);
+      this.newClusterBoot = origin.boot;
+      this.saver.saveAsOwn(before);
+      if (before) this.outbox.notice("cluster-replaced");
+    });
   }
 
   // Reports a panic and undoes the last input. If that fails too, restarts from the saved cluster.
   private recover(panic: EnginePanic) {
-    const { timeline } = this;
-    if (panic instanceof OutOfMemory && !timeline.edited) {
-      this.outbox.notice("link-out-of-memory");
-      void this.store.forget("guest");
-      return this.restart();
+    const { timeline, kind } = this;
+    if (panic instanceof OutOfMemory) {
+      // The user's last input is given up only once, because a job of the link or the exercise may be the cause.
+      if (!timeline.edited || this.hasRunOutOfMemory)
+        return this.restart(() => this.recovery.stopAtMemoryLimit({ kind, id: timeline.origin.id ?? "" }));
+      this.hasRunOutOfMemory = true;
     }
     const { event, mode, speed } = timeline.head;
     // The instance that panicked cannot describe them.
@@ -384,14 +440,12 @@ export class Supervisor implements RunningCluster {
       timeline.dropLastInput();
       if (mode === "real-time") this.runner.resume(speed);
     } catch {
-      this.restart();
+      this.restart(async () => this.startOwn(await this.store.load("saved")));
     }
   }
 
-  private restart() {
-    this.restarting = this.store
-      .load("saved")
-      .then((saved) => this.startOwn(saved))
+  private restart(startOwn: () => Promise<void>) {
+    this.restarting = startOwn()
       .catch((error) => this.outbox.notice("fatal", errorMessage(error)))
       .finally(() => (this.restarting = undefined));
   }

@@ -21,8 +21,8 @@ export interface Origin {
   boot: Bytes;
   saved?: Bytes;
   copy?: Bytes;
-  // The memory budget of a link's cluster, in bytes.
-  memoryLimit?: number;
+  // Tells the cluster from others of its kind after a reload. Records from before version 0.4.0 have none.
+  id?: string;
   // The ID of the answer whose scenario its first inputs are.
   answer?: string;
 }
@@ -68,12 +68,14 @@ export class Timeline {
   constructor(
     private readonly module: WebAssembly.Module,
     private readonly outbox: Outbox,
+    // In bytes.
+    private readonly memoryLimit: number | undefined,
     readonly origin: Origin,
     // The runs before the last page load; undefined if the cluster cannot be reproduced from its inputs.
     readonly earlierRuns: Run[] | undefined,
     first?: { cause: Cause; start: Start },
   ) {
-    this.engine = new Engine(module, origin.memoryLimit);
+    this.engine = new Engine(module, memoryLimit);
     const response = this.boot();
     this.seed = this.engine.status().seed;
     this.began = this.head.now;
@@ -354,7 +356,7 @@ export class Timeline {
   private rewindBefore(target: Position, newInstance: boolean, responses: Bytes[]): number {
     this.checkpoints.cut(target.event, target.inputs);
     const checkpoint = this.checkpoints.list.at(-1);
-    if (!checkpoint || newInstance) this.engine = new Engine(this.module, this.origin.memoryLimit);
+    if (!checkpoint || newInstance) this.engine = new Engine(this.module, this.memoryLimit);
     this.applied = checkpoint?.inputs ?? 0;
     if (!checkpoint) {
       responses.push(this.boot());
@@ -378,7 +380,7 @@ export class Timeline {
   // Replays the log up to `target` and appends the engine's responses.
   private replay(target: Position, responses: Bytes[]) {
     // The page gets copies of the responses, so they may take only a part of the memory budget.
-    for (let spare = (this.origin.memoryLimit ?? Infinity) / 4; ; ) {
+    for (let spare = (this.memoryLimit ?? Infinity) / 4; ; ) {
       const [event, applied] = [this.head.event, this.applied];
       const inputIsDue =
         applied < target.inputs && applied < this.log.length && this.log[applied].event <= target.event;

@@ -48,6 +48,27 @@ pub fn discard_guests() {
     post_and_focus_view(Request::DiscardGuests);
 }
 
+/// Stops the cluster that does not respond.
+pub fn stop() {
+    host::stop();
+    dom::focus("#region-main");
+}
+
+/// Starts the user's own cluster, although it has frozen before.
+pub fn retry_own() {
+    post_and_focus_view(Request::RetryOwn);
+}
+
+/// Downloads that cluster without starting it.
+pub fn export_own() {
+    host::post(Request::ExportOwn);
+}
+
+/// Opens a guest that has frozen before.
+pub fn retry_guest() {
+    post_and_focus_view(Request::RetryGuest);
+}
+
 /// Leaves a lesson or a shared cluster for the user's own.
 pub fn leave_guest() {
     post_and_focus_view(Request::LeaveGuest);

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::actions::{cluster, files, lesson, page};
 use crate::components::text_field::TextField;
-use crate::state::components::notice::{Remedy, Topic};
+use crate::state::components::notice::{Remedy, Topic, unresponsive_text};
 use crate::state::session::{Fork, Session, SessionAction, Share};
 use crate::state::view::{View, ViewAction};
 use crate::ui::{Ui, icon};
@@ -18,6 +18,7 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
     let guest = session.kind == ClusterKind::Link && session.scenario.is_none() && !crate::host::embedded();
     html! {
         <div class="notices">
+            { unresponsive(ui, session) }
             { download_error(ui, session) }
             { safeguards(ui, session) }
             { outages(ui, session) }
@@ -51,6 +52,25 @@ pub fn launch(ui: &Ui, session: &Session, view: &View) -> Option<Html> {
             </button>
         </div>
     })
+}
+
+/// Says that the cluster does not respond. After *Wait*, the watchdog reports it again later.
+fn unresponsive(ui: &Ui, session: &Session) -> Html {
+    let Some(cluster) = session.notices.unresponsive else { return Html::default() };
+    let waiter = ui.clone();
+    let wait = move |_| dismiss(&waiter, SessionAction::Unresponsive(None));
+    html! {
+        <div class="notice warning" role="alert" data-cell="unresponsive">
+            <span>{ unresponsive_text(ui.t, cluster) }</span>
+            <span class="spacer" />
+            <button class="btn sm" data-do="wait" onclick={wait}>
+                { ui.t.s(msg::NOTICE_UNRESPONSIVE_WAIT) }
+            </button>
+            <button class="btn sm" data-do="stop-cluster" onclick={|_| cluster::stop()}>
+                { ui.t.s(msg::NOTICE_UNRESPONSIVE_STOP) }
+            </button>
+        </div>
+    }
 }
 
 /// Shows a failed engine download. It cannot be dismissed, because nothing works without the engine.
@@ -218,6 +238,9 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
             Remedy::OpenBackup => cluster::open_backup(),
             Remedy::ReturnToGuest => cluster::return_to_guest(&ui),
             Remedy::DiscardGuests => cluster::discard_guests(),
+            Remedy::RetryOwn => cluster::retry_own(),
+            Remedy::ExportOwn => cluster::export_own(),
+            Remedy::RetryGuest => cluster::retry_guest(),
             Remedy::ExportCluster => cluster::export(),
             Remedy::ExportProgress => lesson::export_progress(&learner),
             Remedy::ExportUnreadable => cluster::export_unreadable(),

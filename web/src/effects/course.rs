@@ -28,7 +28,7 @@ pub fn use_course(ui: &Ui, session: &Session, view: &View) {
         }
     });
     let (files, all) = ((course.assignments.clone(), course.built_in.clone()), course.clone());
-    use_effect_with((needed, listing, files.clone()), move |(needed, ..)| {
+    use_effect_with((needed, listing, files.clone(), session.restarts), move |(needed, ..)| {
         if *needed {
             lesson::load_progress(all.boots());
         }

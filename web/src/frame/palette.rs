@@ -161,7 +161,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     }
     if props.session.lesson.is_some() {
         add(t.s(msg::LESSON_LEAVE).to_string(), "", Box::new(cluster::leave_guest));
-    } else if props.session.kind != ClusterKind::Own {
+    } else if !matches!(props.session.kind, ClusterKind::Own | ClusterKind::StandIn) {
         add(t.s(msg::CLUSTER_OWN).to_string(), "", Box::new(cluster::leave_guest));
     }
     for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {

@@ -32,6 +32,9 @@ extern "C" {
     /// Starts the first cluster.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn start(boot: &[u8]);
+    /// Stops the cluster that does not respond, by replacing its worker. A [`Message::Restarting`] follows.
+    #[wasm_bindgen(js_namespace = etcdscope)]
+    pub fn stop();
     /// Reads a parameter from the URL's fragment or query.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn param(name: &str) -> Option<String>;

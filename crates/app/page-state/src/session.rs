@@ -16,7 +16,7 @@ use protocol::query::{Cluster, Held, Now, Path};
 use protocol::scenario::Turn;
 use protocol::socket::RelayInfo;
 use protocol::view::Focus;
-use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Saving, Start};
+use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Saving, Start, Unresponsive};
 use protocol::{Diagnostic, Event, Mode, RunId, RunProgress, TermId, TraceId};
 
 use crate::Ptr;
@@ -134,6 +134,8 @@ pub struct Session {
     pub download: EngineDownload,
     /// Identifies the cluster, for state that is valid only in one. It is 0 before the first.
     pub cluster_number: u32,
+    /// How often the worker has been replaced.
+    pub restarts: u32,
     /// Whose cluster it is.
     pub kind: ClusterKind,
     /// The kind of the previous cluster, unless this is the first since the page was loaded.
@@ -219,6 +221,10 @@ pub enum SessionAction {
     Reopening,
     /// Enters [`Lifecycle::Switching`].
     Switching,
+    /// The worker has been replaced, and is about to start a cluster.
+    Restarting,
+    /// Sets [`Notices::unresponsive`].
+    Unresponsive(Option<Unresponsive>),
     /// Enters [`Lifecycle::Rewinding`].
     Rewinding(Option<u64>),
     /// Real programs can no longer reach the cluster.
@@ -416,6 +422,7 @@ impl Session {
     pub fn reset_note(&self) -> Msg {
         match self.kind {
             ClusterKind::Own => msg::CLUSTER_RESET_TEXT,
+            ClusterKind::StandIn => msg::CLUSTER_RESET_STAND_IN,
             ClusterKind::Connected => msg::CLUSTER_RESET_CONNECTED,
             _ => msg::CLUSTER_RESET_GUEST,
         }
@@ -429,13 +436,15 @@ impl Session {
     /// Returns the state for a cluster that starts at event `first`, with only what outlasts a cluster.
     fn next_cluster(&mut self, start: Start, first: u64) -> Session {
         let evidence = start.evidence.and_then(|bytes| protocol::decode(&bytes).ok());
-        let linked = start.focus.and_then(|bytes| protocol::decode(&bytes).ok());
+        let paused = start.paused.map(|paused| Focus { paused, ..Focus::default() });
+        let linked = start.focus.and_then(|bytes| protocol::decode(&bytes).ok()).or(paused);
         self.course.forget_cluster();
         self.notices.list.retain(|(topic, _)| !topic.ends_with_cluster());
         let show = self.slides.starting.take_if(|_| start.kind == ClusterKind::Presentation);
         Session {
             slides: Slides { show, ..mem::take(&mut self.slides) },
             cluster_number: self.cluster_number + 1,
+            restarts: self.restarts,
             kind: start.kind,
             replaced: (self.cluster_number > 0).then_some(self.kind),
             scenario: start.answer.map(|answer| AnswerScenario { answer, evidence }),
@@ -536,6 +545,11 @@ impl Session {
                     s.lifecycle = Lifecycle::Switching;
                 }
             }
+            SessionAction::Restarting => {
+                (s.lifecycle, s.restarts, s.slides.starting) = (Lifecycle::Reopening, s.restarts + 1, None);
+                s.notices.worker_replaced();
+            }
+            SessionAction::Unresponsive(cluster) => s.notices.unresponsive = cluster,
             SessionAction::Rewinding(to) if s.is_usable() => s.lifecycle = Lifecycle::Rewinding { to },
             SessionAction::Rewinding(_) => {}
             SessionAction::Disconnected => s.relay = None,
@@ -553,7 +567,9 @@ impl Session {
                 if s.has_cluster() {
                     s.lifecycle = Lifecycle::Ready;
                 }
-                s.slides.starting.take_if(|_| topic == Topic::Worker(NoticeKind::Rejected));
+                s.slides.starting.take_if(|_| {
+                    matches!(topic, Topic::Worker(NoticeKind::Rejected | NoticeKind::GuestOutOfMemory))
+                });
                 s.notices.push(topic, detail);
             }
             SessionAction::Dismiss(topic) => s.notices.dismiss(topic),

@@ -5,7 +5,7 @@
 //! the link names. Under another, each input gets a new one from its virtual time.
 //!
 //! A link comes from someone else, and can hold any command. Its cluster therefore runs under a memory limit, and the
-//! page reloads without the link if the worker stops responding (`web/js/watchdog.ts`).
+//! page stops the cluster if the worker stops responding (`web/js/watchdog.ts`).
 
 mod retime;
 

@@ -1,8 +1,8 @@
 //! The notices above the view.
 
-use i18n::{Msg, msg};
+use i18n::{Msg, T, msg, say};
 use protocol::query::{Cluster, Outage};
-use protocol::worker::{NoticeKind, Ownership};
+use protocol::worker::{NoticeKind, Ownership, Saving, Unresponsive};
 
 /// What a notice is about. At most one notice per topic is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,8 +59,11 @@ impl Topic {
             Topic::Worker(NoticeKind::CopySaved) => msg::NOTICE_COPY_SAVED,
             Topic::Worker(NoticeKind::NothingToUndo) => msg::NOTICE_NOTHING_TO_UNDO,
             Topic::Worker(NoticeKind::LinkApproximate) => msg::NOTICE_LINK_APPROXIMATE,
-            Topic::Worker(NoticeKind::LinkTimeout) => msg::NOTICE_LINK_TIMEOUT,
-            Topic::Worker(NoticeKind::LinkOutOfMemory) => msg::NOTICE_LINK_OUT_OF_MEMORY,
+            Topic::Worker(NoticeKind::GuestStopped) => msg::NOTICE_GUEST_STOPPED,
+            Topic::Worker(NoticeKind::GuestFrozen) => msg::NOTICE_GUEST_STOPPED,
+            Topic::Worker(NoticeKind::GuestOutOfMemory) => msg::NOTICE_GUEST_OUT_OF_MEMORY,
+            Topic::Worker(NoticeKind::AttemptFrozen) => msg::NOTICE_ATTEMPT_FROZEN,
+            Topic::Worker(NoticeKind::OwnFrozen | NoticeKind::OwnFrozenWithBackup) => msg::NOTICE_OWN_FROZEN,
             Topic::Worker(NoticeKind::SaveFailed) => msg::NOTICE_SAVE_FAILED,
             Topic::Worker(NoticeKind::SavedClusterDamaged) => msg::NOTICE_DAMAGED,
             Topic::Worker(NoticeKind::SavedProgressDamaged) => msg::NOTICE_DAMAGED_PROGRESS,
@@ -120,6 +123,12 @@ impl Topic {
                     | ClusterPrivate
                     | CopySaved
                     | LinkApproximate
+                    | GuestStopped
+                    | GuestFrozen
+                    | GuestOutOfMemory
+                    | AttemptFrozen
+                    | OwnFrozen
+                    | OwnFrozenWithBackup
                     | RelayLeft
                     | RelayStopped
                     | RelayLogFull
@@ -139,21 +148,28 @@ impl Topic {
         match self {
             Topic::Worker(ClusterReplaced | GuestReplaced | CopySaved | NothingToUndo) => "left",
             Topic::Worker(RelayLeft | ClusterPrivate) | Topic::Upgraded => "left",
-            Topic::Worker(RelayBusy | RelayStopped | RelayReset) => "warning",
+            Topic::Worker(RelayBusy | RelayStopped | RelayReset | AttemptFrozen) => "warning",
             Topic::OtherTab | Topic::UnsavedCopy | Topic::Worker(ClusterLarge | LinkApproximate) => "warning",
             _ => "err",
         }
     }
 
-    /// Whether the notice needs a close button, because none of its remedies dismisses it.
+    /// Whether the notice has a close button. It has none if a remedy dismisses it, or is the only way back.
     pub fn has_close_button(self) -> bool {
-        !self.remedies().iter().any(|(remedy, _)| matches!(remedy, Remedy::Dismiss | Remedy::DiscardGuests))
+        let replaces_it =
+            |remedy| matches!(remedy, Remedy::Dismiss | Remedy::DiscardGuests | Remedy::RetryOwn);
+        !self.remedies().iter().any(|(remedy, _)| replaces_it(*remedy))
     }
 
     /// Returns the notice's buttons, each with the locale key of its label.
     pub fn remedies(self) -> &'static [(Remedy, Msg)] {
         use NoticeKind::*;
         const EXPORT: (Remedy, Msg) = (Remedy::ExportCluster, msg::CLUSTER_EXPORT);
+        const FROZEN: [(Remedy, Msg); 3] = [
+            (Remedy::RetryOwn, msg::DO_RETRY),
+            (Remedy::ExportOwn, msg::NOTICE_DAMAGED_DOWNLOAD),
+            (Remedy::OpenBackup, msg::CLUSTER_RESTORE_BACKUP),
+        ];
         match self {
             Topic::OtherTab => &[(Remedy::TakeOver, msg::TABS_TAKE_OVER), (Remedy::Dismiss, msg::TABS_COPY)],
             Topic::UnsavedCopy => &[(Remedy::TakeOver, msg::TABS_SAVE_COPY), EXPORT],
@@ -168,6 +184,10 @@ impl Topic {
                 (Remedy::ReturnToGuest, msg::CLUSTER_RESTORE_GUEST),
                 (Remedy::DiscardGuests, msg::CLUSTER_DISCARD_GUEST),
             ],
+            Topic::Worker(GuestFrozen) => &[(Remedy::RetryGuest, msg::NOTICE_GUEST_STOPPED_OPEN)],
+            Topic::Worker(AttemptFrozen) => &[(Remedy::RetryGuest, msg::NOTICE_ATTEMPT_FROZEN_OPEN)],
+            Topic::Worker(OwnFrozen) => &FROZEN[..2],
+            Topic::Worker(OwnFrozenWithBackup) => &FROZEN,
             Topic::Worker(CopySaved) => &[(Remedy::OpenBackup, msg::TABS_RESTORE)],
             Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => {
                 &[(Remedy::ExportUnreadable, msg::NOTICE_DAMAGED_DOWNLOAD)]
@@ -194,6 +214,12 @@ pub enum Remedy {
     ReturnToGuest,
     /// Gives up all such work.
     DiscardGuests,
+    /// Starts the user's own cluster, which has frozen before.
+    RetryOwn,
+    /// Downloads that cluster.
+    ExportOwn,
+    /// Opens a guest that has frozen before.
+    RetryGuest,
     /// Downloads the cluster.
     ExportCluster,
     /// Downloads the progress of all lessons.
@@ -202,11 +228,27 @@ pub enum Remedy {
     ExportUnreadable,
 }
 
+/// Returns the sentences of the notice about a cluster that does not respond, which say what stopping it loses.
+pub fn unresponsive_text(t: T, Unresponsive { kind, has_unstored_work }: Unresponsive) -> String {
+    let properties = kind.properties();
+    let loss = match properties.saving {
+        Saving::Disks => msg::NOTICE_UNRESPONSIVE_OWN,
+        Saving::Inputs | Saving::Progress => msg::NOTICE_UNRESPONSIVE_SAVED,
+        Saving::Never => msg::NOTICE_UNRESPONSIVE_UNSAVED,
+    };
+    let work = if has_unstored_work { t.s(msg::NOTICE_UNRESPONSIVE_WORK) } else { "" };
+    let limit =
+        properties.limits.map(|limits| say!(t, msg::NOTICE_UNRESPONSIVE_LIMIT, seconds = limits.seconds));
+    t.join(&[t.s(msg::NOTICE_UNRESPONSIVE), t.s(loss), work, &limit.unwrap_or_default()])
+}
+
 /// The open notices, and which of the cluster's warnings the user has closed.
 #[derive(Clone, Debug, Default)]
 pub struct Notices {
     /// Each with its untranslated detail, oldest first.
     pub list: Vec<(Topic, String)>,
+    /// The cluster that does not respond, until it does or the user has chosen to wait.
+    pub unresponsive: Option<Unresponsive>,
     /// The warning about settings that are not modelled is closed.
     pub not_modelled_dismissed: bool,
     /// The warning about static Pods that are down is closed.
@@ -223,6 +265,14 @@ impl Notices {
 
     pub(crate) fn dismiss(&mut self, topic: Topic) {
         self.list.retain(|(other, _)| *other != topic);
+    }
+
+    /// Closes the notices of a worker that has been replaced.
+    pub(crate) fn worker_replaced(&mut self) {
+        self.unresponsive = None;
+        let is_of_worker =
+            |topic| matches!(topic, Topic::Worker(kind) if kind != NoticeKind::LocalStorageFailed);
+        self.list.retain(|(topic, _)| !is_of_worker(*topic));
     }
 
     /// Replaces the notice about the tab that saves.

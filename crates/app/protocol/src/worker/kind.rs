@@ -26,6 +26,8 @@ pub enum ClusterKind {
     Presentation,
     /// One that runs on a copy of a snapshot that the user opened.
     Backup,
+    /// A new one that runs in place of the user's own, because that has stopped responding.
+    StandIn,
 }
 
 /// What is stored of a cluster.
@@ -57,6 +59,16 @@ pub enum Sharing {
     Never,
 }
 
+/// When a cluster is stopped without asking the user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Limits {
+    /// How long its worker may fail to respond, as it does during a whole set-up or replay.
+    pub seconds: u32,
+    /// The most memory that its engine may have, in bytes.
+    pub memory: u32,
+}
+
 /// How a kind of cluster is treated.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -66,11 +78,13 @@ pub struct KindProperties {
     pub sharing: Sharing,
     /// Whether it runs an exercise, or is presented like one.
     pub has_lesson: bool,
+    /// Set if someone else can have written its commands.
+    pub limits: Option<Limits>,
 }
 
 impl ClusterKind {
     /// Every kind.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Own,
         Self::Link,
         Self::Lesson,
@@ -79,18 +93,23 @@ impl ClusterKind {
         Self::Connected,
         Self::Presentation,
         Self::Backup,
+        Self::StandIn,
     ];
 
     /// Returns its row of the table.
     pub fn properties(self) -> KindProperties {
-        let (saving, sharing, has_lesson) = match self {
-            Self::Own => (Saving::Disks, Sharing::Inputs, false),
-            Self::Link => (Saving::Inputs, Sharing::Inputs, false),
-            Self::Lesson => (Saving::Progress, Sharing::Exercise, true),
-            Self::Replay | Self::Preview | Self::Presentation => (Saving::Never, Sharing::Inputs, true),
-            Self::Connected | Self::Backup => (Saving::Never, Sharing::Never, false),
+        const LIMITS: Option<Limits> = Some(Limits { seconds: 60, memory: 1 << 30 });
+        let (saving, sharing, has_lesson, limits) = match self {
+            Self::Own => (Saving::Disks, Sharing::Inputs, false, None),
+            Self::Link => (Saving::Inputs, Sharing::Inputs, false, LIMITS),
+            Self::Lesson => (Saving::Progress, Sharing::Exercise, true, LIMITS),
+            Self::Replay | Self::Preview | Self::Presentation => {
+                (Saving::Never, Sharing::Inputs, true, LIMITS)
+            }
+            Self::Connected | Self::Backup => (Saving::Never, Sharing::Never, false, None),
+            Self::StandIn => (Saving::Never, Sharing::Inputs, false, None),
         };
-        KindProperties { saving, sharing, has_lesson }
+        KindProperties { saving, sharing, has_lesson, limits }
     }
 
     /// Whether the user's work in it is stored only by the tab that has the [`super::Ownership`].

@@ -4,7 +4,7 @@ mod kind;
 #[cfg(test)]
 mod typescript;
 
-pub use self::kind::{ClusterKind, KindProperties, Saving, Sharing};
+pub use self::kind::{ClusterKind, KindProperties, Limits, Saving, Sharing};
 use crate::socket::RelayInfo;
 use crate::teach::FirstTry;
 use serde::{Deserialize, Serialize};
@@ -42,12 +42,18 @@ pub enum Request<'a> {
     SwitchTimeline,
     /// Starts a new cluster, and keeps the user's previous one as a backup.
     Reset { boot: &'a Bytes },
-    /// Opens that backup.
+    /// Opens that backup. The cluster that it replaces becomes the backup.
     OpenBackup,
     /// Returns to the last cluster that a [`NoticeKind::GuestReplaced`] was about. Repeating it visits each in turn.
     ReturnToGuest,
     /// Forgets all those clusters.
     DiscardGuests,
+    /// Starts the user's own cluster in spite of a [`NoticeKind::OwnFrozen`].
+    RetryOwn,
+    /// Requests that cluster as a [`Message::File`], without starting it.
+    ExportOwn,
+    /// Opens, paused, what the last [`NoticeKind::GuestFrozen`] or [`NoticeKind::AttemptFrozen`] was about.
+    RetryGuest,
     /// Replaces the user's cluster with one from a file, and keeps a backup.
     ImportCluster { bytes: &'a Bytes },
     /// Requests the cluster as a [`Message::File`].
@@ -107,6 +113,11 @@ pub enum Message {
     Reopening,
     /// Another cluster was requested. Its first response follows, or a [`NoticeKind::Rejected`].
     Switching,
+    /// The worker has not responded for some time or, with `None`, responds again. From `web/js/watchdog.ts`.
+    Unresponsive { cluster: Option<Unresponsive> },
+    /// The worker has been replaced, to stop its cluster. The new one knows of no earlier request or notice, and starts
+    /// the user's own cluster.
+    Restarting,
     /// Real programs can no longer reach the connected cluster. A notice says why.
     Disconnected,
     /// The cluster was saved at this revision.
@@ -140,6 +151,17 @@ pub enum Message {
     ProgressImported { count: u32 },
     /// Something to report to the user. `detail` is untranslated, and may be empty.
     Notice { kind: NoticeKind, detail: String },
+}
+
+/// A cluster that does not respond.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct Unresponsive {
+    /// It can be that of a cluster which has not finished starting.
+    pub kind: ClusterKind,
+    /// Its worker has work of the user's that could not be stored.
+    pub has_unstored_work: bool,
 }
 
 /// An engine response and its place in the timeline.
@@ -177,6 +199,8 @@ pub struct Start {
     pub relay: Option<RelayInfo>,
     /// The name of the snapshot that it runs on.
     pub file: Option<String>,
+    /// Set if it has frozen before, so that the user can interrupt or undo a command before it runs on.
+    pub paused: Option<bool>,
 }
 
 /// Why the engine responded. After any cause but `Update`, the page must replace its subscriptions.
@@ -245,10 +269,18 @@ pub enum NoticeKind {
     LinkIncompatible,
     /// The link is from another replay version, and was replayed by input order and virtual time.
     LinkApproximate,
-    /// The link's cluster was stopped at its time budget.
-    LinkTimeout,
-    /// The link's cluster was stopped at its memory budget.
-    LinkOutOfMemory,
+    /// A cluster other than the saved one has stopped responding, and the user's own runs instead.
+    GuestStopped,
+    /// The same, and it was stored before that. See [`Request::RetryGuest`].
+    GuestFrozen,
+    /// A guest was stopped at its memory limit.
+    GuestOutOfMemory,
+    /// The lesson starts from its first step, because its stored attempt was stopped. See [`Request::RetryGuest`].
+    AttemptFrozen,
+    /// The user's own cluster has stopped responding, so a [`ClusterKind::StandIn`] runs. See [`Request::RetryOwn`].
+    OwnFrozen,
+    /// The same, and [`Request::OpenBackup`] can replace it.
+    OwnFrozenWithBackup,
     /// The stored progress is from another version of the engine. It is kept, but cannot be resumed.
     LessonRestarted,
     ProgressUnreadable,

@@ -30,7 +30,7 @@ fn generate() -> String {
         ($($name:ty),*) => { [$(format!("export {}\n", <$name>::decl(&config))),*].concat() };
     }
     let cluster = declare!(Bytes, Request, Message, Response, Cause, Ownership, NoticeKind, CommandKind);
-    let kinds = declare!(Start, ClusterKind, KindProperties, Saving, Sharing);
+    let kinds = declare!(Start, ClusterKind, KindProperties, Limits, Saving, Sharing, Unresponsive);
     let row = |kind: ClusterKind| format!("  {}: {},\n", json(kind), json(kind.properties()));
     let rows = ClusterKind::ALL.map(row).concat();
     let table = format!("export const KINDS: Record<ClusterKind, KindProperties> = {{\n{rows}}};\n");
