@@ -45,10 +45,7 @@ pub fn grade(file: &[u8], exercises: &MarkingSchemes, lang: Lang) -> Vec<Work> {
 
 /// Limits the length of untrusted text, and removes the marks that would reverse it.
 fn truncate(text: &str) -> String {
-    text.chars()
-        .filter(|c| !matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'))
-        .take(300)
-        .collect()
+    text.chars().filter(|c| !protocol::text::is_directional(*c)).take(300).collect()
 }
 
 /// The exercise that a result is graded against.

@@ -27,6 +27,7 @@ pub mod slides;
 pub mod snapshot;
 pub mod socket;
 pub mod teach;
+pub mod text;
 pub mod view;
 mod view_kind;
 pub mod worker;

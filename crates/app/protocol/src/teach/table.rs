@@ -2,6 +2,7 @@
 //! untrusted files.
 
 use super::{Grade, name_key};
+use crate::text::printable;
 
 /// A file's name, and the grade of a result in it.
 pub type Row = (String, Grade);
@@ -133,17 +134,20 @@ pub fn cells(rows: &[Row]) -> Vec<Vec<String>> {
     [header].into_iter().chain(rows.iter().map(line)).collect()
 }
 
-/// Quotes a cell according to RFC 4180. A leading apostrophe prevents formula injection in spreadsheets.
+/// Reports whether a spreadsheet could run the text. It may drop spaces and invisible characters first, so everything
+/// before the first letter, digit or ASCII symbol is ignored.
+fn is_formula(text: &str) -> bool {
+    const SIGNS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
+    let is_ignored = |c: char| !c.is_alphanumeric() && !c.is_ascii_graphic() && !SIGNS.contains(&c);
+    text.trim_start_matches(is_ignored).starts_with(SIGNS)
+}
+
+/// Quotes a cell according to RFC 4180, without control characters. A leading apostrophe disables a formula.
 fn escape(cell: &str) -> String {
-    let formula = cell.starts_with(['\t', '\r'])
-        || cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-    let cell = if formula { format!("'{cell}") } else { cell.to_owned() };
-    // Some spreadsheets also split at a semicolon or a tab.
-    if cell.contains(['"', ',', ';', '\t', '\n', '\r']) {
-        format!("\"{}\"", cell.replace('"', "\"\""))
-    } else {
-        cell
-    }
+    // Where the separator of lists is a semicolon, a spreadsheet splits a cell there despite the quotes.
+    let guard = |part: &str| if is_formula(part) { format!("'{part}") } else { part.to_owned() };
+    let cell = printable(&cell.split(';').map(guard).collect::<Vec<_>>().join(";"));
+    if cell.contains(['"', ',', ';']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
 }
 
 /// Formats one line of a CSV file.
@@ -179,8 +183,23 @@ mod tests {
         let expected = "File,Learner,Exercise,Version,Status,Reason,Goals met,Goals,Correct answers,Questions,Hints,\
             Goal 1,Goal 2,Goal 3,Question 1,Solutions shown\r\n\
             a.json,\"'=1+1, \"\"a\"\"<b>\",revisions,,not done,,1,3,1,1,1,met,not met,not reached,B,1\r\n\
-            \"b;=1\",,,,not graded,edited,,,,,,,,,,\r\n";
+            \"b;'=1\",,,,not graded,edited,,,,,,,,,,\r\n";
         assert_eq!(csv(&rows), expected);
+    }
+
+    #[test]
+    fn nothing_before_a_formula_hides_it() {
+        for (cell, expected) in [
+            (" =1", "' =1"),
+            ("\0=1", r"'\u{0}=1"),
+            ("\t\u{85}+1", r"'\t\u{85}+1"),
+            ("\u{feff}\u{200b}\u{3000}＠a", "'\u{feff}\u{200b}\u{3000}＠a"),
+            ("\u{202e}-1", r"'\u{202e}-1"),
+            ("a\r\n=1", r"a\r\n=1"),
+            ("김-민수", "김-민수"),
+        ] {
+            assert_eq!(escape(cell), expected);
+        }
     }
 
     #[test]
