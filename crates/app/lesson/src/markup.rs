@@ -183,6 +183,22 @@ impl Markup {
     }
 }
 
+/// Parses a text that has no placeholders, such as the note of an answer. A link to another answer,
+/// `[text](answer:NAME)`, becomes its text.
+///
+/// # Errors
+/// Those of [`Markup::parse`].
+pub fn prose(mut text: &str) -> Result<Line, String> {
+    let mut unlinked = String::new();
+    while let Some((before, target)) = text.split_once("](answer:") {
+        let ((before, label), (_, after)) =
+            before.rsplit_once('[').zip(target.split_once(')')).ok_or("a link is incomplete")?;
+        unlinked.extend([before, label]);
+        text = after;
+    }
+    Ok(Markup::parse(&(unlinked + text))?.line(&|braced| format!("{{{}}}", braced.source())))
+}
+
 /// A command, a key or a number, in which placeholders are the only markup.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Template(Vec<Piece>);
@@ -273,6 +289,18 @@ mod tests {
         assert_eq!(commands("```cd a\nls```"), ["cd a\nls"]);
         assert_eq!(commands("Run:\n  ```\n  a:\n    b: c\n  ```"), ["a:\n  b: c"]);
         assert_eq!(commands("`NOSPACE`\n"), [""; 0]);
+    }
+
+    #[test]
+    fn prose_keeps_braces_and_the_text_of_a_link() {
+        let expected = [
+            Run::Text("[a] b, c ".into()),
+            Run::Term("d".into()),
+            Run::Text(" ".into()),
+            Run::Code("{end}".into()),
+        ];
+        assert_eq!(prose("[a] [b](answer:x), [c](answer:y) *d* `{end}`").unwrap(), expected);
+        assert!(prose("[a](answer:x").is_err());
     }
 
     #[test]

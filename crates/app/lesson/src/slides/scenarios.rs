@@ -3,10 +3,11 @@
 use super::writer::{Writer, presses};
 use crate::lesson_session::LessonSession;
 use crate::live_scenario::begin_step;
+use crate::markup::prose;
 use crate::player::{BACKEND_PAUSE, Player};
 use crate::scenario::Scenario;
 use protocol::host::Boot;
-use protocol::lesson::{Evidence, Lang, Line, Run, Selection, ViewSelection};
+use protocol::lesson::{Evidence, Lang, Selection, ViewSelection};
 use protocol::scenario::{Example, Position, ScenarioId};
 use protocol::slides::{Caption, Deck};
 use protocol::{Config, ViewKind};
@@ -18,19 +19,13 @@ fn view(kind: ViewKind) -> ViewSelection {
     ViewSelection { view: Some(kind), ..ViewSelection::default() }
 }
 
-/// Reads a note, in which only code is marked up.
-fn line(note: &str) -> Line {
-    let parts = note.split('`').enumerate().filter(|(_, part)| !part.is_empty());
-    parts.map(|(n, part)| if n % 2 == 0 { Run::Text(part.into()) } else { Run::Code(part.into()) }).collect()
-}
-
-fn text(note: &str) -> Caption {
-    Caption { text: vec![line(note)], ..Caption::default() }
+fn text(note: &str) -> Result<Caption, String> {
+    Ok(Caption { text: vec![prose(note)?], ..Caption::default() })
 }
 
 /// Presents the scenario of an answer, with the same timing as the output that the answer prints.
 pub fn of_answer(question: &str, summary: &str, scenario: &str) -> Result<Deck, String> {
-    let scenario = Scenario::parse(scenario)?;
+    let (question, scenario) = (prose(question)?, Scenario::parse(scenario)?);
     let evidence = scenario.play()?.evidence;
     let mut writer = Writer::new(Player::set_up(
         LessonSession::without_attempt(scenario.config.clone())?,
@@ -38,11 +33,11 @@ pub fn of_answer(question: &str, summary: &str, scenario: &str) -> Result<Deck, 
     )?);
     // The other views need a selection, which exists only at the end.
     writer.open(&view(evidence.view.view.filter(|kind| *kind == ViewKind::Raft).unwrap_or_default()));
-    writer.say(Caption { lead: line(question), ..Caption::default() });
+    writer.say(Caption { lead: question.clone(), ..Caption::default() });
     for (index, step) in scenario.steps.iter().enumerate() {
         if !step.note.is_empty() {
             writer.begin_step(index);
-            writer.say(text(&step.note));
+            writer.say(text(&step.note)?);
         }
         writer.next.step = index as u16;
         let mut all = presses(&step.moves).into_iter();
@@ -52,10 +47,10 @@ pub fn of_answer(question: &str, summary: &str, scenario: &str) -> Result<Deck, 
         }
     }
     writer.point_at(&evidence);
-    writer.say(Caption { lead: line(question), ..text(summary) });
+    writer.say(Caption { lead: question.clone(), ..text(summary)? });
     writer.finish(
         &Boot { config: scenario.config.clone(), ..Boot::default() },
-        line(question),
+        question,
         scenario.steps.len(),
     )
 }
@@ -88,14 +83,14 @@ pub fn of_live(id: ScenarioId, title: &str, description: &str, lang: Lang) -> Re
     let (mut at, mut steps) = (Position::start(id, 1, &server), 1);
     let is_example = matches!(id, ScenarioId::Example(_));
     writer.open(&view(if is_example { ViewKind::Overview } else { ViewKind::Raft }));
-    writer.say(Caption { lead: line(title), ..text(description) });
+    writer.say(Caption { lead: prose(title)?, ..text(description)? });
     while at.step < steps {
         let step = begin_step(&mut at, writer.player.engine.session())?;
         // The notes of an example only say what the start screen is waiting for.
         if !is_example {
             let note = &step.caption.note;
             writer.begin_step(at.step);
-            writer.say(text([&note.en, &note.ko, &note.ja][lang as usize]));
+            writer.say(text([&note.en, &note.ko, &note.ja][lang as usize])?);
         }
         (at.step, steps) = (at.step + 1, step.caption.steps);
         let mut all = presses(&step.moves).into_iter();
@@ -114,5 +109,5 @@ pub fn of_live(id: ScenarioId, title: &str, description: &str, lang: Lang) -> Re
     if let ScenarioId::Example(example) = id {
         follow_request(&mut writer, example);
     }
-    writer.finish(&Boot::default(), line(title), if is_example { 1 } else { steps })
+    writer.finish(&Boot::default(), prose(title)?, if is_example { 1 } else { steps })
 }

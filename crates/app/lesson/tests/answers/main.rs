@@ -9,7 +9,7 @@ mod illustrated;
 use apimachinery::json::Json;
 use lesson::scenario::Scenario;
 use libtest_mimic::{Arguments, Failed, Trial};
-use protocol::lesson::Lang;
+use protocol::lesson::{Lang, Run};
 use protocol::slides::Script;
 use serde_json::{Value, json};
 use session::CommandRecord;
@@ -51,6 +51,7 @@ fn check(file: &Path) -> Result<(), Failed> {
     }
     let steps = scenario.play()?.commands;
     check_failure(&answer)?;
+    check_captions(&answer)?;
     if std::env::var_os("ETCDSCOPE_FULL").is_some() {
         check_presentation(text)?;
     }
@@ -64,6 +65,31 @@ fn check_presentation(scenario: String) -> Result<(), Failed> {
     let deck = lesson::slides::deck(&script, Lang::En).map_err(|refusal| format!("{refusal:?}"))?;
     let failed = deck.slides.iter().find(|slide| slide.failure.is_some());
     failed.map_or(Ok(()), |slide| Err(format!("{slide:#?}").into()))
+}
+
+/// Checks that no slide shows markup, in any language. The notes are presented without their moves, which take long.
+fn check_captions(answer: &Json) -> Result<(), Failed> {
+    for (lang, code) in [(Lang::En, "en"), (Lang::Ko, "ko"), (Lang::Ja, "ja")] {
+        let text = |node: &Json, field: &str| node.str_at(&format!("{field}.{code}")).to_owned();
+        let step = |step| json!({"note": text(step, "note"), "moves": [{"sleep": "1s"}], "claims": ["true"]});
+        let steps: Vec<Value> = answer.items_at("scenario.steps").iter().map(step).collect();
+        let world = json!({"kube": false, "members": 1});
+        let scenario = json!({"world": world, "steps": steps, "evidence": {"view": "raft", "part": "logs"}});
+        let script = Script::Answer {
+            question: text(answer, "question"),
+            summary: format!("{} {}", text(answer, "verdict"), text(answer, "reason")),
+            scenario: json!({"scenario": scenario}).to_string(),
+        };
+        let deck = lesson::slides::deck(&script, lang).map_err(|refusal| format!("{code}: {refusal:?}"))?;
+        for caption in deck.slides.iter().map(|slide| &slide.caption) {
+            let has_markup = |text: &str| ["`", "*", "](", "<", "\\"].iter().any(|mark| text.contains(mark));
+            let mut runs = caption.text.iter().flatten().chain(&caption.lead);
+            if let Some(run) = runs.find(|run| matches!(run, Run::Text(text) if has_markup(text))) {
+                return Err(format!("a slide shows markup: {run:?}").into());
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Plays the scenario as far as its `failure`, where the playground opens it.
