@@ -1,6 +1,6 @@
 //! The flags that configure a new cluster.
 
-use crate::output::{printable, report};
+use crate::output::report;
 use crate::snapshot_file::{self, SnapshotFile, now};
 use backup::{CopyOptions, Settings};
 use clap::builder::ArgPredicate::IsPresent;
@@ -106,10 +106,7 @@ impl ClusterFlags {
         let (t, startup) = (T(Lang::En), settings.finish_start(&world)?);
         let gaps = startup.gaps.iter().map(|gap| format!("warning: {}", i18n::backup::gap(t, gap)));
         let lines = [i18n::backup::copy(t, &name, &startup)].into_iter();
-        lines
-            .chain(i18n::backup::startup_writes(t, &startup))
-            .chain(gaps)
-            .for_each(|line| report(&printable(&line)));
+        lines.chain(i18n::backup::startup_writes(t, &startup)).chain(gaps).for_each(|line| report(&line));
         Ok(world)
     }
 

@@ -6,6 +6,7 @@ mod copies;
 mod files;
 mod table;
 
+use crate::output::{print, report, write_file};
 use crate::progress;
 use protocol::lesson::Lang;
 use protocol::teach::gradebook::{Gradebook, Graded, Marks};
@@ -62,7 +63,7 @@ fn replay() -> io::Result<()> {
     let exercises = MarkingSchemes { assigned: serde_json::from_str(&copies)?, built_in };
     let work = lesson::grade::grade(&file, &exercises, Lang::En);
     let grades: Vec<_> = work.into_iter().map(|work| (work.grade, work.marks)).collect();
-    writeln!(io::stdout(), "{}", serde_json::to_string(&grades)?)
+    print(&serde_json::to_string(&grades)?).map_err(io::Error::other)
 }
 
 fn refused(reason: impl ToString) -> Vec<(Grade, Marks)> {
@@ -138,21 +139,15 @@ fn grade_all(options: &Options) -> Result<(), String> {
         Format::Gradebook => gradebook(&rows, &marks),
     };
     match &options.output {
-        Some(f) => std::fs::write(f, text).map_err(|e| format!("{f}: {e}")),
-        None => {
-            print!("{text}");
-            Ok(())
-        }
+        Some(path) => write_file(path, &text),
+        None => print(&text),
     }
 }
 
 /// Formats the gradebook. It has no room for why a result was rejected, so that goes to standard error.
 fn gradebook(rows: &[Row], marks: &[Marks]) -> String {
     for (file, grade) in rows {
-        grade
-            .refused
-            .iter()
-            .for_each(|reason| eprintln!("{file:?} was not graded: {}", reason.escape_debug()));
+        grade.refused.iter().for_each(|reason| report(&format!("{file:?} was not graded: {reason}")));
     }
     let results = rows.iter().zip(marks).map(|((file, grade), marks)| Graded { file, grade, marks });
     Gradebook::new(&results.collect::<Vec<_>>()).csv()

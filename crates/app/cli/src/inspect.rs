@@ -7,12 +7,11 @@ mod list;
 mod summary;
 mod table;
 
-use crate::output::report;
+use crate::output::{print, report};
 use crate::snapshot_file::{self, Failure, SnapshotFile, now};
 use apimachinery::json::Json;
 use backup::{Objects, Selection, State};
 use inspect::snapshot::Decrypter;
-use std::io::{ErrorKind, Write};
 use std::path::PathBuf;
 
 const EXAMPLES: &str = "\
@@ -207,10 +206,8 @@ fn inspect(options: &Options) -> Result<bool, Failure> {
         _ if options.selects_keys() => list::run(options, &file.state(options.revision, &decrypter)?)?,
         _ => options.format(&summary::Summary::new(&file.backup.snapshot), table::summary).into(),
     };
-    match std::io::stdout().write_all(output.text.as_bytes()) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => return Err(Failure::Input(error.to_string())),
-        _ => output.shortfall.iter().for_each(|reason| report(reason)),
-    }
+    print(&output.text).map_err(Failure::Input)?;
+    output.shortfall.iter().for_each(|reason| report(reason));
     // The summary lists a row without a key, but nothing that goes by keys would notice it.
     let goes_by_keys = options.selects_keys() || options.check_values || options.export.is_some();
     let goes_by_keys = goes_by_keys || other.is_some() || options.compare_revision.is_some();

@@ -1,5 +1,6 @@
 //! `etcdscope lesson`: tools for lesson authors.
 
+use crate::output::{message, print, report};
 use lesson::{Lesson, Player, Rules};
 
 #[derive(clap::Subcommand)]
@@ -22,10 +23,11 @@ pub enum Command {
 }
 
 /// Prints the problems of each file and returns whether all files are valid.
-fn check(files: &[String], rules: Rules) -> bool {
+fn check(files: &[String], rules: Rules) -> Result<bool, String> {
     let mut all_valid = true;
     for file in files {
-        let text = std::fs::read_to_string(file).inspect_err(|e| println!("{file}: {e}"));
+        let say = |text: &str| print(&message(file, text));
+        let text = std::fs::read_to_string(file);
         let problems = text.as_ref().map(|text| {
             let mut problems = lesson::check::check(text, rules);
             if rules == Rules::Strict {
@@ -33,14 +35,17 @@ fn check(files: &[String], rules: Rules) -> bool {
             }
             problems
         });
-        problems.iter().flatten().for_each(|problem| println!("{file}: {problem}"));
+        match &problems {
+            Ok(problems) => problems.iter().try_for_each(|problem| say(&problem.to_string()))?,
+            Err(error) => say(&error.to_string())?,
+        }
         let valid = problems.is_ok_and(|problems| problems.iter().all(|problem| problem.is_warning()));
         if valid {
-            println!("{file}: good");
+            say("good")?;
         }
         all_valid &= valid;
     }
-    all_valid
+    Ok(all_valid)
 }
 
 /// Reads the YAML files whose names come before this one's in its folder: the earlier lessons of its course.
@@ -59,17 +64,14 @@ fn solve(file: &str, learner: Option<String>) -> Result<(), String> {
     player.solve()?;
     let mut result = player.engine.result_file(player.log)?;
     result.learner = learner.unwrap_or_default();
-    print!("{}", String::from_utf8_lossy(&result.to_bytes()));
-    Ok(())
+    print(&String::from_utf8_lossy(&result.to_bytes()))
 }
 
 /// Runs the command and returns its exit status: 1 if a lesson has problems.
-pub fn run(command: Command) -> i32 {
+pub fn run(command: Command) -> Result<i32, String> {
     let success = match command {
-        Command::Check { strict, files } => check(&files, if strict { Rules::Strict } else { Rules::Basic }),
-        Command::Solve { file, learner } => {
-            solve(&file, learner).inspect_err(|error| eprintln!("etcdscope: {error}")).is_ok()
-        }
+        Command::Check { strict, files } => check(&files, if strict { Rules::Strict } else { Rules::Basic })?,
+        Command::Solve { file, learner } => solve(&file, learner).inspect_err(|error| report(error)).is_ok(),
     };
-    i32::from(!success)
+    Ok(i32::from(!success))
 }

@@ -66,11 +66,28 @@ enum Command {
 }
 
 fn main() {
-    let status = match Cli::parse().command {
+    let status = match Cli::try_parse() {
+        Ok(cli) => run(cli),
+        // It can quote an argument, such as the name of someone else's file.
+        Err(error) if error.use_stderr() => {
+            output::print_error(&error.to_string());
+            Ok(error.exit_code())
+        }
+        Err(help) => output::print(&help.to_string()).map(|()| 0),
+    };
+    std::process::exit(status.unwrap_or_else(|error| {
+        output::report(&error);
+        2
+    }));
+}
+
+/// Returns the exit status, or the error that ends the program with status 2.
+fn run(cli: Cli) -> Result<i32, String> {
+    match cli.command {
         Some(Command::Run(options)) => run::run(*options),
         Some(Command::Serve(options)) => serve::run(&options).map(|()| 0),
         Some(Command::Replay(options)) => serve::replay::run(&options),
-        Some(Command::Lesson(command)) => Ok(lessons::run(command)),
+        Some(Command::Lesson(command)) => lessons::run(command),
         Some(Command::Grade(options)) => grade::run(&options).map(|()| 0),
         Some(Command::Inspect(options)) => inspect::run(&options),
         Some(Command::Size(options)) => size::run(&options).map(|()| 0),
@@ -78,13 +95,8 @@ fn main() {
             // The generator panics at a closed pipe.
             let mut script = Vec::new();
             clap_complete::generate(shell, &mut Cli::command(), "etcdscope", &mut script);
-            output::print(&script);
-            Ok(0)
+            output::print(&String::from_utf8_lossy(&script)).map(|()| 0)
         }
-        None => Cli::command().print_help().map(|()| 0).map_err(|e| e.to_string()),
-    };
-    std::process::exit(status.unwrap_or_else(|error| {
-        eprintln!("etcdscope: {error}");
-        2
-    }));
+        None => output::print(&Cli::command().render_help().to_string()).map(|()| 0),
+    }
 }

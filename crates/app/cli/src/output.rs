@@ -1,8 +1,12 @@
-//! What a run writes: its terminal's output, and the files that describe its requests and revisions.
+//! Everything that the program prints, and the files that describe a run's requests and revisions.
+//!
+//! Names and errors come from other people's files, and must not control the terminal. All text therefore passes
+//! through `write_text`; only [`print_raw`] does not. `cargo xtask tidy` rejects any other way to print.
 
 use crate::progress;
 use cluster::World;
-use std::io::Write;
+use protocol::text::{is_directional, printable};
+use std::io::{self, ErrorKind, IsTerminal, Write};
 
 #[derive(clap::Args)]
 pub struct Reports {
@@ -53,7 +57,7 @@ impl Reports {
     /// Writes the requested files. That can advance the cluster.
     pub fn write(&self, world: &World) -> Result<(), String> {
         let write = |file: &Option<String>, text: fn(&World) -> String| {
-            file.iter().try_for_each(|f| std::fs::write(f, text(world)).map_err(|e| format!("{f}: {e}")))
+            file.iter().try_for_each(|path| write_file(path, &text(world)))
         };
         write(&self.trace, |world| session::traces_data(world.sim()))?;
         write(&self.changes, crate::changes::lines)?;
@@ -61,22 +65,62 @@ impl Reports {
     }
 }
 
-/// Writes to standard output at once, and ignores a closed pipe.
-pub fn print(data: &[u8]) {
+/// Writes text in which only tabs and line ends are left as control characters. The others become escapes such as
+/// `\u009b`, so JSON keeps its meaning. YAML has none outside its own escapes, but can have directional characters, so
+/// those are escaped only for a terminal.
+fn write_text(mut out: impl Write + IsTerminal, text: &str) -> io::Result<()> {
+    let (mut safe, is_terminal) = (String::with_capacity(text.len()), out.is_terminal());
+    for (at, c) in text.char_indices() {
+        let is_layout = matches!(c, '\t' | '\n') || c == '\r' && text[at..].starts_with("\r\n");
+        if c.is_control() && !is_layout || is_terminal && is_directional(c) {
+            safe += &format!("\\u{:04x}", u32::from(c));
+        } else {
+            safe.push(c);
+        }
+    }
+    out.write_all(safe.as_bytes())?;
+    out.flush()
+}
+
+/// Writes text to standard output. It cannot tell a line break in a name from one of the layout, so a table passes its
+/// cells through [`printable`].
+///
+/// # Errors
+/// The write fails, for another reason than a closed pipe.
+pub fn print(text: &str) -> Result<(), String> {
+    progress::before_output(text.as_bytes());
+    match write_text(io::stdout(), text) {
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),
+        _ => Ok(()),
+    }
+}
+
+/// Writes the output of a simulated terminal to standard output, unchanged and at once. Ignores a closed pipe.
+pub fn print_raw(data: &[u8]) {
     progress::before_output(data);
-    let mut out = std::io::stdout();
+    let mut out = io::stdout();
     let _ = out.write_all(data).and_then(|()| out.flush());
 }
 
-/// Writes a line to standard error after the program's name, and ignores a closed pipe.
-pub fn report(message: &str) {
+/// Writes text to standard error, and ignores a closed pipe.
+pub fn print_error(text: &str) {
     progress::clear();
-    let _ = writeln!(std::io::stderr(), "etcdscope: {message}");
+    let _ = write_text(io::stderr(), text);
 }
 
-/// Escapes control characters, because a file's contents must not control the terminal.
-pub fn printable(text: &str) -> String {
-    text.chars()
-        .map(|c| if c.is_control() { c.escape_default().to_string() } else { c.to_string() })
-        .collect()
+/// Writes a message to standard error after the program's name.
+pub fn report(text: &str) {
+    print_error(&message("etcdscope", text));
+}
+
+/// Formats `SUBJECT: TEXT` and a line feed. Further lines are indented, so that none can pass for another message.
+pub fn message(subject: &str, text: &str) -> String {
+    let lines: Vec<String> = text.split('\n').map(printable).collect();
+    format!("{}: {}\n", printable(subject), lines.join("\n  "))
+}
+
+/// Writes text to a file that the user has named, which can be a terminal.
+pub fn write_file(path: &str, text: &str) -> Result<(), String> {
+    let file = std::fs::File::create(path);
+    file.and_then(|file| write_text(file, text)).map_err(|e| format!("{path}: {e}"))
 }

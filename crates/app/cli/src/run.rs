@@ -6,7 +6,7 @@ mod line_editor;
 mod prompt;
 
 use crate::cluster_flags::ClusterFlags;
-use crate::output::{Reports, print, report};
+use crate::output::{Reports, print_raw, report};
 use crate::progress;
 use cluster::{ScriptStatus, World};
 use file_hints::FileHints;
@@ -116,7 +116,7 @@ fn run_script(world: &World, text: &str, options: &Options, hints: &FileHints) -
         format!("Running: {elapsed} of virtual time, revision {}", world.revision())
     };
     let input = if options.command.is_empty() { Input::empty() } else { Input::from_fn(read_line) };
-    let outcome = world.run_script_with(text, input, print, || progress::show(describe));
+    let outcome = world.run_script_with(text, input, print_raw, || progress::show(describe));
     progress::clear();
     // The log of a script without `--file` must not depend on the host's files.
     if !options.command.is_empty() || !options.files.is_empty() || stderr().is_terminal() {

@@ -116,13 +116,13 @@ async fn start_relay(options: &Options, config: &Config) -> Result<Relay, String
 /// Prints the line that says that the ports are ready, and tells a person how to use them.
 fn announce(options: &Options, relay: &Relay) -> Result<(), String> {
     if options.etcd_plaintext {
-        eprintln!("etcdscope: warning: with --etcd-plaintext, any local user can read and write this etcd");
+        report("warning: with --etcd-plaintext, any local user can read and write this etcd");
     }
-    print((serde_json::to_string(&relay.addresses).map_err(|e| e.to_string())? + "\n").as_bytes());
+    print(&(serde_json::to_string(&relay.addresses).map_err(|e| e.to_string())? + "\n"))?;
     if std::io::stderr().is_terminal() {
         let setup = relay.addresses.setup_command();
         report(&format!(
-            "serving until Ctrl-C. To connect your programs, run this in another terminal:\n\n    {setup}\n"
+            "serving until Ctrl-C. To connect your programs, run this in another terminal:\n\n  {setup}\n"
         ));
     }
     Ok(())

@@ -2,10 +2,9 @@
 
 mod table;
 
-use crate::progress;
+use crate::{output, progress};
 use protocol::sizing::{MEMORY_LIMIT, Parameter, Parameters, Plan, Report, Tier, Update};
 use serde::Serialize;
-use std::io::{ErrorKind, Write};
 
 /// Simulation events between two progress reports.
 const SLICE: u32 = 200_000;
@@ -159,8 +158,5 @@ pub fn run(options: &Options) -> Result<(), String> {
             serde_json::to_string_pretty(&json).map_err(|error| error.to_string())? + "\n"
         }
     };
-    match std::io::stdout().write_all(text.as_bytes()) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),
-        _ => Ok(()),
-    }
+    output::print(&text)
 }

@@ -2,6 +2,7 @@
 
 use protocol::teach::Grade;
 use protocol::teach::table::{Row, cells};
+use protocol::text::printable;
 use serde::Serialize;
 
 pub fn json(rows: &[Row]) -> String {
@@ -19,14 +20,12 @@ pub fn json(rows: &[Row]) -> String {
 
 fn escape_html(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for c in text.chars() {
+    for c in printable(text).chars() {
         match c {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
             '"' => out.push_str("&quot;"),
-            // Directional marks would let one cell rearrange its neighbours.
-            '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => out.push('\u{fffd}'),
             c => out.push(c),
         }
     }

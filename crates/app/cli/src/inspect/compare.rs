@@ -2,13 +2,14 @@
 
 use super::summary::text;
 use super::{Options, Output, export};
-use crate::output::{printable, report};
+use crate::output::report;
 use crate::snapshot_file::{Failure, SnapshotFile, now};
 use backup::{Objects, Secrets, State};
 use i18n::{Lang, T, msg};
 use inspect::snapshot::Decrypter;
 use protocol::backup::{Change, ChangeKind, ComparisonSummary, Totals};
 use protocol::explanation::{Diff, LineKind};
+use protocol::text::printable;
 use serde::Serialize;
 
 #[derive(Serialize)]

@@ -4,11 +4,11 @@
 
 use super::summary::text;
 use super::{Options, Output};
-use crate::output::printable;
 use crate::snapshot_file::{Failure, now};
 use backup::{Form, Manifest, Objects, State};
 use i18n::{Lang, Msg, T};
 use protocol::backup::{APPLY_COMMAND, ExportReport, Identity, Note, Omission, ValueError};
+use protocol::text::printable;
 use serde::Serialize;
 use std::fs::File;
 use std::io::{self, ErrorKind, Write};

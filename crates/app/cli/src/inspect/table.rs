@@ -1,11 +1,11 @@
 //! The `table` format of `etcdscope inspect`.
 
 use super::summary::{Sizes, Summary, UnusedSpace, Usage};
-use crate::output::printable;
 use gocompat::tabwriter::TabWriter;
 use inspect::database::History;
 use protocol::query::storage::RowState;
 use protocol::snapshot::Checksum;
+use protocol::text::printable;
 
 /// The number of rows of a ranking.
 const TOP: usize = 10;

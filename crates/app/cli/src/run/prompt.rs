@@ -7,7 +7,7 @@
 
 use super::file_hints::FileHints;
 use super::line_editor::{Event, LineEditor, Reader, Typed};
-use crate::output::{print, report};
+use crate::output::{print_raw, report};
 use cluster::World;
 use shell::{Host, Session, SessionEvent};
 use std::cell::Cell;
@@ -116,7 +116,7 @@ impl<'a> Prompt<'a> {
                 SessionEvent::Prompt { prompt, more } => {
                     // A command such as `read -t 1` has ended without its line, which now goes to the shell.
                     if self.is_reading {
-                        print(prompt.as_bytes());
+                        print_raw(prompt.as_bytes());
                     }
                     self.prompt = (prompt, more);
                 }
@@ -126,7 +126,7 @@ impl<'a> Prompt<'a> {
     }
 
     fn write(&mut self, data: &[u8]) {
-        print(data);
+        print_raw(data);
         let rest = data.rsplit(|byte| *byte == b'\n').next().unwrap_or_default();
         if rest.len() < data.len() {
             self.line.clear();

@@ -61,9 +61,9 @@ impl Engine {
         if progress.pending_events {
             for event in self.session.take_events() {
                 match event {
-                    Event::Term { data, .. } => output::print(&data),
+                    Event::Term { data, .. } => output::print_raw(&data),
                     Event::Edit { effect, .. } => {
-                        output::print(
+                        output::print_raw(
                             b"not modelled here: an editor without the page, so it was closed (use sed)\n",
                         );
                         self.pending_edits.push(effect);

@@ -3,7 +3,7 @@
 use super::SLICE;
 use super::engine::Engine;
 use super::recording::Reader;
-use crate::output::{Reports, print};
+use crate::output::{Reports, print, report};
 use protocol::Input;
 use protocol::external::Message;
 use sim::Detail;
@@ -33,7 +33,7 @@ pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
     let mut requests = 0;
     let is_complete = loop {
         let Some((at, input)) = reader.next_entry().map_err(|e| format!("{file}: {e}"))? else {
-            eprintln!("etcdscope: warning: {file} ends early, so the result stops at its last input");
+            report(&format!("warning: {file} ends early, so the result stops at its last input"));
             break false;
         };
         while let left @ 1.. = at.event.saturating_sub(engine.position().event) {
@@ -44,9 +44,7 @@ pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
             }
         }
         if engine.position() != at {
-            eprintln!(
-                "etcdscope: a response differs from the recording, within the first {requests} requests"
-            );
+            report(&format!("a response differs from the recording, within the first {requests} requests"));
             return reports.write(engine.world()).map(|()| 1);
         }
         let Some(input) = input else { break true };
@@ -57,13 +55,8 @@ pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
     if is_complete && !reader.is_empty() {
         return Err(format!("{file}: there is data after the end of the recording"));
     }
-    print(
-        format!(
-            "The responses are the same. Requests: {requests}. Revision: {}.\n",
-            engine.world().revision()
-        )
-        .as_bytes(),
-    );
+    let revision = engine.world().revision();
+    print(&format!("The responses are the same. Requests: {requests}. Revision: {revision}.\n"))?;
     reports.write(engine.world())?;
     if !is_complete {
         let sim = engine.world().sim();

@@ -6,6 +6,8 @@ mod backup;
 mod changes;
 mod explain;
 mod files;
+#[cfg(unix)]
+mod foreign_text;
 mod grade;
 mod grade_files;
 mod inspect;

@@ -44,5 +44,5 @@ fn refuses_bad_input_with_the_limit() {
     let error = size("--pods -1").unwrap_err();
     assert_eq!(error, "etcdscope: --pods must be a whole number from 0 to 150000, not \"-1\"\n");
     let error = size("--custom-resources 100000 --custom-resource-bytes 1000000").unwrap_err();
-    assert!(error.contains("the limit is 1536 MiB\nUse --project"), "{error}");
+    assert!(error.contains("the limit is 1536 MiB\n  Use --project"), "{error}");
 }

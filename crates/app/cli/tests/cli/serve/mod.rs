@@ -1,7 +1,7 @@
 //! `etcdscope serve` and `replay`, through real sockets. The tests wait only for responses, never for the clock.
 
 mod page;
-mod server;
+pub mod server;
 
 use bytes::Bytes;
 use http_body_util::BodyExt;
