@@ -6,13 +6,14 @@
 use crate::progress;
 use cluster::World;
 use protocol::text::{is_directional, printable};
+use relay::private_file::{self, Existing};
 use std::io::{self, ErrorKind, IsTerminal, Write};
 
 #[derive(clap::Args)]
 pub struct Reports {
     /// Write the trace of every request, in the OTLP file format
     #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
-    trace: Option<String>,
+    pub trace: Option<String>,
     /// Write the outcome and phases of each request of a command or program, as one JSON object per line
     #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
     explain: Option<String>,
@@ -45,12 +46,7 @@ impl Reports {
     /// Fails if a requested file cannot be written. Creates those that are missing.
     pub fn check_writable(&self) -> Result<(), String> {
         [&self.changes, &self.explain, &self.trace].into_iter().flatten().try_for_each(|f| {
-            std::fs::File::options()
-                .append(true)
-                .create(true)
-                .open(f)
-                .map(drop)
-                .map_err(|e| format!("{f}: {e}"))
+            private_file::open(f.as_ref(), Existing::Keep).map(drop).map_err(|e| format!("{f}: {e}"))
         })
     }
 
@@ -119,8 +115,8 @@ pub fn message(subject: &str, text: &str) -> String {
     format!("{}: {}\n", printable(subject), lines.join("\n  "))
 }
 
-/// Writes text to a file that the user has named, which can be a terminal.
+/// Writes text to a file that the user has named, for only that user to read. It can be a terminal.
 pub fn write_file(path: &str, text: &str) -> Result<(), String> {
-    let file = std::fs::File::create(path);
+    let file = private_file::open(path.as_ref(), Existing::Truncate);
     file.and_then(|file| write_text(file, text)).map_err(|e| format!("{path}: {e}"))
 }

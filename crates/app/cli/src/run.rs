@@ -86,6 +86,11 @@ pub fn run(options: Options) -> Result<i32, String> {
         }
         _ => {}
     }
+    if let Some(file) = options.reports.trace.as_ref().filter(|_| options.cluster.snapshot.is_some()) {
+        report(&format!(
+            "warning: {file} will contain the snapshot's Secrets that are read or written, decrypted"
+        ));
+    }
     let script = options.read_script()?;
     progress::show_now("Starting the cluster");
     let world = options.cluster.start(config, |world| {

@@ -1,7 +1,8 @@
 //! The files with which clients connect: a kubeconfig, etcdctl's environment, and the certificates.
 
+use crate::Error;
 use crate::pki::Credentials;
-use crate::{Error, private_file};
+use crate::private_file::{self, Existing};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use protocol::external::ADMIN_TOKEN;
 use std::fs::File;
@@ -52,7 +53,7 @@ pub fn lock(dir: &Path) -> io::Result<(PathBuf, File)> {
     #[cfg(unix)]
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     builder.recursive(true).create(&dir)?;
-    let file = File::options().append(true).create(true).open(dir.join(".etcdscope.lock"))?;
+    let file = private_file::open(&dir.join(".etcdscope.lock"), Existing::Keep)?;
     private_file::lock(&file).map(|()| (dir, file))
 }
 
@@ -87,7 +88,7 @@ pub fn write(
     }
     for (path, text) in files {
         let text = format!("# {MARKER}: this file is replaced at each start.\n{text}");
-        private_file::create(&path, MARKER, text.as_bytes()).map_err(|error| Error::File(path, error))?;
+        private_file::replace(&path, MARKER, text.as_bytes()).map_err(|error| Error::File(path, error))?;
     }
     Ok(())
 }

@@ -9,8 +9,8 @@ use backup::{Form, Manifest, Objects, State};
 use i18n::{Lang, Msg, T};
 use protocol::backup::{APPLY_COMMAND, ExportReport, Identity, Note, Omission, ValueError};
 use protocol::text::printable;
+use relay::private_file::{self, Existing};
 use serde::Serialize;
-use std::fs::File;
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 
@@ -100,13 +100,9 @@ fn file_name(object: &Identity) -> String {
 /// Writes a new file, and its directory if that is missing. Only their owner can read them.
 fn create(directory: &Path, path: &Path, text: &str) -> io::Result<()> {
     std::fs::create_dir_all(directory)?;
-    let mut options = File::options();
     #[cfg(unix)]
-    {
-        std::fs::set_permissions(directory, std::os::unix::fs::PermissionsExt::from_mode(0o700))?;
-        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    }
-    options.write(true).create_new(true).open(path)?.write_all(text.as_bytes())
+    std::fs::set_permissions(directory, std::os::unix::fs::PermissionsExt::from_mode(0o700))?;
+    private_file::open(path, Existing::Refuse)?.write_all(text.as_bytes())
 }
 
 fn sentences(report: &ExportReport, form: Form, directory: &Path) -> String {

@@ -35,7 +35,7 @@ impl Recorder {
     /// Creates the file, which may replace an earlier recording.
     pub fn create(path: &Path, config: &Config) -> Result<Recorder, String> {
         let head = [MAGIC.as_bytes(), &record(&REPLAY_VERSION), &record(config)].concat();
-        let file = relay::private_file::create(path, MAGIC, &head)
+        let file = relay::private_file::replace(path, MAGIC, &head)
             .map_err(|e| format!("{}: {e}", path.display()))?;
         Ok(Recorder { path: path.to_owned(), file })
     }

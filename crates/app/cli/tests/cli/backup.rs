@@ -137,6 +137,15 @@ fn what_cannot_be_served_is_said() {
 }
 
 #[test]
+fn a_trace_of_a_snapshot_comes_with_a_warning() {
+    let folder = Folder::new();
+    let warnings =
+        |flag| folder.run(&format!("run --snapshot etcd-3.5.db --world etcd {flag} out"), "true").stderr;
+    assert_has(&warnings("--trace"), "warning: out will contain the snapshot's Secrets");
+    assert!(!warnings("--changes").contains("will contain"));
+}
+
+#[test]
 fn a_copy_has_the_prefix_and_the_ranges_of_its_cluster() {
     let folder = Folder::new();
     let flags = "--apiserver-flags=--etcd-prefix=/kubernetes.io";

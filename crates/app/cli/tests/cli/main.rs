@@ -12,6 +12,8 @@ mod grade;
 mod grade_files;
 mod inspect;
 #[cfg(unix)]
+mod private_files;
+#[cfg(unix)]
 mod prompt;
 mod restore;
 mod serve;
