@@ -12,6 +12,9 @@ use std::path::{Path, PathBuf};
 /// Identifies our files. It is also the kubeconfig's user name, because `kubectl config` removes comments.
 const MARKER: &str = "etcdscope-generated";
 
+/// The file that is locked while a relay uses the directory. It stays there afterwards.
+const LOCK: &str = ".etcdscope.lock";
+
 /// Where clients connect. Paths are absolute.
 #[derive(serde::Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -45,7 +48,7 @@ impl Addresses {
     }
 }
 
-/// Creates and locks the directory. Returns its absolute path and the lock.
+/// Creates and locks the directory, unless another user controls it. Returns its absolute path and the lock.
 pub fn lock(dir: &Path) -> io::Result<(PathBuf, File)> {
     let dir = std::path::absolute(dir)?;
     dir.to_str().ok_or_else(|| io::Error::other("the path is not UTF-8"))?;
@@ -53,7 +56,13 @@ pub fn lock(dir: &Path) -> io::Result<(PathBuf, File)> {
     #[cfg(unix)]
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     builder.recursive(true).create(&dir)?;
-    let file = private_file::open(&dir.join(".etcdscope.lock"), Existing::Keep)?;
+    #[cfg(unix)]
+    crate::trusted_dir::check(&dir)?;
+    let path = dir.join(LOCK);
+    if path.symlink_metadata().is_ok_and(|entry| !entry.is_file()) {
+        return Err(io::Error::other(format!("{LOCK} in it is not a regular file; remove it")));
+    }
+    let file = private_file::open(&path, Existing::Keep)?;
     private_file::lock(&file).map(|()| (dir, file))
 }
 

@@ -18,6 +18,8 @@ mod pki;
 pub mod private_file;
 mod router;
 mod service;
+#[cfg(unix)]
+mod trusted_dir;
 
 pub use client_files::Addresses;
 pub use page::{Page, Tab};
@@ -84,7 +86,8 @@ impl Relay {
     /// Binds the ports and writes the clients' files.
     ///
     /// # Errors
-    /// A port or the directory is in use, or one of the files exists and was not written by a relay.
+    /// A port or the directory is in use, another user controls the directory, or one of the files has contents that no
+    /// relay wrote.
     pub async fn start(options: &Options) -> Result<Relay, Error> {
         // Over HTTP/1.1, each watch is a connection. If the limit cannot be raised, further clients wait.
         let _ = rlimit::increase_nofile_limit(4 * listener::MAX_CONNECTIONS as u64);

@@ -133,6 +133,43 @@ fn a_port_a_directory_or_a_file_in_use_is_an_error() {
 }
 
 #[cfg(unix)]
+#[test]
+fn a_directory_that_others_control_is_refused() {
+    use std::os::unix::fs::{PermissionsExt, lchown, symlink};
+    let dir = empty_dir("shared");
+    let modes =
+        [("open", 0o777), ("sticky", 0o1777), ("sticky/mine", 0o755), ("group", 0o770), ("theirs", 0o755)];
+    for (name, mode) in modes {
+        std::fs::create_dir(dir.join(name)).unwrap();
+        std::fs::set_permissions(dir.join(name), PermissionsExt::from_mode(mode)).unwrap();
+    }
+    let refuses = |path: &str, reason: &str| {
+        let (status, text) = run(&dir, &format!("serve --dir {path} {ETCD}"));
+        assert_has(&text, reason);
+        assert_eq!((status, dir.join(path).join("etcd.env").exists()), (2, false));
+    };
+    refuses("open", "/open is writable by other users");
+    refuses("open/mine", "/open is writable by other users");
+    refuses("sticky", "/sticky is writable by other users");
+    symlink("../sticky/mine", dir.join("open/link")).unwrap();
+    symlink("open/link", dir.join("link")).unwrap();
+    refuses("link/", "/open is writable by other users");
+    // Only root can give a directory away.
+    if lchown(dir.join("theirs"), Some(12345), None).is_ok() {
+        refuses("theirs", "/theirs belongs to another user");
+        refuses("theirs/mine", "/theirs belongs to another user");
+        lchown(dir.join("group"), None, Some(12345)).unwrap();
+        refuses("group", "/group is writable by other users");
+    }
+    let lock = dir.join("sticky/mine/.etcdscope.lock");
+    symlink("../../victim", &lock).unwrap();
+    refuses("sticky/mine", ".etcdscope.lock in it is not a regular file");
+    assert!(!dir.join("victim").exists());
+    std::fs::remove_file(lock).unwrap();
+    Server::start(dir.join("sticky/mine"), ETCD);
+}
+
+#[cfg(unix)]
 #[tokio::test]
 async fn a_recording_is_private_and_replays_without_its_client() {
     use std::os::unix::fs::PermissionsExt;
