@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 const MARKER: &str = "etcdscope-generated";
 
 /// The file that is locked while a relay uses the directory. It stays there afterwards.
-const LOCK: &str = ".etcdscope.lock";
+pub const LOCK: &str = ".etcdscope.lock";
 
 /// Where clients connect. Paths are absolute.
 #[derive(serde::Serialize)]

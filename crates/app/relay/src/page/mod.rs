@@ -52,10 +52,10 @@ impl Page {
     /// Serves the built site in `dir` on a port, or on any free one if `port` is 0.
     ///
     /// # Errors
-    /// The directory has no `index.html`, or the port is in use.
+    /// The directory has no `index.html` or has the clients' files, or the port is in use.
     pub async fn start(dir: &Path, port: u16) -> Result<Page, Error> {
         let index = dir.join(files::INDEX);
-        std::fs::File::open(&index).map_err(|error| Error::File(index, error))?;
+        files::read(&index).map_err(|error| Error::File(index, error))?;
         let (socket, address) =
             crate::bind(port.into()).await.map_err(|error| Error::Listen(port.into(), error))?;
         let host = address.to_string().trim_end_matches(":80").to_owned();

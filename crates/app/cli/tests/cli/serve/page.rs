@@ -25,7 +25,10 @@ impl Site {
         std::fs::create_dir_all(dir.join("site/learn/en")).unwrap();
         std::fs::write(dir.join("site/learn/en/index.html"), "<p>the answers").unwrap();
         std::fs::write(dir.join("site/index.html"), "<p>the page").unwrap();
-        let server = Server::start(dir, &format!("{ETCD} --page site"));
+        Site::of(Server::start(dir, &format!("{ETCD} --page site")))
+    }
+
+    fn of(server: Server) -> Site {
         let link = server.link.clone().unwrap();
         let (host, token) = link.strip_prefix("http://").unwrap().split_once("/#connect=").unwrap();
         Site { server, host: host.into(), token: token.into() }
@@ -125,6 +128,20 @@ async fn the_clients_files_cannot_be_downloaded() {
     }
     let output = command(&site.server.dir, "serve --dir ./site --page site").output().unwrap();
     assert_has(&String::from_utf8_lossy(&output.stderr), "--dir must differ from --page");
+}
+
+#[tokio::test]
+async fn the_files_of_a_directory_below_the_site_are_not_served() {
+    let dir = empty_dir("below-the-site");
+    std::fs::create_dir_all(dir.join("learn/cluster")).unwrap();
+    std::fs::write(dir.join("index.html"), "<p>the page").unwrap();
+    let site = Site::of(Server::start(dir.join("learn/cluster"), &format!("{ETCD} --page ../..")));
+    #[cfg(unix)]
+    std::os::unix::fs::symlink("learn/cluster/client.key", dir.join("link")).unwrap();
+    assert_has(&site.get(&site.host, "/").await, "<p>the page");
+    for path in ["/learn/cluster/client.key", "/learn/cluster/etcd.env", "/link"] {
+        assert_has(&site.get(&site.host, path).await, "404 Not Found");
+    }
 }
 
 #[tokio::test]
