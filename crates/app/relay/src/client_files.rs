@@ -92,14 +92,53 @@ pub fn write(
             .clone()
             .zip(addresses.apiservers.first().map(|url| kubeconfig(url, credentials))),
     );
-    for (path, _) in &files {
-        private_file::check_replaceable(path, MARKER).map_err(|error| Error::File(path.clone(), error))?;
+    for (path, text) in &files {
+        private_file::check_replaceable(path, MARKER)
+            .and_then(|()| check_nothing_added(path, text))
+            .map_err(|error| Error::File(path.clone(), error))?;
     }
     for (path, text) in files {
         let text = format!("# {MARKER}: this file is replaced at each start.\n{text}");
         private_file::replace(&path, MARKER, text.as_bytes()).map_err(|error| Error::File(path, error))?;
     }
     Ok(())
+}
+
+/// The starts of the lines that can be lost: what differs between starts, and what `kubectl config` adds when it
+/// selects a namespace.
+const DISPOSABLE: [&str; 11] = [
+    "# etcdscope-generated:",
+    "export ETCDCTL_ENDPOINTS=",
+    "export ETCDCTL_CACERT=",
+    "export ETCDCTL_CERT=",
+    "export ETCDCTL_KEY=",
+    "server:",
+    "certificate-authority-data:",
+    "client-certificate-data:",
+    "client-key-data:",
+    "namespace:",
+    "preferences: {}",
+];
+
+/// Fails if replacing a kubeconfig or `etcd.env` with `new` would lose a line that someone has added, such as the name
+/// of another user or a password. kubectl reorders and indents lines, so neither counts.
+fn check_nothing_added(path: &Path, new: &str) -> io::Result<()> {
+    fn unindented(text: &str) -> impl Iterator<Item = &str> {
+        text.lines().map(|line| line.trim_start_matches([' ', '-']))
+    }
+    if new.starts_with("-----BEGIN") || !path.exists() {
+        return Ok(());
+    }
+    let is_disposable =
+        |line: &str| line.is_empty() || DISPOSABLE.iter().any(|start| line.starts_with(start));
+    let old = std::fs::read_to_string(path)?;
+    match unindented(&old).position(|line| !is_disposable(line) && !unindented(new).any(|own| own == line)) {
+        None => Ok(()),
+        Some(index) => Err(io::Error::other(format!(
+            "line {} was added or changed, and a new start would lose it; move or delete the file",
+            index + 1
+        ))),
+    }
 }
 
 fn export(variable: &str, value: &str) -> String {

@@ -132,6 +132,30 @@ fn a_port_a_directory_or_a_file_in_use_is_an_error() {
     Server::start(dir, ETCD);
 }
 
+#[test]
+fn credentials_that_were_added_to_a_generated_file_are_kept() {
+    let dir = Server::start(empty_dir("edited"), KUBE).dir.clone();
+    let read = |name: &str| std::fs::read_to_string(dir.join(name)).unwrap();
+    for (name, added) in [
+        ("kubeconfig", "- name: production\n  user:\n    token: piyo\n"),
+        ("kubeconfig", "    password: piyo\n"),
+        ("etcd.env", "export ETCDCTL_USER=root:piyo\n"),
+    ] {
+        let generated = read(name);
+        std::fs::write(dir.join(name), generated.clone() + added).unwrap();
+        let (status, text) = run(&dir, &format!("serve --dir . --members 1 {KUBE}"));
+        assert_has(&text, &format!("{name}: line {} was added or changed", generated.lines().count() + 1));
+        assert_eq!((status, read(name)), (2, generated.clone() + added));
+        std::fs::write(dir.join(name), generated).unwrap();
+    }
+    // `kubectl config set-context --current --namespace shop` sorts the fields, and drops the comment.
+    let edited =
+        read("kubeconfig").replace("  context:\n", "  context:\n    namespace: shop\n") + "preferences: {}\n";
+    let edited = apimachinery::yaml::to_json_strict(edited.as_bytes()).unwrap();
+    std::fs::write(dir.join("kubeconfig"), apimachinery::yaml::from_json(&edited)).unwrap();
+    Server::start(dir, &format!("{KUBE} --etcd-plaintext"));
+}
+
 #[cfg(unix)]
 #[test]
 fn a_directory_that_others_control_is_refused() {
