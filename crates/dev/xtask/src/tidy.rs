@@ -7,6 +7,7 @@ mod form_controls;
 mod i18n;
 mod layout;
 mod line_width;
+mod output;
 mod references;
 mod string_paths;
 mod unrun_tests;
@@ -49,6 +50,7 @@ pub fn tidy() -> Result {
     cycles::check(&files, &mut report);
     file_size::check(&files, &mut report);
     string_paths::check(&files, &mut report);
+    output::check(&files, &mut report);
     line_width::check(&files, &mut report);
     unrun_tests::check(&metadata, &files, &mut report);
     references::outside(&files, &mut report);
