@@ -64,6 +64,9 @@ test("the single file offers no link to itself, and has the licence notices", as
   expect(text).not.toMatch(/^(proptest|esbuild) v/m);
   await app.press("Escape");
   const site = await open();
+  await site.menu("help");
+  expect((await site.download('a:text("Open-source licences")')).text).toBe(text);
+  await site.press("Escape");
   for (const tab of [site, app]) {
     await tab.menu("palette");
     await tab.type("embed");

@@ -1,6 +1,6 @@
 // Locates the files of this build. The site has a <link> for each, and the single file has them in memory.
 
-// "single-file" and "licenses" exist only after `cargo xtask build --single-file`.
+// "single-file" exists only after `cargo xtask build --single-file`.
 export type AssetId =
   "boot-js" | "page-js" | "page-wasm" | "worker-js" | "engine-wasm" | "lessons-json" | "licenses" | "single-file";
 

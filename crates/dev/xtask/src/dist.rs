@@ -9,6 +9,7 @@ use std::process::Command;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use sha2::{Digest, Sha256};
 
+use crate::licenses;
 use crate::sh::{self, Result, cargo, cmd, root, run, step, target};
 use crate::tools::{self, WASM_TARGET};
 
@@ -236,7 +237,9 @@ pub fn build(profile: Profile, base_url: Option<&str>) -> Result {
     // Exercise files refer to the schema by its URL, so its name has no hash.
     sh::write(&dist.join("lesson.schema.json"), sh::read(&root().join("static/lesson.schema.json"))?)?;
 
+    // The service worker caches these files, so it leaves out the notices.
     let files = sh::file_names(&dist);
+    licenses::write(&dist)?;
     let (boot, worker) = (hashed_name(&dist, "boot.js")?, hashed_name(&dist, "worker.js")?);
     let size = |name: &str| sh::read(&dist.join(name)).map(|bytes| bytes.len());
     let (page_bytes, engine_bytes) = (size(&page_wasm)?, size(&hashed_name(&dist, "engine.wasm")?)?);
@@ -250,7 +253,13 @@ pub fn build(profile: Profile, base_url: Option<&str>) -> Result {
 <script type="module" src="./{boot}"></script>"#
     );
     // With its styles and script inline, the first screen needs no other request. That script adds the links.
-    let head = format!("<style>{}</style>\n<template id=\"application\">{links}</template>", styles()?);
+    let head = format!(
+        r#"<style>{}</style>
+<link rel="license" id="licenses" href="./{}">
+<template id="application">{links}</template>"#,
+        styles()?,
+        licenses::FILE
+    );
     let script = sh::output(&mut esbuild(&["web/js/first-screen.ts", "--format=iife"]))?;
     let html = document(
         &policy(&hash_source(&script)),
@@ -274,12 +283,13 @@ pub fn build(profile: Profile, base_url: Option<&str>) -> Result {
     sh::write(&dist.join("sw.js"), sh::output(&mut esbuild(&["web/js/sw.ts", "--format=iife", &assets]))?)
 }
 
-/// Builds the engine, scripts and styles into `web/parts`, which Trunk copies.
+/// Builds the engine, scripts, styles and licence notices into `web/parts`, which Trunk copies.
 pub fn build_for_trunk() -> Result {
     tools::npm_packages()?;
     compile(Profile::Wasm, &[])?;
     let parts = root().join("web/parts");
     sh::recreate_dir(&parts)?;
     sh::write(&parts.join("etcdscope.css"), styles()?)?;
+    licenses::write(&parts)?;
     write_engine_and_scripts(Profile::Wasm, &parts, "[name]")
 }

@@ -7,6 +7,9 @@ use serde_json::Value;
 
 use crate::sh::{self, Result, cargo, root};
 
+/// The name of the file in a built site.
+pub const FILE: &str = "licenses.txt";
+
 const INTRODUCTION: &str = "\
 etcdscope is licensed under Apache-2.0. It reproduces schemas, default objects and messages of Kubernetes (Copyright
 The Kubernetes Authors) and etcd (Copyright The etcd Authors), and includes the Rust standard library (Copyright The
@@ -21,8 +24,8 @@ struct Package {
     dir: PathBuf,
 }
 
-/// Returns our licence, followed by each distinct notice and the packages that have it.
-pub fn notices() -> Result<String> {
+/// Writes [`FILE`] in `dir`: our licence, followed by each distinct notice and the packages that have it.
+pub fn write(dir: &Path) -> Result {
     let mut titles = BTreeMap::<String, Vec<String>>::new();
     for package in crates()?.into_iter().chain(npm_packages()?) {
         for text in texts(&package)? {
@@ -34,7 +37,8 @@ pub fn notices() -> Result<String> {
         .iter()
         .map(|(text, titles)| format!("\n{rule}\n{}\n{rule}\n\n{text}\n", titles.join("\n")))
         .collect();
-    Ok(format!("{INTRODUCTION}\n{}{}", sh::read_text(&root().join("LICENSE"))?, String::from_iter(sections)))
+    let own = sh::read_text(&root().join("LICENSE"))?;
+    sh::write(&dir.join(FILE), format!("{INTRODUCTION}\n{own}{}", String::from_iter(sections)))
 }
 
 /// Returns the contents of a package's licence files, or else a reference to its authors.

@@ -37,7 +37,7 @@ struct Cli {
 enum Task {
     /// Build the site into dist/ with link-time optimization, as static files for any host and sub-path
     Build {
-        /// Also write dist/etcdscope.html, which runs from a disk, and the licence notices
+        /// Also write dist/etcdscope.html, which runs from a disk
         #[arg(long)]
         single_file: bool,
         /// Where the site will be published. Adds sitemap.xml and link previews, which need absolute URLs

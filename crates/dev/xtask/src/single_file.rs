@@ -10,23 +10,19 @@ use crate::licenses;
 use crate::sh::{self, Result, cmd, root, step, target};
 
 const NAME: &str = "etcdscope.html";
-const LICENSES: &str = "licenses.txt";
 
-/// Builds the site with the single file and the licence notices. They are added last, so the service worker does not
-/// cache them.
+/// Builds the site with the single file. That is added last, so the service worker does not cache it.
 pub fn build(profile: dist::Profile, base_url: Option<&str>) -> Result {
     dist::build(profile, base_url)?;
     step("packing the single file", || {
         let dir = dist::dir();
-        sh::write(&dir.join(LICENSES), licenses::notices()?)?;
         sh::write(&dir.join(NAME), pack(&dir)?)?;
-        let links = format!(
+        let link = format!(
             r#"<link rel="alternate" type="text/html" id="single-file" href="./{NAME}">
-<link rel="license" id="licenses" href="./{LICENSES}">
 </head>"#
         );
         let index = dir.join("index.html");
-        sh::write(&index, sh::read_text(&index)?.replace("</head>", &links))
+        sh::write(&index, sh::read_text(&index)?.replace("</head>", &link))
     })
 }
 
@@ -43,7 +39,7 @@ fn pack(dir: &Path) -> Result<String> {
         ("page-wasm", "application/wasm", built("page.wasm")?),
         ("engine-wasm", "application/wasm", built("engine.wasm")?),
         ("lessons-json", "application/json", built("lessons.json")?),
-        ("licenses", "text/plain;charset=utf-8", dir.join(LICENSES)),
+        ("licenses", "text/plain;charset=utf-8", dir.join(licenses::FILE)),
     ];
     let count = format!("--define:ASSET_COUNT={}", assets.len());
     let loader = sh::output(&mut esbuild(&["web/js/single-file.ts", "--format=esm", &count]))?;
