@@ -99,7 +99,7 @@ pub fn compile(profile: Profile, flags: &[&str]) -> Result {
     if selection.is_empty() {
         return Ok(());
     }
-    let mut command = cargo(&["build", "--target", WASM_TARGET, "--profile", profile.name()]);
+    let mut command = cargo(&["build", "--locked", "--target", WASM_TARGET, "--profile", profile.name()]);
     if let Profile::Quick = profile {
         // Unoptimized recursive parsers need more than the default 1 MiB of stack. A profile cannot set this.
         command
