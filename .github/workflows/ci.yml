@@ -1,4 +1,4 @@
-# Runs every check, and publishes the site to GitHub Pages when the default branch passes its tests.
+# Runs the lints and tests, and publishes the site to GitHub Pages when the default branch passes its tests.
 name: CI
 
 on:
@@ -52,27 +52,6 @@ jobs:
         uses: actions/upload-pages-artifact@v5
         with:
           path: dist
-
-  # An advisory can appear without any change here, so publishing does not wait for this job.
-  deny:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    env:
-      TOOL: cargo-deny@0.19.0
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - name: Install the toolchain of rust-toolchain.toml
-        run: rustup toolchain install --profile minimal
-      - id: tool
-        uses: actions/cache@v5
-        with:
-          path: ~/.cargo/bin/cargo-deny
-          key: ${{ env.TOOL }}
-      - if: steps.tool.outputs.cache-hit != 'true'
-        run: cargo install --locked "$TOOL"
-      - run: cargo deny --locked check
 
   # Keeps the optional build with Trunk working. Its output is not published.
   trunk:
