@@ -2,7 +2,6 @@
 
 use crate::{Backup, State};
 use indexmap::IndexMap;
-use inspect::ENCRYPTED_PREFIX;
 use inspect::database::Row;
 use inspect::snapshot::Decrypter;
 use protocol::backup::{Census, Failure, KeyUse, ResourceVersions, ValueError};
@@ -57,14 +56,6 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
     census
 }
 
-/// Returns the prefix of an encrypted value and the ID of its KMS key. Both are empty for plaintext.
-fn encryption_of(value: &[u8]) -> (String, String) {
-    match value.starts_with(ENCRYPTED_PREFIX) {
-        true => (inspect::decode::value_prefix(value), encryption::layout(value).key_id.unwrap_or_default()),
-        false => Default::default(),
-    }
-}
-
 impl Tally {
     /// Counts a put. Returns the error of a live value that is damaged, or whose key the configuration lacks.
     fn count(
@@ -77,7 +68,9 @@ impl Tally {
             Ok(kv) => kv,
             Err(error) => return Some(error),
         };
-        let used = self.uses.entry(encryption_of(&kv.value)).or_default();
+        let prefix = decrypter.prefix(&kv).map(|prefix| prefix.text).unwrap_or_default();
+        let key_id = encryption::layout(&kv.value, None).key_id.unwrap_or_default();
+        let used = self.uses.entry((prefix, key_id)).or_default();
         if !row.current {
             used.old += 1;
             return None;

@@ -135,6 +135,7 @@ fn difference(state: &State, stored: [KeyValue; 2], is_masked: bool) -> Result<C
         stored.iter().try_for_each(|kv| state.decrypter.check(kv).map(drop))?;
     }
     let plain = [state.decrypter.decrypt(&stored[0])?, state.decrypter.decrypt(&stored[1])?];
+    let prefixes = [0, 1].map(|side| value_prefix(&stored[side].value, Some(plain[side].len())));
     let fields = match plain.each_ref().map(|plain| object_json(plain).ok().flatten()) {
         [Some(mut old), Some(mut new)] => {
             if is_masked {
@@ -151,7 +152,7 @@ fn difference(state: &State, stored: [KeyValue; 2], is_masked: bool) -> Result<C
         }
     };
     Ok(match fields.diff.lines.is_empty() {
-        true => ChangeKind::Rewritten(stored.map(|kv| value_prefix(&kv.value))),
+        true => ChangeKind::Rewritten(prefixes),
         false => ChangeKind::Changed(fields),
     })
 }

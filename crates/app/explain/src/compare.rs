@@ -103,9 +103,10 @@ impl Values {
             }
         }
         match (self.diff(), &self.stored) {
-            (diff, [Some(old), Some(new)]) if diff.lines.is_empty() && old != new => {
-                Comparison::Rewritten([old, new].map(|value| value_prefix(value)))
-            }
+            (diff, [Some(old), Some(new)]) if diff.lines.is_empty() && old != new => Comparison::Rewritten(
+                [(old, &self.before), (new, &self.after)]
+                    .map(|(value, plain)| value_prefix(value, plain.as_ref().map(|plain| plain.len()))),
+            ),
             (diff, _) => Comparison::Diff(diff),
         }
     }

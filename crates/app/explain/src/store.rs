@@ -72,6 +72,14 @@ pub fn decrypt(server: Option<&ApiServerSupervisor>, key: &[u8], stored: &Bytes)
     }
 }
 
+/// Returns the length of an encrypted value's plaintext, if the first running API server can decrypt it.
+pub fn plain_len(world: &World, kv: &KeyValue) -> Option<usize> {
+    if !kv.value.starts_with(inspect::ENCRYPTED_PREFIX) {
+        return None;
+    }
+    world.with_apiserver(|server| Some(decrypt_with(server, &kv.key, &kv.value).ok()?.len()))?
+}
+
 /// Returns the resource that an etcd key belongs to.
 fn owner(server: &apiserver::ApiServer, key: &[u8]) -> Option<Rc<Registry>> {
     server.registries().into_iter().find(|r| key.starts_with(r.storage.store.etcd_prefix().as_bytes()))

@@ -112,7 +112,7 @@ pub fn change(t: T, change: &Change) -> String {
 /// Names the provider and the key of a prefix, or plaintext.
 pub fn stored_as(t: T, prefix: &str) -> String {
     match prefix.starts_with("k8s:enc:") {
-        true => prefix.trim_end_matches(':').to_owned(),
+        true => prefix.strip_suffix(':').unwrap_or(prefix).to_owned(),
         false => t.s(msg::BACKUP_PLAINTEXT).into(),
     }
 }

@@ -20,13 +20,6 @@ pub fn about(t: T, stage: Stage) -> String {
     t.s(terms::stage_about(stage)).into()
 }
 
-/// Splits a stored value's prefix, such as `k8s:enc:aescbc:v1:key1:`, into provider and key name.
-pub fn provider(prefix: &str) -> Option<(&str, &str)> {
-    let mut parts = prefix.strip_prefix("k8s:enc:")?.split(':');
-    let provider = parts.next()?;
-    Some((provider, parts.nth(1).unwrap_or("")))
-}
-
 pub fn media_name(media_type: &str) -> &str {
     match media_type {
         "application/json" => "JSON",
@@ -150,7 +143,7 @@ impl Sentences<'_> {
             A::Decrypt { providers, .. } => {
                 let found = |result| providers.iter().find(|attempt| attempt.result == result);
                 match (
-                    found(ProviderResult::Succeeded).map(|used| provider(&used.prefix)),
+                    found(ProviderResult::Succeeded).map(|used| trace::provider_and_key(&used.prefix)),
                     found(ProviderResult::Failed),
                 ) {
                     (Some(Some(("kms", _))), _) => t.s(msg::SAY_DECRYPT_KMS).into(),
@@ -158,7 +151,9 @@ impl Sentences<'_> {
                         say!(t, msg::SAY_DECRYPT, key, provider)
                     }
                     (Some(None), _) => t.s(msg::SAY_DECRYPT_PLAIN).into(),
-                    (None, Some(failed)) if matches!(provider(&failed.prefix), Some(("kms", _))) => {
+                    (None, Some(failed))
+                        if matches!(trace::provider_and_key(&failed.prefix), Some(("kms", _))) =>
+                    {
                         t.s(msg::SAY_DECRYPT_KMS_FAILED).into()
                     }
                     (None, Some(_)) => t.s(msg::SAY_DECRYPT_FAILED).into(),
@@ -177,7 +172,7 @@ impl Sentences<'_> {
                 version = storage_version
             ),
             A::Codec { media_type, .. } => say!(t, msg::SAY_CODEC, after, media = media_name(media_type)),
-            A::Transformer { prefix, .. } => match provider(prefix) {
+            A::Transformer { prefix, .. } => match trace::provider_and_key(prefix) {
                 Some(("kms", _)) => say!(t, msg::SAY_TRANSFORMER_KMS, after, before),
                 Some((provider, key)) => {
                     say!(t, msg::SAY_TRANSFORMER_ENCRYPTED, after, before, key, provider)

@@ -129,7 +129,7 @@ pub fn bytes(
 ) -> Option<Headline> {
     let (lead, rest) = match &value.row {
         Some(StoredRow::Value { size, prefix: Some(prefix) }) => {
-            let lead = match crate::explain::provider(prefix) {
+            let lead = match trace::provider_and_key(prefix) {
                 Some((provider, key)) => say!(t, msg::LINE_BYTES_ENCRYPTED, n = num(*size), provider, key),
                 None => say!(t, msg::LINE_BYTES_DAMAGED, n = num(*size)),
             };
@@ -175,7 +175,7 @@ pub fn bytes(
 pub fn pasted(t: T, value: &Value) -> Option<Headline> {
     let ([input, transformer, _, object], None) = (&value.steps[..], &value.error) else { return None };
     let n = num(input.after);
-    let lead = match crate::explain::provider(&transformer.found) {
+    let lead = match trace::provider_and_key(&transformer.found) {
         Some((provider, key)) => say!(t, msg::LINE_BYTES_ENCRYPTED, n, provider, key),
         None => say!(t, msg::LINE_BYTES_ENCODED, n, format = encoding(value)?),
     };

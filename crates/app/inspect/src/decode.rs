@@ -9,7 +9,7 @@ use apimachinery::codec;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::ObjectMeta;
 use bytes::Bytes;
-use encryption::{EncryptionConfiguration, PartKind, Transformer, TransformerMap};
+use encryption::{EncryptionConfiguration, Layout, PartKind, Prefix, Transformer, TransformerMap};
 use protocol::query::{DecodeStage, DecryptHint, Form, Layer, Step, Value};
 
 fn step(stage: DecodeStage, found: impl Into<String>, after: usize) -> Step {
@@ -21,23 +21,26 @@ fn failed(stage: DecodeStage, found: impl Into<String>, error: impl Into<String>
 }
 
 /// Returns the encryption prefix of a value, or `identity` for plaintext.
-fn encryption_prefix(stored: &[u8]) -> String {
-    if stored.starts_with(ENCRYPTED_PREFIX) { value_prefix(stored) } else { "identity".to_owned() }
+fn encryption_prefix(stored: &[u8], plain_len: Option<usize>) -> String {
+    Prefix::parse(stored, plain_len).map_or("identity".to_owned(), |prefix| prefix.to_string())
 }
 
 /// Returns the number of bytes after the last whole block of AES-CBC, ignoring a newline appended by etcdctl.
-pub(crate) fn partial_block(stored: &[u8]) -> Option<usize> {
-    let blocks = stored.strip_prefix(b"k8s:enc:aescbc:v1:")?.splitn(2, |b| *b == b':').nth(1)?;
-    Some(blocks.chunks_exact(16).remainder()).filter(|rest| rest != b"\n").map(<[u8]>::len)
+pub(crate) fn partial_block(stored: &[u8], layout: &Layout) -> Option<usize> {
+    let name = layout.range_of(PartKind::KeyName).filter(|_| layout.provider == "aescbc")?;
+    Some(stored[name.end..].chunks_exact(16).remainder()).filter(|rest| rest != b"\n").map(<[u8]>::len)
 }
 
 /// Returns what the form of a value says about a failure to decrypt it.
 fn decrypt_hint(stored: &[u8]) -> DecryptHint {
-    let layout = encryption::layout(stored);
+    let layout = encryption::layout(stored, None);
     let has = |kind| layout.range_of(kind).is_some();
     match &*layout.provider {
         "identity" => DecryptHint::EncryptionKey,
-        _ if has(PartKind::Opaque) || !has(PartKind::Ciphertext) || partial_block(stored) > Some(0) => {
+        _ if has(PartKind::Opaque)
+            || !has(PartKind::Ciphertext)
+            || partial_block(stored, &layout) > Some(0) =>
+        {
             DecryptHint::Malformed
         }
         "kms" if !has(PartKind::EncryptedDekSource) => DecryptHint::Malformed,
@@ -52,12 +55,12 @@ pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
     let plain = match decrypted {
         Ok(plain) => plain,
         Err(error) => {
-            let step = failed(DecodeStage::Transformer, encryption_prefix(stored), error);
+            let step = failed(DecodeStage::Transformer, encryption_prefix(stored, None), error);
             out.push(Step { hint: decrypt_hint(stored), ..step });
             return out;
         }
     };
-    out.push(step(DecodeStage::Transformer, encryption_prefix(stored), plain.len()));
+    out.push(step(DecodeStage::Transformer, encryption_prefix(stored, Some(plain.len())), plain.len()));
     if let Err(error) = later::require_uncompressed(plain) {
         out.push(Step { is_compressed: true, ..failed(DecodeStage::Codec, "\\0k8s", error) });
         return out;
@@ -106,10 +109,14 @@ pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
     out
 }
 
-/// Returns the transformer for the key's resource, or else any that matches the value's prefix.
-fn transformer(map: &TransformerMap, key: &[u8], stored: &[u8]) -> Transformer {
+/// Returns the transformer for the key's resource, or else one that reads the value or at least matches its prefix.
+pub(crate) fn transformer(map: &TransformerMap, key: &[u8], stored: &[u8]) -> Transformer {
     let matches_prefix =
-        |t: &Transformer| t.prefixes().iter().any(|p| !p.is_empty() && stored.starts_with(p.as_bytes()));
+        |t: &&Transformer| t.prefixes().iter().any(|p| !p.is_empty() && stored.starts_with(p.as_bytes()));
+    // Different resources can have different keys of the same name.
+    let reads = |t: &&Transformer| {
+        t.decrypt_locally(stored, key).result.is_ok_and(|(plain, _)| layers::object_form(&plain).is_some())
+    };
     let text = String::from_utf8_lossy(key);
     // The key is `/registry/RESOURCE/…` or `/registry/GROUP/RESOURCE/…`.
     let mut words = text.split('/').skip(2);
@@ -118,8 +125,8 @@ fn transformer(map: &TransformerMap, key: &[u8], stored: &[u8]) -> Transformer {
     if named.is_chain() && !first.is_empty() {
         return named;
     }
-    let any =
-        map.entries().map(|(_, t)| t).find(|t| matches_prefix(t)).or(map.entries().map(|(_, t)| t).next());
+    let all = || map.entries().map(|(_, t)| t);
+    let any = all().find(reads).or_else(|| all().find(matches_prefix)).or_else(|| all().next());
     any.cloned().unwrap_or_else(Transformer::identity)
 }
 
@@ -267,13 +274,12 @@ pub fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
     Ok(if b.starts_with(b"{") { Json::parse(b).ok() } else { None })
 }
 
-/// Returns a printable prefix that identifies the format of a value.
-pub fn value_prefix(v: &[u8]) -> String {
-    let v = &v[..v.len().min(96)];
-    if v.starts_with(ENCRYPTED_PREFIX) {
-        let end = v.iter().enumerate().filter(|(_, b)| **b == b':').nth(4).map_or(v.len(), |(i, _)| i + 1);
-        return String::from_utf8_lossy(&v[..end.min(64)]).into_owned();
+/// Returns a printable start of a value that identifies its format. `plain_len` is as for [`Prefix::parse`].
+pub fn value_prefix(v: &[u8], plain_len: Option<usize>) -> String {
+    if let Some(prefix) = Prefix::parse(v, plain_len) {
+        return prefix.text;
     }
+    let v = &v[..v.len().min(96)];
     if v.starts_with(PROTOBUF_PREFIX) {
         return "k8s\\0".to_owned();
     }
@@ -350,7 +356,7 @@ mod tests {
     #[test]
     fn only_an_unencrypted_object_has_an_object_prefix() {
         let values = ["k8s\0\n", r#"{"apiVersion":"v1"}"#, r#"{"a":1}"#, "k8s:enc:aescbc:v1:key1:x", ""];
-        let found = values.map(|value| is_object_prefix(&value_prefix(value.as_bytes())));
+        let found = values.map(|value| is_object_prefix(&value_prefix(value.as_bytes(), None)));
         assert_eq!(found, [true, true, false, false, false]);
     }
 }

@@ -309,11 +309,11 @@ fn encrypted(
     from: &Provenance,
 ) {
     use encryption::{Dependence, PartKind};
-    let layout = encryption::layout(b);
+    let layout = encryption::layout(b, known.plain.as_ref().map(Bytes::len));
     if l.name.is_empty() || l.form == Form::Stored {
         let end =
             layout.range_of(PartKind::KeyName).or(layout.range_of(PartKind::Prefix)).map_or(0, |r| r.end);
-        l.name = String::from_utf8_lossy(&b[..end.min(120)]).into_owned();
+        l.name = String::from_utf8_lossy(&b[..end]).into_owned();
     }
     for p in &layout.parts {
         let name = match p.kind {

@@ -23,8 +23,8 @@ pub mod outline;
 pub mod provenance;
 pub mod snapshot;
 
-/// The prefix of a value that is encrypted at rest.
-pub const ENCRYPTED_PREFIX: &[u8] = b"k8s:enc:";
+pub use encryption::ENCRYPTED_PREFIX;
+
 /// The magic number of Kubernetes' protobuf encoding.
 pub const PROTOBUF_PREFIX: &[u8] = b"k8s\0";
 /// The self-described CBOR tag, with which a custom resource in CBOR starts.

@@ -254,11 +254,8 @@ impl Scope for GoalScope<'_> {
             }
             ("providers", [Value::Text(resource), rest @ ..]) => {
                 let provider = |prefix: &String| {
-                    let (provider, key_name) = session::parse_prefix(prefix.as_bytes());
-                    Value::map([
-                        ("provider", provider.as_str().into()),
-                        ("key_name", key_name.as_str().into()),
-                    ])
+                    let (provider, key_name) = trace::provider_and_key(prefix).unwrap_or_default();
+                    Value::map([("provider", provider.into()), ("key_name", key_name.into())])
                 };
                 let prefixes = session.probe().prefixes(resource, server(rest)?);
                 prefixes.map(|all| Value::list(all.iter().map(provider)))

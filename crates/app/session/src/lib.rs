@@ -33,9 +33,7 @@ mod trace_eviction;
 pub use cluster::upgrade;
 pub use command_log::{CommandLog, CommandRecord};
 pub use otlp::traces_data;
-pub use probe::{
-    ApiServerState, MemberState, NO_MEMBER, Probe, RangeSummary, RequestSummary, StoredKey, parse_prefix,
-};
+pub use probe::{ApiServerState, MemberState, NO_MEMBER, Probe, RangeSummary, RequestSummary, StoredKey};
 pub use queries::shell_completion::complete;
 pub use session::Session;
 pub use snapshot::SnapshotSession;

@@ -85,7 +85,7 @@ impl Tamperer {
                 *value
                     .get_mut(offset)
                     .ok_or_else(|| format!("the value has no byte at offset {offset}"))? ^= 1;
-                let effect = flip_effect(&kv.value, offset);
+                let effect = flip_effect(&kv.value, store::plain_len(world, &kv), offset);
                 vec![(kv, value.into(), effect)]
             }
             Tamper::Swap { key, other } if key == other => {
@@ -120,8 +120,8 @@ impl Tamperer {
     }
 }
 
-fn flip_effect(stored: &[u8], offset: usize) -> TamperEffect {
-    let layout = encryption::layout(stored);
+fn flip_effect(stored: &[u8], plain_len: Option<usize>, offset: usize) -> TamperEffect {
+    let layout = encryption::layout(stored, plain_len);
     let part =
         layout.parts.iter().find(|part| part.range.contains(&offset)).expect("the parts cover the value");
     match part.kind {
@@ -144,7 +144,7 @@ fn flip_effect(stored: &[u8], offset: usize) -> TamperEffect {
 }
 
 fn swap_effect(stored: &[u8]) -> TamperEffect {
-    match encryption::layout(stored).provider.as_str() {
+    match encryption::layout(stored, None).provider.as_str() {
         "aesgcm" | "kms" => TamperEffect::SwapBound,
         _ => TamperEffect::SwapUnbound,
     }

@@ -40,6 +40,7 @@ pub use origin::Origin;
 pub use phase::Phase;
 pub use read::{
     CachePart, KeyHistory, KeyRevision, ProviderAttempt, ProviderResult, RangeRead, ReadSource, RouteReason,
+    provider_and_key,
 };
 pub use request::{Client, Request};
 pub use safeguards::{Safeguard, Safeguards};

@@ -141,3 +141,13 @@ pub enum ProviderResult {
     /// An earlier provider read the value.
     NotTried,
 }
+
+/// Splits a prefix such as `k8s:enc:aescbc:v1:key1:` into the provider and the key's name, which can contain colons.
+/// Returns `None` for anything else than the prefix of an encrypted value.
+///
+/// `encryption::Prefix` finds where the prefix of a stored value ends.
+pub fn provider_and_key(prefix: &str) -> Option<(&str, &str)> {
+    let mut parts = prefix.strip_prefix("k8s:enc:")?.splitn(3, ':');
+    let (provider, name) = (parts.next()?, parts.nth(1).unwrap_or_default());
+    Some((provider, name.strip_suffix(':').unwrap_or(name)))
+}

@@ -32,7 +32,7 @@ pub fn run(data: &[u8]) {
     for (_, transformer) in transformers.entries() {
         // A KMS provider cannot encrypt without its plugin.
         if !transformer.write_prefix().starts_with("k8s:enc:kms:") {
-            encryption::layout(&encrypt(transformer, b"k8s\0value"));
+            encryption::layout(&encrypt(transformer, b"k8s\0value"), None);
         }
     }
 }

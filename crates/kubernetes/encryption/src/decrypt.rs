@@ -16,7 +16,7 @@ type DecryptResult = Result<(Vec<u8>, usize), TransformError>;
 
 /// Returns `data` unchanged, unless it is encrypted.
 fn read_plaintext(data: &[u8]) -> DecryptResult {
-    if data.starts_with(b"k8s:enc:") {
+    if data.starts_with(crate::ENCRYPTED_PREFIX) {
         return Err(TransformError::UnexpectedCiphertext);
     }
     Ok((data.to_vec(), 0))

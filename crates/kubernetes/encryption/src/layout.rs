@@ -2,6 +2,7 @@
 //! stored bytes that depend on them. No key is needed.
 
 use crate::envelope::{EncryptedObject, INFO, SEED_SOURCE};
+use crate::prefix::Bounds;
 use prost::Message;
 use prost::encoding::{WireType, decode_key, decode_varint};
 use std::ops::Range;
@@ -83,22 +84,16 @@ pub struct Layout {
     pub parts: Vec<Part>,
 }
 
-/// Parses the structure of a stored value. Accepts any input.
-pub fn layout(stored: &[u8]) -> Layout {
+/// Parses the structure of a stored value. Accepts any input. `plain_len` is as for [`crate::Prefix::parse`].
+pub fn layout(stored: &[u8], plain_len: Option<usize>) -> Layout {
     let end = stored.len();
-    let Some(rest) = stored.strip_prefix(b"k8s:enc:".as_slice()) else {
+    let Some(Bounds { provider, version, name, .. }) = Bounds::of(stored, plain_len) else {
         let parts = vec![Part { kind: PartKind::Plain, range: 0..end }];
         return Layout { provider: "identity".to_owned(), key_name: None, key_id: None, parts };
     };
-    let until_colon = |bytes: &[u8]| bytes.iter().position(|b| *b == b':');
-    let provider_len = until_colon(rest).unwrap_or(rest.len());
-    let provider = String::from_utf8_lossy(&rest[..provider_len]).into_owned();
-    let version_at = (8 + provider_len + 1).min(end);
-    let prefix_end = until_colon(&stored[version_at..]).map_or(end, |n| version_at + n + 1);
-    let name_len = until_colon(&stored[prefix_end..]);
-    let key_end = name_len.map_or(prefix_end, |n| prefix_end + n + 1);
-    let key_name =
-        name_len.map(|n| String::from_utf8_lossy(&stored[prefix_end..prefix_end + n]).into_owned());
+    let (provider, prefix_end, key_end) =
+        (String::from_utf8_lossy(provider).into_owned(), name.start, name.end);
+    let key_name = stored[name].split_last().map(|(_, name)| String::from_utf8_lossy(name).into_owned());
 
     let mut parts = vec![Part { kind: PartKind::Prefix, range: 0..prefix_end }];
     let mut at = prefix_end;
@@ -128,9 +123,9 @@ pub fn layout(stored: &[u8]) -> Layout {
         }
         "kms" => {
             let payload = &stored[key_end..];
-            let ends = match &stored[version_at..prefix_end] {
-                b"v1:" => kms_v1_parts(payload),
-                b"v2:" => {
+            let ends = match version {
+                b"v1" => kms_v1_parts(payload),
+                b"v2" => {
                     let object = EncryptedObject::decode(payload).ok();
                     // The type is the last field. If it is lost, assume the only one that is still written.
                     let complete = object.as_ref().filter(|object| !object.encrypted_dek_source.is_empty());
@@ -164,7 +159,7 @@ fn gcm_parts(range: Range<usize>) -> PartEnds {
     ]
 }
 
-fn kms_v1_parts(payload: &[u8]) -> Option<PartEnds> {
+pub(crate) fn kms_v1_parts(payload: &[u8]) -> Option<PartEnds> {
     let dek_end = 2 + usize::from(u16::from_be_bytes(*payload.first_chunk()?));
     let head = vec![(PartKind::Framing, 2), (PartKind::EncryptedDekSource, dek_end)];
     (dek_end <= payload.len()).then(|| [head, gcm_parts(dek_end..payload.len())].concat())

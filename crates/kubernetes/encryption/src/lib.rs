@@ -46,7 +46,7 @@
 //! ```
 //!
 //! The caller supplies nonces and IVs, which keeps the simulation deterministic. [`layout()`] splits a stored
-//! value into its parts without a key.
+//! value into its parts without a key, and [`Prefix`] says which key it names.
 //!
 //! The `kms` provider keeps no key in the file; see [`envelope`].
 
@@ -59,6 +59,7 @@ pub mod envelope;
 mod error;
 mod layout;
 mod operation;
+mod prefix;
 mod provider;
 mod transformer;
 mod transformer_map;
@@ -70,6 +71,7 @@ pub use config::{
 pub use error::TransformError;
 pub use layout::{Affected, Dependence, Layout, Part, PartKind, layout};
 pub use operation::{Direction, Operation};
+pub use prefix::{ENCRYPTED_PREFIX, Prefix};
 pub use transformer::{DecryptOutput, EncryptOutput, Transformer};
 pub use transformer_map::{GroupResource, TransformerMap};
 

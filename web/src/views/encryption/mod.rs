@@ -177,7 +177,7 @@ fn summary(ui: &Ui, e: &Encryption) -> String {
     prefixes.dedup();
     let resources = resources.join(", ");
     let shared = prefixes.first().filter(|_| prefixes.len() == 1);
-    match shared.and_then(|prefix| i18n::explain::provider(prefix)) {
+    match shared.and_then(|prefix| trace::provider_and_key(prefix)) {
         Some((provider, key)) => {
             say!(t, msg::ENCRYPTION_SUMMARY_KEY, key, provider, resources)
         }

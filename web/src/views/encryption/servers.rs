@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use super::providers::prefix_text;
 use crate::ui::Ui;
-use i18n::explain::provider;
 use i18n::{msg, num, say};
 
 /// Names the servers that cannot read some of the stored values. In an incident, that is the learner's task.
@@ -29,7 +28,7 @@ pub fn alerts(ui: &Ui, e: &Encryption) -> Html {
 /// Lists the keys of each server's first rule, which is the one that a rotation changes.
 pub fn table(ui: &Ui, e: &Encryption) -> Html {
     let t = ui.t;
-    let key = |prefix: &str| match provider(prefix) {
+    let key = |prefix: &str| match trace::provider_and_key(prefix) {
         Some((_, key)) => html! { <code lang="en" title={prefix.to_owned()}>{ key.to_owned() }</code> },
         None => prefix_text(t, prefix),
     };

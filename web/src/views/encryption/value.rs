@@ -71,7 +71,7 @@ fn state(encryption: &Encryption, key: &[u8], layer: &Layer) -> Option<StoredSta
         .iter()
         .flatten()
         .filter(|group| !group.key_prefix.is_empty() && key.starts_with(&group.key_prefix));
-    let mut matching = groups.filter(|group| match layer.form {
+    let matching = groups.filter(|group| match layer.form {
         Form::Protobuf => group.prefix == r"k8s\0",
         Form::Cbor => group.prefix == r"\xd9\xd9\xf7",
         _ => !group.prefix.is_empty() && layer.data.starts_with(group.prefix.as_bytes()),
@@ -81,7 +81,9 @@ fn state(encryption: &Encryption, key: &[u8], layer: &Layer) -> Option<StoredSta
         .iter()
         .find(|part| part.name == "keyID")
         .and_then(|part| layer.data.get(part.start as usize..part.end as usize));
-    matching.find(|group| key_id.is_none_or(|id| id == group.key_id.as_bytes())).map(|group| group.state)
+    let matching = matching.filter(|group| key_id.is_none_or(|id| id == group.key_id.as_bytes()));
+    // The name of one key can start with that of another, and only the layer's own name is then the whole prefix.
+    matching.min_by_key(|group| group.prefix != layer.name).map(|group| group.state)
 }
 
 fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>, is_server_down: bool) -> Html {

@@ -15,7 +15,6 @@ pub mod start;
 mod summary;
 mod token;
 
-use i18n::explain::provider;
 use i18n::{msg, say};
 use protocol::TraceId;
 use protocol::explanation::command::{CommandExplanation, Mark};
@@ -125,7 +124,11 @@ pub fn overview(props: &Props) -> Html {
         }
     });
 
-    let kms = scene.cluster.encryption.iter().any(|(_, prefix)| matches!(provider(prefix), Some(("kms", _))));
+    let kms = scene
+        .cluster
+        .encryption
+        .iter()
+        .any(|(_, prefix)| matches!(trace::provider_and_key(prefix), Some(("kms", _))));
     let diagram = match &scene.command {
         Some(command)
             if command.mark != Mark::Running && command.selection.is_none() && cursor.step.is_none() =>

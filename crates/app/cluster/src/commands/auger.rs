@@ -45,7 +45,7 @@ fn convert(input: &[u8], format: &str) -> Result<Vec<u8>, String> {
     }
     let invalid = "error reading input, does not appear to contain valid JSON or binary data";
     if value.starts_with(ENCRYPTED_PREFIX) {
-        return Err(format!("{invalid} (the value is encrypted: {})", decode::value_prefix(value)));
+        return Err(format!("{invalid} (the value is encrypted: {})", decode::value_prefix(value, None)));
     }
     let text = if value.starts_with(PROTOBUF_PREFIX) {
         let (gvk, object) = proto::decode(value).map_err(|error| error.to_string())?;

@@ -161,9 +161,9 @@ fn cipher(
     plain: Option<&Bytes>,
     stored: Option<&Bytes>,
 ) -> CipherSummary {
-    let named = encryption::layout(prefix.as_bytes());
     let mut summary = CipherSummary {
-        provider: (!prefix.is_empty()).then(|| (named.provider, named.key_name.unwrap_or_default())),
+        provider: trace::provider_and_key(prefix)
+            .map(|(provider, key)| (provider.to_owned(), key.to_owned())),
         plain_bytes: plain.map(Bytes::len),
         stored_bytes: stored.map(Bytes::len),
         keys: find!(span.attributes, Attribute::Envelope(keys) => trace::EnvelopeKeys::clone(keys)),
@@ -172,14 +172,16 @@ fn cipher(
         ..CipherSummary::default()
     };
     let Some(stored) = stored else { return summary };
-    let layout = encryption::layout(stored);
+    let layout = encryption::layout(stored, summary.plain_bytes);
     for part in &layout.parts {
         let Some(kind) = part_kind(part.kind) else { continue };
         let bytes = &stored[part.range.clone()];
         match summary.parts.last_mut().filter(|last| last.kind == kind) {
             Some(last) => {
                 last.bytes += bytes.len();
-                last.head.extend(bytes.iter().take(if kind == PartKind::Prefix { 64 } else { 0 }));
+                if kind == PartKind::Prefix {
+                    last.head.extend(bytes);
+                }
             }
             None => {
                 let head = if kind == PartKind::Prefix { bytes.to_vec() } else { head(bytes) };

@@ -76,7 +76,7 @@ pub fn stored_value(
         read_command,
         tampered: tampering.map(|t| t.effect),
         flipped: tampering.and_then(|t| t.flipped),
-        row: Some(stored_row(&kv.value)),
+        row: Some(stored_row(&kv.value, store::plain_len(world, kv))),
         placement: placement(world, &kv.key, kv.mod_revision),
         ..Value::default()
     };
@@ -96,9 +96,9 @@ pub fn stored_value(
     value
 }
 
-/// Describes the row of a put.
-pub fn stored_row(value: &[u8]) -> StoredRow {
-    let prefix = value.starts_with(inspect::ENCRYPTED_PREFIX).then(|| decode::value_prefix(value));
+/// Describes the row of a put. `plain_len` is as for [`encryption::Prefix::parse`].
+pub fn stored_row(value: &[u8], plain_len: Option<usize>) -> StoredRow {
+    let prefix = encryption::Prefix::parse(value, plain_len).map(|prefix| prefix.to_string());
     StoredRow::Value { size: value.len() as u32, prefix }
 }
 
@@ -135,7 +135,7 @@ impl InStore {
             let index = store.key_index(&kv.key)?;
             let row = write.is_in(store).then(|| match kv.version {
                 0 => StoredRow::Tombstone { previous: index.put_at(revision - 1).map(|rev| rev.main) },
-                _ => stored_row(&kv.value),
+                _ => stored_row(&kv.value, store::plain_len(world, &kv)),
             });
             let newest = index.put_at(i64::MAX).map(|rev| rev.main).filter(|newest| *newest > revision);
             Some(InStore {

@@ -73,7 +73,7 @@ impl IndexBuilder {
             None => self.keys.insert_full(kv.key[..].into()).0 as u32,
         };
         // Kubernetes has a few prefixes, but every value of another application may start differently.
-        let prefix = value_prefix(&kv.value);
+        let prefix = value_prefix(&kv.value, None);
         let prefix = match self.prefixes.len() < usize::from(u16::MAX) {
             true => self.prefixes.insert_full(prefix).0 as u16,
             false => self.prefixes.get_index_of(&prefix).map_or(u16::MAX, |known| known as u16),

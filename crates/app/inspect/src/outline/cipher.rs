@@ -7,7 +7,7 @@ use protocol::query::outline::{NodeKind, SegmentKind};
 
 /// `plain` is the size of the decrypted value, if it is known.
 pub(super) fn drafts(data: &[u8], plain: Option<u32>) -> Vec<Draft> {
-    let layout = encryption::layout(data);
+    let layout = encryption::layout(data, plain.map(|plain| plain as usize));
     let (mut drafts, mut framing, mut depth) = (Vec::new(), None, 0);
     for part in &layout.parts {
         let (start, bytes) = (part.range.start, &data[part.range.clone()]);
@@ -59,7 +59,7 @@ pub(super) fn drafts(data: &[u8], plain: Option<u32>) -> Vec<Draft> {
         draft.cuts.splice(..0, framing.take().map(|start| (SegmentKind::Header, start)));
         drafts.push(draft);
     }
-    if let Some(partial @ 1..) = crate::decode::partial_block(data) {
+    if let Some(partial @ 1..) = crate::decode::partial_block(data, &layout) {
         // The partial block can be the only one.
         drafts.pop_if(|draft| draft.start() == data.len() - partial);
         drafts.push(Draft::new(NodeKind::Damaged, data.len() - partial, String::new()));

@@ -7,7 +7,7 @@ use apimachinery::codec::proto;
 use apimachinery::json::Json;
 use base64::Engine;
 use bytes::Bytes;
-use encryption::TransformerMap;
+use encryption::{Prefix, TransformerMap};
 use protocol::backup::ValueError;
 use wire::mvccpb::KeyValue;
 
@@ -43,13 +43,24 @@ impl Decrypter {
         all.filter(|prefix| !prefix.is_empty()).collect()
     }
 
+    /// Returns the prefix that names the provider and the key of a value, or `None` for plaintext.
+    pub fn prefix(&self, kv: &KeyValue) -> Option<Prefix> {
+        match self.0.as_ref().filter(|_| kv.value.starts_with(ENCRYPTED_PREFIX)) {
+            Some(map) => decode::transformer(map, &kv.key, &kv.value).prefix_of(&kv.value, &kv.key),
+            None => Prefix::parse(&kv.value, None),
+        }
+    }
+
+    fn prefix_text(&self, kv: &KeyValue) -> String {
+        self.prefix(kv).map(|prefix| prefix.to_string()).unwrap_or_default()
+    }
+
     /// Returns the plaintext of a value.
     pub fn decrypt(&self, kv: &KeyValue) -> Result<Bytes, ValueError> {
-        let prefix = || decode::value_prefix(&kv.value);
         match &self.0 {
             _ if !kv.value.starts_with(ENCRYPTED_PREFIX) => Ok(kv.value.clone()),
-            _ if kv.value.starts_with(KMS_PREFIX) => Err(ValueError::Kms(prefix())),
-            None => Err(ValueError::NoConfiguration(prefix())),
+            _ if kv.value.starts_with(KMS_PREFIX) => Err(ValueError::Kms(self.prefix_text(kv))),
+            None => Err(ValueError::NoConfiguration(self.prefix_text(kv))),
             Some(map) => decode::decrypt(map, &kv.key, &kv.value).map_err(ValueError::Invalid),
         }
     }
@@ -64,9 +75,7 @@ impl Decrypter {
     pub fn check(&self, kv: &KeyValue) -> Result<Gvk, ValueError> {
         let plain = self.decrypt(kv).map_err(|error| match error {
             // kube-apiserver's message does not say which key it lacks.
-            ValueError::Invalid(text) => {
-                ValueError::Invalid(format!("{text} ({})", decode::value_prefix(&kv.value)))
-            }
+            ValueError::Invalid(text) => ValueError::Invalid(format!("{text} ({})", self.prefix_text(kv))),
             other => other,
         })?;
         if plain.starts_with(PROTOBUF_PREFIX) {

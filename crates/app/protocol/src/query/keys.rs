@@ -48,7 +48,7 @@ pub struct KeyRow {
     pub lease: i64,
     /// Value's length, bytes.
     pub size: u32,
-    /// A printable prefix of the value, such as `k8s:enc:aescbc:v1:key1:`; at most 64 characters.
+    /// A printable start of the value, such as `k8s:enc:aescbc:v1:key1:`. The name of the key can continue after it.
     pub prefix: String,
     /// Whether the value is an unencrypted Kubernetes object in protobuf or JSON, whose prefix says nothing new.
     pub is_object: bool,

@@ -40,25 +40,18 @@ pub struct StoredKey {
     pub key_id: String,
 }
 
-/// Returns the provider and the key name in `k8s:enc:PROVIDER:v1:KEY:`. Both are empty for plaintext.
-pub fn parse_prefix(value: &[u8]) -> (String, String) {
-    let mut words = value.strip_prefix(b"k8s:enc:").unwrap_or_default().splitn(4, |b| *b == b':');
-    let mut word = || String::from_utf8_lossy(words.next().unwrap_or_default()).into_owned();
-    let (provider, _version, key_name) = (word(), word(), word());
-    (provider, key_name)
-}
-
 impl StoredKey {
-    fn new(kv: Rc<KeyValue>) -> StoredKey {
+    fn new(world: &World, kv: Rc<KeyValue>) -> StoredKey {
         let v = &kv.value;
-        let (provider, key_name) = parse_prefix(v);
         let form = match v {
             v if v.starts_with(b"k8s\0") => "protobuf",
             v if v.starts_with(inspect::CBOR_PREFIX) => "cbor",
             v if v.starts_with(b"{") => "json",
             _ => "other",
         };
-        let key_id = encryption::layout(v).key_id.unwrap_or_default();
+        let layout = encryption::layout(v, store::plain_len(world, &kv));
+        let provider = if v.starts_with(inspect::ENCRYPTED_PREFIX) { layout.provider } else { String::new() };
+        let [key_name, key_id] = [layout.key_name, layout.key_id].map(Option::unwrap_or_default);
         StoredKey { form, provider, key_name, key_id, kv }
     }
 }
@@ -277,7 +270,7 @@ impl Probe<'_> {
             if revision.is_some_and(|r| r > s.revision()) {
                 return Err("etcdserver: mvcc: required revision is a future revision".to_owned());
             }
-            Ok(store::get(s, key.as_bytes(), revision)?.map(StoredKey::new))
+            Ok(store::get(s, key.as_bytes(), revision)?.map(|kv| StoredKey::new(self.world, kv)))
         };
         self.world.with_store(read).unwrap_or_else(|| Err(NO_MEMBER.to_owned()))
     }

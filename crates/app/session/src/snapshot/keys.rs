@@ -130,7 +130,10 @@ impl OpenFile {
         };
         let decrypted = self.decrypter.decrypt(&kv).map_err(|e| e.to_string());
         let mut value = Value {
-            row: Some(explain::views::bytes::stored_row(&kv.value)),
+            row: Some(explain::views::bytes::stored_row(
+                &kv.value,
+                decrypted.as_ref().ok().map(|plain| plain.len()),
+            )),
             placement: self.placement(row, &kv.key),
             title: String::from_utf8_lossy(&kv.key).into_owned(),
             revision: Some(row.revision),

@@ -1,10 +1,10 @@
 //! How each provider reacts to a changed or swapped value.
 
 use crate::common::Page;
-use protocol::query::{Source, TamperEffect, Value, ValueQuery};
+use protocol::query::{EncryptionQuery, Source, TamperEffect, Value, ValueQuery};
 use protocol::{Command, Config, Event, Input, Tamper};
 
-const KEYS: &str = "{keys: [{name: k, secret: MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=}]}";
+const KEYS: &str = "{keys: [{name: 'k:1', secret: MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=}]}";
 const KMS: &str = "{apiVersion: v2, name: p, endpoint: 'unix:///var/run/kms-plugin/socket.sock'}";
 const A: &[u8] = b"/registry/secrets/default/a";
 const B: &[u8] = b"/registry/secrets/default/b";
@@ -130,4 +130,15 @@ fn bad_input_and_later_writes_are_left_alone() {
     page.input(Input::Tamper(Tamper::Undo));
     page.pass(1);
     assert_eq!(page.enter(1, "etcdctl get /registry/secrets/default/a --print-value-only").trim(), "newer");
+}
+
+#[test]
+fn the_views_show_the_whole_name_of_a_key() {
+    let (mut page, prefix) = (cluster("aesgcm"), "k8s:enc:aesgcm:v1:k:1:");
+    let groups = page.query(EncryptionQuery { draft: None }).stored.unwrap();
+    assert_eq!((&groups[0].prefix[..], groups[0].count), (prefix, 2));
+    let value = value(&mut page);
+    let stored = value.layers.iter().find(|layer| layer.name == prefix).unwrap();
+    let nonce = stored.parts.iter().find(|part| part.name == "nonce").unwrap();
+    assert_eq!((&value.steps[0].found[..], nonce.start as usize), (prefix, prefix.len()));
 }

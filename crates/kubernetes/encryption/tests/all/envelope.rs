@@ -94,7 +94,7 @@ fn v2_values_become_stale_with_a_rotation_but_not_with_a_restart() {
     assert_eq!(server.stale_and_calls(&stored), (false, 0));
     server.wait(2);
     assert_eq!(server.stale_and_calls(&stored), (true, 0));
-    assert_eq!(layout(&server.write().result.unwrap()).key_id.unwrap(), "key-2");
+    assert_eq!(layout(&server.write().result.unwrap(), None).key_id.unwrap(), "key-2");
 }
 
 #[test]
@@ -179,7 +179,7 @@ fn every_damaged_envelope_is_an_error() {
             for damaged in [&flipped, &stored[..at]] {
                 assert!(server.read(damaged).result.is_err(), "{version}, offset {at}");
                 assert_eq!(
-                    layout(damaged).parts.iter().map(|part| part.range.len()).sum::<usize>(),
+                    layout(damaged, None).parts.iter().map(|part| part.range.len()).sum::<usize>(),
                     damaged.len()
                 );
             }
@@ -192,7 +192,7 @@ fn the_layout_names_the_fields_of_the_envelope() {
     use PartKind::*;
     let lengths = |settings| {
         let stored = Server::start(&plugin(), settings).write().result.unwrap();
-        layout(&stored).parts.into_iter().map(|part| (part.kind, part.range.len())).collect::<Vec<_>>()
+        layout(&stored, None).parts.into_iter().map(|part| (part.kind, part.range.len())).collect::<Vec<_>>()
     };
     let (prefix, gcm, dek) = (
         [(Prefix, 15), (KeyName, 2)],

@@ -1,6 +1,8 @@
 //! Tests against vectors and messages produced by upstream's library.
 
-use encryption::{Dependence, EncryptionConfiguration, PartKind, Transformer, TransformerMap, layout};
+use encryption::{
+    Dependence, EncryptionConfiguration, PartKind, Prefix, Transformer, TransformerMap, layout,
+};
 
 const AAD: &[u8] = b"/registry/secrets/demo/s1";
 const PLAIN: &[u8] = b"hello kubernetes";
@@ -346,7 +348,7 @@ fn layouts_name_every_byte() {
     ] {
         let t = chain(&[provider(kind, &[("key1", 0)])]);
         let stored = encrypt(&t, PLAIN, &[2; 24]);
-        let l = layout(&stored);
+        let l = layout(&stored, None);
         assert_eq!((l.provider.as_str(), l.key_name.as_deref()), (kind, Some("key1")));
         let got: Vec<(PartKind, usize)> = l.parts.iter().map(|p| (p.kind, p.range.len())).collect();
         assert_eq!(got, parts, "{kind}");
@@ -365,7 +367,7 @@ fn affected_bytes_are_those_that_change() {
             let mut other = plain.clone();
             other[at] ^= 0xff;
             let changed = encrypt(&t, &other, &[2; 24]);
-            let named = layout(&stored).affected(at..at + 1);
+            let named = layout(&stored, None).affected(at..at + 1);
             for (i, (a, b)) in stored.iter().zip(&changed).enumerate() {
                 if a != b {
                     assert!(named.iter().any(|n| n.range.contains(&i)), "{kind}: byte {i} changed");
@@ -382,9 +384,52 @@ fn layouts_of_malformed_values() {
     for data in
         [&b""[..], b"k8s:enc:", b"k8s:enc:aescbc", b"k8s:enc:aescbc:v1:", b"k8s:enc:x:v1:k:abc", b"{}"]
     {
-        let l = layout(data);
+        let l = layout(data, None);
         let covered: usize = l.parts.iter().map(|p| p.range.len()).sum();
         assert_eq!(covered, data.len(), "{}", String::from_utf8_lossy(data));
         l.affected(0..usize::MAX);
     }
+}
+
+#[test]
+fn a_prefix_is_that_of_the_key_that_decrypts_the_value() {
+    let long = "n".repeat(200);
+    // The third name is one AES block longer than the first.
+    let keys = [("a", 0), ("a:b", 1), ("a:0123456789abcde", 2), ("10:11:12Z", 3), ("a:", 4), (&long[..], 5)];
+    let reversed = Vec::from_iter(keys.into_iter().rev());
+    for kind in ["aescbc", "aesgcm", "secretbox"] {
+        let readers = [&keys[..], &reversed].map(|keys| chain(&[provider(kind, keys)]));
+        for key in keys {
+            // The first nonce continues each name to another of them, or to another colon.
+            for nonce in [b"b:0123456789abcde:::::::", &[2; 24]] {
+                let stored = encrypt(&chain(&[provider(kind, &[key])]), PLAIN, nonce);
+                let expected = Prefix { text: format!("k8s:enc:{kind}:v1:{}:", key.0), is_ambiguous: false };
+                for reader in &readers {
+                    assert_eq!(reader.prefix_of(&stored, AAD).as_ref(), Some(&expected));
+                }
+                assert_eq!(Prefix::parse(&stored, Some(PLAIN.len())).as_ref(), Some(&expected));
+                assert_eq!(layout(&stored, Some(PLAIN.len())).key_name.as_deref(), Some(key.0));
+                let parsed = Prefix::parse(&stored, None).unwrap();
+                assert!(parsed == expected || parsed.is_ambiguous, "{parsed} for {expected}");
+                assert_eq!(trace::provider_and_key(&expected.text), Some((kind, key.0)));
+            }
+        }
+    }
+}
+
+#[test]
+fn without_a_key_only_the_form_of_the_payload_decides_where_a_name_ends() {
+    for (start, payload, expected) in [
+        ("k8s:enc:aescbc:v1:T10:11:12Z:", 48, "k8s:enc:aescbc:v1:T10:11:12Z:"),
+        ("k8s:enc:aescbc:v1:T10:11:12Z:", 47, "k8s:enc:aescbc:v1:T10:…"),
+        ("k8s:enc:aesgcm:v1:T10:11:12Z:", 48, "k8s:enc:aesgcm:v1:T10:…"),
+        ("k8s:enc:aesgcm:v1:key1:", 48, "k8s:enc:aesgcm:v1:key1:"),
+        ("k8s:enc:kms:v1:a:b:", 48, "k8s:enc:kms:v1:a:b:"),
+        ("k8s:enc:kms:v2:a:b:", 48, "k8s:enc:kms:v2:a:"),
+        ("k8s:enc:aescbc", 0, "k8s:enc:aescbc"),
+    ] {
+        let stored = [start.as_bytes(), &vec![0; payload]].concat();
+        assert_eq!(Prefix::parse(&stored, None).unwrap().to_string(), expected);
+    }
+    assert_eq!(Prefix::parse(b"k8s\0", None), None);
 }

@@ -11,14 +11,12 @@ use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::object::Object;
 use bytes::Bytes;
-use encryption::{Operation, TransformError, Transformer};
+use encryption::{ENCRYPTED_PREFIX, Operation, TransformError, Transformer};
 use sim::Ctx;
 use std::ops::ControlFlow;
 use std::rc::Rc;
 use trace::{Attribute, EnvelopeKeys, ProviderAttempt, ProviderResult, Stage};
 use wire::mvccpb::KeyValue;
-
-const ENCRYPTED_PREFIX: &[u8] = b"k8s:enc:";
 
 /// What a value is read for, which decides how a failure to decode it is reported.
 #[derive(Clone, Copy, PartialEq, Eq)]

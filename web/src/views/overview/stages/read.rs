@@ -8,7 +8,6 @@ use super::super::commands::title;
 use crate::actions::step;
 use crate::state::stepper::{Position, StepperAction};
 use crate::ui::Ui;
-use i18n::explain::provider;
 use i18n::{T, msg, num, say};
 
 /// Renders a key's revisions by generation, marking the one that the read chose.
@@ -55,7 +54,7 @@ pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
             ProviderResult::Succeeded => (Some("used"), msg::PROVIDERS_MATCH),
             ProviderResult::NotTried => (None, msg::PROVIDERS_NOT_TRIED),
         };
-        let name = provider(&attempt.prefix).map_or("identity", |(name, _)| name);
+        let name = trace::provider_and_key(&attempt.prefix).map_or("identity", |(name, _)| name);
         html! {
             <li {class}>
                 <div class="row">

@@ -12,7 +12,6 @@ use crate::state::highlight::related;
 use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::state::views::overview::token::default_field;
 use crate::ui::Ui;
-use i18n::explain::provider;
 use i18n::{T, msg, num, say};
 
 /// The bytes shown of each random part of an encrypted value.
@@ -158,7 +157,7 @@ pub fn cipher(
                     ProviderResult::Succeeded => (Some("good"), msg::PROVIDERS_MATCH),
                     ProviderResult::NotTried => (None, msg::PROVIDERS_NOT_TRIED),
                 };
-                let name = provider(&attempt.prefix)
+                let name = trace::provider_and_key(&attempt.prefix)
                     .map_or("identity".into(), |(name, key)| format!("{name} {key}"));
                 html! { <div {class}><dt lang="en">{ name }</dt><dd>{ t.s(key) }</dd></div> }
             };

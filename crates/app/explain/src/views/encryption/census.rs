@@ -126,9 +126,13 @@ fn take(store: &Store, server: &ApiServer, draft: Option<&TransformerMap>) -> Ce
             plain += u32::from(resource.is_some());
             continue;
         }
-        let prefix = if kv.value.starts_with(b"{") { "{".to_owned() } else { value_prefix(&kv.value) };
-        let key_id = kv.value.starts_with(b"k8s:enc:kms:v2:").then(|| encryption::layout(&kv.value).key_id);
-        let (name, key_id) = (resource.map(|r| &r.name), key_id.flatten().unwrap_or_default());
+        let prefix = match resource.and_then(|r| r.transformer.prefix_of(&kv.value, &kv.key)) {
+            Some(prefix) => prefix.text,
+            None if kv.value.starts_with(b"{") => "{".to_owned(),
+            None => value_prefix(&kv.value, None),
+        };
+        let key_id = encryption::layout(&kv.value, None).key_id.unwrap_or_default();
+        let name = resource.map(|r| &r.name);
         let group = groups.entry((name.is_none(), name, prefix.clone(), key_id.clone(), now));
         let group = group.or_insert_with(|| StoredValues {
             resource: name.cloned().unwrap_or_default(),

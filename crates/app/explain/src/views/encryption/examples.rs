@@ -35,7 +35,7 @@ pub(super) fn examples(world: &World, secrets: &[u8], configured: &[&[u8]]) -> V
 fn encryption_prefix(kv: &KeyValue) -> Option<(String, Option<String>)> {
     kv.value
         .starts_with(ENCRYPTED_PREFIX)
-        .then(|| (value_prefix(&kv.value), encryption::layout(&kv.value).key_id))
+        .then(|| (value_prefix(&kv.value, None), encryption::layout(&kv.value, None).key_id))
 }
 
 /// Reports whether a terminal command created the key or wrote the value. False once the traces are gone.

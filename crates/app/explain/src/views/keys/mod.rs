@@ -25,7 +25,7 @@ pub fn omitted(revisions: impl ExactSizeIterator<Item = i64>, around: Option<i64
 }
 
 fn row(r: &Row) -> KeyRow {
-    let kv = &r.kv;
+    let (kv, prefix) = (&r.kv, value_prefix(&r.kv.value, None));
     KeyRow {
         key: kv.key.to_vec(),
         create_revision: kv.create_revision,
@@ -33,8 +33,8 @@ fn row(r: &Row) -> KeyRow {
         version: kv.version,
         lease: kv.lease,
         size: kv.value.len() as u32,
-        prefix: value_prefix(&kv.value),
-        is_object: inspect::decode::is_object_prefix(&value_prefix(&kv.value)),
+        is_object: inspect::decode::is_object_prefix(&prefix),
+        prefix,
         ..KeyRow::default()
     }
 }

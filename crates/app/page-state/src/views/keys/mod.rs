@@ -123,7 +123,7 @@ pub fn parse_revision(text: &str, latest: i64) -> Result<i64, RevisionError> {
 pub fn compares_ciphertext(key: &Key, from: Option<i64>, to: i64) -> bool {
     let row_at = |revision| key.history.iter().rfind(|row| row.mod_revision <= revision);
     let mut rows = [from.unwrap_or(to - 1), to].into_iter().filter_map(row_at);
-    rows.any(|row| i18n::explain::provider(&row.prefix).is_some())
+    rows.any(|row| trace::provider_and_key(&row.prefix).is_some())
 }
 
 #[cfg(test)]
