@@ -1,10 +1,13 @@
 //! Counts values by the key that encrypts them and by their stored version, and finds those that cannot be read.
+//!
+//! Removing a key loses every value that needs it. So the encrypted values under every etcd prefix are counted, and no
+//! key is reported as unneeded while it is unknown which key some value needs.
 
-use crate::{Backup, State};
+use crate::{Backup, Selection, State};
 use indexmap::IndexMap;
 use inspect::database::Row;
 use inspect::snapshot::Decrypter;
-use protocol::backup::{Census, Failure, KeyUse, ResourceVersions, ValueError};
+use protocol::backup::{Census, Failure, KeyUse, KeyVerdict, ResourceVersions, ValueError};
 use std::collections::BTreeMap;
 use wire::mvccpb::KeyValue;
 
@@ -13,12 +16,16 @@ use wire::mvccpb::KeyValue;
 struct Tally {
     /// One of its keys.
     key: Vec<u8>,
+    /// Whether its values are not objects of the API. Only the encrypted ones are then counted, and none is decoded.
+    is_opaque: bool,
     /// By prefix and key ID.
     uses: IndexMap<(String, String), KeyUse>,
     versions: IndexMap<String, u64>,
     /// The revision and the version of the last write.
     newest: (i64, String),
     unknown: u64,
+    /// See [`Census::unaccounted`].
+    unaccounted: u64,
 }
 
 /// Reads every row of a file, and decrypts and decodes the live objects.
@@ -26,14 +33,22 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
     let state = backup.state(None, decrypter).expect("the latest revision is readable");
     let index = backup.snapshot.model.index();
     let key_of = |row: &Row| index.history_of(row).map(|history| history.key);
-    let is_object = |row: &&Row| key_of(row).is_some_and(|key| state.is_object(&state.group(key)));
-    let rows: Vec<&Row> = index.rows().iter().filter(|row| !row.is_tombstone()).filter(is_object).collect();
-    let (mut tallies, mut census) = (BTreeMap::<String, Tally>::new(), Census::default());
+    let is_object = |key| state.is_object(&state.group(key));
+    let is_counted = |row: &&Row| key_of(row).is_some_and(|key| is_object(key) || !row.is_plaintext());
+    let rows: Vec<&Row> = index.rows().iter().filter(|row| !row.is_tombstone()).filter(is_counted).collect();
+    let everything = Selection::default();
+    let foreign = state.entries(&everything).filter(|entry| state.is_foreign(entry.history.key));
+    let mut census = Census {
+        foreign_keys: foreign.filter_map(|entry| entry.live()).count() as u64,
+        unaccounted: index.damaged_rows(),
+        ..Census::default()
+    };
+    let mut tallies = BTreeMap::<String, Tally>::new();
     let mut count = |position: usize, kv: Result<KeyValue, ValueError>| {
         let (row, key) = (rows[position], key_of(rows[position]).unwrap_or_default());
         let resource = String::from_utf8_lossy(&state.group(key).resource).into_owned();
-        let tally =
-            tallies.entry(resource).or_insert_with(|| Tally { key: key.to_vec(), ..Tally::default() });
+        let new = || Tally { key: key.to_vec(), is_opaque: !is_object(key), ..Tally::default() };
+        let tally = tallies.entry(resource).or_insert_with(new);
         if let Some(error) = tally.count(row, kv, decrypter) {
             census.failures.push(Failure { object: state.identity(key), error });
         }
@@ -45,6 +60,7 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
         tallies.entry("secrets".to_owned()).or_default();
     }
     for (resource, tally) in tallies {
+        census.unaccounted += tally.unaccounted;
         census.versions.extend(tally.versions(&resource, &state).await);
         let uses = tally.key_uses(&resource, decrypter, leftovers);
         if resource == "secrets" || uses.iter().any(|used| !used.prefix.is_empty()) {
@@ -53,7 +69,38 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
             census.other_values += uses.iter().map(|used| used.current).sum::<u64>();
         }
     }
+    let verdicts = verdicts(&census);
+    census.encryption.iter_mut().zip(verdicts).for_each(|(used, verdict)| used.verdict = verdict);
     census
+}
+
+/// Judges each of [`Census::encryption`] by the values of the whole file, because resources can share a key.
+fn verdicts(census: &Census) -> Vec<KeyVerdict> {
+    // The numbers of live values and old revisions, by prefix and key ID.
+    let mut totals = IndexMap::<(&str, Option<&str>), (u64, u64)>::new();
+    for used in &census.encryption {
+        for key_id in [None, Some(&used.key_id[..])] {
+            let (current, old) = totals.entry((&used.prefix, key_id)).or_default();
+            (*current, *old) = (*current + used.current, *old + used.old);
+        }
+    }
+    let has_ambiguous_names = census.encryption.iter().any(|used| used.ambiguous > 0);
+    let verdict = |used: &KeyUse| {
+        // Without a key ID, the row of a KMS provider stands for all its keys.
+        let (current, old) = totals[&(&used.prefix[..], Some(&used.key_id[..]).filter(|id| !id.is_empty()))];
+        match used.prefix.is_empty() {
+            true if used.current > 0 => KeyVerdict::Rewrite,
+            true if used.old > 0 => KeyVerdict::Compact,
+            true if used.in_free_pages > Some(0) => KeyVerdict::Defragment,
+            true => KeyVerdict::Unused,
+            false if used.current > 0 => KeyVerdict::Needed,
+            false if current > 0 => KeyVerdict::NeededElsewhere,
+            false if census.unaccounted > 0 => KeyVerdict::Unknown,
+            false if old > 0 || has_ambiguous_names => KeyVerdict::OnlyOldRevisions,
+            false => KeyVerdict::Unused,
+        }
+    };
+    census.encryption.iter().map(verdict).collect()
 }
 
 impl Tally {
@@ -66,35 +113,45 @@ impl Tally {
     ) -> Option<ValueError> {
         let kv = match kv {
             Ok(kv) => kv,
-            Err(error) => return Some(error),
+            Err(error) => {
+                self.unaccounted += 1;
+                return Some(error);
+            }
         };
-        let prefix = decrypter.prefix(&kv).map(|prefix| prefix.text).unwrap_or_default();
+        let (prefix, is_ambiguous) =
+            decrypter.prefix(&kv).map(|prefix| (prefix.text, prefix.is_ambiguous)).unwrap_or_default();
         let key_id = encryption::layout(&kv.value, None).key_id.unwrap_or_default();
         let used = self.uses.entry((prefix, key_id)).or_default();
+        used.ambiguous += u64::from(is_ambiguous);
         if !row.current {
             used.old += 1;
             return None;
         }
         used.current += 1;
-        let error = match decrypter.check(&kv) {
-            Ok(gvk) => {
+        let error = match (!self.is_opaque).then(|| decrypter.check(&kv)) {
+            None => decrypter.check_key(&kv).err()?,
+            Some(Ok(gvk)) => {
                 if row.revision > self.newest.0 {
                     self.newest = (row.revision, gvk.version.clone());
                 }
                 *self.versions.entry(gvk.version).or_default() += 1;
                 return None;
             }
-            Err(error) => error,
+            Some(Err(error)) => {
+                self.unknown += 1;
+                error
+            }
         };
-        self.unknown += 1;
         let has_failed = matches!(error, ValueError::Invalid(_));
+        let has_no_key = has_failed && !row.is_plaintext() && decrypter.check_key(&kv).is_err();
+        self.unaccounted += u64::from(is_ambiguous || has_no_key);
         *if has_failed { &mut used.failed } else { &mut used.unchecked } += 1;
         has_failed.then_some(error)
     }
 
     /// Adds the configured keys that nothing uses, and sorts the keys as the configuration does. Plaintext comes last.
     fn key_uses(mut self, resource: &str, decrypter: &Decrypter, leftovers: Option<u64>) -> Vec<KeyUse> {
-        let configured = decrypter.prefixes(resource);
+        let configured = if self.is_opaque { Vec::new() } else { decrypter.prefixes(resource) };
         for prefix in &configured {
             if self.uses.keys().all(|(stored, _)| stored != prefix) {
                 self.uses.insert((prefix.clone(), String::new()), KeyUse::default());

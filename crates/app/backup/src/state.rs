@@ -142,6 +142,11 @@ impl<'a> State<'a> {
         group.root.is_some() && !matches!(&*group.resource, b"masterleases" | b"peerserverleases" | b"ranges")
     }
 
+    /// Reports whether a key is outside every cluster's `--etcd-prefix`, except for that of the compactor.
+    pub(crate) fn is_foreign(&self, key: &[u8]) -> bool {
+        self.group(key).root.is_none() && key != b"compact_rev_key"
+    }
+
     /// Returns the `--etcd-prefix` of the first Kubernetes cluster in the file, with a slash.
     pub(crate) fn root(&self) -> Option<&'a [u8]> {
         let keys = self.backup.snapshot.model.index().histories(b"").map(|history| history.key);

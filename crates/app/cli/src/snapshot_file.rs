@@ -68,9 +68,7 @@ impl SnapshotFile {
 
     /// Reports the rows that are so damaged that their keys are unknown, and returns whether there are none.
     pub fn verify_rows(&self) -> bool {
-        let index = self.backup.snapshot.model.index();
-        // The marker of a restore with `--bump-revision` is empty.
-        let count = index.rows().iter().filter(|row| row.size > 0 && index.history_of(row).is_none()).count();
+        let count = self.backup.snapshot.model.index().damaged_rows();
         if count > 0 {
             report(&format!(
                 "{}: the keys of {count} damaged rows are unknown, so objects can be missing",

@@ -120,7 +120,7 @@ pub fn stored_as(t: T, prefix: &str) -> String {
 /// Returns whether all is well with how a file's values are stored, the main finding, and the others.
 pub fn census(t: T, census: &Census) -> (bool, [String; 2]) {
     let secrets = census.encryption.iter().find(|used| used.resource == "secrets" && used.prefix.is_empty());
-    let exposure = secrets.and_then(|used| match used.verdict() {
+    let exposure = secrets.and_then(|used| match used.verdict {
         KeyVerdict::Rewrite => Some(say!(t, msg::BACKUP_EXPOSED_CURRENT, n = num(used.current))),
         KeyVerdict::Compact => Some(say!(t, msg::BACKUP_EXPOSED_OLD, n = num(used.old))),
         KeyVerdict::Defragment => Some(say!(t, msg::BACKUP_EXPOSED_FREE, n = num(used.in_free_pages?))),
@@ -140,8 +140,10 @@ pub fn census(t: T, census: &Census) -> (bool, [String; 2]) {
 
 /// Says what is left to do about a key or about plaintext, and how many of its values have failed.
 pub fn key_use(t: T, used: &KeyUse) -> [String; 2] {
-    let verdict = match used.verdict() {
+    let verdict = match used.verdict {
         KeyVerdict::Needed => t.s(msg::BACKUP_KEY_NEEDED),
+        KeyVerdict::NeededElsewhere => t.s(msg::BACKUP_KEY_ELSEWHERE),
+        KeyVerdict::Unknown => t.s(msg::BACKUP_KEY_UNKNOWN),
         KeyVerdict::OnlyOldRevisions => t.s(msg::BACKUP_KEY_OLD),
         KeyVerdict::Unused if used.prefix.is_empty() => "",
         KeyVerdict::Unused => t.s(msg::BACKUP_KEY_UNUSED),
@@ -150,7 +152,20 @@ pub fn key_use(t: T, used: &KeyUse) -> [String; 2] {
         KeyVerdict::Defragment => t.s(msg::BACKUP_KEY_DEFRAGMENT),
     };
     let failed = (used.failed > 0).then(|| say!(t, msg::BACKUP_KEY_FAILED, n = num(used.failed)));
-    [verdict.into(), failed.unwrap_or_default()]
+    let ambiguous = (used.ambiguous > 0).then(|| say!(t, msg::BACKUP_KEY_AMBIGUOUS, n = num(used.ambiguous)));
+    [t.join(&[verdict, &ambiguous.unwrap_or_default()]), failed.unwrap_or_default()]
+}
+
+/// Says what the verdicts on a file's keys do not cover.
+pub fn caveats(t: T, census: &Census) -> Vec<String> {
+    let has =
+        |verdict| census.encryption.iter().any(|used| used.verdict == verdict && !used.prefix.is_empty());
+    let sentences = [
+        has(KeyVerdict::Unknown).then(|| say!(t, msg::BACKUP_UNACCOUNTED, n = num(census.unaccounted))),
+        (census.foreign_keys > 0).then(|| say!(t, msg::BACKUP_FOREIGN, n = num(census.foreign_keys))),
+        (has(KeyVerdict::Unused) || has(KeyVerdict::OnlyOldRevisions)).then(|| t.s(msg::BACKUP_SCOPE).into()),
+    ];
+    sentences.into_iter().flatten().collect()
 }
 
 /// Says what is left to do before a resource's older versions can be removed.

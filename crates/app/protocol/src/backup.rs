@@ -214,10 +214,16 @@ pub struct Fields {
 /// How the values of a file are stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Census {
-    /// For Secrets, and for each other resource that is encrypted or configured to be. Sorted by resource.
+    /// For Secrets, for each other resource that is encrypted or configured to be, and for the encrypted values
+    /// outside Kubernetes. Sorted by resource.
     pub encryption: Vec<KeyUse>,
     /// The number of live values of the other resources, all in plaintext.
     pub other_values: u64,
+    /// The number of live keys outside Kubernetes' etcd prefix. Their values are decrypted, but not decoded.
+    pub foreign_keys: u64,
+    /// The number of values that can need any key: live ones that do not decrypt or have an ambiguous name, and rows
+    /// that are too damaged to tell.
+    pub unaccounted: u64,
     /// Sorted by resource.
     pub versions: Vec<ResourceVersions>,
     /// The live values that could not be decrypted or decoded, in key order. Those that only lack a configuration or a
@@ -251,16 +257,25 @@ pub struct KeyUse {
     pub failed: u64,
     /// The number of live values that were not decrypted, for lack of a configuration or of the KMS plugin.
     pub unchecked: u64,
+    /// The number of live values and old revisions whose key may have another name than that in `prefix`.
+    pub ambiguous: u64,
+    pub verdict: KeyVerdict,
 }
 
-/// What is left to do about a [`KeyUse`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Whether a key can be removed, or for plaintext, what removes it from the file.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub enum KeyVerdict {
     /// Live values are encrypted with the key.
     Needed,
-    /// Only old revisions are, which the API server does not need.
+    /// Live values of another resource have the same prefix, so they may share the key.
+    NeededElsewhere,
+    /// No live value is known to need the key, but some are [`Census::unaccounted`].
+    #[default]
+    Unknown,
+    /// No live value needs the key. Old revisions may, but the API server does not need those.
     OnlyOldRevisions,
-    /// No row is stored this way.
+    /// No row in the file is stored this way.
     Unused,
     /// Live values are in plaintext.
     Rewrite,
@@ -268,20 +283,6 @@ pub enum KeyVerdict {
     Compact,
     /// Plaintext is only in unused space.
     Defragment,
-}
-
-impl KeyUse {
-    /// Answers "can I remove this key?", or for plaintext, "what removes it from the file?".
-    pub fn verdict(&self) -> KeyVerdict {
-        match (self.prefix.is_empty(), self.current, self.old) {
-            (false, 1.., _) => KeyVerdict::Needed,
-            (false, 0, 1..) => KeyVerdict::OnlyOldRevisions,
-            (true, 1.., _) => KeyVerdict::Rewrite,
-            (true, 0, 1..) => KeyVerdict::Compact,
-            (true, 0, 0) if self.in_free_pages > Some(0) => KeyVerdict::Defragment,
-            (_, 0, 0) => KeyVerdict::Unused,
-        }
-    }
 }
 
 /// The versions in which the live objects of one resource are stored.

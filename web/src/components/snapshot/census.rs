@@ -57,6 +57,7 @@ pub fn census_view(Props { ui }: &Props) -> Html {
                 >
                     { say!(t, msg::SNAPSHOT_OTHER_VALUES, n = num(census.other_values)) }
                 </p>
+                for sentence in backup::caveats(t, &census) { <p class="label">{ sentence }</p> }
                 if !census.failures.is_empty() {
                     <ul class="failures">
                         { for census.failures.iter().take(MAX_LISTED).map(|failure| self::failure(ui, failure)) }
@@ -78,7 +79,7 @@ pub fn stored_versions(Props { ui }: &Props) -> Html {
 fn key_use(t: T, used: &KeyUse) -> Html {
     let [verdict, failed] = backup::key_use(t, used);
     let is_exposed =
-        matches!(used.verdict(), KeyVerdict::Rewrite | KeyVerdict::Compact | KeyVerdict::Defragment);
+        matches!(used.verdict, KeyVerdict::Rewrite | KeyVerdict::Compact | KeyVerdict::Defragment);
     let count = |n: u64| {
         html! { <td class={classes!("numeric", (is_exposed && n > 0).then_some("warn"))}>{ num(n) }</td> }
     };

@@ -14,6 +14,8 @@ use std::collections::BTreeMap;
 struct Values<'a> {
     encryption: &'a [KeyUse],
     other_values: u64,
+    foreign_keys: u64,
+    unaccounted: u64,
     versions: Vec<Versions<'a>>,
     failures: Vec<Failed>,
 }
@@ -36,6 +38,8 @@ pub(super) fn run(options: &Options, file: &SnapshotFile, decrypter: &Decrypter)
     let values = Values {
         encryption: &census.encryption,
         other_values: census.other_values,
+        foreign_keys: census.foreign_keys,
+        unaccounted: census.unaccounted,
         versions: versions.collect(),
         failures: census.failures.iter().map(Failed::from).collect(),
     };
@@ -87,6 +91,7 @@ fn tables(census: &Census, failures: &[Failed]) -> String {
             0,
         ),
         format!("Values of the other resources, all in plaintext: {}\n{unchecked}", census.other_values),
+        i18n::backup::caveats(t, census).into_iter().map(|sentence| sentence + "\n").collect(),
         table::section(["RESOURCE", "STORED VERSIONS", "NOTE"], versions, 0),
         table::section(["UNREADABLE", "ERROR"], failures.iter().map(|f| [f.key.clone(), f.error.clone()]), 0),
     ];

@@ -3,7 +3,7 @@
 //! Between Monday's and Tuesday's, the namespace `shop` was deleted, and a second encryption key was added. In `keep`,
 //! a ConfigMap was added and one was changed; one Secret was rewritten, one was changed and one was truncated.
 
-use crate::inspect::{database, text};
+use crate::inspect::{database, recording, text};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::Command;
@@ -27,6 +27,11 @@ impl Folder {
         std::fs::create_dir_all(&path).unwrap();
         for name in ["monday", "tuesday", "kubernetes", "etcd-3.5"] {
             std::fs::write(path.join(format!("{name}.db")), database(name)).unwrap();
+        }
+        for name in
+            ["colons-in-key-name.zip", "colons-in-key-name.json", "two-prefixes.db.gz", "two-prefixes.yaml"]
+        {
+            std::fs::copy(recording(name), path.join(name)).unwrap();
         }
         std::fs::write(path.join("keys.yaml"), text("two-keys.yaml")).unwrap();
         Folder(path)
@@ -415,6 +420,114 @@ fn values_are_counted_as_etcdctl_does() {
     let table = folder.inspect(&format!("monday.db --check-values {KEYS}")).stdout;
     assert_has(table.lines().find(|line| line.contains("key2")).unwrap(), "No value uses it.");
     assert_has(&table, "Rewrite 2 before you remove v1beta1.");
+}
+
+/// Returns the resource, the prefix without `k8s:enc:`, the live values and the verdict of each encryption key.
+fn key_uses(values: &Value) -> Vec<String> {
+    let line = |used: &Value| {
+        let [resource, prefix, verdict] =
+            ["resource", "prefix", "verdict"].map(|name| used[name].as_str().unwrap());
+        Some(format!("{resource} {} {} {verdict}", prefix.strip_prefix("k8s:enc:")?, used["current"]))
+    };
+    values["encryption"].as_array().unwrap().iter().filter_map(line).collect()
+}
+
+/// Returns an EncryptionConfiguration with one provider. A key's secret depends only on the length of its name.
+fn configuration(resources: &[&str], provider: &str, names: &[&str]) -> String {
+    let key = |name: &&str| json!({"name": name, "secret": format!("{:A>43}=", name.len() * 100)});
+    let providers = json!([{provider: {"keys": Value::from_iter(names.iter().map(key))}}, {"identity": {}}]);
+    let rules = json!([{"resources": resources, "providers": providers}]);
+    json!({"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration", "resources": rules})
+        .to_string()
+}
+
+#[test]
+fn a_key_with_colons_in_its_name_is_needed() {
+    let folder = Folder::new();
+    for keys in ["", " --encryption-config colons-in-key-name.json"] {
+        let values = folder.json(&format!("colons-in-key-name.zip --check-values{keys}"));
+        assert_eq!(key_uses(&values), ["secrets aescbc:v1:aescbckey-2026-03-01T10:11:12Z: 1 needed"]);
+    }
+}
+
+#[test]
+fn values_under_another_prefix_are_counted() {
+    let (folder, check) = (Folder::new(), "two-prefixes.db.gz --check-values --encryption-config");
+    let values = folder.json(&format!("{check} two-prefixes.yaml"));
+    assert_eq!(
+        key_uses(&values),
+        [
+            "/openshift.io/ aescbc:v1:1: 1 needed",
+            "configmaps secretbox:v1:key2: 2 needed",
+            "secrets kms:v2:aws: 0 onlyOldRevisions"
+        ]
+    );
+    assert_eq!([&values["foreignKeys"], &values["unaccounted"]], [2, 0]);
+    let outcome = folder.inspect(&format!("{check} two-prefixes.yaml"));
+    assert_has(&outcome.stdout, "2 etcd keys are outside Kubernetes' prefix");
+    assert_eq!(outcome.status, 0);
+
+    // With another name for its key, nothing decrypts the Route.
+    let renamed = text("two-prefixes.yaml")
+        .replace("[routes.route.openshift.io]", "[pods, secrets]")
+        .replace("\"1\"", "new");
+    std::fs::write(folder.0.join("renamed.yaml"), renamed).unwrap();
+    let outcome = folder.inspect(&format!("{check} renamed.yaml"));
+    assert_has(
+        outcome.stdout.lines().find(|line| line.contains("v1:new")).unwrap(),
+        "It may still be needed.",
+    );
+    assert_has(&outcome.stdout, "it is unknown which key 1 value needs");
+    assert_eq!(outcome.status, 1);
+}
+
+#[test]
+fn each_value_is_counted_under_the_key_that_decrypts_it() {
+    let (folder, long) = (Folder::new(), "n".repeat(200));
+    // The key at position N encrypts N Secrets, so the first is unused. The last two differ by one AES block.
+    let names = ["a", &long, "a:b", "a:b:0123456789abcde"];
+    for provider in ["aescbc", "aesgcm", "secretbox"] {
+        let mut script = String::new();
+        for (count, name) in names.iter().enumerate().skip(1) {
+            let config = configuration(&["secrets"], provider, &[name]);
+            std::fs::write(folder.0.join("one.json"), config).unwrap();
+            let create = (0..count).map(|n| format!("kubectl create secret generic s{count}{n} >/dev/null"));
+            let get = "etcdctl get /registry/secrets --prefix -w json".to_owned();
+            let lines = Vec::from_iter(create.chain([get])).join("; ");
+            let run = folder
+                .run("run --members=1 --nodes=0 --controllers=off --encryption-config one.json", &lines);
+            for kv in serde_json::from_str::<Value>(&run.stdout).unwrap()["kvs"].as_array().unwrap() {
+                script += &format!(
+                    "echo {} | base64 -d | etcdctl put $(echo {} | base64 -d); ",
+                    kv["value"], kv["key"]
+                );
+            }
+        }
+        folder.make("--world=etcd", &(script + "true"));
+        for order in [[0, 1, 2, 3], [3, 2, 1, 0]] {
+            let config = configuration(&["secrets"], provider, &order.map(|n| names[n]));
+            std::fs::write(folder.0.join("all.json"), config).unwrap();
+            let values = folder.json("made.db --check-values --encryption-config all.json");
+            let verdict = |n| if n == 0 { "unused" } else { "needed" };
+            let expected = order.map(|n| format!("secrets {provider}:v1:{}: {n} {}", names[n], verdict(n)));
+            assert_eq!((key_uses(&values), &values["failures"]), (expected.into(), &json!([])));
+        }
+        let table = folder.inspect("made.db --check-values").stdout;
+        assert_has(&table, &long);
+        assert_has(&table, "The key's name is ambiguous in ");
+    }
+}
+
+#[test]
+fn a_key_that_resources_share_is_needed_while_one_of_them_uses_it() {
+    let folder = Folder::new();
+    let config = configuration(&["secrets", "namespaces"], "aesgcm", &["new", "older"]);
+    std::fs::write(folder.0.join("shared.json"), config).unwrap();
+    folder.make("--encryption-config shared.json", "etcdctl put /registry/secrets/a/b {}");
+    let check = "made.db --check-values --encryption-config shared.json";
+    let expected = ["secrets aesgcm:v1:new: 0 neededElsewhere", "secrets aesgcm:v1:older: 0 unused"];
+    assert_eq!(key_uses(&folder.json(check))[2..], expected);
+    assert_has(&folder.inspect(check).stdout, "other snapshots and free pages were not checked");
 }
 
 #[test]

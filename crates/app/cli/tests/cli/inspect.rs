@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
 /// Set `SNAPSHOTS` to check a larger recording of `kubernetes`.
-fn recording(name: &str) -> PathBuf {
+pub fn recording(name: &str) -> PathBuf {
     let committed = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/golden/snapshots").join(name);
     let other = std::env::var_os("SNAPSHOTS").map(|dir| Path::new(&dir).join(name));
     other.filter(|path| path.exists()).unwrap_or(committed)

@@ -144,6 +144,12 @@ impl Index {
         &self.rows
     }
 
+    /// Counts the rows that are so damaged that their keys are unknown.
+    pub fn damaged_rows(&self) -> u64 {
+        // The marker of a restore with `--bump-revision` is empty.
+        self.rows.iter().filter(|row| row.size > 0 && row.key == NO_KEY).count() as u64
+    }
+
     /// Finds a row by its key in the `key` bucket.
     pub fn row(&self, at: BucketKey) -> Option<&Row> {
         Some(&self.rows[self.rows.binary_search_by_key(&at, Row::bucket_key).ok()?])

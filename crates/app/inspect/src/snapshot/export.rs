@@ -65,6 +65,11 @@ impl Decrypter {
         }
     }
 
+    /// Checks that an encrypted value decrypts to the start of an object, of any kind.
+    pub fn check_key(&self, kv: &KeyValue) -> Result<(), ValueError> {
+        crate::layers::object_form(&self.decrypt(kv)?).map(drop).ok_or_else(wrong_key)
+    }
+
     /// Returns a warning if [`Decrypter::object`] lacks something that the value has.
     pub fn warning(&self, kv: &KeyValue) -> Option<String> {
         crate::later::export_warning(&self.decrypt(kv).ok()?)
