@@ -144,3 +144,31 @@ test("a search finds deleted keys, and Encryption says which keys are in use", a
   await app.expectText('[data-cell="stored-versions"]', "Rewrite 1 before you remove v1beta1.");
   await app.expectAccessible(".main");
 });
+
+/** Opens a snapshot with its keys in the Encryption view, and returns the row that has a text. */
+async function keyRow(app: App, file: string, config: string, text: string) {
+  await app.upload(OPEN, file, recording(file));
+  await app.do("snapshot-decrypt");
+  await app.fill('[data-do="snapshot-config"]', recording(config).toString());
+  await app.showView("encryption");
+  await expect(app.locator('[data-cell="census"]')).not.toContainText("No value uses it.");
+  return app.locator('[data-cell="census"] tr', text);
+}
+
+test("a key with colons in its name is still needed", async ({ open }) => {
+  const app = await open({ view: "storage" });
+  const row = await keyRow(app, "colons-in-key-name.zip", "colons-in-key-name.json", "aescbckey");
+  await expect(row).toContainText(/aescbckey-2026-03-01T10:11:12Z.*Still needed\./s);
+});
+
+test("keys under a second etcd prefix are counted, and make an export incomplete", async ({ open }) => {
+  const app = await open({ view: "storage" });
+  const row = await keyRow(app, "two-prefixes.db.gz", "two-prefixes.yaml", "/openshift.io/");
+  await expect(row).toContainText(/k8s:enc:aescbc:v1:1.*Still needed\./s);
+  await app.expectText('[data-cell="census"]', "2 etcd keys are outside Kubernetes' prefix");
+
+  await app.showView("keys");
+  await app.fill(".keys-view .prefix", "shop");
+  await app.download(app.locator('[data-do="export-objects"]', "Export the namespace shop"));
+  await app.expectText(OUTCOME, /The export is incomplete: 2 values.*\/openshift\.io\/routes\/shop\//s);
+});

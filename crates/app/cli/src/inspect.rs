@@ -186,7 +186,7 @@ fn inspect(options: &Options) -> Result<bool, Failure> {
         (_, Some(directory)) => {
             let state = file.state(options.revision, &decrypter)?;
             let selection = options.selection(&[&state])?;
-            let objects = Objects::among(&state, state.entries(&selection), options.deleted);
+            let objects = Objects::selected(&state, &selection, options.deleted);
             let others = state.entries(&selection).count() - objects.entries.len();
             if objects.is_empty() {
                 return Err(Failure::Data(list::nothing_found(options, &state, others)));

@@ -2,8 +2,8 @@
 
 use crate::{Msg, T, msg, num, say};
 use protocol::backup::{
-    Census, Change, ChangeKind, ComparisonSummary, Gap, Identity, KeyUse, KeyVerdict, Note, Omission,
-    ResourceVersions, Startup, Totals, ValueError, WriteKind,
+    Census, Change, ChangeKind, ComparisonSummary, ExportReport, Gap, Identity, KeyUse, KeyVerdict, Note,
+    Omission, ResourceVersions, Startup, Totals, ValueError, WriteKind,
 };
 
 /// Above this many startup writes of one kind to one resource, they are counted instead of named.
@@ -18,6 +18,11 @@ pub fn omission(reason: Omission) -> Msg {
         Omission::Record => msg::BACKUP_OMIT_RECORD,
         Omission::NotAnObject => msg::BACKUP_OMIT_OTHER,
     }
+}
+
+/// Counts the keys that an export has skipped, because it is unknown which namespace they belong to.
+pub fn skipped(t: T, report: &ExportReport) -> Option<String> {
+    (report.foreign_keys > 0).then(|| say!(t, msg::BACKUP_OMIT_FOREIGN, n = num(report.foreign_keys)))
 }
 
 /// Says what to know about exported objects.
@@ -43,6 +48,7 @@ pub fn error(t: T, error: &ValueError) -> String {
     match error {
         ValueError::NoConfiguration(_) => t.s(msg::BACKUP_ERROR_CONFIG).into(),
         ValueError::Kms(_) => t.s(msg::BACKUP_ERROR_KMS).into(),
+        ValueError::Foreign => t.s(msg::BACKUP_ERROR_FOREIGN).into(),
         ValueError::Invalid(message) => message.clone(),
     }
 }

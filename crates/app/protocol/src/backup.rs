@@ -50,6 +50,8 @@ pub enum ValueError {
     NoConfiguration(String),
     /// The value has this prefix of a KMS provider.
     Kms(String),
+    /// The key is outside Kubernetes' etcd prefix, but has a selected namespace as a path segment.
+    Foreign,
     /// The transformer's or the decoder's message.
     Invalid(String),
 }
@@ -65,6 +67,9 @@ impl fmt::Display for ValueError {
                 f,
                 "the value is encrypted ({prefix}) with a key that only the cluster's KMS plugin can decrypt"
             ),
+            ValueError::Foreign => {
+                f.write_str("the key names the namespace, but is outside Kubernetes' etcd prefix")
+            }
             ValueError::Invalid(message) => f.write_str(message),
         }
     }
@@ -88,6 +93,8 @@ pub struct ExportReport {
     pub notes: Vec<(Note, Vec<Identity>)>,
     /// The objects that could not be read. With any, the export is incomplete.
     pub failures: Vec<Failure>,
+    /// The number of keys outside Kubernetes' etcd prefix that were skipped, other than those in `failures`.
+    pub foreign_keys: u64,
 }
 
 /// Why an object is not exported.

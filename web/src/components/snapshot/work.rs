@@ -145,6 +145,7 @@ fn exported(t: T, file: &str, report: &ExportReport, as_stored: bool) -> Html {
                 }
                 { for report.notes.iter().map(|(note, objects)| item(backup::note(*note), objects)) }
                 { for report.left_out.iter().map(|(reason, objects)| item(backup::omission(*reason), objects)) }
+                if let Some(sentence) = backup::skipped(t, report) { <li>{ sentence }</li> }
             </ul>
         </>
     }

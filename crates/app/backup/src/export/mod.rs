@@ -9,7 +9,7 @@ mod order;
 mod undelete;
 
 use crate::file::batches;
-use crate::{Entry, State};
+use crate::{Entry, Selection, State};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::managedfields::{Duplicates, Shape, validate};
@@ -39,6 +39,11 @@ pub struct Objects<'a> {
     pub entries: Vec<Entry<'a>>,
     /// The keys that would be among the deleted `entries`, had they not been created again. They are only reported.
     pub existing_again: Vec<&'a [u8]>,
+    /// The keys outside Kubernetes' etcd prefix that seem to belong to a selected namespace. They are reported as
+    /// failures.
+    pub missed: Vec<&'a [u8]>,
+    /// The number of the other such keys.
+    pub foreign_keys: u64,
 }
 
 impl<'a> Objects<'a> {
@@ -51,12 +56,52 @@ impl<'a> Objects<'a> {
         };
         let recreated =
             others.iter().map(|entry| entry.history).filter(|history| deleted && was_deleted(history));
-        Objects { entries, existing_again: recreated.map(|history| history.key).collect() }
+        Objects {
+            entries,
+            existing_again: recreated.map(|history| history.key).collect(),
+            ..Objects::default()
+        }
+    }
+
+    /// Takes the selected keys that are live, or the deleted ones.
+    pub fn selected(state: &State<'a>, selection: &Selection, deleted: bool) -> Objects<'a> {
+        let mut objects = Objects::among(state, state.entries(selection), deleted);
+        objects.note_foreign(state, selection, |entry| entry.deleted.is_some() == deleted);
+        objects
+    }
+
+    /// Records the keys that a selection of namespaces passes over, because they are outside Kubernetes' etcd prefix.
+    /// An aggregated API server can store namespaced objects there, as OpenShift's does. `is_wanted` says whether a key
+    /// would otherwise be exported.
+    pub fn note_foreign(
+        &mut self,
+        state: &State<'a>,
+        selection: &Selection,
+        is_wanted: impl Fn(&Entry<'a>) -> bool,
+    ) {
+        if selection.namespaces.is_empty() {
+            return;
+        }
+        let plurals = selection.resources.iter().filter_map(|resource| resource.split('.').next());
+        let under_prefix = Selection { prefix: selection.prefix.clone(), ..Selection::default() };
+        for key in state.entries(&under_prefix).filter(is_wanted).map(|entry| entry.history.key) {
+            let names =
+                |name: &str| key.split(|byte| *byte == b'/').any(|segment| segment == name.as_bytes());
+            let names_selection = || {
+                selection.namespaces.iter().any(|namespace| names(namespace))
+                    && (selection.resources.is_empty() || plurals.clone().any(names))
+            };
+            match state.is_foreign(key) {
+                true if names_selection() => self.missed.push(key),
+                true => self.foreign_keys += 1,
+                false => {}
+            }
+        }
     }
 
     /// Reports whether an export would have nothing to write or to say.
     pub fn is_empty(&self) -> bool {
-        self.entries.is_empty() && self.existing_again.is_empty()
+        self.entries.is_empty() && self.existing_again.is_empty() && self.missed.is_empty()
     }
 }
 
@@ -88,7 +133,7 @@ struct Exporter<'a> {
 /// The first error of `write`. A value that cannot be read is only reported.
 pub async fn export<'a>(
     state: &State<'a>,
-    Objects { entries, existing_again }: &Objects<'a>,
+    Objects { entries, existing_again, missed, foreign_keys }: &Objects<'a>,
     form: Form,
     write: &mut dyn FnMut(Manifest) -> Result<(), String>,
 ) -> Result<ExportReport, String> {
@@ -137,8 +182,10 @@ pub async fn export<'a>(
             }
         }
     }
+    let missed = missed.iter().map(|key| Failure { object: state.identity(key), error: ValueError::Foreign });
+    report.failures.extend(missed);
     let (left_out, notes) = (exporter.left_out.into_iter().collect(), exporter.notes.into_iter().collect());
-    Ok(ExportReport { left_out, notes, ..report })
+    Ok(ExportReport { left_out, notes, foreign_keys: *foreign_keys, ..report })
 }
 
 impl Exporter<'_> {

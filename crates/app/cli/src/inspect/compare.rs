@@ -4,7 +4,7 @@ use super::summary::text;
 use super::{Options, Output, export};
 use crate::output::report;
 use crate::snapshot_file::{Failure, SnapshotFile, now};
-use backup::{Objects, Secrets, State};
+use backup::{Objects, Secrets, Selection, State};
 use i18n::{Lang, T, msg};
 use inspect::snapshot::Decrypter;
 use protocol::backup::{Change, ChangeKind, ComparisonSummary, Totals};
@@ -61,7 +61,7 @@ pub(super) fn run(
         report(&format!("warning: {}", T(Lang::En).s(msg::BACKUP_OTHER_CLUSTER)));
     }
     if let Some(directory) = &options.export {
-        return export::run(options, old, &deleted(old, &changes)?, directory);
+        return export::run(options, old, &deleted([old, new], &selection, &changes)?, directory);
     }
     let [from, to] = sides.each_ref().map(|(file, state)| Side { file, revision: state.revision });
     let is_table = options.format.is_none_or(|format| format == super::Format::Table);
@@ -83,7 +83,11 @@ pub(super) fn run(
 }
 
 /// Returns the deleted objects as they were in the earlier state.
-fn deleted<'a>(old: &State<'a>, changes: &'a [Change]) -> Result<Objects<'a>, Failure> {
+fn deleted<'a>(
+    [old, new]: [&State<'a>; 2],
+    selection: &Selection,
+    changes: &'a [Change],
+) -> Result<Objects<'a>, Failure> {
     let mut objects = Objects::default();
     for Change { object, kind, .. } in changes {
         match kind {
@@ -92,6 +96,8 @@ fn deleted<'a>(old: &State<'a>, changes: &'a [Change]) -> Result<Objects<'a>, Fa
             _ => {}
         }
     }
+    let is_gone = |key| new.find(key).is_none_or(|entry| entry.live().is_none());
+    objects.note_foreign(old, selection, |entry| entry.live().is_some() && is_gone(entry.history.key));
     if objects.is_empty() { Err(Failure::Data("no selected object was deleted".into())) } else { Ok(objects) }
 }
 

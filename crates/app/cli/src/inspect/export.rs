@@ -24,6 +24,7 @@ struct Report {
     left_out: Vec<Reason<Omission>>,
     notes: Vec<Reason<Note>>,
     failures: Vec<Failed>,
+    foreign_keys: u64,
 }
 
 #[derive(Serialize)]
@@ -76,6 +77,7 @@ pub(super) fn run(
         left_out: result.left_out.iter().map(reason).collect(),
         notes: result.notes.iter().map(reason).collect(),
         failures: result.failures.iter().map(Failed::from).collect(),
+        foreign_keys: result.foreign_keys,
     };
     let shortfall = match (result.failures.len(), result.written) {
         (0, 0) => Some("nothing was exported, because every selected object was left out".to_owned()),
@@ -133,6 +135,7 @@ fn sentences(report: &ExportReport, form: Form, directory: &Path) -> String {
     text.extend(
         report.left_out.iter().map(|(reason, objects)| paragraph(i18n::backup::omission(*reason), objects)),
     );
+    text.extend(i18n::backup::skipped(t, report).map(|sentence| format!("\n{sentence}\n")));
     let failures = report.failures.iter().map(Failed::from).map(|failed| [failed.key, failed.error]);
     (text + &super::table::section(["NOT EXPORTED", "ERROR"], failures, 0)).trim_start().to_owned()
 }

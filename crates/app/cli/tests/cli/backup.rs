@@ -482,6 +482,30 @@ fn values_under_another_prefix_are_counted() {
 }
 
 #[test]
+fn an_export_names_the_keys_of_its_namespace_under_another_prefix() {
+    let (folder, file) = (Folder::new(), "two-prefixes.db.gz --encryption-config two-prefixes.yaml");
+    let outcome = folder.inspect(&format!("{file} -n shop --export shop"));
+    assert_has(&outcome.stdout, "The export is incomplete: 2 of");
+    assert_eq!((outcome.status, outcome.stdout.matches("/openshift.io/routes/shop/").count()), (1, 2));
+    for (directory, selection) in [("a", "-n default --as-stored"), ("b", "-n shop --resource cm")] {
+        let report = folder.json(&format!("{file} {selection} --export {directory}"));
+        assert_eq!((&report["failures"], &report["foreignKeys"]), (&json!([]), &json!(2)));
+    }
+
+    let keys = "/other/routes/shop/gone /other/routes/shop/kept /other/routes/shopping/gone";
+    let script = format!(
+        "for k in {keys}; do etcdctl put $k x; done; for k in {keys}; do etcdctl del ${{k%/*}}/gone; done"
+    );
+    folder.make("--world=etcd", &format!("etcdctl put /registry/namespaces/shop {{}}; {script}"));
+    for (directory, deleted) in [("c", "--deleted"), ("d", "--compare-revision 5")] {
+        let report = folder.json(&format!("made.db -n shop {deleted} --export {directory}"));
+        let failures = report["failures"].as_array().unwrap();
+        assert_eq!(Vec::from_iter(failures.iter().map(|failed| &failed["key"])), ["/other/routes/shop/gone"]);
+        assert_eq!(report["foreignKeys"], 1);
+    }
+}
+
+#[test]
 fn each_value_is_counted_under_the_key_that_decrypts_it() {
     let (folder, long) = (Folder::new(), "n".repeat(200));
     // The key at position N encrypts N Secrets, so the first is unused. The last two differ by one AES block.

@@ -99,9 +99,9 @@ impl OpenFile {
         let entries = Vec::from_iter(
             matching(&state, &query.search).into_iter().filter(|entry| entry.deleted.is_some()),
         );
-        let namespace = in_namespace(&state, &query.search).map(|entries| {
+        let namespace = namespace_named(&state, &query.search).map(|selection| {
             [false, true].map(|deleted| {
-                entries.iter().filter(|entry| entry.deleted.is_some() == deleted).count() as u64
+                state.entries(&selection).filter(|entry| entry.deleted.is_some() == deleted).count() as u64
             })
         });
         let describe = |entry: &Entry| {
@@ -126,8 +126,10 @@ impl OpenFile {
         let (state, objects) = match objects {
             Chosen::Matching { search, at, deleted } => {
                 let state = self.backup.state(*at, &self.decrypter).map_err(failed)?;
-                let entries = in_namespace(&state, search).unwrap_or_else(|| matching(&state, search));
-                let objects = Objects::among(&state, entries.into_iter(), *deleted);
+                let objects = match namespace_named(&state, search) {
+                    Some(selection) => Objects::selected(&state, &selection, *deleted),
+                    None => Objects::among(&state, matching(&state, search).into_iter(), *deleted),
+                };
                 (state, objects)
             }
             Chosen::Compared(baseline, marks) => {
@@ -191,8 +193,8 @@ fn matching<'a>(state: &State<'a>, search: &str) -> Vec<Entry<'a>> {
     state.entries(&Selection::default()).filter(|entry| contains(entry.history.key, search)).collect()
 }
 
-/// Returns the keys of a namespace, if there is one of that name.
-fn in_namespace<'a>(state: &State<'a>, name: &str) -> Option<Vec<Entry<'a>>> {
+/// Selects a namespace, if there is one of that name.
+fn namespace_named(state: &State, name: &str) -> Option<Selection> {
     let selection = Selection { namespaces: vec![name.to_owned()], ..Selection::default() };
-    Some(Vec::from_iter(state.entries(&selection))).filter(|entries| !name.is_empty() && !entries.is_empty())
+    Some(selection).filter(|selection| !name.is_empty() && state.entries(selection).next().is_some())
 }

@@ -279,3 +279,14 @@ fn a_cluster_starts_on_one_namespace_of_a_copy() {
         Session::boot_copy(vec![9; 3].into()).is_err() && Session::boot_copy(vec![9; 99].into()).is_err()
     );
 }
+
+#[test]
+fn exporting_a_namespace_names_its_keys_under_another_prefix() {
+    let (mut worker, _) = Worker::open(named("two-prefixes")).unwrap();
+    let objects = Chosen::Matching { search: "shop".into(), at: None, deleted: false };
+    let request = Request::ExportObjects { objects, as_stored: false };
+    let Step::Done(Reply::ExportObjects(Ok((_, _, report)))) = worker.last_step(request) else { panic!() };
+    let foreign =
+        report.failures.iter().filter(|failure| failure.error == protocol::backup::ValueError::Foreign);
+    assert_eq!(foreign.count(), 2);
+}
