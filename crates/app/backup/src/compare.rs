@@ -136,7 +136,8 @@ fn difference(state: &State, stored: [KeyValue; 2], is_masked: bool) -> Result<C
     }
     let plain = [state.decrypter.decrypt(&stored[0])?, state.decrypter.decrypt(&stored[1])?];
     let prefixes = [0, 1].map(|side| value_prefix(&stored[side].value, Some(plain[side].len())));
-    let fields = match plain.each_ref().map(|plain| object_json(plain).ok().flatten()) {
+    let [old, new] = plain.each_ref().map(|plain| object_json(plain).map_err(ValueError::Invalid));
+    let fields = match [old?, new?] {
         [Some(mut old), Some(mut new)] => {
             if is_masked {
                 mask(&mut old, &mut new);

@@ -506,6 +506,15 @@ fn an_export_names_the_keys_of_its_namespace_under_another_prefix() {
 }
 
 #[test]
+fn values_of_an_unknown_kind_are_not_reported_as_equal() {
+    let folder = Folder::new();
+    let put =
+        |n| format!(r"printf 'k8s\0\n\013\n\002v1\022\005Route\022\002\010\00{n}' | etcdctl put /other/a");
+    folder.make("--world=etcd", &[put(1), put(2)].join("; "));
+    assert_eq!(folder.json("made.db --compare-revision 2")["unreadable"], 1);
+}
+
+#[test]
 fn each_value_is_counted_under_the_key_that_decrypts_it() {
     let (folder, long) = (Folder::new(), "n".repeat(200));
     // The key at position N encrypts N Secrets, so the first is unused. The last two differ by one AES block.
