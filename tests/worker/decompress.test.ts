@@ -26,6 +26,14 @@ test("gzip and zip are recognized by content, and extracted up to the limit", as
   assert.equal(await open(PLAIN, 1), undefined);
 });
 
+test("only the start of what is not a database is decompressed", async () => {
+  const zeros = new Uint8Array(1 << 20);
+  for (const file of [gzipSync(zeros), zipSync({ zeros })]) assert.equal((await open(file))!.length, 65 * 1024);
+  // bbolt falls back to page 1 if page 0 is torn.
+  const torn = Buffer.from(PLAIN).fill(0, 0, 4096);
+  for (const file of [gzipSync(torn), zipSync({ torn })]) assert.ok(torn.equals((await open(file))!));
+});
+
 test("a zip entry of several chunks is extracted whole without a progress listener", async () => {
   const [entry] = await entries(new Blob([new Uint8Array(K3S)]));
   assert.ok(PLAIN.equals(await extract(entry)));

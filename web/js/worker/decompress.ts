@@ -1,4 +1,4 @@
-// Decompresses a snapshot that is in gzip or zip, as crates/app/cli/src/inspect/source.rs does for the command line.
+// Decompresses a snapshot that is in gzip or zip, as crates/app/cli/src/source.rs does for the command line.
 //
 // The result is an array, not a Blob: a browser may move a large Blob to disk, and with it the cluster's Secrets.
 
@@ -14,7 +14,32 @@ const EMPTY = "it contains no data";
 // Receives the share of the work that is done, from 0 to 1.
 type Progress = (done: number) => void;
 
-// Returns the contents of a compressed file, or `undefined` for any other.
+// A bbolt file has its magic number 16 bytes into page 0 or page 1. A page has between 1 and 64 KiB.
+const MAGIC = 0xed0cdaed;
+const MAGIC_OFFSETS = [0, 1, 2, 4, 8, 16, 32, 64].map((kib) => kib * 1024 + 16);
+const HEAD_SIZE = 65 * 1024;
+
+// Collects the start of the decompressed contents.
+class Head {
+  readonly bytes = new Uint8Array(HEAD_SIZE);
+  private filled = 0;
+
+  // Returns whether the head is complete.
+  add(chunk: Uint8Array) {
+    const part = chunk.subarray(0, HEAD_SIZE - this.filled);
+    this.bytes.set(part, this.filled);
+    this.filled += part.length;
+    return this.filled === HEAD_SIZE;
+  }
+
+  isRefused() {
+    const view = new DataView(this.bytes.buffer);
+    return this.filled === HEAD_SIZE && MAGIC_OFFSETS.every((at) => view.getUint32(at, true) !== MAGIC);
+  }
+}
+
+// Returns the contents of a compressed file, or `undefined` for any other. If their start shows that they are not a
+// database, it returns only that, and the engine says what the file is.
 export async function decompress(file: Slices, progress: Progress, limit = LIMIT): Promise<Uint8Array | undefined> {
   const head = String.fromCharCode(...new Uint8Array(await file.slice(0, 4).arrayBuffer()));
   if (head.startsWith("\x1f\x8b")) return gunzip(file, progress, limit);
@@ -24,9 +49,11 @@ export async function decompress(file: Slices, progress: Progress, limit = LIMIT
 // Decompresses twice. gzip does not declare its size, and measuring it first refuses a bomb without filling the memory.
 async function gunzip(file: Slices, progress: Progress, limit: number) {
   const pass = (n: number) => chunks(file, (done) => progress((n + done) / 2));
+  const head = new Head();
   let size = 0;
   try {
     for await (const chunk of pass(0)) {
+      if (head.add(chunk) && head.isRefused()) return head.bytes;
       size += chunk.length;
       if (size > limit) break;
     }
@@ -53,7 +80,13 @@ async function unzip(file: Slices, progress: Progress, limit: number) {
   if (!zip.isSupported(entry))
     throw new Error("the archive is encrypted or does not use deflate; extract the snapshot first");
   checkSize(entry.uncompressedSize, limit);
-  return zip.extract(entry, progress).catch(damaged);
+  const head = new Head();
+  const write = (chunk: Uint8Array) => {
+    if (head.add(chunk)) throw new Error("the head is complete");
+  };
+  // The extraction reports any other error again.
+  await entry.getData(new WritableStream({ write })).catch(() => {});
+  return head.isRefused() ? head.bytes : zip.extract(entry, progress).catch(damaged);
 }
 
 // The browser inflates all that it is given at once, up to a thousand times the size, so it gets small slices.

@@ -7,6 +7,7 @@ use crate::zip;
 use bytes::Bytes;
 use flate2::bufread::MultiGzDecoder;
 use futures::future::LocalBoxFuture;
+use inspect::snapshot::{HEAD_SIZE, has_meta_page};
 use std::fs::File;
 use std::io::{self, IsTerminal, Read, Seek, SeekFrom};
 use std::ops::Range;
@@ -101,10 +102,22 @@ impl Compression {
     }
 }
 
-/// Reads and, if necessary, decompresses the input. Neither form may exceed `limit` bytes.
+/// Returns the first bytes of an input if they show that it is not a database, so that the rest need not be read. The
+/// scan then says what the file is. A shorter input is left to the checks of its format.
+fn refused_head(input: impl Read) -> Option<Vec<u8>> {
+    let mut head = Vec::new();
+    let size = input.take(HEAD_SIZE).read_to_end(&mut head).ok()?;
+    (size as u64 == HEAD_SIZE && !has_meta_page(&head)).then_some(head)
+}
+
+/// Reads and decompresses the input, or only its [`refused_head`]. Neither form may exceed `limit` bytes.
 fn load(input: impl Read, limit: u64) -> Result<Vec<u8>, Error> {
-    let mut data = Vec::new();
-    if input.take(limit + 1).read_to_end(&mut data)? as u64 > limit {
+    let (mut input, mut data) = (input.take(limit + 1), Vec::new());
+    input.by_ref().take(HEAD_SIZE).read_to_end(&mut data)?;
+    if Compression::of(&data).is_some() || refused_head(&data[..]).is_none() {
+        input.read_to_end(&mut data)?;
+    }
+    if data.len() as u64 > limit {
         return Err(Error::TooLarge);
     }
     let data = match Compression::of(&data) {
@@ -117,6 +130,9 @@ fn load(input: impl Read, limit: u64) -> Result<Vec<u8>, Error> {
 
 /// Decompresses twice. gzip does not declare its size, and measuring it first refuses a bomb without filling memory.
 fn gunzip(data: &[u8], limit: u64) -> Result<Vec<u8>, Error> {
+    if let Some(head) = refused_head(MultiGzDecoder::new(data)) {
+        return Ok(head);
+    }
     let size = io::copy(&mut MultiGzDecoder::new(data).take(limit + 1), &mut io::sink());
     if size.map_err(|_| Error::Damaged)? > limit {
         return Err(Error::TooLarge);
@@ -132,7 +148,7 @@ fn unzip(data: &[u8], limit: u64) -> Result<Vec<u8>, Error> {
         [] => Err(Error::Empty),
         [entry] if !entry.is_supported() => Err(Error::Unsupported),
         [entry] if entry.declared.uncompressed_size > limit => Err(Error::TooLarge),
-        [entry] => entry.extract().ok_or(Error::Damaged),
+        [entry] => entry.reader().and_then(refused_head).or_else(|| entry.extract()).ok_or(Error::Damaged),
         several => Err(Error::Several(several.len())),
     }
 }
@@ -151,5 +167,6 @@ mod tests {
             assert!(matches!(load(input, plain.len() as u64 - 1), Err(Error::TooLarge)));
         }
         assert!(matches!(load(io::repeat(0), 1000), Err(Error::TooLarge)));
+        assert_eq!(load(io::repeat(0), LIMIT).unwrap().len() as u64, HEAD_SIZE);
     }
 }

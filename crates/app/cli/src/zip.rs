@@ -23,15 +23,19 @@ impl Entry<'_> {
         !self.is_encrypted && [CompressionMethod::STORE, CompressionMethod::DEFLATE].contains(&self.method)
     }
 
+    /// Returns a reader of the contents that checks nothing, if the entry is supported.
+    pub fn reader(&self) -> Option<Box<dyn Read + '_>> {
+        match self.method {
+            _ if !self.is_supported() => None,
+            CompressionMethod::STORE => Some(Box::new(self.data)),
+            _ => Some(Box::new(DeflateDecoder::new(self.data))),
+        }
+    }
+
     /// Returns the contents if they have the declared size, which thus bounds the memory, and the declared checksum.
     pub fn extract(&self) -> Option<Vec<u8>> {
-        let reader: Box<dyn Read> = match self.method {
-            _ if !self.is_supported() => return None,
-            CompressionMethod::STORE => Box::new(self.data),
-            _ => Box::new(DeflateDecoder::new(self.data)),
-        };
         let (size, mut data) = (self.declared.uncompressed_size, Vec::new());
-        let read = reader.take(size + 1).read_to_end(&mut data).ok()?;
+        let read = self.reader()?.take(size + 1).read_to_end(&mut data).ok()?;
         (read as u64 == size && rawzip::crc32(&data) == self.declared.crc).then_some(data)
     }
 }

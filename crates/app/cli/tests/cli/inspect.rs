@@ -212,7 +212,7 @@ fn compressed_and_piped_snapshots_give_the_same_output() {
 #[test]
 fn reports_bad_archives() {
     let (gz, one) = (gzip(b"some text"), zip(&[("db", b"some text")]));
-    let mut wrong_crc = gz.clone();
+    let (mut wrong_crc, zeros) = (gz.clone(), gzip(&[0; 200_000]));
     wrong_crc[gz.len() - 8] ^= 1;
     let damaged = "the compressed file is truncated or corrupt";
     let unsupported = "the archive is encrypted or does not use deflate";
@@ -230,6 +230,9 @@ fn reports_bad_archives() {
         (gzip(b""), 1, "it contains no data"),
         (Vec::new(), 1, "it contains no data"),
         (gzip(&gz), 1, "invalid database"),
+        // Decompressing these to their end would find the damage instead.
+        (zeros[..zeros.len() - 1].to_vec(), 1, "invalid database"),
+        (with_field(&zip(&[("db", &[0; 200_000])]), CRC, &[0; 4]), 1, "invalid database"),
     ];
     for (n, (data, expected, message)) in cases.into_iter().enumerate() {
         let (status, error) = piped(&data, &["-"]).unwrap_err();

@@ -7,6 +7,7 @@ mod export;
 mod scan;
 mod unused;
 
+pub use bolt::read::{HEAD_SIZE, has_meta_page};
 pub use export::Decrypter;
 pub use scan::{OpenError, Scan};
 

@@ -12,11 +12,12 @@ mod tests;
 
 pub use check::FreelistError;
 pub use error::{Error, Problem};
+pub use parse::HEAD_SIZE;
 
 use crate::format::{BRANCH, FREELIST, LEAF};
 use crate::{BucketRoot, Database, Key, Layout, Meta, PageId, Row, Value};
 use bytes::Bytes;
-use parse::{Entry, HEAD_SIZE, MetaPage};
+use parse::{Entry, MetaPage};
 use schedule::{Schedule, Visit};
 use std::ops::Range;
 
@@ -30,6 +31,11 @@ pub fn layout<V: Value, E: From<Error>>(
     value: impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
 ) -> Result<Database<V>, E> {
     Ok(Reader::of_file(file, value)?.finish()?)
+}
+
+/// Reports whether the first [`HEAD_SIZE`] bytes of a file have a valid meta page. A [`Reader`] rejects any other file.
+pub fn has_meta_page(head: &[u8]) -> bool {
+    MetaPage::newest(head).is_ok()
 }
 
 /// Reads a file in slices. Call [`Reader::feed`] with the bytes at [`Reader::wanted`] until there are none.

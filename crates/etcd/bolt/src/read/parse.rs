@@ -11,7 +11,7 @@ use std::ops::RangeInclusive;
 /// Page sizes are those of the operating system: 4 KiB on most, up to 64 KiB on ARM and POWER.
 const PAGE_SIZES: RangeInclusive<u32> = 1024..=65_536;
 /// The number of bytes at the start of a file that contain both meta pages, whatever the page size.
-pub(super) const HEAD_SIZE: u64 = *PAGE_SIZES.end() as u64 + (PAGE_HEADER + META_SIZE) as u64;
+pub const HEAD_SIZE: u64 = *PAGE_SIZES.end() as u64 + (PAGE_HEADER + META_SIZE) as u64;
 
 fn field<const N: usize>(bytes: &[u8], at: usize) -> Option<[u8; N]> {
     bytes.get(at..)?.first_chunk().copied()
