@@ -12,22 +12,24 @@ pub fn from_json(v: &Json) -> String {
     let mut emitter = Emitter::new();
     emitter.set_output_string(&mut out);
     emitter.set_unicode(true);
-    let mut result = emitter.emit(Event::stream_start(Encoding::Utf8));
-    let mut events = vec![Event::document_start(None, &[], true)];
-    value(v, &mut events);
-    events.push(Event::document_end(true));
-    for e in events {
+    let mut result = Ok(());
+    // An event is much larger than its text, so they are not collected.
+    let mut emit = |event| {
         if result.is_ok() {
-            result = emitter.emit(e);
+            result = emitter.emit(event);
         }
-    }
+    };
+    emit(Event::stream_start(Encoding::Utf8));
+    emit(Event::document_start(None, &[], true));
+    value(v, &mut emit);
+    emit(Event::document_end(true));
     // No stream end: it would close an open-ended scalar with "...", which go-yaml does not.
     let _ = emitter.flush();
     drop(emitter);
     String::from_utf8_lossy(&out).into_owned()
 }
 
-fn value(v: &Json, out: &mut Vec<Event>) {
+fn value(v: &Json, out: &mut dyn FnMut(Event)) {
     match v {
         Json::Null => scalar("null", ScalarStyle::Plain, out),
         Json::Bool(b) => scalar(if *b { "true" } else { "false" }, ScalarStyle::Plain, out),
@@ -47,14 +49,14 @@ fn value(v: &Json, out: &mut Vec<Event>) {
         }
         Json::Str(s) => scalar(s, style(s), out),
         Json::Arr(a) => {
-            out.push(Event::sequence_start(None, None, true, SequenceStyle::Block));
+            out(Event::sequence_start(None, None, true, SequenceStyle::Block));
             for e in a {
                 value(e, out);
             }
-            out.push(Event::sequence_end());
+            out(Event::sequence_end());
         }
         Json::Obj(m) => {
-            out.push(Event::mapping_start(None, None, true, MappingStyle::Block));
+            out(Event::mapping_start(None, None, true, MappingStyle::Block));
             // The order has cycles (2 < 10 < 1a < 2), on which `sort_by` may panic.
             let mut keys: Vec<&String> = Vec::with_capacity(m.len());
             for key in m.keys() {
@@ -64,13 +66,13 @@ fn value(v: &Json, out: &mut Vec<Event>) {
                 scalar(k, style(k), out);
                 value(&m[k], out);
             }
-            out.push(Event::mapping_end());
+            out(Event::mapping_end());
         }
     }
 }
 
-fn scalar(text: &str, style: ScalarStyle, out: &mut Vec<Event>) {
-    out.push(Event::scalar(None, None, text, true, true, style));
+fn scalar(text: &str, style: ScalarStyle, out: &mut dyn FnMut(Event)) {
+    out(Event::scalar(None, None, text, true, true, style));
 }
 
 /// Literal for several lines, plain where it would read back as the same string, else double quotes.
