@@ -6,11 +6,17 @@ use crate::provenance::Provenance;
 use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX, later};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec;
+use apimachinery::codec::proto::ProtoError;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::ObjectMeta;
 use bytes::Bytes;
 use encryption::{EncryptionConfiguration, Layout, PartKind, Prefix, Transformer, TransformerMap};
 use protocol::query::{DecodeStage, DecryptHint, Form, Layer, Step, Value};
+
+/// The size of the largest object that is decoded, in bytes. etcd warns of a `--max-request-bytes` above it.
+const MAX_OBJECT: usize = 10 << 20;
+/// Protobuf up to this size takes little memory whatever its fields are, so they are not counted before decoding.
+const SMALL_OBJECT: usize = 64 << 10;
 
 fn step(stage: DecodeStage, found: impl Into<String>, after: usize) -> Step {
     Step { stage, found: found.into(), after: after as u32, ..Step::default() }
@@ -63,6 +69,10 @@ pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
     out.push(step(DecodeStage::Transformer, encryption_prefix(stored, Some(plain.len())), plain.len()));
     if let Err(error) = later::require_uncompressed(plain) {
         out.push(Step { is_compressed: true, ..failed(DecodeStage::Codec, "\\0k8s", error) });
+        return out;
+    }
+    if let Err(error) = require_bounded(plain) {
+        out.push(failed(DecodeStage::Codec, "", error));
         return out;
     }
     if plain.starts_with(PROTOBUF_PREFIX) {
@@ -216,7 +226,7 @@ pub fn decode_input(
     out.steps.extend(steps(&stored, &decrypted));
     if let Some(last) = out.steps.last_mut().filter(|_| missing > 0) {
         last.missing = u32::try_from(missing).unwrap_or(u32::MAX);
-        last.error.get_or_insert_with(|| codec::proto::ProtoError::UnexpectedEof.to_string());
+        last.error.get_or_insert_with(|| ProtoError::UnexpectedEof.to_string());
     }
     out.error = out.steps.iter().find_map(|s| s.error.clone());
     let encrypted = Some(stored).filter(|b| b.starts_with(ENCRYPTED_PREFIX));
@@ -260,18 +270,37 @@ pub fn add_layers(
     value.fields = fields.into_list();
 }
 
-/// Decodes a protobuf, JSON or CBOR object. Returns `None` for other data, and an error for invalid protobuf or CBOR,
-/// and for a compressed value.
+/// Fails if decoding a plaintext value would take too much memory.
+pub(crate) fn require_bounded(plain: &[u8]) -> Result<(), String> {
+    match layers::object_form(plain) {
+        Some(_) if plain.len() > MAX_OBJECT => {
+            Err(format!("not modelled here: an object of more than {} MiB", MAX_OBJECT >> 20))
+        }
+        Some(Form::Protobuf) if plain.len() > SMALL_OBJECT => match codec::spans::spans(plain) {
+            Err(error @ ProtoError::TooLarge(_)) => Err(error.to_string()),
+            _ => Ok(()),
+        },
+        _ => Ok(()),
+    }
+}
+
+/// Decodes a protobuf, JSON or CBOR object. Returns `None` for other data.
+///
+/// # Errors
+/// For invalid protobuf or CBOR, a compressed value, and an object that exceeds the [budget](codec::budget).
 pub fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
     later::require_uncompressed(b)?;
-    if b.starts_with(PROTOBUF_PREFIX) {
-        let (_, object) = codec::proto::decode(b).map_err(|e| e.to_string())?;
-        return Ok(Some(codec::json::encode(&object)));
-    }
-    if b.starts_with(CBOR_PREFIX) {
-        return codec::cbor::decode(b).map(Some).map_err(|e| e.to_string());
-    }
-    Ok(if b.starts_with(b"{") { Json::parse(b).ok() } else { None })
+    require_bounded(b)?;
+    let object = match layers::object_form(b) {
+        Some(Form::Protobuf) => {
+            Some(codec::json::encode(&codec::proto::decode(b).map_err(|e| e.to_string())?.1))
+        }
+        Some(Form::Cbor) => Some(codec::cbor::decode(b).map_err(|e| e.to_string())?),
+        Some(_) => Json::parse(b).ok(),
+        None => None,
+    };
+    object.iter().try_for_each(codec::budget::check).map_err(|e| e.to_string())?;
+    Ok(object)
 }
 
 /// Returns a printable start of a value that identifies its format. `plain_len` is as for [`Prefix::parse`].
@@ -351,6 +380,30 @@ mod tests {
         assert_eq!([32, 33].map(cbc), [DecryptHint::EncryptionKey, DecryptHint::Malformed]);
         let json = Bytes::from(r#"{"kind":"#);
         assert_eq!(steps(&json, &Ok(json.clone()))[1].error.as_deref(), Some("unexpected end of JSON input"));
+    }
+
+    #[test]
+    fn an_object_that_would_take_too_much_memory_is_refused() {
+        let field = |number, content: &[u8]| {
+            let mut out = Vec::new();
+            prost::encoding::bytes::encode(number, &content.to_vec(), &mut out);
+            out
+        };
+        let pod = |raw: &[u8]| [&b"k8s\0\x0a\x09\x0a\x02v1\x12\x03Pod"[..], &field(2, raw)].concat();
+        let containers = |count| pod(&field(2, &b"\x12\0".repeat(count)));
+        assert_eq!(
+            object_json(&containers(40_000)).unwrap().unwrap().items_at("spec.containers").len(),
+            40_000
+        );
+
+        let label = pod(&field(1, &field(11, &b"\x18\0".repeat(400_000))));
+        let json = format!(r#"{{"a":[{}0]}}"#, "0,".repeat(400_000)).into_bytes();
+        let cbor = codec::cbor::encode(&Json::parse(&json).unwrap());
+        for value in [containers(700_000), label, json, cbor] {
+            assert!(object_json(&value).unwrap_err().contains("more than 300,000 fields"));
+            assert!(codec::spans::spans(&value).is_err());
+        }
+        assert!(object_json(&vec![b'{'; MAX_OBJECT + 1]).unwrap_err().contains("10 MiB"));
     }
 
     #[test]

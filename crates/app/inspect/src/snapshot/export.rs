@@ -84,6 +84,7 @@ impl Decrypter {
             other => other,
         })?;
         if plain.starts_with(PROTOBUF_PREFIX) {
+            decode::require_bounded(&plain).map_err(ValueError::Invalid)?;
             let envelope = proto::check(&plain).and_then(|()| proto::envelope(&plain));
             return envelope.map(|envelope| envelope.gvk).map_err(|e| ValueError::Invalid(e.to_string()));
         }

@@ -14,6 +14,7 @@
 //! assert_eq!(cbor::decode(&bytes), Ok(object));
 //! ```
 
+use super::budget::{self, TooLarge};
 use super::spans::{Content, Damage, FieldSpan};
 use crate::json::{Json, MAX_TREE_DEPTH, Map, PathElem, append_path};
 use ciborium_ll::{Decoder, Encoder, Header, simple, tag};
@@ -360,7 +361,7 @@ impl<'a> Parser<'a> {
     fn array(&mut self, length: Option<usize>, depth: u16) -> Result<Json, CborError> {
         let mut items = Vec::new();
         while self.has_next(length, items.len()) {
-            let open = self.open_span(|| PathElem::Index(items.len()), self.at, depth + 1);
+            let open = self.open_span(|| PathElem::Index(items.len()), self.at, depth + 1)?;
             let (item, content) = self.value(depth + 1)?;
             self.close_span(open, content);
             items.push(item);
@@ -373,7 +374,7 @@ impl<'a> Parser<'a> {
         while self.has_next(length, read) {
             let start = self.at;
             let key = self.key(&members, read, depth + 1)?;
-            let open = self.open_span(|| PathElem::Key(key.clone()), start, depth + 1);
+            let open = self.open_span(|| PathElem::Key(key.clone()), start, depth + 1)?;
             let (member, content) = self.value(depth + 1)?;
             self.close_span(open, content);
             members.insert(key, member);
@@ -403,13 +404,14 @@ impl<'a> Parser<'a> {
         name: impl FnOnce() -> PathElem,
         start: usize,
         depth: u16,
-    ) -> Option<(usize, String)> {
-        let (spans, parent) = (self.spans.as_mut()?, self.path.clone());
-        let name = name();
+    ) -> Result<Option<(usize, String)>, CborError> {
+        let Some(spans) = &mut self.spans else { return Ok(None) };
+        budget::allow(spans.len()).map_err(|TooLarge| CborError::NotModelled(TooLarge::WHAT))?;
+        let (parent, name) = (self.path.clone(), name());
         append_path(&mut self.path, &name);
         let label = if matches!(name, PathElem::Key(_)) { "member" } else { "element" };
         spans.push(empty_span(self.path.clone(), label, start..self.at, depth));
-        Some((spans.len() - 1, parent))
+        Ok(Some((spans.len() - 1, parent)))
     }
 
     fn close_span(&mut self, open: Option<(usize, String)>, content: usize) {

@@ -1,5 +1,6 @@
 //! Schema-driven JSON and protobuf codecs, the CBOR codec, and the mapping from encoded bytes to fields.
 
+pub mod budget;
 pub mod cbor;
 pub mod json;
 pub(crate) mod json_encode;

@@ -58,6 +58,9 @@ pub enum ProtoError {
     /// `runtime.NewNotRegisteredErrForKind`: the envelope names a kind that the schema lacks.
     #[error("no kind \"{}\" is registered for version \"{}\" in scheme \"pkg/runtime/scheme.go:111\"", .0.kind, .0.api_version())]
     NoKind(Gvk),
+    /// The object has too many fields for [`super::spans`].
+    #[error(transparent)]
+    TooLarge(#[from] super::budget::TooLarge),
     /// A field has invalid content, or the nesting limit is exceeded.
     #[error("{0}")]
     Value(String),

@@ -1,5 +1,6 @@
 //! Maps the bytes of an encoded object to its fields.
 
+use super::budget::{self, TooLarge};
 use super::cbor;
 use super::proto::{MAGIC, ProtoError, Reader, envelope};
 use crate::json::{JsonError, NodeKind, PathElem, append_path, parse_node};
@@ -79,6 +80,9 @@ impl FieldSpan {
 }
 
 /// Returns the spans of a protobuf, JSON or CBOR value in byte order, parents before children.
+///
+/// # Errors
+/// If the value is damaged, or exceeds the [`budget`].
 pub fn spans(data: &[u8]) -> Result<Vec<FieldSpan>, ProtoError> {
     if data.starts_with(&cbor::MAGIC) {
         return cbor::spans(data).map_err(|e| ProtoError::Value(e.to_string()));
@@ -140,7 +144,8 @@ fn json_spans_before(text: &[u8], error: JsonError) -> (Vec<FieldSpan>, Option<D
 pub fn json_spans(text: &[u8]) -> Result<Vec<FieldSpan>, JsonError> {
     let node = parse_node(text)?;
     let mut out = Vec::new();
-    walk_json(&node, String::new(), "", 0..0, 0, &mut out);
+    walk_json(&node, String::new(), "", 0..0, 0, &mut out)
+        .map_err(|error| JsonError { message: error.to_string(), offset: 0 })?;
     Ok(out)
 }
 
@@ -151,7 +156,8 @@ fn walk_json(
     key: Range<usize>,
     depth: u16,
     out: &mut Vec<FieldSpan>,
-) {
+) -> Result<(), TooLarge> {
+    budget::allow(out.len())?;
     let value = n.range.start as usize..n.range.end as usize;
     let tag = if key.is_empty() { value.start..value.start } else { key };
     out.push(FieldSpan {
@@ -170,18 +176,19 @@ fn walk_json(
             for (k, r, v) in m {
                 let mut p = path.clone();
                 append_path(&mut p, &PathElem::Key(k.clone()));
-                walk_json(v, p, "member", r.start as usize..r.end as usize, depth + 1, out);
+                walk_json(v, p, "member", r.start as usize..r.end as usize, depth + 1, out)?;
             }
         }
         NodeKind::Arr(a) => {
             for (i, v) in a.iter().enumerate() {
                 let mut p = path.clone();
                 append_path(&mut p, &PathElem::Index(i));
-                walk_json(v, p, "element", 0..0, depth + 1, out);
+                walk_json(v, p, "element", 0..0, depth + 1, out)?;
             }
         }
         _ => {}
     }
+    Ok(())
 }
 
 struct SpanCollector<'a> {
@@ -255,6 +262,7 @@ impl SpanCollector<'_> {
     fn tag(&mut self, r: &mut Reader<'_>) -> Result<Option<(u32, u64, usize, usize)>, ProtoError> {
         let start = r.at;
         self.field_start = start;
+        budget::allow(self.out.len())?;
         Ok(r.tag("Message")?.map(|(n, w)| (n, w, start, r.at)))
     }
 
@@ -358,6 +366,7 @@ impl SpanCollector<'_> {
         let mut p = path.to_string();
         append_path(&mut p, &PathElem::Key(key));
         self.push(&p, (label, Content::MapEntry), number, wire, at, depth);
+        budget::allow(self.out.len() + parts.len())?;
         for (n, wire, at) in parts {
             let field = if n == 1 { ("key", Content::Text) } else { ("value", Content::of(elem)) };
             self.push(&p, field, n, wire, at, depth + 1);
