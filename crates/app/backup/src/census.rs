@@ -4,8 +4,9 @@
 //! key is reported as unneeded while it is unknown which key some value needs.
 
 use crate::{Backup, Selection, State};
+use apimachinery::catalog;
 use indexmap::IndexMap;
-use inspect::database::Row;
+use inspect::database::{Group, Row};
 use inspect::snapshot::Decrypter;
 use protocol::backup::{Census, Failure, KeyUse, KeyVerdict, ResourceVersions, ValueError};
 use std::collections::BTreeMap;
@@ -18,6 +19,10 @@ struct Tally {
     key: Vec<u8>,
     /// Whether its values are not objects of the API. Only the encrypted ones are then counted, and none is decoded.
     is_opaque: bool,
+    /// The prefixes of the keys that the configuration has for it.
+    configured: Vec<String>,
+    /// Whether its name in a configuration is certain, so that a key that is not `configured` is an error.
+    has_known_name: bool,
     /// By prefix and key ID.
     uses: IndexMap<(String, String), KeyUse>,
     versions: IndexMap<String, u64>,
@@ -47,8 +52,15 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
     let mut count = |position: usize, kv: Result<KeyValue, ValueError>| {
         let (row, key) = (rows[position], key_of(rows[position]).unwrap_or_default());
         let resource = String::from_utf8_lossy(&state.group(key).resource).into_owned();
-        let new = || Tally { key: key.to_vec(), is_opaque: !is_object(key), ..Tally::default() };
-        let tally = tallies.entry(resource).or_insert_with(new);
+        let tally = tallies.entry(resource).or_insert_with_key(|resource| match is_object(key) {
+            true => Tally {
+                key: key.to_vec(),
+                configured: decrypter.prefixes(resource),
+                has_known_name: has_known_name(&state.group(key)),
+                ..Tally::default()
+            },
+            false => Tally { is_opaque: true, ..Tally::default() },
+        });
         if let Some(error) = tally.count(row, kv, decrypter) {
             census.failures.push(Failure { object: state.identity(key), error });
         }
@@ -57,12 +69,13 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
     census.failures.sort_by(|a, b| a.object.key.cmp(&b.object.key));
     let leftovers = backup.snapshot.summary.unused_space.as_ref().map(|space| space.copies);
     if leftovers > Some(0) {
-        tallies.entry("secrets".to_owned()).or_default();
+        let new = || Tally { configured: decrypter.prefixes("secrets"), ..Tally::default() };
+        tallies.entry("secrets".to_owned()).or_insert_with(new);
     }
     for (resource, tally) in tallies {
         census.unaccounted += tally.unaccounted;
         census.versions.extend(tally.versions(&resource, &state).await);
-        let uses = tally.key_uses(&resource, decrypter, leftovers);
+        let uses = tally.key_uses(&resource, leftovers);
         if resource == "secrets" || uses.iter().any(|used| !used.prefix.is_empty()) {
             census.encryption.extend(uses);
         } else {
@@ -72,6 +85,13 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
     let verdicts = verdicts(&census);
     census.encryption.iter_mut().zip(verdicts).for_each(|(used, verdict)| used.verdict = verdict);
     census
+}
+
+/// Reports whether a key tells its resource's name, as that of a built-in or a custom resource does. That of a removed
+/// resource, such as `podsecuritypolicy`, or of an aggregated API server need not.
+fn has_known_name(Group { resource, name, .. }: &Group) -> bool {
+    let is_built_in = catalog::all().iter().any(|known| known.resource.as_bytes() == &**resource);
+    (is_built_in || resource.contains(&b'.')) && !name.contains(&b'/')
 }
 
 /// Judges each of [`Census::encryption`] by the values of the whole file, because resources can share a key.
@@ -121,6 +141,8 @@ impl Tally {
         let (prefix, is_ambiguous) =
             decrypter.prefix(&kv).map(|prefix| (prefix.text, prefix.is_ambiguous)).unwrap_or_default();
         let key_id = encryption::layout(&kv.value, None).key_id.unwrap_or_default();
+        let lacks_key_id = prefix.starts_with("k8s:enc:kms:v2:") && key_id.is_empty();
+        let is_configured = prefix.is_empty() || !self.has_known_name || self.configured.contains(&prefix);
         let used = self.uses.entry((prefix, key_id)).or_default();
         used.ambiguous += u64::from(is_ambiguous);
         if !row.current {
@@ -135,23 +157,27 @@ impl Tally {
                     self.newest = (row.revision, gvk.version.clone());
                 }
                 *self.versions.entry(gvk.version).or_default() += 1;
-                return None;
+                if is_configured {
+                    return None;
+                }
+                ValueError::OtherResource
             }
             Some(Err(error)) => {
                 self.unknown += 1;
                 error
             }
         };
-        let has_failed = matches!(error, ValueError::Invalid(_));
-        let has_no_key = has_failed && !row.is_plaintext() && decrypter.check_key(&kv).is_err();
-        self.unaccounted += u64::from(is_ambiguous || has_no_key);
+        let has_failed = matches!(error, ValueError::Invalid(_) | ValueError::OtherResource);
+        // A ciphertext whose prefix is damaged looks like plaintext that is no object.
+        let has_no_key = has_failed && decrypter.check_key(&kv).is_err();
+        self.unaccounted += u64::from(is_ambiguous || has_no_key || lacks_key_id);
         *if has_failed { &mut used.failed } else { &mut used.unchecked } += 1;
         has_failed.then_some(error)
     }
 
     /// Adds the configured keys that nothing uses, and sorts the keys as the configuration does. Plaintext comes last.
-    fn key_uses(mut self, resource: &str, decrypter: &Decrypter, leftovers: Option<u64>) -> Vec<KeyUse> {
-        let configured = if self.is_opaque { Vec::new() } else { decrypter.prefixes(resource) };
+    fn key_uses(mut self, resource: &str, leftovers: Option<u64>) -> Vec<KeyUse> {
+        let configured = self.configured;
         for prefix in &configured {
             if self.uses.keys().all(|(stored, _)| stored != prefix) {
                 self.uses.insert((prefix.clone(), String::new()), KeyUse::default());

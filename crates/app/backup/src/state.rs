@@ -41,6 +41,17 @@ pub struct Selection {
     pub resources: Vec<String>,
 }
 
+impl Selection {
+    /// Reports whether the namespaces and the resources select a key.
+    pub(crate) fn includes(&self, group: &Group) -> bool {
+        let namespace = if *group.resource == *b"namespaces" { group.name } else { group.namespace };
+        let allows = |names: &[String], own: &[u8]| {
+            names.is_empty() || names.iter().any(|name| name.as_bytes() == own)
+        };
+        allows(&self.namespaces, namespace) && allows(&self.resources, &group.resource)
+    }
+}
+
 /// A backup as of one revision.
 pub struct State<'a> {
     /// The file.
@@ -90,14 +101,7 @@ impl<'a> State<'a> {
 
     /// Iterates in key order over the selected keys, both live and deleted.
     pub fn entries(&self, selection: &Selection) -> impl Iterator<Item = Entry<'a>> {
-        let is_selected = move |history: &History| {
-            let group = self.group(history.key);
-            let namespace = if *group.resource == *b"namespaces" { group.name } else { group.namespace };
-            let allows = |names: &[String], own: &[u8]| {
-                names.is_empty() || names.iter().any(|name| name.as_bytes() == own)
-            };
-            allows(&selection.namespaces, namespace) && allows(&selection.resources, &group.resource)
-        };
+        let is_selected = move |history: &History| selection.includes(&self.group(history.key));
         let all = self.backup.snapshot.model.index().histories(&selection.prefix);
         all.filter(is_selected).filter_map(|history| self.entry(history))
     }

@@ -49,6 +49,7 @@ pub fn error(t: T, error: &ValueError) -> String {
         ValueError::NoConfiguration(_) => t.s(msg::BACKUP_ERROR_CONFIG).into(),
         ValueError::Kms(_) => t.s(msg::BACKUP_ERROR_KMS).into(),
         ValueError::Foreign => t.s(msg::BACKUP_ERROR_FOREIGN).into(),
+        ValueError::OtherResource => t.s(msg::BACKUP_ERROR_OTHER_RESOURCE).into(),
         ValueError::Invalid(message) => message.clone(),
     }
 }

@@ -50,8 +50,10 @@ pub enum ValueError {
     NoConfiguration(String),
     /// The value has this prefix of a KMS provider.
     Kms(String),
-    /// The key is outside Kubernetes' etcd prefix, but has a selected namespace as a path segment.
+    /// The key has a selected namespace as a path segment, but not where Kubernetes would put it.
     Foreign,
+    /// The value decrypts only with a key that the configuration has for another resource.
+    OtherResource,
     /// The transformer's or the decoder's message.
     Invalid(String),
 }
@@ -68,8 +70,11 @@ impl fmt::Display for ValueError {
                 "the value is encrypted ({prefix}) with a key that only the cluster's KMS plugin can decrypt"
             ),
             ValueError::Foreign => {
-                f.write_str("the key names the namespace, but is outside Kubernetes' etcd prefix")
+                f.write_str("the key names the namespace, but is not where Kubernetes stores an object")
             }
+            ValueError::OtherResource => f.write_str(
+                "the configuration has its key only for another resource, so kube-apiserver cannot read it",
+            ),
             ValueError::Invalid(message) => f.write_str(message),
         }
     }

@@ -39,10 +39,10 @@ pub struct Objects<'a> {
     pub entries: Vec<Entry<'a>>,
     /// The keys that would be among the deleted `entries`, had they not been created again. They are only reported.
     pub existing_again: Vec<&'a [u8]>,
-    /// The keys outside Kubernetes' etcd prefix that seem to belong to a selected namespace. They are reported as
+    /// The keys that seem to belong to a selected namespace, but do not have Kubernetes' layout. They are reported as
     /// failures.
     pub missed: Vec<&'a [u8]>,
-    /// The number of the other such keys.
+    /// The number of the other keys outside Kubernetes' etcd prefix.
     pub foreign_keys: u64,
 }
 
@@ -70,9 +70,9 @@ impl<'a> Objects<'a> {
         objects
     }
 
-    /// Records the keys that a selection of namespaces passes over, because they are outside Kubernetes' etcd prefix.
-    /// An aggregated API server can store namespaced objects there, as OpenShift's does. `is_wanted` says whether a key
-    /// would otherwise be exported.
+    /// Records the keys that a selection of namespaces passes over, because they are outside Kubernetes' etcd prefix,
+    /// or nested deeper in it than an object. An aggregated API server can store namespaced objects there, as
+    /// OpenShift's does. `is_wanted` says whether a key would otherwise be exported.
     pub fn note_foreign(
         &mut self,
         state: &State<'a>,
@@ -91,10 +91,12 @@ impl<'a> Objects<'a> {
                 selection.namespaces.iter().any(|namespace| names(namespace))
                     && (selection.resources.is_empty() || plurals.clone().any(names))
             };
-            match state.is_foreign(key) {
-                true if names_selection() => self.missed.push(key),
-                true => self.foreign_keys += 1,
-                false => {}
+            let (group, is_foreign) = (state.group(key), state.is_foreign(key));
+            let is_nested = group.root.is_some() && group.name.contains(&b'/');
+            if (is_foreign || is_nested) && !selection.includes(&group) && names_selection() {
+                self.missed.push(key);
+            } else if is_foreign {
+                self.foreign_keys += 1;
             }
         }
     }

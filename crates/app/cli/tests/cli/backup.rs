@@ -506,6 +506,61 @@ fn an_export_names_the_keys_of_its_namespace_under_another_prefix() {
 }
 
 #[test]
+fn an_export_names_the_keys_of_its_namespace_that_are_nested_deeper() {
+    let (folder, key) = (Folder::new(), "/registry/example.com/example.com/flunders/shop/a");
+    folder
+        .make("--world=etcd", &format!("etcdctl put /registry/namespaces/shop {{}}; etcdctl put {key} {{}}"));
+    assert_eq!(folder.json("made.db -n shop --export shop")["failures"][0]["key"], key);
+}
+
+#[test]
+fn plaintext_secrets_are_found_under_any_prefix() {
+    let folder = Folder::new();
+    for (other, secret) in [
+        ("/registry/tenant/namespaces/kube-system", "/registry/tenant/secrets/shop/db"),
+        ("/namespaces/kube-system", "/registry/secrets/shop/db"),
+        ("/vault/secrets/shop/db", "/k8s/secrets/shop/db"),
+        ("/registry/example.com/secrets/shop/db", "/registry/secrets/namespaces/kube-system"),
+    ] {
+        let script = format!(r#"etcdctl put {other} x; etcdctl put {secret} '{{"kind":"Secret"}}'"#);
+        folder.make("--world=etcd", &script);
+        assert_has(&folder.inspect("made.db").stdout, " 1 (1 with plaintext");
+    }
+}
+
+#[test]
+fn a_value_that_does_not_name_its_key_can_need_any() {
+    let folder = Folder::new();
+    std::fs::write(folder.0.join("one.json"), configuration(&["secrets"], "aescbc", &["a"])).unwrap();
+    for damaged in ["K8s:enc:aescbc:v1:a:0123456789abcdef", "k8s:enc:kms:v2:plugin:damaged"] {
+        folder.make("--world=etcd", &format!("etcdctl put /registry/secrets/shop/db {damaged}"));
+        let values = folder.json("made.db --check-values --encryption-config one.json");
+        assert_eq!(key_uses(&values)[0], "secrets aescbc:v1:a: 0 unknown", "{damaged}");
+    }
+}
+
+#[test]
+fn a_key_that_is_configured_for_another_resource_does_not_pass() {
+    let folder = Folder::new();
+    for (file, resources) in [("both.json", &["secrets", "configmaps"][..]), ("one.json", &["secrets"])] {
+        std::fs::write(folder.0.join(file), configuration(resources, "aescbc", &["a"])).unwrap();
+    }
+    folder.make("--encryption-config both.json", "kubectl create configmap app");
+    let [both, one] = ["both", "one"]
+        .map(|name| folder.inspect(&format!("made.db --check-values --encryption-config {name}.json")));
+    assert_eq!((both.status, one.status), (0, 1));
+    assert_has(&one.stdout, "has its key only for another resource");
+
+    // A configuration has other names for these resources.
+    let copy =
+        "etcdctl get /registry/secrets/default/a -w json | jq -r .kvs[0].value | base64 -d | etcdctl put";
+    let copies = format!("{copy} /registry/podsecuritypolicy/a; {copy} /registry/a.io/a.io/things/default/a");
+    folder.make("--encryption-config one.json", &format!("kubectl create secret generic a; {copies}"));
+    let values = folder.json("made.db --check-values --encryption-config one.json");
+    assert_eq!((key_uses(&values).len(), &values["failures"]), (3, &json!([])));
+}
+
+#[test]
 fn values_of_an_unknown_kind_are_not_reported_as_equal() {
     let folder = Folder::new();
     let put =

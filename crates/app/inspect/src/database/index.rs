@@ -2,7 +2,7 @@
 //! the number of rows and not on the size of the file.
 
 use crate::ENCRYPTED_PREFIX;
-use crate::decode::value_prefix;
+use crate::decode::{is_object_prefix, value_prefix};
 use indexmap::IndexSet;
 use mvcc::{BucketKey, Revision};
 use protocol::query::KeyRow;
@@ -222,11 +222,20 @@ impl<'a> History<'a> {
         }
     }
 
+    fn prefix(self, row: &Row) -> &'a str {
+        self.index.prefixes.get(usize::from(row.prefix)).map_or("…", String::as_str)
+    }
+
+    /// Reports whether some row is encrypted by kube-apiserver, or starts like an object.
+    pub(super) fn has_kubernetes_value(self) -> bool {
+        self.rows().any(|row| row.kind == RowKind::Encrypted || is_object_prefix(self.prefix(row)))
+    }
+
     /// Describes one of the rows for the Keys view.
     pub fn describe(self, row: &Row) -> KeyRow {
-        let prefix = self.index.prefixes.get(usize::from(row.prefix)).map_or("…", String::as_str).to_owned();
+        let prefix = self.prefix(row).to_owned();
         KeyRow {
-            is_object: crate::decode::is_object_prefix(&prefix),
+            is_object: is_object_prefix(&prefix),
             key: self.key.to_vec(),
             create_revision: row.create_revision,
             mod_revision: row.revision,

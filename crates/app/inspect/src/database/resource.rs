@@ -7,16 +7,16 @@
 //! /app/config                                /app/
 //! ```
 
-use super::index::Index;
+use super::index::{History, Index};
 use apimachinery::catalog::{self, Resource};
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use protocol::backup::Identity;
 use std::borrow::Cow;
 
 /// The default of kube-apiserver's `--etcd-prefix`, with a slash.
 pub const REGISTRY: &str = "/registry/";
-/// Every cluster has this key below its prefix, which reveals a prefix other than the default.
-const LANDMARK: &[u8] = b"namespaces/kube-system";
+/// The most prefixes that are told apart, so that a crafted database cannot take quadratic time.
+const MAX_ROOTS: usize = 256;
 
 /// What a key belongs to.
 #[derive(Debug, PartialEq, Eq)]
@@ -35,7 +35,7 @@ pub struct Group<'a> {
 
 /// Finds the [`Group`] of each key of a database.
 pub struct Classifier<'a> {
-    /// The prefixes of the Kubernetes clusters in the database.
+    /// The prefixes of the Kubernetes clusters in the database, sorted. One can be below another.
     roots: Vec<&'a [u8]>,
     /// The built-in resources by their part of the key, such as `services/specs/`.
     built_in: IndexMap<&'static [u8], &'static Resource>,
@@ -50,21 +50,55 @@ fn trim_slash(segment: &[u8]) -> &[u8] {
     segment.strip_suffix(b"/").unwrap_or(segment)
 }
 
+/// Returns the prefix that a key reveals, if it is one of two landmarks. Every cluster has the namespace `kube-system`,
+/// but `--etcd-servers-overrides` can put its Secrets into another etcd.
+fn revealed_root(history: History<'_>) -> Option<&[u8]> {
+    let key = history.key;
+    let mut segments = key.rsplit(|byte| *byte == b'/');
+    let tail = match [segments.next()?, segments.next()?, segments.next()?] {
+        [b"kube-system", b"namespaces", _] => "namespaces/kube-system".len(),
+        [name, namespace, b"secrets"] if history.has_kubernetes_value() => {
+            "secrets//".len() + namespace.len() + name.len()
+        }
+        _ => return None,
+    };
+    Some(&key[..key.len() - tail]).filter(|root| root.ends_with(b"/"))
+}
+
 impl<'a> Classifier<'a> {
     /// Looks for Kubernetes clusters among the keys.
     pub fn new(index: &'a Index) -> Classifier<'a> {
-        let found = index.histories(b"").filter_map(|history| history.key.strip_suffix(LANDMARK));
-        // The limit keeps a database that was crafted to have many such keys from taking quadratic time.
-        Classifier::with_roots(found.filter(|root| root.ends_with(b"/")).take(256))
+        let found: IndexSet<_> = index.histories(b"").filter_map(revealed_root).collect();
+        Classifier::with_roots(found.into_iter().take(MAX_ROOTS))
     }
 
     /// Takes the prefixes of the clusters other than the default, each with a slash.
     pub fn with_roots(others: impl Iterator<Item = &'a [u8]>) -> Classifier<'a> {
-        let mut roots: Vec<&[u8]> = others.chain([REGISTRY.as_bytes()]).collect();
-        roots.sort_unstable();
+        let mut candidates: Vec<&[u8]> = others.chain([REGISTRY.as_bytes()]).collect();
+        candidates.sort_unstable();
         let built_in =
             catalog::all().iter().filter_map(|r| Some((r.etcd_prefix.strip_prefix(REGISTRY)?.as_bytes(), r)));
-        Classifier { roots, built_in: built_in.collect() }
+        let mut classifier = Classifier { roots: Vec::new(), built_in: built_in.collect() };
+        for root in candidates {
+            if !classifier.is_within_resource(root) {
+                classifier.roots.push(root);
+            }
+        }
+        classifier
+    }
+
+    /// Reports whether a path is below a resource of a known cluster. An object there can look like a landmark, such
+    /// as a Secret `kube-system` in a namespace `namespaces`.
+    fn is_within_resource(&self, path: &[u8]) -> bool {
+        let first = self.root_of(path).map(|root| split_segment(&path[root.len()..]).0);
+        first.is_some_and(|first| {
+            first.contains(&b'.') || self.built_in.keys().any(|known| known.starts_with(first))
+        })
+    }
+
+    /// Returns the longest prefix of a cluster that a key starts with.
+    fn root_of(&self, key: &[u8]) -> Option<&'a [u8]> {
+        self.roots.iter().copied().rfind(|root| key.starts_with(root))
     }
 
     /// Says what a key stands for.
@@ -80,7 +114,7 @@ impl<'a> Classifier<'a> {
 
     /// Splits a key into its parts.
     pub fn group<'k>(&self, key: &'k [u8]) -> Group<'k> {
-        let Some(root) = self.roots.iter().find(|root| key.starts_with(root)) else {
+        let Some(root) = self.root_of(key) else {
             let resource = split_segment(key).0.into();
             return Group { root: None, resource, namespace: b"", name: key, is_secret: false };
         };
