@@ -143,10 +143,20 @@ pub(crate) fn transformer(map: &TransformerMap, key: &[u8], stored: &[u8]) -> Tr
 /// Builds the transformers of an EncryptionConfiguration, given as text, for the same API server as `server`.
 ///
 /// # Errors
-/// kube-apiserver's message, if the configuration is invalid.
+/// kube-apiserver's message, if the configuration is invalid. Unlike upstream's, it hides what looks like a key.
 pub fn load_transformers(config: &str, server: &TransformerMap) -> Result<TransformerMap, String> {
-    let config = EncryptionConfiguration::load("encryption.yaml", Some(config.as_bytes()), false);
-    config.and_then(|config| server.with_config(&config)).map_err(|e| e.to_string())
+    let loaded = EncryptionConfiguration::load("encryption.yaml", Some(config.as_bytes()), false);
+    loaded.and_then(|loaded| server.with_config(&loaded)).map_err(|e| redact_keys(e.to_string(), config))
+}
+
+/// Hides each word of a configuration that could be a key in base64, because errors end up in logs and bug reports.
+fn redact_keys(message: String, config: &str) -> String {
+    /// The length of a 128-bit key in base64, without padding.
+    const SHORTEST_KEY: usize = 22;
+    let words = config.split(|c: char| !c.is_ascii_alphanumeric() && !"+/=".contains(c));
+    words
+        .filter(|word| word.len() >= SHORTEST_KEY && *word != "EncryptionConfiguration")
+        .fold(message, |text, key| text.replace(key, "REDACTED"))
 }
 
 /// Decrypts the value of an etcd key. Plaintext is returned unchanged.
@@ -404,6 +414,22 @@ mod tests {
             assert!(codec::spans::spans(&value).is_err());
         }
         assert!(object_json(&vec![b'{'; MAX_OBJECT + 1]).unwrap_err().contains("10 MiB"));
+    }
+
+    #[test]
+    fn an_error_in_a_configuration_does_not_quote_its_key() {
+        let key = "c2VjcmV0IGlzIHNlY3VyZQ";
+        let head = "apiVersion: apiserver.config.k8s.io/v1\n";
+        let rule = format!(
+            "resources: [{{resources: [secrets], providers: [{{aescbc: {{keys: [{{name: a, secret: {key}}}]}}"
+        );
+        for config in [
+            format!("{head}{rule}}}]}}]"),
+            format!("{head}kind: EncryptionConfiguration\n{rule}, identity: {{}}}}]}}]"),
+        ] {
+            let error = load_transformers(&config, &TransformerMap::default()).err().unwrap();
+            assert!(error.contains("REDACTED") && !error.contains(key), "{error}");
+        }
     }
 
     #[test]
