@@ -227,6 +227,23 @@ test("a cluster on a snapshot leaves nothing in storage, links, files or request
   expect(found(Buffer.from(requests.join("\n")))).toEqual([]);
 });
 
+test("undo does not bring back what was typed into the editor of a cluster on a snapshot", async ({ app }) => {
+  await app.showView("storage");
+  await app.upload('[data-do="open-snapshot"]', PRIVATE.fileName, recording("monday.db.gz"));
+  await app.do("snapshot-kubectl");
+  await app.showTab("editor");
+  await app.click(".cm-content");
+  await app.type(PRIVATE.password);
+  // Moving the cursor ends a step of the undo history.
+  await app.press("ArrowLeft");
+  await app.press("ArrowRight");
+  for (const _ of PRIVATE.password) await app.press("Backspace");
+  await app.do("own");
+  await app.showTab("editor");
+  await app.press("ControlOrMeta+z", ".cm-content");
+  expect(await app.text(".cm-content")).not.toContain(PRIVATE.password);
+});
+
 /** Opens each place in which a cluster on a snapshot has text fields. */
 const PLACES: Record<string, (app: App) => Promise<void>> = {
   "bytes, with tampering": async (app) => {

@@ -11,7 +11,7 @@ import { defaultKeymap, history, historyKeymap, indentLess, indentMore } from "@
 import { yaml } from "@codemirror/lang-yaml";
 import { indentUnit } from "@codemirror/language";
 import { lintKeymap, setDiagnostics } from "@codemirror/lint";
-import { EditorState, type Range, StateEffect, StateField } from "@codemirror/state";
+import { Compartment, EditorState, type Range, StateEffect, StateField } from "@codemirror/state";
 import {
   Decoration,
   type DecorationSet,
@@ -146,9 +146,10 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       setTimeout(() => resolve(null), 2000);
     });
   };
+  const undoHistory = new Compartment();
   const extensions = [
     lineNumbers(),
-    history(),
+    undoHistory.of(history()),
     closeBrackets(),
     yaml(),
     indentUnit.of("  "),
@@ -196,8 +197,11 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
   return {
     text: () => view.state.doc.toString(),
     set(text) {
-      if (text === view.state.doc.toString()) return;
-      // Reset the undo history, so that undo never restores the previous document.
+      // Undo must never restore text of the previous document, which can be a real secret, even if the two are equal.
+      if (text === view.state.doc.toString()) {
+        for (const content of [[], history()]) view.dispatch({ effects: undoHistory.reconfigure(content) });
+        return;
+      }
       view.setState(EditorState.create({ doc: text, extensions }));
       setPending(host, false);
     },
