@@ -78,6 +78,15 @@ test("imported progress resumes, and an older, damaged or newer file changes not
   assert.deepEqual([tab.last("progress").lessons, await (await start(tab)).keys()], [HALF_DONE, "/a"]);
 });
 
+test("an imported result with a very long ID does not break the list", async () => {
+  const result = await halfDone();
+  const bytes = serialize({ ...result, lesson: { ...result.lesson, id: "a".repeat(200_000) } });
+  await (await listed()).send({ type: "import-progress", bytes });
+  const tab = await new Tab().load();
+  await tab.send({ type: "load-progress", boots: [...boots, lesson("third")] });
+  assert.deepEqual([tab.notices, tab.last("progress").lessons], [[], [...HALF_DONE, null]]);
+});
+
 test("a result of another replay version is kept while the lesson restarts", async () => {
   const result = await halfDone();
   clearStorage();

@@ -21,8 +21,10 @@ export const hash = (boot: Bytes) =>
   `${boot.length}-${boot.reduce((h, byte) => Math.imul(h ^ byte, 0x01000193), 0x811c9dc5) >>> 0}`;
 
 // Reports whether the text of an exercise seems to declare the ID of a stored result.
-const hasStoredId = (all: progress.Progress, text: string) =>
-  all.entries.some(({ result }) => new RegExp(`\\bid["']?\\s*:\\s*["']?${result.lesson.id}(?![a-z0-9-])`).test(text));
+function hasStoredId(all: progress.Progress, text: string) {
+  const ids = new Set(Array.from(text.matchAll(/\bid["']?\s*:\s*["']?([a-z0-9-]+)/g), ([, id]) => id));
+  return all.entries.some(({ result }) => ids.has(result.lesson.id));
+}
 
 export class Lessons {
   // The exercises whose progress the page shows.
