@@ -118,6 +118,20 @@ test("an endless set-up runs only when its exercise is opened", async ({ app }) 
   await app.expectVisible(".lesson");
 });
 
+test("text that takes minutes to draw is not drawn in the editor, in Learn or from the address", async ({ app }) => {
+  const marks = `a${"\u0301".repeat(200_000)}`;
+  await app.run(String.raw`jq -nj '"a" + "\u0301" * 200000' > dnsutils.yaml`);
+  await app.reload();
+  await app.expectText(".cm-content", /^a•$/);
+  expect(await app.page.evaluate(() => localStorage.getItem("etcdscope:/.texts"))).toBe(
+    '[["~/dnsutils.yaml",null,false]]',
+  );
+  await app.goto(pack(exercise("one"), exercise("two", { question: marks })));
+  await app.goto(`#learn&key=${marks}`);
+  await app.expectText('[data-lesson="two"]', /^two .{500}…/);
+  expect(app.page.url()).not.toContain("key=");
+});
+
 test("stopping a preview keeps its draft, which can then be corrected", async ({ app }) => {
   await openEditor(app);
   await app.click(".exercise-yaml .cm-content");

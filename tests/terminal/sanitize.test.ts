@@ -40,4 +40,5 @@ for (const [name, show] of Object.entries(WAYS)) {
 
 test("a cell has at most eight combining characters", () => {
   assert.equal(limitCells(`a${"\u0301".repeat(1e6)}b\u0301`), `a${"\u0301".repeat(8)}b\u0301`);
+  assert.equal(limitCells("\u06de\x7f".repeat(100)).length, 8);
 });

@@ -21,6 +21,7 @@ import {
   lineNumbers,
 } from "@codemirror/view";
 import { setPending } from "./pending";
+import { JOINING } from "./terminal/sanitize";
 
 export interface EditorHooks {
   changed(text: string): void;
@@ -154,8 +155,8 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     yaml(),
     indentUnit.of("  "),
     EditorState.tabSize.of(2),
-    // Reveal invisible and bidirectional control characters.
-    highlightSpecialChars(),
+    // Reveal invisible and bidirectional control characters, and draw a long run of combining ones as one dot.
+    highlightSpecialChars({ addSpecialChars: JOINING }),
     autocompletion({ override: [source], icons: false }),
     marks,
     hooks.wrap ? [EditorView.lineWrapping, hang] : [],

@@ -1,8 +1,13 @@
 // Reads the URL's parameters, and the browser's language.
 
-// Reads a parameter from the URL's fragment or query.
+// The parameters that hold a compressed cluster or assignment. Any other is a name, which the page may draw.
+const PAYLOADS = ["world", "pack"];
+const MAX_NAME = 4096;
+
+// Reads a parameter from the URL's fragment or query. An excessively long name is ignored.
 export function param(name: string): string | null {
-  return new URLSearchParams(location.hash.slice(1)).get(name) ?? new URLSearchParams(location.search).get(name);
+  const value = new URLSearchParams(location.hash.slice(1)).get(name) ?? new URLSearchParams(location.search).get(name);
+  return value && value.length > MAX_NAME && !PAYLOADS.includes(name) ? null : value;
 }
 
 // Replaces a `navigator.language` that `Intl` rejects, such as WebKitGTK's "C". uPlot would throw while it loads.

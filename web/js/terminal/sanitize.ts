@@ -9,8 +9,11 @@
 const ESCAPE = /\x1b\[[0-?]*[ -/]*[@-~]|\x1b[\]PX^_][^\x07\x1b\n]*(?:\x07|\x1b\\)|[\x1b\x80-\x9f]/g;
 /** Select Graphic Rendition, which sets colors and styles, with at most 16 parameters of three digits. */
 const STYLE = /^\x1b\[\d{0,3}(?:;\d{0,3}){0,15}m$/;
-/** Characters that join the previous cell. A browser needs minutes to draw a million of them. */
-const JOINING = /[\p{M}\p{Cf}\u1160-\u11ff]{9,}/gu;
+/**
+ * Characters that join the previous cell. A browser needs minutes to draw a million of them. xterm.js also joins
+ * U+06DE, and skips DEL without ending the cell.
+ */
+export const JOINING = /[\p{M}\p{Cf}\x7f\u06de\u1160-\u11ff]{9,}/gu;
 
 /**
  * Removes every escape sequence except styles. Each ESC that remains starts a complete sequence, so two pieces of text

@@ -43,8 +43,9 @@ pub fn save_and_follow(ui: &Ui, doc: &Doc) {
     host::run(run);
 }
 
-/// The size limit of a stored text that the user has not edited, in bytes. It can be a link's, and its file has it too.
-const MAX_UNEDITED: usize = 1 << 18;
+/// The size limit of a stored text that the user has not edited, in bytes. It can be a stranger's, and is drawn before
+/// a freeze can be noticed, so it must be harmless whatever it contains. A larger one is read from its file again.
+const MAX_UNEDITED: usize = 1 << 14;
 
 /// Stores the open document and the drafts for the next visit. A document that a command is waiting for is not
 /// stored, because a reload ends the command.
@@ -55,8 +56,10 @@ pub fn store(doc: &Doc, drafts: &BTreeMap<String, Rc<str>>) {
     let rows: Array = [(&doc.path, &doc.text, doc.edited)]
         .into_iter()
         .chain(drafts.iter().map(|(path, text)| (path, text, true)))
-        .filter(|(_, text, edited)| *edited || text.len() <= MAX_UNEDITED)
-        .map(|(path, text, edited)| Array::of3(&path.as_str().into(), &(&**text).into(), &edited.into()))
+        .map(|(path, text, edited)| {
+            let text = (edited || text.len() <= MAX_UNEDITED).then_some(&**text);
+            Array::of3(&path.as_str().into(), &text.into(), &edited.into())
+        })
         .collect();
     if let Ok(rows) = JSON::stringify(&rows) {
         host::set_pref("texts", &String::from(rows));
@@ -68,19 +71,24 @@ pub fn stored() -> Option<View> {
     let rows: Array = JSON::parse(&host::pref("texts")?).ok()?.dyn_into().ok()?;
     let mut texts = rows.iter().filter_map(|row| {
         let row: Array = row.dyn_into().ok()?;
-        Some((row.get(0).as_string()?, row.get(1).as_string()?, row.get(2).is_truthy()))
+        Some((row.get(0).as_string()?, row.get(1).as_string(), row.get(2).is_truthy()))
     });
     let (path, text, edited) = texts.next()?;
-    let mut view = View::new(&path, &text);
+    let mut view = text.as_ref().map_or_else(first_sample, |text| View::new(&path, text));
+    view.editor.opening = text.is_none().then_some(path);
     view.editor.doc.edited = edited;
-    view.editor.drafts = texts.map(|(path, text, _)| (path, text.into())).collect();
+    view.editor.drafts = texts.filter_map(|(path, text, _)| Some((path, text?.into()))).collect();
     Some(view)
+}
+
+fn first_sample() -> View {
+    let (name, text) = SAMPLES[0];
+    View::new(&format!("~/{name}"), text)
 }
 
 /// Returns the view of a page that has just loaded: with the stored texts, or else with the first sample.
 pub fn initial_view() -> View {
-    let (name, text) = SAMPLES[0];
-    stored().filter(|_| !host::embedded()).unwrap_or_else(|| View::new(&format!("~/{name}"), text))
+    stored().filter(|_| !host::embedded()).unwrap_or_else(first_sample)
 }
 
 /// Closes a document without saving. The waiting command continues as if nothing was changed.

@@ -19,11 +19,22 @@ use session::Session;
 
 /// A command that has run for this long is mentioned, in virtual nanoseconds.
 const BLOCKING: u64 = 4_000_000_000;
+/// The most characters of a title or a question. Learn lists those of a stranger's exercises at every visit.
+const MAX_LISTED: usize = 500;
+
+/// Returns a line that is too long for a list as plain text, cut off.
+fn shorten(line: Line) -> Line {
+    let characters = || line.iter().flat_map(|run| run.text().chars());
+    if characters().count() <= MAX_LISTED {
+        return line;
+    }
+    vec![page::Run::Text(characters().take(MAX_LISTED).chain(['…']).collect())]
+}
 
 /// Returns the lesson's entry in the lesson list.
 pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
     // Placeholders have no value before the lesson starts.
-    let line = |p: &Markup| p.line(&|_| UNKNOWN.to_owned());
+    let line = |p: &Markup| shorten(p.line(&|_| UNKNOWN.to_owned()));
     page::LessonSummary {
         id: lesson.id.clone(),
         title: line(lesson.title.get(lang)),

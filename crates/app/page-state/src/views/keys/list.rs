@@ -2,6 +2,8 @@
 
 /// The prefix of the API server's keys.
 const REGISTRY: &str = "/registry/";
+/// The most groups that revealing a key expands. Each holds a copy of its prefix.
+const MAX_REVEALED: usize = 32;
 
 /// The search, scroll position and expanded groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +55,8 @@ impl KeyList {
         if !String::from_utf8_lossy(key).contains(&self.search) {
             self.apply(KeyListAction::Search(String::new()));
         }
-        for (slash, _) in key.iter().enumerate().skip(1).filter(|(_, byte)| **byte == b'/') {
+        for (slash, _) in key.iter().enumerate().skip(1).filter(|(_, byte)| **byte == b'/').take(MAX_REVEALED)
+        {
             if !self.expanded.iter().any(|group| **group == key[..=slash]) {
                 self.expanded.push(key[..=slash].to_vec());
             }
@@ -93,5 +96,7 @@ mod tests {
         list.reveal(b"/a");
         let groups = ["/registry/", "/registry/pods/", "/registry/pods/default/"];
         assert_eq!(list.groups(), Some(groups.map(Vec::from).to_vec()));
+        list.reveal(&[b'/'; 60_000]);
+        assert_eq!(list.expanded.len(), groups.len() + MAX_REVEALED);
     }
 }
