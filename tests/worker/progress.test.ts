@@ -87,6 +87,14 @@ test("an imported result with a very long ID does not break the list", async () 
   assert.deepEqual([tab.notices, tab.last("progress").lessons], [[], [...HALF_DONE, null]]);
 });
 
+test("a result with thousands of earlier attempts is refused", async () => {
+  const result = await halfDone();
+  const earlier = Array(25_000).fill({ end: 0, inputs: [], claims: result.claims });
+  const tab = await listed();
+  await tab.send({ type: "import-progress", bytes: serialize({ ...result, earlier }) });
+  assert.deepEqual(tab.notices, ["progress-unreadable"]);
+});
+
 test("a result of another replay version is kept while the lesson restarts", async () => {
   const result = await halfDone();
   clearStorage();

@@ -20,6 +20,8 @@ const FORMAT = "etcdscope progress";
 const VERSION = 1;
 // The page counts steps, options and hints in 16 bits.
 const MAX_COUNT = 0xffff;
+// Pruning leaves at most three earlier attempts for each step, and takes quadratic time.
+const MAX_EARLIER = 255;
 
 export const versionOf = ({ lesson }: Result) => `${lesson.id}@${lesson.digest}@${lesson.variant}`;
 export const find = (all: Progress, version?: string) =>
@@ -92,7 +94,9 @@ const isValid = (r?: Result) =>
   [r.lesson?.digest, r.lesson?.variant, r.learner].every((text) => typeof text === "string") &&
   isCount(r.lesson.practice ?? 0) &&
   Array.isArray(r.earlier) &&
-  [...r.earlier, r].every(isAttempt);
+  [...r.earlier, r].every(isAttempt) &&
+  r.earlier.length <= MAX_EARLIER &&
+  isCount(r.earlier.length * r.claims.length);
 
 // Separates what this version cannot read. Results become a progress file, which their own version can import.
 function separate(stored: Progress = { entries: [], versions: {} }): { readable: Progress; unreadable?: unknown } {
