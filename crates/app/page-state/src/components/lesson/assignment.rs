@@ -66,7 +66,10 @@ impl Assignment {
 /// Removes the assignments that are not `stored` yet, if the list exceeds its budget. If the first is one of them, it
 /// is in use, and is returned.
 pub fn keep_within_budget(all: &mut Vec<Assignment>, stored: &[Assignment]) -> Option<Assignment> {
-    let size: usize = all.iter().flat_map(|a| &a.exercises).map(|exercise| exercise.text.len()).sum();
+    // They are stored as JSON, which escapes these characters.
+    let stored_size =
+        |Exercise { text, .. }: &Exercise| text.len() + text.matches(['"', '\\', '\n', '\r', '\t']).count();
+    let size: usize = all.iter().flat_map(|a| &a.exercises).map(stored_size).sum();
     let is_kept = |a: &Assignment| size <= BUDGET || stored.iter().any(|old| old.exercises == a.exercises);
     let in_use = all.first().filter(|first| !is_kept(first)).cloned();
     all.retain(is_kept);
