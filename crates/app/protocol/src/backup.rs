@@ -69,9 +69,9 @@ impl fmt::Display for ValueError {
                 f,
                 "the value is encrypted ({prefix}) with a key that only the cluster's KMS plugin can decrypt"
             ),
-            ValueError::Foreign => {
-                f.write_str("the key names the namespace, but is not where Kubernetes stores an object")
-            }
+            ValueError::Foreign => f.write_str(
+                "it seems to belong to the namespace, but is not stored where Kubernetes keeps its objects",
+            ),
             ValueError::OtherResource => f.write_str(
                 "the configuration has its key only for another resource, so kube-apiserver cannot read it",
             ),
