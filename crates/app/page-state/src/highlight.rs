@@ -26,6 +26,8 @@ pub fn slot(n: usize) -> Slot {
 
 /// The number of distinct slots.
 pub const SLOTS: usize = 12;
+/// Later fields get no slot. Grouping them takes quadratic time, and YAML aliases give a small file many.
+const MAX_LEAVES: usize = 1000;
 
 /// The slot of each field that the user wrote, by path.
 pub type Slots = BTreeMap<String, Slot>;
@@ -33,8 +35,12 @@ pub type Slots = BTreeMap<String, Slot>;
 /// Assigns slots to the user's leaf fields in document order. If there are more than [`SLOTS`], the fields under one
 /// ancestor share a slot, at the greatest depth at which the slots suffice.
 pub fn assign_slots(fields: &[Field]) -> Slots {
-    let leaves: Vec<&str> =
-        fields.iter().filter(|f| f.leaf && f.origin == Origin::User).map(|f| f.path.as_str()).collect();
+    let leaves: Vec<&str> = fields
+        .iter()
+        .filter(|f| f.leaf && f.origin == Origin::User)
+        .map(|f| f.path.as_str())
+        .take(MAX_LEAVES)
+        .collect();
     let mut depth = leaves.iter().map(|path| parts(path)).max().unwrap_or(0);
     loop {
         let mut groups: Vec<&str> = Vec::new();
@@ -250,6 +256,12 @@ mod tests {
         let slots = assign_slots(&fields);
         assert_eq!(slots["kind"], slot(1));
         assert_eq!(slots["spec.containers[0].image"], slot(3));
+    }
+
+    #[test]
+    fn only_the_first_thousand_leaves_get_a_slot() {
+        let slots = assign_slots(&Vec::from_iter((0..2000).map(|n| leaf(format!("k{n}")))));
+        assert_eq!((slots.len(), slots["k999"]), (1000, slot(12)));
     }
 
     #[test]
