@@ -176,6 +176,18 @@ test("a tab that has crashed in a guest is not resumed, and a second tab is no f
   await expectOwn(next);
 });
 
+test("after a freeze, the editor does not show a link's file again", async ({ app, open }) => {
+  const author = await open();
+  await author.run("echo 'from: a-link' > theirs.yaml");
+  await author.do("share");
+  await app.goto(`${await author.attribute("[data-link]", "data-link")}&open=theirs.yaml`);
+  await app.expectText(".cm-content", "a-link");
+  await hang(app);
+  await tick(app, 10);
+  await app.reload();
+  await app.expectText(".cm-content", "kind: Pod");
+});
+
 test("the notice clears by itself", async ({ app }) => {
   await tick(app, 10);
   await app.run("echo");

@@ -57,6 +57,7 @@ useDatabase(database);
 const token = takeToken();
 const workerUrl = assetUrl("worker-js") ?? "parts/worker.js";
 const worker = new WorkerClient(workerUrl, manualClock);
+const followsFreeze = worker.freezes.last() !== undefined;
 if (worker.freezes.beforeReload && !isEmbed) clearAddress(param("lang") ? { lang: param("lang")! } : {});
 const errorNotice = new ErrorNotice((request) => worker.post(request), reopen);
 const monitor = new LoadMonitor(() => worker.post({ type: "retry-download" }));
@@ -142,6 +143,7 @@ const api = {
   param,
   place: () => `${location.protocol}//${location.host}${location.pathname}`,
   hasLinks: () => !embedded,
+  followsFreeze: () => followsFreeze,
   assetUrl,
   linkTo(payload: string): string {
     const params = new URLSearchParams(location.hash.slice(1));

@@ -44,7 +44,7 @@ pub fn save_and_follow(ui: &Ui, doc: &Doc) {
 }
 
 /// The size limit of a stored text that the user has not edited, in bytes. It can be a stranger's, and is drawn before
-/// a freeze can be noticed, so it must be harmless whatever it contains. A larger one is read from its file again.
+/// a freeze can be noticed, so drawing it must be fast. A larger one is read from its file again.
 const MAX_UNEDITED: usize = 1 << 14;
 
 /// Stores the open document and the drafts for the next visit. A document that a command is waiting for is not
@@ -74,8 +74,13 @@ pub fn stored() -> Option<View> {
         Some((row.get(0).as_string()?, row.get(1).as_string(), row.get(2).is_truthy()))
     });
     let (path, text, edited) = texts.next()?;
-    let mut view = text.as_ref().map_or_else(first_sample, |text| View::new(&path, text));
-    view.editor.opening = text.is_none().then_some(path);
+    let mut view = first_sample();
+    match text {
+        // The file may have caused that freeze.
+        _ if !edited && host::follows_freeze() => {}
+        Some(text) => view = View::new(&path, &text),
+        None => view.editor.opening = Some(path),
+    }
     view.editor.doc.edited = edited;
     view.editor.drafts = texts.filter_map(|(path, text, _)| Some((path, text?.into()))).collect();
     Some(view)

@@ -47,6 +47,9 @@ extern "C" {
     /// Returns whether other people can open a link to this page. The single file offers files instead.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = hasLinks)]
     pub fn has_links() -> bool;
+    /// Returns whether the last visit may have ended in a freeze. Another tab with a guest looks the same.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = followsFreeze)]
+    pub fn follows_freeze() -> bool;
     /// Returns the URL of an `AssetId` of assets.ts, if this build has that file.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = assetUrl)]
     pub fn asset_url(id: &str) -> Option<String>;
