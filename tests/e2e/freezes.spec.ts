@@ -99,7 +99,7 @@ test("a reload during a freeze opens the user's cluster, and offers the lesson p
   await tick(app, 10);
   await app.reload();
   await expectOwn();
-  await app.click(`${STOPPED} .btn`);
+  await app.click(`${STOPPED} .button:not(.quiet)`);
   await app.expectVisible(".app.paused .lesson");
   expect(await app.terminal()).toContain("before");
 });
@@ -155,8 +155,10 @@ test("the user's cluster is stopped only on request, and is not started again un
   await app.expectText(".notice", "It is still saved");
   await app.expectAccessible(".notices");
   expect(await app.run("etcdctl get /mine")).toBe("");
-  expect((await app.download(app.locator(".notice .btn", "Download"))).text).toMatch(/^etcdscope world\n.*\/mine/s);
-  await app.click(app.locator(".notice .btn", "Retry"));
+  expect((await app.download(app.locator(".notice .button:not(.quiet)", "Download"))).text).toMatch(
+    /^etcdscope world\n.*\/mine/s,
+  );
+  await app.click(app.locator(".notice .button:not(.quiet)", "Retry"));
   await app.expectAbsent(".notice");
   await app.reload();
   await expectOwn();

@@ -6,7 +6,7 @@ const GET = "etcdctl get /kept --print-value-only";
 
 test("a cluster can be exported and imported", JOURNEY, async ({ app }) => {
   const importFile = (contents: Buffer | string) => app.upload('[data-do="import"]', "cluster.etcdscope", contents);
-  const undo = () => app.click(".notice .btn");
+  const undo = () => app.click(".notice .button:not(.quiet)");
   await app.run("etcdctl put /kept yes; echo text > note.txt");
   await app.showPanel("cluster");
   const { bytes } = await app.download('[data-do="export"]');
@@ -35,7 +35,7 @@ test("a cluster can be exported and imported", JOURNEY, async ({ app }) => {
 
   // An import can be undone too.
   await app.run("etcdctl put /kept later");
-  await app.click(".notice.left .tool");
+  await app.click(".notice.left .quiet");
   await importFile(bytes);
   await undo();
   await app.expectAbsent(".notice");

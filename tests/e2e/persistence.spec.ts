@@ -47,7 +47,7 @@ test("a saved cluster that cannot be read can be downloaded", async ({ open }) =
   }, unreadable);
   await app.goto("./");
   await app.expectText(".notice", /This version cannot read a saved cluster.*this is not a saved cluster/s);
-  expect((await app.download(".notice .btn")).text).toBe(unreadable);
+  expect((await app.download(".notice .button:not(.quiet)")).text).toBe(unreadable);
   expect(await app.run("etcdctl get /kept")).toBe("");
 });
 

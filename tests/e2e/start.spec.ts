@@ -91,7 +91,7 @@ for (const locale of ["en-US", "ko-KR", "ja-JP"]) {
     const app = await open({ ...LAPTOP, locale });
     const overflow = () => app.element(".start").evaluate((e) => e.scrollHeight - e.clientHeight);
     expect(await overflow()).toBe(0);
-    await expect(app.locator(".btn.primary")).toHaveCount(1);
+    await expect(app.locator(".button.primary")).toHaveCount(1);
     await expect(app.locator(".start :is(button, a)")).toHaveCount(12);
     await app.expectAbsent('[data-do="back"], [data-do="play"]');
     await app.expectAccessible();

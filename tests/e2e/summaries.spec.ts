@@ -113,7 +113,7 @@ function misfits(app: App) {
     // These abbreviate a value of any length on purpose: a command, the bytes of a key's part, and a row's grid.
     const abbreviated = ".outcome-line code, .key-parts .bytes, .hex-box, .hex-box *";
     const boxes =
-      ".phase, .member, .member .wal, .member .database, .process, .cache-box, .card, .node, .phase-panel > header";
+      ".phase, .member, .member .wal, .member .database, .process, .cache-box, .tile, .node, .phase-panel > header";
     const frame = overview.getBoundingClientRect();
     return Array.from(overview.querySelectorAll<HTMLElement>("*")).flatMap((e) => {
       if (!e.offsetParent || e.matches(`${abbreviated}, select, select *`) || e.closest(".visually-hidden")) return [];

@@ -108,7 +108,7 @@ export class Plot {
     const em = parseFloat(font);
     const axis = {
       font,
-      stroke: color("--ink3"),
+      stroke: color("--ink-3"),
       grid: { stroke: color("--line"), width: 1 },
       ticks: { show: false },
       gap: 4,
@@ -171,7 +171,7 @@ export class Plot {
     ctx.save();
     Object.assign(ctx, {
       lineWidth: px,
-      fillStyle: this.token("--ink2"),
+      fillStyle: this.token("--ink-2"),
       font: `${(em - 2) * px}px ${this.token("--ui")}`,
       textAlign: "center",
       textBaseline: "bottom",
@@ -180,7 +180,7 @@ export class Plot {
     const labels: { x: number; symbols: Set<string> }[] = [];
     for (const { time, symbol } of this.style.marks) {
       const x = Math.round(u.valToPos(time, "x", true)) + 0.5;
-      rule("--line3", [2, 3], x, bbox.top, x, bbox.top + bbox.height);
+      rule("--line-strong", [2, 3], x, bbox.top, x, bbox.top + bbox.height);
       const near = labels.find((label) => Math.abs(label.x - x) < em * px);
       if (near) near.symbols.add(symbol);
       else labels.push({ x, symbols: new Set([symbol]) });

@@ -13,7 +13,7 @@ export async function drawView(): Promise<Uint8Array> {
     await nextFrame();
     const picture = await domToBlob(main, {
       scale: 2 * devicePixelRatio,
-      backgroundColor: getComputedStyle(main).getPropertyValue("--s0"),
+      backgroundColor: getComputedStyle(main).getPropertyValue("--card"),
       // The page uses only the system's fonts.
       font: false,
       features: { restoreScrollPosition: true, copyScrollbar: false },

@@ -49,18 +49,18 @@ const css = (name: string) => getComputedStyle(document.documentElement).getProp
 function theme(): ITheme {
   const ink = css("--ink");
   return {
-    background: css("--s0"),
+    background: css("--card"),
     foreground: ink,
     cursor: ink,
-    cursorAccent: css("--s0"),
-    selectionBackground: css("--line2"),
+    cursorAccent: css("--card"),
+    selectionBackground: css("--line"),
     red: css("--bad"),
     green: css("--ok"),
     yellow: css("--warn"),
-    brightBlack: css("--ink3"),
-    scrollbarSliderBackground: css("--line2"),
-    scrollbarSliderHoverBackground: css("--line3"),
-    scrollbarSliderActiveBackground: css("--line3"),
+    brightBlack: css("--ink-3"),
+    scrollbarSliderBackground: css("--line"),
+    scrollbarSliderHoverBackground: css("--line-strong"),
+    scrollbarSliderActiveBackground: css("--line-strong"),
   };
 }
 

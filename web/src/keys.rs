@@ -76,7 +76,7 @@ impl Keys {
             match within(e, ".cm-editor") {
                 true if self.session.lesson.is_some() => _ = press(".file-buttons [data-do=apply]"),
                 true => primary::press_in_editor(&self.ui, &self.session, &self.view),
-                false if exists(".transport-slot[hidden]") => _ = press(".lesson .btn.primary:enabled"),
+                false if exists(".transport-slot[hidden]") => _ = press(".lesson .button.primary:enabled"),
                 false if !has_primary => {}
                 false => primary::press(&self.ui, &self.session, &self.view),
             }

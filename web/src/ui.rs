@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::state::components::api_server::SelectedServer;
+pub use crate::state::components::icon::Icon;
 use crate::state::frame::FrameAction;
 use crate::state::session::{Guidance, SessionAction};
 use crate::state::stepper::StepperAction;
@@ -54,45 +55,18 @@ impl Ui {
     }
 }
 
-/// Renders a 16 × 16 line icon.
-pub fn icon(name: &str) -> Html {
-    let d = match name {
-        "first" => "M3 3v10M13 3 7 8l6 5z",
-        "back" => "M11 3 5 8l6 5z",
-        "run" => "M4 2.5 13 8l-9 5.5z",
-        "pause" => "M5 3v10M11 3v10",
-        "clock-run" => "M1 8a7 7 0 1 0 14 0A7 7 0 1 0 1 8M6.5 5.5 10.5 8l-4 2.5z",
-        "clock-pause" => "M1 8a7 7 0 1 0 14 0A7 7 0 1 0 1 8M6.5 5.5v5M9.5 5.5v5",
-        "forward" => "M5 3l6 5-6 5z",
-        "last" => "M13 3v10M3 3l6 5-6 5z",
-        "widen" => "M2 8h12M5 5 2 8l3 3M11 5l3 3-3 3",
-        "left" => "M10 3.5 5.5 8l4.5 4.5",
-        "right" => "M6 3.5 10.5 8 6 12.5",
-        "down" => "M4.5 6.5 8 10l3.5-3.5",
-        "up" => "M4.5 9.5 8 6l3.5 3.5",
-        "rename" => "M3 13l.8-3L11 2.8 13.2 5 6 12.2zM9.5 4.3l2.2 2.2",
-        "download" => "M8 2.5v8M4.5 7 8 10.5 11.5 7M3 13.5h10",
-        "delete" => "M2.5 4.5h11M6 4.5v-2h4v2M4 4.5l.7 9h6.6l.7-9",
-        "plus" => "M8 3.5v9M3.5 8h9",
-        "light" => {
-            "M8 1v1.5M8 13.5V15M1 8h1.5M13.5 8H15M3 3l1 1M12 12l1 1M3 13l1-1M12 4l1-1M5 8a3 3 0 1 0 6 0 3 3 0 1 0-6 0"
-        }
-        "cross" => "M4 4l8 8M12 4l-8 8",
-        "check" => "M3 8.5 6.5 12 13 4.5",
-        "pulse" => "M1.5 8.5h3L6.5 3l3 10 2-4.5h3",
-        "warning" => "M8 2 14.5 13.5h-13zM8 6.5v3M8 11v1",
-        "lock" => "M4 7h8v6H4zM5.5 7V5a2.5 2.5 0 0 1 5 0v2",
-        _ => "",
-    };
-    html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d={d} /></svg> }
+/// Renders an icon, which screen readers skip.
+pub fn icon(icon: Icon) -> Html {
+    html! { <i class="icon" data-icon={icon.name()} aria-hidden="true" /> }
 }
 
 /// Renders the logo.
 pub fn logo() -> Html {
     html! {
-        <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
-            <path d="M2 4.5h5.5v11H18" fill="none" stroke="currentColor" stroke-width="2" />
-            <rect x="12" y="2.5" width="6" height="4" fill="var(--now)" />
+        <svg class="logo" viewBox="0 0 24 24" aria-hidden="true">
+            <rect width="24" height="24" rx="6" />
+            <path d="M5 7.5h5v9h9" />
+            <rect x="13.5" y="5.5" width="5.5" height="4" rx="1.5" />
         </svg>
     }
 }

@@ -238,7 +238,7 @@ export class Learner {
   }
 
   private async memberFault({ fault, member }: { fault: string; member: string }) {
-    if (await this.app.has(".picture .btn")) {
+    if (await this.app.has(".picture .button")) {
       const name = member === "leader" ? await this.app.attribute(".picture .leads", "data-member") : member;
       return this.activate(`.picture [data-do="${fault}-${name}"]`);
     }

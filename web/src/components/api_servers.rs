@@ -37,7 +37,7 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
     let fault = |name: &str, label: Msg, fault: Fault| {
         html! {
             <button
-                class="btn sm"
+                class="button small"
                 data-fault={name.to_owned()}
                 onclick={move |_| cluster::inject(fault.clone())}
             >

@@ -17,7 +17,7 @@ pub fn bar(ui: &Ui, session: &Session) -> Html {
     let catch_up = status.remedy().zip(session.relay.clone()).map(|(label, relay)| {
         let ui = ui.clone();
         let onclick = move |_| cluster::catch_up(&ui, &relay);
-        html! { <button class="btn sm" data-do="catch-up" {onclick}>{ t.s(label) }</button> }
+        html! { <button class="button small" data-do="catch-up" {onclick}>{ t.s(label) }</button> }
     });
     let relay = session.relay.as_ref().filter(|_| status != Status::Rewound);
     // A number that changes every second must not be announced each time.
@@ -39,7 +39,7 @@ pub fn bar(ui: &Ui, session: &Session) -> Html {
                 }
             } else if status == Status::Disconnected {
                 <span class="spacer" />
-                <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
+                <button class="button small" data-do="own" onclick={|_| cluster::leave_guest()}>
                     { t.s(msg::CLUSTER_OWN) }
                 </button>
             }
@@ -78,7 +78,7 @@ fn setup(SetupProps { ui, command }: &SetupProps) -> Html {
             <TextField>
                 <input id="setup-command" class="mono" lang="en" readonly=true value={command} />
             </TextField>
-            <button class="btn sm" {onclick} onblur={move |_| reset.set(false)}>
+            <button class="button small" {onclick} onblur={move |_| reset.set(false)}>
                 { ui.t.s(if *copied { msg::HANDOUT_COPIED } else { msg::CONNECTION_COPY }) }
             </button>
         </div>

@@ -19,9 +19,11 @@ pub fn editor_bar(ui: &Ui, doc: &Doc) -> Html {
         <div class="bar asked">
             <span class="label">{ say!(t, msg::EDITOR_WAITS, n = terminal) }</span>
             <span class="spacer" />
-            <button class="btn sm" onclick={on(edit::cancel)}>{ t.s(msg::EDITOR_CLOSE) }</button>
-            <button class="btn sm" data-do="save" onclick={on(edit::save)}>{ t.s(msg::EDITOR_SAVE) }</button>
-            <button class="btn sm" data-do="save-follow" onclick={on(edit::save_and_follow)}>
+            <button class="button small" onclick={on(edit::cancel)}>{ t.s(msg::EDITOR_CLOSE) }</button>
+            <button class="button small" data-do="save" onclick={on(edit::save)}>
+                { t.s(msg::EDITOR_SAVE) }
+            </button>
+            <button class="button small" data-do="save-follow" onclick={on(edit::save_and_follow)}>
                 { t.s(msg::EDITOR_FOLLOW) }
             </button>
         </div>

@@ -10,7 +10,7 @@ use super::editor_bar::editor_bar;
 use super::field_footer::FieldFooter;
 use crate::state::Ptr;
 use crate::state::view::Doc;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 /// How many diagnostics are listed.
 const LISTED: usize = 3;
@@ -71,7 +71,7 @@ fn problems(Props { ui, diagnostics, .. }: &Props) -> Html {
         <ul class="problems plain" aria-label={t.s(msg::EDITOR_PROBLEMS)} aria-live="polite" tabindex="0">
             for d in diagnostics.iter().take(LISTED) {
                 <li>
-                    { icon("cross") }
+                    { icon(Icon::X) }
                     <span>
                         { say!(t, msg::EDITOR_LINE, n = d.line) }
                         { " " }

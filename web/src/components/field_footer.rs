@@ -10,7 +10,7 @@ use crate::state::Ptr;
 use crate::state::components::field_footer::neighbour;
 use crate::state::components::tree::range;
 use crate::state::highlight::HighlightAction;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -56,20 +56,20 @@ pub fn field_footer(props: &Props) -> Html {
                     <span class="label touch-hint">{ t.s(msg::FOOTER_PINNED_TOUCH) }</span>
                 }
                 <button
-                    class="tool sm"
+                    class="button quiet small"
                     aria-label={t.s(msg::FOOTER_PREVIOUS)}
                     onclick={step(-1)}
                     data-do="field-back"
                 >
-                    { icon("back") }
+                    { icon(Icon::ChevronLeft) }
                 </button>
                 <button
-                    class="tool sm"
+                    class="button quiet small"
                     aria-label={t.s(msg::FOOTER_NEXT)}
                     onclick={step(1)}
                     data-do="field-next"
                 >
-                    { icon("forward") }
+                    { icon(Icon::ChevronRight) }
                 </button>
             </div>
             <div class="label cut" data-cell="field">{ description.unwrap_or_else(|| "\u{a0}".into()) }</div>

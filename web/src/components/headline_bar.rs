@@ -41,12 +41,14 @@ fn way_back(ui: &Ui, cluster: &Cluster, tone: Tone) -> Html {
     if tone == Tone::Stale || restarts.is_empty() {
         let onclick = move |_| ui.view.dispatch(ViewAction::Open(ViewKind::Raft));
         return html! {
-            <button class="btn sm" data-do="open-raft" {onclick}>{ t.s(msg::LINE_OPEN_RAFT) }</button>
+            <button class="button small" data-do="open-raft" {onclick}>{ t.s(msg::LINE_OPEN_RAFT) }</button>
         };
     }
     let onclick = move |_| {
         restarts.iter().cloned().for_each(cluster::inject);
         scenario::exit(&ui);
     };
-    html! { <button class="btn sm" data-do="restart-members" {onclick}>{ t.s(msg::LINE_RESTART) }</button> }
+    html! {
+        <button class="button small" data-do="restart-members" {onclick}>{ t.s(msg::LINE_RESTART) }</button>
+    }
 }

@@ -10,7 +10,7 @@ use crate::prefs::{Prefs, PrefsAction};
 use crate::state::frame::FrameAction;
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction};
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 use i18n::{Lang, T, msg, num, say};
 
 #[derive(Properties, PartialEq)]
@@ -60,14 +60,14 @@ pub fn menu(props: &Props) -> Html {
     html! {
         <div class="menu" ref={root} {onkeydown}>
             <button
-                class="tool"
+                class="button quiet"
                 ref={button}
                 data-menu="open"
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
                 { t.s(msg::MENU_TITLE) }
-                { icon("down") }
+                { icon(Icon::ChevronDown) }
             </button>
             if *open {
                 <ul class="menu-items">
@@ -96,7 +96,7 @@ pub fn menu(props: &Props) -> Html {
                             onclick={move |_| prefs.dispatch(PrefsAction::ToggleTheme)}
                         >
                             { theme }
-                            { icon("light") }
+                            { icon(Icon::SunMoon) }
                         </button>
                     </li>
                     if props.narrow { <li>{ language_select(t, &props.prefs) }</li> }
@@ -125,14 +125,14 @@ pub fn language_select(t: T, prefs: &UseReducerHandle<Prefs>) -> Html {
     };
     html! {
         <span class="language">
-            <select autocomplete="off" class="tool lang" aria-label={t.s(msg::LANGUAGE)} {onchange}>
+            <select autocomplete="off" class="button quiet lang" aria-label={t.s(msg::LANGUAGE)} {onchange}>
                 for lang in Lang::ALL {
                     <option value={lang.tag()} lang={lang.tag()} selected={lang == prefs.lang}>
                         { lang.own_name() }
                     </option>
                 }
             </select>
-            { icon("down") }
+            { icon(Icon::ChevronDown) }
         </span>
     }
 }

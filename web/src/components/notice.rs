@@ -10,7 +10,7 @@ use crate::components::text_field::TextField;
 use crate::state::components::notice::{Remedy, Topic, unresponsive_text};
 use crate::state::session::{Fork, Session, SessionAction, Share};
 use crate::state::view::{View, ViewAction};
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 use i18n::{Msg, msg, num, say, terms};
 
 /// Renders all notices, followed by `extra`.
@@ -47,7 +47,7 @@ pub fn launch(ui: &Ui, session: &Session, view: &View) -> Option<Html> {
                 aria-label={t.s(msg::NOW_LOADING)}
             />
             <span class="spacer" />
-            <button class="btn sm" onclick={move |_| view.dispatch(ViewAction::Launch(None))}>
+            <button class="button small" onclick={move |_| view.dispatch(ViewAction::Launch(None))}>
                 { t.s(msg::COURSE_RESET_CANCEL) }
             </button>
         </div>
@@ -63,10 +63,10 @@ fn unresponsive(ui: &Ui, session: &Session) -> Html {
         <div class="notice warning" role="alert" data-cell="unresponsive">
             <span>{ unresponsive_text(ui.t, cluster) }</span>
             <span class="spacer" />
-            <button class="btn sm" data-do="wait" onclick={wait}>
+            <button class="button small" data-do="wait" onclick={wait}>
                 { ui.t.s(msg::NOTICE_UNRESPONSIVE_WAIT) }
             </button>
-            <button class="btn sm" data-do="stop-cluster" onclick={|_| cluster::stop()}>
+            <button class="button small" data-do="stop-cluster" onclick={|_| cluster::stop()}>
                 { ui.t.s(msg::NOTICE_UNRESPONSIVE_STOP) }
             </button>
         </div>
@@ -79,7 +79,7 @@ fn download_error(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice err" role="alert">
             <span>{ ui.t.s(msg::NOTICE_DOWNLOAD) }{ " " }<code lang="en">{ error }</code></span>
-            <button class="btn strong" data-do="retry" onclick={|_| page::retry_download()}>
+            <button class="button" data-do="retry" onclick={|_| page::retry_download()}>
                 { ui.t.s(msg::DO_RETRY) }
             </button>
         </div>
@@ -101,7 +101,7 @@ fn safeguards(ui: &Ui, session: &Session) -> Html {
                 { " " }
                 <span>{ t.s(msg::NOTICE_SAFEGUARDS_EFFECT) }</span>
             </p>
-            <button class="btn sm" data-do="restore-safeguards" onclick={restore}>
+            <button class="button small" data-do="restore-safeguards" onclick={restore}>
                 { t.s(msg::NOTICE_SAFEGUARDS_RESTORE) }
             </button>
         </div>
@@ -199,7 +199,7 @@ fn guest(ui: &Ui) -> Html {
             <span>{ ui.t.s(msg::CLUSTER_GUEST) }</span>
             <span class="spacer" />
             <button
-                class="btn sm"
+                class="button small"
                 data-do="own"
                 onclick={Callback::from(|_: MouseEvent| cluster::leave_guest())}
             >
@@ -220,7 +220,9 @@ fn close(ui: &Ui, action: impl Fn() -> SessionAction + 'static) -> Html {
     let closer = ui.clone();
     let onclick = move |_| dismiss(&closer, action());
     html! {
-        <button class="tool sm" aria-label={ui.t.s(msg::PANEL_CLOSE)} {onclick}>{ icon("cross") }</button>
+        <button class="button quiet small" aria-label={ui.t.s(msg::PANEL_CLOSE)} {onclick}>
+            { icon(Icon::X) }
+        </button>
     }
 }
 
@@ -245,7 +247,7 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
             Remedy::ExportProgress => lesson::export_progress(&learner),
             Remedy::ExportUnreadable => cluster::export_unreadable(),
         };
-        html! { <button class="btn sm" {onclick}>{ label }</button> }
+        html! { <button class="button small" {onclick}>{ label }</button> }
     };
     html! {
         <div class={classes!("notice", topic.class())} role="alert" key={format!("{topic:?}")}>
@@ -288,11 +290,13 @@ fn share(ui: &Ui, session: &Session) -> Html {
                         onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
                     />
                 </TextField>
-                <button class="btn sm" data-do="copy-link" onclick={copy(link)}>
+                <button class="button small" data-do="copy-link" onclick={copy(link)}>
                     { t.s(msg::HANDOUT_COPY) }
                 </button>
             } else if *share == Share::Unavailable {
-                <button class="btn sm" onclick={|_| cluster::export()}>{ t.s(msg::CLUSTER_EXPORT) }</button>
+                <button class="button small" onclick={|_| cluster::export()}>
+                    { t.s(msg::CLUSTER_EXPORT) }
+                </button>
             }
             { close(ui, || SessionAction::DismissShare) }
         </div>
@@ -314,7 +318,7 @@ fn fork(ui: &Ui, session: &Session) -> Html {
             <span
                 class="spacer"
             />
-            <button class="btn sm" data-do="reopen" onclick={|_| cluster::switch_timeline()}>
+            <button class="button small" data-do="reopen" onclick={|_| cluster::switch_timeline()}>
                 { ui.t.s(msg::FORK_RESTORE) }
             </button>
             { close(ui, || SessionAction::Forked(None)) }

@@ -55,7 +55,7 @@ pub fn placement(ui: &Ui, cluster: &Cluster, member: Option<&str>, row: &RowLoca
                 </span>
                 <span class="spacer" />
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="open-page"
                     title={member.map(|_| t.s(msg::PLACEMENT_MOVES))}
                     {onclick}

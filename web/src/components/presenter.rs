@@ -10,7 +10,7 @@ use crate::actions::present;
 use crate::host;
 use crate::state::frame::FrameAction;
 use crate::state::teach::slides::{Show, SlideAction};
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -69,11 +69,11 @@ pub fn presenter(props: &Props) -> Html {
             }
         }
     });
-    let turn = |name: &'static str, label: Msg, picture: &str, action: fn() -> SlideAction| {
+    let turn = |name: &'static str, label: Msg, picture: Icon, action: fn() -> SlideAction| {
         let ui = props.ui.clone();
         html! {
             <button
-                class="tool sm"
+                class="button quiet small"
                 data-do={name}
                 aria-label={t.s(label)}
                 onclick={move |_| present::press(&ui, action())}
@@ -88,8 +88,8 @@ pub fn presenter(props: &Props) -> Html {
                 <h1 class="cut">{ plain(&show.deck.title) }</h1>
                 <span class="dim-text nowrap" data-cell="place">{ place(t, show) }</span>
                 <span class="spacer" />
-                { turn("slide-back", msg::PRESENT_KEY_BACK, "left", || SlideAction::Back) }
-                { turn("slide-forward", msg::PRESENT_KEY_FORWARD, "right", || SlideAction::Forward) }
+                { turn("slide-back", msg::PRESENT_KEY_BACK, Icon::ChevronLeft, || SlideAction::Back) }
+                { turn("slide-forward", msg::PRESENT_KEY_FORWARD, Icon::ChevronRight, || SlideAction::Forward) }
             } else {
                 <h1 class="visually-hidden" lang="en">{ "etcdscope" }</h1>
                 if let Some(command) = &props.command {
@@ -101,7 +101,7 @@ pub fn presenter(props: &Props) -> Html {
             }
             if !host::embedded() {
                 <button
-                    class="tool sm"
+                    class="button quiet small"
                     data-do="stop-presenting"
                     onclick={props.ui.on_frame(FrameAction::Present(false))}
                 >

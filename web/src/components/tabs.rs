@@ -79,7 +79,7 @@ pub fn tab_list(props: &Props) -> Html {
                             <span class="cut">{ &item.title }</span>
                         }
                         if let Some(badge) = item.badge {
-                            <span class="badge" role="img" aria-label={badge} title={badge} />
+                            <span class="dot" role="img" aria-label={badge} title={badge} />
                         }
                     </button>
                 }

@@ -14,7 +14,7 @@ use crate::state::frame::FrameAction;
 use crate::state::learn::LearnPage;
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction};
-use crate::ui::{Ui, icon, logo};
+use crate::ui::{Icon, Ui, icon, logo};
 
 /// Whether a view is under More where the bar is too narrow for all. The others must fit in 1366 px, in every language.
 fn is_under_more(kind: &ViewKind) -> bool {
@@ -69,7 +69,7 @@ pub fn top_bar(props: &Props) -> Html {
                 { t.s(msg::CLUSTER_TITLE) }
                 if let Some(members) = members { <span class="member-count">{ ": " }{ members }</span> }
             </span>
-            { icon("down") }
+            { icon(Icon::ChevronDown) }
         </>
     };
     html! {
@@ -87,7 +87,7 @@ pub fn top_bar(props: &Props) -> Html {
             { views(props) }
             if let Some(is_focused) = props.is_focused {
                 <button
-                    class="tool focus-toggle"
+                    class="button quiet focus-toggle"
                     data-do={if is_focused { "all-controls" } else { "fewer-controls" }}
                     onclick={ui.on_frame(FrameAction::ToggleAllControls)}
                 >
@@ -117,7 +117,7 @@ pub fn top_bar(props: &Props) -> Html {
                     </button>
                     <span class="separator" />
                     <button
-                        class="tool"
+                        class="button quiet"
                         data-panel="cluster"
                         aria-haspopup="dialog"
                         aria-expanded={(props.panel == Some(Panel::Cluster)).to_string()}
@@ -125,7 +125,7 @@ pub fn top_bar(props: &Props) -> Html {
                     >
                         { cluster }
                     </button>
-                    <button class="tool" data-do="share" onclick={share.reform(|_| ())}>
+                    <button class="button quiet" data-do="share" onclick={share.reform(|_| ())}>
                         { t.s(msg::CLUSTER_SHARE) }
                     </button>
                     { language_select(t, &props.prefs) }
@@ -218,7 +218,7 @@ fn more_views(MoreProps { ui, current }: &MoreProps) -> Html {
                 onclick={move |_| toggle.set(!*toggle)}
             >
                 { t.s(current.map_or(msg::VIEWS_MORE, terms::view)) }
-                { icon("down") }
+                { icon(Icon::ChevronDown) }
             </button>
             if *open {
                 <ul class="menu-items">{ for ViewKind::ALL.into_iter().filter(is_under_more).map(item) }</ul>

@@ -34,5 +34,5 @@ pub fn turn_on_encryption(props: &Props) -> Html {
         TurnOn::Edit => ui.t.s(msg::ENCRYPTION_CONFIGURE),
     };
     let onclick = move |_| encrypt::turn_on(&ui, &current, &resource, paused);
-    html! { <button class="btn" data-do="turn-on-encryption" {onclick}>{ label }</button> }
+    html! { <button class="button" data-do="turn-on-encryption" {onclick}>{ label }</button> }
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::actions::cluster;
 use crate::state::view::{Panel, ViewAction};
 use crate::state::views::raft::faults;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 /// In an incident, finding this out is the exercise.
 fn is_shown(ui: &Ui, model: &Availability) -> bool {
@@ -22,13 +22,13 @@ pub fn button(ui: &Ui, model: &Availability) -> Html {
     html! {
         if is_shown(ui, model) {
             <button
-                class={classes!("tool", is_degraded.then_some("degraded"))}
+                class={classes!("button", "quiet", is_degraded.then_some("degraded"))}
                 data-do="works"
                 title={label}
                 aria-haspopup="dialog"
                 onclick={move |_| view.dispatch(ViewAction::TogglePanel(Panel::Cluster))}
             >
-                { icon(if is_degraded { "warning" } else { "pulse" }) }
+                { icon(if is_degraded { Icon::TriangleAlert } else { Icon::Activity }) }
                 <span>{ label }</span>
             </button>
         }
@@ -46,7 +46,7 @@ pub fn section(ui: &Ui, network: Network) -> Html {
                 <h3 id="works-title">{ t.s(msg::WORKS_TITLE) }</h3>
                 <span class="spacer" />
                 if !repairs.is_empty() {
-                    <button class="btn sm" data-do="recover-etcd" onclick={move |_| recover(&repairs)}>
+                    <button class="button small" data-do="recover-etcd" onclick={move |_| recover(&repairs)}>
                         { t.s(msg::WORKS_RECOVER) }
                     </button>
                 }
@@ -78,9 +78,9 @@ fn verdict_row(t: T, capability: Capability, verdict: &Verdict) -> Html {
 
 fn row(title: &str, works: Works, word: &str, why: Html) -> Html {
     let (class, symbol) = match works {
-        Works::Yes => ("yes", "check"),
-        Works::Uncertain => ("uncertain", "warning"),
-        Works::No => ("no", "cross"),
+        Works::Yes => ("yes", Icon::Check),
+        Works::Uncertain => ("uncertain", Icon::TriangleAlert),
+        Works::No => ("no", Icon::X),
     };
     html! {
         <li data-works={class}>

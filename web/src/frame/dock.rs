@@ -21,7 +21,7 @@ use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
 use crate::state::views::raft::messages::title as messages_title;
 use crate::store::Handle;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 use crate::views::raft::messages;
 use crate::{actions, dom, terminals, views};
 
@@ -238,42 +238,42 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
         <>
             if frame.terminals.len() < MAX_TERMINALS {
                 <button
-                    class="tool"
+                    class="button quiet"
                     data-do="new-terminal"
                     aria-label={t.s(msg::TERMINAL_NEW)}
                     title={t.s(msg::TERMINAL_NEW)}
                     onclick={ui.on_frame(FrameAction::NewTerminal)}
                 >
-                    { icon("plus") }
+                    { icon(Icon::Plus) }
                 </button>
             }
             // Lessons and actions type into the first two.
             if id > 2 && terminal_visible {
                 <button
-                    class="tool"
+                    class="button quiet"
                     data-do="close-terminal"
                     aria-label={close_label.clone()}
                     title={close_label}
                     onclick={close}
                 >
-                    { icon("cross") }
+                    { icon(Icon::X) }
                 </button>
             }
             <span class="spacer" />
             if let Some(widened) = layout.widened.filter(|_| terminal_visible) {
                 <button
-                    class="tool"
+                    class="button quiet"
                     data-do="widen"
                     aria-label={t.s(msg::TERMINAL_WIDEN)}
                     aria-pressed={widened.to_string()}
                     onclick={ui.on_frame(FrameAction::ToggleWiden)}
                 >
-                    if layout.narrow { { icon("widen") } } else { { t.s(msg::TERMINAL_WIDEN) } }
+                    if layout.narrow { { icon(Icon::Maximize2) } } else { { t.s(msg::TERMINAL_WIDEN) } }
                 </button>
             }
             if layout.mode == Mode::Lesson && !layout.narrow && frame.drawer_open {
                 <button
-                    class="tool"
+                    class="button quiet"
                     data-do="enlarge"
                     onclick={ui.on_frame(FrameAction::LessonHeight(enlarged))}
                 >
@@ -282,13 +282,13 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
             }
             if !layout.side_column {
                 <button
-                    class="tool"
+                    class="button quiet"
                     data-do="drawer"
                     aria-label={t.s(msg::DOCK_LABEL)}
                     aria-expanded={frame.drawer_open.to_string()}
                     onclick={ui.on_frame(FrameAction::Drawer(!frame.drawer_open))}
                 >
-                    { icon(if frame.drawer_open { "down" } else { "up" }) }
+                    { icon(if frame.drawer_open { Icon::ChevronDown } else { Icon::ChevronUp }) }
                 </button>
             }
         </>

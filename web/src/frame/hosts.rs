@@ -38,7 +38,7 @@ pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
                     { host.processes.join(", ") }
                 </span>
                 <button
-                    class="btn sm"
+                    class="button small"
                     aria-label={format!("{label}: {}", host.name)}
                     aria-describedby={id.clone()}
                     onclick={move |_| cluster::inject(fault.clone())}

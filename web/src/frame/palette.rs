@@ -301,7 +301,8 @@ struct Button {
 /// Returns the visible, enabled buttons. Those that share a label are ambiguous and are omitted.
 fn buttons() -> Vec<Button> {
     let document = web_sys::window().and_then(|w| w.document());
-    let all = document.and_then(|d| d.query_selector_all("button.btn:enabled,button[data-do]:enabled").ok());
+    let all = document
+        .and_then(|d| d.query_selector_all("button.button:enabled:not(.quiet),button[data-do]:enabled").ok());
     let aria_label = |e: &web_sys::Element| e.get_attribute("aria-label");
     let read = |at| {
         let element: web_sys::HtmlElement = all.as_ref()?.item(at)?.dyn_into().ok()?;

@@ -16,7 +16,7 @@ use crate::components::{help, processes};
 use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::view::{Panel, ViewAction};
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 /// The most nodes that the form offers. Every kubelet starts again when the page is reloaded.
 const MAX_NODES: u64 = 200;
@@ -96,12 +96,12 @@ pub fn sheet(props: &Props) -> Html {
                 <h2>{ title }</h2>
                 <span class="spacer" />
                 <button
-                    class="tool"
+                    class="button quiet"
                     data-do="close-panel"
                     aria-label={t.s(msg::PANEL_CLOSE)}
                     onclick={close}
                 >
-                    { icon("cross") }
+                    { icon(Icon::X) }
                 </button>
             </div>
             <div class="scroll fill pad" tabindex="0" role="group" aria-label={title}>{ body }</div>
@@ -181,7 +181,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
             <h3>{ t.s(msg::CLUSTER_NEW) }</h3>
             <div class="row gap wrap">
                 <button
-                    class="btn"
+                    class="button"
                     onclick={|_| cluster::reset(Config::single_control_plane())}
                     data-do="single-control-plane"
                 >
@@ -266,7 +266,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                 }
             </div>
             <div class="row gap wrap">
-                <button class="btn" onclick={begin} data-do="reset">{ t.s(msg::CLUSTER_RESET) }</button>
+                <button class="button" onclick={begin} data-do="reset">{ t.s(msg::CLUSTER_RESET) }</button>
             </div>
             <p class="label">{ t.s(props.reset_note) }</p>
             { props.processes.clone() }
@@ -274,10 +274,14 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
             <h3>{ t.s(msg::CLUSTER_FILE) }</h3>
             <p>{ t.s(msg::CLUSTER_FILE_TEXT) }</p>
             <div class="row gap wrap">
-                <button class="btn" onclick={Callback::from(|_| cluster::export())} data-do="export">
+                <button class="button" onclick={Callback::from(|_| cluster::export())} data-do="export">
                     { t.s(msg::CLUSTER_EXPORT) }
                 </button>
-                <button class="btn" onclick={upload::on_click(&props.ui, Target::Cluster)} data-do="import">
+                <button
+                    class="button"
+                    onclick={upload::on_click(&props.ui, Target::Cluster)}
+                    data-do="import"
+                >
                     { t.s(msg::CLUSTER_IMPORT) }
                 </button>
             </div>

@@ -9,13 +9,13 @@ use crate::state::components::lesson::course::{Course, NextLesson, Standing};
 use crate::state::learn::Launch;
 use crate::state::learn::catalog::{Catalog, Lesson};
 use crate::state::view::ViewAction;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 /// Renders the button that returns to the running lesson, or else starts the `next` one.
 fn continue_button(ui: &Ui, next: &Lesson, label: &str) -> Html {
     let (view, launch) = (ui.view.clone(), Launch::Lesson(next.id.clone()));
     let onclick = move |_| view.dispatch(ViewAction::Launch(Some(launch.clone())));
-    let class = classes!("btn", (!ui.in_lesson()).then_some("primary"));
+    let class = classes!("button", (!ui.in_lesson()).then_some("primary"));
     html! { <button {class} data-do="next-lesson" {onclick}>{ label }</button> }
 }
 
@@ -25,9 +25,9 @@ pub fn back_button(ui: &Ui) -> Option<Html> {
     let onclick = move |_| view.dispatch(ViewAction::Learn(None));
     ui.in_lesson().then(|| {
         html! {
-            <button class="btn primary" data-do="back-to-lesson" {onclick}>
+            <button class="button primary" data-do="back-to-lesson" {onclick}>
                 { ui.t.s(msg::LEARN_BACK) }
-                { icon("right") }
+                { icon(Icon::ChevronRight) }
             </button>
         }
     })

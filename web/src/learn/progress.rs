@@ -21,16 +21,20 @@ pub fn section(ui: &Ui, course: &Course) -> Html {
                 ondrop={upload::on_drop(ui, Target::Progress)}
             >
                 <button
-                    class="btn sm"
+                    class="button small"
                     onclick={move |_| lesson::export_progress(&learner)}
                     data-do="progress"
                 >
                     { t.s(msg::LESSON_EXPORT) }
                 </button>
-                <button class="btn sm" onclick={upload::on_click(ui, Target::Progress)} data-do="progressed">
+                <button
+                    class="button small"
+                    onclick={upload::on_click(ui, Target::Progress)}
+                    data-do="progressed"
+                >
                     { t.s(msg::LESSON_IMPORT) }
                 </button>
-                <button class="btn sm" onclick={upload::on_click(ui, Target::Exercise)} data-do="pick">
+                <button class="button small" onclick={upload::on_click(ui, Target::Exercise)} data-do="pick">
                     { t.s(msg::LESSON_FILE) }
                 </button>
             </div>
@@ -65,11 +69,11 @@ fn start_over(props: &StartOverProps) -> Html {
         <>
             <p>{ t.s(msg::COURSE_RESET_TEXT) }</p>
             <div class="row wrap">
-                <button class="btn sm" data-do="start-over" onclick={move |_| toggle.set(!*toggle)}>
+                <button class="button small" data-do="start-over" onclick={move |_| toggle.set(!*toggle)}>
                     { t.s(if *confirming { msg::COURSE_RESET_CANCEL } else { msg::COURSE_RESET }) }
                 </button>
                 if *confirming {
-                    <button class="btn sm strong" data-do="start-over-confirm" onclick={confirm}>
+                    <button class="button small" data-do="start-over-confirm" onclick={confirm}>
                         { t.s(msg::COURSE_RESET_CONFIRM) }
                     </button>
                 }

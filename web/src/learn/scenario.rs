@@ -88,15 +88,15 @@ pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
                 }
             }
             if let Some(onclick) = repair {
-                <button class="btn sm strong" data-do="repair" {onclick}>{ t.s(msg::LEARN_REPAIR) }</button>
+                <button class="button small" data-do="repair" {onclick}>{ t.s(msg::LEARN_REPAIR) }</button>
             }
             if let Some(onclick) = restart {
-                <button class="btn sm" data-do="restart-scenario" {onclick}>
+                <button class="button small" data-do="restart-scenario" {onclick}>
                     { t.s(msg::LESSON_RESTART) }
                 </button>
             }
             if !host::embedded() {
-                <button class="btn sm" data-do="own" onclick={leave}>{ t.s(msg::CLUSTER_OWN) }</button>
+                <button class="button small" data-do="own" onclick={leave}>{ t.s(msg::CLUSTER_OWN) }</button>
             }
         </nav>
     }

@@ -13,7 +13,7 @@ use crate::state::session::SessionAction;
 use crate::state::teach::results::{Action, Results};
 use crate::state::teach::{library, problems};
 use crate::store::Handle;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 const KEY: &str = "teach.copies";
 
@@ -65,7 +65,7 @@ pub fn list(ui: &Ui, results: &Handle<Results>, open: bool) -> Html {
             <li class="row">
                 <code>{ id }</code>
                 if is_earlier { <span class="label">{ t.s(msg::RESULTS_COPIES_EARLIER) }</span> }
-                <button class="tool" aria-label={label} {onclick}>{ icon("delete") }</button>
+                <button class="button quiet" aria-label={label} {onclick}>{ icon(Icon::Trash) }</button>
             </li>
         }
     };
@@ -76,7 +76,7 @@ pub fn list(ui: &Ui, results: &Handle<Results>, open: bool) -> Html {
             <ul class="plain">
                 { for library::list(&results.library).into_iter().zip(&results.library).map(item) }
             </ul>
-            <button class="btn sm" data-do="add-copy" onclick={upload::on_click(ui, target)}>
+            <button class="button small" data-do="add-copy" onclick={upload::on_click(ui, target)}>
                 { t.s(msg::RESULTS_COPIES_ADD) }
             </button>
         </details>

@@ -56,7 +56,7 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay }: &Replaying
             <span class="spacer" />
             if learner.is_some() {
                 <button
-                    class="btn sm strong"
+                    class="button small"
                     data-do="replay-next"
                     disabled={next.is_none()}
                     onclick={go(next)}
@@ -64,7 +64,7 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay }: &Replaying
                     { t.s(msg::REPLAY_NEXT) }
                 </button>
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="replay-end"
                     disabled={next.is_none()}
                     onclick={go(Some(replay.end))}
@@ -73,7 +73,7 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay }: &Replaying
                 </button>
             }
             <button
-                class="btn sm"
+                class="button small"
                 data-do="replay-back"
                 onclick={back}
             >

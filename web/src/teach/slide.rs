@@ -206,12 +206,12 @@ pub fn bar(ui: &Ui, show: &Show, is_presenting: bool) -> Html {
                 if !is_presenting { <b>{ plain(&show.deck.title) }{ " " }{ place(t, show) }{ " " }</b> }
                 { t.s(msg::PRESENT_OFF_SCRIPT) }
             </span>
-            <button class="btn sm strong" data-do="resume-script" onclick={resume}>
+            <button class="button small" data-do="resume-script" onclick={resume}>
                 { t.s(if is_presenting { msg::PRESENT_RESUME_KEY } else { msg::PRESENT_RESUME }) }
             </button>
             if !is_presenting {
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="end-presentation"
                     onclick={move |_| present::end(&ender, &origin)}
                 >

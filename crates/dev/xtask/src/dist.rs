@@ -129,6 +129,7 @@ pub fn esbuild(args: &[&str]) -> Command {
     let mut command = cmd(root().join("node_modules/.bin").join(launcher), args);
     let engines = if args.contains(&"--platform=node") { "node20" } else { BROWSERS };
     command.args(["--bundle", "--minify", &format!("--target=es2022,{engines}"), "--log-level=warning"]);
+    command.arg("--loader:.svg=dataurl");
     command
 }
 

@@ -29,11 +29,15 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
     };
     html! {
         <div class="file-buttons">
-            <button class="tool" data-do="new-file" onclick={on(|ui, _, _| files::prompt(ui, Prompt::New))}>
+            <button
+                class="button quiet"
+                data-do="new-file"
+                onclick={on(|ui, _, _| files::prompt(ui, Prompt::New))}
+            >
                 { t.s(msg::FILES_NEW) }
             </button>
             <button
-                class="tool"
+                class="button quiet"
                 data-do="open-file"
                 onclick={on(|ui, _, _| ui.view.dispatch(ViewAction::TogglePanel(Panel::Files)))}
             >
@@ -41,7 +45,7 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
             </button>
             if doc.edited || doc.is_configuration() {
                 <button
-                    class={if doc.is_configuration() { "btn" } else { "tool" }}
+                    class={if doc.is_configuration() { "button" } else { "button quiet" }}
                     data-do="save"
                     title={t.s(msg::EDITOR_HINT)}
                     onclick={on(|ui, doc, _| edit::save(ui, doc))}
@@ -50,7 +54,7 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
                 </button>
             }
             if !doc.is_configuration() {
-                <button class="btn" data-do="apply" disabled={!ready} onclick={on(apply::apply)}>
+                <button class="button" data-do="apply" disabled={!ready} onclick={on(apply::apply)}>
                     { t.s(if doc.is_script() { msg::EDITOR_RUN } else { msg::EDITOR_APPLY }) }
                 </button>
             }

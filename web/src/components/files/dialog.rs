@@ -139,8 +139,8 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                         <p>{ t.s(msg::FILES_KEYS_INSTEAD) }</p>
                     </div>
                     <div class="dialog-buttons">
-                        <button class="btn strong" onclick={oncancel}>{ t.s(msg::FILES_CANCEL) }</button>
-                        <button class="btn" onclick={move |_| confirm.call(())}>
+                        <button class="button" onclick={oncancel}>{ t.s(msg::FILES_CANCEL) }</button>
+                        <button class="button" onclick={move |_| confirm.call(())}>
                             { t.s(msg::FILES_KEYS_CONFIRM) }
                         </button>
                     </div>
@@ -177,8 +177,8 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                 <>
                     <p id="file-message">{ t.s(msg::FILES_DELETE_TEXT) }</p>
                     <div class="dialog-buttons">
-                        <button class="btn" onclick={oncancel}>{ t.s(msg::FILES_CANCEL) }</button>
-                        <button class="btn strong" onclick={move |_| files::delete(&ui, &path)}>
+                        <button class="button" onclick={oncancel}>{ t.s(msg::FILES_CANCEL) }</button>
+                        <button class="button" onclick={move |_| files::delete(&ui, &path)}>
                             { t.s(msg::FILES_DELETE) }
                         </button>
                     </div>
@@ -191,7 +191,7 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                 <>
                     <p id="file-message">{ error_message(t, name, error) }</p>
                     <div class="dialog-buttons">
-                        <button class="btn strong" onclick={oncancel}>{ t.s(msg::PANEL_CLOSE) }</button>
+                        <button class="button" onclick={oncancel}>{ t.s(msg::PANEL_CLOSE) }</button>
                     </div>
                 </>
             };

@@ -10,7 +10,7 @@ use crate::state::components::files::rules::{HOME, abbreviate, file_name, join, 
 use crate::state::components::files::upload::Target;
 use crate::state::view::View;
 use crate::store::Handle;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 use i18n::{Msg, msg, num, say, vars};
 
 /// Holds the static Pod manifests and the EncryptionConfiguration.
@@ -38,11 +38,15 @@ pub fn file_list(props: &Props) -> Html {
     html! {
         <div class="file-list" role="group" aria-label={folder.clone()} tabindex="-1">
             <div class="row wrap">
-                <button class="btn" data-do="upload" onclick={upload::on_click(&props.ui, Target::Editor)}>
+                <button
+                    class="button"
+                    data-do="upload"
+                    onclick={upload::on_click(&props.ui, Target::Editor)}
+                >
                     { t.s(msg::FILES_UPLOAD) }
                 </button>
                 <button
-                    class="btn"
+                    class="button"
                     data-do="new-file"
                     onclick={props.on(folder, |ui, _, _| files::prompt(ui, Prompt::New))}
                 >
@@ -89,31 +93,31 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
         Some((_, description)) => t.s(description).into(),
         None => say!(t, msg::BYTES, n = num(entry.size)),
     };
-    let tool = |id: &'static str, key: Msg<vars::Name>, action| {
+    let tool = |id: &'static str, picture, key: Msg<vars::Name>, action| {
         let label = say!(t, key, name);
         html! {
             <button
-                class="tool"
+                class="button quiet"
                 data-do={id}
                 aria-label={label.clone()}
                 title={label}
                 onclick={props.on(&path, action)}
             >
-                { icon(id) }
+                { icon(picture) }
             </button>
         }
     };
-    let rename = tool("rename", msg::FILES_RENAME_LABEL, |ui, _, path| {
+    let rename = tool("rename", Icon::Pencil, msg::FILES_RENAME_LABEL, |ui, _, path| {
         files::prompt(ui, Prompt::Rename { path: path.into() })
     });
-    let delete = tool("delete", msg::FILES_DELETE_LABEL, |ui, _, path| {
+    let delete = tool("delete", Icon::Trash, msg::FILES_DELETE_LABEL, |ui, _, path| {
         files::prompt(ui, Prompt::Delete { path: path.into() })
     });
     html! {
         <li key={name}>
             { open_button(props, &path, description) }
             { rename }
-            { tool("download", msg::FILES_DOWNLOAD_LABEL, files::download) }
+            { tool("download", Icon::Download, msg::FILES_DOWNLOAD_LABEL, files::download) }
             { delete }
         </li>
     }

@@ -65,14 +65,16 @@ pub fn name_form(props: &Props) -> Html {
             </TextField>
             <p id="file-message" class="name-error" role="alert">{ message }</p>
             <div class="dialog-buttons">
-                <button class="btn" type="button" onclick={&props.oncancel}>
+                <button class="button" type="button" onclick={&props.oncancel}>
                     { t.s(msg::FILES_CANCEL) }
                 </button>
                 if props.can_replace && error == Some(NameError::FileExists) {
-                    <button class="btn" type="button" onclick={onreplace}>{ t.s(msg::FILES_REPLACE) }</button>
+                    <button class="button" type="button" onclick={onreplace}>
+                        { t.s(msg::FILES_REPLACE) }
+                    </button>
                 }
                 <button
-                    class="btn strong"
+                    class="button"
                     type="submit"
                     disabled={error.is_some()}
                 >

@@ -244,7 +244,7 @@ fn button(props: &Props, render: Render, action: &Action, guide: &Guide) -> Opti
             }
         }),
     };
-    let class = if is_typed { "btn stand-in" } else { "btn primary" };
+    let class = if is_typed { "button stand-in" } else { "button primary" };
     Some(html! { <button {class} data-offer={name} {onclick}>{ label }</button> })
 }
 
@@ -254,7 +254,12 @@ fn taps(props: &Props, render: Render, action: &Action) -> Html {
         let (ui, inputs) = (props.ui.clone(), inputs.clone());
         let disabled = props.session.busy(1);
         html! {
-            <button class="btn tap" data-offer="tap" {disabled} onclick={move |_| lesson::tap(&ui, &inputs)}>
+            <button
+                class="button tap"
+                data-offer="tap"
+                {disabled}
+                onclick={move |_| lesson::tap(&ui, &inputs)}
+            >
                 <span>{ render(label) }</span>
             </button>
         }

@@ -14,7 +14,7 @@ use crate::state::components::lesson::course::{Course, Next};
 use crate::state::components::lesson::step::Outcome;
 use crate::state::learn::LearnPage;
 use crate::state::view::ViewAction;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 /// Renders the outcome, the points to remember, and the form that saves the result. Only an assignment has it unfolded.
 pub fn recap(ui: &Ui, render: Render, lesson: &Lesson, course: Option<&Course>) -> Html {
@@ -71,7 +71,9 @@ pub fn another_variant(ui: &Ui, lesson: &Lesson, course: &Course) -> Option<Html
     let index = course.running_built_in(&about.id)?;
     let number = course.running.as_ref()?.practice.unwrap_or(0).saturating_add(1);
     let onclick = move |_| lesson::begin_built_in(index, Some(number));
-    Some(html! { <button class="btn" data-do="variant" {onclick}>{ ui.t.s(msg::LESSON_VARIANT) }</button> })
+    Some(
+        html! { <button class="button" data-do="variant" {onclick}>{ ui.t.s(msg::LESSON_VARIANT) }</button> },
+    )
 }
 
 /// Returns a click handler that leaves the lesson for Learn.
@@ -100,7 +102,12 @@ pub fn next(ui: &Ui, lesson: &Lesson, course: &Course) -> Html {
         }
         None => ("finish", msg::LESSON_LEAVE, leave(ui)),
     };
-    html! { <button class="btn primary" data-do={name} {onclick}>{ ui.t.s(label) }{ icon("right") }</button> }
+    html! {
+        <button class="button primary" data-do={name} {onclick}>
+            { ui.t.s(label) }
+            { icon(Icon::ChevronRight) }
+        </button>
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -118,7 +125,7 @@ pub fn exit(ExitProps { ui, course }: &ExitProps) -> Html {
     html! {
         <div class="lesson-exit" ref={root} {onkeydown}>
             <button
-                class="tool"
+                class="button quiet"
                 ref={button}
                 data-do="exit"
                 aria-expanded={open.to_string()}
@@ -128,7 +135,7 @@ pub fn exit(ExitProps { ui, course }: &ExitProps) -> Html {
             </button>
             if *open {
                 <div class="popover">
-                    <button class="btn strong" data-do="leave" onclick={leave(ui)}>
+                    <button class="button" data-do="leave" onclick={leave(ui)}>
                         { t.s(msg::LESSON_LEAVE) }
                     </button>
                     { course.as_ref().map(|course| save(ui, course)) }

@@ -102,7 +102,7 @@ pub fn use_guide(props: &Props) -> Guide {
         if let Some(id) = typing.filter(|_| !dom::exists("body :focus, .app.narrow")) {
             terminals::focus(id);
         } else if !dom::exists("body :focus") {
-            _ = dom::focus(".lesson .btn.primary:enabled") || dom::focus(".lesson [data-status=current]");
+            _ = dom::focus(".lesson .button.primary:enabled") || dom::focus(".lesson [data-status=current]");
         }
     });
 

@@ -71,5 +71,5 @@ fn way_back(props: &Props, loss: &Loss) -> Html {
         lesson::go_back(before);
         e
     });
-    html! { <button class="btn primary" data-do="go-back" {onclick}>{ props.ui.t.s(label) }</button> }
+    html! { <button class="button primary" data-do="go-back" {onclick}>{ props.ui.t.s(label) }</button> }
 }

@@ -21,7 +21,7 @@ use crate::state::learn::LearnPage;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::store::Handle;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 use i18n::{T, msg, say, terms};
 
 #[derive(Properties, PartialEq)]
@@ -122,8 +122,8 @@ pub fn lesson_panel(props: &Props) -> Html {
                     </div>
                     <div>
                         if let Some(onclick) = guide.replay.clone() {
-                            <button class="btn sm" data-do="replay" {onclick}>
-                                { icon("run") }
+                            <button class="button small" data-do="replay" {onclick}>
+                                { icon(Icon::Play) }
                                 { t.s(msg::LESSON_REPLAY) }
                             </button>
                         }
@@ -140,7 +140,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                     }
                 }
                 if lesson.done && course.is_none() && step.is_some() {
-                    <p class="done" role="status">{ icon("check") }{ t.s(msg::LESSON_DONE) }</p>
+                    <p class="done" role="status">{ icon(Icon::Check) }{ t.s(msg::LESSON_DONE) }</p>
                 }
                 if step.is_none() {
                     { finish::recap(ui, &render, lesson, course) }
@@ -300,28 +300,28 @@ fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) ->
             if let Some(variant) = variant {
                 { variant }
             } else if index > 0 {
-                <button class="btn" data-do="before" onclick={props.go_to(index - 1)}>
-                    { icon("left") }
+                <button class="button" data-do="before" onclick={props.go_to(index - 1)}>
+                    { icon(Icon::ChevronLeft) }
                     <span>{ t.s(msg::LESSON_BEFORE) }</span>
                 </button>
             }
             if let Some(step) = step {
-                <button class="btn" data-do="again" onclick={restart.clone()}>
+                <button class="button" data-do="again" onclick={restart.clone()}>
                     { t.s(if lesson.about.is_challenge { msg::LESSON_RESTART } else { msg::LESSON_AGAIN }) }
                 </button>
                 if is_built_in && lesson.about.follows.is_some() && !lesson.done {
-                    <button class="tool" data-do="skip" onclick={props.go_to(index + 1)}>
+                    <button class="button quiet" data-do="skip" onclick={props.go_to(index + 1)}>
                         { t.s(msg::LESSON_SKIP) }
                     </button>
                 }
                 <button
-                    class="btn primary"
+                    class="button primary"
                     data-do="on"
                     disabled={!step.is_complete || step::is_measuring(step, &props.view)}
                     onclick={next}
                 >
                     { t.s(label) }
-                    { icon("right") }
+                    { icon(Icon::ChevronRight) }
                 </button>
             } else if let Some(course) = course {
                 { finish::next(&props.ui, lesson, course) }

@@ -64,7 +64,7 @@ pub fn save_form(ui: &Ui, course: &Course, at: Option<(&Assignment, usize)>, pre
     html! {
         <form class="row wrap" {onsubmit}>
             { name }
-            <button class="btn sm" data-do={format!("{prefix}result")}>{ t.s(label) }</button>
+            <button class="button small" data-do={format!("{prefix}result")}>{ t.s(label) }</button>
         </form>
     }
 }
@@ -104,10 +104,10 @@ pub fn name_dialog(Props { ui, naming }: &Props) -> Html {
                 <p>{ t.s(if is_first { msg::NAME_ASK_TEXT } else { msg::NAME_CHANGE_TEXT }) }</p>
                 { field(ui, "variant-name".into(), &name, move |name| setter.set(name)) }
                 <div class="dialog-buttons">
-                    <button type="button" class="btn" onclick={cancel}>
+                    <button type="button" class="button" onclick={cancel}>
                         { t.s(msg::COURSE_RESET_CANCEL) }
                     </button>
-                    <button class="btn primary" data-do="start-variant">{ t.s(msg::NAME_START) }</button>
+                    <button class="button primary" data-do="start-variant">{ t.s(msg::NAME_START) }</button>
                 </div>
             </form>
         </dialog>

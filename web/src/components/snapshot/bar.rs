@@ -15,7 +15,7 @@ use crate::state::components::files::upload::Target;
 use crate::state::components::snapshot::{SnapshotAction, Status, Work};
 use crate::state::view::{View, ViewAction};
 use crate::store::Handle;
-use crate::ui::{Ui, icon, typed};
+use crate::ui::{Icon, Ui, icon, typed};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -61,7 +61,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
             form.set(None);
             dispatch(&ui, SnapshotAction::Close);
         };
-        html! { <button class="btn sm" data-do="snapshot-close" {onclick}>{ label }</button> }
+        html! { <button class="button small" data-do="snapshot-close" {onclick}>{ label }</button> }
     };
     let name = |name: &str| html! { <code class="name">{ name }</code> };
     let (status, content) = match &state.status {
@@ -86,7 +86,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
                         { " " }
                         <code lang="en">{ error }</code>
                     </span>
-                    <button class="btn sm" onclick={upload::on_click(ui, Target::Snapshot)}>
+                    <button class="button small" onclick={upload::on_click(ui, Target::Snapshot)}>
                         { t.s(msg::SNAPSHOT_ANOTHER) }
                     </button>
                     { close(t.s(msg::PANEL_CLOSE)) }
@@ -103,7 +103,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
                             { say!(t, msg::SNAPSHOT_SIMULATED, name = file.name) }
                         </span>
                         <button
-                            class="btn sm"
+                            class="button small"
                             data-do="snapshot-show"
                             onclick={move |_| dispatcher.dispatch(ViewAction::Show(ViewKind::Storage))}
                         >
@@ -119,7 +119,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
                 let (form, is_open) = (form.setter(), *form == Some(own));
                 let onclick = move |_| form.set((!is_open).then_some(own));
                 html! {
-                    <button class="btn sm" data-do={id} aria-expanded={is_open.to_string()} {onclick}>
+                    <button class="button small" data-do={id} aria-expanded={is_open.to_string()} {onclick}>
                         { t.s(label) }
                     </button>
                 }
@@ -132,14 +132,19 @@ pub fn snapshot_bar(props: &Props) -> Html {
                 html! {
                     <>
                         <span class="about" role="status">
-                            { icon("lock") }
+                            { icon(Icon::Lock) }
                             { name(&file.name) }
                             { t.s(msg::SNAPSHOT_READ_ONLY) }
                         </span>
                         { export_button(props) }
                         { toggle(Form::Decrypt, "snapshot-decrypt", msg::SNAPSHOT_DECRYPT) }
                         { toggle(Form::Compare, "snapshot-compare", msg::SNAPSHOT_COMPARE) }
-                        <button class="btn sm" data-do="snapshot-kubectl" disabled={is_busy} onclick={open}>
+                        <button
+                            class="button small"
+                            data-do="snapshot-kubectl"
+                            disabled={is_busy}
+                            onclick={open}
+                        >
                             if let Some(revision) = at {
                                 { say!(t, msg::SNAPSHOT_KUBECTL_AT, revision) }
                             } else {
@@ -179,7 +184,11 @@ fn export_button(props: &Props) -> Html {
         return Html::default();
     };
     html! {
-        <button class="btn sm" data-do="snapshot-export" onclick={move |_| snapshot::export(&key, revision)}>
+        <button
+            class="button small"
+            data-do="snapshot-export"
+            onclick={move |_| snapshot::export(&key, revision)}
+        >
             { props.ui.t.s(msg::SNAPSHOT_EXPORT) }
         </button>
     }
@@ -204,7 +213,7 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
                     />
                 </TextField>
             </label>
-            <button class="btn sm" onclick={upload::on_click(ui, Target::SnapshotConfig)}>
+            <button class="button small" onclick={upload::on_click(ui, Target::SnapshotConfig)}>
                 { t.s(msg::OWN_OPEN) }
             </button>
         </div>

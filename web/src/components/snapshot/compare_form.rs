@@ -31,7 +31,7 @@ pub fn compare_form(Props { ui, info }: &Props) -> Html {
         <form class="snapshot-form" {onsubmit}>
             <button
                 type="button"
-                class="btn sm"
+                class="button small"
                 data-do="compare-file"
                 onclick={upload::on_click(ui, Target::OtherSnapshot)}
             >
@@ -52,7 +52,7 @@ pub fn compare_form(Props { ui, info }: &Props) -> Html {
                         oninput={move |e| setter.set(typed(&e))}
                     />
                 </TextField>
-                <button class="btn sm" data-do="compare-revision">
+                <button class="button small" data-do="compare-revision">
                     { t.s(msg::SNAPSHOT_COMPARE_START) }
                 </button>
             }

@@ -33,7 +33,7 @@ pub fn differences_view(Props { ui, state, comparison }: &Props) -> Html {
     let closer = ui.clone();
     let end = html! {
         <button
-            class="btn sm"
+            class="button small"
             data-do="end-comparison"
             onclick={move |_| dispatch(&closer, SnapshotAction::CompareWith(None))}
         >

@@ -20,7 +20,7 @@ pub fn button(ui: &Ui, state: &Snapshot, label: String, count: u64, objects: Cho
     };
     html! {
         <button
-            class="btn sm strong"
+            class="button small"
             data-do="export-objects"
             aria-disabled={is_disabled.to_string()}
             {onclick}

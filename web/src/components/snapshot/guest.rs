@@ -36,7 +36,7 @@ pub fn notice(ui: &Ui, session: &Session) -> Html {
                     if gaps > 0 { <li>{ t.s(msg::SNAPSHOT_GUEST_PRIVATE) }</li> }
                 </ul>
             </details>
-            <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
+            <button class="button small" data-do="own" onclick={|_| cluster::leave_guest()}>
                 { t.s(msg::CLUSTER_OWN) }
             </button>
         </div>

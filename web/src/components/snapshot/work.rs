@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::actions::snapshot::{self, dispatch};
 use crate::state::components::snapshot::{OpenFile, Snapshot, SnapshotAction, Work};
 use crate::state::shell::quoted;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 /// The number of unreadable values that are named.
 const MAX_FAILURES: usize = 20;
@@ -70,8 +70,8 @@ pub fn panel(ui: &Ui, state: &Snapshot, file: &OpenFile, at: Option<i64>, work: 
     html! {
         <div class="snapshot-outcome" data-cell="snapshot-outcome">
             <div role="alert">{ content }</div>
-            <button class="tool sm" aria-label={t.s(msg::PANEL_CLOSE)} onclick={close}>
-                { icon("cross") }
+            <button class="button quiet small" aria-label={t.s(msg::PANEL_CLOSE)} onclick={close}>
+                { icon(Icon::X) }
             </button>
         </div>
     }
@@ -103,7 +103,7 @@ fn one_namespace(Props { ui, at, namespaces }: &Props) -> Html {
                     <option value={name.clone()} selected={index == 0}>{ name }</option>
                 }
             </select>
-            <button class="btn sm" data-do="kubectl-namespace" {onclick}>
+            <button class="button small" data-do="kubectl-namespace" {onclick}>
                 { t.s(msg::SNAPSHOT_KUBECTL) }
             </button>
         </p>

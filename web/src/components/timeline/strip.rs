@@ -153,7 +153,7 @@ fn event_at(strip: &Strip, time: u64) -> Option<u64> {
 /// Renders the scrolling spans of whole requests.
 fn request_spans(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &impl Fn(u64) -> f64) -> Html {
     let mut paths =
-        [("var(--line2)", String::new()), ("var(--ink2)", String::new()), ("var(--ink)", String::new())];
+        [("var(--line)", String::new()), ("var(--ink-2)", String::new()), ("var(--ink)", String::new())];
     let mut names = Vec::new();
     for s in &strip.spans {
         let (top, high) = lane(&s.process, members);
@@ -169,7 +169,7 @@ fn request_spans(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &imp
                     y={(top + 10.0).to_string()}
                     lang="en"
                     class="inbar"
-                    style="fill:var(--s0)"
+                    style="fill:var(--card)"
                 >
                     { &s.label }
                 </text>
@@ -214,8 +214,8 @@ fn span(
     let current = props.current == Some(s.span) && !props.past;
     let fill = match (current && !s.waiting, s.waiting, s.process.starts_with(api_server::FIRST)) {
         (true, _, _) => "var(--now)",
-        (_, true, _) => "var(--line2)",
-        (_, _, true) => "var(--ink2)",
+        (_, true, _) => "var(--line)",
+        (_, _, true) => "var(--ink-2)",
         _ => "var(--ink)",
     };
     let took = duration(s.end.unwrap_or(now).saturating_sub(s.start));
@@ -236,7 +236,7 @@ fn span(
                     y={(top + 10.0).to_string()}
                     lang="en"
                     class="inbar"
-                    style="fill:var(--s0)"
+                    style="fill:var(--card)"
                 >
                     { name }
                 </text>

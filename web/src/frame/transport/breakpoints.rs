@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::components::text_field::TextField;
 use crate::state::view::ViewAction;
-use crate::ui::{Ui, icon, typed};
+use crate::ui::{Icon, Ui, icon, typed};
 
 /// HTTP methods and etcdctl commands. The empty string matches any.
 const VERBS: [&str; 10] = ["", "GET", "POST", "PUT", "PATCH", "DELETE", "get", "put", "del", "txn"];
@@ -62,8 +62,8 @@ pub fn breakpoints(props: &Props) -> Html {
                             <b lang="en">{ b.stage.name() }</b>
                             <span class="mono" lang="en">{ requests(b, t.s(msg::BREAK_ANY)) }</span>
                             <span class="spacer" />
-                            <button class="tool sm" aria-label={t.s(msg::BREAK_REMOVE)} onclick={set(rest)}>
-                                { icon("cross") }
+                            <button class="button quiet small" aria-label={t.s(msg::BREAK_REMOVE)} onclick={set(rest)}>
+                                { icon(Icon::X) }
                             </button>
                         </li>
                     }
@@ -72,7 +72,7 @@ pub fn breakpoints(props: &Props) -> Html {
             <div class="row wrap">
                 <select
                     autocomplete="off"
-                    class="sm"
+                    class="small"
                     aria-label={t.s(msg::BREAK_STAGE)}
                     onchange={Callback::from(move |e: Event| stage(select(&e)))}
                 >
@@ -82,7 +82,7 @@ pub fn breakpoints(props: &Props) -> Html {
                 </select>
                 <select
                     autocomplete="off"
-                    class="sm"
+                    class="small"
                     aria-label={t.s(msg::BREAK_VERB)}
                     onchange={Callback::from(move |e: Event| verb(select(&e)))}
                 >
@@ -94,7 +94,7 @@ pub fn breakpoints(props: &Props) -> Html {
                 </select>
                 <TextField>
                     <input
-                        class="find sm mono"
+                        class="find small mono"
                         lang="en"
                         aria-label={t.s(msg::BREAK_RESOURCE)}
                         placeholder="configmaps"
@@ -102,7 +102,9 @@ pub fn breakpoints(props: &Props) -> Html {
                         oninput={Callback::from(move |e: InputEvent| resource(typed(&e)))}
                     />
                 </TextField>
-                <button class="btn sm" data-do="break" onclick={set(more)}>{ t.s(msg::BREAK_SET) }</button>
+                <button class="button small" data-do="break" onclick={set(more)}>
+                    { t.s(msg::BREAK_SET) }
+                </button>
             </div>
             <p class="label">{ t.s(msg::BREAK_HINT) }</p>
         </section>

@@ -22,7 +22,7 @@ use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::View;
 use crate::store::Handle;
-use crate::ui::{Seg, Ui, icon};
+use crate::ui::{Icon, Seg, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -70,33 +70,33 @@ pub fn transport(props: &Props) -> Html {
         >
             if has_steps {
                 <button
-                    class="btn"
+                    class="button"
                     data-do="back"
                     disabled={!transport::can_go_back(s, v)}
                     onclick={props.on_click(step::back)}
                 >
-                    { icon("left") }
+                    { icon(Icon::ChevronLeft) }
                     <span>{ t.s(msg::TRANSPORT_BACK) }</span>
                 </button>
                 <button
-                    class="btn"
+                    class="button"
                     data-do="play"
                     disabled={!can_play}
                     onclick={props.on_click(step::toggle_play)}
                 >
-                    { icon(if playing { "pause" } else { "run" }) }
+                    { icon(if playing { Icon::Pause } else { Icon::Play }) }
                     <span>{ t.s(if playing { msg::TRANSPORT_PAUSE } else { msg::TRANSPORT_PLAY }) }</span>
                 </button>
                 // Not `disabled` during a step, which would take the keyboard focus away.
                 <button
-                    class="btn primary"
+                    class="button primary"
                     id="primary"
                     disabled={action.is_disabled() && !action.is_waiting()}
                     aria-disabled={action.is_disabled().to_string()}
                     onclick={props.on_click(primary::press)}
                 >
                     { action.label(t, s, v) }
-                    if action.is_step() { { icon("right") } }
+                    if action.is_step() { { icon(Icon::ChevronRight) } }
                 </button>
             }
             <div
@@ -124,25 +124,25 @@ pub fn transport(props: &Props) -> Html {
             } else {
                 { super::availability::button(&props.ui, &s.cluster.availability) }
                 <button
-                    class="tool clock"
+                    class="button quiet clock"
                     data-do={if running { "pause" } else { "run" }}
                     title={toggle}
                     disabled={!s.has_cluster()}
                     onclick={props.on_click(step::toggle_run)}
                 >
-                    { icon(if running { "clock-pause" } else { "clock-run" }) }
+                    { icon(if running { Icon::CirclePause } else { Icon::CirclePlay }) }
                     <span class={has_steps.then_some("visually-hidden")}>{ toggle }</span>
                     <span class="mono time">{ clock(s.progress.now).0 }</span>
                 </button>
                 <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
                 <button
-                    class="tool"
+                    class="button quiet"
                     data-do="timeline"
                     aria-expanded={v.frame.timeline.to_string()}
                     onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}
                 >
                     <span>{ t.s(msg::TIMELINE_TITLE) }</span>
-                    { icon(if v.frame.timeline { "down" } else { "up" }) }
+                    { icon(if v.frame.timeline { Icon::ChevronDown } else { Icon::ChevronUp }) }
                 </button>
             }
         </section>
@@ -191,14 +191,14 @@ fn options(props: &Props) -> Html {
     html! {
         <div class="step-options" ref={root} {onkeydown}>
             <button
-                class="tool"
+                class="button quiet"
                 ref={button}
                 data-do="options"
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
                 <span>{ t.s(stride) }</span>
-                { icon("up") }
+                { icon(Icon::ChevronUp) }
             </button>
             if *open {
                 <div class="popover">
@@ -243,24 +243,24 @@ fn options(props: &Props) -> Html {
                         <span class="mono">{ time }{ fraction }</span>
                         <span class="spacer" />
                         <button
-                            class="btn sm"
+                            class="button small"
                             data-do="previous-event"
                             aria-label={t.s(msg::TRANSPORT_EVENT_BACK)}
                             title={t.s(msg::TRANSPORT_EVENT_BACK)}
                             disabled={s.progress.event <= s.timeline.first}
                             onclick={props.on_click(|ui, s, _| step::previous_event(ui, s))}
                         >
-                            { icon("left") }
+                            { icon(Icon::ChevronLeft) }
                         </button>
                         <button
-                            class="btn sm"
+                            class="button small"
                             data-do="next-event"
                             aria-label={t.s(msg::TRANSPORT_EVENT_FORWARD)}
                             title={t.s(msg::TRANSPORT_EVENT_FORWARD)}
                             disabled={!s.has_cluster()}
                             onclick={props.on_click(|ui, _, _| step::next_event(ui))}
                         >
-                            { icon("right") }
+                            { icon(Icon::ChevronRight) }
                         </button>
                     </div>
                     <Breakpoints ui={props.ui.clone()} list={v.cluster.breakpoints.clone()} />

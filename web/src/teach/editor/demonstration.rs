@@ -72,11 +72,11 @@ pub fn recording_bar(BarProps { ui, stage }: &BarProps) -> Html {
             <span class="spacer" role="status">
                 { t.s(if is_added { msg::EXERCISE_LOOK_ADDED } else { msg::EXERCISE_RECORDING_STEPS }) }
             </span>
-            <button class="btn sm" data-do="record-view" onclick={add}>
+            <button class="button small" data-do="record-view" onclick={add}>
                 { t.s(msg::EXERCISE_LOOK_ADD) }
             </button>
             <button
-                class="btn sm strong"
+                class="button small"
                 data-do="stop-recording"
                 onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}
             >

@@ -7,7 +7,7 @@ use super::problems::{self, Located};
 use crate::components::text_field::TextField;
 use crate::host::exercise::{Draft, Exercise, Tools};
 use crate::state::teach::edits::{self, Document};
-use crate::ui::{icon, typed};
+use crate::ui::{Icon, icon, typed};
 use i18n::{Msg, T, msg, say, vars};
 
 /// A draft that is being edited.
@@ -146,7 +146,7 @@ impl Form {
         change: impl Fn(&Form) -> String + 'static,
     ) -> Html {
         html! {
-            <button class="btn sm" data-do={action} onclick={self.on(move |form, _| change(form))}>
+            <button class="button small" data-do={action} onclick={self.on(move |form, _| change(form))}>
                 { label }
             </button>
         }
@@ -166,13 +166,13 @@ impl Form {
         let label = say!(self.t, msg::EXERCISE_REMOVE, name);
         html! {
             <button
-                class="tool"
+                class="button quiet"
                 data-do="remove"
                 aria-label={label.clone()}
                 title={label}
                 onclick={self.on(move |form, _| change(form))}
             >
-                { icon("delete") }
+                { icon(Icon::Trash) }
             </button>
         }
     }

@@ -9,7 +9,7 @@ use super::fields::{Form, Kind, focus};
 use crate::components::text_field::TextField;
 use crate::state::teach::edits::{self, Document};
 use crate::state::teach::goal_presets::{PRESETS, Parameter};
-use crate::ui::{icon, typed};
+use crate::ui::{Icon, icon, typed};
 
 /// Renders the goals of the step with this index. `evaluated` is empty while the preview is behind the draft.
 pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
@@ -38,7 +38,7 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                 }
                 { match live {
                     Some(goal) if goal.status == ActionStatus::Met => html! {
-                        <p class="row ok">{ icon("check") }{ t.s(msg::EXERCISE_GOAL_MET) }</p>
+                        <p class="row ok">{ icon(Icon::Check) }{ t.s(msg::EXERCISE_GOAL_MET) }</p>
                     },
                     Some(goal) if goal.kind == ActionKind::Enter && goal.error.is_empty() => html! {
                         <p class="ink2">{ t.s(msg::EXERCISE_GOAL_ENTERED) }</p>

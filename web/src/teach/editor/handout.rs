@@ -144,7 +144,7 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
             submitted.set(Some((choice.clone(), None)));
             wasm_bindgen_futures::spawn_local(async move {
                 let outcome = prepare(t, tools, items, &choice).await;
-                focus(".handout .btn.primary".into());
+                focus(".handout .button.primary".into());
                 submitted.set(Some((choice, Some(outcome.map(Rc::new)))));
             });
         }
@@ -224,10 +224,12 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
             }
             <div class="dialog-buttons">
                 <span role="status">if busy { { t.s(msg::HANDOUT_PREPARING) } }</span>
-                <button class="btn" data-do="close-handout" onclick={close}>{ t.s(msg::PANEL_CLOSE) }</button>
+                <button class="button" data-do="close-handout" onclick={close}>
+                    { t.s(msg::PANEL_CLOSE) }
+                </button>
                 if !matches!(outcome, Some(Some(Ok(_)))) {
                     <button
-                        class="btn primary"
+                        class="button primary"
                         data-do="create-handout"
                         disabled={choice.items.is_empty()}
                         onclick={create}
@@ -261,7 +263,7 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
         html! {
             <>
                 <button
-                    class={classes!("btn", "sm", (action == "copy-link").then_some("primary"))}
+                    class={classes!("button", "small", (action == "copy-link").then_some("primary"))}
                     data-do={action}
                     {onclick}
                 >
@@ -298,7 +300,7 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                 <p class="row wrap">
                     if has_links { { copy("copy-link", msg::HANDOUT_COPY, link.clone()) } }
                     <button
-                        class={classes!("btn", "sm", (!has_links).then_some("primary"))}
+                        class={classes!("button", "small", (!has_links).then_some("primary"))}
                         data-do="download-handout"
                         onclick={download("", learners_copy)}
                     >
@@ -320,7 +322,7 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                 }
                 <p>
                     <button
-                        class="btn sm"
+                        class="button small"
                         data-do="download-teachers-copy"
                         onclick={download("-teacher", teachers_copy)}
                     >

@@ -171,11 +171,15 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 <div class="panel-head">
                     { super::tabs(ui, TeachTab::Editor) }
                     <span class="spacer" />
-                    <button class="btn sm" data-do="check-exercise" onclick={problems.check.reform(|_| ())}>
+                    <button
+                        class="button small"
+                        data-do="check-exercise"
+                        onclick={problems.check.reform(|_| ())}
+                    >
                         { t.s(msg::EXERCISE_CHECK) }
                     </button>
                     <button
-                        class="btn sm"
+                        class="button small"
                         data-do="present-draft"
                         disabled={!problems.is_valid()}
                         onclick={present}
@@ -183,7 +187,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                         { t.s(msg::PRESENT_START) }
                     </button>
                     <button
-                        class="btn sm primary"
+                        class="button small primary"
                         data-do="hand-out"
                         onclick={hand_out(true).reform(|_| ())}
                     >
@@ -228,7 +232,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
             <section class="preview-head" aria-labelledby="preview-title">
                 <span class="spacer" id="preview-title">{ t.s(msg::EXERCISE_PREVIEW_TITLE) }</span>
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="restart-preview"
                     disabled={!problems.is_valid()}
                     onclick={preview.restart.reform(move |_| (step, false))}

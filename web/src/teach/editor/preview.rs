@@ -187,13 +187,13 @@ pub fn bar(ui: &Ui) -> Html {
             </span>
             <span class="spacer" />
             <button
-                class="btn sm strong"
+                class="button small"
                 data-do="back-to-editor"
                 onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}
             >
                 { t.s(msg::EXERCISE_BACK) }
             </button>
-            <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
+            <button class="button small" data-do="own" onclick={|_| cluster::leave_guest()}>
                 { t.s(msg::CLUSTER_OWN) }
             </button>
         </div>

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::host::{exercise::Exercise, jobs};
 use crate::state::teach::problems::{Place, Report, State, assess, describe, found};
-use crate::ui::icon;
+use crate::ui::{Icon, icon};
 use i18n::{T, msg, say};
 
 /// How long a draft must stay unchanged before it is validated, in milliseconds.
@@ -159,7 +159,7 @@ impl Problems {
                 aria-label={t.s(msg::EXERCISE_PROBLEMS)}
             >
                 <p class="row" role="status" aria-busy={(self.state == State::Validating).to_string()}>
-                    if self.state == State::Passed { { icon("check") } }
+                    if self.state == State::Passed { { icon(Icon::Check) } }
                     { status }
                 </p>
                 <ul>{ for self.list.iter().map(item) }</ul>

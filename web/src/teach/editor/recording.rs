@@ -119,7 +119,7 @@ impl Recorder {
         html! {
             <>
                 <button
-                    class={classes!("btn", "sm", if active { "primary" } else { "strong" })}
+                    class={classes!("button", "small", active.then_some("primary"))}
                     data-do={action}
                     {disabled}
                     onclick={callback.reform(move |_| part)}

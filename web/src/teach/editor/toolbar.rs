@@ -8,7 +8,7 @@ use super::Resources;
 use super::drafts::{Action, Drafts};
 use crate::host;
 use crate::state::teach::names::{file_name, unused_id};
-use crate::ui::icon;
+use crate::ui::{Icon, icon};
 use i18n::{T, msg, say};
 
 #[derive(Properties, PartialEq)]
@@ -79,22 +79,22 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
                 </select>
             </label>
             <button
-                class="tool"
+                class="button quiet"
                 data-do="download-draft"
                 aria-label={t.s(msg::EXERCISE_DOWNLOAD)}
                 title={t.s(msg::EXERCISE_DOWNLOAD)}
                 onclick={download}
             >
-                { icon("download") }
+                { icon(Icon::Download) }
             </button>
             <button
-                class="tool"
+                class="button quiet"
                 data-do="delete-draft"
                 aria-label={t.s(msg::EXERCISE_DELETE)}
                 title={t.s(msg::EXERCISE_DELETE)}
                 onclick={delete}
             >
-                { icon("delete") }
+                { icon(Icon::Trash) }
             </button>
             <span class="spacer" />
             <label class="row">
@@ -111,8 +111,10 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
                     </optgroup>
                 </select>
             </label>
-            <button class="btn sm" data-do="new-draft" onclick={create}>{ t.s(msg::EXERCISE_NEW) }</button>
-            <button class="btn sm" data-do="open-exercise" onclick={open_file}>
+            <button class="button small" data-do="new-draft" onclick={create}>
+                { t.s(msg::EXERCISE_NEW) }
+            </button>
+            <button class="button small" data-do="open-exercise" onclick={open_file}>
                 { t.s(msg::EXERCISE_OPEN) }
             </button>
         </div>

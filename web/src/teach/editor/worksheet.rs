@@ -48,7 +48,7 @@ pub fn print(Props { ui, assignment }: &Props) -> Html {
                 sheet.set(Some((is_solved, Some(blocks.await.map(Ptr::new)))))
             });
         };
-        html! { <button class="btn sm" data-do={name} {onclick}>{ t.s(label) }</button> }
+        html! { <button class="button small" data-do={name} {onclick}>{ t.s(label) }</button> }
     };
     let status = match &*sheet {
         Some((is_key, Some(Ok(blocks)))) => {

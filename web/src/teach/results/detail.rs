@@ -38,7 +38,9 @@ fn steps_reached(entry: &Entry) -> usize {
 /// Renders a button that replays a learner's work from a step.
 pub fn replay_button(props: &Props, entry: &Entry, step: usize, label: String) -> Html {
     html! {
-        <button class="btn sm" data-do="replay" onclick={open(props, entry, step, true)}>{ label }</button>
+        <button class="button small" data-do="replay" onclick={open(props, entry, step, true)}>
+            { label }
+        </button>
     }
 }
 
@@ -84,7 +86,11 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
                 </p>
                 <ul class="plain answers">{ for (1..).zip(&outline.options).map(option) }</ul>
                 if let Some(entry) = class.entries.iter().find(|entry| steps_reached(entry) > step) {
-                    <button class="btn sm" data-do="show-step" onclick={open(props, entry, step, false)}>
+                    <button
+                        class="button small"
+                        data-do="show-step"
+                        onclick={open(props, entry, step, false)}
+                    >
                         { t.s(msg::RESULTS_PRESENT) }
                     </button>
                 }

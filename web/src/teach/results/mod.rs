@@ -17,7 +17,7 @@ use crate::host::{self, files, jobs};
 use crate::state::teach::class::{Class, classes};
 use crate::state::teach::results::{Action, Entry, Results, gradebook, rows};
 use crate::store::Handle;
-use crate::ui::{Seg, Ui, icon};
+use crate::ui::{Icon, Seg, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -104,7 +104,7 @@ pub fn class_results(props: &Props) -> Html {
                         />
                         <span>{ class.map(|_| exercise_select(props, &classes, chosen)) }</span>
                         <button
-                            class="btn sm"
+                            class="button small"
                             data-do="print-results"
                             disabled={graded < all}
                             onclick={|_| _ = gloo::utils::window().print()}
@@ -113,7 +113,7 @@ pub fn class_results(props: &Props) -> Html {
                         </button>
                     }
                     <button
-                        class="btn sm primary"
+                        class="button small primary"
                         data-do="export-csv"
                         disabled={all == 0 || graded < all}
                         onclick={export}
@@ -222,20 +222,20 @@ fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
                     <progress max={all.to_string()} value={graded.to_string()} aria-hidden="true" />
                     { say!(t, msg::RESULTS_GRADING, all, n = graded) }
                 } else if all > 0 {
-                    <span class="ok">{ icon("check") }{ say!(t, msg::RESULTS_GRADED, n = graded) }</span>
+                    <span class="ok">{ icon(Icon::Check) }{ say!(t, msg::RESULTS_GRADED, n = graded) }</span>
                     if refused > 0 {
                         <span class="bad">{ say!(t, msg::RESULTS_REFUSED_COUNT, n = refused) }</span>
                     }
                 }
             </span>
-            <button class="btn sm" data-do="choose-results" onclick={choose(false)}>
+            <button class="button small" data-do="choose-results" onclick={choose(false)}>
                 { t.s(msg::RESULTS_CHOOSE) }
             </button>
-            <button class="btn sm" data-do="choose-folder" onclick={choose(true)}>
+            <button class="button small" data-do="choose-folder" onclick={choose(true)}>
                 { t.s(msg::RESULTS_FOLDER) }
             </button>
             if all > 0 {
-                <button class="btn sm" data-do="clear-results" onclick={clear}>
+                <button class="button small" data-do="clear-results" onclick={clear}>
                     { t.s(msg::RESULTS_CLEAR) }
                 </button>
             }

@@ -14,7 +14,7 @@ use crate::ui::{Ui, hex_text};
 fn crumb(name: &str, detail: String, pressed: Option<bool>, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <li>
-            <button class="btn sm" aria-pressed={pressed.map(|pressed| pressed.to_string())} {onclick}>
+            <button class="button small" aria-pressed={pressed.map(|pressed| pressed.to_string())} {onclick}>
                 <b>{ name }</b>
                 <span class="label">{ detail }</span>
             </button>

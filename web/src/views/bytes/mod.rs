@@ -80,7 +80,11 @@ pub fn bytes_view(props: &Props) -> Html {
     let other_source = |subject: Subject| {
         let view = props.ui.view.clone();
         let onclick = move |_| view.dispatch(ViewAction::Bytes(BytesAction::Subject(subject)));
-        html! { <button class="tool" data-source={subject.name()} {onclick}>{ t.s(subject.key()) }</button> }
+        html! {
+            <button class="button quiet" data-source={subject.name()} {onclick}>
+                { t.s(subject.key()) }
+            </button>
+        }
     };
     let writes = (props.subject == Subject::Request).then(|| query::writes(12, ClientFilter::All));
     let requests = use_query(writes).found().unwrap_or_default();
@@ -148,7 +152,7 @@ pub fn bytes_view(props: &Props) -> Html {
                 <span class="spacer" />
                 if current.is_some() && !tampered {
                     <button
-                        class="tool"
+                        class="button quiet"
                         data-do="tamper"
                         aria-expanded={tamper_open.to_string()}
                         onclick={move |_| toggle_tamper.set(!*toggle_tamper)}
@@ -241,7 +245,11 @@ fn explained(props: &Props, value: &Ptr<Value>) -> Html {
     let action = value.trace.filter(|_| !ui.in_lesson()).map(|trace| {
         let (ui, label) = (ui.clone(), ui.t.s(msg::CHANGES_STEP));
         html! {
-            <button class="btn sm" data-do="step-write" onclick={move |_| changes::step_through(&ui, trace)}>
+            <button
+                class="button small"
+                data-do="step-write"
+                onclick={move |_| changes::step_through(&ui, trace)}
+            >
                 { label }
             </button>
         }
@@ -289,12 +297,12 @@ fn empty_state(props: &Props) -> Html {
                         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(chosen.clone()))))
                     });
                     html! {
-                        <button class="btn sm mono" lang="en" data-do="written" onclick={choose}>
+                        <button class="button small mono" lang="en" data-do="written" onclick={choose}>
                             { key.to_string() }
                         </button>
                     }
                 }) }
-                <button class="btn sm" onclick={open}>{ t.s(msg::VIEW_KEYS) }</button>
+                <button class="button small" onclick={open}>{ t.s(msg::VIEW_KEYS) }</button>
             </div>
         </div>
     }

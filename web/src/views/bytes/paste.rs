@@ -72,7 +72,7 @@ pub fn decoder_form(props: &Props) -> Html {
                         />
                     </TextField>
                 </label>
-                <button class="btn sm" onclick={upload::on_click(ui, Target::DecoderValue)}>
+                <button class="button small" onclick={upload::on_click(ui, Target::DecoderValue)}>
                     { t.s(msg::OWN_OPEN) }
                 </button>
             </div>

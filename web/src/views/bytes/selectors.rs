@@ -66,7 +66,7 @@ pub fn request(props: &Props, requests: &[Request]) -> Html {
             view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
         });
         html! {
-            <button class="btn sm" data-do="newer" onclick={open}>
+            <button class="button small" data-do="newer" onclick={open}>
                 { say!(t, msg::BYTES_NEWER, n = revision) }
             </button>
         }

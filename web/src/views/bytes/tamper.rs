@@ -100,12 +100,12 @@ pub fn tamper_panel(props: &Props) -> Html {
                 <p data-cell="tamper-effect"><b>{ done }</b>{ " " }{ t.s(explanation(effect)) }</p>
                 <div class="row wrap">
                     if let Some(onclick) = step_read {
-                        <button class="btn sm strong" data-do="tamper-read" {onclick}>
+                        <button class="button small" data-do="tamper-read" {onclick}>
                             { t.s(msg::TAMPER_READ) }
                         </button>
                     }
                     <button
-                        class="btn sm"
+                        class="button small"
                         data-do="tamper-restore"
                         onclick={send(Some(Tamper::Undo))}
                     >
@@ -143,7 +143,7 @@ pub fn tamper_panel(props: &Props) -> Html {
                     </TextField>
                 </label>
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="tamper-flip"
                     disabled={flip.is_none()}
                     onclick={send(flip.clone())}
@@ -177,7 +177,7 @@ pub fn tamper_panel(props: &Props) -> Html {
                     { for siblings().map(|value| html! { <option {value} /> }) }
                 </datalist>
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="tamper-swap"
                     disabled={swap.is_none()}
                     onclick={send(swap.clone())}

@@ -28,7 +28,11 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
         let ui = ui.clone();
         let key = if write.verb.is_conflict() { msg::CHANGES_STEP_ATTEMPT } else { msg::CHANGES_STEP };
         html! {
-            <button class="btn sm" data-do="step-write" onclick={move |_| changes::step_through(&ui, trace)}>
+            <button
+                class="button small"
+                data-do="step-write"
+                onclick={move |_| changes::step_through(&ui, trace)}
+            >
                 { t.s(key) }
             </button>
         }

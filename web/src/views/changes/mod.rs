@@ -101,7 +101,7 @@ pub fn changes_view(props: &Props) -> Html {
                 <div class="nothing">
                     <p>{ t.s(msg::CHANGES_EMPTY) }</p>
                     <button
-                        class="btn"
+                        class="button"
                         data-do="changes-example"
                         onclick={move |_| command::run(example, paused)}
                     >

@@ -9,7 +9,7 @@ use crate::actions::cluster;
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::Ptr;
 use crate::state::views::raft::consequences::of_process;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 use i18n::{T, msg, say};
 
 #[derive(Properties, PartialEq)]
@@ -54,14 +54,14 @@ pub fn pause_menu(Props { ui, cluster, names }: &Props) -> Html {
         if !names.is_empty() {
             <div class="menu pause-menu" ref={root} {onkeydown}>
                 <button
-                    class="btn sm"
+                    class="button small"
                     ref={button}
                     data-do="pause-menu"
                     aria-expanded={open.to_string()}
                     onclick={move |_| state.set(!*state)}
                 >
                     { ui.t.s(msg::CHANGES_PAUSE) }
-                    { icon("down") }
+                    { icon(Icon::ChevronDown) }
                 </button>
                 if *open { <ul class="menu-items">{ for listed(cluster, names).map(item) }</ul> }
             </div>

@@ -45,7 +45,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                 if !enabled {
                     <span class="label spacer">{ restart_note(ui) }</span>
                     <button
-                        class="btn sm strong"
+                        class="button small"
                         data-do="encryption-on"
                         onclick={apply(draft.clone(), target)}
                     >
@@ -54,7 +54,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                 } else {
                     if draft.is_some() {
                         <button
-                            class="btn sm strong"
+                            class="button small"
                             data-do="encryption-use"
                             title={say!(t, msg::ENCRYPTION_RESTART, name = server.name)}
                             onclick={apply(draft.clone(), Some(server.index))}
@@ -67,7 +67,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                         </button>
                         if server.several {
                             <button
-                                class="btn sm"
+                                class="button small"
                                 data-do="encryption-use-all"
                                 title={t.s(msg::ENCRYPTION_RESTART_ALL)}
                                 onclick={apply(draft.clone(), None)}
@@ -76,7 +76,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                             </button>
                         }
                         <button
-                            class="btn sm"
+                            class="button small"
                             data-do="encryption-off"
                             title={restart_note(ui)}
                             onclick={apply(None, target)}
@@ -88,7 +88,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                     }
                     <span class="spacer" />
                     <button
-                        class="btn sm"
+                        class="button small"
                         data-do="encryption-edit"
                         aria-pressed={draft.is_some().to_string()}
                         onclick={toggle_edit}

@@ -12,7 +12,7 @@ use crate::components::text_field::TextField;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::EncryptionAction;
-use crate::ui::{Ui, icon, typed};
+use crate::ui::{Icon, Ui, icon, typed};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -65,7 +65,7 @@ pub fn key_picker(props: &Props) -> Html {
                 } else {
                     { t.s(msg::ENCRYPTION_VALUE_CHOOSE) }
                 }
-                { icon("down") }
+                { icon(Icon::ChevronDown) }
             </button>
         };
     }

@@ -17,7 +17,7 @@ const DELAYS: [u64; 3] = [0, 1, 5];
 fn command(name: &'static str, label: String, command: String, paused: bool) -> Html {
     html! {
         <button
-            class="btn sm"
+            class="button small"
             data-do={name}
             title={command.clone()}
             onclick={move |_| command::run(&command, paused)}
@@ -59,7 +59,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                     <p>{ t.s(msg::KMS_INTRO) }</p>
                     <div class="row wrap">
                         <button
-                            class="btn sm strong"
+                            class="button small"
                             data-do="kms-on"
                             onclick={move |_| encrypt::configure(Some(config.clone()), target, paused)}
                         >
@@ -69,14 +69,14 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                     </div>
                 } else {
                     <div class="row wrap">
-                        <button class="btn sm" data-do="kms-wait" onclick={wait}>
+                        <button class="button small" data-do="kms-wait" onclick={wait}>
                             { t.s(msg::KMS_WAIT) }
                         </button>
                         if let Some(rewrite) = rewrite {
                             { command("kms-rewrite", t.s(msg::KMS_REWRITE).into(), rewrite, paused) }
                         }
                         <button
-                            class="btn sm"
+                            class="button small"
                             data-do="kms-restart"
                             onclick={move |_| command::restart_server(&server, paused)}
                         >

@@ -102,13 +102,16 @@ pub fn encryption_view(props: &Props) -> Html {
         <div class={classes!("encryption", e.text.is_empty().then_some("off"))}>
             <div class="panel-head">
                 <span class="summary">{ summary(ui, e) }</span>
-                <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>
+                <button
+                    class="button small open-detail"
+                    onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}
+                >
                     { t.s(msg::DETAIL_CONFIGURATION) }
                 </button>
                 if let Some(draft) = selection.draft.clone().filter(|_| e.text.is_empty()) {
                     // Like the button before it, this is shown only while the configuration panel is not.
                     <button
-                        class="btn sm strong open-detail"
+                        class="button small open-detail"
                         onclick={move |_| encrypt::configure(Some(draft.to_string()), target, paused)}
                     >
                         { t.s(msg::ENCRYPTION_ON) }

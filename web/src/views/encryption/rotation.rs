@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::actions::{command, encrypt};
 use crate::state::views::encryption::{migration_command, rewrite_command};
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 use i18n::{msg, num, say};
 
 /// Renders the steps, or the reason that no key can be rotated.
@@ -103,15 +103,15 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
         let per_server = s.actions.len() > 1;
         html! {
             <button
-                class="btn sm"
+                class="button small"
                 disabled={!is_possible(action)}
                 data-do={id}
                 data-server={server.to_string()}
                 {onclick}
             >
-                if recommended == Some(action) { { icon("forward") } }
+                if recommended == Some(action) { { icon(Icon::ChevronRight) } }
                 if per_server && state == ActionState::Done {
-                    { icon("check") }
+                    { icon(Icon::Check) }
                     <span class="visually-hidden">{ t.s(msg::ROTATE_DONE) }</span>
                 }
                 if per_server {
@@ -144,7 +144,7 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
                 if let Some(migration) = migration {
                     <span class="row wrap">
                         <button
-                            class="btn sm"
+                            class="button small"
                             data-do="rotate.migrate"
                             onclick={move |_| command::run(&migration, paused)}
                         >

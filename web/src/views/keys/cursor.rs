@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::components::text_field::TextField;
 use crate::state::view::KeysAction;
 use crate::state::views::keys::{RevisionError, parse_revision};
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 /// etcd's error for a read after its newest revision.
 const FUTURE: &str = "etcdserver: mvcc: required revision is a future revision";
@@ -39,7 +39,7 @@ pub fn handle(ui: &Ui, versions: &Versions) -> Html {
         to
     });
     let onkeydown = Callback::from(move |e| _ = onkeydown.emit(e));
-    let button = |name: &'static str, label, to: Option<i64>| {
+    let button = |name: &'static str, picture, label, to: Option<i64>| {
         html! {
             <button
                 data-do={format!("cursor-{name}")}
@@ -48,16 +48,16 @@ pub fn handle(ui: &Ui, versions: &Versions) -> Html {
                 onclick={move_to(ui, versions, to.unwrap_or(cursor))}
                 onkeydown={onkeydown.clone()}
             >
-                { icon(name) }
+                { icon(picture) }
             </button>
         }
     };
     html! {
         <span class="cursor-handle">
-            { button("left", msg::VERSIONS_PREVIOUS, previous) }
+            { button("left", Icon::ChevronLeft, msg::VERSIONS_PREVIOUS, previous) }
             <span id="revision-label">{ t.s(msg::VERSIONS_CURSOR) }</span>
             <RevisionField {t} {cursor} latest={versions.latest} {go} />
-            { button("right", msg::VERSIONS_NEXT, next) }
+            { button("right", Icon::ChevronRight, msg::VERSIONS_NEXT, next) }
         </span>
     }
 }

@@ -148,12 +148,12 @@ pub fn keys_view(props: &Props) -> Html {
                 }
                 if !has_diagram { { cursor::handle(ui, &versions) } }
                 if selection.at.is_some() {
-                    <button class="tool" data-do="latest" onclick={to_latest}>
+                    <button class="button quiet" data-do="latest" onclick={to_latest}>
                         { t.s(msg::VERSIONS_LATEST) }
                     </button>
                     if props.file.is_none() {
                         <button
-                            class="tool"
+                            class="button quiet"
                             data-do="rewind"
                             title={t.s(msg::VERSIONS_REWIND_ABOUT)}
                             onclick={rewind}
@@ -164,7 +164,7 @@ pub fn keys_view(props: &Props) -> Html {
                 }
                 if props.file.is_none() && has_diagram && !ui.in_lesson() {
                     <button
-                        class="btn sm"
+                        class="button small"
                         data-do="compact"
                         aria-disabled={(!can_compact).to_string()}
                         onmouseenter={point(true).reform(drop)}

@@ -90,7 +90,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                 <span class="spacer" />
                 if let Some((_, id)) = writer {
                     <button
-                        class="btn sm"
+                        class="button small"
                         data-do="open-changes"
                         title={t.s(msg::CHANGES_OPEN)}
                         onclick={changes::open(ui, ChangesAction::Reveal(*id))}
@@ -99,7 +99,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                     </button>
                 }
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="open-bytes"
                     onclick={open_in_bytes(ui, row)}
                 >
@@ -271,7 +271,11 @@ fn read_command(view: &super::Props, key: &Key, revision: Option<i64>) -> Option
     Some(html! {
         <p class="read-command">
             <code lang="en">{ text }</code>
-            <button class="btn sm" data-do="read-version" onclick={move |_| command::run(&line, paused)}>
+            <button
+                class="button small"
+                data-do="read-version"
+                onclick={move |_| command::run(&line, paused)}
+            >
                 { view.ui.t.s(msg::EDITOR_RUN) }
             </button>
         </p>

@@ -112,7 +112,7 @@ fn requests(ui: &Ui, e: &CommandExplanation, selected: TraceId, show_more: Callb
             { objects(ui, e, selected) }
             if hidden > 0 {
                 <p>
-                    <button class="btn sm" data-do="more-objects" onclick={show_more}>
+                    <button class="button small" data-do="more-objects" onclick={show_more}>
                         { say!(t, msg::ROW_MORE, n = num(hidden.min(MORE_ROWS as usize) as u64)) }
                     </button>
                 </p>
@@ -140,7 +140,9 @@ fn requests(ui: &Ui, e: &CommandExplanation, selected: TraceId, show_more: Callb
 fn objects(ui: &Ui, e: &CommandExplanation, selected: TraceId) -> Html {
     let t = ui.t;
     if let [ObjectRow { result: RowResult::Invalid(_, message), line, .. }] = &e.rows[..] {
-        return html! { <>{ error(message) }<p>{ line.as_ref().map(|at| line_link(ui, at, "btn sm")) }</p></> };
+        return html! {
+            <>{ error(message) }<p>{ line.as_ref().map(|at| line_link(ui, at, "button small")) }</p></>
+        };
     }
     let folds = e.count(RowKind::Empty) > 1 && e.count(RowKind::Empty) < e.row_count();
     let (empty, rows): (Vec<_>, Vec<_>) = e.rows.iter().partition(|row| folds && row.kind == RowKind::Empty);

@@ -11,7 +11,7 @@ use crate::components::popover::{MenuHandle, use_menu};
 use crate::query::{self, use_query};
 use crate::state::session::SessionAction;
 use crate::state::views::overview::following::resource_and_name;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -32,13 +32,13 @@ pub fn commands(props: &Props) -> Html {
         <div class="commands" ref={root} {onkeydown}>
             <button
                 ref={button}
-                class="btn sm"
+                class="button small"
                 data-do="commands"
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
                 { props.ui.t.s(msg::FOLLOWING_LABEL) }
-                { icon("down") }
+                { icon(Icon::ChevronDown) }
             </button>
             if *open { <List ui={props.ui.clone()} run={props.run} trace={props.trace} {close} /> }
         </div>

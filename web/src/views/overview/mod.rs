@@ -233,7 +233,7 @@ pub fn hold_bar(ui: &Ui, held: &Held) -> Html {
             if let Some(process) = &held.process { <span lang="en">{ process }</span> }
             <span class="mono cut" lang="en">{ held.waiting.first().map(ToString::to_string) }</span>
             <span class="spacer" />
-            <button class="btn sm" data-do="release" onclick={move |_| hold::release(&release)}>
+            <button class="button small" data-do="release" onclick={move |_| hold::release(&release)}>
                 { t.s(msg::HOLD_RELEASE) }
             </button>
         </div>

@@ -110,7 +110,7 @@ pub fn outcome_line(props: &Props) -> Html {
                 { learn_link::to_answer(&scene.ui, answer, t.s(msg::LEARN_ABOUT_ERROR).into()) }
             }
             if let Some(onclick) = skip {
-                <button class="btn sm" data-do="next-object" {onclick}>
+                <button class="button small" data-do="next-object" {onclick}>
                     { t.s(msg::COMMAND_NEXT_OBJECT) }
                 </button>
             }

@@ -112,7 +112,7 @@ pub fn panel(props: &Props) -> Html {
                 />
                 if let Some(id) = path.explanation.change.filter(|_| ends_write && !stages) {
                     <button
-                        class="btn sm"
+                        class="button small"
                         data-do="open-changes"
                         onclick={changes::open(&scene.ui, ChangesAction::Reveal(id))}
                     >
@@ -184,5 +184,5 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
     };
     let view = scene.ui.view.clone();
     let onclick = move |_| actions.emit(()).into_iter().for_each(|action| view.dispatch(action));
-    html! { <button class="btn sm" data-do={name} {onclick}>{ t.s(label) }</button> }
+    html! { <button class="button small" data-do={name} {onclick}>{ t.s(label) }</button> }
 }

@@ -163,7 +163,7 @@ fn copy(t: T, network: Network, m: &Member, selection: &PictureSelection, values
                 { label(t.s(picture::copy(network, m))) }
             }
             <button
-                class="btn"
+                class="button"
                 data-do={format!("{action}-{}", m.name)}
                 aria-label={format!("{text}: {}", m.name)}
                 disabled={m.role == RaftRole::Stopped && !picture::can_restart(m)}

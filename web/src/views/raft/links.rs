@@ -91,7 +91,7 @@ fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
                 { consequence }
             </td>
             <td class="numeric">
-                <button class="btn sm" onclick={faults::on_click([turn.clone()])} data-do="link">
+                <button class="button small" onclick={faults::on_click([turn.clone()])} data-do="link">
                     { if l.cut { t.s(msg::FAULT_HEAL) } else { t.s(msg::FAULT_CUT) } }
                 </button>
             </td>
@@ -126,7 +126,7 @@ fn choice(label: String, values: &[u64], now: u64, text: fn(u64) -> String, choo
         }
     });
     html! {
-        <select autocomplete="off" class="sm" aria-label={label} {onchange}>
+        <select autocomplete="off" class="small" aria-label={label} {onchange}>
             for n in values.iter() { <option value={n.to_string()} selected={*n == now}>{ text(*n) }</option> }
         </select>
     }
@@ -148,7 +148,7 @@ fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
     html! {
         <select
             autocomplete="off"
-            class="sm holds"
+            class="small holds"
             aria-label={label(t, msg::LINKS_HOLDS_LABEL, l)}
             data-hold={format!("{}-{}", l.from, l.to)}
             {onchange}

@@ -43,7 +43,7 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
         let disabled = action == Action::Lead && network.transfer_to(m).is_none();
         html! {
             <button
-                class="btn sm"
+                class="button small"
                 {disabled}
                 data-action={action.name()}
                 aria-describedby="fault-preview"

@@ -85,21 +85,21 @@ pub fn held_actions(t: T, m: &Message) -> Html {
     html! {
         <>
             <button
-                class="btn sm"
+                class="button small"
                 onclick={faults::on_click([Fault::Deliver { message: m.id }])}
                 data-do="deliver"
             >
                 { t.s(msg::NET_DELIVER) }
             </button>
             <button
-                class="btn sm"
+                class="button small"
                 onclick={faults::on_click([Fault::Drop { message: m.id }])}
                 data-do="drop"
             >
                 { t.s(msg::NET_DROP) }
             </button>
             <button
-                class="btn sm"
+                class="button small"
                 onclick={faults::on_click([Fault::Duplicate { message: m.id }])}
                 data-do="duplicate"
             >

@@ -222,7 +222,7 @@ fn raft_view(props: &Props) -> Html {
                     <span class="tag">{ t.s(msg::WORKLOAD_ACTIVE) }</span>
                 }
                 if props.cluster.links.iter().any(|link| link.cut) {
-                    <button class="btn sm" data-do="heal" onclick={heal}>{ t.s(heal_label) }</button>
+                    <button class="button small" data-do="heal" onclick={heal}>{ t.s(heal_label) }</button>
                 }
                 <ScenarioMenu ..props.clone() />
                 <Seg label={t.s(msg::RAFT_TABS)} {options} {chosen} {choose} />

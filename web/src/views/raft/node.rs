@@ -118,7 +118,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
         let label = t.s(action.label_key());
         html! {
             <button
-                class="btn sm"
+                class="button small"
                 data-do={format!("{}-{}", action.name(), m.name)}
                 aria-label={format!("{label} {}", m.name)}
                 title={format!("{condition} {consequence}")}

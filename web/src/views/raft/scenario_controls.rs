@@ -9,7 +9,7 @@ use super::{Props, faults};
 use crate::actions::scenario::{exit, start};
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::scenario::title;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 use i18n::msg;
 
 #[component(ScenarioMenu)]
@@ -52,14 +52,14 @@ pub fn scenario_menu(props: &Props) -> Html {
     html! {
         <div class="menu scenarios" ref={root} {onkeydown}>
             <button
-                class="btn sm"
+                class="button small"
                 ref={button}
                 data-do="scenarios"
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
                 { t.s(msg::RAFT_SCENARIOS) }
-                { icon("down") }
+                { icon(Icon::ChevronDown) }
             </button>
             if *open {
                 <ul class="menu-items">
@@ -84,7 +84,7 @@ pub fn scenario_bar(ui: &Ui, title: String, text: String) -> Html {
     html! {
         <div class="scenario-bar" role="group" aria-label={title.clone()}>
             <p aria-live="polite"><b>{ title }</b>{ " " }{ text }</p>
-            <button class="btn sm" data-do="scenario-exit" onclick={move |_| exit(&ui)}>
+            <button class="button small" data-do="scenario-exit" onclick={move |_| exit(&ui)}>
                 { t.s(msg::RAFT_STEP_EXIT) }
             </button>
         </div>

@@ -72,12 +72,12 @@ pub fn sequence_diagram(props: &Props) -> Html {
                 <h3>{ t.s(msg::NET_TITLE) }</h3>
                 <span class="spacer" />
                 if let Some(event) = props.election {
-                    <button class="btn sm" data-do="election" onclick={election(event)}>
+                    <button class="button small" data-do="election" onclick={election(event)}>
                         { t.s(msg::NET_ELECTION) }
                     </button>
                 }
                 <button
-                    class="btn sm"
+                    class="button small"
                     aria-pressed={props.heartbeats.to_string()}
                     onclick={heartbeats}
                 >

@@ -29,7 +29,7 @@ pub fn members(props: &Props) -> Html {
                 <>
                     { " " }
                     <button
-                        class="btn sm"
+                        class="button small"
                         {disabled}
                         data-do={format!("{}-{}", action.name(), m.name)}
                         title={format!("{condition} {consequence}")}
@@ -136,7 +136,7 @@ pub fn processes(props: &Props) -> Html {
                     { for list.into_iter().map(|p| {
                 let name = || p.name.clone();
                 let button = |fault, key| html! {
-                    <button class="btn sm" onclick={faults::on_click([fault])}>{ t.s(key) }</button>
+                    <button class="button small" onclick={faults::on_click([fault])}>{ t.s(key) }</button>
                 };
                 html! {
                     <tr>

@@ -52,7 +52,7 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
     html! {
         <div
             class="topology"
-            style={format!("height:{height}px;--radius:{}px", layout.radius)}
+            style={format!("height:{height}px;--disc:{}px", layout.radius)}
             role="group"
             aria-label={t.s(msg::RAFT_TAB_TOPOLOGY)}
         >

@@ -115,7 +115,7 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
             (
                 progress_bar(t, progress),
                 html! {
-                    <button class="btn sm" type="button" data-do="sizing-cancel" onclick={cancel}>
+                    <button class="button small" type="button" data-do="sizing-cancel" onclick={cancel}>
                         { t.s(msg::SIZING_CANCEL) }
                     </button>
                 },
@@ -127,7 +127,12 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
             (
                 Html::default(),
                 html! {
-                    <button class="btn sm primary" type="submit" form="sizing-form" data-do="sizing-run">
+                    <button
+                        class="button small primary"
+                        type="submit"
+                        form="sizing-form"
+                        data-do="sizing-run"
+                    >
                         { label }
                     </button>
                 },
@@ -209,7 +214,7 @@ fn introduction(ui: &Ui) -> Html {
                     dispatch(&ui, SizingAction::Ask(question, parameters));
                     start(&ui, Plan::new(parameters, MEMORY_LIMIT));
                 };
-                html! { <li><button class="btn" data-example={name} {onclick}>{ text }</button></li> }
+                html! { <li><button class="button" data-example={name} {onclick}>{ text }</button></li> }
             }) }
             </ul>
             { figures::legend(t) }

@@ -96,7 +96,7 @@ fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
                 { t.s(msg::SIZING_SHOW) }
                 <select
                     autocomplete="off"
-                    class="sm"
+                    class="small"
                     name="shown"
                     onchange={onchange(|number| number.map(SizingAction::Show))}
                 >
@@ -107,7 +107,7 @@ fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
                 { t.s(msg::SIZING_COMPARE) }
                 <select
                     autocomplete="off"
-                    class="sm"
+                    class="small"
                     name="compared"
                     onchange={onchange(|number| Some(SizingAction::Compare(number)))}
                 >

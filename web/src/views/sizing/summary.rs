@@ -20,7 +20,7 @@ pub fn render(ui: &Ui, run: &Run, question: Question) -> Html {
             let (name, csv) = (format!("etcdscope-sizing-{}.csv", run.number), csv.clone());
             html! {
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="sizing-csv"
                     onclick={move |_| host::download(&name, csv.as_bytes())}
                 >
@@ -165,7 +165,11 @@ fn interruption(ui: &Ui, run: &Run, why: &Interruption) -> Html {
             html! {
                 <div class="err" data-cell="out-of-memory">
                     <p role="alert">{ say!(t, msg::SIZING_OUT_OF_MEMORY, size = size(*bytes)) }</p>
-                    <button class="btn sm" data-do="sizing-smaller" onclick={move |_| start(&ui, plan)}>
+                    <button
+                        class="button small"
+                        data-do="sizing-smaller"
+                        onclick={move |_| start(&ui, plan)}
+                    >
                         { t.s(msg::SIZING_PROJECT) }
                     </button>
                 </div>

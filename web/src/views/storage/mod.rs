@@ -158,12 +158,12 @@ fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
                 class="spacer"
             />
             if !props.read_only {
-                <button class="btn sm" data-do="save-snapshot" disabled={!loaded} onclick={save}>
+                <button class="button small" data-do="save-snapshot" disabled={!loaded} onclick={save}>
                     { t.s(msg::STORAGE_SAVE) }
                 </button>
             }
             <button
-                class="btn sm"
+                class="button small"
                 data-do="open-snapshot"
                 onclick={upload::on_click(ui, Target::Snapshot)}
             >

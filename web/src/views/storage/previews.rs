@@ -23,7 +23,7 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
         owner.map(|owner| etcdctl(owner, arguments)).map(|command| {
             html! {
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do={name}
                     disabled={!enabled}
                     title={command.clone()}

@@ -127,9 +127,9 @@ pub fn cache_view(props: &Props) -> Html {
                     }
                 </select>
                 <span class="spacer" />
-                <button class="btn sm" data-do="hold-reflector" onclick={hold}>{ hold_label }</button>
+                <button class="button small" data-do="hold-reflector" onclick={hold}>{ hold_label }</button>
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="restart-server"
                     onclick={move |_| command::restart_server(&server, paused)}
                 >
@@ -159,7 +159,7 @@ fn server_down(Props { ui, paused, .. }: &Props) -> Html {
     html! {
         <div class="pad row wrap">
             <b class="warn">{ say!(ui.t, msg::CACHE_STOPPED, name = ui.server.name) }</b>
-            <button class="btn sm" onclick={move |_| command::restart_server(&server, paused)}>
+            <button class="button small" onclick={move |_| command::restart_server(&server, paused)}>
                 { say!(ui.t, msg::CACHE_RESTART, name = ui.server.name) }
             </button>
         </div>
@@ -181,7 +181,10 @@ fn uncached(props: &Props, error: &str) -> Html {
                     if error.is_empty() { { t.s(msg::CACHE_OFF_TEXT) } }
                 </p>
                 if name != "pods" {
-                    <button class="btn sm" onclick={props.on_click(CacheAction::Resource("pods".into()))}>
+                    <button
+                        class="button small"
+                        onclick={props.on_click(CacheAction::Resource("pods".into()))}
+                    >
                         { t.s(msg::CACHE_SHOW_PODS) }
                     </button>
                 }

@@ -57,7 +57,7 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
                     </button>
                 }
                 <button
-                    class="btn sm strong"
+                    class="button small"
                     data-do="send"
                     onclick={move |_| command::run(&line, paused)}
                 >

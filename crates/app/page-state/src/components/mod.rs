@@ -9,6 +9,7 @@ pub mod field_footer;
 pub mod files;
 pub mod glossary;
 pub mod hex;
+pub mod icon;
 pub mod lesson;
 pub mod motion;
 pub mod notice;

@@ -7,17 +7,49 @@ use super::{File, Report};
 const TOKENS: &str = "static/styles/10-tokens.css";
 
 /// Text colours with their backgrounds. The minimum ratio is 4.5.
-const TEXT: [(&str, &[&str]); 10] = [
-    ("ink", &["s0", "s1", "s2", "s3", "now-bg", "bad-bg", "ok-bg", "warn-bg"]),
-    ("ink2", &["s0", "s1", "s2", "s3", "now-bg", "bad-bg"]),
-    ("ink3", &["s0", "s1", "s2", "s3"]),
-    ("now", &["s0", "s1", "now-bg"]),
-    ("ok", &["s0", "s1", "ok-bg"]),
-    ("bad", &["s0", "s1", "bad-bg"]),
-    ("warn", &["s0", "s1", "warn-bg"]),
-    ("btn-ink", &["btn"]),
-    ("s0", &["ink", "ink2"]),
-    ("ink", &["line2"]),
+const TEXT: [(&str, &[&str]); 21] = [
+    ("ink", SURFACES),
+    ("ink-2", SURFACES),
+    ("ink-3", SURFACES),
+    ("client", &["page", "card", "sunken", "client-tint"]),
+    ("api", &["page", "card", "sunken", "api-tint"]),
+    ("etcd", &["page", "card", "sunken", "etcd-tint"]),
+    ("ok", &["page", "card", "sunken", "ok-tint"]),
+    ("warn", &["page", "card", "sunken", "warn-tint"]),
+    ("bad", &["page", "card", "sunken", "bad-tint"]),
+    ("button-ink", &["button"]),
+    ("mark-ink", &["mark"]),
+    ("on-color", &["ink", "ink-2", "client", "api", "etcd", "ok", "warn", "bad"]),
+    ("series-1", &["card"]),
+    ("series-2", &["card"]),
+    ("series-3", &["card"]),
+    ("series-4", &["card"]),
+    ("key", &["card", "sunken"]),
+    ("string", &["card", "sunken"]),
+    ("number", &["card", "sunken"]),
+    ("terminal-ink", &["terminal", "terminal-line"]),
+    ("terminal-dim", &["terminal", "terminal-line"]),
+];
+
+/// Lines that carry meaning, with their backgrounds. The minimum ratio is 3.
+const LINES: [(&str, &[&str]); 4] = [
+    ("line-strong", &["page", "card", "sunken"]),
+    ("focus", SURFACES),
+    ("mark-line", &["card", "sunken"]),
+    ("terminal-focus", &["terminal"]),
+];
+
+const SURFACES: &[&str] = &[
+    "page",
+    "card",
+    "sunken",
+    "pressed",
+    "client-tint",
+    "api-tint",
+    "etcd-tint",
+    "ok-tint",
+    "warn-tint",
+    "bad-tint",
 ];
 
 type Rgb = [f64; 3];
@@ -31,7 +63,8 @@ pub fn contrast(files: &[File], report: &mut Report) {
         report.error(TOKENS, 1, "there is no dark theme");
         return;
     };
-    for (theme, text) in [("light", light), ("dark", rest)] {
+    // The dark theme inherits the tokens that it does not set.
+    for (theme, text) in [("light", light), ("dark", &format!("{light}{rest}"))] {
         let colours = tokens(text);
         let get = |name: &str| colours.get(name).copied();
         let mut check = |what: String, a: Option<Rgb>, b: Option<Rgb>, wanted: f64| match (a, b) {
@@ -45,19 +78,20 @@ pub fn contrast(files: &[File], report: &mut Report) {
             }
             _ => report.error(TOKENS, 1, format!("{theme}: {what}: a token is missing")),
         };
-        for (ink, surfaces) in TEXT {
-            for surface in surfaces {
-                check(format!("{ink} on {surface}"), get(ink), get(surface), 4.5);
+        for (pairs, wanted) in [(TEXT.as_slice(), 4.5), (LINES.as_slice(), 3.0)] {
+            for (ink, surfaces) in pairs {
+                for surface in *surfaces {
+                    check(format!("{ink} on {surface}"), get(ink), get(surface), wanted);
+                }
             }
         }
-        check("line3 on s0".into(), get("line3"), get("s0"), 3.0);
-        let tint = if theme == "light" { 0.24 } else { 0.33 };
+        let tint = if theme == "light" { 0.24 } else { 0.32 };
         for n in 1..=8 {
-            let (hue, ground) = (get(&format!("f{n}")), get("s0"));
-            check(format!("f{n} on s0"), hue, ground, 4.5);
+            let (hue, ground) = (get(&format!("f{n}")), get("card"));
+            check(format!("f{n} on card"), hue, ground, 4.5);
             let hot = hue.zip(ground).map(|(h, g)| [0, 1, 2].map(|i| h[i] * tint + g[i] * (1.0 - tint)));
             check(format!("ink on hot f{n}"), get("ink"), hot, 4.5);
-            check(format!("ink2 on hot f{n}"), get("ink2"), hot, 4.5);
+            check(format!("ink-2 on hot f{n}"), get("ink-2"), hot, 4.5);
         }
     }
 }
@@ -95,7 +129,7 @@ mod tests {
 
     #[test]
     fn ratio_is_computed_from_tokens() {
-        let colours = tokens(":root{--s0:#ffffff; --ink:#17191c;}");
-        assert!((ratio(colours["ink"], colours["s0"]) - 17.6).abs() < 0.05);
+        let colours = tokens(":root{--card:#ffffff; --ink:#17191c;}");
+        assert!((ratio(colours["ink"], colours["card"]) - 17.6).abs() < 0.05);
     }
 }

@@ -233,7 +233,7 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
                 <p class="ink2">{ t.s(msg::PAYLOAD_UNUSED) }</p>
             } else if !steps.passed.is_empty() {
                 <div class="row gap">
-                    <button class="btn" data-do="until" onclick={move |_| step::until(stage)}>
+                    <button class="button" data-do="until" onclick={move |_| step::until(stage)}>
                         { say!(t, msg::PAYLOAD_UNTIL, stage = stage.name()) }
                     </button>
                 </div>
@@ -308,7 +308,7 @@ fn interventions(scene: &Scene) -> Html {
         <div class="row wrap">
             if let Some(stage) = transport::next_holdable(&scene.path.steps).filter(|_| !scene.path.request.held) {
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="hold"
                     title={t.s(msg::HOLD_TEXT)}
                     onclick={move |_| hold::begin(trace, stage, speed)}
@@ -318,7 +318,7 @@ fn interventions(scene: &Scene) -> Html {
             }
             if let Some(leader) = leader {
                 <button
-                    class="btn sm"
+                    class="button small"
                     data-do="crash-leader"
                     onclick={{ let leader = leader.clone(); move |_| hold::crash(&leader) }}
                 >

@@ -41,7 +41,7 @@ pub fn ruler(
     let b = highlighted_range(after, fields, highlight, &OWN);
     let chain = highlighted_range(after, fields, highlight, &[Role::Chain]);
     let hue = highlight.state.active().map_or(0, |path| highlight.style(path).0);
-    let fill = if hue > 0 { format!("var(--f{hue})") } else { "var(--ink2)".to_string() };
+    let fill = if hue > 0 { format!("var(--f{hue})") } else { "var(--ink-2)".to_string() };
     let join = a.zip(b).map(|(a, b)| {
         let (a, b) = (span(before, a.0, a.1, longest, width), span(after, b.0, b.1, longest, width));
         format!("M{:.1} 18 L{:.1} 18 L{:.1} 54 L{:.1} 54 Z", a.0, a.1.max(a.0 + 2.0), b.1.max(b.0 + 2.0), b.0)
@@ -134,8 +134,8 @@ fn bar(layer: &Layer, y: f64, longest: u32, width: f64, highlight: Option<(u32, 
                 y={(y + 0.5).to_string()}
                 width={(right - 1.0).max(1.0).to_string()}
                 height="17"
-                fill="var(--s1)"
-                stroke="var(--line3)"
+                fill="var(--sunken)"
+                stroke="var(--line-strong)"
             />
             { for layer.parts.iter().map(|part: &Part| {
                 let (from, to) = span(layer, part.start, part.end, longest, width);
@@ -152,7 +152,7 @@ fn bar(layer: &Layer, y: f64, longest: u32, width: f64, highlight: Option<(u32, 
                             x2={from.to_string()}
                             y1={y.to_string()}
                             y2={(y + 18.0).to_string()}
-                            stroke="var(--line3)"
+                            stroke="var(--line-strong)"
                         />
                         if room {
                             <text x={(from + 5.0).to_string()} y={(y + 13.0).to_string()} lang="en">

@@ -40,7 +40,7 @@ pub fn parts(parts: impl IntoIterator<Item = Part>) -> Html {
 
 /// Renders a box with a small title.
 pub fn card(title: impl Into<String>, content: Html) -> Html {
-    html! { <section class="card"><h3>{ title.into() }</h3>{ content }</section> }
+    html! { <section class="tile"><h3>{ title.into() }</h3>{ content }</section> }
 }
 
 /// Renders the headings of a table's columns.

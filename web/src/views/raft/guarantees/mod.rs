@@ -16,7 +16,7 @@ use super::faults;
 use crate::actions::{cluster, step};
 use crate::dom;
 use crate::state::views::raft::faults::Action;
-use crate::ui::{Ui, icon};
+use crate::ui::{Icon, Ui, icon};
 use i18n::{T, msg, num, say, terms};
 
 /// Renders the panel. A violation of durability is listed first.
@@ -115,7 +115,7 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
         };
         html! {
             <button
-                class="btn sm"
+                class="button small"
                 data-workload={action.name()}
                 aria-disabled={(!enabled).to_string()}
                 {onclick}
@@ -131,7 +131,7 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
             { button(WorkloadAction::Start, !active) }
             { button(WorkloadAction::Stop, phase == Some(&RunPhase::Running)) }
             if let Some(event) = run.filter(|_| !active).map(|run| run.start_event) {
-                <button class="btn sm" data-do="rewind-workload" onclick={move |_| rewind(&ui, event)}>
+                <button class="button small" data-do="rewind-workload" onclick={move |_| rewind(&ui, event)}>
                     { props.ui.t.s(msg::WORKLOAD_REWIND) }
                 </button>
             }
@@ -172,7 +172,7 @@ fn member_row(props: &Props, run: &WorkloadRun, member: &Member) -> Html {
         let label = t.s(action.label_key());
         html! {
             <button
-                class="btn sm"
+                class="button small"
                 data-do={format!("{}-{}", action.name(), member.name)}
                 aria-label={format!("{label}: {}", member.name)}
                 onclick={faults::on_click(action.faults(network, member))}
@@ -207,8 +207,8 @@ fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
     let verdict = checks.iter().find(|check| check.guarantee == guarantee).map(|check| &check.verdict);
     let tag = |verdict: &Verdict| {
         let (mark, label) = match verdict {
-            Verdict::Passed => (icon("check"), msg::VERDICT_PASSED),
-            Verdict::Violated { .. } => (icon("cross"), msg::VERDICT_VIOLATED),
+            Verdict::Passed => (icon(Icon::Check), msg::VERDICT_PASSED),
+            Verdict::Violated { .. } => (icon(Icon::X), msg::VERDICT_VIOLATED),
             Verdict::Unknown(_) => (Html::default(), msg::VERDICT_UNKNOWN),
         };
         html! { <b class={format!("guarantees-{}", verdict.name())}>{ mark }{ t.s(label) }</b> }

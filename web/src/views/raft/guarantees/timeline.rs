@@ -55,7 +55,7 @@ pub fn violation(props: &Props) -> Html {
                 </h3>
                 <p>{ explanation }</p>
                 if let Some(onclick) = marked.and_then(|operation| open(&props.ui, operation)) {
-                    <button class="btn sm strong" data-do="open-request" {onclick}>
+                    <button class="button small" data-do="open-request" {onclick}>
                         { t.s(msg::VIOLATION_OPEN) }
                     </button>
                 }
