@@ -12,6 +12,7 @@ import type { Editor, EditorHooks } from "./editor";
 import { ErrorNotice } from "./error-notice";
 import { outline, outlineOutput } from "./evidence";
 import * as files from "./files";
+import "./fonts";
 import { JobPool } from "./jobs";
 import type { Lang } from "./learn/catalog";
 import { loadCatalog, loadSearch } from "./learn/load";

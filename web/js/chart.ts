@@ -2,6 +2,7 @@
 // web/src/components/chart.
 
 import uPlot from "uplot";
+import { fontsLoaded } from "./fonts";
 
 export interface PlotHooks {
   /** Plots of one group share the cursor. */
@@ -63,6 +64,7 @@ export class Plot {
     host.addEventListener("blur", () => this.moveCursor(undefined), { signal });
     this.size.observe(host);
     this.theme.observe(document.documentElement, { attributeFilter: ["data-theme"] });
+    void fontsLoaded.then(() => signal.aborted || this.u?.redraw(true, true));
   }
 
   /** Replaces the samples. `values` holds one line after the other, with NaN for a gap. Both arrays are copied. */

@@ -14,8 +14,6 @@ export async function drawView(): Promise<Uint8Array> {
     const picture = await domToBlob(main, {
       scale: 2 * devicePixelRatio,
       backgroundColor: getComputedStyle(main).getPropertyValue("--card"),
-      // The page uses only the system's fonts.
-      font: false,
       features: { restoreScrollPosition: true, copyScrollbar: false },
     });
     return new Uint8Array(await picture.arrayBuffer());

@@ -2,6 +2,7 @@
 
 import { FitAddon } from "@xterm/addon-fit";
 import { type IMarker, type ITheme, Terminal } from "@xterm/xterm";
+import { fontsLoaded } from "./fonts";
 import { nextFrame, setPending, track } from "./pending";
 import { type InputHooks, LineEditor, type Screen } from "./terminal/line-editor";
 import type { OutputSummary } from "./terminal/output-summary";
@@ -312,6 +313,12 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     void track(nextFrame());
   });
   watching.observe(host);
+  void fontsLoaded.then(() => {
+    if (!term.element?.isConnected) return;
+    // xterm.js measures its cells only when this option changes.
+    for (const family of ["monospace", css("--mono")]) term.options.fontFamily = family;
+    api.fit();
+  });
   api.fit();
   // The accessibility tree measures each row, so wait until the number of rows is final.
   term.options.screenReaderMode = true;

@@ -47,10 +47,11 @@ function contents(sources: Sources, lang: Lang) {
 
 // Returns the contents of each file by its path in the site.
 export function buildPages(sources: Sources, site: Site): Map<string, string> {
-  const css = withSystemTheme(site.css);
   const page = (lang: Lang, { id, ...content }: ReturnType<typeof contents>[number]) => {
     const pathIn = (lang: Lang) => `learn/${lang}/${id && `${id}/`}`;
-    const renderer = new Renderer(sources, lang, id ? "../../../" : "../../");
+    const root = id ? "../../../" : "../../";
+    const renderer = new Renderer(sources, lang, root);
+    const css = withSystemTheme(site.css).replace(/[\w-]+\.woff2/g, (font) => root + font);
     const translations = LANGUAGES.map((lang) => ({ lang, name: LANGUAGE_NAMES[lang], path: pathIn(lang) }));
     const path = pathIn(lang);
     return { path, html: renderer.render("page", { site, css, path, translations, ...content }) };

@@ -17,12 +17,15 @@ use crate::tools::{self, WASM_TARGET};
 /// compression streams and lookbehind assertions in Safari. esbuild adds the prefixes and the syntax that they need.
 const BROWSERS: &str = "chrome117,edge117,firefox126,safari16.4,ios16.4";
 
+/// The bundled fonts. Each is the Latin subset of a package of `@fontsource-variable`, and `NAME.woff2` in the styles.
+const FONTS: [&str; 2] = ["inter", "jetbrains-mono"];
+
 /// Returns the site's Content Security Policy, which also allows the scripts that `inline` names.
 pub fn policy(inline: &str) -> String {
     format!(
         "default-src 'none'; script-src 'self' {inline} 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'; \
-         img-src 'self' data:; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; \
-         form-action 'none'"
+         img-src 'self' data:; font-src 'self' data:; connect-src 'self'; worker-src 'self'; manifest-src 'self'; \
+         base-uri 'none'; form-action 'none'"
     )
 }
 
@@ -129,7 +132,7 @@ pub fn esbuild(args: &[&str]) -> Command {
     let mut command = cmd(root().join("node_modules/.bin").join(launcher), args);
     let engines = if args.contains(&"--platform=node") { "node20" } else { BROWSERS };
     command.args(["--bundle", "--minify", &format!("--target=es2022,{engines}"), "--log-level=warning"]);
-    command.arg("--loader:.svg=dataurl");
+    command.args(["--loader:.svg=dataurl", "--external:*.woff2"]);
     command
 }
 
@@ -194,6 +197,16 @@ pub fn styles() -> Result<String> {
     sh::output(esbuild(&[]).arg(path))
 }
 
+/// Replaces the name of each font in `css` with the URL that `publish` returns for that name and the font's bytes.
+pub fn with_fonts(mut css: String, publish: impl Fn(&str, Vec<u8>) -> Result<String>) -> Result<String> {
+    for font in FONTS {
+        let source = format!("node_modules/@fontsource-variable/{font}/files/{font}-latin-wght-normal.woff2");
+        let name = format!("{font}.woff2");
+        css = css.replace(&name, &publish(&name, sh::read(&root().join(source))?)?);
+    }
+    Ok(css)
+}
+
 /// Writes `NAME.EXT` as `NAME-HASH.EXT` and returns that name.
 fn write_hashed(dir: &Path, file: &str, data: impl AsRef<[u8]>) -> Result<String> {
     let hash: String = Sha256::digest(&data)[..8].iter().map(|byte| format!("{byte:02x}")).collect();
@@ -235,6 +248,8 @@ pub fn build(profile: Profile, base_url: Option<&str>) -> Result {
         manifest = manifest.replace(icon, &write_hashed(&dist, icon, sh::read(&icons.join(icon))?)?);
     }
     let manifest = write_hashed(&dist, "app.webmanifest", manifest)?;
+    let publish = |name: &str, font| write_hashed(&dist, name, font);
+    let styles = with_fonts(styles()?, publish)?;
     // Exercise files refer to the schema by its URL, so its name has no hash.
     sh::write(&dist.join("lesson.schema.json"), sh::read(&root().join("static/lesson.schema.json"))?)?;
 
@@ -255,10 +270,9 @@ pub fn build(profile: Profile, base_url: Option<&str>) -> Result {
     );
     // With its styles and script inline, the first screen needs no other request. That script adds the links.
     let head = format!(
-        r#"<style>{}</style>
+        r#"<style>{styles}</style>
 <link rel="license" id="licenses" href="./{}">
 <template id="application">{links}</template>"#,
-        styles()?,
         licenses::FILE
     );
     let script = sh::output(&mut esbuild(&["web/js/first-screen.ts", "--format=iife"]))?;
@@ -272,7 +286,7 @@ pub fn build(profile: Profile, base_url: Option<&str>) -> Result {
         html.replace("</body>", &format!("<script>{script}</script>\n</body>")),
     )?;
     let page_styles = target().join("xtask/page.css");
-    sh::write(&page_styles, sh::output(&mut esbuild(&["web/site/page.css"]))?)?;
+    sh::write(&page_styles, with_fonts(sh::output(&mut esbuild(&["web/site/page.css"]))?, publish)?)?;
     let mut pages = cmd("node", &[]);
     pages.arg(site_builder()).arg("pages").arg(&dist).arg(page_styles);
     for file in ["static-page.js", "icon.svg", "icon-512.png"] {
@@ -284,13 +298,14 @@ pub fn build(profile: Profile, base_url: Option<&str>) -> Result {
     sh::write(&dist.join("sw.js"), sh::output(&mut esbuild(&["web/js/sw.ts", "--format=iife", &assets]))?)
 }
 
-/// Builds the engine, scripts, styles and licence notices into `web/parts`, which Trunk copies.
+/// Builds the engine, scripts, styles, fonts and licence notices into `web/parts`, which Trunk copies.
 pub fn build_for_trunk() -> Result {
     tools::npm_packages()?;
     compile(Profile::Wasm, &[])?;
     let parts = root().join("web/parts");
     sh::recreate_dir(&parts)?;
-    sh::write(&parts.join("etcdscope.css"), styles()?)?;
+    let styles = with_fonts(styles()?, |name, font| write_hashed(&parts, name, font))?;
+    sh::write(&parts.join("etcdscope.css"), styles)?;
     licenses::write(&parts)?;
     write_engine_and_scripts(Profile::Wasm, &parts, "[name]")
 }

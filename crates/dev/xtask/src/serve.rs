@@ -121,6 +121,7 @@ fn media_type(path: &Path) -> &'static str {
         "webmanifest" => "application/manifest+json",
         "xml" => "application/xml",
         "svg" => "image/svg+xml",
+        "woff2" => "font/woff2",
         "png" => "image/png",
         _ => "application/octet-stream",
     }

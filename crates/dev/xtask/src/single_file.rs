@@ -5,6 +5,8 @@
 
 use std::path::Path;
 
+use base64::prelude::{BASE64_STANDARD, Engine};
+
 use crate::dist::{self, esbuild};
 use crate::licenses;
 use crate::sh::{self, Result, cmd, root, step, target};
@@ -46,10 +48,12 @@ fn pack(dir: &Path) -> Result<String> {
     // Only a running script can create a blob, and no source allows a request to a host or for another local file.
     let policy = format!(
         "default-src 'none'; script-src {} blob: 'wasm-unsafe-eval'; style-src 'unsafe-inline'; img-src data:; \
-         connect-src blob:; worker-src blob:; base-uri 'none'; form-action 'none'",
+         font-src data:; connect-src blob:; worker-src blob:; base-uri 'none'; form-action 'none'",
         dist::hash_source(&loader)
     );
-    let styles = dist::styles()?;
+    let styles = dist::with_fonts(dist::styles()?, |_, font| {
+        Ok(format!("data:font/woff2;base64,{}", BASE64_STANDARD.encode(font)))
+    })?;
     let head = format!("<style>{styles}</style>\n<script type=\"module\">{loader}</script>");
     let mut body = sh::read_text(&root().join("web/cannot-start.html"))?;
     for (id, media_type, path) in assets {
