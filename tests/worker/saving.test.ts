@@ -65,7 +65,7 @@ test("a large cluster gets a warning while it is still saved, until the command 
   const tab = await new Tab().load();
   await tab.send(line("etcdctl put /large 1"));
   assert.deepEqual([tab.notices, tab.last("saved").revision], [["cluster-large"], 2]);
-  await tab.send({ type: "undo-command" });
+  await tab.send({ type: "undo-action" });
   assert.deepEqual([tab.last("resolved").kind, await savedKeys()], ["cluster-large", ""]);
 });
 

@@ -34,6 +34,7 @@ export const boot = (lesson?: string, learner?: string) =>
 const command = (message: PlainMessage): ClusterRequest => ({ type: "command", bytes: encode(message) });
 export const line = (line: string, term = 1) => command({ Input: { TermLine: { term, line } } });
 export const openTerminal = (term = 1) => command({ Input: { TermOpen: { term, cols: 80, rows: 24 } } });
+export const cut = (from: string, to: string) => command({ Input: { Fault: { Cut: { from, to, both: true } } } });
 export const writeFile = (path: string, text: string) =>
   command({ Input: { WriteFile: { path, data: [...Buffer.from(text)] } } });
 export const answer = (option: number) => command({ Input: { Lesson: { Answer: { step: 1, option } } } });

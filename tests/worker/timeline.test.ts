@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Tab, go, line, openTerminal, savedKeys } from "./tab";
+import { Tab, cut, go, line, openTerminal, savedKeys } from "./tab";
 
 // Returns a tab that has written /a, /b and /c at revisions 2 to 4, and the event after each write.
 async function written() {
@@ -64,7 +64,7 @@ test("undoing a command takes back all its lines, is saved, and can be reversed"
     await tab.send(line(text));
   await tab.send(openTerminal(2));
   const undo = async () => {
-    await tab.send({ type: "undo-command" });
+    await tab.send({ type: "undo-action" });
     return [tab.last("undone").line, await savedKeys()];
   };
   assert.deepEqual(await undo(), ["read k; etcdctl put $k 1", "/a /b /c /d"]);
@@ -72,6 +72,18 @@ test("undoing a command takes back all its lines, is saved, and can be reversed"
   assert.match(await tab.send(line("echo $((600 + 54))", 2)), /654/);
   await tab.send({ type: "switch-timeline" });
   const reloaded = await new Tab().load();
-  await reloaded.send({ type: "undo-command" });
+  await reloaded.send({ type: "undo-action" });
   assert.deepEqual([reloaded.notices, await reloaded.keys()], [["nothing-to-undo"], "/a /b /c /d"]);
+});
+
+test("a fault is an action too, however many inputs its control sends", async () => {
+  const { tab } = await written();
+  const listed = () => tab.last("actions").list.length;
+  assert.equal(listed(), 3);
+  for (const to of ["m2", "m3"]) await tab.send(cut("m1", to));
+  assert.equal(listed(), 4);
+  await tab.send({ type: "undo-action" });
+  assert.deepEqual([listed(), tab.last("undone").line, await tab.keys()], [3, "", "/a /b /c"]);
+  await tab.send({ type: "switch-timeline" });
+  assert.equal(listed(), 4);
 });

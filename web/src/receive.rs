@@ -61,9 +61,10 @@ fn receive(session: &Dispatcher<SessionAction>, message: Message) {
             session.dispatch(SessionAction::Forked(Some(Fork { end, first_line, undone: false })))
         }
         Message::Undone { end, line } => {
-            host::recorder::with(Recording::undo_command);
+            host::recorder::with(Recording::undo_action);
             session.dispatch(SessionAction::Forked(Some(Fork { end, first_line: line, undone: true })))
         }
+        Message::Actions { list } => session.dispatch(SessionAction::Actions(list)),
         Message::Arrived => session.dispatch(SessionAction::Slides(SlideAction::Arrived)),
         Message::Ownership { state } => session.dispatch(SessionAction::Ownership(state)),
         Message::Resolved { kind } => session.dispatch(SessionAction::Dismiss(Topic::Worker(kind))),

@@ -8,7 +8,7 @@ export type Request = { "type": "command", bytes: Bytes, }
   | { "type": "rewind-to-revision", revision: number, }
   | { "type": "rewind-to-time", time: number, }
   | { "type": "undo", event: number, inputs: number, }
-  | { "type": "undo-command" }
+  | { "type": "undo-action" }
   | { "type": "catch-up", time: number, }
   | { "type": "take-over" }
   | { "type": "switch-timeline" }
@@ -48,6 +48,7 @@ export type Message = { "type": "response" } & Response
   | { "type": "loaded", revision: number, }
   | { "type": "forked", end: number, firstLine: string, }
   | { "type": "undone", end: number, line: string, }
+  | { "type": "actions", list: Array<UserAction>, }
   | { "type": "arrived" }
   | { "type": "ownership", state: Ownership, }
   | { "type": "resolved", kind: NoticeKind, }
@@ -79,6 +80,15 @@ replayedAt?: number,
  * Set in a cluster's first response, whose cause is [`Cause::Started`] or [`Cause::Replaying`].
  */
 start?: Start, };
+export type UserAction = {
+/**
+ * The event at which it entered.
+ */
+event: number,
+/**
+ * Its first input, as a postcard [`crate::Command`].
+ */
+command: Bytes, };
 export type Cause = "update"
   | "started"
   | "replaying"
@@ -120,7 +130,7 @@ export type NoticeKind = "rejected"
   | "relay-log-full"
   | "relay-reset"
   | "cluster-private";
-export enum CommandKind { "Run" = 0, "View" = 1, "Follow" = 2, "TerminalSetup" = 3, "TerminalLine" = 4, "TerminalControl" = 5, "Edited" = 6, "LessonAction" = 7, "OtherInput" = 8, "External" = 9 }
+export enum CommandKind { "Run" = 0, "View" = 1, "Follow" = 2, "TerminalSetup" = 3, "TerminalLine" = 4, "TerminalControl" = 5, "Edited" = 6, "LessonAction" = 7, "OtherInput" = 8, "External" = 9, "Control" = 10 }
 export type Start = { kind: ClusterKind,
 /**
  * The ID of the answer whose scenario it has played.

@@ -92,8 +92,8 @@ export class Dispatcher {
         return supervisor.move(() => timeline.rewindToTime(BigInt(request.time)));
       case "undo":
         return supervisor.move(() => timeline.undo({ event: BigInt(request.event), inputs: request.inputs }));
-      case "undo-command":
-        return supervisor.undoCommand();
+      case "undo-action":
+        return supervisor.undoAction();
       case "tabs-changed":
         return supervisor.tabsChanged(request.ownerIsOpen);
       case "take-over":

@@ -132,10 +132,10 @@ export class Supervisor implements RunningCluster {
   }
 
   // Undoes the last command. A cluster that was running continues from there.
-  undoCommand() {
+  undoAction() {
     const { mode, speed } = this.timeline.head;
     this.move(() => {
-      if (this.kind === "replay" || !this.timeline.undoCommand()) return this.outbox.notice("nothing-to-undo");
+      if (this.kind === "replay" || !this.timeline.undoAction()) return this.outbox.notice("nothing-to-undo");
       this.saver.markEdited();
       if (mode === "real-time") this.runner.resume(speed);
     });

@@ -38,6 +38,10 @@ export interface Peer {
 const ALL_INPUTS = Number.MAX_SAFE_INTEGER;
 // The number of events that can be replayed within a frame or two.
 const SHORT_REPLAY = 5000n;
+// The number of actions that the page is told of.
+const LISTED_ACTIONS = 20;
+// One control can send several inputs. Those within this virtual time, in ns, are one action.
+const ONE_ACTION = 100_000_000n;
 
 const min = (a: bigint, b: bigint) => (a < b ? a : b);
 
@@ -56,6 +60,10 @@ export class Timeline {
   private readonly began: bigint;
   private log: LoggedInput[] = [];
   private readonly descriptions = new WeakMap<Bytes, Description>();
+  // The inputs with which an action of the user starts, among those that have been applied at some time.
+  private readonly actions = new WeakSet<LoggedInput>();
+  // Whether the page's list of them is out of date.
+  private actionsChanged = false;
   // The furthest event reached.
   private newest: bigint;
   // The last position of each revision created in this run.
@@ -120,12 +128,14 @@ export class Timeline {
 
   send(response: Bytes) {
     this.outbox.response(response, "update", this.newest);
+    this.sendActions();
   }
 
   // Executes a command and returns the response. An input is logged, and forks the timeline if the cluster is in the
   // past.
   execute(command: Bytes): Bytes {
-    if (this.describe(command).isInput) {
+    const { isInput } = this.describe(command);
+    if (isInput) {
       const hasLaterInputs = this.applied < this.log.length;
       if (this.hasFuture) {
         const hasLaterRevisions = this.head.revision < (this.revisions.at(-1)?.revision ?? 0n);
@@ -137,7 +147,7 @@ export class Timeline {
       this.edited ||= !this.is(CommandKind.TerminalSetup, command);
       this.recordRevision();
     }
-    const response = this.engine.call(Op.Command, command);
+    const response = isInput ? this.applyLast() : this.engine.call(Op.Command, command);
     if (this.is(CommandKind.Follow, command))
       this.lastFollow = { command, time: this.head.now, event: this.head.event, inputs: this.applied };
     return response;
@@ -151,7 +161,7 @@ export class Timeline {
       next.moment = this.moment();
       this.applied++;
       this.recordRevision();
-      return this.engine.call(Op.Command, next.bytes);
+      return this.applyLast();
     }
     if (next) max = min(max, next.event - this.head.event);
     else if (this.inPast) max = min(max, this.newest - this.head.event);
@@ -204,11 +214,10 @@ export class Timeline {
     this.send(this.engine.run(0n, 0n, { passStops: true }));
   }
 
-  // Moves to before the last command in a terminal, and abandons what followed. Returns false if there is none.
-  undoCommand(): boolean {
-    const count = this.engine.status().linesSinceCommand;
+  // Moves to before the user's last action, and abandons what followed. Returns false if there is none.
+  undoAction(): boolean {
     const { inputs } = this.run();
-    const first = count > 0 && inputs.filter(({ bytes }) => this.is(CommandKind.TerminalLine, bytes)).at(-count);
+    const first = inputs.findLast((input) => this.actions.has(input));
     if (!first) return false;
     const index = inputs.indexOf(first);
     this.abandoned = this.wholeRun();
@@ -265,6 +274,30 @@ export class Timeline {
     return saved ? this.engine.call(Op.Load, saved) : this.engine.call(Op.Boot, boot);
   }
 
+  // Passes the input that `applied` has just counted to the engine, and notes whether it starts an action.
+  private applyLast(): Bytes {
+    const [previous, input] = [this.log[this.applied - 2], this.log[this.applied - 1]];
+    const response = this.engine.call(Op.Command, input.bytes);
+    const continuesControl =
+      previous?.moment &&
+      this.is(CommandKind.Control, previous.bytes) &&
+      this.moment().time - previous.moment.time < ONE_ACTION;
+    const startsAction = this.is(CommandKind.TerminalLine, input.bytes)
+      ? this.engine.status().linesSinceCommand === 1
+      : this.is(CommandKind.Control, input.bytes) && !continuesControl;
+    if (startsAction) this.actions.add(input);
+    this.actionsChanged ||= startsAction;
+    return response;
+  }
+
+  private sendActions() {
+    if (!this.actionsChanged) return;
+    this.actionsChanged = false;
+    const latest = this.log.filter((input) => this.actions.has(input)).slice(-LISTED_ACTIONS);
+    const list = latest.map(({ event, bytes }) => ({ event: Number(event), command: bytes }));
+    this.outbox.post({ type: "actions", list });
+  }
+
   private moment(): Moment {
     return { time: this.head.now - this.began, busy: this.head.commandRunning };
   }
@@ -296,6 +329,7 @@ export class Timeline {
   }
 
   private forgetAfter({ event, inputs }: Position) {
+    this.actionsChanged = true;
     this.revisions = this.revisions.filter((r) => r.event <= event);
     this.checkpoints.cut(event, inputs);
     if (this.lastFollow && this.lastFollow.event > event) this.lastFollow = undefined;
@@ -349,6 +383,7 @@ export class Timeline {
       response.set(header);
       this.outbox.response(response, "update", this.newest, { replayedAt });
     }
+    this.sendActions();
   }
 
   // Loads the last checkpoint up to `target`, or boots again. Returns the number of the last response sent before

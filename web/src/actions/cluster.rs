@@ -85,9 +85,9 @@ pub fn switch_timeline() {
     host::post(Request::SwitchTimeline);
 }
 
-/// Returns to before the last command, whose request then no longer exists.
-pub fn undo_command(ui: &Ui) {
-    host::post(Request::UndoCommand);
+/// Returns to before the last command or fault. The followed request may then no longer exist.
+pub fn undo_action(ui: &Ui) {
+    host::post(Request::UndoAction);
     super::step::unfollow(ui);
 }
 

@@ -50,7 +50,7 @@ pub fn menu(props: &Props) -> Html {
         entry(name, title, shortcut, Callback::from(move |()| view.dispatch(action())))
     };
     let ui = props.ui.clone();
-    let undo = Callback::from(move |()| cluster::undo_command(&ui));
+    let undo = Callback::from(move |()| cluster::undo_action(&ui));
     let theme = say!(t, msg::THEME_LABEL, name = t.s(props.prefs.theme.key()));
     let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
     let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
@@ -72,7 +72,7 @@ pub fn menu(props: &Props) -> Html {
             if *open {
                 <ul class="menu-items">
                     { item("palette", t.s(msg::PALETTE_TITLE), Some("Ctrl K"), open_palette) }
-                    { entry("undo", t.s(msg::UNDO_COMMAND), None, undo) }
+                    { entry("undo", t.s(msg::UNDO_ACTION), None, undo) }
                     { item("files", t.s(msg::PANEL_FILES), None, || ViewAction::Panel(Some(Panel::Files))) }
                     if props.narrow {
                         { item("teach", t.s(msg::TEACH_TITLE), None, || ViewAction::Teach(Some(TeachTab::Results))) }

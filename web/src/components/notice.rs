@@ -235,7 +235,7 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
             _ if click.detail() > 1 => {}
             Remedy::Dismiss => dismiss(&ui, SessionAction::Dismiss(topic)),
             Remedy::TakeOver => cluster::take_over(),
-            Remedy::UndoCommand => cluster::undo_command(&ui),
+            Remedy::UndoAction => cluster::undo_action(&ui),
             Remedy::Reload => page::reload(),
             Remedy::OpenBackup => cluster::open_backup(),
             Remedy::ReturnToGuest => cluster::return_to_guest(&ui),

@@ -155,7 +155,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     let ui = props.ui.clone();
     add(t.s(msg::LESSON_FILE).to_string(), "", Box::new(move || upload::choose(&ui, Target::Exercise)));
     let ui = props.ui.clone();
-    add(t.s(msg::UNDO_COMMAND).to_string(), "", Box::new(move || cluster::undo_command(&ui)));
+    add(t.s(msg::UNDO_ACTION).to_string(), "", Box::new(move || cluster::undo_action(&ui)));
     if props.session.is_copy() {
         add(t.s(msg::TABS_TAKE_OVER).to_string(), "", Box::new(cluster::take_over));
     }

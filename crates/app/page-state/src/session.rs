@@ -16,8 +16,8 @@ use protocol::query::{Cluster, Held, Now, Path};
 use protocol::scenario::Turn;
 use protocol::socket::RelayInfo;
 use protocol::view::Focus;
-use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Saving, Start, Unresponsive};
-use protocol::{Diagnostic, Event, Mode, RunId, RunProgress, TermId, TraceId};
+use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Saving, Start, Unresponsive, UserAction};
+use protocol::{Command, Diagnostic, Event, Input, Mode, RunId, RunProgress, TermId, TraceId};
 
 use crate::Ptr;
 use crate::components::lesson::course::{Course, CourseAction};
@@ -84,7 +84,7 @@ pub struct Fork {
     pub end: u64,
     /// The first command typed in it, or empty.
     pub first_line: String,
-    /// Whether it was abandoned by undoing that command.
+    /// Whether it was abandoned by undoing its first action.
     pub undone: bool,
 }
 
@@ -99,6 +99,8 @@ pub struct Timeline {
     pub epoch: u32,
     /// The abandoned branch, until its notice is closed.
     pub fork: Option<Fork>,
+    /// The user's latest commands and faults, in order: the event at which each entered, and its first input.
+    pub actions: Rc<[(u64, Input)]>,
 }
 
 /// The request that the page follows.
@@ -233,6 +235,8 @@ pub enum SessionAction {
     Saved(u64),
     /// Records an abandoned branch, or closes its notice.
     Forked(Option<Fork>),
+    /// Sets [`Timeline::actions`].
+    Actions(Vec<UserAction>),
     /// A request for a link has completed.
     Shared(Share),
     /// Closes its outcome.
@@ -555,6 +559,13 @@ impl Session {
             SessionAction::Disconnected => s.relay = None,
             SessionAction::Saved(revision) => s.persistence.saved_revision = Some(revision),
             SessionAction::Forked(fork) => s.timeline.fork = fork,
+            SessionAction::Actions(list) => {
+                let decode = |action: &UserAction| match protocol::decode(&action.command) {
+                    Ok(Command::Input(input)) => Some((action.event, input)),
+                    _ => None,
+                };
+                s.timeline.actions = list.iter().filter_map(decode).collect();
+            }
             SessionAction::Shared(share) => s.persistence.share = Some(share),
             SessionAction::DismissShare => s.persistence.share = None,
             SessionAction::Ownership(state) if state == s.persistence.ownership => {}

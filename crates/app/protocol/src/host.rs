@@ -142,6 +142,8 @@ pub enum CommandKind {
     OtherInput = 8,
     /// A message from a program outside the simulation. These are frequent, so the response has no events.
     External = 9,
+    /// A fault, a repair or another change to the cluster that the user makes without a terminal.
+    Control = 10,
 }
 
 /// Returns the kind of a command, and the line that it enters or the path that it writes, if any.
@@ -161,6 +163,7 @@ pub fn describe(command: &Command) -> (CommandKind, &str) {
         Input::Edited { .. } => (CommandKind::Edited, ""),
         Input::Lesson(_) => (CommandKind::LessonAction, ""),
         Input::External(..) => (CommandKind::External, ""),
+        Input::Fault(_) | Input::Encryption { .. } | Input::Safeguard { .. } => (CommandKind::Control, ""),
         Input::WriteFile { path, .. } => (CommandKind::OtherInput, path),
         _ => (CommandKind::OtherInput, ""),
     }

@@ -174,7 +174,7 @@ impl Topic {
             Topic::OtherTab => &[(Remedy::TakeOver, msg::TABS_TAKE_OVER), (Remedy::Dismiss, msg::TABS_COPY)],
             Topic::UnsavedCopy => &[(Remedy::TakeOver, msg::TABS_SAVE_COPY), EXPORT],
             Topic::Worker(SaveFailed) => &[EXPORT],
-            Topic::Worker(ClusterLarge) => &[(Remedy::UndoCommand, msg::UNDO_COMMAND), EXPORT],
+            Topic::Worker(ClusterLarge) => &[(Remedy::UndoAction, msg::UNDO_ACTION), EXPORT],
             Topic::Worker(ProgressUnsaved) => {
                 &[(Remedy::ExportProgress, msg::NOTICE_PROGRESS_UNSAVED_DOWNLOAD)]
             }
@@ -205,7 +205,7 @@ pub enum Remedy {
     /// Makes this tab the one that saves.
     TakeOver,
     /// Undoes the last command.
-    UndoCommand,
+    UndoAction,
     /// Reloads the page.
     Reload,
     /// Returns to the cluster that was replaced.

@@ -135,9 +135,9 @@ impl Recording {
         }
     }
 
-    /// Forgets the last command and what followed it, because the teacher has undone that.
-    pub fn undo_command(&mut self) {
-        let last = self.items.iter().rposition(|item| matches!(item.deed, Deed::Command(_)));
+    /// Forgets the last command or control, and what followed it.
+    pub fn undo_action(&mut self) {
+        let last = self.items.iter().rposition(|item| item.deed.is_input());
         self.items.truncate(last.unwrap_or(0));
     }
 
@@ -422,7 +422,7 @@ mod tests {
             recording.deliver(&RunProgress { event, ..RunProgress::default() }, &[]);
             enter(&mut recording, 1, line, &[busy(1, line), prompt(1, false)]);
         }
-        recording.undo_command();
+        recording.undo_action();
         assert_eq!(recording.moves(), ["a", "d"].map(|line| Move::Command(line.into())));
     }
 

@@ -32,8 +32,8 @@ pub enum Request<'a> {
     RewindToTime { time: u64 },
     /// Moves to an event and a number of inputs, and discards what followed.
     Undo { event: u64, inputs: u32 },
-    /// Returns to before the last command that was entered in a terminal. Sends a [`Message::Undone`].
-    UndoCommand,
+    /// Returns to before the last [`UserAction`]. Sends a [`Message::Undone`].
+    UndoAction,
     /// Runs a connected cluster as fast as possible up to a virtual time in ns, and from there in real time.
     CatchUp { time: u64 },
     /// Makes this tab the one that saves the cluster.
@@ -128,8 +128,10 @@ pub enum Message {
     /// in it, or empty.
     #[serde(rename_all = "camelCase")]
     Forked { end: u64, first_line: String },
-    /// The command that starts with `line` was undone, which abandoned the timeline up to event `end`.
+    /// An action was undone, which abandoned the timeline up to event `end`. If it was a command, `line` is its first.
     Undone { end: u64, line: String },
+    /// The latest actions of the timeline have changed. They are in order, and include those after a rewound cluster.
+    Actions { list: Vec<UserAction> },
     /// The last [`Request::Seek`] has ended, and the cluster is paused.
     Arrived,
     /// Which tab saves the cluster.
@@ -182,6 +184,16 @@ pub struct Response {
     /// Set in a cluster's first response, whose cause is [`Cause::Started`] or [`Cause::Replaying`].
     #[cfg_attr(test, ts(optional))]
     pub start: Option<Box<Start>>,
+}
+
+/// Something that the user has done to the cluster: a command in a terminal, or the use of a control such as *Crash*.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct UserAction {
+    /// The event at which it entered.
+    pub event: u64,
+    /// Its first input, as a postcard [`crate::Command`].
+    pub command: ByteBuf,
 }
 
 /// Describes a cluster that has just started.

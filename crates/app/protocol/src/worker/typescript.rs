@@ -29,7 +29,8 @@ fn generate() -> String {
     macro_rules! declare {
         ($($name:ty),*) => { [$(format!("export {}\n", <$name>::decl(&config))),*].concat() };
     }
-    let cluster = declare!(Bytes, Request, Message, Response, Cause, Ownership, NoticeKind, CommandKind);
+    let cluster =
+        declare!(Bytes, Request, Message, Response, UserAction, Cause, Ownership, NoticeKind, CommandKind);
     let kinds = declare!(Start, ClusterKind, KindProperties, Limits, Saving, Sharing, Unresponsive);
     let row = |kind: ClusterKind| format!("  {}: {},\n", json(kind), json(kind.properties()));
     let rows = ClusterKind::ALL.map(row).concat();
