@@ -92,9 +92,9 @@ steps:
       ja: コピーでは、マニフェストが元の場所に残ります。`mv`を使ってください。
   evidence: {output: also running}
   after:
-    en: A failed `kubectl get` does not mean that your application is down. In the top bar, Cluster lists “What works now”.
-    ko: "`kubectl get` 명령이 실패해도 애플리케이션이 중단된 것은 아닙니다. 상단 바의 ‘클러스터’를 누르면 ‘지금 동작하는 기능’을 볼 수 있습니다."
-    ja: "`kubectl get`が失敗しても、アプリケーションが止まったとは限りません。上部のバーの「クラスター」を押すと、「現在使える機能」を確認できます。"
+    en: A failed `kubectl get` does not mean that your application is down. The status in the top bar opens “What works now”.
+    ko: "`kubectl get` 명령이 실패해도 애플리케이션이 중단된 것은 아닙니다. 상단 바의 상태 표시를 누르면 ‘지금 동작하는 기능’을 볼 수 있습니다."
+    ja: "`kubectl get`が失敗しても、アプリケーションが止まったとは限りません。上部のバーの状態表示を押すと、「現在使える機能」を確認できます。"
 - title: {en: "Can you add a Pod?", ko: "파드를 추가할 수 있을까요?", ja: Podを追加できるか}
   text:
     en: kube-apiserver and the kubelet are still running, and the node has room.

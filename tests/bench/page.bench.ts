@@ -25,6 +25,11 @@ async function run(app: App, line: string) {
   await app.untilPrinted(`end-${commands}`, 2);
 }
 
+/** Pauses or resumes the cluster, in the panel of its status. */
+async function setClock(page: Page, action: "pause" | "run") {
+  for (const control of [".status", `.sheet [data-do=${action}]`, "[data-do=close-panel]"]) await page.click(control);
+}
+
 /** Reports the longest main-thread task during `work`, in CPU time and in wall time (with waiting for a core). */
 async function tasks(page: Page, when: string, work: () => Promise<unknown>) {
   const browser = page.context().browser()!;
@@ -245,7 +250,7 @@ test("animation", async ({ app, page }) => {
   await step(app);
   await page.click('[data-do="play"]');
   row("Play, frames/s", await rate(), 60);
-  await page.click('.transport [data-do="run"]');
+  await setClock(page, "run");
   await page.click("[data-view=raft]");
   row("Raft view, frames/s", await rate(), 60);
 });
@@ -324,7 +329,7 @@ test("memory", async ({ app, page, browser }) => {
   await setSpeed(app, 1_000_000);
   const after = async (duration: number) => {
     await run(app, `sleep ${duration}`);
-    await page.click('.transport [data-do="pause"]');
+    await setClock(page, "pause");
     const session = await browser.newBrowserCDPSession();
     // Collect garbage in the page and the worker.
     for (const { targetId } of (await session.send("Target.getTargets")).targetInfos) {
@@ -342,7 +347,7 @@ test("memory", async ({ app, page, browser }) => {
   };
   const before = await after(600);
   row("memory of the page after ten virtual minutes, MB", before);
-  await page.click('.transport [data-do="run"]');
+  await setClock(page, "run");
   row("the same after another virtual hour, ×", (await after(3600)) / before, 1.1);
 });
 

@@ -14,7 +14,7 @@ const SEARCH = ".top .search-field";
 
 /** Steps through a command's request until the panel is about the phase `last`, and then lets it finish. */
 async function stepThrough(tab: Tab, line: string, last: string) {
-  await tab.click('.transport [data-do="pause"]');
+  for (const control of [".status", '[data-do="pause"]', '[data-do="close-panel"]']) await tab.click(control);
   await tab.enter(line);
   for (let steps = 0, phase = ""; phase !== last; steps++) {
     expect(steps, `steps to ${last}`).toBeLessThan(12);
@@ -22,7 +22,7 @@ async function stepThrough(tab: Tab, line: string, last: string) {
     phase = await tab.read(".phase-panel", "attribute", "data-screen");
     await tab.screenshot(`${line.split(" ")[1]}-${steps}-${phase}`);
   }
-  await tab.click('.transport [data-do="run"]');
+  for (const control of [".status", '.sheet [data-do="run"]', '[data-do="close-panel"]']) await tab.click(control);
   await tab.evaluate(() => etcdscope.advance(1000));
 }
 
@@ -36,9 +36,8 @@ function scrollingSideways() {
 async function openViews(tab: Tab, size: "wide" | "narrow") {
   await tab.resize(size === "wide" ? 1366 : 450, 850);
   for (const view of VIEWS) {
-    if (size === "narrow") await tab.click(`.view-select [value=${view}]`);
-    else if (await tab.shows(`[data-view=${view}]`)) await tab.click(`[data-view=${view}]`);
-    else for (const item of ["[data-do=more-views]", `[data-menu=${view}]`]) await tab.click(item);
+    if (size === "narrow") await tab.click("[data-do=views]");
+    await tab.click(`[data-view=${view}]`);
     await tab.screenshot(`${size}-${view}`);
     expect(await tab.evaluate(() => location.hash)).toContain(`view=${view}`);
     expect.soft(await tab.evaluate(scrollingSideways), `${size} ${view}`).toEqual([]);

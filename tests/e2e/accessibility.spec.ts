@@ -21,7 +21,6 @@ for (const dark of [false, true]) {
     await app.showTab("detail");
     await scan("fields", ".dock");
     await app.click(app.locator(".inspector .segmented button").last());
-    await app.do("timeline");
     await scan("bytes in the inspector");
     await app.showView("keys");
     await app.expectText(".key-row.on", "dnsutils");
@@ -34,16 +33,16 @@ for (const dark of [false, true]) {
     await scan("raft");
     for (const view of ["bytes", "cache", "encryption", "storage", "sizing", "metrics"]) {
       await app.showView(view);
-      await scan(view, ".main, .dock, .timeline");
+      await scan(view, ".main, .dock");
       await app.press("t");
-      await scan(`${view} as a table`, ".main, .dock, .timeline");
+      await scan(`${view} as a table`, ".main, .dock");
       await app.press("t");
     }
     await app.do("learn");
     await app.expectVisible("[data-lesson]");
     await scan("learn", ".learn");
     await app.press("Escape");
-    await app.showPanel("cluster");
+    await app.clusterPanel();
     await scan("cluster", ".sheet");
     for (const panel of ["files", "help"]) {
       await app.menu(panel);
@@ -73,7 +72,7 @@ test("a window at a zoom of 200 %", async ({ open }) => {
   // Japanese has the widest names.
   const app = await open({ width: 720, height: 450, locale: "ja-JP" });
   const cutOff = await app
-    .locator(".top *, .transport-slot *")
+    .locator(".top *, .transport *, .page-bar *")
     .evaluateAll((all: HTMLElement[]) =>
       all.filter((e) => e.offsetParent && e.getBoundingClientRect().right > innerWidth).map((e) => e.outerHTML),
     );

@@ -8,7 +8,7 @@ const SECOND = "kubectl --server https://127.0.0.2:6443";
 const selectServer = (app: App, n: number) => app.click(`.api-servers .segmented button:nth-child(${n})`);
 
 test.beforeEach(async ({ app }) => {
-  await app.showPanel("cluster");
+  await app.clusterPanel("new");
   await app.select('[data-do="apiservers"]', "2");
   await app.do("reset");
   if (await app.has('[data-do="close-panel"]:visible')) await app.do("close-panel");

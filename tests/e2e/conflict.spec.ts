@@ -1,7 +1,7 @@
 // Two terminals write one object. One request is held while the other completes: a replace fails with 409, and a patch
 // is retried inside GuaranteedUpdate.
 
-import { type App, PRIMARY, STATUS } from "./support/app";
+import { type App, PRIMARY, POSITION } from "./support/app";
 import { expect, test } from "./support/fixtures";
 import {
   expectRequest,
@@ -30,7 +30,7 @@ async function hold(app: App, line: string) {
   await stepTo(app, "transformer");
   await showStages(app);
   await app.do("hold");
-  await app.expectText(STATUS, "Held");
+  await app.expectText(POSITION, "Held");
 }
 
 async function appendToColor(app: App, text: string) {

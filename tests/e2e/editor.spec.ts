@@ -40,12 +40,12 @@ test("the simulation keeps running after invalid YAML and after a plain apply", 
   await app.type("kind: [");
   await app.press("Control+Enter");
   expect(await app.finish()).toContain("error");
-  await app.expectVisible('.clock[data-do="pause"]');
+  await app.expectAbsent(".app.paused");
   await app.openFile("color.yaml");
   await app.expectText(".cm-content", "name: color");
   await app.do("apply");
   expect(await app.finish()).toBe("configmap/color created");
-  await app.expectVisible('.clock[data-do="pause"]');
+  await app.expectAbsent(".app.paused");
   await expectRequest(app, /POST configmaps/);
 });
 
@@ -65,3 +65,10 @@ for (const size of [{ width: 1440 }, PHONE]) {
     await app.expectHidden(".code-editor");
   });
 }
+
+test("Enter after a key without a value indents the next line", async ({ app }) => {
+  await app.press("Control+a", ".cm-content");
+  await app.type("spec:\nports:\n- tls:\na: 1\nb: 2");
+  const lines = ["spec:", "  ports:", "    - tls:", "        a: 1", "        b: 2"];
+  expect(await app.locator(".cm-line").allTextContents()).toEqual(lines);
+});

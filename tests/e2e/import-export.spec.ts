@@ -8,16 +8,18 @@ test("a cluster can be exported and imported", JOURNEY, async ({ app }) => {
   const importFile = (contents: Buffer | string) => app.upload('[data-do="import"]', "cluster.etcdscope", contents);
   const undo = () => app.click(".notice .button:not(.quiet)");
   await app.run("etcdctl put /kept yes; echo text > note.txt");
-  await app.showPanel("cluster");
+  await app.clusterPanel("file");
   const { bytes } = await app.download('[data-do="export"]');
 
   // A new cluster has neither the key nor the file, and the reset can be undone.
+  await app.clusterPanel("new");
   await app.do("reset");
   expect(await app.terminal()).not.toContain("OK");
   expect(await app.run(`${GET}; ls; echo done`)).not.toMatch(/yes|note.txt/);
   await undo();
   expect(await app.terminal()).not.toContain("done");
   expect(await app.run(`${GET}; echo done`)).toBe("yes\ndone");
+  await app.clusterPanel("file");
   await importFile(bytes);
   expect(await app.terminal()).not.toContain("done");
   expect(await app.run(`${GET}; cat note.txt`)).toBe("yes\ntext");

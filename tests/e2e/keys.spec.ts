@@ -50,7 +50,7 @@ test("every view shows the past, and an abandoned timeline can be reopened", JOU
   const now = await app.state("revision");
   await rewind(app, before);
   expect(await app.state("revision")).toBe(before);
-  await app.expectText(`${STATUS} b`, "Looking back");
+  await app.expectText(STATUS, "Rewound");
   await app.showView("raft");
   await app.click('.member-card[data-role="leader"] .disc');
   await app.expectText('[data-cell="member-revision"]', new RegExp(`\\b${before}\\b`));

@@ -20,7 +20,7 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
     await app.do("kms-wait");
     expect((await app.state("now")) - before).toBeGreaterThanOrEqual(60e9);
     expect(await app.terminal()).toMatch(/sleep 60\n~ \$$/);
-    await app.expectVisible('[data-do="pause"]');
+    await app.expectAbsent(".app.paused");
     await app.expectAbsent(PRIMARY);
   };
   await app.do("kms-rotate");

@@ -10,7 +10,7 @@ test("a broken manifest is reported, and a host stops its processes together", a
   const app = await open(LAPTOP);
   await app.run(`sed -i s/snapshot-count/oops/ ${MANIFEST}`);
   await app.advanceTo(OUTAGES, /m2 is down: flag provided but not defined: -oops\s+\/var\/log\/etcd-2.log/);
-  await app.showPanel("cluster");
+  await app.clusterPanel("processes");
   await app.expectText(HOST, /kube-apiserver, m1.*no member can gather a quorum.*No API server is left/s);
   await app.click(`${HOST} button`);
   await app.expectText(".picture-server", "stopped");
@@ -24,7 +24,7 @@ test("a broken manifest is reported, and a host stops its processes together", a
 
 test("a single control plane starts with one click, and explains a missing mount", async ({ open }) => {
   const app = await open(LAPTOP);
-  await app.showPanel("cluster");
+  await app.clusterPanel("new");
   await app.do("single-control-plane");
   expect(await app.run("kubectl get nodes -o name | xargs")).toBe("node/cp1 node/node-1");
   await app.run("sed -i 's#/etc/kubernetes/pki/tokens#/srv/tokens#' /etc/kubernetes/manifests/kube-apiserver.yaml");

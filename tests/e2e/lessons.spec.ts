@@ -138,7 +138,7 @@ test("a recap asks about an earlier lesson, and the first hour passes over the o
 
 test("a step says what is missing, survives a reload, and restarts", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: pack(PANEL_EXERCISE) });
-  await app.expectHidden(".transport-slot");
+  await app.expectAbsent(".transport");
   await app.run("kubectl aply -f hello.yaml");
   await app.expectText(`${CURRENT} .miss`, "Your last command was: kubectl aply -f hello.yaml");
   await app.click('[data-offer="run"]');

@@ -80,7 +80,7 @@ test("a typed read of an encrypted Secret is replayed without pausing the cluste
   await app.expectAccessible();
   await stepBack(app);
   await expectStage(app, "range");
-  await app.expectVisible('.clock[data-do="pause"]');
+  await app.expectAbsent(".app.paused");
   await app.expectAbsent(".app.past");
 });
 
@@ -103,7 +103,7 @@ test("Step commands pauses a typed command, and Ctrl-C ends its walk", async ({ 
   await withOptions(app, () => app.do("step-commands"));
   await step(app, () => app.enter("etcdctl put /a b"));
   expect(await app.text(PRIMARY)).toBe("Next: Replicate");
-  await app.expectVisible('.clock[data-do="run"]');
+  await app.expectVisible(".app.paused");
   await app.press("Control+c");
   for (let i = 0; i < 10 && /^(Next|Afterwards)/.test(await app.text(PRIMARY)); i++) await app.click(PRIMARY);
   expect(await app.text(PRIMARY)).not.toMatch(/^Next|^Afterwards|Stepping/);

@@ -116,7 +116,7 @@ test("a demonstration is recorded, presented and embedded", async ({ open }) => 
   await app.expectVisible('[data-cell="recording"]');
   await app.run("kubectl create secret generic db --from-literal=password=hunter2");
   await app.run("kubectl get secret mistake");
-  await app.menu("undo");
+  await app.controlTime("undo");
   await app.showView("bytes");
   await app.do("record-view");
   await app.expectAccessible();

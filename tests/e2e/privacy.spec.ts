@@ -91,7 +91,7 @@ async function write(app: App) {
 
 /** Asserts which inputs are in the share link and in the exported cluster. */
 async function expectShared(app: App, inLink: string[], inExport = inLink) {
-  await app.showPanel("cluster");
+  await app.clusterPanel("file");
   await app.do("share");
   const link = await app.attribute("[data-link]", "data-link");
   expect(found(Buffer.from(decodeURIComponent(link)))).toEqual([]);
@@ -207,7 +207,7 @@ test("a cluster on a snapshot leaves nothing in storage, links, files or request
   await app.enter(`kubectl edit configmap ${PRIVATE.objectName} -n shop`);
   await app.expectText(".cm-content", PRIVATE.objectName);
   for (const action of ["share", "export"]) {
-    await app.showPanel("cluster");
+    await app.clusterPanel("file");
     await app.do(action);
     await app.expectText(".notices", "cannot be shared or exported");
     await app.do("close-panel");
@@ -262,7 +262,10 @@ const PLACES: Record<string, (app: App) => Promise<void>> = {
     await app.do("choose-value");
   },
   configuration: (app) => app.do("encryption-edit"),
-  breakpoints: (app) => app.do("options"),
+  breakpoints: async (app) => {
+    await app.showView("raft");
+    await app.do("options");
+  },
   "a new file": async (app) => {
     await app.menu("files");
     await app.click('.sheet [data-do="new-file"]');

@@ -1,6 +1,6 @@
 // The Raft view: faults and their previews, stepping by message, and the three scenarios on the real cluster.
 
-import { type App, PRIMARY, STATUS } from "./support/app";
+import { type App, PRIMARY, POSITION, STATUS } from "./support/app";
 import { JOURNEY, PHONE, test as base, expect } from "./support/fixtures";
 import { nextMessage, repeatUntil } from "./support/stepping";
 
@@ -47,7 +47,7 @@ test("a scenario continues in another view, follows a rewind, and ends with its 
   await startScenario(app, "minority");
   await app.advanceTo(PRIMARY, /Next: Election/, 500);
   await app.showView("keys");
-  await expect(app.locator(STATUS)).toContainText("isolated leader Step 2 of 3");
+  await expect(app.locator(POSITION)).toContainText("isolated leader Step 2 of 3");
   await app.click(PRIMARY);
   await app.advanceTo(PRIMARY, /Next: Heal/, 500);
   await app.showView("raft");
@@ -76,12 +76,15 @@ test("previews count only reachable members", async ({ app }) => {
   await app.advanceTo("#fault-preview", /a quorum elects a leader/);
 });
 
-test("the status bar reports a leader crash, the election and the new leader", async ({ app }) => {
+test("the status reports a leader crash, the election and the new leader", async ({ app }) => {
   const leader = await leaderOf(app);
   await app.do(`crash-${leader}`);
-  await app.expectText(STATUS, `${leader} has stopped`);
-  await app.advanceTo(STATUS, /requests votes|There is no leader/, 100);
-  await app.advanceTo(STATUS, /m\d is the leader of term \d+/, 500);
+  await app.expectText(STATUS, "No leader");
+  await app.clusterPanel();
+  await app.expectText(".news", `${leader} has stopped`);
+  await app.advanceTo(".news", /requests votes|There is no leader/, 100);
+  await app.advanceTo(".news", /m\d is the leader of term \d+/, 500);
+  await app.expectText(STATUS, `${leader} is down`);
   // The election can be revisited.
   await showSequence(app);
   await app.do("election");
@@ -94,7 +97,7 @@ test("Next message steps through a write, and the Messages tab lists what is in 
   await nextMessage(app);
   await app.enter("etcdctl put /a b");
   const stepToStatus = async (pattern: RegExp) => {
-    const match = async () => pattern.exec((await app.locator(STATUS).textContent())!);
+    const match = async () => pattern.exec((await app.locator(POSITION).textContent())!);
     await repeatUntil(
       async () => (await match()) !== null,
       () => nextMessage(app),
@@ -113,7 +116,7 @@ test("Next message steps through a write, and the Messages tab lists what is in 
   await nextMessage(app);
   await app.do("back");
   expect(await app.state("event")).toBe(acknowledged);
-  await expect(app.locator(STATUS)).toHaveText(new RegExp(`^Looking back m\\d acknowledges entry ${index}`));
+  await expect(app.locator(POSITION)).toHaveText(new RegExp(`^Term 2 m\\d acknowledges entry ${index}`));
   await app.expectText(PRIMARY, "Next message");
 });
 

@@ -1,6 +1,6 @@
 // The start screen: its picture, its buttons and its examples.
 
-import { type App, PRIMARY } from "./support/app";
+import { type App, PRIMARY, STATUS } from "./support/app";
 import { LAPTOP, expect, test } from "./support/fixtures";
 import { Learner, expectStep } from "./support/lessons";
 import { expectRequest, currentScreen } from "./support/stepping";
@@ -42,7 +42,7 @@ test("an example runs in a paused cluster with a stopped host, a busy terminal a
   open,
 }) => {
   const app = await open(LAPTOP);
-  await app.showPanel("cluster");
+  await app.clusterPanel("processes");
   await app.click('[data-host="cp1"] button');
   await app.do("close-panel");
   await app.enter("sleep 3600");
@@ -55,7 +55,7 @@ test("an example runs in a paused cluster with a stopped host, a busy terminal a
 
 test("the Cluster panel lists the processes, and turns encryption on", async ({ open }) => {
   const app = await open(LAPTOP);
-  await app.showPanel("cluster");
+  await app.clusterPanel("processes");
   await app.expectText(".processes tr", /kube-apiserver\s+ready/);
   await app.do("turn-on-encryption");
   await app.advanceTo(".sheet .facts", /secrets\s+k8s:enc:aescbc:v1:key1:/);
@@ -104,21 +104,11 @@ for (const locale of ["en-US", "ko-KR", "ja-JP"]) {
 test("the start screen's picture follows the cluster", async ({ open }) => {
   const app = await open(LAPTOP);
   await app.expectText(".picture .leads", /m1 leader\s*a copy of every object/);
-  await app.showPanel("cluster");
+  await app.clusterPanel("processes");
   await app.click('[data-host="cp1"] button');
   await app.do("close-panel");
   await app.advanceTo(".picture-title", /2 of 3 run, which is enough/);
   await app.expectText('.picture [data-member="m1"]', /stopped\s*its copy stays on its disk/);
-});
-
-test("Metrics and Sizing are under More on a laptop", async ({ open }) => {
-  const app = await open(LAPTOP);
-  await app.expectHidden('.tab[data-view="metrics"]');
-  await app.showView("metrics");
-  await app.expectText('[data-do="more-views"][aria-current]', "Metrics");
-  await app.act(app.page.setViewportSize({ width: 1920, height: 1080 }));
-  await app.expectVisible('.tab[data-view="metrics"][aria-current]');
-  await app.expectHidden('[data-do="more-views"]');
 });
 
 test("the outage example shows what stops, and the cluster recovers", async ({ open }) => {
@@ -132,8 +122,8 @@ test("the outage example shows what stops, and the cluster recovers", async ({ o
 
   await app.do("recover-etcd");
   await app.do("close-panel");
-  await app.expectText('[data-do="works"]', "Not everything works");
+  await app.expectText(STATUS, /No leader|No quorum|Writes|Not everything/);
   await app.advance(45_000);
-  await app.do("works");
+  await app.clusterPanel();
   await expect(verdicts).toHaveText(Array(6).fill("Yes"));
 });

@@ -93,7 +93,7 @@ const SITUATIONS: Record<string, Situation> = {
   },
   "a write without quorum": {
     async run(app) {
-      await app.showPanel("cluster");
+      await app.clusterPanel("processes");
       for (const host of ["cp2", "cp3"]) await app.click(`[data-host="${host}"] button`);
       await app.do("close-panel");
       await app.run(CREATE);

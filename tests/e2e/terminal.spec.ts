@@ -39,16 +39,16 @@ test("input typed before the prompt is buffered", async ({ newTab }) => {
   expect(await app.finish()).toBe("the 1st cluster");
 
   // Type while the cluster is being replaced.
-  await app.showPanel("cluster");
+  await app.clusterPanel("new");
   await page.locator('[data-do="reset"]').click();
   await page.locator('[data-term="1"] textarea').focus();
   await app.type("echo the $((1 + 1))nd cluster\n");
   expect(await app.finish()).toBe("the 2nd cluster");
 });
 
-test("the last command can be undone from the menu and the palette", async ({ app }) => {
+test("the last command can be undone from the status and the palette", async ({ app }) => {
   for (const name of ["first", "second", "third"]) await app.run(`kubectl create cm ${name}`);
-  await app.menu("undo");
+  await app.controlTime("undo");
   await app.expectText(".notice", /undone\.\s*kubectl create cm third/);
   await app.menu("palette");
   await app.type("undo last");

@@ -32,7 +32,7 @@ test("by mouse", JOURNEY, async ({ open }) => {
     await app.click('.transport [data-do="back"]');
     await expectStage(app, stage);
   }
-  await app.expectText(`${STATUS} b`, "Looking back");
+  await app.expectText(STATUS, "Rewound");
   await app.expectAccessible();
   await app.press("End");
   await expectStage(app, "transformer");
@@ -130,9 +130,12 @@ test("by keyboard", async ({ app }) => {
   await app.press("1");
 
   // Follow a command typed while paused to the ciphertext.
-  await focus(".transport button", "F6");
-  await focus('.transport [data-do="pause"]');
+  await focus(".top button", "F6");
+  await focus(".top .status");
   await app.press("Enter");
+  await focus('[data-do="pause"]');
+  await app.press("Enter");
+  await app.press("Escape");
   await app.press("`");
   await app.type("kubectl label pod dnsutils tier=debug\n");
   await app.expectText(PRIMARY, "Follow the command");

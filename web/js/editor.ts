@@ -9,7 +9,7 @@ import {
 } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore } from "@codemirror/commands";
 import { yaml } from "@codemirror/lang-yaml";
-import { indentUnit } from "@codemirror/language";
+import { indentService, indentUnit, syntaxHighlighting } from "@codemirror/language";
 import { lintKeymap, setDiagnostics } from "@codemirror/lint";
 import { Compartment, EditorState, type Range, StateEffect, StateField } from "@codemirror/state";
 import {
@@ -20,6 +20,7 @@ import {
   keymap,
   lineNumbers,
 } from "@codemirror/view";
+import { tagHighlighter, tags } from "@lezer/highlight";
 import { setPending } from "./pending";
 import { JOINING } from "./terminal/sanitize";
 
@@ -44,8 +45,8 @@ export interface Editor {
   setLabel(label: string): void;
   // [line, column, endLine, endColumn, message] …, counted from 1.
   diagnose(list: [number, number, number, number, string][]): void;
-  // [start, end, field, hue, pattern, highlight] …, in UTF-8 bytes.
-  mark(list: [number, number, number, number, number, number][]): void;
+  // [start, end, field, 1 if it is highlighted] …, in UTF-8 bytes.
+  mark(list: MarkRow[]): void;
   suggestions(from: number, words: [string, string][]): void;
   show(byte: number): void;
   // Moves the focus to a line, counted from 1. With `selectValue`, selects the value after its key, if it has one.
@@ -54,7 +55,7 @@ export interface Editor {
   dispose(): void;
 }
 
-type MarkRow = [number, number, number, number, number, number];
+type MarkRow = [number, number, number, number];
 const setMarks = StateEffect.define<MarkRow[]>();
 
 const utf8 = new TextEncoder();
@@ -90,22 +91,12 @@ const marks = StateField.define<DecorationSet>({
         e.value.flatMap((m) => [m[0], m[1]]),
       );
       const out: Range<Decoration>[] = [];
-      for (const [start, end, field, hue, pattern, highlight] of e.value) {
+      for (const [start, end, field, highlight] of e.value) {
         const from = at.get(start)!;
         const to = at.get(end)!;
         if (to <= from) continue;
-        const attributes: Record<string, string> = { "data-f": String(field) };
-        if (hue > 0) {
-          attributes["data-h"] = String(hue);
-          attributes["data-p"] = String(pattern);
-        }
-        const classes = (hue > 0 ? "underlined" : "uncoloured") + (highlight ? " highlighted" : "");
-        out.push(Decoration.mark({ class: classes, attributes }).range(from, to));
-        if (highlight === 2) {
-          const line = tr.state.doc.lineAt(from);
-          const decoration = Decoration.line({ class: "yaml-line highlighted", attributes: { "data-h": String(hue) } });
-          out.push(decoration.range(line.from));
-        }
+        const attributes = { "data-f": String(field) };
+        out.push(Decoration.mark({ class: highlight ? "highlighted" : "", attributes }).range(from, to));
       }
       out.sort((a, b) => a.from - b.from || a.value.startSide - b.value.startSide);
       set = Decoration.set(out);
@@ -113,6 +104,18 @@ const marks = StateField.define<DecorationSet>({
     return set;
   },
   provide: (f) => EditorView.decorations.from(f),
+});
+
+const syntax = tagHighlighter([
+  { tag: tags.propertyName, class: "syntax-key" },
+  { tag: tags.string, class: "syntax-string" },
+  { tag: tags.comment, class: "syntax-comment" },
+]);
+
+// A new line after a key without a value is indented under that key. The grammar knows of no block until it has a line.
+const indentUnderKey = indentService.of((context, at) => {
+  const key = /^([ -]*)[^#]*:( +[|>][+-]?)? *$/.exec(context.lineAt(at, -1).text);
+  return key && context.simulatedBreak === at ? key[1].length + context.unit : undefined;
 });
 
 // Wrapped lines keep their indentation.
@@ -152,7 +155,9 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     lineNumbers(),
     undoHistory.of(history()),
     closeBrackets(),
+    indentUnderKey,
     yaml(),
+    syntaxHighlighting(syntax),
     indentUnit.of("  "),
     EditorState.tabSize.of(2),
     // Reveal invisible and bidirectional control characters, and draw a long run of combining ones as one dot.

@@ -45,21 +45,21 @@ const USED_ROWS = 12;
 // How far back the evidence of a lesson is searched, in rows.
 const SEARCHED_ROWS = 1000;
 
-const css = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
-
-function theme(): ITheme {
-  const ink = css("--ink");
+// Returns the colours of the dark card that the terminal is in.
+function theme(host: HTMLElement): ITheme {
+  const style = getComputedStyle(host);
+  const css = (name: string) => style.getPropertyValue(name).trim();
   return {
-    background: css("--card"),
-    foreground: ink,
-    cursor: ink,
-    cursorAccent: css("--card"),
-    selectionBackground: css("--line"),
+    background: css("--terminal"),
+    foreground: css("--terminal-ink"),
+    cursor: css("--terminal-ink"),
+    cursorAccent: css("--terminal"),
+    selectionBackground: css("--api-line"),
     red: css("--bad"),
     green: css("--ok"),
     yellow: css("--warn"),
-    brightBlack: css("--ink-3"),
-    scrollbarSliderBackground: css("--line"),
+    brightBlack: css("--terminal-dim"),
+    scrollbarSliderBackground: css("--client-line"),
     scrollbarSliderHoverBackground: css("--line-strong"),
     scrollbarSliderActiveBackground: css("--line-strong"),
   };
@@ -176,13 +176,13 @@ class XtermScreen implements Screen {
 export function open(host: HTMLElement, hooks: TermHooks): Term {
   const fontSize = () => Number.parseFloat(getComputedStyle(host).fontSize);
   const term = new Terminal({
-    fontFamily: css("--mono"),
+    fontFamily: getComputedStyle(host).fontFamily,
     fontSize: fontSize(),
-    lineHeight: 1.2,
+    lineHeight: 1.125,
     cursorBlink: false,
     convertEol: true,
     scrollback: LINES,
-    theme: theme(),
+    theme: theme(host),
     minimumContrastRatio: 4.5,
     allowProposedApi: false,
     // Users print stored values, which are binary.
@@ -269,7 +269,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       if (viewportY >= baseY) screen.scrollToEnd();
     },
     theme() {
-      term.options.theme = theme();
+      term.options.theme = theme(host);
     },
     text() {
       const buffer = term.buffer.active;
@@ -299,15 +299,8 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       setPending(term, false);
     },
   };
-  // A widened screen has at least 80 columns, so a narrower pane scrolls sideways to follow the cursor.
-  term.onCursorMove(() => {
-    const { cursorX, cursorY } = term.buffer.active;
-    // A note covers the half of the screen that the cursor is not in.
-    host.classList.toggle("cursor-low", cursorY >= Math.floor(term.rows / 2));
-    const pane = host.parentElement!;
-    const x = ((cursorX + 6) / term.cols) * host.clientWidth;
-    pane.scrollLeft = editor.isAtPrompt ? Math.max(0, x - pane.clientWidth) : 0;
-  });
+  // A note covers the half of the screen that the cursor is not in.
+  term.onCursorMove(() => host.classList.toggle("cursor-low", term.buffer.active.cursorY >= Math.floor(term.rows / 2)));
   const watching = new ResizeObserver(() => {
     api.fit();
     void track(nextFrame());
@@ -316,7 +309,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   void fontsLoaded.then(() => {
     if (!term.element?.isConnected) return;
     // xterm.js measures its cells only when this option changes.
-    for (const family of ["monospace", css("--mono")]) term.options.fontFamily = family;
+    for (const family of ["monospace", getComputedStyle(host).fontFamily]) term.options.fontFamily = family;
     api.fit();
   });
   api.fit();

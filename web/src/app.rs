@@ -7,21 +7,21 @@ use yew::prelude::*;
 
 use crate::actions::{edit, lesson, upload};
 use crate::address;
-use crate::components::files::{FileDialog, FileList};
+use crate::components::files::FileDialog;
 use crate::components::glossary::{Glossary, use_glossary};
 use crate::components::lesson::LessonPanel;
 use crate::components::lesson::name::NameDialog;
 use crate::components::notice;
 use crate::components::presenter::{KeyHint, Presenter};
 use crate::components::size::use_window_size;
-use crate::components::timeline::Timeline;
-use crate::components::top_bar::TopBar;
 use crate::effects;
 use crate::frame::dock::Dock;
 use crate::frame::main_area::MainArea;
+use crate::frame::navigation::{self, Rail};
 use crate::frame::palette::Palette;
 use crate::frame::panels::Sheet;
-use crate::frame::transport::Transport;
+use crate::frame::status;
+use crate::frame::top_bar::TopBar;
 use crate::host;
 use crate::keys::Keys;
 use crate::learn::Learn;
@@ -33,7 +33,8 @@ use crate::state::components::api_server::SelectedServer;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::step;
 use crate::state::frame::Tab;
-use crate::state::frame::layout::{Layout, Mode};
+use crate::state::frame::layout::{self, Layout, Mode};
+use crate::state::frame::place::Place;
 use crate::state::highlight::{Highlight, Slots};
 use crate::state::page::Page;
 use crate::state::teach::TeachTab;
@@ -134,7 +135,7 @@ fn frame(props: &Props) -> Html {
     let controls_clock = is_replay || step::controls_clock(&session, &view);
     let layout = Layout::new(window, mode, &view.frame, bars, controls_clock);
     let needs_detail = views::use_needs_detail(&view);
-    let inline_detail = layout.inline_detail() && needs_detail;
+    let inline_detail = layout.dock != layout::Dock::Column && !layout.narrow && needs_detail;
     // The step of a replay is wherever the learner was.
     let reading = |lesson: &protocol::lesson::Lesson| match is_replay {
         true => lesson.steps.len().saturating_sub(1),
@@ -144,12 +145,13 @@ fn frame(props: &Props) -> Html {
     // These follow the clock, so they need updates from an idle cluster too (web/js/worker-client.ts).
     let live = match view.active_scenario().is_some() {
         true => Some("always"),
-        false => (view.view_kind == protocol::ViewKind::Raft || view.frame.timeline).then_some("visible"),
+        false => (view.view_kind == protocol::ViewKind::Raft).then_some("visible"),
     };
     let can_focus = mode == Mode::Lesson
         && !is_replay
         && session.lesson.as_ref().is_some_and(|l| step::is_focused(l, &view));
     let is_focused = can_focus && !view.frame.lesson.all_controls;
+    let status = status::button(&ui, &session, &view);
     let class = classes!(
         "app",
         is_focused.then_some("focused"),
@@ -198,34 +200,27 @@ fn frame(props: &Props) -> Html {
                             ui={ui.clone()}
                             show={slides.show.clone()}
                             command={terminals::last_command(view.frame.terminal).filter(|_| !slides.is_pending())}
-                        />
+                        >
+                            if on_script.is_none() && !embedded { { status.clone() } }
+                        </Presenter>
                     } else if !embedded {
                         <TopBar
                             ui={ui.clone()}
                             view_kind={view.shows_view().then_some(view.view_kind)}
-                            in_learn={view.learn.is_some()}
+                            place={Place::of(&session, &view)}
                             query={view.search.clone()}
-                            panel={view.panel}
                             prefs={prefs.clone()}
-                            members={session.cluster.size()}
                             saved={session.saved_revision()}
                             focus={crate::state::share::focus(&session, &view.stepper)}
-                            narrow={layout.tools_in_menu}
+                            narrow={layout.narrow}
                             is_focused={can_focus.then_some(is_focused)}
-                        />
+                        >
+                            if !is_focused || layout.transport { { status.clone() } }
+                        </TopBar>
                     }
                     { notice::notices(&ui, &session, extra_notices) }
                     if let Some(panel) = view.panel {
-                        <Sheet
-                            ui={ui.clone()}
-                            {panel}
-                            word={view.glossary_term.clone()}
-                            cluster={session.cluster.clone()}
-                            messages={session.messages.clone()}
-                            reset_note={session.reset_note()}
-                            paused={!session.in_real_time()}
-                            files={html! { <FileList ui={ui.clone()} view={view.clone()} /> }}
-                        />
+                        <Sheet ui={ui.clone()} {panel} session={session.clone()} view={view.clone()} />
                     }
                     if let Some(lesson) = lesson {
                         <LessonPanel
@@ -233,7 +228,7 @@ fn frame(props: &Props) -> Html {
                             index={reading(&lesson)}
                             {lesson}
                             {course}
-                            shows_editor={layout.editor_beside || view.frame.drawer_tab == Tab::Editor}
+                            shows_editor={layout.dock == layout::Dock::Row || view.frame.drawer_tab == Tab::Editor}
                             session={session.clone()}
                             view={view.clone()}
                         />
@@ -257,29 +252,17 @@ fn frame(props: &Props) -> Html {
                         />
                     }
                     if view.shows_view() {
+                        if layout.has_rail() { <Rail ui={ui.clone()} current={view.view_kind} /> }
                         <MainArea
                             ui={ui.clone()}
                             session={session.clone()}
                             view={view.clone()}
                             inspected={inspected.clone()}
                             detail={inline_detail}
+                            has_menu={!(layout.has_rail() || layout.presenting || embedded || is_focused)}
+                            has_footer={layout.transport}
                         />
                     }
-                    if view.frame.timeline {
-                        <Timeline
-                            ui={ui.clone()}
-                            session={session.clone()}
-                            table={view.presentation().table}
-                            even={view.frame.even}
-                        />
-                    }
-                    <div
-                        class="transport-slot"
-                        id="region-transport"
-                        hidden={!layout.transport}
-                    >
-                        <Transport ui={ui.clone()} session={session.clone()} view={view.clone()} />
-                    </div>
                     <Dock
                         ui={ui.clone()}
                         session={session.clone()}
@@ -288,6 +271,7 @@ fn frame(props: &Props) -> Html {
                         layout={layout.clone()}
                         {inline_detail}
                     />
+                    if layout.dock == layout::Dock::Pages { { navigation::pages(&ui, &view) } }
                     if slides.is_pending() && layout.presenting {
                         { slide::preparing(t) }
                     } else if let Some(show) = on_script.cloned() {
@@ -309,6 +293,7 @@ fn frame(props: &Props) -> Html {
                     if embedded {
                         <footer class="embed-footer">
                             <h1 class="visually-hidden">{ t.s(terms::view(view.view_kind)) }</h1>
+                            if on_script.is_none() { { status } }
                             <a
                                 href={host::place() + &answer.unwrap_or_default()}
                                 target="_blank"

@@ -23,7 +23,7 @@ pub fn focus(selector: &str) -> bool {
 
 /// Focuses the transport's main button, or the view if a lesson hides the transport.
 pub fn focus_primary() {
-    _ = focus(".transport-slot:not([hidden]) #primary") || focus("#region-main");
+    _ = focus(".transport #primary") || focus("#region-main");
 }
 
 /// Clicks a button. Returns false if it does not exist.
@@ -78,8 +78,8 @@ pub fn follow_selection(buttons: &str) {
 const REGIONS: [&str; 7] = [
     "region-top",
     "region-lesson",
+    "region-views",
     "region-main",
-    "region-timeline",
     "region-transport",
     "region-panel",
     "region-terminals",

@@ -26,7 +26,7 @@ use crate::store::Handle;
 use crate::terminals;
 use crate::ui::Ui;
 
-/// The keys that open the views, in the order of the tabs. Any further view has none.
+/// The keys that open the views, in the order of `ViewKind::ALL`. Any further view has none.
 pub const VIEW_KEYS: [&str; 10] = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "0"];
 
 /// The state that shortcuts act on.
@@ -76,7 +76,9 @@ impl Keys {
             match within(e, ".cm-editor") {
                 true if self.session.lesson.is_some() => _ = press(".file-buttons [data-do=apply]"),
                 true => primary::press_in_editor(&self.ui, &self.session, &self.view),
-                false if exists(".transport-slot[hidden]") => _ = press(".lesson .button.primary:enabled"),
+                false if exists(".in-lesson") && !exists(".transport") => {
+                    _ = press(".lesson .button.primary:enabled")
+                }
                 false if !has_primary => {}
                 false => primary::press(&self.ui, &self.session, &self.view),
             }
@@ -148,15 +150,17 @@ impl Keys {
         true
     }
 
-    /// Does the first that applies: closes the panel, leaves Learn or presenter mode, unpins the field, deselects the
-    /// stage, returns to the present.
+    /// Does the first that applies: closes the panel, shrinks the terminal, leaves Learn or presenter mode, unpins the
+    /// field, deselects the stage, returns to the present.
     pub fn escape(&self) {
         let stored = matches!(self.view.view_kind, ViewKind::Keys | ViewKind::Bytes);
         if self.view.panel.is_some() {
             self.ui.view.dispatch(ViewAction::Panel(None));
+        } else if self.view.frame.expanded {
+            self.ui.frame(FrameAction::Expand(false));
         } else if self.view.learn.is_some() {
             self.ui.view.dispatch(ViewAction::Learn(None));
-            focus("[data-do=learn]");
+            focus("[data-do=learn], [data-page=learn]");
         } else if self.view.frame.presenting && !host::embedded() {
             self.ui.frame(FrameAction::Present(false));
         } else if self.active().is_some() {
@@ -216,7 +220,6 @@ impl Keys {
                     copy(&self.inspected, path, shift);
                 }
             }
-            "\\" => ui.view.dispatch(ViewAction::Frame(FrameAction::ToggleEven)),
             "t" | "T" => ui.view.dispatch(ViewAction::Table(!self.view.presentation().table)),
             "l" | "L" => {
                 ui.view.dispatch(ViewAction::Learn(self.view.learn.is_none().then_some(LearnPage::Index)))

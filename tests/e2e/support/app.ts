@@ -19,12 +19,15 @@ declare global {
 /** An element: a locator, or the first match of a selector. */
 export type Target = string | Locator;
 
-/** The status line, and the primary button beside it. */
-export const STATUS = '[data-cell="now"]';
+/** The cluster's status in the top bar. */
+export const STATUS = '[data-cell="status"]';
+/** The current step in the view's footer, and the primary button beside it. */
+export const POSITION = '[data-cell="now"]';
 export const PRIMARY = "#primary";
 /** Virtual time that is enough for an API server to restart. */
 export const RESTART_MS = 3000;
 
+const SECTIONS = ["status", "processes", "new", "file"] as const;
 const PROMPT = /^\S+ \$( |$)/;
 /** The virtual time within which `advanceUntil` must succeed. */
 const LIMIT_MS = 180_000;
@@ -167,25 +170,39 @@ export class App {
     await this.act(drop.evaluate(({ received }) => received));
   }
 
-  /** Shows a view through its tab, the More menu or the select, whichever the window's width offers. */
+  /** Shows a view through the rail, or where there is none through the list behind the view's name. */
   async showView(name: string) {
-    if (await this.has('[data-do="all-controls"]')) await this.do("all-controls");
-    if (this.page.viewportSize()!.width < 860) return this.select(".view-select", name);
-    const tab = `[data-view=${name}]`;
-    if (await this.locator(tab).isVisible()) return this.click(tab);
-    await this.do("more-views");
-    await this.click(`[data-menu=${name}]`);
+    if (await this.has(".app.focused")) await this.showAllControls();
+    if (await this.has(".page-bar")) await this.click('[data-page="view"]');
+    else if (await this.has(".app:is(.in-learn, [class*=teach-])")) await this.do("playground");
+    if (!(await this.has(".rail"))) await this.do("views");
+    await this.click(`[data-view=${name}]`);
+  }
+
+  /** Shows the controls that a step of the first hour hides. */
+  async showAllControls() {
+    await ((await this.has(".app.narrow")) ? this.menu("all-controls") : this.do("all-controls"));
   }
 
   /** Shows a tab of the dock, such as "editor", "detail" or "terminal-1". */
   async showTab(name: string) {
-    const tab = `[data-tab="${name}"]`;
+    const [tab, page] = [`[data-tab="${name}"]`, name.startsWith("terminal") ? "terminal" : "editor"];
+    if (await this.has(`[data-page=${page}]:not([aria-current])`)) await this.click(`[data-page=${page}]`);
     if (!(await this.has(`.dock:not(.closed) ${tab}[aria-selected="true"]`))) await this.click(tab);
   }
 
-  /** Clicks the button of a side panel, such as "cluster". */
-  showPanel(name: string) {
-    return this.click(`[data-panel="${name}"]`);
+  /** Shows a section of the panel that the cluster's status opens. */
+  async clusterPanel(section: (typeof SECTIONS)[number] = "status") {
+    if (await this.has('[data-panel="cluster"][aria-expanded="false"]')) await this.click('[data-panel="cluster"]');
+    await this.click(this.locator(".sheet > .card-head .segmented button").nth(SECTIONS.indexOf(section)));
+  }
+
+  /** Presses a button at the top of that panel, and leaves the panel as it was. */
+  async controlTime(action: "pause" | "run" | "undo") {
+    const wasOpen = await this.has(".cluster-time");
+    await this.clusterPanel();
+    await this.click(`.cluster-time [data-do="${action}"]`);
+    if (!wasOpen) await this.do("close-panel");
   }
 
   /** Chooses an item of the top bar's menu. */
@@ -207,11 +224,11 @@ export class App {
   }
 
   pause() {
-    return this.click('.transport [data-do="pause"]');
+    return this.controlTime("pause");
   }
 
   resume() {
-    return this.click('.transport [data-do="run"]');
+    return this.controlTime("run");
   }
 
   /** Focuses terminal `n` and pastes text into it. */
@@ -239,10 +256,13 @@ export class App {
     return lines.slice(start).join("\n").trim();
   }
 
-  /** Runs a command to its end and returns its output. */
+  /** Runs a command to its end and returns its output. A phone then shows the view again, if it did before. */
   async run(line: string, n = 1) {
+    const showedView = await this.has('[data-page="view"][aria-current]');
     await this.enter(line, n);
-    return this.finish(n);
+    const output = await this.finish(n);
+    if (showedView) await this.click('[data-page="view"]');
+    return output;
   }
 
   /** Writes a file with a here-document. */

@@ -220,7 +220,7 @@ export class Learner {
   /** Replaces a file in the editor, and saves it. */
   async edit(path: string, text: string) {
     const { app } = this;
-    if (!(await app.has(".editor-beside"))) await app.showTab("editor");
+    if (!(await app.has(".with-row"))) await app.showTab("editor");
     const name = path.split("/").at(-1)!;
     if (!(await app.text(".editor-pane")).includes(name)) await app.openFile(name);
     await app.press("ControlOrMeta+a", ".editor-pane .cm-content");

@@ -6,7 +6,6 @@ export type Request = { "type": "command", bytes: Bytes, }
   | { "type": "rewind", event: number, }
   | { "type": "rewind-before-input", event: number, }
   | { "type": "rewind-to-revision", revision: number, }
-  | { "type": "rewind-to-time", time: number, }
   | { "type": "undo", event: number, inputs: number, }
   | { "type": "undo-action" }
   | { "type": "catch-up", time: number, }

@@ -446,7 +446,8 @@ export class LineEditor {
     const cursor = cells(prompt + this.line.beforeCursor());
     const end = cells(text);
     // Rows that have scrolled off screen cannot be redrawn.
-    const drawn = appended && !this.fitsOnScreen() ? sanitize(appended) : this.eraseSequence() + sanitize(text);
+    const whole = () => this.eraseSequence() + green(sanitize(prompt)) + sanitize(this.line.text);
+    const drawn = appended && !this.fitsOnScreen() ? sanitize(appended) : whole();
     // A terminal stays in a full row until the next character arrives.
     const wrap = end > 0 && end % cols === 0 ? "\r\n" : "";
     this.rowsAbove = Math.floor(cursor / cols);
@@ -454,6 +455,8 @@ export class LineEditor {
     this.screen.write(`${drawn}${wrap}${cursorUp(rowsBelow)}\r${cursorRight(cursor % cols)}`);
   }
 }
+
+const green = (text: string) => `\x1b[32m${text}\x1b[39m`;
 
 function commonPrefix(words: string[]): string {
   let common = words[0];

@@ -88,8 +88,6 @@ export class Dispatcher {
         return supervisor.move(() => timeline.rewindBeforeInput(BigInt(request.event)));
       case "rewind-to-revision":
         return supervisor.move(() => timeline.rewindToRevision(BigInt(request.revision)));
-      case "rewind-to-time":
-        return supervisor.move(() => timeline.rewindToTime(BigInt(request.time)));
       case "undo":
         return supervisor.move(() => timeline.undo({ event: BigInt(request.event), inputs: request.inputs }));
       case "undo-action":

@@ -70,7 +70,7 @@ export class Timeline {
   private revisions: (Position & { revision: bigint })[] = [];
   private abandoned: Run | undefined;
   // The last command that selected a request to follow. It is not an input, so a rewind has to repeat it.
-  private lastFollow: (Position & { time: bigint; command: Bytes }) | undefined;
+  private lastFollow: (Position & { command: Bytes }) | undefined;
 
   // Boots a cluster, and sends its first response if `first` is given. Throws if the engine rejects the boot message.
   constructor(
@@ -149,7 +149,7 @@ export class Timeline {
     }
     const response = isInput ? this.applyLast() : this.engine.call(Op.Command, command);
     if (this.is(CommandKind.Follow, command))
-      this.lastFollow = { command, time: this.head.now, event: this.head.event, inputs: this.applied };
+      this.lastFollow = { command, event: this.head.event, inputs: this.applied };
     return response;
   }
 
@@ -197,14 +197,6 @@ export class Timeline {
     const position = next < 0 ? this.revisions.at(-1) : this.revisions[next - 1];
     if (position) this.moveTo(position, { revision });
     else this.outbox.notice("revision-unavailable");
-  }
-
-  // Moves to the last event at or before a virtual time, but not past the furthest one, and pauses.
-  rewindToTime(time: bigint) {
-    // Only replaying finds that event, so start from the latest one that is known to precede it.
-    const known = [...this.checkpoints.list, this.lastFollow, { event: this.head.event, time: this.head.now }];
-    const event = known.reduce((last, at) => (at && at.time <= time && at.event > last ? at.event : last), 0n);
-    this.moveTo({ event, inputs: ALL_INPUTS }, { time });
   }
 
   // Moves to a position and discards what followed.
@@ -346,9 +338,9 @@ export class Timeline {
     });
   }
 
-  // Moves to a position, then on until `revision` exists or up to `time`, and pauses. Sends the new state, followed by
+  // Moves to a position, then on until `revision` exists, and pauses. Sends the new state, followed by
   // the replayed responses.
-  private moveTo(target: Position, { newInstance = false, revision = 0n, time = 0n } = {}) {
+  private moveTo(target: Position, { newInstance = false, revision = 0n } = {}) {
     const responses: Bytes[] = [];
     const backwards = newInstance || target.event < this.head.event || target.inputs < this.applied;
     const sequence = backwards ? this.rewindBefore(target, newInstance, responses) : this.outbox.sequence;
@@ -367,11 +359,6 @@ export class Timeline {
       const applied = this.applied;
       const response = this.advance(1n, FOREVER, { passStops: true, keepEvents: true });
       if (this.applied > applied) responses.push(response);
-    }
-    while (time > 0n && (this.inPast || this.applied < this.log.length)) {
-      const [event, applied] = [this.head.event, this.applied];
-      responses.push(this.advance(SHORT_REPLAY, time, { passStops: true }));
-      if (this.head.event === event && this.applied === applied) break;
     }
     responses.push(this.engine.setSpeed(0));
     const state = this.engine.run(0n, 0n, { passStops: true });

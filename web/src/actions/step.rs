@@ -162,14 +162,6 @@ pub fn to_revision(ui: &Ui, revision: i64) {
     host::post(Request::RewindToRevision { revision });
 }
 
-/// Moves the cluster to a virtual time in ns, or as far towards it as it has run.
-pub fn to_time(ui: &Ui, time: u64) {
-    show_latest(ui);
-    ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
-    ui.session.dispatch(SessionAction::Rewinding(None));
-    host::post(Request::RewindToTime { time });
-}
-
 /// Moves to the furthest event that has run.
 pub fn return_to_now(ui: &Ui, session: &Session) {
     to(ui, session.timeline.newest);
@@ -177,8 +169,7 @@ pub fn return_to_now(ui: &Ui, session: &Session) {
 
 /// Moves the cluster to an event that has run.
 pub fn to(ui: &Ui, event: u64) {
-    show_latest(ui);
-    rewind(ui, event);
+    ui.session.dispatch(SessionAction::Rewind(event));
 }
 
 /// Moves the cluster to an event, before the last input that entered at it.

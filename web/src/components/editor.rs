@@ -202,10 +202,8 @@ fn marks(value: &Value, highlight: &FieldHighlight) -> Array {
     let rows = Array::new();
     for mark in layer.marks.iter().filter(|m| m.role == protocol::query::Role::Value) {
         let Some(field) = value.fields.get(mark.field as usize).filter(|f| f.leaf) else { continue };
-        let (hue, pattern) = highlight.style(&field.path);
-        let level = if highlight.is(&field.path) { 2 } else { 0 };
         let row = Array::new();
-        for n in [mark.start, mark.end, mark.field, u32::from(hue), u32::from(pattern), level] {
+        for n in [mark.start, mark.end, mark.field, highlight.is(&field.path).into()] {
             row.push(&n.into());
         }
         rows.push(&row);

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::editor::ManifestEditor;
 use super::editor_bar::editor_bar;
 use super::field_footer::FieldFooter;
+use super::files::files_button;
 use crate::state::Ptr;
 use crate::state::view::Doc;
 use crate::ui::{Icon, Ui, icon};
@@ -43,7 +44,11 @@ pub fn editor_pane(props: &Props) -> Html {
             hidden={!props.visible}
         >
             if let Some(buttons) = &props.buttons {
-                <div class="editor-head"><b class="cut" lang="en">{ &name }</b>{ buttons.clone() }</div>
+                <div class="editor-head">
+                    { files_button(ui) }
+                    <b class="cut" lang="en">{ &name }</b>
+                    { buttons.clone() }
+                </div>
             }
             <ManifestEditor
                 line={props.line}

@@ -9,7 +9,7 @@ use crate::state::view::{Panel, ViewAction};
 use crate::ui::Ui;
 
 /// The shortcuts that [`crate::keys`] handles, with the locale keys of their descriptions.
-pub const KEYS: [(&str, Msg); 29] = [
+pub const KEYS: [(&str, Msg); 28] = [
     ("→", msg::KEY_NEXT),
     ("←", msg::KEY_PREVIOUS),
     (".", msg::KEY_EVENT),
@@ -30,7 +30,6 @@ pub const KEYS: [(&str, Msg); 29] = [
     ("↑ ↓ ← →", msg::KEY_CURSOR),
     ("⏎", msg::KEY_PIN),
     ("C", msg::KEY_COPY),
-    ("\\", msg::KEY_EVEN),
     ("T", msg::KEY_TABLE),
     ("D X U", msg::KEY_MESSAGE),
     ("K", msg::KEY_LINK),

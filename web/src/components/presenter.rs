@@ -15,6 +15,8 @@ use crate::ui::{Icon, Ui, icon};
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
+    /// The cluster's status.
+    pub children: Html,
     /// The presentation, if there is one and not only a view.
     pub show: Option<Show>,
     /// Otherwise, the last command of the selected terminal.
@@ -99,6 +101,7 @@ pub fn presenter(props: &Props) -> Html {
                     class="spacer"
                 />
             }
+            { props.children.clone() }
             if !host::embedded() {
                 <button
                     class="button quiet small"

@@ -13,7 +13,6 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
     let is_member = |name: &str| cluster.members.iter().any(|m| m.name == name);
     html! {
         <>
-            <h3>{ t.s(msg::PROCESSES_TITLE) }</h3>
             <table class="table processes">
                 <thead>
                     <tr>

@@ -43,11 +43,16 @@ pub fn terminal_pane(props: &Props) -> Html {
         <div
             class={classes!("terminal", (!props.visible).then_some("inactive"))}
             role="tabpanel"
+            data-theme="dark"
             aria-label={name.clone()}
         >
-            <div class="terminal-scroll"><Screen ui={props.ui.clone()} {id} label={name} /></div>
+            <Screen ui={props.ui.clone()} {id} label={name} />
             if props.beside_snapshot {
                 <p class="command-writes" role="note">{ t.s(msg::TERMINAL_SIMULATED) }</p>
+            } else if let Some((member, endpoint)) = props.other_endpoint.as_ref().filter(|_| !props.busy) {
+                <p class="command-writes" role="note">
+                    { say!(t, msg::TERMINAL_UNREACHED, endpoint, member) }
+                </p>
             } else if let Some(totals) = writes {
                 <p class="command-writes">
                     { i18n::changes::after_command(t, &totals) }
@@ -61,7 +66,9 @@ pub fn terminal_pane(props: &Props) -> Html {
                     </button>
                 </p>
             }
-            if let Some(note) = note(props) { { note } }
+            if let Some(note) = note(props) {
+                { note }
+            }
         </div>
     }
 }
@@ -84,16 +91,13 @@ fn note(props: &Props) -> Option<Html> {
                 { t.s(msg::TERMINAL_PAUSED) }
                 { " " }
                 <button class="link" data-do="run-terminal" onclick={move |_| cluster::run(speed)}>
-                    { t.s(msg::TERMINAL_RESUME) }
+                    { t.s(msg::DO_RESUME) }
                 </button>
             </>
         },
-        false if let Some((member, endpoint)) = &props.other_endpoint => {
-            say!(t, msg::TERMINAL_UNREACHED, endpoint, member).into()
-        }
         _ => return None,
     };
-    Some(html! { <p class={classes!("terminal-note", props.busy.then_some("waiting"))}>{ content }</p> })
+    Some(html! { <p class="terminal-note">{ content }</p> })
 }
 
 #[derive(Properties, PartialEq)]

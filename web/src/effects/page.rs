@@ -36,6 +36,8 @@ fn perform(ui: &Ui, session: &Session, effect: Effect) {
             terminals::run_line(term, &ui.server.address(&line), Some(protocol::Run::Go { speed }))
         }
         Effect::CatchUp(relay) => cluster::catch_up(ui, &relay),
+        Effect::Rewind(event) => host::post(Request::Rewind { event }),
+        Effect::LeaveGuest => cluster::leave_guest(),
         Effect::ClearHighlight => ui.highlight.dispatch(HighlightAction::NewCluster),
         Effect::DiscardText => {
             ui.view.dispatch(ViewAction::Editor(DocumentAction::Replace(edit::initial_view().editor.into())));

@@ -1,4 +1,4 @@
-//! "What works now": the first section of the Cluster panel, and the button beside the status line that opens it.
+//! "What works now": a section of the panel that the status opens.
 
 use i18n::{T, availability, msg, say};
 use protocol::query::availability::{Availability, Capability, NodeState, Verdict, Works};
@@ -6,42 +6,16 @@ use protocol::query::network::Network;
 use yew::prelude::*;
 
 use crate::actions::cluster;
-use crate::state::view::{Panel, ViewAction};
 use crate::state::views::raft::faults;
 use crate::ui::{Icon, Ui, icon};
 
-/// In an incident, finding this out is the exercise.
-fn is_shown(ui: &Ui, model: &Availability) -> bool {
-    !ui.in_incident() && !model.rows.is_empty()
-}
-
-/// Renders the button, which also says whether everything works.
-pub fn button(ui: &Ui, model: &Availability) -> Html {
-    let (is_degraded, view) = (model.is_degraded(), ui.view.clone());
-    let label = ui.t.s(if is_degraded { msg::WORKS_DEGRADED } else { msg::WORKS_TITLE });
-    html! {
-        if is_shown(ui, model) {
-            <button
-                class={classes!("button", "quiet", is_degraded.then_some("degraded"))}
-                data-do="works"
-                title={label}
-                aria-haspopup="dialog"
-                onclick={move |_| view.dispatch(ViewAction::TogglePanel(Panel::Cluster))}
-            >
-                { icon(if is_degraded { Icon::TriangleAlert } else { Icon::Activity }) }
-                <span>{ label }</span>
-            </button>
-        }
-    }
-}
-
-/// Renders the section.
-pub fn section(ui: &Ui, network: Network) -> Html {
+/// Renders the section, with the `news` of a recent fault. In an incident, finding this out is the exercise.
+pub fn section(ui: &Ui, network: Network, news: Option<String>) -> Html {
     let (t, model, repairs) = (ui.t, &network.cluster.availability, faults::repairs(network));
     let pods = if model.failed_node().is_some() { Works::Uncertain } else { Works::Yes };
     let (word, why) = availability::pods(model);
     html! {
-        if is_shown(ui, model) {
+        if !ui.in_incident() && !model.rows.is_empty() {
             <div class="row works-title">
                 <h3 id="works-title">{ t.s(msg::WORKS_TITLE) }</h3>
                 <span class="spacer" />
@@ -51,6 +25,7 @@ pub fn section(ui: &Ui, network: Network) -> Html {
                     </button>
                 }
             </div>
+            if let Some(news) = news { <p class="news" data-cell="news">{ news }</p> }
             <ul class="works" aria-labelledby="works-title">
                 for (capability, verdict) in &model.rows { { verdict_row(t, *capability, verdict) } }
                 if !model.nodes.is_empty() {

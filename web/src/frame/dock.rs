@@ -1,19 +1,19 @@
 //! The dock: the editor, the view's detail panel and the terminals.
 //!
-//! As a side column it shows a panel above a terminal, each with its own tabs. As a drawer it shows one of them, or
-//! in some lessons the editor beside a terminal. The editor and the terminals stay mounted, so they keep their history.
+//! [`Dock`](layout::Dock) lists their arrangements. The editor and the terminals stay mounted, so they keep
+//! their history.
 
 use i18n::{msg, say};
 use protocol::ViewKind;
 use yew::prelude::*;
 
 use crate::components::editor_pane::EditorPane;
-use crate::components::files::FileButtons;
+use crate::components::files::{FileButtons, files_button};
 use crate::components::splitter::Splitter;
 use crate::components::tabs::{TabItem, TabList};
 use crate::components::terminal_pane::TerminalPane;
 use crate::state::components::notice::Topic;
-use crate::state::frame::layout::{Layout, Mode};
+use crate::state::frame::layout::{self, Layout, Mode};
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::inspected::Inspected;
 use crate::state::session::SessionAction;
@@ -39,7 +39,9 @@ pub struct Props {
 #[component(Dock)]
 pub fn dock(props: &Props) -> Html {
     let Props { ui, session, view, inspected, layout, inline_detail } = props;
-    let (t, frame, column) = (ui.t, &view.frame, layout.side_column);
+    let (t, frame, column) = (ui.t, &view.frame, layout.dock == layout::Dock::Column);
+    let shares_tabs = layout.dock == layout::Dock::Tabs;
+    let is_closed = !column && !frame.drawer_open;
     let has_detail = !inline_detail;
     let recent = messages::use_recent(session, view);
     let terminal = Tab::Terminal(frame.terminal);
@@ -52,12 +54,10 @@ pub fn dock(props: &Props) -> Html {
     let visible = |tab| {
         let beside =
             layout.two_terminals && [front, tab].iter().all(|tab| matches!(tab, Tab::Terminal(1 | 2)));
-        if column {
-            tab == side_tab || tab == terminal
-        } else if layout.editor_beside {
-            frame.drawer_open && (tab == Tab::Editor || tab == terminal)
-        } else {
-            frame.drawer_open && (tab == front || beside)
+        match layout.dock {
+            _ if is_closed => false,
+            layout::Dock::Column | layout::Dock::Row => tab == side_tab || tab == terminal,
+            layout::Dock::Tabs | layout::Dock::Pages => tab == front || beside,
         }
     };
 
@@ -79,17 +79,6 @@ pub fn dock(props: &Props) -> Html {
         _ => {}
     });
 
-    // The editor's manifest would be misleading beside a request for another object, so that object is shown instead.
-    let other_object = view.view_kind == ViewKind::Overview && inspected.is_other_object();
-    use_effect_with(other_object.then_some(session.path.request.trace), {
-        let (ui, in_use) = (ui.clone(), view.editor.doc.edited || view.editor.doc.effect.is_some());
-        move |request| {
-            if request.is_some() && column && !in_use && !dom::exists(".editor-pane:focus-within") {
-                ui.frame(FrameAction::Select(Tab::Detail));
-            }
-        }
-    });
-
     let detail_title = t.s(views::detail_title(view.view_kind));
     // Until a step's file has arrived, the one before it would pass for it.
     let awaited =
@@ -97,7 +86,7 @@ pub fn dock(props: &Props) -> Html {
     let file = awaited.unwrap_or(&view.editor.doc.path).rsplit('/').next().unwrap_or_default();
     let editor = TabItem {
         tab: Tab::Editor,
-        title: if column || frame.lesson.needs.file && !layout.narrow {
+        title: if !shares_tabs || frame.lesson.needs.file && !layout.narrow {
             file
         } else {
             t.s(msg::EDITOR_TITLE)
@@ -117,17 +106,16 @@ pub fn dock(props: &Props) -> Html {
         });
     }
     let message_list = || messages::panel(ui, session, &recent.list, view.cluster.raft.message);
-    let crowded = layout.narrow || column && (frame.terminals.len() > 2 || layout.side_width < 400);
     let mut tabs: Vec<TabItem> = (frame.terminals.iter())
         .map(|&id| TabItem {
             tab: Tab::Terminal(id),
             title: say!(t, msg::TERMINAL_NAME, n = id),
-            abbreviation: (crowded && id > 1).then(|| id.to_string()),
+            abbreviation: (id > 1).then(|| id.to_string()),
             badge: session.busy(id).then(|| t.s(msg::TERMINAL_BUSY)),
         })
         .collect();
-    if !column {
-        tabs.extend(panels.iter().filter(|item| !layout.editor_beside || item.tab != Tab::Editor).cloned());
+    if shares_tabs {
+        tabs.extend(panels.iter().cloned());
     }
     let waiting = |id| view.editor.effects().any(|(_, terminal)| terminal == id);
     let shown_in_editor = |id| visible(Tab::Editor) && view.editor.doc.terminal() == Some(id);
@@ -148,7 +136,7 @@ pub fn dock(props: &Props) -> Html {
     });
     let editor_value =
         inspected.value.found().filter(|_| !inspected.is_other_object()).or_else(|| inspected.text.clone());
-    let is_closed = !column && !frame.drawer_open;
+    let is_dark = !shares_tabs || matches!(front, Tab::Terminal(_));
     html! {
         <aside
             class={classes!("dock", is_closed.then_some("closed"), awaited.map(|_| "awaits-file"))}
@@ -156,13 +144,18 @@ pub fn dock(props: &Props) -> Html {
             inert={session.lifecycle == Lifecycle::Reopening}
         >
             if column { { width_splitter(props) } }
-            <div class="dock-panels" id="region-panel">
-                if column {
-                    <div class="tab-bar">
+            <div
+                class="card dock-panels"
+                id="region-panel"
+                hidden={layout.dock != layout::Dock::Row && !panels.iter().any(|panel| visible(panel.tab))}
+            >
+                if !shares_tabs {
+                    <div class="card-head tab-bar">
+                        { files_button(ui) }
                         <TabList
                             ui={ui.clone()}
                             label={t.s(msg::DOCK_PANELS)}
-                            items={panels}
+                            items={panels.clone()}
                             selected={side_tab}
                         />
                         { file_buttons.clone() }
@@ -175,7 +168,7 @@ pub fn dock(props: &Props) -> Html {
                     text={inspected.text.clone()}
                     value={editor_value}
                     diagnostics={session.diagnostics.clone()}
-                    buttons={file_buttons.filter(|_| !column)}
+                    buttons={file_buttons.filter(|_| shares_tabs)}
                     visible={visible(Tab::Editor)}
                 />
                 if visible(Tab::Detail) {
@@ -193,14 +186,19 @@ pub fn dock(props: &Props) -> Html {
                     </div>
                 }
             </div>
-            <div class="dock-terminals" id="region-terminals">
-                if column || frame.drawer_open { { height_splitter(props) } }
-                <div class="tab-bar">
+            <div class="card dock-terminals" id="region-terminals" data-theme={is_dark.then_some("dark")}>
+                if !is_closed && layout.dock != layout::Dock::Pages && !layout.expanded {
+                    { height_splitter(props) }
+                }
+                <div
+                    class="card-head tab-bar"
+                >
+                    if !shares_tabs { { icon(Icon::SquareTerminal) } }
                     <TabList
                         ui={ui.clone()}
-                        label={t.s(if column { msg::TERMINALS } else { msg::DOCK_LABEL })}
+                        label={t.s(if shares_tabs { msg::DOCK_LABEL } else { msg::TERMINALS })}
                         items={tabs}
-                        selected={if column || layout.editor_beside { terminal } else { front }}
+                        selected={if shares_tabs { front } else { terminal }}
                     />
                     { buttons(props, visible(terminal)) }
                 </div>
@@ -226,63 +224,38 @@ pub fn dock(props: &Props) -> Html {
 }
 
 fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Html {
-    let (t, frame) = (ui.t, &view.frame);
-    let id = frame.terminal;
-    let close = {
-        let ui = ui.clone();
-        Callback::from(move |_| actions::terminal::close(&ui, id))
+    let (t, frame, id) = (ui.t, &view.frame, view.frame.terminal);
+    let button = |name: &'static str, label: AttrValue, picture, onclick: Callback<MouseEvent>| {
+        html! {
+            <button class="button quiet small" data-do={name} aria-label={&label} title={&label} {onclick}>
+                { icon(picture) }
+            </button>
+        }
     };
-    let enlarged = frame.lesson.height.is_none().then_some(*layout.terminal_range.end());
-    let close_label = say!(t, msg::TERMINAL_CLOSE, n = id);
+    let action = |name, label, picture, action| button(name, t.s(label).into(), picture, ui.on_frame(action));
+    let closer = ui.clone();
+    let close = Callback::from(move |_| actions::terminal::close(&closer, id));
+    let is_drawer = matches!(layout.dock, layout::Dock::Row | layout::Dock::Tabs);
+    let (expand, expand_icon) = match layout.expanded {
+        true => (msg::TERMINAL_SHRINK, Icon::Minimize2),
+        false => (msg::TERMINAL_EXPAND, Icon::Maximize2),
+    };
     html! {
         <>
             if frame.terminals.len() < MAX_TERMINALS {
-                <button
-                    class="button quiet"
-                    data-do="new-terminal"
-                    aria-label={t.s(msg::TERMINAL_NEW)}
-                    title={t.s(msg::TERMINAL_NEW)}
-                    onclick={ui.on_frame(FrameAction::NewTerminal)}
-                >
-                    { icon(Icon::Plus) }
-                </button>
+                { action("new-terminal", msg::TERMINAL_NEW, Icon::Plus, FrameAction::NewTerminal) }
             }
             // Lessons and actions type into the first two.
             if id > 2 && terminal_visible {
-                <button
-                    class="button quiet"
-                    data-do="close-terminal"
-                    aria-label={close_label.clone()}
-                    title={close_label}
-                    onclick={close}
-                >
-                    { icon(Icon::X) }
-                </button>
+                { button("close-terminal", say!(t, msg::TERMINAL_CLOSE, n = id).into(), Icon::X, close) }
             }
             <span class="spacer" />
-            if let Some(widened) = layout.widened.filter(|_| terminal_visible) {
-                <button
-                    class="button quiet"
-                    data-do="widen"
-                    aria-label={t.s(msg::TERMINAL_WIDEN)}
-                    aria-pressed={widened.to_string()}
-                    onclick={ui.on_frame(FrameAction::ToggleWiden)}
-                >
-                    if layout.narrow { { icon(Icon::Maximize2) } } else { { t.s(msg::TERMINAL_WIDEN) } }
-                </button>
+            if terminal_visible && layout.dock != layout::Dock::Pages {
+                { action("expand", expand, expand_icon, FrameAction::Expand(!layout.expanded)) }
             }
-            if layout.mode == Mode::Lesson && !layout.narrow && frame.drawer_open {
+            if is_drawer {
                 <button
-                    class="button quiet"
-                    data-do="enlarge"
-                    onclick={ui.on_frame(FrameAction::LessonHeight(enlarged))}
-                >
-                    { t.s(if enlarged.is_some() { msg::TERMINAL_ENLARGE } else { msg::TERMINAL_SHRINK }) }
-                </button>
-            }
-            if !layout.side_column {
-                <button
-                    class="button quiet"
+                    class="button quiet small"
                     data-do="drawer"
                     aria-label={t.s(msg::DOCK_LABEL)}
                     aria-expanded={frame.drawer_open.to_string()}
@@ -313,7 +286,7 @@ fn height_splitter(Props { ui, layout, .. }: &Props) -> Html {
     let (resize, in_lesson) = (ui.clone(), layout.mode == Mode::Lesson);
     let onchange = Callback::from(move |height| {
         resize.frame(if in_lesson {
-            FrameAction::LessonHeight(Some(height))
+            FrameAction::LessonHeight(height)
         } else {
             FrameAction::TerminalHeight(height)
         })

@@ -1,8 +1,10 @@
-//! The main area. It measures itself and renders the current view at that size.
+//! The view's card: its head, the view at the size that remains, and its footer.
 
 use i18n::terms;
 use yew::prelude::*;
 
+use super::navigation::ViewMenu;
+use super::transport::Transport;
 use crate::actions::upload;
 use crate::components::api_servers;
 use crate::components::size::use_size;
@@ -25,10 +27,14 @@ pub struct Props {
     pub inspected: Inspected,
     /// Shows the view's detail panel here instead of in the dock.
     pub detail: bool,
+    /// Whether the view's name opens the list of views.
+    pub has_menu: bool,
+    /// Whether it may have its footer.
+    pub has_footer: bool,
 }
 
 #[component(MainArea)]
-pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html {
+pub fn main_area(Props { ui, session, view, inspected, detail, has_menu, has_footer }: &Props) -> Html {
     let node = use_node_ref();
     let size = use_size(&node);
     let (t, kind) = (ui.t, view.view_kind);
@@ -37,12 +43,15 @@ pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html
     let target = Target::of_view(view);
     html! {
         <main
-            class="main"
+            class="card main"
             inert={session.lifecycle == Lifecycle::Reopening}
             data-drop={target.as_ref().map(|target| upload::hint(ui, target))}
             ondrop={target.map(|target| upload::on_drop(ui, target))}
         >
             <div class="view-column">
+                <header class="card-head view-head">
+                    if *has_menu { <ViewMenu ui={ui.clone()} current={kind} /> }
+                </header>
                 <SnapshotBar ui={ui.clone()} view={view.clone()} value={inspected.value.found()} />
                 if view.shown_file().is_none() { { api_servers::bar(ui, session, view, requests) } }
                 <section
@@ -60,6 +69,9 @@ pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html
                 <section class="detail" aria-label={t.s(views::detail_title(kind))}>
                     { views::detail(ui, session, view, inspected) }
                 </section>
+            }
+            if *has_footer {
+                <Transport ui={ui.clone()} session={session.clone()} view={view.clone()} />
             }
         </main>
     }

@@ -17,6 +17,7 @@ use crate::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::components::files::upload::Target;
 use crate::state::frame::FrameAction;
 use crate::state::frame::palette::fits;
+use crate::state::frame::rewind::fault_name;
 use crate::state::frame::transport::primary::Primary;
 use crate::state::learn::catalog::{Hit, HitKind};
 use crate::state::learn::{Launch, LearnPage};
@@ -37,7 +38,7 @@ pub struct Props {
 }
 
 /// Shortcuts: the label, the `KeyboardEvent.key`, whether Shift is held, and the locale key of the action.
-const SHORTCUTS: [(&str, &str, bool, Msg); 19] = [
+const SHORTCUTS: [(&str, &str, bool, Msg); 18] = [
     ("→", "ArrowRight", false, msg::KEY_NEXT),
     ("←", "ArrowLeft", false, msg::KEY_PREVIOUS),
     (".", ".", false, msg::KEY_EVENT),
@@ -46,7 +47,6 @@ const SHORTCUTS: [(&str, &str, bool, Msg); 19] = [
     ("End", "End", false, msg::KEY_LAST),
     ("Space", " ", false, msg::KEY_RUN),
     ("T", "t", false, msg::KEY_TABLE),
-    ("\\", "\\", false, msg::KEY_EVEN),
     ("`", "`", false, msg::KEY_TERMINAL),
     ("F", "f", false, msg::KEY_FIELD),
     ("Shift F", "f", true, msg::KEY_FIELD_BACK),
@@ -230,45 +230,41 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
         );
     }
     let leader = cluster.leader().map(|m| &m.name);
-    for (process, alive) in cluster.processes.iter().map(|p| (&p.name, p.alive)) {
-        let name = match alive {
-            true if leader == Some(process) => say!(t, msg::FAULT_LEADER, process),
-            true => format!("{}: {process}", t.s(msg::FAULT_CRASH)),
-            false => format!("{}: {process}", t.s(msg::FAULT_RESTART)),
+    let mut add_fault = |find, fault: Fault| {
+        let name = match &fault {
+            Fault::Crash { process } if leader == Some(process) => say!(t, msg::FAULT_LEADER, process),
+            _ => fault_name(t, &fault),
         };
-        let process = process.clone();
-        let fault = if alive { Fault::Crash { process } } else { Fault::Restart { process } };
-        add(msg::FIND_CRASH, name, Box::new(move || cluster::inject(fault.clone())));
+        add(find, name, Box::new(move || cluster::inject(fault.clone())));
+    };
+    for p in &cluster.processes {
+        let process = p.name.clone();
+        add_fault(
+            msg::FIND_CRASH,
+            if p.alive { Fault::Crash { process } } else { Fault::Restart { process } },
+        );
     }
     for host in &cluster.hosts {
-        let (label, fault) = super::hosts::toggle(t, host);
-        add(
-            msg::FIND_CRASH,
-            format!("{label}: {}", host.name),
-            Box::new(move || cluster::inject(fault.clone())),
-        );
+        add_fault(msg::FIND_CRASH, super::hosts::toggle(t, host).1);
     }
     for p in cluster.processes.iter().filter(|p| p.alive) {
         let process = p.name.clone();
-        let name = t.s(if p.paused { msg::FAULT_RESUME } else { msg::FAULT_PAUSE });
-        let name = format!("{name}: {process}");
-        let fault = if p.paused { Fault::Resume { process } } else { Fault::Pause { process } };
-        add(msg::FIND_PAUSE, name, Box::new(move || cluster::inject(fault.clone())));
+        add_fault(
+            msg::FIND_PAUSE,
+            if p.paused { Fault::Resume { process } } else { Fault::Pause { process } },
+        );
     }
     for m in cluster.members.iter().filter(|m| m.role == RaftRole::Follower) {
-        let fault = Fault::Lead { process: m.name.clone() };
-        let name = format!("{}: {}", t.s(msg::FAULT_LEAD), m.name);
-        add(msg::FIND_LEAD, name, Box::new(move || cluster::inject(fault.clone())));
+        add_fault(msg::FIND_LEAD, Fault::Lead { process: m.name.clone() });
     }
     // These act on both directions of a link. The Raft view can cut a single direction.
     for l in cluster.links.iter().filter(|l| l.from < l.to) {
         let (from, to, both) = (l.from.clone(), l.to.clone(), true);
-        let back = cluster.links.iter().any(|b| b.from == l.to && b.to == l.from && b.cut);
-        let name = t.s(if l.cut || back { msg::FAULT_HEAL } else { msg::FAULT_CUT });
-        let name = format!("{name}: {from} – {to}");
-        let fault =
-            if l.cut || back { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
-        add(msg::FIND_NETWORK, name, Box::new(move || cluster::inject(fault.clone())));
+        let is_cut = l.cut || cluster.links.iter().any(|b| b.from == l.to && b.to == l.from && b.cut);
+        add_fault(
+            msg::FIND_NETWORK,
+            if is_cut { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } },
+        );
     }
     for (speed, shown) in step::SPEEDS.into_iter().filter(|(speed, _)| *speed != props.view.cluster.speed) {
         let (ui, session) = (props.ui.clone(), props.session.clone());
@@ -306,8 +302,8 @@ fn buttons() -> Vec<Button> {
     let aria_label = |e: &web_sys::Element| e.get_attribute("aria-label");
     let read = |at| {
         let element: web_sys::HtmlElement = all.as_ref()?.item(at)?.dyn_into().ok()?;
-        let excluded =
-            element.closest("#region-transport,.top").ok()?.is_some() || element.offset_width() == 0;
+        let excluded = element.closest("#region-transport,.top,.view-menu").ok()?.is_some()
+            || element.offset_width() == 0;
         let place = element.parent_element().and_then(|e| e.closest("[aria-label]").ok()?);
         let name = aria_label(&element).or_else(|| element.text_content())?;
         let what = element.get_attribute("data-do");

@@ -1,22 +1,22 @@
-//! The panels that open over the main area: files, cluster, help and glossary.
+//! The panels that open over the editor or the view: files, cluster, help and glossary.
 
 use i18n::{Msg, msg, terms};
-use protocol::query::Cluster;
-use protocol::query::network::Network;
-use protocol::query::raft::Messages;
 use protocol::{Config, Profile, Topology};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::{availability, hosts};
+use super::{availability, hosts, status};
 use crate::actions::{cluster, upload};
+use crate::components::files::FileList;
 use crate::components::glossary::{GlossaryPanel, Prose};
 use crate::components::text_field::TextField;
 use crate::components::{help, processes};
-use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
-use crate::state::view::{Panel, ViewAction};
-use crate::ui::{Icon, Ui, icon};
+use crate::state::frame::status::news;
+use crate::state::session::Session;
+use crate::state::view::{Panel, View, ViewAction};
+use crate::store::Handle;
+use crate::ui::{Icon, Seg, Ui, icon};
 
 /// The most nodes that the form offers. Every kubelet starts again when the page is reloaded.
 const MAX_NODES: u64 = 200;
@@ -25,14 +25,8 @@ const MAX_NODES: u64 = 200;
 pub struct Props {
     pub ui: Ui,
     pub panel: Panel,
-    pub files: Html,
-    pub word: Option<String>,
-    pub cluster: Ptr<Cluster>,
-    pub messages: Ptr<Messages>,
-    /// The cluster is not running in real time.
-    pub paused: bool,
-    /// What starting a new cluster does to this one.
-    pub reset_note: Msg,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
 }
 
 /// Renders the open panel.
@@ -49,34 +43,17 @@ pub fn sheet(props: &Props) -> Html {
             let _ = opener.filter(|_| unfocused).map(|opener| opener.focus());
         }
     });
-    let t = props.ui.t;
-    let view = props.ui.view.clone();
-    let close = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(None)));
+    let Props { ui, view, .. } = props;
+    let (t, dispatcher) = (ui.t, ui.view.clone());
+    let close = Callback::from(move |_: MouseEvent| dispatcher.dispatch(ViewAction::Panel(None)));
+    let section = use_state(|| 0);
     let (title, body) = match props.panel {
-        Panel::Files => (t.s(msg::PANEL_FILES), props.files.clone()),
-        Panel::Cluster => {
-            let network = Network { cluster: &props.cluster, holds: &props.messages.rules };
-            let hosts = hosts::hosts(t, &props.cluster, &props.messages);
-            let processes = processes::processes(&props.ui, &props.cluster, props.paused);
-            (
-                t.s(msg::CLUSTER_TITLE),
-                html! {
-                    <>
-                        { availability::section(&props.ui, network) }
-                        <ClusterPanel
-                            ui={props.ui.clone()}
-                            {processes}
-                            {hosts}
-                            reset_note={props.reset_note}
-                        />
-                    </>
-                },
-            )
-        }
-        Panel::Help => (t.s(msg::HELP_TITLE), help::help(&props.ui)),
+        Panel::Files => (t.s(msg::PANEL_FILES), html! { <FileList ui={ui.clone()} view={view.clone()} /> }),
+        Panel::Cluster => (t.s(msg::CLUSTER_TITLE), SECTIONS[*section].1(props)),
+        Panel::Help => (t.s(msg::HELP_TITLE), help::help(ui)),
         Panel::Glossary => (
             t.s(msg::GLOSSARY_TITLE),
-            html! { <GlossaryPanel ui={props.ui.clone()} word={props.word.clone()} /> },
+            html! { <GlossaryPanel ui={ui.clone()} word={view.glossary_term.clone()} /> },
         ),
     };
     let target = match props.panel {
@@ -85,16 +62,26 @@ pub fn sheet(props: &Props) -> Html {
     };
     html! {
         <section
-            class="sheet"
+            class="card sheet"
             role="dialog"
             aria-label={title}
             tabindex="-1"
             data-drop={target.as_ref().map(|target| upload::hint(&props.ui, target))}
             ondrop={target.map(|target| upload::on_drop(&props.ui, target))}
         >
-            <div class="panel-head">
+            <div class="card-head">
                 <h2>{ title }</h2>
-                <span class="spacer" />
+                if props.panel == Panel::Cluster {
+                    <Seg
+                        label={t.s(msg::VIEW_SECTION)}
+                        options={SECTIONS.map(|(name, _)| AttrValue::from(t.s(name))).to_vec()}
+                        chosen={*section}
+                        choose={move |index| section.set(index)}
+                    />
+                }
+                <span
+                    class="spacer"
+                />
                 <button
                     class="button quiet"
                     data-do="close-panel"
@@ -109,16 +96,64 @@ pub fn sheet(props: &Props) -> Html {
     }
 }
 
+type Section = fn(&Props) -> Html;
+
+/// The sections of the Cluster panel, with their titles.
+const SECTIONS: [(Msg, Section); 4] = [
+    (msg::STATUS_TITLE, status_section),
+    (msg::PROCESSES_TITLE, processes_section),
+    (msg::CLUSTER_NEW, new_section),
+    (msg::CLUSTER_FILE, file_section),
+];
+
+fn status_section(Props { ui, session, view, .. }: &Props) -> Html {
+    html! {
+        <>
+            { status::time(ui, session, view) }
+            { availability::section(ui, session.network(), news(ui.t, session)) }
+        </>
+    }
+}
+
+fn processes_section(Props { ui, session, .. }: &Props) -> Html {
+    html! {
+        <>
+            { processes::processes(ui, &session.cluster, !session.in_real_time()) }
+            { hosts::hosts(ui.t, &session.cluster, &session.messages) }
+        </>
+    }
+}
+
+fn new_section(Props { ui, session, .. }: &Props) -> Html {
+    html! { <NewCluster ui={ui.clone()} reset_note={session.reset_note()} /> }
+}
+
+fn file_section(Props { ui, .. }: &Props) -> Html {
+    let t = ui.t;
+    html! {
+        <>
+            <p>{ t.s(msg::CLUSTER_FILE_TEXT) }</p>
+            <div class="row gap wrap">
+                <button class="button" onclick={Callback::from(|_| cluster::export())} data-do="export">
+                    { t.s(msg::CLUSTER_EXPORT) }
+                </button>
+                <button class="button" onclick={upload::on_click(ui, Target::Cluster)} data-do="import">
+                    { t.s(msg::CLUSTER_IMPORT) }
+                </button>
+            </div>
+        </>
+    }
+}
+
 #[derive(Properties, PartialEq)]
-struct ClusterPanelProps {
+struct NewClusterProps {
     ui: Ui,
-    processes: Html,
-    hosts: Html,
+    /// What starting a new cluster does to this one.
     reset_note: Msg,
 }
 
-#[component(ClusterPanel)]
-fn cluster_panel(props: &ClusterPanelProps) -> Html {
+#[component(NewCluster)]
+fn new_cluster(props: &NewClusterProps) -> Html {
     let t = props.ui.t;
     let config = use_state(Config::page);
     let number = |f: fn(&mut Config, u64)| {
@@ -178,7 +213,6 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
     let set_topology: fn(&mut Config, &str) = |c, name| c.topology = Topology::from_name(name);
     html! {
         <>
-            <h3>{ t.s(msg::CLUSTER_NEW) }</h3>
             <div class="row gap wrap">
                 <button
                     class="button"
@@ -269,22 +303,6 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                 <button class="button" onclick={begin} data-do="reset">{ t.s(msg::CLUSTER_RESET) }</button>
             </div>
             <p class="label">{ t.s(props.reset_note) }</p>
-            { props.processes.clone() }
-            { props.hosts.clone() }
-            <h3>{ t.s(msg::CLUSTER_FILE) }</h3>
-            <p>{ t.s(msg::CLUSTER_FILE_TEXT) }</p>
-            <div class="row gap wrap">
-                <button class="button" onclick={Callback::from(|_| cluster::export())} data-do="export">
-                    { t.s(msg::CLUSTER_EXPORT) }
-                </button>
-                <button
-                    class="button"
-                    onclick={upload::on_click(&props.ui, Target::Cluster)}
-                    data-do="import"
-                >
-                    { t.s(msg::CLUSTER_IMPORT) }
-                </button>
-            </div>
         </>
     }
 }

@@ -32,12 +32,13 @@ use protocol::{Command, Input, TermId};
 
 use crate::Ptr;
 use crate::components::lesson::assignment::Exercise;
+use crate::frame::place::Place;
 use crate::learn::LinkedLesson;
 use crate::learn::catalog::Catalog;
 use crate::session::{Fork, Session, SessionAction};
-use crate::stepper::StepperAction;
+use crate::stepper::{self, StepperAction};
 use crate::teach::slides::Origin;
-use crate::view::{View, ViewAction};
+use crate::view::{KeysAction, View, ViewAction};
 
 /// The page's state. Each part is replaced when it changes, so that comparing pointers tells what to render.
 pub struct Page {
@@ -86,6 +87,10 @@ pub enum Effect {
     },
     /// Brings a connected cluster to the present date, and runs it.
     CatchUp(RelayInfo),
+    /// Moves the cluster to an event that has run, and pauses it.
+    Rewind(u64),
+    /// Returns to the user's own cluster.
+    LeaveGuest,
     /// Clears the [`crate::highlight::Highlight`].
     ClearHighlight,
     /// Clears the terminals and their history, and replaces the editor's documents with the stored ones.
@@ -127,6 +132,8 @@ pub enum Effect {
 /// Applies a message, and returns the effects to perform, in order.
 pub fn update(page: &mut Page, message: Message) -> Vec<Effect> {
     match message {
+        Message::Session(SessionAction::Rewind(event)) => page.rewind(event),
+        Message::Session(SessionAction::OpenPlayground) => page.open_playground(),
         Message::Session(action) => page.change_session(action),
         Message::View(action) => page.change_view(action),
         Message::Catalog(catalog) => page.catalog = Some(catalog),
@@ -191,6 +198,20 @@ impl Page {
             None => {}
         }
         self.follow_slides(&before);
+    }
+
+    fn rewind(&mut self, event: u64) {
+        self.change_view(ViewAction::Stepper(StepperAction::Go(None, stepper::Position::Latest)));
+        self.change_view(ViewAction::Keys(KeysAction::At(None)));
+        self.change_session(SessionAction::Rewinding(Some(event)));
+        self.effects.push(Effect::Rewind(event));
+    }
+
+    fn open_playground(&mut self) {
+        self.change_view(ViewAction::Open(self.view.view_kind));
+        if Place::of(&self.session, &self.view) != Place::Playground {
+            self.effects.push(Effect::LeaveGuest);
+        }
     }
 
     /// Makes the decisions that depend on several messages. If there is none to make, the state stays as it is.

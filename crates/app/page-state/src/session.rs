@@ -229,6 +229,10 @@ pub enum SessionAction {
     Unresponsive(Option<Unresponsive>),
     /// Enters [`Lifecycle::Rewinding`].
     Rewinding(Option<u64>),
+    /// The user moves the cluster to an event that has run.
+    Rewind(u64),
+    /// The user goes to the playground, which ends a lesson or a teacher's cluster.
+    OpenPlayground,
     /// Real programs can no longer reach the cluster.
     Disconnected,
     /// The cluster was saved, or has just been loaded, at this revision.
@@ -555,7 +559,7 @@ impl Session {
             }
             SessionAction::Unresponsive(cluster) => s.notices.unresponsive = cluster,
             SessionAction::Rewinding(to) if s.is_usable() => s.lifecycle = Lifecycle::Rewinding { to },
-            SessionAction::Rewinding(_) => {}
+            SessionAction::Rewinding(_) | SessionAction::Rewind(_) | SessionAction::OpenPlayground => {}
             SessionAction::Disconnected => s.relay = None,
             SessionAction::Saved(revision) => s.persistence.saved_revision = Some(revision),
             SessionAction::Forked(fork) => s.timeline.fork = fork,

@@ -47,7 +47,7 @@ pub struct View {
     pub panel: Option<Panel>,
     /// The term that the glossary opens at.
     pub glossary_term: Option<String>,
-    /// The dock, the timeline and presenter mode.
+    /// The dock and presenter mode.
     pub frame: Frame,
     /// The editor's documents.
     pub editor: Documents,
@@ -287,7 +287,7 @@ impl View {
         }
         // In Changes, Play steps through the writes, and elsewhere through a request. It stops when that differs.
         self.stepper.playing &= (kind == ViewKind::Changes) == (self.view_kind == ViewKind::Changes);
-        self.view_kind = kind;
+        (self.view_kind, self.frame.expanded) = (kind, false);
         self.select_latest_write();
     }
 
@@ -318,6 +318,7 @@ impl View {
         let closes = matches!(action, DocumentAction::EffectDone | DocumentAction::Idle(_));
         self.editor.apply(action);
         if shows || opens && self.editor.doc.version != version {
+            self.panel = None;
             self.frame.apply(FrameAction::Show(Tab::Editor));
         } else if let Some(terminal) = terminal.filter(|_| closes && self.editor.doc.effect.is_none()) {
             self.frame.follow_view(self.view_kind);

@@ -3,10 +3,9 @@
 use i18n::msg;
 use yew::prelude::*;
 
-use crate::actions::{apply, edit, files};
-use crate::state::components::files::Prompt;
+use crate::actions::{apply, edit};
 use crate::state::view::{Doc, Panel, ViewAction};
-use crate::ui::Ui;
+use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -29,23 +28,9 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
     };
     html! {
         <div class="file-buttons">
-            <button
-                class="button quiet"
-                data-do="new-file"
-                onclick={on(|ui, _, _| files::prompt(ui, Prompt::New))}
-            >
-                { t.s(msg::FILES_NEW) }
-            </button>
-            <button
-                class="button quiet"
-                data-do="open-file"
-                onclick={on(|ui, _, _| ui.view.dispatch(ViewAction::TogglePanel(Panel::Files)))}
-            >
-                { t.s(msg::FILES_OPEN) }
-            </button>
             if doc.edited || doc.is_configuration() {
                 <button
-                    class={if doc.is_configuration() { "button" } else { "button quiet" }}
+                    class={if doc.is_configuration() { "button small" } else { "button quiet small" }}
                     data-do="save"
                     title={t.s(msg::EDITOR_HINT)}
                     onclick={on(|ui, doc, _| edit::save(ui, doc))}
@@ -54,10 +39,28 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
                 </button>
             }
             if !doc.is_configuration() {
-                <button class="button" data-do="apply" disabled={!ready} onclick={on(apply::apply)}>
+                <button class="button small" data-do="apply" disabled={!ready} onclick={on(apply::apply)}>
                     { t.s(if doc.is_script() { msg::EDITOR_RUN } else { msg::EDITOR_APPLY }) }
                 </button>
             }
         </div>
+    }
+}
+
+/// Renders the button that opens the list of files.
+pub fn files_button(ui: &Ui) -> Html {
+    let (label, view) = (ui.t.s(msg::PANEL_FILES), ui.view.clone());
+    html! {
+        <button
+            class="button quiet small"
+            data-do="open-file"
+            aria-label={label}
+            aria-haspopup="dialog"
+            title={label}
+            onclick={move |_| view.dispatch(ViewAction::TogglePanel(Panel::Files))}
+        >
+            { icon(Icon::FileCode) }
+            { icon(Icon::ChevronDown) }
+        </button>
     }
 }

@@ -5,6 +5,6 @@ mod dialog;
 mod list;
 mod name_form;
 
-pub use buttons::FileButtons;
+pub use buttons::{FileButtons, files_button};
 pub use dialog::FileDialog;
 pub use list::FileList;

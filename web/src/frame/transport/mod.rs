@@ -1,22 +1,21 @@
-//! The transport bar: Back, Play and Next for the followed request, the status line, and the cluster's clock.
+//! The view's footer: Back, Play and Next, the current step, and the *Stepping* menu.
 
 mod breakpoints;
 
 use i18n::{clock, msg};
+use protocol::ViewKind;
 use protocol::query::Stride;
-use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use self::breakpoints::Breakpoints;
 use crate::actions::primary;
 use crate::actions::step;
 use crate::components::learn_link;
-use crate::components::popover::use_popover;
+use crate::components::popover::{MenuHandle, use_menu};
 use crate::dom;
-use crate::state::frame::FrameAction;
 use crate::state::frame::transport;
+use crate::state::frame::transport::position::{Position, position};
 use crate::state::frame::transport::primary::Primary;
-use crate::state::frame::transport::status::{self, Tone};
 use crate::state::learn::catalog::ILLUSTRATED;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;
@@ -38,20 +37,14 @@ impl Props {
     }
 }
 
+/// Renders the footer, if there is something to step through.
 #[component(Transport)]
 pub fn transport(props: &Props) -> Html {
     let (t, s, v) = (props.ui.t, &*props.session, &*props.view);
-    let (action, status) = (Primary::of(s, v), status::status(t, s, v, props.ui.in_incident()));
-    let (playing, running) = (v.stepper.playing, !s.paused());
-    let tone = match status.tone {
-        Tone::Present | Tone::Idle => None,
-        Tone::Past => Some("past"),
-        Tone::Failure => Some("bad"),
-    };
+    let (action, playing) = (Primary::of(s, v), v.stepper.playing);
     let can_play = !s.path.steps.passed.is_empty()
         || transport::steps_by_message(s, v)
         || transport::write_cursor(v).is_some();
-    let is_announced = s.trace().is_some() && status.tone != Tone::Idle || !s.in_real_time();
     let has_steps = transport::has_steps(s, v);
     // The start screen's button gives way to the one here, and takes the focus with it.
     let was_at_start = use_mut_ref(|| false);
@@ -62,131 +55,81 @@ pub fn transport(props: &Props) -> Html {
         }
     });
     let embedded = *use_memo((), |()| crate::host::embedded());
-    let toggle = t.s(if running { msg::CLOCK_PAUSE } else { msg::DO_RESUME });
+    if s.lifecycle == Lifecycle::Loading && s.download.error.is_none() {
+        return html! {
+            <p class="loading">
+                <progress
+                    max="100"
+                    value={s.download.percent.to_string()}
+                    aria-label={t.s(msg::NOW_LOADING)}
+                />
+                if !embedded { { learn_link::to_answer(&props.ui, ILLUSTRATED, t.s(msg::FIRST_READ).into()) } }
+            </p>
+        };
+    }
+    if !has_steps {
+        return Html::default();
+    }
+    let Position { label, text, failed } = position(t, s, v).unwrap_or_default();
     html! {
-        <section
-            class={classes!("transport", (!has_steps).then_some("only-clock"))}
-            aria-label={t.s(msg::TRANSPORT_LABEL)}
-        >
-            if has_steps {
-                <button
-                    class="button"
-                    data-do="back"
-                    disabled={!transport::can_go_back(s, v)}
-                    onclick={props.on_click(step::back)}
-                >
-                    { icon(Icon::ChevronLeft) }
-                    <span>{ t.s(msg::TRANSPORT_BACK) }</span>
-                </button>
-                <button
-                    class="button"
-                    data-do="play"
-                    disabled={!can_play}
-                    onclick={props.on_click(step::toggle_play)}
-                >
-                    { icon(if playing { Icon::Pause } else { Icon::Play }) }
-                    <span>{ t.s(if playing { msg::TRANSPORT_PAUSE } else { msg::TRANSPORT_PLAY }) }</span>
-                </button>
-                // Not `disabled` during a step, which would take the keyboard focus away.
-                <button
-                    class="button primary"
-                    id="primary"
-                    disabled={action.is_disabled() && !action.is_waiting()}
-                    aria-disabled={action.is_disabled().to_string()}
-                    onclick={props.on_click(primary::press)}
-                >
-                    { action.label(t, s, v) }
-                    if action.is_step() { { icon(Icon::ChevronRight) } }
-                </button>
-            }
-            <div
-                class={classes!("status", tone, status.is_long().then_some("long"))}
-                data-cell="now"
-                aria-live={if is_announced { "polite" } else { "off" }}
+        <section class="card-foot transport" id="region-transport" aria-label={t.s(msg::TRANSPORT_LABEL)}>
+            <button
+                class="button"
+                data-do="back"
+                disabled={!transport::can_go_back(s, v)}
+                onclick={props.on_click(step::back)}
             >
-                <p title={status.text.clone()}>
-                    if !status.label.is_empty() { <b>{ status.label }</b>{ " " } }
-                    <span>{ status.text }</span>
-                </p>
-                if !s.has_cluster() && s.download.error.is_none() {
-                    <progress
-                        max="100"
-                        value={s.download.percent.to_string()}
-                        aria-label={t.s(msg::NOW_LOADING)}
-                    />
-                }
-                if matches!(s.lifecycle, Lifecycle::Rewinding { .. }) {
-                    <p class="late">{ t.s(msg::NOW_REWINDING) }</p>
-                }
-            </div>
-            if s.lifecycle == Lifecycle::Loading && !embedded {
-                { learn_link::to_answer(&props.ui, ILLUSTRATED, t.s(msg::FIRST_READ).into()) }
-            } else {
-                { super::availability::button(&props.ui, &s.cluster.availability) }
-                <button
-                    class="button quiet clock"
-                    data-do={if running { "pause" } else { "run" }}
-                    title={toggle}
-                    disabled={!s.has_cluster()}
-                    onclick={props.on_click(step::toggle_run)}
-                >
-                    { icon(if running { Icon::CirclePause } else { Icon::CirclePlay }) }
-                    <span class={has_steps.then_some("visually-hidden")}>{ toggle }</span>
-                    <span class="mono time">{ clock(s.progress.now).0 }</span>
-                </button>
-                <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
-                <button
-                    class="button quiet"
-                    data-do="timeline"
-                    aria-expanded={v.frame.timeline.to_string()}
-                    onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}
-                >
-                    <span>{ t.s(msg::TIMELINE_TITLE) }</span>
-                    { icon(if v.frame.timeline { Icon::ChevronDown } else { Icon::ChevronUp }) }
+                { icon(Icon::ChevronLeft) }
+                <span>{ t.s(msg::TRANSPORT_BACK) }</span>
+            </button>
+            <button
+                class="button"
+                data-do="play"
+                disabled={!can_play}
+                onclick={props.on_click(step::toggle_play)}
+            >
+                { icon(if playing { Icon::Pause } else { Icon::Play }) }
+                <span>{ t.s(if playing { msg::TRANSPORT_STOP } else { msg::TRANSPORT_PLAY }) }</span>
+            </button>
+            // Not `disabled` during a step, which would take the keyboard focus away.
+            <button
+                class="button primary"
+                id="primary"
+                disabled={action.is_disabled() && !action.is_waiting()}
+                aria-disabled={action.is_disabled().to_string()}
+                onclick={props.on_click(primary::press)}
+            >
+                { action.label(t, s, v) }
+                if action.is_step() { { icon(Icon::ChevronRight) } }
+            </button>
+            <p class={classes!("position", failed.then_some("failed"))} data-cell="now" aria-live="polite">
+                <span>{ label }</span>
+                { " " }
+                // Overview's text only names an object. Elsewhere it is a sentence, which needs a line of its own.
+                <span class={(v.view_kind != ViewKind::Overview).then_some("sentence")}>{ text }</span>
+            </p>
+            <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
+            if s.paused() && !matches!(action, Primary::Resume | Primary::ScenarioResume) {
+                <button class="button" data-do="run" onclick={props.on_click(step::resume)}>
+                    { t.s(msg::DO_RESUME) }
                 </button>
             }
         </section>
     }
 }
 
-/// The stepping options, the speed of virtual time and the breakpoints.
+/// The size of a step, the speed of virtual time and the breakpoints.
 #[component(Options)]
 fn options(props: &Props) -> Html {
     let (t, s, v) = (props.ui.t, &*props.session, &*props.view);
-    let (root, button) = (use_node_ref(), use_node_ref());
-    let open = use_popover(&root);
+    let MenuHandle { root, button, open, onkeydown, .. } = use_menu(".step-options > button");
     let strides = [(Stride::Phase, msg::STRIDE_PHASE), (Stride::Stage, msg::STRIDE_STAGE)];
     let chosen = usize::from(v.stepper.stride == Stride::Stage);
     let ui = props.ui.clone();
     let choose = Callback::from(move |i: usize| ui.stepper(StepperAction::Stride(strides[i].0)));
-    let (ui, session) = (props.ui.clone(), props.session.clone());
-    let set_speed = move |e: Event| {
-        if let Ok(speed) = e.target_unchecked_into::<HtmlSelectElement>().value().parse() {
-            step::speed(&ui, &session, speed);
-        }
-    };
-    let onkeydown = {
-        let (open, button) = (open.clone(), button.clone());
-        move |e: KeyboardEvent| {
-            if e.key() == "Escape" && *open {
-                e.prevent_default();
-                open.set(false);
-                let _ = button.cast::<HtmlElement>().map(|button| button.focus());
-            }
-        }
-    };
     let toggle = open.clone();
     let by_message = transport::steps_by_message(s, v);
     let by_write = transport::write_cursor(v).is_some();
-    let stride = if !transport::has_steps(s, v) {
-        msg::CLOCK_OPTIONS
-    } else if by_message {
-        msg::STRIDE_MESSAGE
-    } else if by_write {
-        msg::STRIDE_WRITE
-    } else {
-        strides[chosen].1
-    };
     let (time, fraction) = clock(s.progress.now);
     html! {
         <div class="step-options" ref={root} {onkeydown}>
@@ -197,7 +140,7 @@ fn options(props: &Props) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                <span>{ t.s(stride) }</span>
+                <span>{ t.s(msg::TRANSPORT_LABEL) }</span>
                 { icon(Icon::ChevronUp) }
             </button>
             if *open {
@@ -230,13 +173,7 @@ fn options(props: &Props) -> Html {
                     <label class="row">
                         <span>{ t.s(msg::CLOCK_SPEED) }</span>
                         <span class="spacer" />
-                        <select autocomplete="off" class="speed" onchange={set_speed}>
-                            for (speed, name) in step::SPEEDS.iter() {
-                                <option value={speed.to_string()} selected={*speed == v.cluster.speed}>
-                                    { *name }
-                                </option>
-                            }
-                        </select>
+                        { super::status::speed(&props.ui, &props.session, v) }
                     </label>
                     <div class="row">
                         <span>{ t.s(msg::CLOCK_TIME) }</span>

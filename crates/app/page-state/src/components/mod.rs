@@ -15,5 +15,4 @@ pub mod motion;
 pub mod notice;
 pub mod snapshot;
 pub mod text;
-pub mod timeline;
 pub mod tree;

@@ -1,7 +1,10 @@
-//! State of the frame around the views: the dock's tabs and sizes, the timeline and presenter mode.
+//! State of the frame around the views: the dock's tabs and sizes, and presenter mode.
 
 pub mod layout;
 pub mod palette;
+pub mod place;
+pub mod rewind;
+pub mod status;
 pub mod transport;
 
 use protocol::{TermId, ViewKind};
@@ -17,7 +20,7 @@ pub const MAX_TERMINALS: usize = 4;
 pub enum Panel {
     /// The file list.
     Files,
-    /// The cluster's settings and file.
+    /// What the status opens: what works, pausing, undo and rewind, and the cluster's settings and file.
     Cluster,
     /// The keyboard shortcuts.
     Help,
@@ -97,12 +100,8 @@ pub struct Frame {
     pub side_width: Option<i32>,
     /// The height set with the splitter, in px.
     pub terminal_height: Option<i32>,
-    /// The terminals have at least 80 columns. The side column grows for them, and a drawer scrolls sideways.
-    pub widened: bool,
-    /// The timeline is shown.
-    pub timeline: bool,
-    /// The timeline spaces spans evenly instead of by time.
-    pub even: bool,
+    /// The terminals cover the view and the editor.
+    pub expanded: bool,
     /// The command palette is open.
     pub palette: bool,
     /// Presenter mode is on.
@@ -123,9 +122,7 @@ impl Default for Frame {
             drawer_open: false,
             side_width: None,
             terminal_height: None,
-            widened: false,
-            timeline: false,
-            even: false,
+            expanded: false,
             palette: false,
             presenting: false,
             size: 0,
@@ -151,12 +148,8 @@ pub enum FrameAction {
     SideWidth(i32),
     /// Sets the terminal's height, in px.
     TerminalHeight(i32),
-    /// Toggles [`Frame::widened`].
-    ToggleWiden,
-    /// Shows or hides the timeline.
-    ToggleTimeline,
-    /// Toggles [`Frame::even`].
-    ToggleEven,
+    /// Sets [`Frame::expanded`].
+    Expand(bool),
     /// Opens or closes the command palette.
     Palette(bool),
     /// Starts or ends presenter mode.
@@ -174,7 +167,7 @@ pub enum FrameAction {
     /// The last command of a terminal takes this many rows.
     Rows(TermId, u16),
     /// Sets [`LessonDock::height`].
-    LessonHeight(Option<i32>),
+    LessonHeight(i32),
 }
 
 impl Frame {
@@ -184,9 +177,10 @@ impl Frame {
             FrameAction::Show(tab) => {
                 self.select(tab);
                 self.drawer_open = true;
+                self.expanded &= matches!(tab, Tab::Terminal(_));
             }
             FrameAction::Select(tab) => self.select(tab),
-            FrameAction::Drawer(open) => self.drawer_open = open,
+            FrameAction::Drawer(open) => (self.drawer_open, self.expanded) = (open, self.expanded && open),
             FrameAction::NewTerminal if self.terminals.len() < MAX_TERMINALS => {
                 let id = self.terminals.iter().max().map_or(1, |last| last + 1);
                 self.terminals.push(id);
@@ -199,17 +193,15 @@ impl Frame {
                 }
             }
             FrameAction::NewTerminal | FrameAction::CloseTerminal(_) => {}
-            FrameAction::SideWidth(width) => (self.side_width, self.widened) = (Some(width), false),
+            FrameAction::SideWidth(width) => self.side_width = Some(width),
             FrameAction::TerminalHeight(height) => self.terminal_height = Some(height),
-            FrameAction::ToggleWiden => self.widened = !self.widened,
-            FrameAction::ToggleTimeline => self.timeline = !self.timeline,
-            FrameAction::ToggleEven => self.even = !self.even,
+            FrameAction::Expand(expanded) => self.expanded = expanded,
             FrameAction::ToggleAllControls => self.lesson.all_controls = !self.lesson.all_controls,
-            FrameAction::NewStep => self.lesson = LessonDock::default(),
+            FrameAction::NewStep => (self.lesson, self.expanded) = (LessonDock::default(), false),
             FrameAction::Needs(needs) => self.lesson.needs = needs,
             FrameAction::ShowTransport => self.lesson.needs.transport = true,
             FrameAction::Rows(id, rows) => self.lesson.rows[usize::from(id > 1)] = rows,
-            FrameAction::LessonHeight(height) => self.lesson.height = height,
+            FrameAction::LessonHeight(height) => self.lesson.height = Some(height),
             FrameAction::Palette(open) => self.palette = open,
             FrameAction::Present(on) => (self.presenting, self.drawer_open) = (on, !on),
             FrameAction::Resize(steps) => self.size = (self.size + steps).clamp(-4, 3),

@@ -85,7 +85,7 @@ fn each_view_has_its_own_table_and_format() {
 #[test]
 fn a_new_cluster_clears_the_selections_but_not_the_users_work() {
     let before = edit(&start(), [DocumentAction::Text("typed".into())])
-        .reduce(ViewAction::Frame(FrameAction::ToggleTimeline))
+        .reduce(ViewAction::Frame(FrameAction::SideWidth(400)))
         .reduce(ViewAction::Stepper(StepperAction::StepCommands(true)));
     let selections = [
         ViewAction::Encryption(EncryptionAction::Tab(EncryptionTab::Kms)),

@@ -28,8 +28,6 @@ pub enum Request<'a> {
     RewindBeforeInput { event: u64 },
     /// Moves to the last moment at which a revision was the newest, and pauses.
     RewindToRevision { revision: i64 },
-    /// Moves to the last event that has run by a virtual time in ns, and pauses.
-    RewindToTime { time: u64 },
     /// Moves to an event and a number of inputs, and discards what followed.
     Undo { event: u64, inputs: u32 },
     /// Returns to before the last [`UserAction`]. Sends a [`Message::Undone`].

@@ -10,7 +10,7 @@ pub fn check(files: &[File], report: &mut Report) {
             let previous_tag = before.rsplit('<').next().unwrap_or_default();
             let mut words = after.split_whitespace();
             let rule = match (words.next(), words.next()) {
-                (Some("input"), Some("type=\"checkbox\""))
+                (Some("input"), Some("type=\"checkbox\"" | "type=\"range\""))
                 | (Some("select"), Some("autocomplete=\"off\"")) => continue,
                 (Some("input" | "textarea"), _) if previous_tag.starts_with("TextField") => continue,
                 (Some("input" | "textarea"), _) => "put the field in a <TextField>",

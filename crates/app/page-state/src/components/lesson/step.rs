@@ -148,7 +148,6 @@ pub fn controls_clock(session: &Session, view: &View) -> bool {
         || session.stepping()
         || session.is_rewound()
         || view.cluster.scenario.is_some()
-        || view.frame.timeline
 }
 
 /// What the button of the current action does.

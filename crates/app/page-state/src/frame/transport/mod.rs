@@ -1,7 +1,7 @@
 //! Where the transport can move: by write in Changes, by message in Raft, and elsewhere through the followed request.
 
+pub mod position;
 pub mod primary;
-pub mod status;
 
 use protocol::explanation::changes::Cursor;
 use protocol::explanation::command::{Mark, ObjectRow, RowKind, RowResult};

@@ -4,14 +4,17 @@ use protocol::{ETCD, KUBERNETES, ViewKind};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::popover::{MenuHandle, use_menu};
-use crate::actions::{cluster, page};
+use crate::actions::page;
+use crate::components::popover::{MenuHandle, use_menu};
 use crate::prefs::{Prefs, PrefsAction};
 use crate::state::frame::FrameAction;
+use crate::state::frame::place::Place;
+use crate::state::learn::LearnPage;
+use crate::state::session::SessionAction;
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Icon, Ui, icon};
-use i18n::{Lang, T, msg, num, say};
+use i18n::{Lang, Msg, T, msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -23,12 +26,41 @@ pub struct Props {
     pub share: Callback<()>,
     /// Includes the items for which a narrow top bar has no room.
     pub narrow: bool,
+    /// See [`super::top_bar::Props::is_focused`].
+    pub is_focused: Option<bool>,
+}
+
+/// Returns the three places, each with its name for tests, its title and the way there.
+pub fn places(ui: &Ui) -> [(Place, &'static str, Msg, Callback<()>); 3] {
+    let open = |go: fn(&Ui)| {
+        let ui = ui.clone();
+        Callback::from(move |()| go(&ui))
+    };
+    let playground = open(|ui| ui.session.dispatch(SessionAction::OpenPlayground));
+    let learn = open(|ui| ui.view.dispatch(ViewAction::Learn(Some(LearnPage::Index))));
+    let teach = open(|ui| {
+        let tab = if crate::host::recorder::is_active() { TeachTab::Editor } else { TeachTab::Results };
+        ui.view.dispatch(ViewAction::Teach(Some(tab)));
+    });
+    [
+        (Place::Playground, "playground", msg::PLACE_PLAYGROUND, playground),
+        (Place::Learn, "learn", msg::LEARN_TITLE, learn),
+        (Place::Teach, "teach", msg::TEACH_TITLE, teach),
+    ]
+}
+
+/// Returns the name and the title of the control that shows or hides what a lesson's step does not use.
+pub fn focus_toggle(is_focused: bool) -> (&'static str, Msg) {
+    match is_focused {
+        true => ("all-controls", msg::LESSON_ALL_CONTROLS),
+        false => ("fewer-controls", msg::LESSON_FEWER_CONTROLS),
+    }
 }
 
 #[component(Menu)]
 pub fn menu(props: &Props) -> Html {
     let t = props.ui.t;
-    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".menu :is(button, a)");
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".top .menu :is(button, a)");
     let entry =
         |name: &'static str, title: &'static str, shortcut: Option<&'static str>, act: Callback<()>| {
             let close = close.clone();
@@ -49,11 +81,10 @@ pub fn menu(props: &Props) -> Html {
         let view = props.ui.view.clone();
         entry(name, title, shortcut, Callback::from(move |()| view.dispatch(action())))
     };
-    let ui = props.ui.clone();
-    let undo = Callback::from(move |()| cluster::undo_action(&ui));
     let theme = say!(t, msg::THEME_LABEL, name = t.s(props.prefs.theme.key()));
     let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
     let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
+    let toggle_focus = || ViewAction::Frame(FrameAction::ToggleAllControls);
     let present = || ViewAction::Frame(FrameAction::Present(true));
     let ui = props.ui.clone();
     let picture = props.view_kind.map(|kind| Callback::from(move |()| page::save_picture(&ui, kind)));
@@ -66,19 +97,22 @@ pub fn menu(props: &Props) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                { t.s(msg::MENU_TITLE) }
-                { icon(Icon::ChevronDown) }
+                { icon(Icon::Menu) }
+                <span>{ t.s(msg::MENU_TITLE) }</span>
             </button>
             if *open {
                 <ul class="menu-items">
-                    { item("palette", t.s(msg::PALETTE_TITLE), Some("Ctrl K"), open_palette) }
-                    { entry("undo", t.s(msg::UNDO_ACTION), None, undo) }
-                    { item("files", t.s(msg::PANEL_FILES), None, || ViewAction::Panel(Some(Panel::Files))) }
                     if props.narrow {
-                        { item("teach", t.s(msg::TEACH_TITLE), None, || ViewAction::Teach(Some(TeachTab::Results))) }
-                        { item("cluster", t.s(msg::CLUSTER_TITLE), None, || ViewAction::Panel(Some(Panel::Cluster))) }
+                        for (_, name, title, open) in places(&props.ui) {
+                            { entry(name, t.s(title), None, open) }
+                        }
+                        if let Some((name, title)) = props.is_focused.map(focus_toggle) {
+                            { item(name, t.s(title), None, toggle_focus) }
+                        }
                         { entry("share", t.s(msg::CLUSTER_SHARE), None, props.share.clone()) }
                     }
+                    { item("palette", t.s(msg::PALETTE_TITLE), Some("Ctrl K"), open_palette) }
+                    { item("files", t.s(msg::PANEL_FILES), None, || ViewAction::Panel(Some(Panel::Files))) }
                     { item("present", t.s(msg::PRESENT_START), Some("P"), present) }
                     { picture.map(|save| entry("picture", t.s(msg::MENU_PICTURE), None, save)) }
                     { item("glossary", t.s(msg::GLOSSARY_TITLE), None, || ViewAction::Panel(Some(Panel::Glossary))) }
@@ -125,6 +159,7 @@ pub fn language_select(t: T, prefs: &UseReducerHandle<Prefs>) -> Html {
     };
     html! {
         <span class="language">
+            { icon(Icon::Globe) }
             <select autocomplete="off" class="button quiet lang" aria-label={t.s(msg::LANGUAGE)} {onchange}>
                 for lang in Lang::ALL {
                     <option value={lang.tag()} lang={lang.tag()} selected={lang == prefs.lang}>
@@ -132,7 +167,6 @@ pub fn language_select(t: T, prefs: &UseReducerHandle<Prefs>) -> Html {
                     </option>
                 }
             </select>
-            { icon(Icon::ChevronDown) }
         </span>
     }
 }

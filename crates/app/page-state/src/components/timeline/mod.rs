@@ -1,4 +1,0 @@
-//! The scale and the lanes of the timeline.
-
-pub mod strip;
-pub mod time_scale;

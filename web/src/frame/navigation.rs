@@ -1,0 +1,150 @@
+//! The ways to a view: the rail, the list behind a view's name, and the bar at the bottom of a phone.
+
+use i18n::{T, msg, terms};
+use protocol::ViewKind;
+use yew::prelude::*;
+
+use crate::components::popover::{MenuHandle, use_menu};
+use crate::state::frame::{FrameAction, Tab};
+use crate::state::learn::LearnPage;
+use crate::state::view::{View, ViewAction};
+use crate::ui::{Icon, Ui, icon};
+
+/// A part that views look into.
+#[derive(Clone, Copy)]
+enum Part {
+    ApiServer,
+    Etcd,
+}
+
+const GROUPS: [(Option<Part>, &[ViewKind]); 4] = [
+    (None, &[ViewKind::Overview, ViewKind::Changes]),
+    (Some(Part::ApiServer), &[ViewKind::Bytes, ViewKind::Encryption, ViewKind::Cache]),
+    (Some(Part::Etcd), &[ViewKind::Raft, ViewKind::Keys, ViewKind::Storage]),
+    (None, &[ViewKind::Metrics, ViewKind::Sizing]),
+];
+
+fn view_icon(kind: ViewKind) -> Html {
+    icon(match kind {
+        ViewKind::Overview => Icon::Route,
+        ViewKind::Changes => Icon::GitBranch,
+        ViewKind::Bytes => Icon::Binary,
+        ViewKind::Encryption => Icon::Lock,
+        ViewKind::Cache => Icon::Layers,
+        ViewKind::Raft => Icon::Network,
+        ViewKind::Keys => Icon::KeyRound,
+        ViewKind::Storage => Icon::Database,
+        ViewKind::Metrics => Icon::ChartLine,
+        ViewKind::Sizing => Icon::Ruler,
+    })
+}
+
+/// Renders a button for each view, under the part that it looks into.
+fn groups(t: T, current: ViewKind, open: Callback<ViewKind>) -> Html {
+    let item = |&kind: &ViewKind| {
+        html! {
+            <button
+                aria-current={(kind == current).then_some("page")}
+                data-view={kind.id()}
+                onclick={open.reform(move |_| kind)}
+            >
+                { view_icon(kind) }
+                <span>{ t.s(terms::view(kind)) }</span>
+            </button>
+        }
+    };
+    let group = |(part, views): (Option<Part>, &[ViewKind])| {
+        let (class, name) = part
+            .map(|part| match part {
+                Part::ApiServer => ("part-api", t.s(msg::PICTURE_SERVER)),
+                Part::Etcd => ("part-etcd", "etcd"),
+            })
+            .unzip();
+        html! {
+            <div class={classes!("view-group", class)} role={name.map(|_| "group")} aria-label={name}>
+                if let Some(name) = name { <b aria-hidden="true">{ name }</b> }
+                { for views.iter().map(item) }
+            </div>
+        }
+    };
+    GROUPS.into_iter().map(group).collect()
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub current: ViewKind,
+}
+
+#[component(Rail)]
+pub fn rail(Props { ui, current }: &Props) -> Html {
+    let view = ui.view.clone();
+    html! {
+        <nav class="rail" id="region-views" aria-label={ui.t.s(msg::VIEWS_LABEL)}>
+            { groups(ui.t, *current, Callback::from(move |kind| view.dispatch(ViewAction::Open(kind)))) }
+        </nav>
+    }
+}
+
+/// The view's name, which opens the list of views where there is no rail.
+#[component(ViewMenu)]
+pub fn view_menu(Props { ui, current }: &Props) -> Html {
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".view-menu button");
+    let (t, view, toggle) = (ui.t, ui.view.clone(), open.clone());
+    let choose = Callback::from(move |kind| {
+        close.emit(());
+        view.dispatch(ViewAction::Open(kind));
+    });
+    html! {
+        <nav class="menu view-menu" aria-label={t.s(msg::VIEWS_LABEL)} ref={root} {onkeydown}>
+            <button
+                class="button small"
+                ref={button}
+                data-do="views"
+                aria-expanded={open.to_string()}
+                onclick={move |_| toggle.set(!*toggle)}
+            >
+                { view_icon(*current) }
+                { t.s(terms::view(*current)) }
+                { icon(Icon::ChevronDown) }
+            </button>
+            if *open { <div class="menu-items">{ groups(t, *current, choose) }</div> }
+        </nav>
+    }
+}
+
+/// Renders the bar with which a phone shows the view, the editor, the terminal or Learn.
+pub fn pages(ui: &Ui, view: &View) -> Html {
+    let (t, frame) = (ui.t, &view.frame);
+    let shown = frame.drawer_open.then_some(frame.drawer_tab);
+    let in_terminal = matches!(shown, Some(Tab::Terminal(_)));
+    let item = |name: &'static str, picture, label, is_current: bool, onclick: Callback<MouseEvent>| {
+        html! {
+            <button data-page={name} aria-current={is_current.then_some("page")} {onclick}>
+                { icon(picture) }
+                <span>{ t.s(label) }</span>
+            </button>
+        }
+    };
+    let page = |name, picture, label, is_current: bool, action: FrameAction| {
+        let (ui, kind) = (ui.clone(), view.view_kind);
+        let onclick = Callback::from(move |_| {
+            ui.view.dispatch(ViewAction::Panel(None));
+            ui.view.dispatch(ViewAction::Open(kind));
+            ui.frame(action);
+        });
+        item(name, picture, label, is_current && view.shows_view(), onclick)
+    };
+    let dispatcher = ui.view.clone();
+    let learn = Callback::from(move |_| dispatcher.dispatch(ViewAction::Learn(Some(LearnPage::Index))));
+    let (editor, terminal) =
+        (FrameAction::Show(Tab::Editor), FrameAction::Show(Tab::Terminal(frame.terminal)));
+    html! {
+        <nav class="page-bar" aria-label={t.s(msg::PLACE_PAGES)}>
+            { page("view", Icon::Route, msg::PLACE_VIEW, shown.is_none(), FrameAction::Drawer(false)) }
+            { page("editor", Icon::FileCode, msg::EDITOR_TITLE, shown.is_some() && !in_terminal, editor) }
+            { page("terminal", Icon::SquareTerminal, msg::PLACE_TERMINAL, in_terminal, terminal) }
+            { item("learn", Icon::GraduationCap, msg::LEARN_TITLE, view.learn.is_some(), learn) }
+        </nav>
+    }
+}

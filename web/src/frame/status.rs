@@ -1,0 +1,96 @@
+//! The cluster's status, and the first sections of the panel that it opens: the clock, undo and rewind.
+
+use i18n::{clock, msg};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::rewind::Rewind;
+use crate::actions::{cluster, step};
+use crate::state::frame::rewind::action_name;
+use crate::state::frame::status::{self, Health};
+use crate::state::session::Session;
+use crate::state::view::{Panel, View, ViewAction};
+use crate::store::Handle;
+use crate::ui::{Icon, Ui, icon};
+
+/// Renders the status as the button that opens the panel.
+pub fn button(ui: &Ui, session: &Session, view: &View) -> Html {
+    let (health, text) = status::status(ui.t, session);
+    let health = match health {
+        Health::Unknown => "unknown",
+        Health::Ok => "ok",
+        Health::Attention => "attention",
+        Health::Failure => "failure",
+    };
+    let dispatcher = ui.view.clone();
+    html! {
+        <button
+            class="button quiet status"
+            data-panel="cluster"
+            data-health={health}
+            aria-haspopup="dialog"
+            aria-expanded={(view.panel == Some(Panel::Cluster)).to_string()}
+            onclick={move |_| dispatcher.dispatch(ViewAction::TogglePanel(Panel::Cluster))}
+        >
+            <i class="dot" />
+            <span data-cell="status" aria-live="polite">{ text }</span>
+            { icon(Icon::ChevronDown) }
+        </button>
+    }
+}
+
+/// Renders the controls of the cluster's time.
+pub fn time(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
+    let (t, paused, timeline) = (ui.t, session.paused(), &session.timeline);
+    let toggle = {
+        let (ui, session, view) = (ui.clone(), session.clone(), view.clone());
+        move |_| step::toggle_run(&ui, &session, &view)
+    };
+    let last = timeline.actions.iter().rfind(|(event, _)| *event <= session.progress.event);
+    let undoer = ui.clone();
+    html! {
+        <div class="cluster-time">
+            <div class="row wrap">
+                <button
+                    class="button"
+                    data-do={if paused { "run" } else { "pause" }}
+                    disabled={!session.has_cluster()}
+                    onclick={toggle}
+                >
+                    { icon(if paused { Icon::Play } else { Icon::Pause }) }
+                    { t.s(if paused { msg::DO_RESUME } else { msg::CLOCK_PAUSE }) }
+                </button>
+                { speed(ui, session, view) }
+                <span class="mono label" title={t.s(msg::CLOCK_TIME)}>{ clock(session.progress.now).0 }</span>
+                <span class="spacer" />
+                <button
+                    class="button"
+                    data-do="undo"
+                    title={last.map(|(_, input)| action_name(t, input))}
+                    onclick={move |_| cluster::undo_action(&undoer)}
+                >
+                    { icon(Icon::Undo2) }
+                    { t.s(msg::UNDO_ACTION) }
+                </button>
+            </div>
+            <Rewind ui={ui.clone()} session={session.clone()} />
+        </div>
+    }
+}
+
+/// Renders the select for the speed of virtual time.
+pub fn speed(ui: &Ui, session: &Handle<Session>, view: &View) -> Html {
+    let (label, ui, session) = (ui.t.s(msg::CLOCK_SPEED), ui.clone(), session.clone());
+    let onchange = move |e: Event| {
+        if let Ok(speed) = e.target_unchecked_into::<HtmlSelectElement>().value().parse() {
+            step::speed(&ui, &session, speed);
+        }
+    };
+    html! {
+        <select autocomplete="off" class="speed" aria-label={label} title={label} {onchange}>
+            for (speed, name) in step::SPEEDS {
+                <option value={speed.to_string()} selected={speed == view.cluster.speed}>{ name }</option>
+            }
+        </select>
+    }
+}
