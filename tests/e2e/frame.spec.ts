@@ -68,6 +68,7 @@ test("the expanded terminal covers the view without moving it, and the splitters
 test("the status says what is wrong, and its panel rewinds and undoes a crash", async ({ open }) => {
   const app = await open({ ...LAPTOP, view: "raft" });
   await app.expectText(STATUS, "Everything works");
+  await app.advance(1000);
   await app.run("kubectl create cm kept");
   await app.hover('[data-member="m3"]');
   await app.do("crash-m3");

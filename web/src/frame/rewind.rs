@@ -48,7 +48,7 @@ pub fn rewind(Props { ui, session }: &Props) -> Html {
                 />
                 for (at, input) in slider.actions() {
                     <i
-                        style={format!("--at:{}", at as f64 / slider.end() as f64)}
+                        style={format!("--at:{}", at as f64 / slider.end().max(1) as f64)}
                         title={action_name(t, input)}
                     />
                 }

@@ -231,7 +231,7 @@ pub enum SessionAction {
     Rewinding(Option<u64>),
     /// The user moves the cluster to an event that has run.
     Rewind(u64),
-    /// The user goes to the playground, which ends a lesson or a teacher's cluster.
+    /// The user goes to the playground, which ends a lesson.
     OpenPlayground,
     /// Real programs can no longer reach the cluster.
     Disconnected,

@@ -26,10 +26,12 @@ pub struct Slider<'a> {
 impl<'a> Slider<'a> {
     /// Returns the slider of a timeline. Of several actions at one event, the first has the mark.
     pub fn new(timeline: &'a Timeline) -> Slider<'a> {
-        let before = timeline.actions.iter().map(|(event, input)| (event.saturating_sub(1), Some(input)));
-        let mut marks = vec![(timeline.first, None)];
-        marks.extend(before.filter(|(event, _)| (timeline.first + 1..timeline.newest).contains(event)));
-        marks.push((timeline.newest.max(timeline.first), None));
+        let (first, newest) = (timeline.first, timeline.newest.max(timeline.first));
+        let before = |event: u64| event.saturating_sub(1).clamp(first, newest);
+        let mut marks: Vec<_> =
+            timeline.actions.iter().map(|(at, input)| (before(*at), Some(input))).collect();
+        marks.extend([(first, None), (newest, None)]);
+        marks.sort_by_key(|(event, _)| *event);
         marks.dedup_by_key(|(event, _)| *event);
         Slider { marks }
     }
