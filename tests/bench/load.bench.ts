@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import type { App } from "../e2e/support/app";
 import { test } from "../e2e/support/fixtures";
+import { layoutShift } from "../e2e/support/layout-shift";
 import { readDist, startHost } from "../e2e/support/static-host";
 import { median, row } from "./report";
 import { timeLoading } from "./timings";
@@ -15,11 +16,11 @@ const SLOW = { megabits: 1.6, roundTripMs: 150, encoding: "gzip", compress: (dat
 const SLICE_MS = 13;
 const RUNS = 3;
 
-/** Serves the site over a link, and counts the bytes of its bodies in `traffic`. */
+/** Serves the site over a link, and counts the bytes of its bodies in `traffic`, and those of fonts also apart. */
 async function startLink({ megabits, roundTripMs, encoding, compress }: typeof FAST) {
   const compressed = new Map([...readDist()].map(([name, data]) => [name, compress(data)]));
   const bytesPerMs = (megabits * 1000) / 8;
-  const traffic = { bytes: 0 };
+  const traffic = { bytes: 0, fonts: 0 };
   let linkFreeAt = 0;
   const host = await startHost(async (name, response) => {
     const body = compressed.get(name)!;
@@ -31,6 +32,7 @@ async function startLink({ megabits, roundTripMs, encoding, compress }: typeof F
       linkFreeAt += chunk.length / bytesPerMs;
       await sleep(Math.max(0, linkFreeAt - performance.now()));
       traffic.bytes += chunk.length;
+      if (name.endsWith(".woff2")) traffic.fonts += chunk.length;
       response.write(chunk);
     }
     response.end();
@@ -82,9 +84,11 @@ test("the illustrated article on a slow link", async ({ newTab }) => {
   const { host, traffic } = await startLink(SLOW);
   const { page } = await newTab();
   await page.goto(`${host.url}learn/ja/one-write/`, { waitUntil: "networkidle" });
-  row("the illustrated article with everything that it loads, gzip, bytes", traffic.bytes, 80_000);
+  row("the illustrated article with everything but the fonts, gzip, bytes", traffic.bytes - traffic.fonts, 80_000);
+  row("the fonts, bytes", traffic.fonts, 100_000);
   const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime);
   row("that article at 1.6 Mbit/s: readable, ms", painted, 1000);
+  row("that article: layout shift", await layoutShift(page), 0.02);
 
   for (const [module, screen] of Object.entries({ page: ".first-screen", engine: ".app" })) {
     const { page } = await newTab({ realTime: true });
@@ -104,9 +108,10 @@ test("an answer on a slow link", async ({ newTab }) => {
   const [[largest]] = answers.sort(([, a], [, b]) => b.length - a.length);
   const { page } = await newTab();
   await page.goto(host.url + largest, { waitUntil: "networkidle" });
-  row("the largest answer with everything that it loads, gzip, bytes", traffic.bytes, 50_000);
+  row("the largest answer with everything but the fonts, gzip, bytes", traffic.bytes - traffic.fonts, 50_000);
   const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime);
   row("that answer at 1.6 Mbit/s: readable, ms", painted, 1000);
+  row("that answer: layout shift", await layoutShift(page), 0.02);
 
   const search = (query: string) =>
     page.locator(".search-field").evaluate(async (field: HTMLInputElement, query) => {

@@ -61,6 +61,8 @@ test("the single file offers no link to itself, and has the licence notices", as
   await app.click('[data-menu="help"]');
   const { text } = await app.download('a:text("Open-source licences")');
   for (const notice of [/^yew v/m, /^clap v/m, /Copyright.*The xterm\.js authors/]) expect(text).toMatch(notice);
+  for (const notice of [/Inter Project Authors/, /JetBrains Mono Project Authors/, /^lucide-static v/m])
+    expect(text).toMatch(notice);
   expect(text).not.toMatch(/^(proptest|esbuild) v/m);
   await app.press("Escape");
   const site = await open();
