@@ -56,10 +56,17 @@ test("without JavaScript, an answer is readable, dark on screen and light on pap
   await page.getByRole("link", { name: "Are Secrets encrypted in etcd" }).click();
   await expect(page.locator("mark")).toHaveText("hunter2");
   await expect(page.locator(".search-field")).toBeHidden();
-  await expect(page.locator("body")).toHaveCSS("background-color", "rgb(15, 17, 19)");
+  await expect(page.locator("body")).toHaveCSS("background-color", "rgb(12, 15, 21)");
   await page.emulateMedia({ media: "print" });
   await expect(page.locator("body")).toHaveCSS("background-color", "rgb(255, 255, 255)");
   await page.close();
+});
+
+test("a page has the icons that it shows, and no others", async ({ request }) => {
+  const html = await (await request.get("learn/en/secrets-base64/")).text();
+  const names = (pattern: RegExp) => [...html.matchAll(pattern)].map(([, name]) => name).sort();
+  expect(names(/\[data-icon=(\w+)\]/g)).toEqual(["GraduationCap", "Play"]);
+  expect(names(/ data-icon="(\w+)"/g)).toEqual(["GraduationCap", "Play"]);
 });
 
 test("an answer loads its search on first use, and registers no service worker", async ({ newTab }) => {

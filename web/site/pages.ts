@@ -25,6 +25,12 @@ function withSystemTheme(css: string): string {
   return css.replace(/\[data-theme=dark\](\{[^}]*\})/, dark);
 }
 
+// Removes the rule of each icon that a page does not show.
+function withoutUnusedIcons(html: string): string {
+  const keep = (rule: string, name: string) => (html.includes(` data-icon="${name}"`) ? rule : "");
+  return html.replace(/\[data-icon=(\w+)\]\{[^}]*\}/g, keep);
+}
+
 // The illustrated article without a page around it, for web/js/reader.ts.
 const fragment = (lang: Lang) => `learn/${lang}/${ILLUSTRATED}/article.html`;
 
@@ -57,7 +63,7 @@ export function buildPages(sources: Sources, site: Site): Map<string, string> {
     return { path, html: renderer.render("page", { site, css, path, translations, ...content }) };
   };
   const pages = LANGUAGES.flatMap((lang) => contents(sources, lang).map((content) => page(lang, content)));
-  const files = new Map(pages.map(({ path, html }) => [`${path}index.html`, html]));
+  const files = new Map(pages.map(({ path, html }) => [`${path}index.html`, withoutUnusedIcons(html)]));
   for (const lang of LANGUAGES) files.set(fragment(lang), renderIllustrated(new Renderer(sources, lang), 1));
   const paths = ["", ...pages.map(({ path }) => path)];
   if (site.baseUrl) files.set("sitemap.xml", new Renderer(sources, "en").render("sitemap", { site, paths }));

@@ -11,6 +11,24 @@ import { RUNS, type Run, type Section } from "./sources";
 const CIPHERTEXT_SHOWN = 3;
 const CIPHERTEXT_DUMPED = 48;
 
+const CLIENT = { id: "client", icon: "SquareTerminal" };
+const API = { id: "api", icon: "ShieldCheck" };
+const ETCD = { id: "etcd", icon: "Database" };
+// The part in which each figure is.
+const PARTS: Record<Section["id"], typeof CLIENT> = {
+  request: CLIENT,
+  admission: API,
+  key: API,
+  encode: API,
+  encrypt: API,
+  replicate: ETCD,
+  store: ETCD,
+  respond: API,
+  notify: API,
+  disk: ETCD,
+  read: API,
+};
+
 // The article's title is a heading of `level`.
 export function renderIllustrated(r: Renderer, level: number): string {
   const article = r.sources.illustrated;
@@ -39,6 +57,7 @@ export function renderIllustrated(r: Renderer, level: number): string {
   };
   const sections = article.sections.map((section) => ({
     ...section,
+    part: PARTS[section.id],
     runs: RUNS.map((name) => ({
       name,
       figure: figure(section, article.runs[name]),

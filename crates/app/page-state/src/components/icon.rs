@@ -27,6 +27,7 @@ icons! {
     CirclePlay
     CircleQuestionMark
     CircleX
+    Crown
     Database
     Download
     Ellipsis
@@ -52,6 +53,7 @@ icons! {
     Ruler
     Search
     Share2
+    ShieldCheck
     Siren
     SquareTerminal
     SunMoon
