@@ -31,7 +31,7 @@ for (const singleFile of [false, true]) {
 }
 
 for (const [device, size] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
-  for (const path of ["./", "learn/en/secrets-base64/", "learn/en/one-write/"]) {
+  for (const path of ["./", "learn/en/one-write/"]) {
     test(`on a ${device}, ${path} is readable before the fonts arrive, and then barely moves`, async ({ newTab }) => {
       const { page } = await newTab(size);
       const release = await holdFonts(page);

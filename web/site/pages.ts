@@ -27,8 +27,8 @@ function withSystemTheme(css: string): string {
 
 // Removes the rule of each icon that a page does not show.
 function withoutUnusedIcons(html: string): string {
-  const keep = (rule: string, name: string) => (html.includes(` data-icon="${name}"`) ? rule : "");
-  return html.replace(/\[data-icon=(\w+)\]\{[^}]*\}/g, keep);
+  const keep = (rule: string, name: string, value: string) => (html.includes(` ${name}="${value}"`) ? rule : "");
+  return html.replace(/(?<=\})\[([\w-]+)=(\w+)\]\{--icon:[^}]*\}/g, keep);
 }
 
 // The illustrated article without a page around it, for web/js/reader.ts.
