@@ -99,7 +99,7 @@ test("a section that is chosen before the application runs opens once it does", 
   await app.page.click(".first-screen [data-to-learn]");
   await app.page.click(link("replicate"));
   await app.expectVisible(".first-screen.elsewhere progress");
-  await app.page.click(".first-status [data-to-learn]:visible");
+  await app.page.click(".first-screen .loading [data-to-learn]:visible");
   await expect(app.locator(link("replicate"))).toBeInViewport();
   await app.page.click(link("replicate"));
   page("continue");
