@@ -1,6 +1,6 @@
 //! The slider that rewinds the cluster. It has a mark for each of the user's commands and faults.
 
-use i18n::msg;
+use i18n::{clock, msg};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -53,6 +53,7 @@ pub fn rewind(Props { ui, session }: &Props) -> Html {
                     />
                 }
             </div>
+            <span class="mono label" title={t.s(msg::CLOCK_TIME)}>{ clock(session.progress.now).0 }</span>
             <span class="label cut" aria-hidden="true">{ moment }</span>
         </div>
     }

@@ -1,6 +1,6 @@
 //! The cluster's status, and the first sections of the panel that it opens: the clock, undo and rewind.
 
-use i18n::{clock, msg};
+use i18n::msg;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -61,7 +61,6 @@ pub fn time(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
                     { t.s(if paused { msg::DO_RESUME } else { msg::CLOCK_PAUSE }) }
                 </button>
                 { speed(ui, session, view) }
-                <span class="mono label" title={t.s(msg::CLOCK_TIME)}>{ clock(session.progress.now).0 }</span>
                 <span class="spacer" />
                 <button
                     class="button"
