@@ -16,7 +16,7 @@ use crate::ui::Ui;
 #[hook]
 pub fn use_documents(ui: &Ui, view: &View, own: bool) {
     // Open the requested file, and show what commands write to the open one.
-    let Documents { doc, opening, .. } = &view.editor;
+    let Documents { doc, opening, wanted, .. } = &view.editor;
     let file = use_query(
         opening
             .as_ref()
@@ -41,6 +41,13 @@ pub fn use_documents(ui: &Ui, view: &View, own: bool) {
             _ => {}
         }
     });
+    let (file, dispatch) = (use_query(wanted.clone().map(|path| FileQuery { path })), ui.view.clone());
+    use_effect_with(file, move |file| {
+        if *file != QueryState::Loading {
+            let text = file.found().and_then(|file| Some(rules::text(&file.data).ok()?.into()));
+            dispatch.dispatch(ViewAction::Editor(DocumentAction::Wanted(text)));
+        }
+    });
     // While this tab stores no text, another may.
     let dispatch = ui.view.clone();
     use_effect_with(own, move |own| {
@@ -50,13 +57,12 @@ pub fn use_documents(ui: &Ui, view: &View, own: bool) {
         move || base.into_iter().for_each(merge)
     });
     // This effect must follow the one above, so that the other tab's text is read before it is replaced.
-    {
-        use_effect_with((own, view.editor.doc.clone(), view.editor.drafts.clone()), |(own, doc, drafts)| {
-            if *own {
-                edit::store(doc, drafts);
-            }
-        });
-    }
+    use_effect_with((own, view.editor.clone()), |(own, documents)| {
+        if *own {
+            let Documents { doc, drafts, .. } = documents.own();
+            edit::store(&doc, &drafts);
+        }
+    });
 }
 
 /// Shows a requested file in the editor, or reports why it cannot be opened.

@@ -56,6 +56,8 @@ pub struct Documents {
     pub drafts: Drafts,
     /// The path of a file that has been requested from the engine.
     pub opening: Option<String>,
+    /// The file that the followed command has read, until the engine has sent its text.
+    pub wanted: Option<String>,
     /// The file and the line to move the cursor to, from when that file is open until the user edits it.
     pub line: Option<(String, u32)>,
     /// The file that was open when a command took over the editor.
@@ -64,6 +66,10 @@ pub struct Documents {
     queued: Vec<Doc>,
     /// The user's document and drafts, during a lesson.
     parked: Option<(Doc, Drafts)>,
+    /// The document that was open when the cluster of a link or an answer started.
+    before_link: Option<Doc>,
+    /// The manifest whose changes were saved last, until a command reads it.
+    unapplied: Option<String>,
 }
 
 /// A change to the [`Documents`].
@@ -78,6 +84,10 @@ pub enum DocumentAction {
     Changed(String, Rc<str>),
     /// Opens a path with a text and an optional effect. A draft of the same file takes precedence.
     Open(String, Rc<str>, Option<(u64, TermId)>),
+    /// The followed command has read this file. Sets [`Documents::wanted`].
+    ReadByCommand(String),
+    /// Opens the wanted file with this text, unless that would hide changes. `None` if it cannot be shown.
+    Wanted(Option<Rc<str>>),
     /// The open document's command has received its text.
     EffectDone,
     /// The commands in these terminals have ended.
@@ -88,6 +98,10 @@ pub enum DocumentAction {
     Park,
     /// Brings the user's documents back after a lesson.
     Unpark,
+    /// The cluster of a link or an answer has started.
+    EnterLink,
+    /// Returns to the document from before that, unless the user has changed the open one.
+    LeaveLink,
     /// Another tab has changed the stored [`Documents::unsaved`] from the first to the second. Its changes apply to
     /// the files that this tab has not changed.
     Merge(Drafts, Drafts),
@@ -113,6 +127,9 @@ impl Documents {
             aside: None,
             queued: Vec::new(),
             parked: None,
+            wanted: None,
+            before_link: None,
+            unapplied: None,
         }
     }
 
@@ -136,7 +153,29 @@ impl Documents {
                     self.apply(DocumentAction::Park);
                 }
             }
-            DocumentAction::Written => self.doc.edited = false,
+            DocumentAction::Written => {
+                if mem::take(&mut self.doc.edited) && !self.doc.is_script() && !self.doc.is_configuration() {
+                    self.unapplied = Some(self.doc.path.clone());
+                }
+            }
+            DocumentAction::ReadByCommand(path) => {
+                self.unapplied.take_if(|saved| *saved == path);
+                self.wanted = Some(path).filter(|path| !self.doc.is_file(path) && self.can_give_way());
+            }
+            DocumentAction::Wanted(text) => {
+                if let Some((path, text)) = self.wanted.take().zip(text).filter(|_| self.can_give_way()) {
+                    self.apply(DocumentAction::Open(path, text, None));
+                }
+            }
+            DocumentAction::EnterLink => self.before_link = Some(self.doc.clone()),
+            DocumentAction::LeaveLink => {
+                if let Some(Doc { path, text, .. }) = self.before_link.take()
+                    && !self.doc.is_file(&path)
+                    && self.can_give_way()
+                {
+                    self.apply(DocumentAction::Open(path, text, None));
+                }
+            }
             DocumentAction::Changed(path, text) => {
                 if self.doc.is_file(&path) && !self.doc.edited && self.doc.text != text {
                     self.doc.text = text;
@@ -146,6 +185,7 @@ impl Documents {
             // A replay after a rewind repeats the effect.
             DocumentAction::Open(_, _, Some(effect)) if self.effects().any(|known| known == effect) => {}
             DocumentAction::Open(path, text, effect) => {
+                self.wanted = None;
                 self.save_draft();
                 let draft = if effect.is_none() { self.drafts.remove(&path) } else { None };
                 let edited = draft.is_some();
@@ -183,7 +223,7 @@ impl Documents {
 
     /// Drops everything that waits for the previous cluster.
     pub fn forget_cluster(&mut self) {
-        self.opening = None;
+        (self.opening, self.wanted) = (None, None);
         self.queued.clear();
         self.close_effect();
     }
@@ -193,6 +233,19 @@ impl Documents {
         let mut all = self.clone();
         all.save_draft();
         all.drafts
+    }
+
+    /// Returns the documents to store for the next visit, which lack an unchanged file of a link's cluster.
+    pub fn own(&self) -> Documents {
+        let mut own = self.clone();
+        own.apply(DocumentAction::LeaveLink);
+        own
+    }
+
+    /// Reports whether another file may be opened without being asked for.
+    fn can_give_way(&self) -> bool {
+        let is_unapplied = self.doc.edited || self.unapplied.as_ref() == Some(&self.doc.path);
+        !is_unapplied && self.doc.effect.is_none() && self.opening.is_none()
     }
 
     /// See [`DocumentAction::Merge`].

@@ -41,6 +41,9 @@ impl Page {
         if session.kind.properties().has_lesson {
             self.change_view(ViewAction::Editor(DocumentAction::Park));
         }
+        if session.kind == ClusterKind::Link {
+            self.change_view(ViewAction::Editor(DocumentAction::EnterLink));
+        }
         if session.kind == ClusterKind::Backup {
             self.change_view(ViewAction::Show(ViewKind::Keys));
             self.change_view(ViewAction::Frame(FrameAction::Show(Tab::Terminal(self.view.frame.terminal))));
@@ -62,6 +65,7 @@ impl Page {
         Rc::make_mut(&mut self.view).forget_cluster();
         (self.linked_lesson, self.seen) = (None, Seen::default());
         self.effects.push(Effect::ClearHighlight);
+        self.change_view(ViewAction::Editor(DocumentAction::LeaveLink));
         if kind.properties().has_lesson {
             self.change_view(ViewAction::Editor(DocumentAction::Unpark));
             self.change_view(ViewAction::LessonStep(None));
