@@ -52,3 +52,27 @@ test("a second apply opens on its merge, and Commands leads back to the first", 
   await expect(app.locator('[data-do="commands"]')).toBeFocused();
   await expect(app.locator(".command-list")).toHaveCount(0);
 });
+
+test("the views of writes and the editor stay on the last write, until Commands chooses another", async ({ app }) => {
+  await app.run("kubectl apply -f db-password.yaml");
+  await app.expectText(".cm-content", "correct horse battery staple");
+  await expect(app.locator(".cm-content")).not.toBeFocused();
+  await app.run("kubectl create configmap later");
+  await app.run("kubectl get pods");
+  await app.expectText(OUTCOME, "kubectl get pods");
+  for (const view of ["changes", "bytes", "raft", "keys"]) {
+    await app.showView(view);
+    await app.expectText(OUTCOME, "kubectl create configmap later");
+    await expect(app.locator('[data-cell="instead"]')).toHaveCount(0);
+  }
+
+  await app.do("commands");
+  await app.click(app.locator(".command-list button", "db-password.yaml"));
+  await app.expectText(".version-panel h2", "db-password");
+  await app.click(app.locator(".key-row", "later"));
+  await app.expectText('[data-cell="instead"]', "Showing another key");
+  await app.showView("changes");
+  await app.expectText(OUTCOME, "kubectl apply -f db-password.yaml");
+  await app.expectText(".write-panel h2", "Secret db-password");
+  await app.expectAccessible(".main");
+});

@@ -33,10 +33,11 @@ test("the controller's write appears, and delaying its watches produces a 409", 
     await untilLogged(/Updated the status/);
     // The view moves to a new command when that arrives.
     await app.expectVisible('.changes [aria-label*="kubectl created Greeting hello"]');
-    await app.select('[data-do="changes-scope"]', { label: "greeting-controller #1" });
+    await app.do("commands");
+    await app.click(app.locator(".command-list button", "greeting-controller #1"));
     await app.expectVisible('.changes [aria-label*="greeting-controller created ConfigMap hello"]');
 
-    await app.select('[data-do="changes-scope"]', "all");
+    await app.do("all-writes");
     await app.click(app.locator(".delays label", "greeting-controller"));
     await setMessage("Hi");
     // The watch delivers the second edit after the controller has handled the first.

@@ -157,3 +157,11 @@ test("the single file has it in Learn, and every section opens what it shows", a
   await expect(app.locator(ON)).toBeChecked();
   await expect(app.locator(`${section("store")} h3`)).toBeInViewport();
 });
+
+test("its file leaves the editor with its cluster", async ({ app }) => {
+  await app.click(app.page.getByRole("link", { name: TITLE }));
+  await app.click(link("encode"));
+  await app.expectText(".cm-content", "kind: Secret");
+  await app.do("own");
+  await app.expectText(".cm-content", "name: dnsutils");
+});

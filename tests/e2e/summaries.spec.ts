@@ -109,7 +109,7 @@ const SITUATIONS: Record<string, Situation> = {
 
 /** Describes everything in Overview that scrolls, is cut off or reaches out of its box. */
 function misfits(app: App) {
-  return app.element(".overview").evaluate((overview) => {
+  return app.element(".view-column").evaluate((overview) => {
     // These abbreviate a value of any length on purpose: a command, the bytes of a key's part, and a row's grid.
     const abbreviated = ".outcome-line code, .key-parts .bytes, .hex-box, .hex-box *";
     const boxes =

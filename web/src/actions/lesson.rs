@@ -294,7 +294,7 @@ pub fn show(ui: &Ui, step: &Step) {
 /// Shows the request or the command that a step is about.
 pub fn show_request(ui: &Ui, step: &Step, session: &Session) {
     if let Some(id) = step.command {
-        ui.view.dispatch(ViewAction::Changes(ChangesAction::Scope(Scope::Command(id))));
+        ui.view.dispatch(ViewAction::Changes(ChangesAction::Scope(Some(Scope::Command(id)))));
     }
     step.request
         .into_iter()

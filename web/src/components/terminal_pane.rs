@@ -60,7 +60,7 @@ pub fn terminal_pane(props: &Props) -> Html {
                     <button
                         class="link"
                         data-do="show-changes"
-                        onclick={changes::open(&props.ui, ChangesAction::Scope(totals.scope))}
+                        onclick={changes::open(&props.ui, ChangesAction::Scope(Some(totals.scope)))}
                     >
                         { t.s(msg::CHANGES_SHOW) }
                     </button>

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::query::{self, EXCERPT, QueryState, WHOLE, use_query, use_query_with};
 use crate::state::Ptr;
+use crate::state::following::command::Followed;
 use crate::state::inspected::{self, Inspected};
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::View;
@@ -33,7 +34,7 @@ pub fn use_session_queries(ui: &Ui, session: &Session, view: &View, lang: Lang) 
     use_in_session(ui, command, SessionAction::Command);
     let raft = view.view_kind == ViewKind::Raft;
     // A scenario is about its latest write, even while an earlier one waits.
-    let selected = session.trace().filter(|_| view.raft_scenario().is_none());
+    let selected = Followed::for_writes(session).trace.filter(|_| view.raft_scenario().is_none());
     use_in_session(ui, raft.then_some(ReplicationQuery { selected }), SessionAction::Replication);
     let messages =
         raft.then_some(MessagesQuery { count: MESSAGES, heartbeats: view.cluster.raft.heartbeats });

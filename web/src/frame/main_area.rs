@@ -51,6 +51,7 @@ pub fn main_area(Props { ui, session, view, inspected, detail, has_menu, has_foo
             <div class="view-column">
                 <header class="card-head view-head">
                     if *has_menu { <ViewMenu ui={ui.clone()} current={kind} /> }
+                    { super::command::line(ui, session, view) }
                 </header>
                 <SnapshotBar ui={ui.clone()} view={view.clone()} value={inspected.value.found()} />
                 if view.shown_file().is_none() { { api_servers::bar(ui, session, view, requests) } }

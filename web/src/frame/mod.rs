@@ -1,6 +1,8 @@
 //! The parts of the frame that assemble the views or show their content.
 
 mod availability;
+pub mod command;
+mod commands;
 pub mod dock;
 mod hosts;
 pub mod main_area;

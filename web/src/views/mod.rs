@@ -89,12 +89,10 @@ pub fn main(
                 ui,
                 path: session.path.clone(),
                 command: session.shown_command().cloned(),
-                next_object: crate::state::frame::transport::next_object(session),
                 cluster: session.cluster.clone(),
                 stepper: view.stepper.clone(),
                 live,
                 paused: session.paused(),
-                lost: session.following.trace.filter(|_| session.trace().is_none() && !session.is_rewound()),
                 speed: view.cluster.speed,
             };
             let holds = if session.in_first_hour() { Vec::new() } else { session.now.holds.clone() };
@@ -105,7 +103,6 @@ pub fn main(
                 key={cluster}
                 {ui}
                 selection={view.cluster.changes.selection.clone()}
-                awaits_result={view.cluster.changes.awaits_result()}
                 connected={session.kind == ClusterKind::Connected}
                 cluster={session.cluster.clone()}
                 has_api_server={session.has_api_server()}
@@ -130,7 +127,7 @@ pub fn main(
                 value={inspected.value.found()}
                 {not_found}
                 path={session.path.clone()}
-                selection={view.bytes.request}
+                span={view.bytes.span}
                 read_only={file}
                 {paused}
                 stride={view.stepper.stride}

@@ -9,6 +9,10 @@
 //! | A button that steps through a command | The same | [`awaited`] |
 //! | A breakpoint | The request that reached it | [`breakpoint`] |
 //! | Selecting an API server | The user's latest request to it | [`for_server`] |
+//!
+//! [`command`] says what that means for each view.
+
+pub mod command;
 
 use protocol::query::{Pipeline, Request, ShownCommand};
 use protocol::{RunId, TraceId};

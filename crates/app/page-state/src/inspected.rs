@@ -4,6 +4,8 @@ use protocol::query::{Source, Value};
 use protocol::{TraceId, ViewKind};
 
 use crate::Ptr;
+use crate::components::api_server;
+use crate::following::command::Followed;
 use crate::query::QueryState;
 use crate::session::Session;
 use crate::view::{Subject, View};
@@ -43,10 +45,12 @@ pub fn identity(value: &Value) -> Option<(String, String)> {
     Some((field(value, "kind")?.to_owned(), field(value, "metadata.name")?.to_owned()))
 }
 
-/// Returns the request that is shown: the followed one, unless Bytes has selected another.
+/// Returns the request that is shown: the followed one, unless Bytes stays on an earlier write.
 pub fn request(session: &Session, view: &View) -> Option<TraceId> {
-    let selected = view.bytes.request.trace.filter(|_| view.view_kind == ViewKind::Bytes);
-    selected.or(session.now.trace).or(session.following.trace)
+    match Followed::of(session, view) {
+        Followed { is_on_overview: false, trace, .. } if api_server::shows_request(view) => trace,
+        _ => session.now.trace.or(session.following.trace),
+    }
 }
 
 /// Returns where the current view's value comes from.
@@ -63,7 +67,7 @@ pub fn source(session: &Session, view: &View) -> Option<Source> {
         (ViewKind::Bytes, Subject::Stored) => stored,
         (ViewKind::Bytes, Subject::Request) => {
             let has_path = self::request(session, view) == Some(session.path.request.trace);
-            request(view.bytes.request.span.or(default_span(&session.path).filter(|_| has_path)))
+            request(view.bytes.span.or(default_span(&session.path).filter(|_| has_path)))
         }
         (ViewKind::Bytes, Subject::Pasted) => Some(Source::DecoderInput {
             number: input.number,

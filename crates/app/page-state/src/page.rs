@@ -180,18 +180,22 @@ impl Page {
             SessionAction::Follow(Some(trace)) => {
                 Some((StepperAction::Begin(Some(trace)), Follow::Trace(trace)))
             }
-            SessionAction::FollowCommand(_, Some(trace)) => {
+            SessionAction::FollowCommand(_, Some(trace)) | SessionAction::ChooseCommand(_, Some(trace)) => {
                 Some((StepperAction::Open(trace), Follow::Trace(trace)))
             }
             // An empty path is that of request 0.
-            SessionAction::FollowCommand(_, None) => Some((StepperAction::Open(0), Follow::Nothing)),
+            SessionAction::FollowCommand(_, None) | SessionAction::ChooseCommand(_, None) => {
+                Some((StepperAction::Open(0), Follow::Nothing))
+            }
             _ => None,
         };
         if let Some((position, follow)) = begins {
             self.change_view(ViewAction::Stepper(position));
             self.send(protocol::View::Follow(follow));
         }
+        let chosen = if let SessionAction::ChooseCommand(command, _) = action { Some(command) } else { None };
         self.session = before.clone().reduce(action);
+        self.follow_line(&before, chosen);
         match cause {
             Some(cause) => self.responded(cause),
             None if before.lesson.is_none() && self.session.lesson.is_some() => self.lesson_arrived(),

@@ -12,7 +12,7 @@ use protocol::explanation::command::CommandExplanation;
 use protocol::lesson::{Evidence, Lesson};
 use protocol::query::network::Network;
 use protocol::query::raft::{Messages, Replication};
-use protocol::query::{Cluster, Held, Now, Path};
+use protocol::query::{Cluster, Held, Now, Path, ShownCommand};
 use protocol::scenario::Turn;
 use protocol::socket::RelayInfo;
 use protocol::view::Focus;
@@ -110,6 +110,8 @@ pub struct Following {
     pub trace: Option<TraceId>,
     /// The command that was chosen last, and its selection. It counts while that is the followed request.
     pub command: Option<(RunId, Option<TraceId>)>,
+    /// Whether the user has asked for that command, so that it also counts for the views of writes.
+    pub is_chosen: bool,
     /// The terminal for whose command the cluster was paused, and whether the command has been entered.
     pub awaited: Option<(TermId, bool)>,
     /// What the link that opened this cluster shows, until the user enters a command.
@@ -261,8 +263,12 @@ pub enum SessionAction {
     Slides(SlideAction),
     /// Follows a request from its first step, or follows none.
     Follow(Option<TraceId>),
-    /// Shows a command, with this request of it selected.
+    /// Shows a command that has just been entered, with this request of it selected.
     FollowCommand(RunId, Option<TraceId>),
+    /// Likewise for one that the user has chosen, which every view then shows.
+    ChooseCommand(ShownCommand, Option<TraceId>),
+    /// Counts the command on screen as chosen, for a link to its request in a view of writes.
+    KeepCommand,
     /// Updates [`Session::command`].
     Command(Option<Ptr<CommandExplanation>>),
     /// Sets [`Following::awaited`].
@@ -595,7 +601,10 @@ impl Session {
             SessionAction::Follow(None) => {
                 (s.following.trace, s.following.command, s.path) = (None, None, Ptr::default());
             }
-            SessionAction::FollowCommand(run, selection) => {
+            SessionAction::KeepCommand => s.following.is_chosen = true,
+            SessionAction::FollowCommand(run, selection)
+            | SessionAction::ChooseCommand(ShownCommand { run, .. }, selection) => {
+                s.following.is_chosen = matches!(action, SessionAction::ChooseCommand(..));
                 (s.following.trace, s.following.command) = (selection, Some((run, selection)));
                 if selection.is_none() {
                     s.path = Ptr::default();

@@ -22,7 +22,7 @@ use crate::scenario::{Moment, Playing, ScenarioAction};
 use crate::stepper::{Position, Stepper, StepperAction};
 use crate::teach::{Replaying, TeachTab};
 use crate::views::bytes::{BytesAction, BytesSource};
-pub use crate::views::bytes::{DecoderInput, RequestSelection, Subject};
+pub use crate::views::bytes::{DecoderInput, Subject};
 use crate::views::changes::{ChangesAction, ChangesSelection};
 use crate::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::views::keys::KeySelection;
@@ -433,7 +433,7 @@ impl View {
             ViewAction::Stepper(action) => {
                 if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_) | StepperAction::Open(_))
                 {
-                    v.bytes.request.span = None;
+                    v.bytes.span = None;
                 }
                 v.cluster.picked.take_if(|pick| {
                     **pick == Pick::Move && matches!(action, StepperAction::Begin(_) | StepperAction::Open(_))
@@ -450,7 +450,7 @@ impl View {
             }
             ViewAction::Byte(_) => {}
             ViewAction::FollowNew => {
-                v.bytes.request = RequestSelection::default();
+                v.bytes.span = None;
                 v.cluster.picture = PictureSelection::default();
                 v.stepper.apply(StepperAction::Go(None, Position::Move(0, v.stepper.stride)));
                 v.show(ViewKind::Overview);

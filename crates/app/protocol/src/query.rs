@@ -36,7 +36,7 @@ pub use entry_state::EntryState;
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use overview::{
     Held, Now, Path, Request, ResponseStatus, ShownCommand, StageDetail, StageSpan, Strip, StripSpan,
-    WatchEvent,
+    WatchEvent, Writer, Written,
 };
 pub use result::{Missing, Query, QueryResult};
 pub use steps::{Pipeline, RequestStep, Steps, Stride};

@@ -6,7 +6,7 @@ use protocol::query::{Cluster, Path, StoredRow, Value};
 use yew::prelude::*;
 
 use crate::components::placement::{open_in_storage, placement};
-use crate::state::view::{RequestSelection, ViewAction};
+use crate::state::view::ViewAction;
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::bytes::layers::{Level, levels, main_stages};
 use crate::ui::{Ui, hex_text};
@@ -78,10 +78,8 @@ pub fn of_value(ui: &Ui, cluster: &Cluster, value: &Value, shown: Level) -> Html
 pub fn of_request(ui: &Ui, path: &Path, shown: Option<SpanId>) -> Html {
     let t = ui.t;
     let stage = |(phase, span)| {
-        let (view, selection) =
-            (ui.view.clone(), RequestSelection { trace: Some(path.request.trace), span: Some(span) });
-        let select =
-            Callback::from(move |_| view.dispatch(ViewAction::Bytes(BytesAction::Request(selection))));
+        let view = ui.view.clone();
+        let select = Callback::from(move |_| view.dispatch(ViewAction::Bytes(BytesAction::Span(Some(span)))));
         let report = path.explanation.phase(phase).filter(|report| report.failure.is_none());
         let label = report.map(|report| i18n::conclusion::label(t, report)).unwrap_or_default();
         crumb(t.s(terms::phase(phase)), label, Some(shown == Some(span)), select)

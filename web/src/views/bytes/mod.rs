@@ -11,12 +11,11 @@ mod tamper;
 
 use std::rc::Rc;
 
-use protocol::ViewKind;
 use protocol::lesson::BytesTab;
 use protocol::query::{
-    ClientFilter, Cluster, DecodeStage, DecryptHint, Form, Key, KeyQuery, Path, Step, StoredRow, Stride,
-    Value,
+    Cluster, DecodeStage, DecryptHint, Form, Key, KeyQuery, Path, Step, StoredRow, Stride, Value,
 };
+use protocol::{SpanId, ViewKind};
 use yew::prelude::*;
 
 use self::blocks::Blocks;
@@ -31,9 +30,9 @@ use crate::components::inspector::{absent, fields, layer, unknown_fields};
 use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction};
+use crate::state::view::{DecoderInput, KeysAction, Subject, ViewAction};
+use crate::state::views::bytes::BytesAction;
 use crate::state::views::bytes::layers::{self, Level};
-use crate::state::views::bytes::{BytesAction, choice};
 use crate::ui::{Seg, Ui};
 use i18n::{headline, key_text, msg, num, say};
 
@@ -61,7 +60,7 @@ pub struct Props {
     pub not_found: Option<String>,
     /// The stages of the selected request.
     pub path: Ptr<Path>,
-    pub selection: RequestSelection,
+    pub span: Option<SpanId>,
     /// Whether stored values come from a database file.
     pub read_only: bool,
     pub paused: bool,
@@ -86,28 +85,12 @@ pub fn bytes_view(props: &Props) -> Html {
             </button>
         }
     };
-    let writes = (props.subject == Subject::Request).then(|| query::writes(12, ClientFilter::All));
-    let requests = use_query(writes).found().unwrap_or_default();
     let key = props.key_name.as_deref().filter(|_| props.subject == Subject::Stored);
     let history =
         use_query(key.map(|key| KeyQuery { key: key.to_vec(), around: props.revision, with_fields: false }))
             .found();
     let suggestions =
         use_query(props.typing.as_deref().map(|search| query::key_suggestions(search, props.at)));
-    let (view, shown) = (props.ui.view.clone(), props.path.request.trace);
-    let is_blank = props.value.is_none() && (shown == 0 || props.not_found.is_some());
-    use_effect_with(choice::fallback(&requests, shown).filter(|_| is_blank), move |selection| {
-        selection
-            .iter()
-            .for_each(|selection| view.dispatch(ViewAction::Bytes(BytesAction::Request(*selection))));
-    });
-    // Only a new write does this, so that a component's earlier one can be chosen.
-    let (view, gives_way) = (props.ui.view.clone(), choice::gives_way(&props.path.request, &requests));
-    use_effect_with(choice::newest_own(&requests), move |_| {
-        if gives_way {
-            view.dispatch(ViewAction::Bytes(BytesAction::Request(RequestSelection::default())));
-        }
-    });
     // A short main area shows either the hex or the layers.
     let short = props.size.height < if props.ui.in_lesson() { SHORT_IN_LESSON } else { SHORT };
     let show_layers = use_state(|| false);
@@ -130,7 +113,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let line = match (props.subject, &props.value) {
         (Subject::Stored, Some(value)) => headline::bytes(t, source, value, None),
         (Subject::Stored, None) => source.and_then(|source| headline::doubt(t, source)),
-        (Subject::Request, Some(value)) if shown > 0 => {
+        (Subject::Request, Some(value)) if props.path.request.trace > 0 => {
             headline::bytes(t, Some(&props.cluster.source), value, Some(&props.path.explanation))
         }
         (Subject::Pasted, Some(value)) if !props.hex && !props.ui.in_lesson() => headline::pasted(t, value),
@@ -141,7 +124,7 @@ pub fn bytes_view(props: &Props) -> Html {
         props.subject == Subject::Stored && source.is_some_and(|source| source.copy().is_none());
     let selectors = match props.subject {
         Subject::Stored => selectors::stored(props, history.as_deref(), suggestions.found().as_deref()),
-        Subject::Request => selectors::request(props, &requests),
+        Subject::Request => selectors::request(props),
         Subject::Pasted => html! { <span class="label cut">{ t.s(msg::OWN_PRIVATE) }</span> },
     };
     let toggle_tamper = tamper_open.clone();
@@ -257,7 +240,7 @@ fn explained(props: &Props, value: &Ptr<Value>) -> Html {
     html! {
         <>
             if by_stage {
-                { layer_bar::of_request(ui, &props.path, props.selection.span.or(layers::default_span(&props.path))) }
+                { layer_bar::of_request(ui, &props.path, props.span.or(layers::default_span(&props.path))) }
             } else if layers::levels(value).len() > 1 {
                 { layer_bar::of_value(ui, &props.cluster, value, level) }
             }

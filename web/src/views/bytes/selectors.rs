@@ -1,16 +1,16 @@
-//! The selectors of a key and its revision, or of a request and its stage.
+//! The selectors of a key and its revision, or of a request's stage.
 
 use std::rc::Rc;
 
 use i18n::{key_text, msg, say};
-use protocol::query::{Key, Keys, Path, Request, StageSpan};
+use protocol::query::{Key, Keys, Path, StageSpan};
 use trace::Stage;
 use yew::prelude::*;
 
 use super::Props;
 use crate::components::text_field::TextField;
 use crate::evidence::Item;
-use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction};
+use crate::state::view::{KeysAction, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::ui::typed;
 
@@ -42,23 +42,16 @@ fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
     out
 }
 
-/// Renders the selectors for the request and its stage.
-pub fn request(props: &Props, requests: &[Request]) -> Html {
-    let t = props.ui.t;
-    let shown = &props.path.request;
-    let choose = |selection: fn(u64, Option<u64>) -> RequestSelection| {
-        let (view, now) = (props.ui.view.clone(), shown.trace);
-        Callback::from(move |e: Event| {
-            if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-                view.dispatch(ViewAction::Bytes(BytesAction::Request(selection(
-                    now,
-                    select.value().parse().ok(),
-                ))));
-            }
-        })
+/// Renders the selector of the request's stage.
+pub fn request(props: &Props) -> Html {
+    let (t, view, shown) = (props.ui.t, props.ui.view.clone(), &props.path.request);
+    if shown.trace == 0 {
+        return Html::default();
+    }
+    let at = move |e: Event| {
+        let span = e.target_unchecked_into::<web_sys::HtmlSelectElement>().value().parse().ok();
+        view.dispatch(ViewAction::Bytes(BytesAction::Span(span)));
     };
-    let other = choose(|_, trace| RequestSelection { trace, span: None });
-    let at = choose(|now, span| RequestSelection { trace: Some(now), span });
     let newer = props.value.as_ref().and_then(|v| v.newer.clone()).map(|(key, revision)| {
         let view = props.ui.view.clone();
         let open = Callback::from(move |_: MouseEvent| {
@@ -71,36 +64,15 @@ pub fn request(props: &Props, requests: &[Request]) -> Html {
             </button>
         }
     });
-    let older = Some(shown).filter(|r| r.trace > 0 && !requests.iter().any(|o| o.trace == r.trace));
     html! {
         <>
-            <select
-                autocomplete="off"
-                class="pick wide mono subject"
-                lang="en"
-                aria-label={t.s(msg::SOURCE_REQUEST)}
-                data-do="request"
-                onchange={other}
-            >
-                for r in older.into_iter().chain(requests.iter()) {
-                    <option value={r.trace.to_string()} selected={r.trace == shown.trace}>
-                        { format!("{} {} · {}", r.verb, r.target, r.client.name()) }
-                    </option>
-                }
-            </select>
             <label class="label">
                 { t.s(msg::BYTES_STAGE) }
                 { " " }
                 <select autocomplete="off" class="pick mono subject" data-do="stage" onchange={at}>
-                    <option value="" selected={props.selection.span.is_none()}>
-                        { t.s(msg::BYTES_STAGE_LAST) }
-                    </option>
+                    <option value="" selected={props.span.is_none()}>{ t.s(msg::BYTES_STAGE_LAST) }</option>
                     for (name, s) in stages(&props.path) {
-                        <option
-                            lang="en"
-                            value={s.span.to_string()}
-                            selected={props.selection.span == Some(s.span)}
-                        >
+                        <option lang="en" value={s.span.to_string()} selected={props.span == Some(s.span)}>
                             { name }
                         </option>
                     }

@@ -9,7 +9,6 @@ use i18n::msg;
 use protocol::explanation::changes::{Changes, Scope, Selection};
 use protocol::lesson::Part;
 use protocol::query::{ChangesQuery, Cluster};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use self::detail::DetailPanel;
@@ -34,7 +33,6 @@ pub struct Props {
     pub ui: Ui,
     pub selection: Selection,
     pub cluster: Ptr<Cluster>,
-    pub awaits_result: bool,
     pub has_api_server: bool,
     /// Whether real programs can have written.
     pub connected: bool,
@@ -49,11 +47,10 @@ pub fn changes_view(props: &Props) -> Html {
     let result = use_query(Some(ChangesQuery { selection: props.selection.clone() })).found();
     let loaded = result.as_ref().map(|changes| ChangesAction::Loaded {
         cursor: changes.cursor,
-        latest: changes.latest,
         scope: changes.totals.map(|totals| totals.scope),
     });
     let view = ui.view.clone();
-    use_effect_with((loaded, props.selection.clone(), props.awaits_result), move |(loaded, ..)| {
+    use_effect_with(loaded, move |loaded| {
         loaded.iter().for_each(|loaded| view.dispatch(ViewAction::Changes(*loaded)));
     });
     let Some(changes) = result else { return Html::default() };
@@ -63,10 +60,10 @@ pub fn changes_view(props: &Props) -> Html {
     html! {
         <div class={classes!("changes", narrow.then_some("stacked"))}>
             <header>
-                { selector(ui, &changes) }
                 <p class="totals" data-part={Part::Totals.name()}>
                     if let Some((main, rest)) = totals { <b>{ main }</b>{ " " }<span>{ rest }</span> }
                 </p>
+                { everything(ui, &changes) }
                 <PauseMenu
                     ui={ui.clone()}
                     cluster={props.cluster.clone()}
@@ -115,37 +112,18 @@ pub fn changes_view(props: &Props) -> Html {
     }
 }
 
-/// The recent commands, and Everything.
-fn selector(ui: &Ui, changes: &Changes) -> Html {
-    let (view, shown) = (ui.view.clone(), changes.totals.map(|totals| totals.scope));
-    let onchange = move |e: Event| {
-        let id = e.target_unchecked_into::<HtmlSelectElement>().value().parse();
-        view.dispatch(ViewAction::Changes(ChangesAction::Scope(
-            id.map_or(Scope::Everything, Scope::Command),
-        )));
-    };
-    // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
-    let option = |scope, value: String, text: &str| {
-        let selected = shown == Some(scope);
-        let key = format!("{value}-{selected}");
-        html! { <option {key} {value} {selected}>{ text }</option> }
-    };
-    let commands =
-        changes.commands.iter().map(|(id, line)| option(Scope::Command(*id), id.to_string(), line));
-    let everything = option(Scope::Everything, "all".into(), ui.t.s(msg::CHANGES_EVERYTHING));
-    let prompt = shown.is_none().then(|| {
-        html! { <option key="none" selected=true disabled=true>{ ui.t.s(msg::CHANGES_COMMAND) }</option> }
-    });
+/// Switches between the writes of the command and all writes.
+fn everything(ui: &Ui, changes: &Changes) -> Html {
+    let is_on = changes.totals.is_some_and(|totals| totals.scope == Scope::Everything);
     html! {
-        <select
-            autocomplete="off"
-            class="mono"
-            data-do="changes-scope"
-            aria-label={ui.t.s(msg::CHANGES_COMMAND)}
-            {onchange}
+        <button
+            class="button small"
+            data-do="all-writes"
+            aria-pressed={is_on.to_string()}
+            onclick={changes::on_click(ui, ChangesAction::Scope((!is_on).then_some(Scope::Everything)))}
         >
-            { for prompt.into_iter().chain(commands).chain([everything]) }
-        </select>
+            { ui.t.s(msg::CHANGES_EVERYTHING) }
+        </button>
     }
 }
 

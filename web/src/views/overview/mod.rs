@@ -1,13 +1,11 @@
-//! Overview: the outcome of the followed request, a diagram of its path, and a panel for the current phase.
+//! Overview: a diagram of the followed request's path, and a panel for the current phase.
 
 pub mod changes;
 mod client;
 mod cluster_events;
-mod commands;
 mod diagram;
 mod envelope;
 mod geometry;
-mod outcome;
 mod panel;
 pub mod picture;
 mod stages;
@@ -16,30 +14,23 @@ mod summary;
 mod token;
 
 use i18n::{msg, say};
-use protocol::TraceId;
 use protocol::explanation::command::{CommandExplanation, Mark};
 use protocol::query::{Cluster, Held, Path};
 use yew::prelude::*;
 
 use self::client::ClientPanel;
 use self::diagram::{DiagramView, client_button, phase_button};
-use self::outcome::OutcomeLine;
 use self::panel::Panel;
 use self::token::TokenLayer;
 use crate::actions::hold;
 use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::state::Ptr;
-use crate::state::frame::transport::NextObject;
 use crate::state::stepper::{Cursor, Position, Screen, Stepper, StepperAction};
 use crate::state::views::overview::diagram::Diagram;
 use crate::state::views::overview::{motion, token::is_shown};
 use crate::ui::{Seg, Ui};
 
-/// Below this width the phases are a vertical list, in px.
-const MIN_DIAGRAM_WIDTH: i32 = 900;
-/// The height of the outcome line, in px before scaling.
-const OUTCOME_HEIGHT: f64 = 36.0;
 /// The panel needs this height to be shown together with the diagram, in px.
 const MIN_PANEL_HEIGHT: i32 = 160;
 const MAX_SCALE: f64 = 1.45;
@@ -51,14 +42,11 @@ pub struct Scene {
     pub path: Ptr<Path>,
     /// The command that sent the request, or that has sent none.
     pub command: Option<Ptr<CommandExplanation>>,
-    pub next_object: Option<NextObject>,
     pub cluster: Ptr<Cluster>,
     pub stepper: Stepper,
     /// The followed request can be held or interrupted: it is in progress and the cluster is not in the past.
     pub live: bool,
     pub paused: bool,
-    /// The followed request, if its path has not arrived. In the past, it may simply not have begun.
-    pub lost: Option<TraceId>,
     /// The speed at which the cluster resumes, in thousandths of real time.
     pub speed: u32,
 }
@@ -95,11 +83,10 @@ pub fn overview(props: &Props) -> Html {
     let earlier = earlier.map(|path| Scene { path: Ptr::new(path), ..props.scene.clone() });
     let (scene, size) = (earlier.as_ref().unwrap_or(&props.scene), props.size);
     let (t, cursor) = (scene.ui.t, scene.cursor());
-    let vertical = size.width < MIN_DIAGRAM_WIDTH;
-    let top = geometry::HEIGHT + OUTCOME_HEIGHT;
+    let vertical = f64::from(size.width) < geometry::WIDTH;
     let fitting = f64::from(size.width) / geometry::WIDTH;
-    let scale = (f64::from(size.height) / 2.0 / top).clamp(1.0, MAX_SCALE).min(fitting);
-    let top_height = (geometry::HEIGHT * scale + OUTCOME_HEIGHT) as i32;
+    let scale = (f64::from(size.height) / 2.2 / geometry::HEIGHT).clamp(1.0, MAX_SCALE).min(fitting);
+    let top_height = (geometry::HEIGHT * scale) as i32;
     let compact = !vertical && size.height - top_height < MIN_PANEL_HEIGHT;
     // With space for only one of them, selecting a stage or a phase shows the panel. Stepping keeps what is shown.
     let position = Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, Position::Move(..)));
@@ -117,10 +104,7 @@ pub fn overview(props: &Props) -> Html {
     });
     use_effect_with((vertical, cursor.screen), |(vertical, _)| {
         if *vertical {
-            crate::dom::scroll_to_top(
-                ".phase.current, .phases > li:last-child > .phase-panel",
-                Some(".outcome-line"),
-            );
+            crate::dom::scroll_to_top(".phase.current, .phases > li:last-child > .phase-panel", None);
         }
     });
 
@@ -183,7 +167,6 @@ pub fn overview(props: &Props) -> Html {
         >
             if vertical {
                 <div class="scroll fill">
-                    <OutcomeLine scene={props.scene.clone()} />
                     { for holds }
                     if cursor.screen == Screen::Start { { panel.clone() } }
                     <ol class="phases">
@@ -203,14 +186,9 @@ pub fn overview(props: &Props) -> Html {
                     </ol>
                 </div>
             } else {
-                if !compact || !*show_panel {
-                    <OutcomeLine scene={props.scene.clone()} />
-                    <DiagramView scene={scene.clone()} {diagram} {scale} {tokens} />
-                }
+                if !compact || !*show_panel { <DiagramView scene={scene.clone()} {diagram} {scale} {tokens} /> }
                 { for holds }
-                if !compact || *show_panel {
-                    { panel }
-                }
+                if !compact || *show_panel { { panel } }
                 if compact {
                     <Seg
                         label={t.s(msg::VIEW_OVERVIEW)}

@@ -13,8 +13,9 @@ use super::summary::SummaryView;
 use crate::actions::changes;
 use crate::components::size::Size;
 use crate::query::{self, use_query};
+use crate::state::session::SessionAction;
 use crate::state::stepper::{Position, Screen, StepperAction};
-use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction};
+use crate::state::view::{KeysAction, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Seg;
@@ -170,12 +171,13 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
         }
         (Some(Phase::Notify), _) if !stages && explanation.change.is_some() => return Html::default(),
         _ if has_bytes => {
-            let carried = RequestSelection { trace: None, span: Some(span.span) };
+            let (session, carried) = (scene.ui.session.clone(), Some(span.span));
             let select = move |()| {
+                session.dispatch(SessionAction::KeepCommand);
                 vec![
                     show(ViewKind::Bytes),
                     ViewAction::Bytes(BytesAction::Subject(Subject::Request)),
-                    ViewAction::Bytes(BytesAction::Request(carried)),
+                    ViewAction::Bytes(BytesAction::Span(carried)),
                 ]
             };
             ("open-bytes", msg::PAYLOAD_BYTES, Callback::from(select))

@@ -9,11 +9,14 @@ use trace::{FileLine, Stage};
 
 /// Returns the line of the field that `failed` was rejected for, or else the first line of its `document`.
 pub(super) fn of(world: &World, document: &FileLine, failed: Option<&Sent>) -> FileLine {
-    let home = cluster::home_path("~") + "/";
-    let shorten =
-        |path: &String| path.strip_prefix(&home).map_or_else(|| path.clone(), |rest| format!("~/{rest}"));
     let offset = failed.and_then(|failed| in_document(world, failed)).map_or(0, |line| line - 1);
-    FileLine { path: document.path.as_ref().map(shorten), line: document.line + offset }
+    FileLine { path: document.path.as_deref().map(abbreviate), line: document.line + offset }
+}
+
+/// Writes the home directory as `~`.
+pub(super) fn abbreviate(path: &str) -> String {
+    let home = cluster::home_path("~") + "/";
+    path.strip_prefix(&home).map_or_else(|| path.to_owned(), |rest| format!("~/{rest}"))
 }
 
 fn in_document(world: &World, failed: &Sent) -> Option<u32> {

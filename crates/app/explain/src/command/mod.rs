@@ -39,8 +39,13 @@ const BROKEN_PIPE: i32 = 141;
 
 /// Returns a run that has not been forgotten.
 pub fn find(world: &World, id: RunId) -> Option<Rc<ProgramRun>> {
-    let all = world.sim().client_commands();
-    all.iter().rev().flat_map(|command| command.runs()).find(|run| run.id() == Some(id))
+    let (all, journal) = (world.sim().client_commands(), world.sim().journal().records());
+    // The journal keeps a command that wrote for longer.
+    all.iter()
+        .rev()
+        .chain(journal.commands())
+        .flat_map(|command| command.runs())
+        .find(|run| run.id() == Some(id))
 }
 
 /// Returns the run that stands for a line: the last that failed, or else the last that wrote, or else the last.
@@ -61,6 +66,7 @@ pub fn lines(world: &World, cache: &BriefCache) -> Vec<CommandLine> {
             |(i, run): &(usize, &Rc<ProgramRun>)| count > 1 && (*i < MAX_RUNS || Rc::ptr_eq(run, &shown));
         let listed = runs.iter().rev().enumerate().filter(is_listed).map(|(_, run)| run);
         Some(CommandLine {
+            id: command.id,
             text: command.line.clone(),
             terminal: command.terminal,
             count,
@@ -108,6 +114,8 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
     }
     e.objects_read = rows.iter().filter(|row| row.kind == RowKind::Read).map(Row::objects_read).sum();
     e.selection = selection(&rows);
+    let failures = rows.iter().filter(|row| row.kind == RowKind::Failed);
+    e.file = failures.chain(&rows).find_map(Row::file).map(line::abbreviate);
     e.mark = mark(run, &rows, matches!(answer, Some(CommandResult::Negative(_))));
     e.error.take_if(|_| rows.iter().any(|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown)));
     e.approach = match http_status {

@@ -31,6 +31,11 @@ enum Basis {
 }
 
 impl Row {
+    /// Returns the path of its manifest.
+    pub fn file(&self) -> Option<&str> {
+        self.group.document.as_ref()?.path.as_deref()
+    }
+
     pub fn of(mut group: Group, run: &ProgramRun, dry_run: Option<DryRun>) -> Row {
         let status = run.status.get();
         // Another client does not say which requests only prepare its write.

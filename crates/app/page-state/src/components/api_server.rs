@@ -5,6 +5,7 @@ use std::rc::Rc;
 use protocol::ViewKind;
 use protocol::query::Cluster;
 
+use crate::following::command::Followed;
 use crate::session::Session;
 use crate::view::{Subject, View};
 
@@ -67,7 +68,7 @@ pub fn shows_request(view: &View) -> bool {
 /// above the request and reads as its heading, so it has to name that server.
 pub fn correction(session: &Session, view: &View) -> Option<usize> {
     // The path of a request can still arrive after the user has stopped following it.
-    let is_shown = shows_request(view) && session.trace() == session.following.trace;
+    let is_shown = shows_request(view) && session.trace() == Followed::of(session, view).trace;
     let name = session.path.request.server.as_ref().filter(|_| is_shown)?;
     let index = session.cluster.apiservers.iter().position(|server| server.process.name == *name)?;
     (index != view.cluster.api_server).then_some(index)

@@ -1,13 +1,20 @@
 //! Shows the request that [`following`] decides on.
 
-use protocol::{Command, Run, TraceId, ViewKind};
+use std::mem;
+
+use protocol::explanation::changes::Scope;
+use protocol::query::{ShownCommand, Written};
+use protocol::{Command, Run, RunId, TraceId, ViewKind};
 
 use super::{Effect, Latest, Page};
 use crate::components::api_server;
+use crate::following::command::Followed;
 use crate::following::{self, Awaited, Candidate, Decision, Shown};
-use crate::session::{Session, SessionAction};
+use crate::session::{Guidance, Session, SessionAction};
 use crate::stepper::{Position, StepperAction};
-use crate::view::{KeysAction, ViewAction};
+use crate::view::{DocumentAction, KeysAction, ViewAction};
+use crate::views::changes::ChangesAction;
+use crate::views::encryption::EncryptionAction;
 use crate::views::keys::list::KeyListAction;
 use crate::views::watch_cache::CacheAction;
 
@@ -20,10 +27,16 @@ pub(super) struct Seen {
     /// The event at which a breakpoint has paused the cluster.
     breakpoint: Latest<Option<u64>>,
     stepped: Latest<Option<TraceId>>,
-    /// The request on screen, and the key that the user has written with it.
-    written: Latest<(TraceId, Option<String>)>,
+    /// The request of the views of writes, and what the user has written with it.
+    written: Latest<(Option<TraceId>, Option<Written>)>,
     /// The user's request on screen, and its resource.
     resource: Latest<(TraceId, Option<String>)>,
+    /// The command on screen, and the file that it has read.
+    file: Latest<(RunId, String)>,
+    /// Whether Encryption shows the key of a chosen command.
+    compares_chosen: bool,
+    /// Whether [`Session::path`] is that of the last write, for Bytes, although a later request is followed.
+    has_earlier_path: bool,
 }
 
 impl Page {
@@ -32,6 +45,14 @@ impl Page {
         let (session, view) = (self.session.clone(), self.view.clone());
         self.report_written_key(&session);
         self.report_resource(&session);
+        self.report_file(&session);
+        let is_earlier = api_server::shows_request(&view) && !Followed::of(&session, &view).is_on_overview;
+        if mem::replace(&mut self.seen.has_earlier_path, is_earlier)
+            && !is_earlier
+            && session.trace() != session.following.trace
+        {
+            self.change_session(SessionAction::Path(None));
+        }
         self.follow_candidate(Candidate::of(&session, &view));
         self.show_breakpoint(&session);
         if let Some(index) = api_server::correction(&session, &view) {
@@ -50,25 +71,70 @@ impl Page {
         }
     }
 
-    /// Lets Keys open on the user's latest write.
-    fn report_written_key(&mut self, Session { path, .. }: &Session) {
-        let key = path.written.clone().filter(|_| path.request.client.is_user());
-        if self.seen.written.set(&(path.request.trace, key.clone()))
-            && let Some(key) = key
+    /// Moves Changes to a chosen command, and back to the newest that wrote once there is a later one.
+    pub(super) fn follow_line(&mut self, before: &Session, chosen: Option<ShownCommand>) {
+        let writer = |session: &Session| session.now.writer.as_ref().map(|writer| writer.command.line);
+        let choice_ends = before.following.is_chosen && !self.session.following.is_chosen;
+        if let Some(ShownCommand { line, .. }) = chosen {
+            // Choosing it again undoes what has been selected since.
+            (self.seen.written, self.seen.resource, self.seen.file) = Default::default();
+            self.change_view(ViewAction::Changes(ChangesAction::Scope(Some(Scope::Command(line)))));
+        } else if (choice_ends || writer(&self.session) > writer(before))
+            && self.view.cluster.changes.selection.scope != Some(Scope::Everything)
         {
-            self.change_view(ViewAction::Keys(KeysAction::List(KeyListAction::Written(key.into_bytes()))));
+            self.change_view(ViewAction::Changes(ChangesAction::Scope(None)));
         }
     }
 
-    /// Lets Watch cache open on the resource of the user's request. It stays as it is while open, and in a lesson.
-    fn report_resource(&mut self, Session { path, lesson, .. }: &Session) {
+    /// Lets Keys and Bytes open on the followed write. A chosen one replaces the selected key, in Encryption too.
+    fn report_written_key(&mut self, session: &Session) {
+        let Followed { run, trace, written, .. } = Followed::for_writes(session);
+        let written = written.filter(|_| run.is_some());
+        if !self.seen.written.set(&(trace, written.clone())) {
+            return;
+        }
+        let is_chosen = session.following.is_chosen && self.view.cluster.snapshot.file().is_none();
+        let compared = written.as_ref().filter(|_| is_chosen).map(|written| written.key.as_slice().into());
+        if mem::replace(&mut self.seen.compares_chosen, compared.is_some()) || compared.is_some() {
+            self.change_view(ViewAction::Encryption(EncryptionAction::Compare(0, compared)));
+        }
+        let actions = match written {
+            Some(Written { key, revision }) if is_chosen => {
+                vec![
+                    KeysAction::Select(Some(key.into())),
+                    KeysAction::Revision(revision),
+                    KeysAction::FollowWrites,
+                ]
+            }
+            Some(Written { key, .. }) => vec![KeysAction::List(KeyListAction::Written(key))],
+            None => Vec::new(),
+        };
+        actions.into_iter().for_each(|action| self.change_view(ViewAction::Keys(action)));
+    }
+
+    /// Lets Watch cache open on the resource of the user's request. It stays as it is in a lesson, and while it is open
+    /// unless the command was chosen.
+    fn report_resource(&mut self, Session { path, lesson, following, .. }: &Session) {
         let resource = path.cached_resource.clone().filter(|_| path.request.client.is_user());
         if self.seen.resource.set(&(path.request.trace, resource.clone()))
             && let Some(resource) = resource.filter(|resource| *resource != self.view.cluster.cache.resource)
-            && self.view.view_kind != ViewKind::Cache
+            && (self.view.view_kind != ViewKind::Cache || following.is_chosen)
             && lesson.is_none()
         {
             self.change_view(ViewAction::Cache(CacheAction::Resource(resource)));
+        }
+    }
+
+    /// Lets the editor show the file that the command on screen has read. A lesson and an answer name their own files.
+    fn report_file(&mut self, session: &Session) {
+        let evidence = session.scenario.as_ref().and_then(|scenario| scenario.evidence.as_ref());
+        if let Some(command) = session.shown_command()
+            && let Some(file) = &command.file
+            && self.seen.file.set(&(command.run, file.clone()))
+            && session.guidance() == Guidance::Free
+            && evidence.is_none_or(|evidence| evidence.view.open.is_empty())
+        {
+            self.change_view(ViewAction::Editor(DocumentAction::ReadByCommand(file.clone())));
         }
     }
 

@@ -1,11 +1,12 @@
+mod command;
 mod scenarios;
 
 use protocol::lesson::{Evidence, Lesson};
-use protocol::query::{Now, Path, RaftRole, ShownCommand};
+use protocol::query::{Now, RaftRole, ShownCommand};
 use protocol::view::Focus;
 use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Start};
 use protocol::{Event, Run, RunProgress, ViewKind};
-use trace::{Client, Phase};
+use trace::Phase;
 
 use super::Effect::{CatchUp, ClearHighlight, DiscardText, OpenLesson};
 use super::*;
@@ -264,20 +265,6 @@ fn keys_shows_the_latest_revision_once_the_cluster_is_rewound_to_the_one_being_r
         page.respond(response(cause, event));
         assert_eq!(page.view.cluster.keys.at, at);
     }
-}
-
-#[test]
-fn keys_learns_of_each_write_of_the_user_once() {
-    let mut page = running(ClusterKind::Own);
-    let mut path = Path { written: Some("/a".into()), ..fixtures::path(&fixtures::GET, None) };
-    path.request.client = Client::Kubectl;
-    page.report(SessionAction::Path(Some(Ptr::new(path))));
-    page.render();
-    page.act(ViewAction::Show(ViewKind::Keys));
-    assert_eq!(page.view.cluster.keys.key.as_deref(), Some(&b"/a"[..]));
-    let (session, view) = (page.session.clone(), page.view.clone());
-    assert_eq!(page.render(), []);
-    assert!(Rc::ptr_eq(&session, &page.session) && Rc::ptr_eq(&view, &page.view), "it would render forever");
 }
 
 #[test]

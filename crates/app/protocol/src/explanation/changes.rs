@@ -1,7 +1,7 @@
 //! What a command caused: its writes, the writes that followed from them, and the chain of one.
 
 use super::Comparison;
-use crate::TraceId;
+use crate::{RunId, TraceId};
 use serde::{Deserialize, Serialize};
 use trace::Origin;
 
@@ -26,7 +26,7 @@ pub enum Fold {
 /// What the user has chosen to see.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Selection {
-    /// By default, the newest command of `write`, or else [`Changes::latest`].
+    /// By default, the newest command of `write`, or else the newest that wrote or tried to.
     pub scope: Option<Scope>,
     /// The ID of the selected write. By default, a command's first, or the newest of all.
     pub write: Option<u64>,
@@ -37,10 +37,8 @@ pub struct Selection {
 /// The writes of a scope, of which a page around the selected one is laid out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Changes {
-    /// The IDs and the lines of the recent commands, newest first.
-    pub commands: Vec<(u64, String)>,
-    /// The newest of them that wrote, tried to, or repeats the line of such a command.
-    pub latest: Option<u64>,
+    /// The line that the scope is, if it is one.
+    pub line: Option<ScopeLine>,
     /// `None` if there is no scope and no command has written.
     pub totals: Option<Totals>,
     /// Why earlier revisions are missing, and the first that is not. Only if this can concern the scope.
@@ -71,6 +69,17 @@ pub struct Changes {
     pub kubelets: Vec<String>,
     /// The paused processes that have been sent events of this scope and have not read them.
     pub waiting: Vec<Waiting>,
+}
+
+/// The line whose writes are shown.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ScopeLine {
+    /// The start of its text.
+    pub text: String,
+    /// The number of commands that it has run.
+    pub count: u64,
+    /// The one that stands for it.
+    pub run: Option<RunId>,
 }
 
 /// A paused process, and the events that wait for it.

@@ -24,6 +24,8 @@ pub struct CommandExplanation {
     pub program: String,
     /// The start of the program's name and arguments, as the shell expanded them.
     pub line: String,
+    /// The manifest of its first failed object, or else the first that it has read. `~` is the home directory.
+    pub file: Option<String>,
     /// Whether it runs outside the simulation, so that only its requests are known.
     pub is_external: bool,
     /// How it has ended.
@@ -318,6 +320,8 @@ pub struct SentRequest {
 /// A line that has run commands, for the list of commands.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct CommandLine {
+    /// Identifies it.
+    pub id: u64,
     /// The start of its text.
     pub text: String,
     /// The terminal that it was entered in.

@@ -27,6 +27,8 @@ pub struct Now {
     pub typed: Option<TraceId>,
     /// The command that stands for the line that was entered last, once that has started one.
     pub command: Option<ShownCommand>,
+    /// The newest command that wrote or tried to.
+    pub writer: Option<Writer>,
     /// The last write of the newest command that has sent one.
     pub written: Option<TraceId>,
     /// The request at which [`crate::Run::StepCommand`] last paused the cluster.
@@ -44,6 +46,26 @@ pub struct ShownCommand {
     pub line: u64,
     /// The command.
     pub run: RunId,
+}
+
+/// A command that wrote or tried to.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Writer {
+    /// Its line, and the last command of that which did.
+    pub command: ShownCommand,
+    /// Its [selection](crate::explanation::command::CommandExplanation::selection).
+    pub request: Option<TraceId>,
+    /// What that request has written.
+    pub written: Option<Written>,
+}
+
+/// The first key of the last revision that a request has created.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Written {
+    /// The key.
+    pub key: Vec<u8>,
+    /// The revision, unless the key was deleted.
+    pub revision: Option<i64>,
 }
 
 /// An active hold, which blocks requests while the simulation continues.
@@ -186,7 +208,7 @@ pub struct Path {
     /// For a watch: the latest events that it received, oldest first.
     pub watch_events: Vec<WatchEvent>,
     /// The key that the request wrote or deleted.
-    pub written: Option<String>,
+    pub written: Option<Written>,
     /// The resource that it is about, such as `deployments.apps`, if the server that received it caches that.
     pub cached_resource: Option<String>,
     /// A command that reads back what the request wrote.

@@ -4,9 +4,9 @@ use protocol::query::WatchEvent;
 use trace::{KeyHistory, ProviderAttempt, ProviderResult};
 use yew::prelude::*;
 
-use super::super::commands::title;
 use crate::actions::step;
 use crate::state::stepper::{Position, StepperAction};
+use crate::state::views::overview::following::title;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 

@@ -20,11 +20,12 @@ use cluster::World;
 use collect::CollectTree;
 use indexmap::IndexMap;
 use protocol::explanation::changes::{
-    Arrow, Changes, Cursor, Fold, Folded, Gap, Mark, Scope, Selection, Totals, Waiting,
+    Arrow, Changes, Cursor, Fold, Folded, Gap, Mark, Scope, ScopeLine, Selection, Totals, Waiting,
 };
 use sim::journal::{self, Change, Records};
-use sim::{Origin, Trigger};
+use sim::{Command, Origin, Trigger};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// The number of writes that are laid out at once.
 const PAGE: usize = 100;
@@ -107,9 +108,8 @@ pub fn totals(journal: &Records, scope: Scope) -> Totals {
 /// Returns the view of a selection. Whatever that names and the journal lacks is replaced by its default.
 pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
     let journal = &*world.sim().journal().records();
-    let commands: Vec<_> = journal.commands().iter().rev().map(|c| (c.id, c.line.clone())).collect();
-    let is_listed = |id: &u64| commands.iter().any(|(listed, _)| listed == id);
-    let latest = latest_command(journal);
+    let listed = |id: u64| journal.commands().iter().find(|command| command.id == id);
+    let is_listed = |id: &u64| listed(*id).is_some();
     let chosen = selection.write.and_then(|id| journal.get(id));
     let scope = selection.scope.filter(|scope| !matches!(scope, Scope::Command(id) if !is_listed(id)));
     // A link can lead from one command's writes to another's.
@@ -117,11 +117,16 @@ pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
         Some(change) if scope.is_none_or(|scope| !is_in(scope, change)) => {
             Some(change.commands.iter().copied().rfind(is_listed).map_or(Scope::Everything, Scope::Command))
         }
-        _ => scope.or(latest.map(Scope::Command)),
+        _ => scope.or_else(|| latest_command(journal).map(|command| Scope::Command(command.id))),
     };
     let totals = scope.map(|scope| totals(journal, scope));
-    let mut changes =
-        Changes { commands, latest, totals, gap: gap(world, journal, totals), ..Changes::default() };
+    let command = if let Some(Scope::Command(id)) = scope { listed(id) } else { None };
+    let line = command.map(|command| ScopeLine {
+        text: command.line.clone(),
+        count: command.run_count.get(),
+        run: crate::command::shown_run(command).and_then(|run| run.id()),
+    });
+    let mut changes = Changes { line, totals, gap: gap(world, journal, totals), ..Changes::default() };
     changes.components =
         world.controllers().iter().flat_map(|all| all.names()).take(MAX_COMPONENTS).collect();
     let is_kubelet = |name: &&String| world.controllers().is_some_and(|all| all.is_kubelet(name));
@@ -155,13 +160,13 @@ pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
 
 /// Returns the newest command that wrote or tried to. A repeated line counts too, or else `kubectl apply` would
 /// print "unchanged" beside the writes of its first run.
-fn latest_command(journal: &Records) -> Option<u64> {
+pub(crate) fn latest_command(journal: &Records) -> Option<&Rc<Command>> {
     let writers: BTreeSet<_> =
         journal.changes().iter().filter_map(|c| Some(c.cause.command()?.id)).collect_tree();
     let all = journal.commands();
     let tried = all.iter().filter(|command| command.tried_to_write.get() || writers.contains(&command.id));
     let lines: BTreeSet<_> = tried.map(|command| &command.line).collect_tree();
-    all.iter().filter(|command| lines.contains(&command.line)).map(|command| command.id).max()
+    all.iter().filter(|command| lines.contains(&command.line)).max_by_key(|command| command.id)
 }
 
 /// Returns where the records begin, unless the scope is a command whose writes are all there.

@@ -17,7 +17,7 @@ use protocol::explanation::Explanation;
 use protocol::explanation::command::{CommandExplanation, CommandLine, Mark};
 use protocol::query::{
     ClientFilter, Held, Now, Path, Request, RequestStep, ShownCommand, StageDetail, StageSpan, Steps, Strip,
-    WatchEvent,
+    WatchEvent, Writer, Written,
 };
 use sim::{Command, Duration, ProgramRun, RunStatus, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::{LazyCell, RefCell};
@@ -130,7 +130,7 @@ impl RequestQueries<'_> {
         let (acknowledged_writes, retained_writes) =
             if cluster_events.is_empty() { (0, 0) } else { cluster_events::count_writes(self.world) };
         let request = request_row(&t, &self.world.sim().trace().waiting());
-        let written = written_row(&t).map(|row| String::from_utf8_lossy(&row.key).into_owned());
+        let written = written(&t);
         let explanation = self.explanation(&t, &steps);
         let opening = t.run.as_ref().map(|run| {
             let failing = explanation.phases.iter().find(|report| report.failure.is_some());
@@ -189,6 +189,7 @@ impl RequestQueries<'_> {
                 .and_then(|run| run.id())
                 .map(|run| ShownCommand { line: line.id, run });
         }
+        now.writer = self.writer(&now);
         now.stepped = self.stepped.map(|trace| trace.0);
         let Some(t) = self.still_followed() else { return now };
         let steps = steps::of(&t, self.world.sim().now());
@@ -202,6 +203,20 @@ impl RequestQueries<'_> {
         now.next = steps.next.map(|(stage, _)| stage);
         now.ended = steps.finished.then(|| outcome(&t).unwrap_or_default());
         now
+    }
+
+    fn writer(&self, now: &Now) -> Option<Writer> {
+        let line = super::changes::latest_command(&self.world.sim().journal().records())?.clone();
+        let run = line.runs().into_iter().rfind(|run| run.tried_to_write.get());
+        let run = run.or_else(|| command::shown_run(&line))?;
+        let command = ShownCommand { line: line.id, run: run.id()? };
+        let is_newest = now.command == Some(command);
+        let request = if is_newest { now.typed } else { self.cache.headline(self.world, &run).selection };
+        Some(Writer {
+            command,
+            request,
+            written: request.and_then(|trace| self.world.sim().trace().inspect(TraceId(trace), written)?),
+        })
     }
 
     /// Returns the latest events that were sent to a watch.
@@ -331,6 +346,11 @@ impl RequestQueries<'_> {
             source_file: stage_source::source_file(&t.spans, stage, &span.attributes),
         })
     }
+}
+
+fn written(t: &TraceRecord) -> Option<Written> {
+    let row = written_row(t)?;
+    Some(Written { key: row.key.to_vec(), revision: (row.version > 0).then_some(row.mod_revision) })
 }
 
 fn request_row(t: &TraceRecord, waiting: &[(TraceId, Stage)]) -> Request {

@@ -211,7 +211,7 @@ mod tests {
     /// The views render only in a browser, so this reads their source.
     #[test]
     fn every_part_is_marked_in_a_view() {
-        let views = sources(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../web/src/views"));
+        let views = sources(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../web/src"));
         for part in Part::ALL {
             let mark = format!("Part::{part:?}.name()");
             assert!(views.contains(&mark), "no view has data-part={{{mark}}}");

@@ -1,6 +1,5 @@
 //! The source of the Bytes view: a stored key, a request, or bytes supplied by the user.
 
-pub mod choice;
 pub mod icicle;
 pub mod layers;
 pub mod rows;
@@ -8,8 +7,8 @@ pub mod rows;
 use std::rc::Rc;
 
 use i18n::{Msg, msg};
+use protocol::SpanId;
 use protocol::lesson::BytesTab;
-use protocol::{SpanId, TraceId};
 
 use self::layers::Level;
 
@@ -18,8 +17,8 @@ use self::layers::Level;
 pub struct BytesSource {
     /// Which of the sources is shown.
     pub subject: Subject,
-    /// The request, for [`Subject::Request`].
-    pub request: RequestSelection,
+    /// The stage, for [`Subject::Request`]. `None` is the latest.
+    pub span: Option<SpanId>,
     /// The bytes, for [`Subject::Pasted`].
     pub input: Rc<DecoderInput>,
     /// The tab that the user or a lesson has chosen.
@@ -32,8 +31,8 @@ pub struct BytesSource {
 pub enum BytesAction {
     /// Selects the source.
     Subject(Subject),
-    /// Selects the request.
-    Request(RequestSelection),
+    /// Selects the request's stage.
+    Span(Option<SpanId>),
     /// Changes the decoder's input.
     Decoder(DecoderAction),
     /// Selects a tab.
@@ -61,7 +60,7 @@ impl BytesSource {
             BytesAction::Subject(subject) => (self.subject, self.level) = (subject, Level::default()),
             BytesAction::Tab(tab) => self.tab = Some(tab),
             BytesAction::Level(level) => self.level = level,
-            BytesAction::Request(request) => self.request = request,
+            BytesAction::Span(span) => self.span = span,
             BytesAction::Decoder(action) => Rc::make_mut(&mut self.input).apply(action),
         }
     }
@@ -133,13 +132,4 @@ impl DecoderInput {
             DecoderAction::Config(config) => self.config = config,
         }
     }
-}
-
-/// A request and span to show instead of the followed request and its latest span.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct RequestSelection {
-    /// `None` is the followed request.
-    pub trace: Option<TraceId>,
-    /// `None` is the latest span.
-    pub span: Option<SpanId>,
 }

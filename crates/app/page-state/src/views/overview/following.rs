@@ -1,7 +1,16 @@
-//! Shortens the target of a request for the selector of the followed request.
+//! Names a request in a list.
+
+use protocol::query::Request;
+
+/// Names a request, such as `POST pods · replicaset-controller · 201`.
+pub fn title(r: &Request) -> String {
+    let status = r.outcome.as_ref().map(|o| if o.code == 0 { o.reason.clone() } else { o.code.to_string() });
+    let status = status.filter(|status| !status.is_empty()).map(|status| format!(" · {status}"));
+    format!("{} {} · {}{}", r.verb, resource_and_name(&r.target), r.sender, status.unwrap_or_default())
+}
 
 /// Removes the API group, the namespace and the query from a request target.
-pub fn resource_and_name(target: &str) -> &str {
+fn resource_and_name(target: &str) -> &str {
     let path = target.split('?').next().unwrap_or(target);
     let slashes: Vec<usize> = path.match_indices('/').map(|(i, _)| i).collect();
     let group = match path {

@@ -105,7 +105,8 @@ fn simultaneous_commands_have_separate_chains() {
     page.type_line(1, "kubectl create deployment red --image=a --replicas=3");
     page.type_line(2, "kubectl create deployment blue --image=b --replicas=3");
     page.pass(20);
-    for (id, line) in page.changes(None, None).commands {
+    for term in [1, 2] {
+        let sim::Command { id, ref line, .. } = *page.session.last_command(term).unwrap();
         let name = line.split(' ').nth(3).unwrap();
         let mut writes = page.writes_of(Scope::Command(id));
         // One update of the Node reports both images.
@@ -184,6 +185,9 @@ fn a_terminal_reports_the_writes_of_its_last_command_only() {
     assert_eq!(line(&mut page, 1), None);
     assert_eq!(page.describe(read).trim(), "So far, this command has changed no key in this cluster.");
     assert_eq!(page.changes(None, None).totals.unwrap().scope, created);
+    let writer = page.query(protocol::query::NowQuery {}).writer.unwrap();
+    assert_eq!(Scope::Command(writer.command.line), created);
+    assert_eq!(writer.written.unwrap().key, b"/registry/configmaps/default/a");
 }
 
 #[test]

@@ -26,7 +26,7 @@ impl Page {
     fn cause(&mut self, line: &str) -> Scope {
         self.enter(1, line);
         self.pass(20);
-        Scope::Command(self.changes(None, None).commands[0].0)
+        Scope::Command(self.session.last_command(1).expect("a line was entered").id)
     }
 
     fn changes(&mut self, scope: Option<Scope>, write: Option<u64>) -> Changes {

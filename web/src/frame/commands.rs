@@ -1,16 +1,17 @@
 //! *Commands*: the user's latest commands, and below them the components' latest writes.
 
-use i18n::{T, command, msg, num, say};
+use i18n::{command, msg, num, say};
 use protocol::explanation::command::{CommandExplanation, CommandLine};
-use protocol::query::{ClientFilter, CommandsQuery, Request};
+use protocol::query::{ClientFilter, CommandsQuery, Request, ShownCommand};
 use protocol::{RunId, TraceId};
 use yew::prelude::*;
 
+use super::command::Status;
 use crate::actions::step;
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::query::{self, use_query};
 use crate::state::session::SessionAction;
-use crate::state::views::overview::following::resource_and_name;
+use crate::state::views::overview::following::title;
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
@@ -32,7 +33,7 @@ pub fn commands(props: &Props) -> Html {
         <div class="commands" ref={root} {onkeydown}>
             <button
                 ref={button}
-                class="button small"
+                class="button quiet small"
                 data-do="commands"
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
@@ -64,16 +65,16 @@ fn list(props: &ListProps) -> Html {
         kept.set(Some(both));
     }
     let Some((lines, writes)) = &*kept else { return Html::default() };
-    let entry = |e: &CommandExplanation, text: &str, note: String| {
+    let entry = |line: u64, e: &CommandExplanation, text: &str, note: String| {
         let (session, close, run, selection) =
             (props.ui.session.clone(), props.close.clone(), e.run, e.selection);
         let onclick = move |_| {
-            session.dispatch(SessionAction::FollowCommand(run, selection));
+            session.dispatch(SessionAction::ChooseCommand(ShownCommand { line, run }, selection));
             close.emit(());
         };
         html! {
-            <button class={e.mark.id()} aria-current={(props.run == Some(run)).then_some("true")} {onclick}>
-                { sign(t, e) }
+            <button aria-current={(props.run == Some(run)).then_some("true")} {onclick}>
+                { Status::of(e.mark).sign(t) }
                 <code lang="en">{ text.to_owned() }</code>
                 <span class="label">{ note }</span>
                 <span class="said">{ command::headline(t, e) }</span>
@@ -84,11 +85,15 @@ fn list(props: &ListProps) -> Html {
         let terminal = line.terminal.map(|n| say!(t, msg::COMMAND_TERMINAL, n)).unwrap_or_default();
         html! {
             <li>
-                { entry(&line.shown, &line.text, terminal) }
+                { entry(line.id, &line.shown, &line.text, terminal) }
                 if !line.runs.is_empty() {
                     <details>
                         <summary>{ say!(t, msg::COMMAND_RUNS, n = num(line.count)) }</summary>
-                        <ul>for run in &line.runs { <li>{ entry(run, &run.line, String::new()) }</li> }</ul>
+                        <ul>
+                            for run in &line.runs {
+                                <li>{ entry(line.id, run, &run.line, String::new()) }</li>
+                            }
+                        </ul>
                     </details>
                 }
             </li>
@@ -118,17 +123,4 @@ fn list(props: &ListProps) -> Html {
             }
         </div>
     }
-}
-
-/// Renders the symbol of a command's mark.
-pub fn sign(t: T, e: &CommandExplanation) -> Html {
-    let (symbol, name) = command::mark(e.mark);
-    html! { <b class="sign" role="img" aria-label={t.s(name)}>{ symbol }</b> }
-}
-
-/// Names a request, such as `POST pods · replicaset-controller · 201`.
-pub fn title(r: &Request) -> String {
-    let status = r.outcome.as_ref().map(|o| if o.code == 0 { o.reason.clone() } else { o.code.to_string() });
-    let status = status.filter(|status| !status.is_empty()).map(|status| format!(" · {status}"));
-    format!("{} {} · {}{}", r.verb, resource_and_name(&r.target), r.sender, status.unwrap_or_default())
 }
