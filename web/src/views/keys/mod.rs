@@ -29,7 +29,7 @@ use crate::ui::{TableToggle, Ui, typed};
 /// etcd's error for a read before the last compaction.
 const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted";
 /// Below this width in px, the table replaces the diagram.
-const MIN_DIAGRAM_WIDTH: i32 = 760;
+const MIN_DIAGRAM_WIDTH: i32 = 720;
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {

@@ -3,6 +3,7 @@
 use i18n::{msg, say, terms};
 use protocol::explanation::{Endpoint, PhaseState};
 use protocol::query::{Pipeline, ProcessState, RaftRole};
+use trace::Phase;
 use yew::prelude::*;
 
 use super::Scene;
@@ -82,7 +83,7 @@ pub fn diagram_view(props: &Props) -> Html {
             }
             if !direct {
                 <div
-                    class={classes!("process", "api-server", down.map(|_| "inactive"))}
+                    class={classes!("process", "api-server", "part-api", down.map(|_| "inactive"))}
                     style={geometry::API_SERVER.style()}
                 >
                     <b lang="en">{ server }</b>
@@ -90,7 +91,7 @@ pub fn diagram_view(props: &Props) -> Html {
                     { host(scene, server, *show_hosts) }
                 </div>
             }
-            <div class="process etcd" style={geometry::ETCD.style()}>
+            <div class="process etcd part-etcd" style={geometry::ETCD.style()}>
                 <b lang="en">{ "etcd" }</b>
                 if !cluster.hosts.is_empty() && !diagram.is_elsewhere {
                     <button
@@ -102,9 +103,6 @@ pub fn diagram_view(props: &Props) -> Html {
                         { t.s(msg::OVERVIEW_HOSTS) }
                     </button>
                 }
-                <span
-                    class="spacer"
-                />
                 if diagram.is_elsewhere {
                     <span class="warn">{ t.s(msg::OVERVIEW_ELSEWHERE) }</span>
                 } else if cluster.size() > 0 {
@@ -112,7 +110,7 @@ pub fn diagram_view(props: &Props) -> Html {
                 }
             </div>
             if diagram.pipeline.is_write() {
-                <div class="process watch-clients" style={geometry::WATCHERS.style()}>
+                <div class="process watch-clients part-client" style={geometry::WATCHERS.style()}>
                     <b>{ t.s(msg::OVERVIEW_WATCHERS) }</b>
                 </div>
             }
@@ -120,7 +118,7 @@ pub fn diagram_view(props: &Props) -> Html {
                 <div class="cache-box" style={geometry::WATCH_CACHE.style()}>{ t.s(msg::VIEW_CACHE) }</div>
             }
             if let Some((phase, plugin)) = plugin {
-                <div class="process kms-plugin" style={layout.kms_plugin(phase).style()}>
+                <div class="process kms-plugin part-api" style={layout.kms_plugin(phase).style()}>
                     <b lang="en" class={(!plugin.alive || plugin.paused).then_some("down")}>
                         { &plugin.name }
                     </b>
@@ -153,7 +151,13 @@ pub fn diagram_view(props: &Props) -> Html {
 }
 
 fn client_class(name: &str, direct: bool) -> Classes {
-    classes!("process", "client", direct.then_some("direct"), (name.len() > 9).then_some("long"))
+    classes!(
+        "process",
+        "client",
+        "part-client",
+        direct.then_some("direct"),
+        (name.len() > 9).then_some("long")
+    )
 }
 
 fn client_name(name: &str) -> Html {
@@ -170,10 +174,10 @@ pub fn client_button(scene: &Scene, at: Option<(Rect, bool)>) -> Html {
     html! {
         <button
             class={classes!(shape, is_current.then_some("current"))}
-            data-phase={trace::Phase::Client.id()}
+            data-phase={Phase::Client.id()}
             style={at.map(|(at, _)| at.style())}
             aria-current={is_current.then_some("step")}
-            onclick={scene.go(Position::Phase(trace::Phase::Client))}
+            onclick={scene.go(Position::Phase(Phase::Client))}
         >
             { client_name(&command.program) }
             if command.is_traced() {
@@ -188,9 +192,12 @@ pub fn client_button(scene: &Scene, at: Option<(Rect, bool)>) -> Html {
 /// Renders the phase at `index` in its pipeline. `at` positions it in the diagram.
 pub fn phase_button(scene: &Scene, phase: &PhaseBox, index: usize, at: Option<Rect>) -> Html {
     let (t, id) = (scene.ui.t, phase.report.phase.id());
+    let is_etcd = scene.path.steps.pipeline.is_direct()
+        || matches!(phase.report.phase, Phase::Replicate | Phase::Store | Phase::ReadIndex | Phase::Range);
+    let part = if is_etcd { "part-etcd" } else { "part-api" };
     html! {
         <button
-            class={classes!("phase", phase.state.id(), phase.current.then_some("current"))}
+            class={classes!("phase", part, phase.state.id(), phase.current.then_some("current"))}
             data-phase={id}
             style={at.map(Rect::style)}
             aria-current={phase.current.then_some("step")}
@@ -216,12 +223,20 @@ fn member(scene: &Scene, pipeline: Pipeline, row: &MemberRow, at: Rect, show_hos
     };
     let database =
         row.revision.map_or(t.s(msg::OVERVIEW_DATABASE).into(), |n| say!(t, msg::LABEL_REVISION, n));
+    // From four members a row is one line, in which only a role other than follower is spelled out.
+    let is_low = at.3 < 30.0;
     html! {
-        <div class={classes!("member", role)} style={at.style()} data-member={row.name.clone()}>
+        <div
+            class={classes!("member", role, is_low.then_some("low"))}
+            style={at.style()}
+            data-member={row.name.clone()}
+        >
             <span class="name" title={format!("{} {}", row.name, t.s(row.caption))}>
                 <b lang="en">{ &row.name }</b>
                 { " " }
-                <span>{ t.s(row.caption) }</span>
+                <span class={(is_low && row.caption == msg::ROLE_FOLLOWER).then_some("visually-hidden")}>
+                    { t.s(row.caption) }
+                </span>
             </span>
             { host(scene, &row.name, show_host) }
             if pipeline.is_write() {

@@ -6,7 +6,7 @@ use trace::Phase;
 use crate::state::views::overview::diagram::{Diagram, Wire};
 use crate::state::views::overview::motion::Hop;
 
-pub const WIDTH: f64 = 950.0;
+pub const WIDTH: f64 = 748.0;
 pub const HEIGHT: f64 = 240.0;
 
 pub type Point = (f64, f64);
@@ -38,17 +38,17 @@ impl Rect {
     }
 }
 
-pub const API_SERVER: Rect = Rect(102.0, 8.0, 498.0, 224.0);
-pub const ETCD: Rect = Rect(612.0, 8.0, 328.0, 224.0);
-pub const WATCHERS: Rect = Rect(10.0, 176.0, 80.0, 44.0);
-pub const WATCH_CACHE: Rect = Rect(230.0, 181.0, 130.0, 34.0);
+pub const API_SERVER: Rect = Rect(78.0, 8.0, 430.0, 224.0);
+pub const ETCD: Rect = Rect(514.0, 8.0, 228.0, 224.0);
+pub const WATCHERS: Rect = Rect(6.0, 176.0, 66.0, 44.0);
+pub const WATCH_CACHE: Rect = Rect(188.0, 181.0, 120.0, 34.0);
 
 /// The top edges of the three rows of phases.
 const ROWS: [f64; 3] = [44.0, 117.0, 176.0];
 /// The left edge of a member's WAL, and the positions of the lines between members.
-const WAL: f64 = 762.0;
-const FORWARD: f64 = 733.0;
-const BROADCAST: f64 = 745.0;
+const WAL: f64 = 612.0;
+const FORWARD: f64 = 594.0;
+const BROADCAST: f64 = 602.0;
 
 /// The diagram of one pipeline with a number of members.
 #[derive(Clone, Copy)]
@@ -69,12 +69,12 @@ impl Layout {
     }
 
     pub fn client(self) -> Rect {
-        if self.pipeline.is_direct() { Rect(10.0, 8.0, 206.0, 160.0) } else { Rect(10.0, 44.0, 80.0, 117.0) }
+        if self.pipeline.is_direct() { Rect(6.0, 8.0, 162.0, 160.0) } else { Rect(6.0, 44.0, 66.0, 117.0) }
     }
 
     pub fn phase(self, phase: Phase) -> Rect {
-        let cell = |column: f64, row: usize| Rect(114.0 + 97.0 * column, ROWS[row], 86.0, 44.0);
-        let heading = |left| Rect(left, ROWS[0], 92.0, 44.0);
+        let cell = |column: f64, row: usize| Rect(85.0 + 85.0 * column, ROWS[row], 76.0, 44.0);
+        let heading = |left| Rect(left, ROWS[0], 90.0, 44.0);
         match phase {
             Phase::Client => self.client(),
             Phase::Request => cell(0.0, 0),
@@ -83,9 +83,9 @@ impl Layout {
             Phase::Key => cell(2.0, 0),
             Phase::Encode => cell(3.0, 0),
             Phase::Encrypt => cell(4.0, 0),
-            Phase::Replicate | Phase::ReadIndex => heading(734.0),
-            Phase::Store | Phase::Range => heading(838.0),
-            Phase::Notify if self.pipeline == Pipeline::EtcdWatch => heading(838.0),
+            Phase::Replicate | Phase::ReadIndex => heading(547.0),
+            Phase::Store | Phase::Range => heading(646.0),
+            Phase::Notify if self.pipeline == Pipeline::EtcdWatch => heading(646.0),
             Phase::Notify => cell(3.5, 2),
             Phase::Respond if self.responds_in_middle() => cell(3.5, 1),
             Phase::Respond => cell(0.0, 1),
@@ -97,13 +97,13 @@ impl Layout {
 
     pub fn kms_plugin(self, phase: Phase) -> Rect {
         let Rect(left, ..) = self.phase(phase);
-        Rect(left, if phase == Phase::Encrypt { 3.0 } else { 214.0 }, 86.0, 22.0)
+        Rect(left, if phase == Phase::Encrypt { 3.0 } else { 214.0 }, 76.0, 22.0)
     }
 
     pub fn member(self, row: usize) -> Rect {
-        let pitch = (126.0 / self.members.max(1) as f64).min(42.0);
-        let gap = if pitch > 30.0 { 8.0 } else { 3.0 };
-        Rect(640.0, 101.0 + pitch * row as f64, 290.0, pitch - gap)
+        let pitch = (120.0 / self.members.max(1) as f64).min(40.0);
+        let gap = if pitch > 30.0 { 6.0 } else { 2.0 };
+        Rect(532.0, 96.0 + pitch * row as f64, 204.0, pitch - gap)
     }
 
     /// Returns where an arrow meets a member. `lane` separates the request (-1), the response (0) and events (1).
@@ -116,9 +116,9 @@ impl Layout {
     pub fn rest(self, phase: Phase, after: Option<Wire>) -> Point {
         let (x, y) = self.phase(phase).bottom();
         match after {
-            Some(Wire::Leave) if self.responds_in_middle() => (170.0, ROWS[1] + 22.0),
-            Some(Wire::Leave) => (80.0, y + 12.0),
-            Some(Wire::ToWatchers) => (164.0, WATCHERS.right().1),
+            Some(Wire::Leave) if self.responds_in_middle() => (150.0, ROWS[1] + 22.0),
+            Some(Wire::Leave) => (70.0, y + 12.0),
+            Some(Wire::ToWatchers) => (132.0, WATCHERS.right().1),
             Some(_) => (WATCH_CACHE.top().0, WATCH_CACHE.1 - 10.0),
             None if phase == Phase::Request => (x + 30.0, y + 11.0),
             None => (x.min(WIDTH - 76.0), y + 9.0),
@@ -140,11 +140,11 @@ impl Layout {
                 return vec![(points[1].0, from.1), (points[1].0, to.1 + 14.0f64.copysign(from.1 - to.1))];
             }
             Hop::Reply(_, from, to) => return vec![(BROADCAST, middle(from)), (BROADCAST, middle(to))],
-            Hop::Apply(row) => return vec![(WAL + 28.0, middle(row)), (WAL + 116.0, middle(row))],
+            Hop::Apply(row) => return vec![(WAL + 22.0, middle(row)), (WAL + 84.0, middle(row))],
         };
         let mut points = self.wire(wire);
         match wire {
-            Wire::Enter => points = vec![(80.0, rest(Phase::Request).1), rest(Phase::Request)],
+            Wire::Enter => points = vec![(64.0, rest(Phase::Request).1), rest(Phase::Request)],
             Wire::Next(from, to) => points = vec![rest(from), rest(to)],
             Wire::ToEtcd(from, _) => points[0] = rest(from),
             Wire::Leave => points[1] = self.rest(Phase::Respond, Some(wire)),
@@ -181,9 +181,9 @@ impl Layout {
                 vec![self.phase(from).left(), self.phase(to).right()]
             }
             Wire::Next(from, to) => vec![self.phase(from).right(), self.phase(to).left()],
-            Wire::ToEtcd(from, Some(row)) => elbow(self.phase(from).right(), 626.0, self.port(row, -1.0)),
+            Wire::ToEtcd(from, Some(row)) => elbow(self.phase(from).right(), 521.0, self.port(row, -1.0)),
             Wire::ToEtcd(from, None) => vec![self.phase(from).right(), (ETCD.0, ROWS[0] + 22.0)],
-            Wire::FromEtcd(row, to) => from_etcd(row, 0.0, 586.0, self.phase(to).right()),
+            Wire::FromEtcd(row, to) => from_etcd(row, 0.0, 494.0, self.phase(to).right()),
             Wire::Return(from) => {
                 let (start, between) = (self.phase(from).bottom(), ROWS[1] - 11.0);
                 vec![start, (start.0, between), (respond.top().0, between), respond.top()]
@@ -196,7 +196,7 @@ impl Layout {
                 let (start, end) = (self.member(from).left().1, self.member(to).left().1);
                 elbow((FORWARD + 5.0, start), BROADCAST, (WAL, end))
             }
-            Wire::Event(row) => from_etcd(row, 1.0, 606.0, notify.right()),
+            Wire::Event(row) => from_etcd(row, 1.0, 511.0, notify.right()),
             Wire::ToCache => vec![notify.left(), WATCH_CACHE.right()],
             Wire::ToWatchers if !self.has_cache => vec![notify.left(), WATCHERS.right()],
             Wire::ToWatchers => vec![WATCH_CACHE.left(), WATCHERS.right()],
@@ -207,7 +207,7 @@ impl Layout {
             Wire::Fetching(row) => self.wire(Wire::Fetched(row)).into_iter().rev().collect(),
             Wire::Fetched(row) => {
                 let (x, y) = self.phase(Phase::Read).bottom();
-                let start = from_etcd(row, -1.0, 618.0, (x + 24.0, y + 11.0));
+                let start = from_etcd(row, -1.0, 518.0, (x + 24.0, y + 11.0));
                 [start, vec![(x + 24.0, y)]].concat()
             }
             Wire::Retry => {

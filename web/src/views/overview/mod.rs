@@ -32,7 +32,7 @@ use crate::state::views::overview::{motion, token::is_shown};
 use crate::ui::{Seg, Ui};
 
 /// The panel needs this height to be shown together with the diagram, in px.
-const MIN_PANEL_HEIGHT: i32 = 160;
+const MIN_PANEL_HEIGHT: i32 = 128;
 const MAX_SCALE: f64 = 1.45;
 
 /// The state that the parts of Overview draw.

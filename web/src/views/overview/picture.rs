@@ -79,25 +79,27 @@ pub fn simple_picture(Props { t, session, selection, step }: &Props) -> Html {
     let is_kubernetes = session.has_api_server();
     html! {
         <div class={classes!("picture", (!is_kubernetes).then_some("direct"))}>
-            <div class="picture-box picture-client">
+            <div class="picture-box picture-client part-client">
                 <b lang="en">{ if is_kubernetes { "kubectl" } else { "etcdctl" } }</b>
                 { label(t.s(if is_kubernetes { msg::PICTURE_KUBECTL } else { msg::PICTURE_ETCDCTL })) }
             </div>
             if is_kubernetes {
-                <i class="picture-arrow" />
-                <div class={classes!("picture-box", "picture-server", down.map(|_| "down"))}>
+                <i class="picture-arrow part-api" />
+                <div class={classes!("picture-box", "picture-server", "part-api", down.map(|_| "down"))}>
                     <b>{ t.s(msg::PICTURE_SERVER) }</b>
                     { label(t.s(down.map_or(msg::PICTURE_SERVER_TEXT, |s| terms::process_state(s.process.state)))) }
                     if !selection.cache.is_empty() && lists { { watch_cache(t, session, listing.as_deref()) } }
                     if tab == OverviewTab::Writes {
-                        <b class="picture-box picture-controllers">{ t.s(msg::PICTURE_CONTROLLERS) }</b>
+                        <b class="picture-box picture-controllers part-client">
+                            { t.s(msg::PICTURE_CONTROLLERS) }
+                        </b>
                     }
                 </div>
             }
             <i
-                class="picture-arrow last"
+                class="picture-arrow last part-etcd"
             />
-            <div class="picture-box picture-etcd" data-part={Part::Picture.name()}>
+            <div class="picture-box picture-etcd part-etcd" data-part={Part::Picture.name()}>
                 <div class="picture-title">
                     <b lang="en">{ "etcd" }</b>
                     <span class={classes!("label", is_stuck.then_some("stuck"))} role="status">{ note }</span>

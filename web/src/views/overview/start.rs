@@ -105,7 +105,7 @@ fn learn(Props { ui, session, view }: &Props) -> Html {
     };
     let current = matches!(view.launch, Some(Launch::Course(_))).then_some("true");
     html! {
-        <button class="button primary" data-do="start-lesson" aria-current={current} {onclick}>
+        <button class="button primary large" data-do="start-lesson" aria-current={current} {onclick}>
             { label }
         </button>
     }
@@ -123,7 +123,7 @@ fn explore(Props { ui, session, view }: &Props) -> Html {
         true => apply::run_and_follow(&ui, &session, &view, PUT),
         false => apply::apply_and_follow(&ui, &session, &view),
     };
-    html! { <button class="button" {id} data-do="start-explore" {disabled} {onclick}>{ label }</button> }
+    html! { <button class="button large" {id} data-do="start-explore" {disabled} {onclick}>{ label }</button> }
 }
 
 /// Renders the links to the snapshot viewer and to the value decoder.

@@ -55,7 +55,7 @@ impl Props {
 }
 
 /// Below this width in px, the events are a table.
-const MIN_DIAGRAM_WIDTH: i32 = 800;
+const MIN_DIAGRAM_WIDTH: i32 = 720;
 /// The number of events in the table.
 const TABLE_ROWS: u16 = 20;
 

@@ -82,13 +82,13 @@ fn frame(props: &Props, from_etcd: Html, inside: Html, to_watchers: Html) -> Htm
     };
     html! {
         <div class="cache-path">
-            <span class={classes!("path-box", copy.is_none().then_some("absent"))}>
+            <span class={classes!("path-box", "part-etcd", copy.is_none().then_some("absent"))}>
                 { label("etcd", &etcd) }
             </span>
             { from_etcd }
             <div class="path-server"><b lang="en">{ &*props.ui.server.name }</b>{ inside }</div>
             { to_watchers }
-            <span class="path-box"><b>{ t.s(msg::CACHE_WATCHERS) }</b></span>
+            <span class="path-box part-client"><b>{ t.s(msg::CACHE_WATCHERS) }</b></span>
         </div>
     }
 }

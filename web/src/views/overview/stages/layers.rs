@@ -73,7 +73,7 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
         });
         let at = LayerRef { result: detail.clone(), fields: |detail| &detail.fields, layer: side, index };
         let label = format!("{title}, {}", layer.name);
-        let rows = ((size.height - 24) / crate::components::hex::row_height(wide)).clamp(4, 40) as usize;
+        let rows = ((size.height - 24) / crate::components::hex::row_height(wide)).clamp(2, 40) as usize;
         html! {
             <section class="pane">
                 <div class="row">

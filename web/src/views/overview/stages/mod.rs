@@ -32,7 +32,7 @@ use i18n::{T, duration, explain, msg, say, terms};
 
 /// The height of the row of stages and the body's padding, and the width of the column of results, in px.
 const HEADER: i32 = 50;
-const ASIDE: i32 = 280;
+const ASIDE: i32 = 245;
 /// The height of a KMS provider's keys, in px.
 const KEY_CHAIN: i32 = 68;
 /// The height of the collapsed comparison of formats, in px.

@@ -6,12 +6,12 @@ use yew::prelude::*;
 use super::super::diagram::arrow;
 use i18n::{Msg, T, msg, say, vars};
 
-const WIDTH: f64 = 918.0;
+const WIDTH: f64 = 716.0;
 /// The width of the lanes' names, and the height of a node, in px.
-const NAMES: f64 = 112.0;
+const NAMES: f64 = 100.0;
 const NODE: f64 = 26.0;
 /// The height that the lanes share, in px.
-const LANES: f64 = 160.0;
+const LANES: f64 = 144.0;
 
 fn text(t: T, kind: &NodeKind) -> (String, Option<&'static str>) {
     let number = |key: Msg<vars::N>, n: &u64| say!(t, key, n);
