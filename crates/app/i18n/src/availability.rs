@@ -117,26 +117,6 @@ pub fn pods(model: &Availability) -> (Msg, Msg) {
     }
 }
 
-/// Returns the sentence for the status line, unless everything works: a lost quorum, or else the first countdown, or
-/// else the first failure. It also returns `None` if that failure is only a process that is down.
-pub fn summary(t: T, model: &Availability) -> Option<String> {
-    let lost_quorum = model.failures().find(|verdict| matches!(verdict.reason, Reason::NoQuorum { .. }));
-    let timed = model.failures().find(|verdict| verdict.wait.is_some());
-    match lost_quorum.or(timed).or(model.failures().next()) {
-        Some(Verdict { reason: why, wait: Some((timer, n)), .. }) => {
-            Some(t.join(&[&reason(t, why), &wait(t, timer, *n)]))
-        }
-        Some(Verdict { reason: Reason::Stopped(_) | Reason::Paused(_), .. }) => None,
-        Some(verdict) => Some(reason(t, &verdict.reason)),
-        None => model.failed_node().and_then(|NodePods { name, state, .. }| match *state {
-            NodeState::NotWatching(0) => Some(say!(t, msg::WORKS_SUMMARY_CONNECTING, name)),
-            NodeState::NotWatching(n) => Some(say!(t, msg::WORKS_SUMMARY_RETRY, n, name)),
-            NodeState::MissedRestore => Some(reason(t, &Reason::MissedRestore(format!("kubelet@{name}")))),
-            _ => None,
-        }),
-    }
-}
-
 /// Lists a node's Pods, followed by what is wrong with it.
 pub fn node(t: T, node: &NodePods) -> String {
     let names = node.names.join(", ");

@@ -35,8 +35,8 @@ pub use data_source::{DataSource, Staleness, StoreCopy};
 pub use entry_state::EntryState;
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use overview::{
-    Held, Now, Path, Request, ResponseStatus, ShownCommand, StageDetail, StageSpan, Strip, StripSpan,
-    WatchEvent, Writer, Written,
+    Held, Now, Path, Request, ResponseStatus, ShownCommand, StageDetail, StageSpan, WatchEvent, Writer,
+    Written,
 };
 pub use result::{Missing, Query, QueryResult};
 pub use steps::{Pipeline, RequestStep, Steps, Stride};
@@ -88,8 +88,6 @@ macro_rules! queries {
 queries! {
     /// The current activity, for the status bar.
     Now(NowQuery {}) -> Now;
-    /// The spans of the followed request, or else of the last `span` nanoseconds.
-    Strip(StripQuery { span: u64 }) -> Strip;
     /// The latest `count` requests, newest first, excluding lease renewals; only writes if `writes` is set.
     Requests(RequestsQuery { count: u16, writes: bool, by: ClientFilter }) -> Vec<Request>;
     /// A command, with at most `rows` of its objects. It is not found once it has been forgotten.

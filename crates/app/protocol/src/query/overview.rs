@@ -125,38 +125,6 @@ pub struct ResponseStatus {
     pub failed: bool,
 }
 
-/// The trace strip: one lane of bars for each process.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Strip {
-    /// The time at the left edge.
-    pub start: u64,
-    /// The time at the right edge.
-    pub now: u64,
-    /// The bars in drawing order, waiting ones first.
-    pub spans: Vec<StripSpan>,
-}
-
-/// A bar of the strip: a span of the followed request or, without one, a whole request.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct StripSpan {
-    /// The span, or a whole request's first span.
-    pub span: SpanId,
-    /// The request.
-    pub trace: TraceId,
-    /// The process, which selects the lane.
-    pub process: String,
-    /// The span's name, or a whole request's verb and last path segment.
-    pub label: String,
-    /// See [`StageSpan::event`].
-    pub event: u64,
-    /// The start time.
-    pub start: u64,
-    /// The end time; `None` while the span is open.
-    pub end: Option<u64>,
-    /// Whether the bar shows time spent waiting for other spans.
-    pub waiting: bool,
-}
-
 /// A row of the request list.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Request {

@@ -157,7 +157,6 @@ impl QueryContext<'_> {
         let decrypt = |key: &[u8], value: &_| store::decrypt(server, key, value);
         match query {
             AnyQuery::Now(q) => q.found(requests.now()),
-            AnyQuery::Strip(q) => q.found(requests.strip(q.span)),
             AnyQuery::Requests(q) => q.found(requests.requests(q.count, q.writes, q.by)),
             AnyQuery::Command(q) => q.found_if_some(requests.command(q.run, q.rows)),
             AnyQuery::Merge(q) => q.found_if_some(

@@ -1,7 +1,6 @@
 //! Queries about requests and their stages.
 
 mod cluster_events;
-mod trace_strip;
 
 use crate::payload::{self, Format};
 use crate::request_trace::{
@@ -16,7 +15,7 @@ use inspect::{encodings, indent};
 use protocol::explanation::Explanation;
 use protocol::explanation::command::{CommandExplanation, CommandLine, Mark};
 use protocol::query::{
-    ClientFilter, Held, Now, Path, Request, RequestStep, ShownCommand, StageDetail, StageSpan, Steps, Strip,
+    ClientFilter, Held, Now, Path, Request, RequestStep, ShownCommand, StageDetail, StageSpan, Steps,
     WatchEvent, Writer, Written,
 };
 use sim::{Command, Duration, ProgramRun, RunStatus, SpanId, SpanRecord, TraceId, TraceRecord};
@@ -241,11 +240,6 @@ impl RequestQueries<'_> {
             recorder.scan(TraceId(0), |all| all.rev().filter_map(event).take(MAX_WATCH_EVENTS).collect());
         events.reverse();
         events
-    }
-
-    /// Returns the spans of the followed request, or else of the last `duration` nanoseconds.
-    pub fn strip(&self, duration: u64) -> Strip {
-        trace_strip::strip(self.world.sim(), self.still_followed(), duration)
     }
 
     /// Returns a span with its payloads. Binary payloads are limited to `len` bytes from offset `at`.

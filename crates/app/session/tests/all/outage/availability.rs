@@ -16,8 +16,7 @@ fn an_outage_and_its_recovery() {
     let mut lines = Vec::new();
     let mut look = |page: &mut Page, seconds| {
         page.pass(seconds);
-        let summary = i18n::availability::summary(i18n::T::default(), &cluster(page).availability);
-        lines.push(format!("After {seconds} s: {}", summary.as_deref().unwrap_or("everything works")));
+        lines.push(format!("After {seconds} s:"));
         let rows = [Writes, ConsistentReads, CachedReads, Scheduling, Controllers]
             .map(|capability| row(page, capability));
         lines.extend(rows.into_iter().chain([nodes(page).join("; ")]).map(|line| format!("  {line}")));
@@ -116,7 +115,7 @@ fn each_size_survives_the_failures_that_the_chooser_promises() {
 }
 
 #[test]
-fn the_status_line_names_every_member_that_is_down() {
+fn the_status_panel_names_every_member_that_is_down() {
     let page = &mut Page::new(Config { members: 5, kube: false, ..Config::default() }, 0);
     let text =
         |page: &mut Page| i18n::availability::several_down(i18n::T::default(), &cluster(page).processes);
