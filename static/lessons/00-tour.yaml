@@ -263,9 +263,9 @@ refused:
 recap:
   stage: {view: overview, tab: phases}
   points:
-  - en: The API server stores each object in etcd, under one key. Every write gets a new revision.
-    ko: API 서버는 각 오브젝트를 etcd의 키 하나에 저장합니다. 쓰기마다 새 리비전이 붙습니다.
-    ja: APIサーバーは、各オブジェクトをetcdの1つのキーに保存します。書き込みのたびに、新しいリビジョンが付きます。
+  - en: The *API server* stores each object in *etcd*, under one key. Every write gets a new revision.
+    ko: "*API 서버*는 각 오브젝트를 *etcd*의 키 하나에 저장합니다. 쓰기마다 새 리비전이 붙습니다."
+    ja: "*APIサーバー*は、各オブジェクトを*etcd*の1つのキーに保存します。書き込みのたびに、新しいリビジョンが付きます。"
   - en: Each member has a copy, so etcd survives the crash of one, even the leader.
     ko: 멤버마다 사본이 있으므로, 리더를 포함해 하나가 멈춰도 etcd는 계속 동작합니다.
     ja: 各メンバーがコピーを持つため、リーダーを含むどの1台が落ちてもetcdは動き続けます。

@@ -312,6 +312,14 @@ test("Continue stays inside the narrowest panel, beside Previous", async ({ open
   expect(button.x + button.width).toBeLessThan(foot.x + foot.width);
 });
 
+test("on a phone, a step's title stays whole while its text scrolls", async ({ open }) => {
+  const app = await open({ ...PHONE, path: "#lesson=dead-member" });
+  await expect(app.locator(".more-below")).toBeInViewport();
+  await app.do("hint");
+  expect(await app.element(".lesson-body").evaluate((body) => body.scrollTop)).toBeGreaterThan(0);
+  await expect(app.locator(".step-title")).toBeInViewport({ ratio: 1 });
+});
+
 test("each command of a hint is on a line of its own", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=dead-member" });
   while (await app.has('[data-do="hint"]')) await app.do("hint");

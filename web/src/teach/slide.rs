@@ -12,6 +12,7 @@ use crate::actions::present;
 use crate::components::lesson::text::{plain, words};
 use crate::components::presenter::{keys, place};
 use crate::evidence::use_outline;
+use crate::state::components::glossary::part_class;
 use crate::state::frame::FrameAction;
 use crate::state::teach::slides::{Motion, Show, SlideAction};
 use crate::state::view::View;
@@ -30,7 +31,8 @@ fn line(line: &Line) -> Html {
     let run = |run: &Run| match run {
         Run::Text(text) => html! { { text } },
         Run::Code(text) | Run::Command(text) => html! { <code lang="en">{ words(text) }</code> },
-        Run::Term(text) | Run::Value(text) => html! { <b>{ text }</b> },
+        Run::Term(text) => html! { <b class={part_class(text)}>{ text }</b> },
+        Run::Value(text) => html! { <b>{ text }</b> },
     };
     line.iter().map(run).collect()
 }

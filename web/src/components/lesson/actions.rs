@@ -10,6 +10,7 @@ use super::text::{control, words};
 use super::{Props, Render, send};
 use crate::actions::lesson;
 use crate::state::components::lesson::step::{Offer, is_measuring};
+use crate::ui::{Icon, icon};
 use i18n::{T, msg, say, terms};
 
 /// Renders the prediction and the actions.
@@ -72,21 +73,21 @@ pub enum Status {
     Broken,
 }
 
-/// Renders an item with its mark.
+/// Renders an item with its mark. The style sheet numbers a mark that has no sign.
 pub fn item(t: T, status: Status, content: Html) -> Html {
-    let (name, mark, state) = match status {
-        Status::Met => ("met", "✓", msg::GOAL_MET),
-        Status::Current => ("current", "●", msg::GOAL_OPEN),
-        Status::Later => ("later", "○", msg::GOAL_OPEN),
-        Status::Open => ("open", "○", msg::GOAL_OPEN),
-        Status::Chosen => ("answered", "–", msg::LESSON_PREDICTED),
-        Status::Holds => ("holds", "✓", msg::LESSON_KEEP_HOLDS),
-        Status::Unknown => ("unknown", "?", msg::LESSON_KEEP_UNKNOWN),
-        Status::Broken => ("broken", "✕", msg::LESSON_KEEP_BROKEN),
+    let (name, sign, state) = match status {
+        Status::Met => ("met", Some(icon(Icon::Check)), msg::GOAL_MET),
+        Status::Current => ("current", None, msg::GOAL_OPEN),
+        Status::Later => ("later", None, msg::GOAL_OPEN),
+        Status::Open => ("open", None, msg::GOAL_OPEN),
+        Status::Chosen => ("answered", None, msg::LESSON_PREDICTED),
+        Status::Holds => ("holds", Some(icon(Icon::Check)), msg::LESSON_KEEP_HOLDS),
+        Status::Unknown => ("unknown", Some("?".into()), msg::LESSON_KEEP_UNKNOWN),
+        Status::Broken => ("broken", Some(icon(Icon::X)), msg::LESSON_KEEP_BROKEN),
     };
     html! {
         <li data-status={name} aria-current={(status == Status::Current).then_some("step")} tabindex="-1">
-            <span class="mark" aria-hidden="true">{ mark }</span>
+            <span class="task-mark" aria-hidden="true">{ sign }</span>
             <div><span class="visually-hidden">{ t.s(state) }{ ": " }</span>{ content }</div>
         </li>
     }
@@ -136,7 +137,7 @@ fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
                     <legend>{ question }</legend>
                     for (option, text) in (1..).zip(&p.options) {
                         <button
-                            class="option"
+                            class="button option"
                             data-option={option.to_string()}
                             onclick={send(LessonAction::Choose { step, option })}
                         >
@@ -244,7 +245,7 @@ fn button(props: &Props, render: Render, action: &Action, guide: &Guide) -> Opti
             }
         }),
     };
-    let class = if is_typed { "button stand-in" } else { "button primary" };
+    let class = if is_typed { "button small" } else { "button small primary" };
     Some(html! { <button {class} data-offer={name} {onclick}>{ label }</button> })
 }
 
@@ -267,7 +268,7 @@ fn taps(props: &Props, render: Render, action: &Action) -> Html {
     action.taps.iter().map(tap).collect()
 }
 
-/// Renders the action's button, the revealed hints and solution, and the link that reveals more.
+/// Renders the action's button, the revealed hints and solution, and the button that reveals more.
 pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Html {
     let (t, ui, number) = (props.ui.t, props.ui.clone(), props.index as u16 + 1);
     let is_solved = !step.solution.is_empty() || step.found.is_some();
@@ -303,10 +304,17 @@ pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) ->
             <div class="row wrap action-buttons">
                 { button }
                 if has_hint {
-                    <button class="link" data-do="hint" onclick={send(LessonAction::Hint)}>{ hint }</button>
+                    <button class="button small" data-do="hint" onclick={send(LessonAction::Hint)}>
+                        { icon(Icon::Lightbulb) }
+                        { hint }
+                    </button>
                 }
                 if step.has_solution && !is_solved && (!has_hint || !step.is_challenge) {
-                    <button class="link" data-do="solution" onclick={send(LessonAction::Solution)}>
+                    <button
+                        class="button small quiet"
+                        data-do="solution"
+                        onclick={send(LessonAction::Solution)}
+                    >
                         { t.s(msg::LESSON_SOLUTION_SHOW) }
                     </button>
                 }

@@ -33,7 +33,7 @@ pub fn recap(ui: &Ui, render: Render, lesson: &Lesson, course: Option<&Course>) 
     html! {
         <>
             <h3 class={classes!("step-title", lesson.done.then_some("done"))} aria-live="polite">
-                if lesson.done { <span class="ok" aria-hidden="true">{ "✓ " }</span> }
+                if lesson.done { { icon(Icon::CircleCheck) } }
                 { heading }
             </h3>
             if let Some(recap) = &lesson.recap {
@@ -125,7 +125,7 @@ pub fn exit(ExitProps { ui, course }: &ExitProps) -> Html {
     html! {
         <div class="lesson-exit" ref={root} {onkeydown}>
             <button
-                class="button quiet"
+                class="button quiet small"
                 ref={button}
                 data-do="exit"
                 aria-expanded={open.to_string()}

@@ -70,12 +70,12 @@ pub fn lesson_panel(props: &Props) -> Html {
     let has_steps = all > 1 || !lesson.about.is_challenge;
     let is_challenge = step.is_some_and(|step| step.is_challenge);
     let is_tall = step.is_none_or(step::is_unstarted);
-    let class = classes!("lesson", is_tall.then_some("tall"), is_challenge.then_some("challenge"));
+    let class = classes!("lesson", "card", is_tall.then_some("tall"), is_challenge.then_some("challenge"));
     html! {
         <section {class} id="region-lesson" aria-label={t.s(msg::LESSON_RUNNING)}>
-            <div class="lesson-head">
+            <div class="card-head lesson-head">
                 <h2>{ render(&lesson.about.title) }</h2>
-                <span class="dim-text nowrap" data-cell="place">
+                <span class="dim-text nowrap spacer" data-cell="place">
                     { match step {
                         Some(_) if has_steps => say!(t, msg::LESSON_AT, n = number, all),
                         Some(_) => t.s(msg::LESSON_CHALLENGE).into(),
@@ -84,6 +84,13 @@ pub fn lesson_panel(props: &Props) -> Html {
                 </span>
                 <finish::Exit ui={ui.clone()} course={props.course.clone()} />
             </div>
+            // The title is outside the text that scrolls, so that it is never cut off.
+            <div class="step-head">
+                if has_steps && step.is_some() { { progress(t, number, all) } }
+                if let Some(step) = step.filter(|step| !step.title.is_empty()) {
+                    <h3 class="step-title">{ render(&step.title) }</h3>
+                }
+            </div>
             <div
                 key={*index}
                 class="lesson-body scroll"
@@ -91,7 +98,6 @@ pub fn lesson_panel(props: &Props) -> Html {
                 role="group"
                 aria-label={t.s(msg::LESSON_STEP)}
             >
-                if has_steps && step.is_some() { { progress(t, number, all) } }
                 { course.and_then(|course| assignment_link(ui, course)) }
                 if course.and_then(|course| course.running.as_ref()).is_some_and(|running| running.behind) {
                     <p class="label" data-cell="earlier-result">{ t.s(msg::LESSON_RESULT_EARLIER) }</p>
@@ -100,15 +106,10 @@ pub fn lesson_panel(props: &Props) -> Html {
                     if step.is_challenge && !lesson.about.is_challenge {
                         <p class="label" data-cell="challenge">{ t.s(msg::LESSON_CHALLENGE_STEP) }</p>
                     }
-                    if !step.title.is_empty() {
-                        <h3 class="step-title">{ render(&step.title) }</h3>
-                    }
                     if let Some(n) = lesson.deadline.filter(|_| !lesson.done) {
                         <p data-cell="deadline"><b>{ say!(t, msg::LESSON_DEADLINE, n) }</b></p>
                     }
-                    for paragraph in &step.text {
-                        <p>{ render(paragraph) }</p>
-                    }
+                    for paragraph in &step.text { <p>{ render(paragraph) }</p> }
                     { actions::list(props, &render, step, &guide) }
                     { keep::list(props, &render, step) }
                     <div role="status">{ blocked(t, step) }{ advice(props, &render, step) }</div>
@@ -140,11 +141,14 @@ pub fn lesson_panel(props: &Props) -> Html {
                     }
                 }
                 if lesson.done && course.is_none() && step.is_some() {
-                    <p class="done" role="status">{ icon(Icon::Check) }{ t.s(msg::LESSON_DONE) }</p>
+                    <p class="lesson-result done" role="status">
+                        <b class="verdict">{ t.s(msg::LESSON_DONE) }</b>
+                    </p>
                 }
                 if step.is_none() {
                     { finish::recap(ui, &render, lesson, course) }
                 }
+                <div class="more-below">{ icon(Icon::ChevronDown) }</div>
             </div>
             { footer(props, step, &guide.restart) }
         </section>
@@ -232,9 +236,9 @@ fn result(t: T, render: Render, predict: Option<&Predict>, after: &Line) -> Opti
                 if let Some(predict) = predict {
                     <p>
                         if let Some(right) = right {
-                            <b class="correction">{ t.s(msg::LESSON_WRONG) }{ " " }{ render(right) }</b>
+                            <b class="verdict">{ t.s(msg::LESSON_WRONG) }{ " " }{ render(right) }</b>
                         } else {
-                            <b>{ t.s(msg::LESSON_RIGHT) }</b>
+                            <b class="verdict">{ t.s(msg::LESSON_RIGHT) }</b>
                         }
                         { " " }
                         { render(&predict.why) }
@@ -296,17 +300,23 @@ fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) ->
         .filter(|_| step.is_none())
         .and_then(|course| finish::another_variant(&props.ui, lesson, course));
     html! {
-        <div class="lesson-foot">
+        <div class="card-foot lesson-foot">
             if let Some(variant) = variant {
                 { variant }
             } else if index > 0 {
-                <button class="button" data-do="before" onclick={props.go_to(index - 1)}>
+                <button
+                    class="button quiet"
+                    data-do="before"
+                    title={t.s(msg::LESSON_BEFORE)}
+                    onclick={props.go_to(index - 1)}
+                >
                     { icon(Icon::ChevronLeft) }
-                    <span>{ t.s(msg::LESSON_BEFORE) }</span>
+                    <span class={step.map(|_| "visually-hidden")}>{ t.s(msg::LESSON_BEFORE) }</span>
                 </button>
             }
             if let Some(step) = step {
-                <button class="button" data-do="again" onclick={restart.clone()}>
+                <button class="button quiet" data-do="again" onclick={restart.clone()}>
+                    { icon(Icon::RotateCcw) }
                     { t.s(if lesson.about.is_challenge { msg::LESSON_RESTART } else { msg::LESSON_AGAIN }) }
                 </button>
                 if is_built_in && lesson.about.follows.is_some() && !lesson.done {

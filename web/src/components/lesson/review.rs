@@ -26,7 +26,7 @@ pub fn review(Props { ui, question }: &Props) -> Html {
         let choice = choice.setter();
         html! {
             <button
-                class="option"
+                class="button option"
                 data-option={option.to_string()}
                 onclick={move |_| choice.set(Some(option))}
             >

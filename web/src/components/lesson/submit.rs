@@ -43,7 +43,7 @@ pub fn confirm(ConfirmProps { t, step, kind, session, view }: &ConfirmProps) -> 
     html! {
         <>
             <p class="label pending" data-cell="pending" aria-live="polite">{ text }</p>
-            <button class="button primary" data-offer="confirm" {disabled} {onclick}>
+            <button class="button small primary" data-offer="confirm" {disabled} {onclick}>
                 { t.s(msg::LESSON_CONFIRM) }
             </button>
         </>
@@ -86,7 +86,7 @@ pub fn value_form(ValueProps { t, step, action, label }: &ValueProps) -> Html {
                     oninput={move |e: InputEvent| setter.set(typed(&e))}
                 />
             </TextField>
-            <button class="button" data-do="check" {disabled}>{ t.s(msg::LESSON_CHECK) }</button>
+            <button class="button small" data-do="check" {disabled}>{ t.s(msg::LESSON_CHECK) }</button>
         </form>
     }
 }

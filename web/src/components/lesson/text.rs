@@ -4,7 +4,7 @@ use protocol::lesson::{Line, Run};
 use yew::prelude::*;
 
 use crate::components::glossary::Glossary;
-use crate::state::components::glossary::next_term;
+use crate::state::components::glossary::{next_term, part_class};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 use i18n::lesson::Control;
@@ -42,13 +42,14 @@ pub fn control(control: &Control) -> Html {
     }
 }
 
-/// Renders a line. Terms link to the glossary, and values taken from the cluster are bold.
+/// Renders a line. A term links to the glossary or has its part's color. Values from the cluster are bold.
 pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
     let run = |run: &Run| match run {
         Run::Text(text) => html! { { text } },
         Run::Code(text) => html! { <code lang="en">{ words(text) }</code> },
         Run::Command(text) => html! { <code lang="en" class="command own-line">{ words(text) }</code> },
         Run::Value(text) => html! { <b class="filled">{ text }</b> },
+        Run::Term(text) if part_class(text).is_some() => html! { <b class={part_class(text)}>{ text }</b> },
         Run::Term(text) => {
             match [text, &text.to_lowercase()].iter().find_map(|t| next_term(t, &glossary.0, &[])) {
                 Some((.., at)) => {

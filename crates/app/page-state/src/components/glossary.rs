@@ -13,6 +13,16 @@ pub struct Term {
     pub text: String,
 }
 
+/// Returns the class that colors a term, if it names a client, the API server or etcd in any language.
+pub fn part_class(term: &str) -> Option<&'static str> {
+    match term {
+        "kubectl" | "etcdctl" => Some("part-client"),
+        "kube-apiserver" | "API server" | "API 서버" | "APIサーバー" => Some("part-api"),
+        "etcd" => Some("part-etcd"),
+        _ => None,
+    }
+}
+
 /// A writing system. Adjacent characters of one script belong to the same word.
 #[derive(PartialEq)]
 enum Script {
