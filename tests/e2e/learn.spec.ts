@@ -126,7 +126,7 @@ test("Learn offers the tour until an essential lesson is begun, and says what th
 }) => {
   const app = await open({ ...LAPTOP, path: "#learn" });
   await app.expectText(".tour-offer .primary", "Take the 5-minute tour");
-  await app.expectText('[data-lesson="kms"]', /Builds on: Key rotation/);
+  await app.expectText('.entry:has([data-lesson="kms"])', /Builds on: Key rotation/);
   await app.expectAccessible();
   const learner = new Learner(app, "revisions");
   await learner.begin();
@@ -134,6 +134,15 @@ test("Learn offers the tour until an essential lesson is begun, and says what th
   await learner.leave();
   await app.expectAbsent(".tour-offer");
   await app.expectText(".essentials .next", /2\s*Revisions.*Continue/s);
+});
+
+test("a lesson shows its question, and all of its entry starts it", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#learn" });
+  const question = app.locator('.entry:has([data-lesson="registry-keys"]) > p');
+  await question.scrollIntoViewIfNeeded();
+  const { x, y } = (await question.boundingBox())!;
+  await app.act(app.page.mouse.click(x + 4, y + 4));
+  await app.expectText(".lesson h2", "Registry keys");
 });
 
 test("a search that matches nothing well says so", async ({ app }) => {

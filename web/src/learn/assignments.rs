@@ -1,15 +1,15 @@
 //! The assignments in Learn.
 
-use i18n::{msg, say};
+use i18n::msg;
 use protocol::lesson::LessonSummary;
 use yew::prelude::*;
 
-use super::standing::{finished, status};
+use super::standing::{finished, mark, minutes, status};
 use crate::actions::assignment;
 use crate::components::lesson::name::save_form;
 use crate::components::lesson::text::plain;
 use crate::state::components::lesson::assignment::Assignment;
-use crate::state::components::lesson::course::{Course, Standing};
+use crate::state::components::lesson::course::Course;
 use crate::ui::Ui;
 
 /// Renders the assignments once the engine has summarized all their exercises.
@@ -33,18 +33,18 @@ fn assigned(ui: &Ui, course: &Course, of: &Assignment, skipped: usize) -> Option
     let item = |index: usize, about: &LessonSummary| {
         let (ui, of, standing) = (ui.clone(), of.clone(), Some(standings[index]));
         let onclick = move |_| assignment::begin(&ui, &of, index, false);
+        let (state, mark) = mark(index + 1, standing);
         html! {
-            <li>
-                { mark(index + 1, standing) }
-                <button class="link" data-lesson={about.id.clone()} {onclick}>
-                    <b>{ plain(&about.title) }</b>
-                    { " " }
-                    { plain(&about.question) }
-                    { status(t, standing) }
-                </button>
-                if about.minutes > 0 {
-                    <span class="label">{ say!(t, msg::LESSON_MINUTES, n = about.minutes) }</span>
-                }
+            <li class="tile entry" data-status={state}>
+                { mark }
+                <h4>
+                    <button data-lesson={about.id.clone()} {onclick}>
+                        <b>{ plain(&about.title) }</b>
+                        { status(t, standing) }
+                    </button>
+                </h4>
+                <p>{ plain(&about.question) }</p>
+                { minutes(t, about.minutes) }
             </li>
         }
     };
@@ -53,29 +53,18 @@ fn assigned(ui: &Ui, course: &Course, of: &Assignment, skipped: usize) -> Option
     let (remover, removed) = (ui.clone(), of.exercises.clone());
     let onclick = move |_| assignment::change(&remover, |all| all.retain(|other| other.exercises != removed));
     Some(html! {
-        <section class="assignment">
+        <section class="card assignment">
             <div class="learn-section">
-                <h3>{ t.s(msg::ASSIGNMENT_TITLE) }</h3>
+                <h3 class="learn-title">{ t.s(msg::ASSIGNMENT_TITLE) }</h3>
                 { finished(t, &standings) }
             </div>
-            <ol class="learn-tracks">{ for items }</ol>
-            { save_form(ui, course, Some((of, 0)), "assignment-") }
-            <button class="link label" data-do="assignment-remove" {onclick}>
-                { t.s(msg::ASSIGNMENT_REMOVE) }
-            </button>
+            <ol>{ for items }</ol>
+            <div class="card-foot">
+                { save_form(ui, course, Some((of, 0)), "assignment-") }
+                <button class="button small quiet" data-do="assignment-remove" {onclick}>
+                    { t.s(msg::ASSIGNMENT_REMOVE) }
+                </button>
+            </div>
         </section>
     })
-}
-
-/// Renders an exercise's number, or a check mark once it is finished.
-fn mark(number: usize, standing: Option<Standing>) -> Html {
-    html! {
-        <span class="lesson-number label">
-            if standing == Some(Standing::Finished) {
-                <b class="ok" aria-hidden="true">{ "✓" }</b>
-            } else {
-                { number }
-            }
-        </span>
-    }
 }

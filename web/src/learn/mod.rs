@@ -21,7 +21,7 @@ use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::Course;
 use crate::state::learn::LearnPage;
-use crate::state::learn::catalog::{Catalog, ILLUSTRATED, Lesson};
+use crate::state::learn::catalog::{Catalog, Lesson};
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 
@@ -116,13 +116,6 @@ fn index(props @ Props { ui, page, query, course, .. }: &Props, catalog: &Ptr<Ca
             <search::Results ui={ui.clone()} {query} catalog={catalog.clone()} />
             { assignments::list(ui, course) }
             { course::essentials(ui, course, catalog) }
-            if let Some(article) = catalog.answer(ILLUSTRATED) {
-                <p class="illustrated-offer">
-                    { learn_link::to_answer(ui, ILLUSTRATED, html! { <b>{ &article.title }</b> }) }
-                    { " " }
-                    { &article.summary }
-                </p>
-            }
             { deeper(props, catalog) }
             { progress::section(ui, course) }
         </>
@@ -139,7 +132,7 @@ fn deeper(Props { ui, page, course, .. }: &Props, catalog: &Catalog) -> Html {
     };
     let answers = catalog.answers.iter().map(|answer| {
         let link = learn_link::to_answer(ui, &answer.id, answer.title.as_str().into());
-        (answer.track.as_str(), html! { <li>{ link }</li> })
+        (answer.track.as_str(), html! { <li class="entry">{ link }</li> })
     });
     let (chosen, text, items) = match page {
         LearnPage::Index => (0, msg::COURSE_DEEPER_TEXT, lessons(false)),
@@ -149,7 +142,7 @@ fn deeper(Props { ui, page, course, .. }: &Props, catalog: &Catalog) -> Html {
     let pages = [LearnPage::Index, LearnPage::Incidents, LearnPage::Answers];
     let names = [msg::LESSON_TITLE, msg::COURSE_TRACK_INCIDENTS, msg::LEARN_QUESTIONS];
     html! {
-        <section class={classes!("deeper", (chosen == 0).then_some("titles"))}>
+        <section>
             <div class="learn-section" id="deeper" tabindex="-1">
                 <h3>{ t.s(msg::COURSE_DEEPER) }</h3>
                 <p>{ t.s(text) }</p>
@@ -172,7 +165,10 @@ fn by_track(t: T, items: Vec<(&str, Html)>) -> Html {
     html! {
         <div class="learn-tracks">
             for track in Track::ALL.into_iter().filter(|track| of(*track).next().is_some()) {
-                <section><h4>{ t.s(terms::track(track)) }</h4><ul>{ for of(track) }</ul></section>
+                <section class="card" data-track={track.id()}>
+                    <h4>{ t.s(terms::track(track)) }</h4>
+                    <ul>{ for of(track) }</ul>
+                </section>
             }
         </div>
     }

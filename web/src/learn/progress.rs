@@ -14,38 +14,44 @@ pub fn section(ui: &Ui, course: &Course) -> Html {
     html! {
         <section class="learn-progress">
             <div class="learn-section"><h3>{ t.s(msg::LESSON_PROGRESS) }</h3></div>
-            <p>{ t.s(msg::LESSON_CLUSTER) }{ " " }{ t.s(msg::LESSON_PROGRESS_TEXT) }</p>
-            <div
-                class="row gap wrap"
-                data-drop={upload::hint(ui, &Target::Progress)}
-                ondrop={upload::on_drop(ui, Target::Progress)}
-            >
-                <button
-                    class="button small"
-                    onclick={move |_| lesson::export_progress(&learner)}
-                    data-do="progress"
-                >
-                    { t.s(msg::LESSON_EXPORT) }
-                </button>
-                <button
-                    class="button small"
-                    onclick={upload::on_click(ui, Target::Progress)}
-                    data-do="progressed"
-                >
-                    { t.s(msg::LESSON_IMPORT) }
-                </button>
-                <button class="button small" onclick={upload::on_click(ui, Target::Exercise)} data-do="pick">
-                    { t.s(msg::LESSON_FILE) }
-                </button>
+            <div class="learn-tracks">
+                <div class="card pad">
+                    <p>{ t.s(msg::LESSON_CLUSTER) }{ " " }{ t.s(msg::LESSON_PROGRESS_TEXT) }</p>
+                    <div
+                        class="row wrap"
+                        data-drop={upload::hint(ui, &Target::Progress)}
+                        ondrop={upload::on_drop(ui, Target::Progress)}
+                    >
+                        <button
+                            class="button small"
+                            onclick={move |_| lesson::export_progress(&learner)}
+                            data-do="progress"
+                        >
+                            { t.s(msg::LESSON_EXPORT) }
+                        </button>
+                        <button
+                            class="button small"
+                            onclick={upload::on_click(ui, Target::Progress)}
+                            data-do="progressed"
+                        >
+                            { t.s(msg::LESSON_IMPORT) }
+                        </button>
+                        <button
+                            class="button small"
+                            onclick={upload::on_click(ui, Target::Exercise)}
+                            data-do="pick"
+                        >
+                            { t.s(msg::LESSON_FILE) }
+                        </button>
+                    </div>
+                    if let Some(n) = course.imported {
+                        <p class="label" role="status" data-taken={n.to_string()}>
+                            { say!(t, msg::LESSON_TAKEN, n) }
+                        </p>
+                    }
+                </div>
+                <StartOver ui={ui.clone()} />
             </div>
-            if let Some(n) = course.imported {
-                <p class="label" role="status" data-taken={n.to_string()}>
-                    { say!(t, msg::LESSON_TAKEN, n) }
-                </p>
-            }
-            <StartOver
-                ui={ui.clone()}
-            />
         </section>
     }
 }
@@ -66,7 +72,7 @@ fn start_over(props: &StartOverProps) -> Html {
         lesson::start_over(&ui);
     };
     html! {
-        <>
+        <div class="card pad">
             <p>{ t.s(msg::COURSE_RESET_TEXT) }</p>
             <div class="row wrap">
                 <button class="button small" data-do="start-over" onclick={move |_| toggle.set(!*toggle)}>
@@ -78,6 +84,6 @@ fn start_over(props: &StartOverProps) -> Html {
                     </button>
                 }
             </div>
-        </>
+        </div>
     }
 }

@@ -37,7 +37,7 @@ pub fn results(Props { ui, query, catalog }: &Props) -> Html {
                 }
             </p>
             if let Some(hits) = hits.filter(|hits| !hits.is_empty()) {
-                <ol>{ for hits.iter().map(|hit| item(ui, hit, catalog)) }</ol>
+                <ol class="card">{ for hits.iter().map(|hit| item(ui, hit, catalog)) }</ol>
             }
         </div>
     }
@@ -57,7 +57,7 @@ fn item(ui: &Ui, hit: &Hit, catalog: &Catalog) -> Html {
         HitKind::Lesson => (learn_link::to_lesson(ui, &hit.id, title), label(msg::SEARCH_LESSON)),
         HitKind::Term => (title, label(msg::GLOSSARY_TITLE)),
     };
-    html! { <li><div>{ title }<p>{ &hit.summary }</p></div>{ aside }</li> }
+    html! { <li class="entry">{ title }<p>{ &hit.summary }</p>{ aside }</li> }
 }
 
 fn scenario_button(ui: &Ui, id: &str, catalog: &Catalog) -> Option<Html> {
