@@ -90,7 +90,7 @@ pub fn glossary_panel(props: &Props) -> Html {
     let keys = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Help))));
     html! {
         <>
-            <p><button class="link" onclick={keys}>{ t.s(msg::HELP_TITLE) }</button></p>
+            <p><button class="button small" onclick={keys}>{ t.s(msg::HELP_TITLE) }</button></p>
             <TextField>
                 <input
                     type="search"

@@ -53,7 +53,7 @@ pub fn help(ui: &Ui) -> Html {
                     text={say!(t, msg::HELP_TEXT, kubernetes = KUBERNETES.series(), etcd = ETCD.series())}
                 />
             </p>
-            <p><button class="link" onclick={words}>{ t.s(msg::GLOSSARY_TITLE) }</button></p>
+            <p><button class="button small" onclick={words}>{ t.s(msg::GLOSSARY_TITLE) }</button></p>
             <dl class="keys">
                 { for KEYS.iter().map(|(key, description_key)| html! {
                     <div><dt><kbd>{ *key }</kbd></dt><dd>{ t.s(*description_key) }</dd></div>

@@ -53,7 +53,7 @@ pub fn teach(props: &Props) -> Html {
                     { tabs(&props.ui, tab) }
                 </ClassResults>
             } else {
-                <div class="panel-head">{ tabs(&props.ui, tab) }</div>
+                <div class="teach-head">{ tabs(&props.ui, tab) }</div>
                 <Scripts ui={props.ui.clone()} />
             }
         </main>
@@ -65,7 +65,6 @@ fn tabs(ui: &Ui, current: TeachTab) -> Html {
         let view = ui.view.clone();
         html! {
             <button
-                class="tab"
                 data-teach={tab.id()}
                 aria-current={(tab == current).then_some("page")}
                 onclick={move |_| view.dispatch(ViewAction::Teach(Some(tab)))}
@@ -75,7 +74,9 @@ fn tabs(ui: &Ui, current: TeachTab) -> Html {
         }
     };
     html! {
-        <nav class="teach-tabs" aria-label={ui.t.s(msg::TEACH_TITLE)}>{ for TeachTab::ALL.map(button) }</nav>
+        <nav class="segmented teach-tabs" aria-label={ui.t.s(msg::TEACH_TITLE)}>
+            { for TeachTab::ALL.map(button) }
+        </nav>
     }
 }
 

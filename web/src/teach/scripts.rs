@@ -13,7 +13,7 @@ use crate::state::teach::TeachTab;
 use crate::state::teach::slides::Origin;
 use crate::state::view::ViewAction;
 use crate::state::views::overview::example;
-use crate::ui::Ui;
+use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -26,7 +26,7 @@ pub fn scripts(Props { ui }: &Props) -> Html {
     let start =
         Callback::from(move |script| present::start(&starter, script, Origin::Teach(TeachTab::Present)));
     let link = |id: &str, label: &str, onclick: Callback<MouseEvent>| {
-        html! { <button class="link" data-present={id.to_owned()} {onclick}>{ label }</button> }
+        html! { <button data-present={id.to_owned()} {onclick}>{ label }</button> }
     };
     let exercise = |id: &String| {
         let (id, start) = (id.clone(), start.clone());
@@ -82,8 +82,9 @@ pub fn scripts(Props { ui }: &Props) -> Html {
         let script = Script::Answer { question: title.clone(), summary: summary.clone(), scenario };
         Some(item(format!("answer-{id}"), title, script))
     };
-    let section = |title, items: Html| {
-        html! { <section><h2>{ t.s(title) }</h2><ul class="plain">{ items }</ul></section> }
+    let answers = |catalog: &Catalog| catalog.answers.iter().filter_map(answer).collect();
+    let section = |title, picture, items: Html| {
+        html! { <section class="card"><h2>{ icon(picture) }{ t.s(title) }</h2><ul>{ items }</ul></section> }
     };
     let view = ui.view.clone();
     html! {
@@ -99,11 +100,11 @@ pub fn scripts(Props { ui }: &Props) -> Html {
                 </button>
             </p>
             if let Some(catalog) = &catalog {
-                { section(msg::PRESENT_FIRST_HOUR, lessons(catalog, true)) }
-                { section(msg::PRESENT_LESSONS, lessons(catalog, false)) }
-                { section(msg::PRESENT_EXAMPLES, examples.collect()) }
-                { section(msg::VIEW_RAFT, raft.collect()) }
-                { section(msg::PRESENT_ANSWERS, catalog.answers.iter().filter_map(answer).collect()) }
+                { section(msg::PRESENT_FIRST_HOUR, Icon::GraduationCap, lessons(catalog, true)) }
+                { section(msg::PRESENT_LESSONS, Icon::BookOpen, lessons(catalog, false)) }
+                { section(msg::PRESENT_EXAMPLES, Icon::CirclePlay, examples.collect()) }
+                { section(msg::VIEW_RAFT, Icon::Network, raft.collect()) }
+                { section(msg::PRESENT_ANSWERS, Icon::CircleQuestionMark, answers(catalog)) }
             } else {
                 <p role="status">{ t.s(msg::LEARN_LOADING) }</p>
             }

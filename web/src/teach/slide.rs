@@ -156,7 +156,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     html! {
         <>
             <div
-                class={classes!("exhibits", "scroll", placement)}
+                class={classes!("exhibits", "tile", "scroll", placement)}
                 hidden={exhibits.is_empty() || is_playing}
                 tabindex="0"
                 role="region"

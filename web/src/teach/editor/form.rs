@@ -120,7 +120,6 @@ fn step_tabs(form: &Form, step: Option<usize>, select: &Callback<Option<usize>>,
     let tab = |index: Option<usize>| {
         html! {
             <button
-                class="tab"
                 data-step={index.map_or("all".into(), |index| (index + 1).to_string())}
                 aria-current={(index == step).then_some("step")}
                 onclick={select.reform(move |_| index)}
@@ -139,8 +138,7 @@ fn step_tabs(form: &Form, step: Option<usize>, select: &Callback<Option<usize>>,
         |step| form.remove(&name(step), move |form| form.change(|draft| edits::remove_step(draft, step)));
     html! {
         <fieldset class="step-tabs" disabled={recording} aria-label={t.s(msg::EXERCISE_STEPS)}>
-            { tab(None) }
-            { for (0..count).map(Some).map(tab) }
+            <div class="segmented">{ tab(None) }{ for (0..count).map(Some).map(tab) }</div>
             <span class="row">
                 { form.button("add-step", t.s(msg::EXERCISE_STEP_ADD), add) }
                 { step.filter(|_| count > 1).map(remove) }

@@ -23,7 +23,7 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
         let problems = form.problems(&path);
         html! {
             <li
-                class="exercise-goal"
+                class="tile exercise-goal"
                 data-met={live.map(|goal| (goal.status == ActionStatus::Met).to_string())}
             >
                 <div class="field-row">
@@ -82,7 +82,7 @@ pub fn keep_conditions(form: &Form, step: usize) -> Html {
         let [text, cel, lost] = ["text", "cel", "lost"].map(|field| format!("{path}.{field}"));
         let problems = form.problems(&path);
         html! {
-            <li class="exercise-goal">
+            <li class="tile exercise-goal">
                 <div class="field-row">
                     { form.text(&name, &text, Kind::Text) }
                     { form.remove(&name, move |form| form.exercise.remove(&path)) }

@@ -212,7 +212,7 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
                 <Print ui={ui.clone()} assignment={assignment.teachers_copy.clone()} />
             } else {
                 <p class="ink2">{ t.s(msg::HANDOUT_CHOOSE) }</p>
-                <div class="handout-items scroll">
+                <div class="tile handout-items scroll">
                     { group(msg::EXERCISE_DRAFTS, true) }
                     { group(msg::EXERCISE_BUILT_IN, false) }
                 </div>

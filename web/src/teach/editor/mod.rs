@@ -168,7 +168,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 data-drop={upload::hint(ui, &file_target)}
                 ondrop={upload::on_drop(ui, file_target.clone())}
             >
-                <div class="panel-head">
+                <div class="teach-head">
                     { super::tabs(ui, TeachTab::Editor) }
                     <span class="spacer" />
                     <button
@@ -194,31 +194,33 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                         { t.s(msg::HANDOUT_OPEN) }
                     </button>
                 </div>
-                <DraftBar
-                    {t}
-                    drafts={drafts.clone()}
-                    resources={resources.clone()}
-                    open_file={upload::on_click(ui, file_target)}
-                />
-                if drafts.forked { <p class="err" role="alert">{ t.s(msg::EXERCISE_FORKED) }</p> }
-                <div class="exercise-panes">
-                    <div class="exercise-form scroll">
-                        if let Some(form) = &form {
-                            { form::render(form, tab, &select, preview.goals(cluster, step), &recorder) }
-                        } else {
-                            <p class="ink2">{ t.s(msg::EXERCISE_SYNTAX) }</p>
-                        }
-                    </div>
-                    <Source
-                        {key}
-                        label={t.s(msg::EXERCISE_YAML)}
-                        {text}
-                        {edit}
-                        errors={problems.errors()}
-                        cursor={(*cursor).clone()}
+                <div class="card fill">
+                    <DraftBar
+                        {t}
+                        drafts={drafts.clone()}
+                        resources={resources.clone()}
+                        open_file={upload::on_click(ui, file_target)}
                     />
+                    if drafts.forked { <p class="err" role="alert">{ t.s(msg::EXERCISE_FORKED) }</p> }
+                    <div class="exercise-panes">
+                        <div class="exercise-form scroll">
+                            if let Some(form) = &form {
+                                { form::render(form, tab, &select, preview.goals(cluster, step), &recorder) }
+                            } else {
+                                <p class="ink2">{ t.s(msg::EXERCISE_SYNTAX) }</p>
+                            }
+                        </div>
+                        <Source
+                            {key}
+                            label={t.s(msg::EXERCISE_YAML)}
+                            {text}
+                            {edit}
+                            errors={problems.errors()}
+                            cursor={(*cursor).clone()}
+                        />
+                    </div>
+                    { problems.render(t, &go_to_place, &go_to_line) }
                 </div>
-                { problems.render(t, &go_to_place, &go_to_line) }
                 if *handing_out {
                     <Handout
                         ui={ui.clone()}

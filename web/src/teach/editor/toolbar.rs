@@ -66,7 +66,7 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
     };
     let (dispatcher, setter) = (drafts.dispatcher(), source.setter());
     html! {
-        <div class="draft-bar">
+        <div class="card-head draft-bar">
             <label class="row">
                 { t.s(msg::EXERCISE_DRAFT) }
                 <select

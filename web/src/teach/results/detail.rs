@@ -71,7 +71,7 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
     };
     html! {
         <section class="most-missed">
-            <div class="panel-head">
+            <div class="card-head">
                 <h2 class="spacer">{ t.s(msg::RESULTS_MISSED) }</h2>
                 <span class="bad">
                     { "✕ " }
@@ -118,7 +118,7 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
     let last_step = steps_reached(entry).saturating_sub(1);
     html! {
         <section class="learner">
-            <div class="panel-head">
+            <div class="card-head">
                 <h2 class="spacer cut"><bdi>{ entry.name() }</bdi></h2>
                 <span class="ink2">{ say!(t, msg::RESULTS_SUMMARY, all, met, n = grade.hints()) }</span>
             </div>

@@ -6,7 +6,7 @@ mod table;
 
 use std::rc::Rc;
 
-use i18n::{msg, say};
+use i18n::{Msg, msg, say};
 use protocol::teach::{Job, MarkingSchemes, table::csv};
 use yew::prelude::*;
 
@@ -18,6 +18,9 @@ use crate::state::teach::class::{Class, classes};
 use crate::state::teach::results::{Action, Entry, Results, gradebook, rows};
 use crate::store::Handle;
 use crate::ui::{Icon, Seg, Ui, icon};
+
+/// The steps that lead to results, which are shown until there are some.
+const HOW_TO: [Msg; 3] = [msg::RESULTS_HOW_WRITE, msg::RESULTS_HOW_SOLVE, msg::RESULTS_HOW_DROP];
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -91,38 +94,46 @@ pub fn class_results(props: &Props) -> Html {
     };
     html! {
         <div class="class-results" data-drop={t.s(msg::DROP_RESULTS)} {ondrop}>
-            <div class="results-main">
-                <div class="panel-head">
-                    { props.children.clone() }
-                    <span class="spacer" />
-                    if !classes.is_empty() {
+            <div class="teach-head">
+                { props.children.clone() }
+                <span class="spacer" />
+                if !classes.is_empty() {
+                    <button
+                        class="button small"
+                        data-do="print-results"
+                        disabled={graded < all}
+                        onclick={|_| _ = gloo::utils::window().print()}
+                    >
+                        { t.s(msg::PRINT_RESULTS) }
+                    </button>
+                }
+                <button
+                    class="button small primary"
+                    data-do="export-csv"
+                    disabled={all == 0 || graded < all}
+                    onclick={export}
+                >
+                    { t.s(msg::RESULTS_EXPORT) }
+                </button>
+            </div>
+            <div class="card results-main">
+                { drop_area(props, refused.len()) }
+                if !classes.is_empty() {
+                    <div class="card-head">
                         <Seg
                             label={t.s(msg::TEACH_RESULTS)}
                             options={vec![t.s(msg::GRADEBOOK_TITLE).into(), t.s(msg::GRADEBOOK_ONE).into()]}
                             chosen={usize::from(!shows_book)}
                             {choose}
                         />
-                        <span>{ class.map(|_| exercise_select(props, &classes, chosen)) }</span>
-                        <button
-                            class="button small"
-                            data-do="print-results"
-                            disabled={graded < all}
-                            onclick={|_| _ = gloo::utils::window().print()}
-                        >
-                            { t.s(msg::PRINT_RESULTS) }
-                        </button>
-                    }
-                    <button
-                        class="button small primary"
-                        data-do="export-csv"
-                        disabled={all == 0 || graded < all}
-                        onclick={export}
-                    >
-                        { t.s(msg::RESULTS_EXPORT) }
-                    </button>
+                        { class.map(|_| exercise_select(props, &classes, chosen)) }
+                    </div>
+                }
+                <div
+                    role="alert"
+                >
+                    if results.unsaved { <p class="err">{ t.s(msg::RESULTS_UNSAVED) }</p> }
                 </div>
-                { drop_area(props, refused.len()) }
-                <div role="alert">if results.unsaved { <p class="err">{ t.s(msg::RESULTS_UNSAVED) }</p> }</div>
                 <div class="scroll fill" tabindex="0" role="group" aria-label={t.s(msg::TEACH_RESULTS)}>
                     if shows_book {
                         { gradebook::render(props, &book, &entries) }
@@ -135,8 +146,11 @@ pub fn class_results(props: &Props) -> Html {
                     if !refused.is_empty() { { table::refused(t, &refused) } }
                     if all == 0 {
                         <ol class="teach-steps">
-                            for key in [msg::RESULTS_HOW_WRITE, msg::RESULTS_HOW_SOLVE, msg::RESULTS_HOW_DROP] {
-                                <li>{ t.s(key) }</li>
+                            for (n, key) in (1..).zip(HOW_TO) {
+                                <li class="tile">
+                                    <span class="task-mark" aria-hidden="true">{ n }</span>
+                                    { t.s(key) }
+                                </li>
                             }
                         </ol>
                     }
@@ -149,7 +163,7 @@ pub fn class_results(props: &Props) -> Html {
             </div>
             if let Some(class) = class.filter(|_| !props.narrow) {
                 <div
-                    class="results-side scroll"
+                    class="card results-side scroll"
                     tabindex="0"
                     role="group"
                     aria-label={t.s(msg::RESULTS_DETAILS)}
