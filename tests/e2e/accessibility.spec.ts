@@ -72,7 +72,7 @@ test("a window at a zoom of 200 %", async ({ open }) => {
   // Japanese has the widest names.
   const app = await open({ width: 720, height: 450, locale: "ja-JP" });
   const cutOff = await app
-    .locator(".top *, .transport *, .page-bar *")
+    .locator(".top *, .transport *, .bottom-bar *")
     .evaluateAll((all: HTMLElement[]) =>
       all.filter((e) => e.offsetParent && e.getBoundingClientRect().right > innerWidth).map((e) => e.outerHTML),
     );

@@ -136,9 +136,11 @@ pub fn dock(props: &Props) -> Html {
     });
     let editor_value =
         inspected.value.found().filter(|_| !inspected.is_other_object()).or_else(|| inspected.text.clone());
+    let covers_view = layout.expanded || layout.dock == layout::Dock::Pages && !is_closed;
     let is_dark = !shares_tabs || matches!(front, Tab::Terminal(_));
     html! {
-        <aside
+        <div
+            role={if covers_view { "main" } else { "complementary" }}
             class={classes!("dock", is_closed.then_some("closed"), awaited.map(|_| "awaits-file"))}
             aria-label={t.s(msg::DOCK_LABEL)}
             inert={session.lifecycle == Lifecycle::Reopening}
@@ -219,7 +221,7 @@ pub fn dock(props: &Props) -> Html {
                     }
                 </div>
             </div>
-        </aside>
+        </div>
     }
 }
 

@@ -140,7 +140,7 @@ pub fn pages(ui: &Ui, view: &View) -> Html {
     let (editor, terminal) =
         (FrameAction::Show(Tab::Editor), FrameAction::Show(Tab::Terminal(frame.terminal)));
     html! {
-        <nav class="page-bar" aria-label={t.s(msg::PLACE_PAGES)}>
+        <nav class="bottom-bar" aria-label={t.s(msg::PLACE_PAGES)}>
             { page("view", Icon::Route, msg::PLACE_VIEW, shown.is_none(), FrameAction::Drawer(false)) }
             { page("editor", Icon::FileCode, msg::EDITOR_TITLE, shown.is_some() && !in_terminal, editor) }
             { page("terminal", Icon::SquareTerminal, msg::PLACE_TERMINAL, in_terminal, terminal) }
