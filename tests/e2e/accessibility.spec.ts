@@ -20,8 +20,6 @@ for (const dark of [false, true]) {
     await scan("stage");
     await app.showTab("detail");
     await scan("fields", ".dock");
-    await app.click(app.locator(".inspector .segmented button").last());
-    await scan("bytes in the inspector");
     await app.showView("keys");
     await app.expectText(".key-row.on", "dnsutils");
     await scan("key tree", ".main");

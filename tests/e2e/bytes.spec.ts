@@ -29,7 +29,8 @@ test("a pasted value is decoded stage by stage, up to the stage that fails", JOU
   await app.expectText("#selected-node", /data.color.*teal/s);
   await app.click(HEX);
   await app.expectText('[data-step="input"]', new RegExp(`hex\\s+${VALUE.length} bytes`));
-  // The field's bytes light up in the grid when its row in the tree is chosen.
+  // The field's bytes light up in the grid when it is selected in Details.
+  await app.showTab("detail");
   await app.click(app.locator('.inspector [data-f="data.color"]').last());
   expect((await highlighted(app, ".blocks")).text).toBe("teal");
 
@@ -39,7 +40,6 @@ test("a pasted value is decoded stage by stage, up to the stage that fails", JOU
   await app.fill(PASTE, VALUE.subarray(0, -2).toString("hex"));
   await app.expectText('[data-step="decode"].bad', /v1 ConfigMap\s+unexpected EOF/);
   await app.expectText(".by p", "truncated by 2 bytes");
-  await app.click('.inspector .segmented :text("Text")');
   await app.expectText(".inspector", /color: te\b/);
   // Encrypted with an unknown key.
   await app.fill(PASTE, Buffer.from("k8s:enc:aescbc:v1:other:0123456789abcdef0123456789abcdef").toString("hex"));
@@ -90,9 +90,7 @@ test("the fields of a stored key and its bytes lead to each other", async ({ app
   await app.fill(".by input.prefix", "/registry/pods/default/dnsutils");
   await app.press("Enter");
 
-  // The side panel opens on the field tree.
-  await app.expectVisible(".inspector [role=tree]");
-  await app.click('.inspector .segmented :text("Text")');
+  await app.showTab("detail");
   // Once the Pod runs, the image field is scrolled out of view.
   await app.advanceTo('.inspector [data-f="status.podIP"]');
   await app.hover('.inspector [data-f="spec.containers[0].image"]');

@@ -106,8 +106,8 @@ test("a choice does not carry over to another view, object or cluster", async ({
   await app.run("kubectl create secret generic s --from-literal=password=piyo");
   await stepTo(app, "codec");
   // A pin ends only at an object without its field.
-  await app.click('.inspector .segmented button:text-is("Tree")');
-  await app.click('.tree [data-f="data.password"]');
+  await app.showTab("detail");
+  await app.click('.inspector [data-f="data.password"]');
   await app.expectVisible(pinned);
   await app.run("kubectl apply -f dnsutils.yaml");
   await stepTo(app, "codec");

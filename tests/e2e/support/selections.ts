@@ -65,9 +65,9 @@ async function walkRows(app: App, wanted: string) {
   }
 }
 
-/** Selects a line of a diff or a text, or else moves down the tree until it has the field. */
+/** Selects a line of a diff or a text, or else moves down the text in Details until the field is selected. */
 async function selectField(app: App, path: string, byKeyboard: boolean) {
-  const [tree, quoted] = ['[role="tree"]', (text: string) => JSON.stringify(text)];
+  const quoted = (text: string) => JSON.stringify(text);
   const inside = `[data-f=${quoted(path)}], [data-f^=${quoted(`${path}.`)}], [data-f^=${quoted(`${path}[`)}]`;
   const leaf = `:is(${inside}):not([aria-expanded]):visible`;
   if (await app.has(".byte-rows")) {
@@ -79,16 +79,12 @@ async function selectField(app: App, path: string, byKeyboard: boolean) {
   if (await app.has(`.main button${leaf}`))
     return byKeyboard ? app.press("Enter", `.main button${leaf}`) : app.click(`.main button${leaf}`);
   if (!byKeyboard && (await app.has(`.main ${leaf}`))) return app.click(`.main ${leaf}`);
-  if (!(await app.has(tree))) await app.showTab("detail");
-  await app.press("Home", tree);
-  for (let rows = 0; !(await app.has(`.at-cursor${leaf}`)); rows++) {
-    if (rows > 400) throw new Error(`the tree has no field ${path}`);
-    const branch = await app
-      .element(`${tree} .at-cursor`)
-      .evaluate((row) => row.ariaExpanded === "false" && row.dataset.f);
-    await app.press(branch && (path.startsWith(branch) || branch.startsWith(path)) ? "ArrowRight" : "ArrowDown");
+  await app.showTab("detail");
+  await app.press("Home", ".inspector .yaml");
+  for (let rows = 0; !(await app.has(`.inspector .highlighted${leaf}`)); rows++) {
+    if (rows > 400) throw new Error(`the text has no field ${path}`);
+    await app.press("ArrowDown");
   }
-  await app.press("Enter");
 }
 
 /** Moves through the page map with the arrow keys, by rows and then by pages. */

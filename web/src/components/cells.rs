@@ -6,7 +6,7 @@
 use protocol::query::{Field, Layer};
 use yew::prelude::*;
 
-use super::tree::origin_class;
+use super::origin::origin_class;
 use crate::state::components::cells::cells;
 use crate::state::highlight::FieldHighlight;
 

@@ -4,11 +4,10 @@ use i18n::{msg, say};
 use protocol::query::{Role, Value};
 use yew::prelude::*;
 
-use super::tree::origin_key;
+use super::origin::origin_key;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::components::field_footer::neighbour;
-use crate::state::components::tree::range;
+use crate::state::components::field_footer::{neighbour, range};
 use crate::state::highlight::HighlightAction;
 use crate::ui::{Icon, Ui, icon};
 

@@ -1,25 +1,27 @@
-//! Shows a value as text, as a tree of fields or as bytes, above the description of the highlighted field.
+//! Shows a value as text, above the description of the highlighted field. The arrow keys select each field in turn.
 
-use protocol::query::{DataSource, Field, Form, Layer, StoredRow, Value};
+use protocol::ViewKind;
+use protocol::query::{DataSource, Field, Form, Layer, Value};
 use yew::prelude::*;
 
 use super::field_footer::FieldFooter;
-use super::hex::{Hex, LayerRef};
-use super::size::{Size, use_size};
+use super::hex::LayerRef;
 use super::text::Text;
-use super::tree::Tree;
+use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::view::{ValueFormat, ViewAction};
-use crate::ui::{Seg, Ui};
+use crate::state::components::field_footer::paths_in;
+use crate::state::highlight::HighlightAction;
+use crate::state::view::{Subject, ViewAction};
+use crate::state::views::bytes::BytesAction;
+use crate::ui::Ui;
 use i18n::{Msg, T, msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub value: Ptr<Value>,
-    /// The formats on offer. The first is the default.
-    pub formats: &'static [ValueFormat],
-    pub selected: Option<ValueFormat>,
+    /// The source under which Bytes has this value, to be offered if it has no text.
+    pub in_bytes: Option<Subject>,
 }
 
 /// Returns a value's fields, as the accessor of a [`LayerRef`].
@@ -32,9 +34,10 @@ pub fn layer(value: &Value, index: usize) -> Option<&Layer> {
     value.layers.get(index)
 }
 
-/// Returns the index of the value's YAML or JSON layer.
-pub fn readable(value: &Value) -> Option<usize> {
-    [Form::Yaml, Form::Json].into_iter().find_map(|form| value.layers.iter().position(|l| l.form == form))
+/// Returns the index of the layer that can be read as text.
+fn readable(value: &Value) -> Option<usize> {
+    let position = |form| value.layers.iter().position(|l| l.form == form);
+    [Form::Yaml, Form::Json, Form::Text].into_iter().find_map(position)
 }
 
 /// Says that a key does not exist, now or at a revision. A stale copy speaks only for itself.
@@ -51,62 +54,77 @@ pub fn absent(t: T, source: Option<&DataSource>, revision: Option<i64>) -> Strin
 #[component(Inspector)]
 pub fn inspector(props: &Props) -> Html {
     let Props { ui, value, .. } = props;
-    let t = ui.t;
-    let body = use_node_ref();
-    let size = use_size(&body).unwrap_or_default();
-    let selected_layer = use_state(|| None::<usize>);
-    let text = readable(value);
-    let available = |format: &ValueFormat| match format {
-        ValueFormat::Text => text.is_some(),
-        ValueFormat::Tree => !value.fields.is_empty(),
-        ValueFormat::Bytes => !value.layers.is_empty(),
+    let (t, pinned) = (ui.t, use_highlight().state.pinned.clone());
+    let error =
+        value.error.as_ref().map(|error| html! { <p class="err"><code lang="en">{ error }</code></p> });
+    let Some(index) = readable(value) else {
+        return html! { <div class="inspector">{ error }{ without_text(props) }</div> };
     };
-    let formats: Vec<ValueFormat> = props.formats.iter().copied().filter(available).collect();
-    let chosen = formats.iter().position(|format| Some(*format) == props.selected).unwrap_or(0);
-    let format = formats.get(chosen).copied();
-    let options: Vec<AttrValue> = formats.iter().map(|format| t.s(format.key()).into()).collect();
-    let view = ui.view.clone();
-    let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::ValueFormat(formats[i])));
-    let binary = value.layers.iter().position(|l| matches!(l.form, Form::Protobuf | Form::Cbor));
-    let index = selected_layer.filter(|i| *i < value.layers.len()).or(binary).unwrap_or(0);
-    // Of the layers, only the ciphertext and the row around it are shown as they are stored.
-    let is_decoded = match (format, &value.row) {
-        (Some(ValueFormat::Bytes), Some(StoredRow::Value { prefix: Some(_), .. })) => {
-            !matches!(value.layers[index].form, Form::Stored | Form::Message)
+    let onkeydown = {
+        let (highlight, value) = (ui.highlight.clone(), value.clone());
+        move |e: KeyboardEvent| {
+            let paths = paths_in(&value.layers[index], &value.fields);
+            let at = paths.iter().position(|path| Some(*path) == pinned.as_deref());
+            let next = match e.key().as_str() {
+                _ if e.alt_key() || e.ctrl_key() || e.meta_key() => None,
+                "ArrowDown" => paths.get(at.map_or(0, |at| at + 1)),
+                "ArrowUp" => at.and_then(|at| paths.get(at.checked_sub(1)?)),
+                "Home" => paths.first(),
+                "End" => paths.last(),
+                _ => None,
+            };
+            if let Some(&path) = next {
+                e.prevent_default();
+                highlight.dispatch(HighlightAction::Pin(Some(path.into())));
+            }
         }
-        (format, _) => matches!(format, Some(ValueFormat::Text | ValueFormat::Tree)),
     };
-    let note = i18n::headline::decoded(t, value).filter(|_| is_decoded);
-    let no_fields = if value.error.is_some() { msg::INSPECTOR_UNREADABLE } else { msg::INSPECTOR_NO_OBJECT };
-    let at = |index| LayerRef { result: value.clone(), fields, layer, index };
+    let at = LayerRef { result: value.clone(), fields, layer, index };
+    let decoded = i18n::headline::decoded(t, value);
     html! {
-        <div class="inspector">
-            <div class="toolbar">
-                if format.is_some() { <Seg label={t.s(msg::INSPECTOR_FORMAT)} {options} {chosen} {choose} /> }
-                <span class="spacer" />
-                if format == Some(ValueFormat::Bytes) {
-                    { layer_select(t, value, index, selected_layer.setter()) }
-                } else if let Some(revision) = value.revision {
-                    <span class="label cut">
-                        { say!(t, msg::INSPECTOR_REVISION, n = num(revision.unsigned_abs())) }
-                    </span>
-                }
-            </div>
-            if let Some(note) = note { <p class="label pad-sides" data-cell="decoded">{ note }</p> }
-            <div class="inspector-body" ref={body}>
-                if let Some(error) = &value.error { <p class="err"><code lang="en">{ error }</code></p> }
-                { match (format, text) {
-                        (Some(ValueFormat::Text), Some(text)) => html! {
-                            <Text<Value> ui={ui.clone()} at={at(text)} label={value.title.clone()} is_listing=true />
-                        },
-                        (Some(ValueFormat::Tree), _) => html! {
-                            <Tree ui={ui.clone()} rows={(size.height / 20) as usize} value={value.clone()} />
-                        },
-                        (Some(ValueFormat::Bytes), _) => bytes(ui, at(index), size),
-                        _ => html! { <p class="pad ink2">{ t.s(no_fields) }</p> },
-                    } }
-            </div>
-            <FieldFooter ui={ui.clone()} value={Some(value.clone())} />
+        <div class="inspector" {onkeydown}>
+            if decoded.is_some() || value.revision.is_some() {
+                <p class="label inspector-note">
+                    if let Some(note) = decoded { <span data-cell="decoded">{ note }</span> }
+                    if let Some(revision) = value.revision {
+                        <span class="nowrap">
+                            { say!(t, msg::INSPECTOR_REVISION, n = num(revision.unsigned_abs())) }
+                        </span>
+                    }
+                </p>
+            }
+            { error }
+            <Text<Value>
+                ui={ui.clone()}
+                {at}
+                label={value.title.clone()}
+                is_listing=true
+            />
+            if !value.fields.is_empty() { <FieldFooter ui={ui.clone()} value={Some(value.clone())} /> }
+        </div>
+    }
+}
+
+/// Says why a value has no text, and leads to its bytes.
+fn without_text(Props { ui, value, in_bytes }: &Props) -> Html {
+    let reason = if value.error.is_some() { msg::INSPECTOR_UNREADABLE } else { msg::INSPECTOR_NO_OBJECT };
+    let open = |subject| {
+        let view = ui.view.clone();
+        move |_| {
+            view.dispatch(ViewAction::Bytes(BytesAction::Subject(subject)));
+            view.dispatch(ViewAction::Show(ViewKind::Bytes));
+        }
+    };
+    html! {
+        <div class="pad">
+            <p class="ink2">{ ui.t.s(reason) }</p>
+            if let Some(subject) = in_bytes.filter(|_| !value.layers.is_empty()) {
+                <p class="row gap">
+                    <button class="button small" data-do="details-bytes" onclick={open(subject)}>
+                        { ui.t.s(msg::PAYLOAD_BYTES) }
+                    </button>
+                </p>
+            }
         </div>
     }
 }
@@ -122,51 +140,6 @@ pub fn layer_key(form: Form) -> Msg {
         Form::Stored => msg::LAYER_STORED,
         Form::Message => msg::LAYER_MESSAGE,
         Form::Text => msg::LAYER_TEXT,
-    }
-}
-
-fn layer_select(t: T, value: &Value, selected: usize, select: UseStateSetter<Option<usize>>) -> Html {
-    let onchange = move |e: Event| {
-        select.set(e.target_unchecked_into::<web_sys::HtmlSelectElement>().value().parse().ok())
-    };
-    // YAML is only a rendering, unless it is the value's only layer.
-    let layers = value.layers.iter().enumerate().filter(|(i, l)| l.form != Form::Yaml || *i == selected);
-    html! {
-        <select autocomplete="off" class="pick" aria-label={t.s(msg::INSPECTOR_LAYER)} {onchange}>
-            for (i, l) in layers {
-                <option value={i.to_string()} selected={i == selected}>{ t.s(layer_key(l.form)) }</option>
-            }
-        </select>
-    }
-}
-
-fn bytes(ui: &Ui, at: LayerRef<Value>, size: Size) -> Html {
-    let t = ui.t;
-    let value = at.result.clone();
-    let layer = &value.layers[at.index];
-    let label = format!("{}, {}", t.s(layer_key(layer.form)), layer.name);
-    let (wide, row_height) = if size.columns() >= 76 { (16, 20) } else { (8, 24) };
-    let rows = ((size.height - 28) / row_height).max(4) as usize;
-    html! {
-        <div class="pad-sides scroll">
-            <div class="label">
-                <span class="mono" lang="en">{ &layer.name }</span>
-                { " " }
-                { say!(t, msg::BYTES, n = num(layer.total)) }
-            </div>
-            <Hex<Value> ui={ui.clone()} {at} {label} {rows} {wide} />
-            <ul class="plain parts">
-                for p in &layer.parts {
-                    <li>
-                        <span lang="en">{ &p.name }</span>
-                        { " " }
-                        <span class="mono dim-text">
-                            { format!("{:x}–{:x}", p.start, p.end.saturating_sub(1)) }
-                        </span>
-                    </li>
-                }
-            </ul>
-        </div>
     }
 }
 

@@ -147,7 +147,7 @@ fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
     let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.clone())));
     // A certificate or a token is one very long word. It starts on the line of its name and wraps anywhere.
     let long = piece.text.len() > 64 && !piece.text.contains(' ');
-    let origin = (hue == 0).then(|| super::tree::origin_class(*origin));
+    let origin = (hue == 0).then(|| super::origin::origin_class(*origin));
     let class = classes!(
         if hue > 0 { "underlined" } else { "uncoloured" },
         origin,

@@ -37,7 +37,7 @@ use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::inspected::Inspected;
 use crate::state::session::Session;
-use crate::state::view::{ValueFormat, View};
+use crate::state::view::{Subject, View};
 use crate::state::views::overview::picture::is_start_screen;
 use crate::store::Handle;
 use crate::ui::Ui;
@@ -233,34 +233,26 @@ pub fn detail_title(kind: ViewKind) -> Msg {
 
 /// Renders the current view's detail panel.
 pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) -> Html {
-    use ValueFormat::{Bytes, Text, Tree};
     let (t, ui) = (ui.t, ui.clone());
-    let inspector = |value: Option<Ptr<Value>>, formats: &'static [ValueFormat]| {
-        value.map(|value| {
-            html! {
-                <Inspector ui={ui.clone()} {value} {formats} selected={view.presentation().value_format} />
-            }
-        })
+    let inspector = |value: Option<Ptr<Value>>, in_bytes: Option<Subject>| {
+        value.map(|value| html! { <Inspector ui={ui.clone()} {value} {in_bytes} /> })
     };
     let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };
     let source = view.shown_file().is_none().then_some(&session.cluster.source);
     let empty = || message(t.s(msg::INSPECTOR_EMPTY));
     match view.view_kind {
         ViewKind::Encryption if source.is_none() => message(t.s(msg::SNAPSHOT_CONFIG_DETAIL)),
-        ViewKind::Changes | ViewKind::Cache => {
-            inspector(inspected.text.clone(), &[Tree, Text, Bytes]).unwrap_or_else(empty)
+        ViewKind::Overview | ViewKind::Changes | ViewKind::Cache => {
+            let followed = inspected.value.found().filter(|_| session.trace().is_some());
+            let text = || inspector(inspected.text.clone(), None);
+            inspector(followed, Some(Subject::Request)).or_else(text).unwrap_or_else(empty)
         }
-        ViewKind::Overview => inspector(
-            if session.trace().is_some() { inspected.value.found() } else { inspected.text.clone() },
-            if inspected.is_other_object() { &[Text, Tree, Bytes] } else { &[Tree, Text, Bytes] },
-        )
-        .unwrap_or_else(empty),
         ViewKind::Bytes | ViewKind::Keys if inspected.value == QueryState::Unavailable => {
             message(t.s(msg::LINE_UNAVAILABLE))
         }
-        ViewKind::Bytes => inspector(inspected.value.found(), &[Tree, Text]).unwrap_or_else(empty),
+        ViewKind::Bytes => inspector(inspected.value.found(), None).unwrap_or_else(empty),
         ViewKind::Keys if view.cluster.keys.key.is_none() => message(t.s(msg::DETAIL_VALUE_NONE)),
-        ViewKind::Keys => inspector(inspected.value.found(), &[Text, Tree, Bytes]).unwrap_or_else(|| {
+        ViewKind::Keys => inspector(inspected.value.found(), Some(Subject::Stored)).unwrap_or_else(|| {
             match &inspected.value {
                 QueryState::NotFound(error) if error.is_empty() => {
                     message(&absent(t, source, view.cluster.keys.revision))

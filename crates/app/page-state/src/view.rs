@@ -30,7 +30,6 @@ pub use crate::views::keys::KeysAction;
 use crate::views::metrics::{MetricsAction, MetricsSelection};
 use crate::views::overview::picture::PictureSelection;
 use crate::views::presentation::Presentation;
-pub use crate::views::presentation::ValueFormat;
 use crate::views::raft::{RaftAction, RaftState};
 use crate::views::sizing::{Sizing, SizingAction};
 use crate::views::storage::{StorageAction, StorageSelection};
@@ -139,8 +138,6 @@ pub enum ViewAction {
     Show(ViewKind),
     /// Shows the current view as tables or as drawings.
     Table(bool),
-    /// Sets the format of the current view's detail panel.
-    ValueFormat(ValueFormat),
     /// Opens a panel, or closes it.
     Panel(Option<Panel>),
     /// Closes this panel if it is open, and opens it otherwise.
@@ -363,7 +360,6 @@ impl View {
             ViewAction::Launch(launch) => v.launch = launch,
             ViewAction::Replay(replaying) => (v.teach, v.replaying) = (None, Some(replaying)),
             ViewAction::Table(table) => v.presentation_mut().table = table,
-            ViewAction::ValueFormat(format) => v.presentation_mut().value_format = Some(format),
             ViewAction::Panel(panel) => v.panel = panel,
             ViewAction::TogglePanel(panel) => v.panel = (v.panel != Some(panel)).then_some(panel),
             ViewAction::Glossary(term) => (v.glossary_term, v.panel) = (Some(term), Some(Panel::Glossary)),

@@ -3,8 +3,8 @@
 use protocol::query::Value;
 use yew::prelude::*;
 
+use crate::components::origin::origin_class;
 use crate::components::size::Size;
-use crate::components::tree::origin_class;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::highlight::{FieldHighlight, HighlightAction};

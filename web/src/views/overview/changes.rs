@@ -3,7 +3,7 @@
 use protocol::query::Change;
 use yew::prelude::*;
 
-use crate::components::tree::{origin_class, origin_key};
+use crate::components::origin::{origin_class, origin_key};
 use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 use i18n::{msg, num, say};

@@ -1,6 +1,34 @@
-//! Steps through the fields of a value.
+//! Steps through the fields of a value, and locates their bytes.
 
-use protocol::query::{Field, Value};
+use protocol::query::{Field, Form, Layer, Role, Value};
+
+/// Returns a field's byte range in the encoded layer.
+pub fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
+    let layer = encoded(value)?;
+    let marks_of_field = || {
+        layer.marks.iter().filter(|m| m.field as usize == index && matches!(m.role, Role::Value | Role::Tag))
+    };
+    Some((marks_of_field().map(|m| m.start).min()?, marks_of_field().map(|m| m.end).max()?))
+}
+
+/// Returns the layer that byte ranges refer to.
+fn encoded(value: &Value) -> Option<&Layer> {
+    [Form::Protobuf, Form::Cbor, Form::Json, Form::Yaml]
+        .into_iter()
+        .find_map(|form| value.layers.iter().find(|l| l.form == form))
+}
+
+/// Returns the paths of the leaves that a text shows, from top to bottom.
+pub fn paths_in<'a>(text: &Layer, fields: &'a [Field]) -> Vec<&'a str> {
+    let end = text.at as usize + super::text::shown(&text.data);
+    let mut marks: Vec<_> =
+        text.marks.iter().filter(|mark| mark.role == Role::Value && (mark.start as usize) < end).collect();
+    marks.sort_by_key(|mark| mark.start);
+    let leaves = marks.into_iter().filter_map(|mark| fields.get(mark.field as usize).filter(|f| f.leaf));
+    let mut paths: Vec<_> = leaves.map(|field| field.path.as_str()).collect();
+    paths.dedup();
+    paths
+}
 
 /// Returns the next or previous leaf among those the user wrote, or among all leaves if there are none.
 pub fn neighbour(value: &Value, path: Option<&str>, by: i32) -> Option<String> {
@@ -21,7 +49,28 @@ pub fn neighbour(value: &Value, path: Option<&str>, by: i32) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::query::Origin;
+    use protocol::query::{Mark, Origin};
+
+    #[test]
+    fn ranges_are_those_of_the_stored_json_not_of_the_yaml_beside_it() {
+        let layer = |form, start, end| Layer {
+            form,
+            marks: vec![Mark { field: 0, start, end, role: Role::Value }],
+            ..Layer::default()
+        };
+        let layers = vec![layer(Form::Yaml, 6, 9), layer(Form::Json, 8, 13)];
+        assert_eq!(range(&Value { layers, ..Value::default() }, 0), Some((8, 13)));
+    }
+
+    #[test]
+    fn a_text_has_its_leaves_in_its_own_order() {
+        let field = |path: &str, leaf| Field { path: path.into(), leaf, ..Field::default() };
+        let fields = [field("spec", false), field("spec.b", true), field("spec.a", true)];
+        let mark = |field, start| Mark { field, start, end: start + 1, role: Role::Value };
+        let marks = vec![mark(0, 8), mark(1, 18), mark(2, 11)];
+        let text = Layer { data: b"spec:\n  a: 1\n  b: 2\n".to_vec(), marks, ..Layer::default() };
+        assert_eq!(paths_in(&text, &fields), ["spec.a", "spec.b"]);
+    }
 
     #[test]
     fn neighbours_are_the_leaves_the_user_wrote() {

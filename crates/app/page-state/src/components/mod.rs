@@ -15,4 +15,3 @@ pub mod motion;
 pub mod notice;
 pub mod snapshot;
 pub mod text;
-pub mod tree;

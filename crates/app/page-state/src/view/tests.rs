@@ -73,13 +73,11 @@ fn each_command_that_waits_keeps_its_text() {
 }
 
 #[test]
-fn each_view_has_its_own_table_and_format() {
+fn each_view_has_its_own_table() {
     let keys = start().reduce(ViewAction::Show(ViewKind::Keys)).reduce(ViewAction::Table(true));
-    let raft =
-        keys.reduce(ViewAction::ValueFormat(ValueFormat::Bytes)).reduce(ViewAction::Show(ViewKind::Raft));
-    assert_eq!(raft.presentation(), Presentation::default());
-    let chosen = Presentation { table: true, value_format: Some(ValueFormat::Bytes) };
-    assert_eq!(raft.reduce(ViewAction::Show(ViewKind::Keys)).presentation(), chosen);
+    let raft = keys.reduce(ViewAction::Show(ViewKind::Raft));
+    assert!(!raft.presentation().table);
+    assert!(raft.reduce(ViewAction::Show(ViewKind::Keys)).presentation().table);
 }
 
 #[test]

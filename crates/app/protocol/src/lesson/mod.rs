@@ -396,7 +396,7 @@ pub enum BytesTab {
     /// A row for each field.
     #[default]
     Explained,
-    /// The dump, with the field tree and the size breakdown.
+    /// The dump, with the size breakdown.
     Hex,
 }
 

@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::ruler::ruler;
 use crate::components::hex::{Hex, LayerRef};
+use crate::components::origin::{origin_class, origin_key};
 use crate::components::size::Size;
 use crate::components::text::Text;
-use crate::components::tree::{origin_class, origin_key};
 use crate::state::Ptr;
 use crate::state::highlight::FieldHighlight;
 use crate::ui::Ui;

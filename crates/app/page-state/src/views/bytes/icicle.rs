@@ -2,8 +2,6 @@
 
 use protocol::query::{Form, Layer, Role, Value};
 
-use crate::components::tree::label;
-
 /// A named byte range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Block {
@@ -104,6 +102,14 @@ pub fn rows(value: &Value) -> (u32, Vec<Row>) {
         rows.push(Row { name, blocks });
     }
     (outer.total, rows)
+}
+
+/// Returns the label of a field. For a map entry such as `annotations["a.b/c"]`, that is its key.
+fn label(path: &str, name: &str) -> String {
+    match path.strip_suffix("\"]").and_then(|p| p.rsplit_once("[\"")) {
+        Some((_, key)) => key.to_string(),
+        None => name.to_string(),
+    }
 }
 
 #[cfg(test)]
