@@ -48,11 +48,12 @@ test("stored values are shown side by side, with the bytes that etcd has", JOURN
 test("encryption is enabled, all objects are rewritten, and the key is rotated", async ({ open }) => {
   const app = await open({ view: "encryption" });
   // The effect is previewed first.
-  await app.click('.encryption .segmented :text("Providers")');
+  await app.click('.encryption .segmented :text("Configuration")');
   await app.expectText('[data-do="encryption-draft"] tr', /secrets\s+k8s:enc:aescbc:v1:key1:/);
   await app.enableEncryption();
   await app.expectText(".configuration-text", "writes and reads k8s:enc:aescbc:v1:key1:");
   await app.click('.encryption .segmented :text("Key rotation")');
+  await app.showTab("detail");
   // Existing values remain plaintext until they are rewritten.
   await app.expectText(".stored tr", /configmaps\s+k8s\\0\s+\d+\s+○ readable/);
 
@@ -72,7 +73,7 @@ test("encryption is enabled, all objects are rewritten, and the key is rotated",
   await app.showView("raft");
   for (const member of ["m1", "m2", "m3"]) {
     await app.click(`.member-card[data-member="${member}"] .disc`);
-    await app.click('[data-action="crash"]');
+    await app.do(`crash-${member}`);
   }
   await app.showView("encryption");
   await app.expectText(".headline-bar", "Unknown: no etcd member is running.");

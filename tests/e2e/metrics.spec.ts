@@ -9,6 +9,8 @@ test("the view matches /metrics", JOURNEY, async ({ open }) => {
     /p50\s+2.5\sms\s+p90\s+4.5\sms\s+p99\s+4.95\sms/,
   );
   await app.click('[data-metric="apiserver_resource_objects"] button');
+  await app.expectAbsent(".metric-definition");
+  await app.showTab("detail");
   await app.expectText(".detail", "apiserver_storage_objects, etcd_object_counts");
   // The definition's command prints the value in the legend.
   await app.click('.metrics .segmented button:text-is("Watch cache")');

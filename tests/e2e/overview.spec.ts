@@ -66,6 +66,7 @@ test("a typed read of an encrypted Secret is replayed without pausing the cluste
   await app.run("kubectl create secret generic s --from-literal=password=hunter2");
   await app.run("kubectl get secret s -o yaml");
   await app.expectText(PRIMARY, "Next: Request");
+  await app.showTab("detail");
   await app.expectText(".inspector", "kind: Secret");
   await stepTo(app, "range");
   await app.expectVisible(".key-history .chosen");

@@ -261,7 +261,10 @@ const PLACES: Record<string, (app: App) => Promise<void>> = {
     await app.showView("encryption");
     await app.do("choose-value");
   },
-  configuration: (app) => app.do("encryption-edit"),
+  configuration: async (app) => {
+    await app.click(".encryption .segmented button:nth-child(2)");
+    await app.do("encryption-edit");
+  },
   breakpoints: async (app) => {
     await app.showView("raft");
     await app.do("options");

@@ -70,7 +70,8 @@ test("previews count only reachable members", async ({ app }) => {
   await app.do(`isolate-${await leaderOf(app)}`);
   await expect(app.element(".side.minority")).toContainText("1 of 3✕ cannot commit");
   await app.advanceTo(".side:not(.minority)", /2 of 3\s*✓ can commit/);
-  await app.hover('[data-action="crash"]');
+  await app.click(`.member-card[data-role="leader"]:has-text("term 3") .disc`);
+  await app.hover('[data-do^="crash-"]');
   await app.expectText("#fault-preview", /If you crash m\d, no member can gather a quorum of 2/);
   await app.do("heal");
   await app.advanceTo("#fault-preview", /a quorum elects a leader/);
@@ -91,9 +92,9 @@ test("the status reports a leader crash, the election and the new leader", async
   await expect(app.element(".space")).toContainText("Vote");
 });
 
-test("Next message steps through a write, and the Messages tab lists what is in flight", JOURNEY, async ({ app }) => {
+test("Next message steps through a write, and Details lists what is in flight", JOURNEY, async ({ app }) => {
   const from = await leaderOf(app);
-  await app.showTab("messages");
+  await app.showTab("detail");
   await nextMessage(app);
   await app.enter("etcdctl put /a b");
   const stepToStatus = async (pattern: RegExp) => {
@@ -105,7 +106,7 @@ test("Next message steps through a write, and the Messages tab lists what is in 
     return (await match())!;
   };
   const [, index] = await stepToStatus(new RegExp(`^Term 2 ${from} sends entry (\\d+) to m\\d, m\\d\\.$`));
-  await expect(app.locator('[data-tab="messages"]')).toHaveText(/^Messages \([2-9]\)$/);
+  await expect(app.locator(".message-list h3")).toHaveText(/^Messages \([2-9]\)$/);
   const appends = app.locator(".message-list li", new RegExp(`${from} → m\\d MsgApp `));
   await app.click(appends.nth(1).locator("button"));
   await app.expectText(".message-details", new RegExp(`${from} sends entry ${index} to m\\d\\.`));

@@ -196,9 +196,8 @@ const STATES = Object.entries<(app: App) => Promise<void>>({
   },
   encryption: async (app) => {
     await app.showView("encryption");
-    await app.showTab("detail");
     await app.do("encryption-on");
-    await app.expectText(".configuration-text", "aescbc");
+    await app.expectText(".encryption .summary", "aescbc");
   },
   decrypt: async (app) => {
     await app.showView("overview");

@@ -23,6 +23,7 @@ test("the keyboard selects pages, and the buttons compact, defragment and save",
   await app.expectVisible('.page-detail[data-page="0"]');
   await app.press("ArrowRight");
   await app.expectVisible('.page-grid[aria-valuetext="Page 1: meta"]');
+  await app.do("close-page");
 
   expect(await maintain(app, '[data-do="compact"]')).toMatch(/compacted revision \d+/);
   await app.advanceUntil(async () => (await bytes(app, "in-use")) < 1_000_000);

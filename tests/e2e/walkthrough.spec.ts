@@ -54,7 +54,7 @@ test("by mouse", JOURNEY, async ({ open }) => {
   // With encryption on, the next write is ciphertext, and the field is found in it as whole blocks of 16 bytes.
   await app.showView("encryption");
   await app.enableEncryption();
-  await app.expectText(".configuration-text", "aescbc");
+  await app.expectText(".encryption .summary", "aescbc");
   await app.showView("overview");
   await follow(app, "kubectl label pod dnsutils tier=debug", 2);
   await expectStage(app, "kubectl");
@@ -113,7 +113,7 @@ test("by keyboard", async ({ app }) => {
   await expect(app.locator(":focus")).toHaveAttribute("aria-activedescendant", /./);
   await app.press("Escape");
 
-  // Return to the present and resume, then enable encryption from the configuration panel.
+  // Return to the present and resume, then enable encryption.
   await app.press("F6");
   await focus(".transport button", "F6");
   await app.press("End");
@@ -122,11 +122,11 @@ test("by keyboard", async ({ app }) => {
   await app.press("Enter");
   expect(await app.finish()).toBe("pod/dnsutils created");
   await app.press("7");
-  await focus('[data-tab="detail"]', "F6");
+  await focus("#region-main", "F6");
   await focus('[data-do="encryption-on"]');
   await app.press("Enter");
   await app.advance(RESTART_MS);
-  await app.expectText(".configuration-text", "aescbc");
+  await app.expectText(".encryption .summary", "aescbc");
   await app.press("1");
 
   // Follow a command typed while paused to the ciphertext.

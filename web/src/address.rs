@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use protocol::ViewKind;
-use protocol::lesson::BytesTab;
+use protocol::lesson::{BytesTab, EncryptionTab};
 use trace::Stage;
 
 use crate::actions::open;
@@ -56,9 +56,8 @@ pub fn read(view: View) -> View {
     }
     // The configuration used to have a panel of its own.
     if host::param("panel").as_deref() == Some("configuration") {
-        v.view_kind = ViewKind::Encryption;
+        (v.view_kind, v.cluster.encryption.tab) = (ViewKind::Encryption, EncryptionTab::Configuration);
     }
-    v.frame.follow_view(v.view_kind);
     let step = host::param("step").and_then(|n| n.parse::<usize>().ok()?.checked_sub(1));
     v.lesson_step = host::param("lesson").zip(step);
     // A file that is already open keeps its unsaved text.

@@ -45,7 +45,6 @@ use crate::teach::slide::{self, SlidePanels};
 use crate::teach::{self, Teach};
 use crate::terminals;
 use crate::ui::Ui;
-use crate::views;
 use i18n::{T, msg, terms};
 
 /// Owns the highlighted field outside the frame, so that moving the pointer renders only the components that show
@@ -134,8 +133,6 @@ fn frame(props: &Props) -> Html {
     let bars = i32::from(ui.server.several) + i32::from(session.kind.is_for_teacher());
     let controls_clock = is_replay || step::controls_clock(&session, &view);
     let layout = Layout::new(window, mode, &view.frame, bars, controls_clock);
-    let needs_detail = views::use_needs_detail(&view);
-    let inline_detail = layout.dock != layout::Dock::Column && !layout.narrow && needs_detail;
     // The step of a replay is wherever the learner was.
     let reading = |lesson: &protocol::lesson::Lesson| match is_replay {
         true => lesson.steps.len().saturating_sub(1),
@@ -258,7 +255,6 @@ fn frame(props: &Props) -> Html {
                             session={session.clone()}
                             view={view.clone()}
                             inspected={inspected.clone()}
-                            detail={inline_detail}
                             has_menu={!(layout.has_rail() || layout.presenting || embedded || is_focused)}
                             has_footer={layout.transport}
                         />
@@ -269,7 +265,6 @@ fn frame(props: &Props) -> Html {
                         view={view.clone()}
                         {inspected}
                         layout={layout.clone()}
-                        {inline_detail}
                     />
                     if layout.dock == layout::Dock::Pages { { navigation::pages(&ui, &view) } }
                     if slides.is_pending() && layout.presenting {

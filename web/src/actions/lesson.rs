@@ -327,8 +327,7 @@ pub fn arrange(ui: &Ui, step: &Step) {
     let page = gloo::utils::document_element();
     let window = (page.client_width(), page.client_height());
     let typing = step::typed_terminal(step).map(Tab::Terminal);
-    if let Some(tab) = step::evidence_tab(step, window).or(is_looking.then_some(Tab::Terminal(1))).or(typing)
-    {
+    if let Some(tab) = step::evidence_tab(step).or(is_looking.then_some(Tab::Terminal(1))).or(typing) {
         ui.frame(FrameAction::Select(tab));
     }
     ui.frame(FrameAction::Drawer(step::opens_drawer(step, window)));

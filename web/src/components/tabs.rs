@@ -29,7 +29,6 @@ fn name(tab: Tab) -> String {
     match tab {
         Tab::Editor => "editor".into(),
         Tab::Detail => "detail".into(),
-        Tab::Messages => "messages".into(),
         Tab::Terminal(id) => format!("terminal-{id}"),
     }
 }

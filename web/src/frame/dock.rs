@@ -1,10 +1,9 @@
-//! The dock: the editor, the view's detail panel and the terminals.
+//! The dock: the editor, the view's *Details* and the terminals.
 //!
 //! [`Dock`](layout::Dock) lists their arrangements. The editor and the terminals stay mounted, so they keep
 //! their history.
 
 use i18n::{msg, say};
-use protocol::ViewKind;
 use yew::prelude::*;
 
 use crate::components::editor_pane::EditorPane;
@@ -19,10 +18,8 @@ use crate::state::inspected::Inspected;
 use crate::state::session::SessionAction;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
-use crate::state::views::raft::messages::title as messages_title;
 use crate::store::Handle;
 use crate::ui::{Icon, Ui, icon};
-use crate::views::raft::messages;
 use crate::{actions, dom, terminals, views};
 
 #[derive(Properties, PartialEq)]
@@ -32,25 +29,16 @@ pub struct Props {
     pub view: Handle<View>,
     pub inspected: Inspected,
     pub layout: Layout,
-    /// The view's detail panel is in the main area.
-    pub inline_detail: bool,
 }
 
 #[component(Dock)]
 pub fn dock(props: &Props) -> Html {
-    let Props { ui, session, view, inspected, layout, inline_detail } = props;
+    let Props { ui, session, view, inspected, layout } = props;
     let (t, frame, column) = (ui.t, &view.frame, layout.dock == layout::Dock::Column);
     let shares_tabs = layout.dock == layout::Dock::Tabs;
     let is_closed = !column && !frame.drawer_open;
-    let has_detail = !inline_detail;
-    let recent = messages::use_recent(session, view);
     let terminal = Tab::Terminal(frame.terminal);
-    // Without room for their own tab, the Raft messages follow the detail panel.
-    let raft = view.view_kind == ViewKind::Raft;
-    let messages_tab = raft && column && layout.side_width >= 400;
-    let existing = |tab| if tab == Tab::Messages && !messages_tab { Tab::Detail } else { tab };
-    let (side_tab, drawer_tab) = (existing(frame.side_tab), existing(frame.drawer_tab));
-    let front = if drawer_tab == Tab::Detail && !has_detail { terminal } else { drawer_tab };
+    let (side_tab, front) = (frame.side_tab, frame.drawer_tab);
     let visible = |tab| {
         let beside =
             layout.two_terminals && [front, tab].iter().all(|tab| matches!(tab, Tab::Terminal(1 | 2)));
@@ -79,7 +67,7 @@ pub fn dock(props: &Props) -> Html {
         _ => {}
     });
 
-    let detail_title = t.s(views::detail_title(view.view_kind));
+    let detail_title = t.s(msg::DETAIL_TITLE);
     // Until a step's file has arrived, the one before it would pass for it.
     let awaited =
         view.editor.opening.as_deref().filter(|path| ui.in_lesson() && !view.editor.doc.is_file(path));
@@ -96,16 +84,7 @@ pub fn dock(props: &Props) -> Html {
         badge: view.editor.doc.edited.then(|| t.s(msg::EDITOR_UNSAVED)),
     };
     let detail = TabItem { tab: Tab::Detail, title: detail_title.into(), abbreviation: None, badge: None };
-    let mut panels: Vec<TabItem> = [editor].into_iter().chain(has_detail.then_some(detail)).collect();
-    if messages_tab {
-        panels.push(TabItem {
-            tab: Tab::Messages,
-            title: messages_title(t, session, &recent.list),
-            abbreviation: None,
-            badge: None,
-        });
-    }
-    let message_list = || messages::panel(ui, session, &recent.list, view.cluster.raft.message);
+    let panels = vec![editor, detail];
     let mut tabs: Vec<TabItem> = (frame.terminals.iter())
         .map(|&id| TabItem {
             tab: Tab::Terminal(id),
@@ -176,15 +155,6 @@ pub fn dock(props: &Props) -> Html {
                 if visible(Tab::Detail) {
                     <div class="detail" role="tabpanel" aria-label={detail_title}>
                         { views::detail(ui, session, view, inspected) }
-                        if raft && !messages_tab {
-                            <h3 class="messages-title">{ messages_title(t, session, &recent.list) }</h3>
-                            { message_list() }
-                        }
-                    </div>
-                }
-                if visible(Tab::Messages) {
-                    <div class="detail" role="tabpanel" aria-label={t.s(msg::NET_TITLE)}>
-                        { message_list() }
                     </div>
                 }
             </div>

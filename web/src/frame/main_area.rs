@@ -25,8 +25,6 @@ pub struct Props {
     pub session: Handle<Session>,
     pub view: Handle<View>,
     pub inspected: Inspected,
-    /// Shows the view's detail panel here instead of in the dock.
-    pub detail: bool,
     /// Whether the view's name opens the list of views.
     pub has_menu: bool,
     /// Whether it may have its footer.
@@ -34,7 +32,7 @@ pub struct Props {
 }
 
 #[component(MainArea)]
-pub fn main_area(Props { ui, session, view, inspected, detail, has_menu, has_footer }: &Props) -> Html {
+pub fn main_area(Props { ui, session, view, inspected, has_menu, has_footer }: &Props) -> Html {
     let node = use_node_ref();
     let size = use_size(&node);
     let (t, kind) = (ui.t, view.view_kind);
@@ -66,11 +64,6 @@ pub fn main_area(Props { ui, session, view, inspected, detail, has_menu, has_foo
                     if let Some(size) = size { { views::main(ui, session, view, inspected, size) } }
                 </section>
             </div>
-            if *detail {
-                <section class="detail" aria-label={t.s(views::detail_title(kind))}>
-                    { views::detail(ui, session, view, inspected) }
-                </section>
-            }
             if *has_footer {
                 <Transport ui={ui.clone()} session={session.clone()} view={view.clone()} />
             }

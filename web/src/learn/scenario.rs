@@ -41,7 +41,7 @@ pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
             opener.view.dispatch(ViewAction::Opening(Some(file)));
         }
         lesson::open_view(&opener, &view, evidence.selections.clone());
-        let tab = step::tab_of(evidence, gloo::utils::document_element().client_width());
+        let tab = step::tab_of(evidence);
         opener.frame(FrameAction::Select(tab.unwrap_or(Tab::Terminal(1))));
         opener.frame(FrameAction::Drawer(tab.is_some()));
     });

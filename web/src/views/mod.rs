@@ -1,4 +1,4 @@
-//! The views, one module per tab. Each has content for the main area and for a detail panel.
+//! The views, one module per tab. Each also has optional reading for the dock's *Details* tab.
 
 pub mod bytes;
 pub mod changes;
@@ -11,29 +11,29 @@ pub mod sizing;
 pub mod storage;
 pub mod watch_cache;
 
-use i18n::{Msg, msg};
+use i18n::msg;
 use protocol::ViewKind;
-use protocol::lesson::{EncryptionTab, OverviewTab, StorageTab};
-use protocol::query::{EncryptionQuery, Value};
+use protocol::lesson::OverviewTab;
+use protocol::query::Value;
 use protocol::worker::ClusterKind;
 use yew::prelude::*;
 
 use self::bytes::BytesView;
 use self::changes::ChangesView;
-use self::encryption::{Configuration, EncryptionView};
+use self::encryption::{ConfigurationInForce, EncryptionView};
 use self::keys::KeysView;
 use self::metrics::{Definition, MetricsView};
 use self::overview::picture::SimplePicture;
 use self::overview::start::Start;
 use self::overview::{Overview, Scene};
-use self::raft::{MemberDetail, Raft};
+use self::raft::{Raft, RaftDetails};
 use self::sizing::SizingView;
-use self::storage::{PageDetail, StorageView};
+use self::storage::StorageView;
 use self::watch_cache::CacheView;
 use crate::components::inspector::{Inspector, absent};
 use crate::components::size::Size;
 use crate::components::snapshot::{CensusView, DifferencesView};
-use crate::query::{QueryState, use_query};
+use crate::query::QueryState;
 use crate::state::Ptr;
 use crate::state::inspected::Inspected;
 use crate::state::session::Session;
@@ -190,49 +190,8 @@ pub fn main(
     }
 }
 
-/// Whether the view is incomplete without its detail panel, which must then stay visible beside the terminal.
-#[hook]
-pub fn use_needs_detail(view: &View) -> bool {
-    let draft = view.cluster.encryption.draft.as_deref();
-    let encryption = use_query(
-        (view.view_kind == ViewKind::Encryption).then(|| EncryptionQuery { draft: draft.map(String::from) }),
-    );
-    match view.view_kind {
-        ViewKind::Bytes => view.bytes.is_hex(),
-        ViewKind::Encryption if view.shown_file().is_some() => false,
-        // Once there is a configuration, the stored values take the full width.
-        ViewKind::Encryption => {
-            view.cluster.encryption.tab != EncryptionTab::Values
-                || encryption.found().is_none_or(|e| e.text.is_empty())
-        }
-        ViewKind::Storage => {
-            view.cluster.storage.page.is_some() && view.cluster.storage.tab == StorageTab::Pages
-        }
-        ViewKind::Overview
-        | ViewKind::Changes
-        | ViewKind::Keys
-        | ViewKind::Raft
-        | ViewKind::Cache
-        | ViewKind::Metrics
-        | ViewKind::Sizing => false,
-    }
-}
-
-/// Returns the locale key of the title of a view's detail panel.
-pub fn detail_title(kind: ViewKind) -> Msg {
-    match kind {
-        ViewKind::Overview | ViewKind::Changes | ViewKind::Bytes | ViewKind::Cache => msg::DETAIL_FIELDS,
-        ViewKind::Keys => msg::DETAIL_VALUE,
-        ViewKind::Raft => msg::DETAIL_MEMBER,
-        ViewKind::Encryption => msg::DETAIL_CONFIGURATION,
-        ViewKind::Storage => msg::DETAIL_PAGE,
-        ViewKind::Metrics => msg::DETAIL_METRIC,
-        ViewKind::Sizing => msg::DETAIL_LOAD,
-    }
-}
-
-/// Renders the current view's detail panel.
-pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) -> Html {
+/// Renders the current view's *Details*. They never open by themselves, so no action or lesson may depend on them.
+pub fn detail(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, inspected: &Inspected) -> Html {
     let (t, ui) = (ui.t, ui.clone());
     let inspector = |value: Option<Ptr<Value>>, in_bytes: Option<Subject>| {
         value.map(|value| html! { <Inspector ui={ui.clone()} {value} {in_bytes} /> })
@@ -261,29 +220,10 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
                 _ => Html::default(),
             }
         }),
-        ViewKind::Raft => {
-            html! {
-                <MemberDetail
-                    {ui}
-                    cluster={session.cluster.clone()}
-                    messages={session.messages.clone()}
-                    selected={view.cluster.raft.member.clone()}
-                />
-            }
-        }
-        ViewKind::Encryption => {
-            html! {
-                <Configuration
-                    {ui}
-                    draft={view.cluster.encryption.draft.clone()}
-                    paused={!session.in_real_time()}
-                />
-            }
-        }
+        ViewKind::Raft => html! { <RaftDetails {ui} session={session.clone()} view={view.clone()} /> },
+        ViewKind::Encryption => html! { <ConfigurationInForce {ui} /> },
         ViewKind::Sizing => sizing::detail(t),
-        ViewKind::Storage => {
-            html! { <PageDetail {ui} selection={view.cluster.storage.clone()} /> }
-        }
+        ViewKind::Storage => storage::page_uses(t),
         ViewKind::Metrics => {
             html! { <Definition {ui} profile={session.cluster.profile} selection={view.cluster.metrics} /> }
         }

@@ -1,4 +1,4 @@
-//! The value that the editor, the detail panel and the field shortcuts refer to.
+//! The value that the editor, *Details* and the field shortcuts refer to.
 
 use protocol::query::{Source, Value};
 use protocol::{TraceId, ViewKind};

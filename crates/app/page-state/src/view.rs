@@ -278,10 +278,6 @@ impl View {
     }
 
     pub(super) fn show(&mut self, kind: ViewKind) {
-        // A document that a command waits for stays visible.
-        if self.editor.doc.effect.is_none() {
-            self.frame.follow_view(kind);
-        }
         // In Changes, Play steps through the writes, and elsewhere through a request. It stops when that differs.
         self.stepper.playing &= (kind == ViewKind::Changes) == (self.view_kind == ViewKind::Changes);
         (self.view_kind, self.frame.expanded) = (kind, false);
@@ -318,7 +314,6 @@ impl View {
             self.panel = None;
             self.frame.apply(FrameAction::Show(Tab::Editor));
         } else if let Some(terminal) = terminal.filter(|_| closes && self.editor.doc.effect.is_none()) {
-            self.frame.follow_view(self.view_kind);
             self.frame.apply(FrameAction::Select(Tab::Terminal(terminal)));
         }
     }
@@ -384,10 +379,6 @@ impl View {
             ViewAction::Scenario(action) => action.apply(&mut v.cluster.scenario),
             ViewAction::Changes(action) => v.cluster.changes.apply(action),
             ViewAction::Keys(action) => {
-                // The editor has nothing to do with an opened file.
-                if matches!(action, KeysAction::Select(_)) && v.cluster.snapshot.file().is_some() {
-                    v.frame.side_tab = Tab::Detail;
-                }
                 let changes_list = matches!(action, KeysAction::List(_));
                 v.cluster.keys.apply(action);
                 if changes_list && (v.cluster.keys.key.is_none() || v.cluster.keys.follows_writes) {
@@ -395,36 +386,17 @@ impl View {
                 }
             }
             ViewAction::Bytes(action) => {
-                if let BytesAction::Tab(tab) = action {
-                    v.frame.side_tab = if tab == BytesTab::Hex { Tab::Detail } else { Tab::Editor };
-                }
                 if matches!(action, BytesAction::Subject(Subject::Stored)) && v.cluster.keys.key.is_none() {
                     v.cluster.keys.follows_writes = true;
                     v.select_latest_write();
                 }
                 v.bytes.apply(action);
             }
-            ViewAction::Raft(action) => {
-                if matches!(action, RaftAction::Member(_)) {
-                    v.frame.side_tab = Tab::Detail;
-                }
-                v.cluster.raft.apply(action);
-            }
+            ViewAction::Raft(action) => v.cluster.raft.apply(action),
             ViewAction::Cache(action) => v.cluster.cache.apply(action),
             ViewAction::Encryption(action) => v.cluster.encryption.apply(action),
-            ViewAction::Metrics(action) => {
-                // In a lesson, the definition would take the place of the terminal and the height of the charts.
-                if matches!(action, MetricsAction::Metric(_)) && v.lesson_step.is_none() {
-                    v.frame.apply(FrameAction::Show(Tab::Detail));
-                }
-                v.cluster.metrics.apply(action);
-            }
-            ViewAction::Storage(action) => {
-                if matches!(action, StorageAction::Page(Some(_))) {
-                    v.frame.side_tab = Tab::Detail;
-                }
-                v.cluster.storage.apply(action);
-            }
+            ViewAction::Metrics(action) => v.cluster.metrics.apply(action),
+            ViewAction::Storage(action) => v.cluster.storage.apply(action),
             ViewAction::Sizing(action) => v.sizing.apply(action),
             ViewAction::Stepper(action) => {
                 if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_) | StepperAction::Open(_))

@@ -1,4 +1,4 @@
-//! The Encryption view's detail panel: the annotated EncryptionConfiguration, and its editor.
+//! The annotated EncryptionConfiguration, and its editor.
 
 use std::rc::Rc;
 
@@ -19,16 +19,21 @@ use i18n::{T, msg, num, say};
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    /// The configuration being edited.
-    pub draft: Option<Rc<str>>,
-    pub paused: bool,
 }
 
-#[component(Configuration)]
-pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
-    let (t, paused) = (ui.t, *paused);
-    let encryption = use_query(Some(EncryptionQuery { draft: draft.as_deref().map(String::from) })).found();
-    let Some(e) = &encryption else { return Html::default() };
+/// Shows the file beside the view's other tabs, in *Details*.
+#[component(ConfigurationInForce)]
+pub fn configuration_in_force(Props { ui }: &Props) -> Html {
+    match use_query(Some(EncryptionQuery { draft: None })).found() {
+        Some(e) if e.text.is_empty() => html! { <p class="pad ink2">{ ui.t.s(msg::ENCRYPTION_NO_FILE) }</p> },
+        Some(e) => listing(ui.t, &e),
+        None => Html::default(),
+    }
+}
+
+/// Renders the file, or the `draft` while it is edited, with the buttons that apply it.
+pub fn editor(ui: &Ui, e: &Encryption, draft: &Option<Rc<str>>, paused: bool) -> Html {
+    let t = ui.t;
     let enabled = !e.text.is_empty();
     let (view, text) = (ui.view.clone(), draft.is_none().then(|| Rc::from(e.text.as_str())));
     let toggle_edit = move |_| view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(text.clone())));
@@ -43,14 +48,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
         <div class="configuration">
             <div class="toolbar">
                 if !enabled {
-                    <span class="label spacer">{ restart_note(ui) }</span>
-                    <button
-                        class="button small"
-                        data-do="encryption-on"
-                        onclick={apply(draft.clone(), target)}
-                    >
-                        { t.s(msg::ENCRYPTION_ON) }
-                    </button>
+                    <span class="label">{ t.s(msg::ENCRYPTION_PROPOSED) }{ " " }{ restart_note(ui) }</span>
                 } else {
                     if draft.is_some() {
                         <button
@@ -118,22 +116,14 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                     }
                 </div>
             } else {
-                <div
-                    class="scroll fill configuration-text mono"
-                    tabindex="0"
-                    role="group"
-                    aria-label={t.s(msg::ENCRYPTION_CONFIG)}
-                    lang="en"
-                >
-                    { for lines(t, e) }
-                </div>
+                { listing(t, e) }
             }
         </div>
     }
 }
 
 /// Renders the file's lines, noting whether each key is used for writing or only for reading.
-fn lines(t: T, e: &Encryption) -> Vec<Html> {
+fn listing(t: T, e: &Encryption) -> Html {
     let note = |(prefix, writes): (String, bool)| {
         html! {
             <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>
@@ -152,5 +142,15 @@ fn lines(t: T, e: &Encryption) -> Vec<Html> {
             </div>
         }
     };
-    e.text.lines().zip(prefixes(&e.text)).enumerate().map(line).collect()
+    html! {
+        <div
+            class="scroll fill configuration-text mono"
+            tabindex="0"
+            role="group"
+            aria-label={t.s(msg::ENCRYPTION_CONFIG)}
+            lang="en"
+        >
+            { for e.text.lines().zip(prefixes(&e.text)).enumerate().map(line) }
+        </div>
+    }
 }

@@ -1,4 +1,4 @@
-//! Encryption at rest: stored values side by side, what each provider writes and reads, and a guided key rotation.
+//! Encryption at rest: stored values side by side, the configuration and its providers, and a guided key rotation.
 
 mod configuration;
 mod counts;
@@ -14,14 +14,13 @@ use protocol::query::encryption::{Encryption, Outdated};
 use protocol::query::{Cluster, EncryptionQuery};
 use yew::prelude::*;
 
-pub use self::configuration::Configuration;
+pub use self::configuration::ConfigurationInForce;
 use self::value::StoredValue;
 use crate::actions::encrypt;
 use crate::components::headline_bar::headline_bar;
 use crate::components::size::Size;
 use crate::query::use_query;
 use crate::state::Ptr;
-use crate::state::frame::{FrameAction, Tab};
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::ui::{Seg, Ui};
@@ -30,7 +29,7 @@ use i18n::{Msg, T, headline, msg, say};
 /// The tabs and the locale keys of their titles.
 const TABS: [(EncryptionTab, Msg); 4] = [
     (EncryptionTab::Values, msg::ENCRYPTION_STORED),
-    (EncryptionTab::Providers, msg::ENCRYPTION_PROVIDERS),
+    (EncryptionTab::Configuration, msg::ENCRYPTION_TAB_CONFIGURATION),
     (EncryptionTab::Rotation, msg::ENCRYPTION_ROTATION),
     (EncryptionTab::Kms, msg::ENCRYPTION_KMS),
 ];
@@ -73,12 +72,15 @@ pub fn encryption_view(props: &Props) -> Html {
         EncryptionTab::Rotation if e.stopped => {
             html! { <>{ warning(msg::ENCRYPTION_UNCOUNTED) }{ servers::table(ui, e) }</> }
         }
-        EncryptionTab::Providers => {
+        EncryptionTab::Configuration => {
             html! {
-                <>
-                    <div class="section">{ providers::tables(t, e, selection.draft.as_deref()) }</div>
-                    { servers::table(ui, e) }
-                </>
+                <div class="configuration-panes">
+                    { configuration::editor(ui, e, &selection.draft, paused) }
+                    <div>
+                        <div class="section">{ providers::tables(t, e, selection.draft.as_deref()) }</div>
+                        { servers::table(ui, e) }
+                    </div>
+                </div>
             }
         }
         // A KMS provider's key is rotated in the plugin, not in the file.
@@ -102,16 +104,11 @@ pub fn encryption_view(props: &Props) -> Html {
         <div class={classes!("encryption", e.text.is_empty().then_some("off"))}>
             <div class="panel-head">
                 <span class="summary">{ summary(ui, e) }</span>
-                <button
-                    class="button small open-detail"
-                    onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}
-                >
-                    { t.s(msg::DETAIL_CONFIGURATION) }
-                </button>
                 if let Some(draft) = selection.draft.clone().filter(|_| e.text.is_empty()) {
-                    // Like the button before it, this is shown only while the configuration panel is not.
                     <button
-                        class="button small open-detail"
+                        class="button small"
+                        data-do="encryption-on"
+                        title={servers::restart_note(ui)}
                         onclick={move |_| encrypt::configure(Some(draft.to_string()), target, paused)}
                     >
                         { t.s(msg::ENCRYPTION_ON) }

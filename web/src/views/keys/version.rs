@@ -15,7 +15,6 @@ use crate::components::inspector::{absent, unknown_fields};
 use crate::highlight::use_highlight;
 use crate::query::use_query;
 use crate::state::Ptr;
-use crate::state::frame::{FrameAction, Tab};
 use crate::state::shell::quoted;
 use crate::state::view::{KeysAction, Subject, ViewAction};
 use crate::state::views::bytes::{BytesAction, layers};
@@ -127,15 +126,6 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                             <span class="label">{ t.s(msg::VERSIONS_DECODED_FORM) }</span>
                         }
                         if !others.is_empty() { { base_select(ui, &others, base, no_base) } }
-                        if row.version > 0 {
-                            <button
-                                class="link label"
-                                data-do="whole-value"
-                                onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}
-                            >
-                                { t.s(msg::VERSIONS_WHOLE) }
-                            </button>
-                        }
                     </p>
                     { unknown }
                     if let Some(text) = whole {

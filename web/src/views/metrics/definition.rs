@@ -1,4 +1,4 @@
-//! The Metrics view's detail panel: what the selected metric measures, and how to read it without the chart.
+//! The Metrics view's *Details*: what the selected metric measures, and how to read it without the chart.
 
 use i18n::{msg, say};
 use protocol::Profile;
@@ -70,7 +70,7 @@ pub fn definition(Props { ui, selection, profile }: &Props) -> Html {
             class="scroll pad metric-definition"
             tabindex="0"
             role="group"
-            aria-label={t.s(msg::DETAIL_METRIC)}
+            aria-label={i18n::metrics::title(t, name)}
         >
             <h3>{ i18n::metrics::title(t, name) }</h3>
             <p>{ i18n::metrics::about(t, name) }</p>

@@ -1,24 +1,14 @@
-//! The Raft view's detail panel: the state of one member, its faults, and a preview of their consequences.
+//! The selected member: its faults with a preview of their consequences, and its state.
 
 use protocol::query::network::Network;
-use protocol::query::raft::Messages;
 use protocol::query::{Cluster, Member, RaftRole, Startup};
 use yew::prelude::*;
 
-use super::faults;
-use crate::state::Ptr;
-use crate::state::views::raft::consequences;
+use super::{Props, faults};
+use crate::state::view::ViewAction;
 use crate::state::views::raft::faults::Action;
-use crate::ui::Ui;
-use i18n::{msg, num, say};
-
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-    pub cluster: Ptr<Cluster>,
-    pub messages: Ptr<Messages>,
-    pub selected: Option<String>,
-}
+use crate::state::views::raft::{RaftAction, consequences};
+use i18n::{T, msg, num, say};
 
 /// Returns the selected member, or else the leader of the highest term, or else the first member.
 pub fn shown<'a>(cluster: &'a Cluster, selected: Option<&str>) -> Option<&'a Member> {
@@ -26,28 +16,31 @@ pub fn shown<'a>(cluster: &'a Cluster, selected: Option<&str>) -> Option<&'a Mem
     selected.or_else(|| cluster.leader()).or(cluster.members.first())
 }
 
-#[component(MemberDetail)]
-pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html {
-    let t = ui.t;
+#[component(MemberFaults)]
+pub fn member_faults(props: &Props) -> Html {
+    let (t, network) = (props.ui.t, props.network());
     let pointed = use_state_eq(|| None::<Action>);
-    let Some(m) = shown(cluster, selected.as_deref()) else { return Html::default() };
-    let network = Network { cluster, holds: &messages.rules };
-    let (reachable, unreachable): (Vec<_>, Vec<_>) =
-        network.others(m).partition(|peer| network.reaches(m, peer));
-    let names = |members: &[&Member]| members.iter().map(|m| m.name.as_str()).collect::<Vec<_>>().join(", ");
-    let actions = Action::available(network, m);
+    let Some(m) = shown(&props.cluster, props.selected.as_deref()) else { return Html::default() };
+    let mut actions = Action::available(network, m);
     let previewed = pointed.filter(|action| actions.contains(action)).or(actions.first().copied());
     let preview = previewed.map(|action| consequences::of_action(t, network, m, action));
+    // Restart takes the place of Crash, under the pointer and with the focus.
+    actions.sort_by_key(|action| !matches!(action, Action::Isolate | Action::Reconnect));
     let button = |&action: &Action| {
         let (hover, focus) = (pointed.setter(), pointed.setter());
-        let disabled = action == Action::Lead && network.transfer_to(m).is_none();
+        let (view, name, faults) = (props.ui.view.clone(), m.name.clone(), action.faults(network, m));
+        // Selecting the member keeps its buttons here when another becomes the leader.
+        let onclick = move |_| {
+            view.dispatch(ViewAction::Raft(RaftAction::Member(name.clone())));
+            faults::inject(&faults);
+        };
         html! {
             <button
                 class="button small"
-                {disabled}
-                data-action={action.name()}
+                disabled={action == Action::Lead && network.transfer_to(m).is_none()}
+                data-do={format!("{}-{}", action.name(), m.name)}
                 aria-describedby="fault-preview"
-                onclick={faults::on_click(action.faults(network, m))}
+                {onclick}
                 onpointerenter={move |_| hover.set(Some(action))}
                 onfocus={move |_| focus.set(Some(action))}
             >
@@ -55,8 +48,41 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
             </button>
         }
     };
+    html! {
+        <div
+            class={classes!("member-faults", props.selected.is_none().then_some("needs-toolbar"))}
+            role="group"
+            aria-label={m.name.clone()}
+        >
+            <div class="row wrap">
+                <b class="part-etcd cut" lang="en">{ &m.name }</b>
+                { for actions.iter().map(button) }
+                if props.selected.is_none() && !props.table && props.cluster.members.len() > 1 {
+                    <span class="label">{ t.s(msg::RAFT_HINT) }</span>
+                }
+            </div>
+            <p id="fault-preview">
+                if m.role == RaftRole::Stopped && m.startup == Startup::Impossible {
+                    { t.s(msg::RAFT_MEMBER_UNSTARTABLE) }
+                    { " " }
+                }
+                if let Some((condition, consequence)) = preview {
+                    <b>{ condition }</b>
+                    { " " }
+                    { consequence }
+                }
+            </p>
+        </div>
+    }
+}
+
+/// Renders a member's ID and log indexes, and which members it reaches.
+pub fn facts(t: T, network: Network, m: &Member) -> Html {
+    let (reachable, unreachable): (Vec<_>, Vec<_>) =
+        network.others(m).partition(|peer| network.reaches(m, peer));
+    let names = |members: &[&Member]| members.iter().map(|m| m.name.as_str()).collect::<Vec<_>>().join(", ");
     let (last, commit) = (num(m.last_index), num(m.commit));
-    let role = t.s(i18n::raft::caption(cluster, m));
+    let role = t.s(i18n::raft::caption(network.cluster, m));
     let stopped = m.role == RaftRole::Stopped;
     let log = if stopped {
         say!(t, msg::RAFT_MEMBER_ON_DISK, commit, last)
@@ -64,7 +90,7 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
         say!(t, msg::RAFT_MEMBER_INDEXES, applied = num(m.applied), commit, last)
     };
     html! {
-        <div class="member-detail scroll" tabindex="0" role="group" aria-label={m.name.clone()}>
+        <>
             <h3>{ say!(t, msg::RAFT_MEMBER_TITLE, name = m.name, role, term = num(m.term)) }</h3>
             <dl class="facts">
                 <div><dt>{ t.s(msg::MEMBER_ID) }</dt><dd class="mono">{ format!("{:x}", m.id) }</dd></div>
@@ -85,13 +111,6 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
                     </div>
                 }
             </dl>
-            <div class="row wrap">{ for actions.iter().map(button) }</div>
-            if let Some((condition, consequence)) = preview {
-                <p id="fault-preview"><b>{ condition }</b>{ " " }{ consequence }</p>
-            }
-            if stopped && m.startup == Startup::Impossible {
-                <p>{ t.s(msg::RAFT_MEMBER_UNSTARTABLE) }</p>
-            }
-        </div>
+        </>
     }
 }

@@ -1,17 +1,15 @@
-//! The Messages panel: the messages that are in flight or held, and the details of the selected one.
+//! The messages that are in flight or held, and the details of the selected one.
 
 use protocol::query::MessagesQuery;
 use protocol::query::raft::{Delivery, Message, Messages};
-use protocol::{Fault, ViewKind};
 use yew::prelude::*;
 
-use super::faults;
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::session::Session;
-use crate::state::view::{View, ViewAction};
+use crate::state::view::ViewAction;
 use crate::state::views::raft::RaftAction;
-use crate::state::views::raft::messages::{SEARCHED, pending};
+use crate::state::views::raft::messages::{SEARCHED, pending, title};
 use crate::ui::Ui;
 use i18n::raft_messages::{describe, sentence};
 use i18n::{T, duration, msg, num, say};
@@ -19,17 +17,16 @@ use i18n::{T, duration, msg, num, say};
 /// The maximum number of messages listed.
 const LISTED: usize = 50;
 
-/// Returns the latest messages including heartbeats, while the Raft view is shown and time is not running.
+/// Returns the latest messages including heartbeats, while time is not running.
 #[hook]
-pub fn use_recent(session: &Session, view: &View) -> Ptr<Messages> {
-    let needed = view.view_kind == ViewKind::Raft && !session.in_real_time();
-    use_query(needed.then_some(MessagesQuery { count: SEARCHED, heartbeats: true }))
+pub fn use_recent(session: &Session) -> Ptr<Messages> {
+    use_query((!session.in_real_time()).then_some(MessagesQuery { count: SEARCHED, heartbeats: true }))
         .found()
         .unwrap_or_default()
 }
 
-/// Renders the panel. The newest message is expanded unless the selected one is still pending.
-pub fn panel(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u64>) -> Html {
+/// Renders the list. The newest message is expanded unless the selected one is still pending.
+pub fn list(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u64>) -> Html {
     let (t, list) = (ui.t, pending(session, recent));
     let expanded = list.iter().find(|m| Some(m.id) == selected).or(list.first()).map(|m| m.id);
     let item = |m: &&Message| {
@@ -63,7 +60,8 @@ pub fn panel(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u6
         n => (n > LISTED).then(|| say!(t, msg::CACHE_MORE, n = num((n - LISTED) as u64))),
     };
     html! {
-        <div class="message-list scroll" tabindex="0" role="group" aria-label={t.s(msg::NET_TITLE)}>
+        <div class="message-list">
+            <h3>{ title(t, session, recent) }</h3>
             if !list.is_empty() { <ul class="plain">{ for list.iter().take(LISTED).map(item) }</ul> }
             if let Some(hint) = hint { <p class="ink2">{ hint }</p> }
         </div>
@@ -75,36 +73,6 @@ fn details(t: T, m: &Message) -> Html {
         <div class="message-details">
             <p>{ sentence(t, m, m.to.clone()) }</p>
             <p class="label">{ describe(t, m) }{ " · " }{ say!(t, msg::BYTES, n = num(m.size)) }</p>
-            if m.delivery == Delivery::Held { <div class="row wrap">{ held_actions(t, m) }</div> }
         </div>
-    }
-}
-
-/// Renders the buttons that deliver, drop or duplicate a held message.
-pub fn held_actions(t: T, m: &Message) -> Html {
-    html! {
-        <>
-            <button
-                class="button small"
-                onclick={faults::on_click([Fault::Deliver { message: m.id }])}
-                data-do="deliver"
-            >
-                { t.s(msg::NET_DELIVER) }
-            </button>
-            <button
-                class="button small"
-                onclick={faults::on_click([Fault::Drop { message: m.id }])}
-                data-do="drop"
-            >
-                { t.s(msg::NET_DROP) }
-            </button>
-            <button
-                class="button small"
-                onclick={faults::on_click([Fault::Duplicate { message: m.id }])}
-                data-do="duplicate"
-            >
-                { t.s(msg::NET_DUPLICATE) }
-            </button>
-        </>
     }
 }

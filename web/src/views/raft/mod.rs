@@ -5,7 +5,7 @@ mod guarantees;
 mod links;
 mod logs;
 mod member;
-pub mod messages;
+mod messages;
 mod node;
 mod scenario_controls;
 mod sequence;
@@ -24,7 +24,7 @@ use protocol::query::{Cluster, GuaranteesQuery};
 use protocol::scenario::State;
 use yew::prelude::*;
 
-pub use self::member::MemberDetail;
+use self::member::MemberFaults;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
 use crate::actions;
@@ -45,9 +45,8 @@ use crate::ui::{Seg, Ui};
 const STACKED_BELOW: i32 = 720;
 /// From this width, a short view shows the outcome of the write beside the logs.
 const THREE_PANES_FROM: i32 = 900;
-/// The height of the topology's footer, in px. It is omitted if the view is lower than `FOOTER_FROM`.
-const FOOTER: i32 = 44;
-const FOOTER_FROM: i32 = 400;
+/// It does so if it has less than this height for them, in px.
+const THREE_PANES_BELOW: i32 = 340;
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
@@ -55,9 +54,9 @@ pub struct Props {
     pub cluster: Ptr<Cluster>,
     pub messages: Ptr<Messages>,
     pub replication: Ptr<Replication>,
-    /// The member shown in the detail panel.
+    /// The member that the user has selected.
     pub selected: Option<String>,
-    /// The message that is selected in the Messages panel, until it arrives.
+    /// The message that is selected in Details, until it arrives.
     pub message: Option<Message>,
     /// The event at which the last leader was elected.
     pub election: Option<u64>,
@@ -113,6 +112,26 @@ fn term_color(term: u64) -> String {
 }
 
 #[derive(Properties, PartialEq)]
+pub struct DetailsProps {
+    pub ui: Ui,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
+}
+
+/// Shows the state of the selected member, and the messages that have not arrived.
+#[component(RaftDetails)]
+pub fn raft_details(DetailsProps { ui, session, view }: &DetailsProps) -> Html {
+    let (recent, selection) = (messages::use_recent(session), &view.cluster.raft);
+    let member = member::shown(&session.cluster, selection.member.as_deref());
+    html! {
+        <div class="scroll pad raft-details" tabindex="0" role="group" aria-label={ui.t.s(msg::VIEW_RAFT)}>
+            { member.map(|m| member::facts(ui.t, session.network(), m)) }
+            { messages::list(ui, session, &recent.list, selection.message) }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
 pub struct RaftProps {
     pub ui: Ui,
     pub session: Handle<Session>,
@@ -123,7 +142,7 @@ pub struct RaftProps {
 /// Gathers what the view's panels draw.
 #[component(Raft)]
 pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
-    let recent = messages::use_recent(session, view);
+    let recent = messages::use_recent(session);
     let pending = pending(session, &recent.list);
     let scenario = view.cluster.scenario.as_ref().filter(|playing| playing.example().is_none());
     let props = Props {
@@ -207,8 +226,11 @@ fn raft_view(props: &Props) -> Html {
                     table={props.table}
                     width={f64::from((size.width - 32).max(300))}
                 />
-                { links::links(&props.ui, &props.cluster, &props.messages) }
-                { tables::processes(props) }
+                if props.table {
+                    { tables::processes(props) }
+                } else {
+                    { links::links(&props.ui, &props.cluster, &props.messages) }
+                }
             </>
         },
     };
@@ -241,16 +263,20 @@ fn raft_view(props: &Props) -> Html {
             >
                 { size.map(content) }
             </div>
+            if chosen == 0 && !is_stacked(props) { <MemberFaults ..props.clone() /> }
         </div>
     }
+}
+
+fn is_stacked(props: &Props) -> bool {
+    props.size.width < STACKED_BELOW
 }
 
 fn topology_and_logs(props: &Props, size: Size) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let members = props.cluster.members.len() as i32;
-    let stacked = size.width < STACKED_BELOW;
-    let footer = stacked || size.height >= FOOTER_FROM;
-    let three_panes = !footer && size.width >= THREE_PANES_FROM;
+    let stacked = is_stacked(props);
+    let three_panes = size.width >= THREE_PANES_FROM && size.height < THREE_PANES_BELOW;
     let (width, logs_width) = match (stacked, three_panes) {
         (true, _) => (size.width, size.width),
         (_, true) => (size.width * 38 / 100, size.width * 36 / 100),
@@ -262,11 +288,7 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
         (_, true) => 240,
         _ => 200,
     };
-    let height = if stacked {
-        size.height.clamp(least, least.max(300))
-    } else {
-        (size.height - if footer { FOOTER } else { 0 }).max(least)
-    };
+    let height = if stacked { size.height.clamp(least, least.max(300)) } else { size.height.max(least) };
     let dense = !stacked && size.height < 300 + 48 * members;
     let columns = (logs_width - 72) / (size.font * 5 + 2);
     let class = classes!(
@@ -279,15 +301,7 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
         <div {class} style={format!("--logs:{logs_width}px")}>
             <div style={format!("width:{width}px")}>
                 { topology::topology(props, width.into(), height.into()) }
-                if footer {
-                    <div class="topology-footer">
-                        <span class="label raft-legend">
-                            <i class="ring-sample" />
-                            { t.s(msg::RAFT_TIMER) }
-                        </span>
-                        <span class="label hint needs-toolbar">{ t.s(msg::RAFT_HINT) }</span>
-                    </div>
-                }
+                if stacked { <MemberFaults ..props.clone() /> }
             </div>
             <div>
                 if props.cluster.separate_clusters().is_empty() {

@@ -1,20 +1,16 @@
-//! One member in the topology: its term, role and election timer, and its most common faults.
+//! One member in the topology: its term, role and election timer.
 
 use i18n::{msg, say};
 use protocol::query::{Member, RaftRole};
 use yew::prelude::*;
 
-use super::faults;
 use super::topology::at;
-use super::{Props, member, term_color};
+use super::{Props, term_color};
 use crate::evidence::Item;
 use crate::state::view::ViewAction;
-use crate::state::views::raft::faults::Action;
-use crate::state::views::raft::layout::{Point, Rect, Space, text_width};
-use crate::state::views::raft::{RaftAction, consequences};
+use crate::state::views::raft::RaftAction;
+use crate::state::views::raft::layout::{Point, Rect, text_width};
 
-/// The number of fault buttons beside a member.
-const ACTIONS: usize = 2;
 /// The distance from a member to its caption, which leaves room for the selection marks, in px.
 const GAP: f64 = 5.0;
 
@@ -88,53 +84,19 @@ pub fn place(
     }
 }
 
-/// Returns the areas for the fault buttons to the right and to the left of a member.
-fn action_areas(props: &Props, m: &Member, disc: Rect) -> [Rect; 2] {
-    let actions = Action::available(props.network(), m).into_iter().take(ACTIONS);
-    let label = |action: Action| text_width(props.ui.t.s(action.label_key()), props.size.font.into());
-    let (width, height) =
-        (actions.clone().map(label).fold(0.0, f64::max) + 22.0, 30.0 * actions.len() as f64 - 2.0);
-    let offset = (disc.width + width) / 2.0 + 7.0;
-    [offset, -offset].map(|dx| Rect { centre: (disc.centre.0 + dx, disc.centre.1), width, height })
-}
-
-/// Renders a member. The selected member always shows its fault buttons if they fit, and then they occupy `space`.
-pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> Html {
-    let (t, network, centre) = (props.ui.t, props.network(), place.disc.centre);
+/// Renders a member.
+pub fn node(props: &Props, m: &Member, place: Placement) -> Html {
+    let (t, centre) = (props.ui.t, place.disc.centre);
     // The default member has no selection mark, which would answer a lesson that asks for the leader.
     let selected = props.selected.as_ref() == Some(&m.name);
-    let is_shown =
-        member::shown(&props.cluster, props.selected.as_deref()).is_some_and(|shown| shown.name == m.name);
-    let [right, left] = action_areas(props, m, place.disc);
-    let offers = selected || is_shown && network.groups().len() == 1;
-    let offered = offers.then(|| space.take([right, left])).flatten();
-    let side =
-        offered.unwrap_or(if right.centre.0 + right.width / 2.0 <= space.width { right } else { left });
     let (role, detail) = caption(props, m);
     let ring = election_timer(props, m).map(|(left, timeout)| format!("{} 100", 100 * left / timeout.max(1)));
     let (view, name) = (props.ui.view.clone(), m.name.clone());
-    let button = |action: Action| {
-        let (condition, consequence) = consequences::of_action(t, network, m, action);
-        let label = t.s(action.label_key());
-        html! {
-            <button
-                class="button small"
-                data-do={format!("{}-{}", action.name(), m.name)}
-                aria-label={format!("{label} {}", m.name)}
-                title={format!("{condition} {consequence}")}
-                onclick={faults::on_click(action.faults(network, m))}
-            >
-                { label }
-            </button>
-        }
-    };
     let class = classes!(
         "member-card",
         selected.then_some("selected"),
         (i18n::raft::standing(&props.cluster, m) == Some(msg::ROLE_REMOVED)).then_some("former"),
-        (place.caption.centre.1 < centre.1).then_some("above"),
-        offered.is_some().then_some("offers-actions"),
-        (side.centre.0 < centre.0).then_some("flip")
+        (place.caption.centre.1 < centre.1).then_some("above")
     );
     html! {
         <div
@@ -167,9 +129,6 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
                 <b>{ role }</b>
                 <span>{ detail }</span>
             </p>
-            <div class="actions">
-                { for Action::available(network, m).into_iter().take(ACTIONS).map(button) }
-            </div>
         </div>
     }
 }

@@ -1,11 +1,12 @@
 //! The sequence diagram: one lifeline per member and one column per event, so that microseconds and seconds are both
 //! readable. Held messages can be delivered, dropped or duplicated.
 
+use protocol::Fault;
 use protocol::query::Cluster;
 use protocol::query::raft::{Delivery, Message, Messages};
 use yew::prelude::*;
 
-use super::messages::held_actions;
+use super::faults;
 use crate::actions::step;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
@@ -13,7 +14,7 @@ use crate::state::views::raft::RaftAction;
 use crate::state::views::raft::sequence::{LANE, LEFT, Line, moments, place, short};
 use crate::ui::Ui;
 use i18n::raft_messages::{delivery_text, describe};
-use i18n::{T, msg, num, say};
+use i18n::{Msg, T, msg, num, say};
 
 /// The maximum number of held messages listed.
 const HELD: usize = 6;
@@ -227,6 +228,13 @@ fn held(t: T, m: &Message) -> Html {
         "MsgVote" | "MsgPreVote" | "MsgVoteResp" | "MsgPreVoteResp" => t.s(msg::THEN_VOTE).into(),
         _ => say!(t, msg::THEN_OTHER, from),
     };
+    let button = |name: &'static str, label: Msg, fault: Fault| {
+        html! {
+            <button class="button small" data-do={name} onclick={faults::on_click([fault])}>
+                { t.s(label) }
+            </button>
+        }
+    };
     html! {
         <div class="held-message">
             <span aria-hidden="true">{ "❙❙" }</span>
@@ -238,7 +246,9 @@ fn held(t: T, m: &Message) -> Html {
                 <span class="label">{ then }</span>
             </span>
             <span class="spacer" />
-            { held_actions(t, m) }
+            { button("deliver", msg::NET_DELIVER, Fault::Deliver { message: m.id }) }
+            { button("drop", msg::NET_DROP, Fault::Drop { message: m.id }) }
+            { button("duplicate", msg::NET_DUPLICATE, Fault::Duplicate { message: m.id }) }
         </div>
     }
 }

@@ -7,42 +7,32 @@ use protocol::query::{Entry, EntryState, Member, RaftRole};
 use yew::prelude::*;
 
 use super::faults;
+use super::member::MemberFaults;
 use super::{Props, node};
-use crate::state::views::raft::consequences;
-use crate::state::views::raft::faults::Action;
+use crate::state::view::ViewAction;
+use crate::state::views::raft::{RaftAction, consequences};
 use i18n::{msg, num, terms};
 
 /// The number of log entries listed.
 const ENTRIES: usize = 8;
 
-/// Lists the members, with their state and the faults on offer.
+/// Lists the members, with their state.
 pub fn members(props: &Props) -> Html {
-    let (t, network) = (props.ui.t, props.network());
+    let t = props.ui.t;
     let row = |m: &Member| {
         let (role, detail) = node::caption(props, m);
         let vote =
             props.cluster.members.iter().find(|peer| peer.id == m.vote).map_or("–", |peer| &peer.name);
-        let button = |action: Action| {
-            let (condition, consequence) = consequences::of_action(t, network, m, action);
-            let disabled = action == Action::Lead && network.leader_of(m).is_none();
-            html! {
-                <>
-                    { " " }
-                    <button
-                        class="button small"
-                        {disabled}
-                        data-do={format!("{}-{}", action.name(), m.name)}
-                        title={format!("{condition} {consequence}")}
-                        onclick={faults::on_click(action.faults(network, m))}
-                    >
-                        { t.s(action.label_key()) }
-                    </button>
-                </>
-            }
-        };
+        let (view, name) = (props.ui.view.clone(), m.name.clone());
+        let select = move |_| view.dispatch(ViewAction::Raft(RaftAction::Member(name.clone())));
+        let is_selected = props.selected.as_ref() == Some(&m.name);
         html! {
-            <tr data-member={m.name.clone()}>
-                <td lang="en"><b>{ &m.name }</b></td>
+            <tr data-member={m.name.clone()} class={is_selected.then_some("selected-row")}>
+                <td lang="en">
+                    <button class="link strong" aria-pressed={is_selected.to_string()} onclick={select}>
+                        { &m.name }
+                    </button>
+                </td>
                 <td>{ role }<br /><span class="label">{ detail }</span></td>
                 <td class="numeric">{ m.term }</td>
                 <td lang="en">{ vote }</td>
@@ -51,7 +41,6 @@ pub fn members(props: &Props) -> Html {
                 <td class="numeric">
                     { if m.role == RaftRole::Stopped { "–".into() } else { num(m.applied) } }
                 </td>
-                <td class="wrap">{ for Action::available(network, m).into_iter().map(button) }</td>
             </tr>
         }
     };
@@ -68,11 +57,11 @@ pub fn members(props: &Props) -> Html {
                         <th class="numeric">{ t.s(msg::CLUSTER_LAST) }</th>
                         <th class="numeric">{ t.s(msg::CLUSTER_COMMIT) }</th>
                         <th class="numeric">{ t.s(msg::MEMBERS_APPLIED) }</th>
-                        <th><span class="visually-hidden">{ t.s(msg::TABLE_ACTIONS) }</span></th>
                     </tr>
                 </thead>
                 <tbody>{ for props.cluster.members.iter().map(row) }</tbody>
             </table>
+            <MemberFaults ..props.clone() />
         </section>
     }
 }

@@ -47,8 +47,7 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
         .zip(&layout.columns)
         .map(|(group, column)| side(t, network, &outlook, group, *column, groups.len() > 2));
     let wall_label = matches!(walls[..], [x] if wall_label_fits(t, x, font));
-    let nodes: Html =
-        placed.iter().zip(places).map(|(&(m, _), place)| node::node(props, m, place, &mut space)).collect();
+    let nodes: Html = placed.iter().zip(places).map(|(&(m, _), place)| node::node(props, m, place)).collect();
     html! {
         <div
             class="topology"
@@ -114,7 +113,7 @@ fn side(
     }
 }
 
-/// Renders a link. The Table tab offers the same faults to the keyboard.
+/// Renders a link. The Sequence tab offers the same faults to the keyboard.
 fn link(
     t: T,
     network: Network,

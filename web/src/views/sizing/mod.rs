@@ -222,7 +222,7 @@ fn introduction(ui: &Ui) -> Html {
     }
 }
 
-/// Renders the detail panel, which describes the load.
+/// Renders the *Details*, which describe the load.
 pub fn detail(t: T) -> Html {
     let items = [
         msg::SIZING_LOAD_NODES,

@@ -14,8 +14,9 @@ use protocol::query::storage::Owner;
 use protocol::query::{Cluster, DatabaseQuery};
 use yew::prelude::*;
 
-pub use self::page_detail::PageDetail;
+use self::page_detail::PageDetail;
 use self::page_map::PageMapPanel;
+pub use self::page_map::page_uses;
 use crate::actions::upload;
 use crate::components::headline_bar::headline_bar;
 use crate::components::size::Size;
@@ -75,6 +76,8 @@ pub fn storage_view(props: &Props) -> Html {
     // In a lesson, the other sections can give away an answer.
     let tabbed = size.height < MIN_FULL_HEIGHT || ui.in_lesson();
     let shows = |tab| !tabbed || selection.tab == tab;
+    // Its place is kept, or is the listing's, so that selecting a page does not move the map.
+    let shows_page = if tabbed { selection.tab == StorageTab::Pages } else { selection.page.is_some() };
     let member = props.cluster.members.get(selection.member).filter(|_| !props.read_only);
     let line = match &result {
         QueryState::Found(database) => {
@@ -106,7 +109,9 @@ pub fn storage_view(props: &Props) -> Html {
                             {zoomed_map}
                         />
                     }
-                    if shows(StorageTab::Space) {
+                    if shows_page {
+                        <PageDetail ui={ui.clone()} selection={selection.clone()} />
+                    } else if shows(StorageTab::Space) {
                         { listing::panel(ui, database, selection.listing) }
                     }
                     if shows(StorageTab::Maintenance) { { previews::panels(ui, database, props.paused) } }

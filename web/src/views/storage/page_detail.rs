@@ -1,4 +1,4 @@
-//! The Storage view's detail panel: the contents of the selected page.
+//! The contents of the selected page.
 
 use protocol::ViewKind;
 use protocol::query::storage::{Page, PageRef, PageUse, Row, RowState};
@@ -6,9 +6,10 @@ use yew::prelude::*;
 
 use super::listing::open_key;
 use super::select;
+use crate::dom;
 use crate::query::{self, QueryState, use_query};
 use crate::state::views::storage::{StorageAction, StorageSelection};
-use crate::ui::Ui;
+use crate::ui::{Icon, Ui, icon};
 use i18n::{Msg, T, key_text, msg, num, say, size, terms};
 
 #[derive(Properties, PartialEq)]
@@ -38,7 +39,7 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
         } else {
             msg::STORAGE_PAGE_SELECT
         };
-        return html! { <p class="pad ink2">{ t.s(text) }</p> };
+        return html! { <p class="page-detail ink2">{ t.s(text) }</p> };
     };
     let link = |id: u64| {
         let ui = ui.clone();
@@ -64,16 +65,33 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
     let offset = page.id * u64::from(page.page_size);
     let overflow = say!(t, msg::STORAGE_PAGE_PAGES, n = num(page.overflow));
     let fill = say!(t, msg::STORAGE_PAGE_FILL, capacity = num(capacity), used = num(page.used_bytes));
+    let close = {
+        let ui = ui.clone();
+        move |_| {
+            select(&ui, StorageAction::Page(None));
+            dom::focus(".page-grid");
+        }
+    };
     let children = page.children.iter().copied().map(link);
     html! {
         <div
             class="page-detail scroll"
             tabindex="0"
             role="group"
-            aria-label={t.s(msg::DETAIL_PAGE)}
+            aria-label={title(t, page)}
             data-page={page.id.to_string()}
         >
-            <h3>{ title(t, page) }</h3>
+            <div class="section-head">
+                <h4>{ title(t, page) }</h4>
+                <button
+                    class="button quiet small"
+                    data-do="close-page"
+                    aria-label={t.s(msg::PANEL_CLOSE)}
+                    onclick={close}
+                >
+                    { icon(Icon::X) }
+                </button>
+            </div>
             <ul class="page-rows">{ for first.iter().map(|r| row(ui, r, is_selected(r))) }</ul>
             <dl class="facts">
                 { fact(msg::STORAGE_PAGE_OFFSET, html! { <code>{ format!("{offset:#x}") }</code> }) }
@@ -95,7 +113,7 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
                     { fact(msg::STORAGE_KEYS, html! { <code lang="en">{ other_keys.join(" ") }</code> }) }
                 }
             </dl>
-            <p class="explanation">{ t.s(terms::page_use_about(page.usage)) }</p>
+            <p class="label">{ t.s(terms::page_use_about(page.usage)) }</p>
             <ul class="page-rows">{ for rest.iter().map(|r| row(ui, r, false)) }</ul>
         </div>
     }

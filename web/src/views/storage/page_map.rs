@@ -14,7 +14,7 @@ use crate::state::views::storage::StorageAction;
 use crate::state::views::storage::page_map::{Grid, moved};
 use crate::state::views::storage::page_scale::{Extent, ScaledMap};
 use crate::ui::Ui;
-use i18n::{msg, num, say, terms};
+use i18n::{T, msg, num, say, terms};
 
 /// Each use of a page: its CSS class, and the letter on its cells.
 const USES: [(PageUse, &str, &str); 9] = [
@@ -46,6 +46,23 @@ pub fn draw(grid: Grid, map: &ScaledMap) -> Html {
             html! { <text {class} x={(x + middle).to_string()} y={(y + middle).to_string()}>{ letter }</text> }
         })) }
         </>
+    }
+}
+
+/// Explains each use of a page.
+pub fn page_uses(t: T) -> Html {
+    html! {
+        <div class="scroll pad" tabindex="0" role="group" aria-label={t.s(msg::STORAGE_MAP)}>
+            <h3>{ t.s(msg::STORAGE_MAP) }</h3>
+            <dl class="facts">
+                for (usage, ..) in USES {
+                    <div>
+                        <dt>{ t.s(terms::page_use(usage)) }</dt>
+                        <dd>{ t.s(terms::page_use_about(usage)) }</dd>
+                    </div>
+                }
+            </dl>
+        </div>
     }
 }
 

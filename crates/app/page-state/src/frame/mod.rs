@@ -7,7 +7,7 @@ pub mod rewind;
 pub mod status;
 pub mod transport;
 
-use protocol::{TermId, ViewKind};
+use protocol::TermId;
 
 /// Below this window width, in px, a lesson is above the main area.
 pub const NARROW: i32 = 950;
@@ -45,8 +45,6 @@ pub enum Tab {
     Editor,
     /// The current view's detail panel.
     Detail,
-    /// The Raft view's messages.
-    Messages,
     /// A terminal.
     Terminal(TermId),
 }
@@ -208,18 +206,11 @@ impl Frame {
         }
     }
 
-    /// Puts the panel that belongs to a view above the terminal.
-    pub fn follow_view(&mut self, kind: ViewKind) {
-        use ViewKind::*;
-        let has_detail_below = matches!(kind, Overview | Changes | Keys | Bytes | Cache);
-        self.side_tab = if has_detail_below { Tab::Editor } else { Tab::Detail };
-    }
-
     fn select(&mut self, tab: Tab) {
         match tab {
             Tab::Terminal(id) if !self.terminals.contains(&id) => return,
             Tab::Terminal(id) => self.terminal = id,
-            Tab::Editor | Tab::Detail | Tab::Messages => self.side_tab = tab,
+            Tab::Editor | Tab::Detail => self.side_tab = tab,
         }
         self.drawer_tab = tab;
     }

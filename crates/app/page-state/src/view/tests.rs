@@ -51,7 +51,7 @@ fn a_command_that_waits_for_a_document_shows_the_editor() {
     let frame = &waiting.frame;
     assert_eq!((frame.drawer_open, frame.side_tab, frame.drawer_tab), (true, Tab::Editor, Tab::Editor));
     let done = edit(&waiting, [DocumentAction::EffectDone]);
-    assert_eq!((done.frame.side_tab, done.frame.drawer_tab), (Tab::Detail, Tab::Terminal(1)));
+    assert_eq!((done.frame.side_tab, done.frame.drawer_tab), (Tab::Editor, Tab::Terminal(1)));
     assert_eq!(shown(&done), ("~/a.yaml", "saved"));
 }
 

@@ -442,8 +442,8 @@ pub enum EncryptionTab {
     /// Two stored values side by side.
     #[default]
     Values,
-    /// What each resource is written and read with, and the number of values with each prefix.
-    Providers,
+    /// The EncryptionConfiguration, and what each resource is written and read with. Lessons call it `providers`.
+    Configuration,
     /// The steps of a key rotation.
     Rotation,
     /// The KMS plugin and its keys.

@@ -37,7 +37,7 @@ pub fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
         ],
         ViewKind::Encryption => &[
             ("values", ViewTab::Encryption(EncryptionTab::Values)),
-            ("providers", ViewTab::Encryption(EncryptionTab::Providers)),
+            ("providers", ViewTab::Encryption(EncryptionTab::Configuration)),
             ("rotation", ViewTab::Encryption(EncryptionTab::Rotation)),
             ("kms", ViewTab::Encryption(EncryptionTab::Kms)),
         ],

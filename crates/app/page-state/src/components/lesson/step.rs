@@ -99,21 +99,20 @@ pub fn is_measuring(step: &Step, view: &View) -> bool {
 }
 
 /// Returns the tab of the dock that shows a step's evidence, if it is not in the main area.
-pub fn evidence_tab(step: &Step, (width, _): (i32, i32)) -> Option<Tab> {
-    tab_of(step.evidence.as_ref()?, width)
+pub fn evidence_tab(step: &Step) -> Option<Tab> {
+    tab_of(step.evidence.as_ref()?)
 }
 
-/// Like [`evidence_tab`], for any evidence in a window of this width.
-pub fn tab_of(evidence: &protocol::lesson::Evidence, width: i32) -> Option<Tab> {
+/// Like [`evidence_tab`], for any evidence.
+pub fn tab_of(evidence: &Evidence) -> Option<Tab> {
     match evidence.mark.as_ref()? {
         Mark::Output { terminal, .. } => Some(Tab::Terminal(*terminal)),
-        Mark::Part(Part::Read) if width < NARROW => Some(Tab::Detail),
         Mark::Part(_) => None,
     }
 }
 
 /// Reports whether the drawer is open in a window of this size. It gives way to what needs its height.
-pub fn opens_drawer(step: &Step, window @ (width, height): (i32, i32)) -> bool {
+pub fn opens_drawer(step: &Step, (width, height): (i32, i32)) -> bool {
     let is_large = |evidence: &Evidence| evidence.mark != Some(Mark::Part(Part::Picture));
     let is_needed_by_evidence = width < NARROW && step.evidence.as_ref().is_some_and(is_large);
     // The output of the command that ends a step has only just appeared.
@@ -123,7 +122,7 @@ pub fn opens_drawer(step: &Step, window @ (width, height): (i32, i32)) -> bool {
             Some(Action { kind: ActionKind::Run { .. } | ActionKind::Goal, .. })
         );
     let is_needed_by_summary = height < SUMMARY_AND_TERMINAL && reads_summary(step) && !has_new_output;
-    evidence_tab(step, window).is_some() || !(is_needed_by_evidence || is_needed_by_summary)
+    evidence_tab(step).is_some() || !(is_needed_by_evidence || is_needed_by_summary)
 }
 
 /// Reports whether the learner now reads the summary of a phase.
@@ -294,7 +293,7 @@ mod tests {
             opens_drawer(&Step { evidence: Some(evidence), ..Step::default() }, (width, 844))
         };
         assert_eq!([390, 1366].map(|width| open(Mark::Part(Part::Diff), width)), [false, true]);
-        assert!(open(Mark::Part(Part::Read), 390) && open(Mark::Part(Part::Picture), 390));
+        assert!(!open(Mark::Part(Part::Read), 390) && open(Mark::Part(Part::Picture), 390));
         assert!(open(Mark::Output { terminal: 1, text: "a".into() }, 390));
     }
 

@@ -5,7 +5,7 @@ use protocol::query::metrics::{METRICS, MetricsTab, TimeRange};
 /// What the Metrics view shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MetricsSelection {
-    /// The index in [`METRICS`] of the metric in the detail panel. It decides the tab.
+    /// The index in [`METRICS`] of the selected metric. It decides the tab.
     pub metric: usize,
     /// The time axis.
     pub range: TimeRange,

@@ -1,4 +1,4 @@
-//! The messages that are in flight or held, and the title of their panel.
+//! The messages that are in flight or held, and the title of their list.
 
 use i18n::{T, msg};
 use protocol::query::raft::{Delivery, Message};
@@ -19,7 +19,7 @@ pub fn pending<'a>(session: &'a Session, recent: &'a [Message]) -> Vec<&'a Messa
     list
 }
 
-/// Returns the panel's title, with the number of pending messages if it is known.
+/// Returns the list's title, with the number of pending messages if it is known.
 pub fn title(t: T, session: &Session, recent: &[Message]) -> String {
     let count = pending(session, recent).len();
     if session.in_real_time() && count == 0 {

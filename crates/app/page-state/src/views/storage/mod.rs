@@ -38,7 +38,7 @@ pub struct StorageSelection {
     pub tab: StorageTab,
     /// The list in the Space section.
     pub listing: Listing,
-    /// The page in the detail panel.
+    /// The selected page.
     pub page: Option<PageRef>,
     /// The page map shows only the pages around the selected one.
     pub zoomed: bool,
