@@ -42,7 +42,7 @@ test("a stopped server is not shown as writing plaintext", async ({ app }) => {
   await app.click('.api-servers [data-fault="crash"]');
   await app.expectText(".encryption .summary", /^kube-apiserver-2 is not running$/);
   await app.showView("cache");
-  await app.expectText(".view", "kube-apiserver-2 is stopped");
+  await app.expectText(".view", "kube-apiserver-2 is not running");
 });
 
 test("a lagging watch cache is flagged", async ({ app }) => {

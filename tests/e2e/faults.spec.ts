@@ -14,7 +14,7 @@ for (const stage of ["client-txn", "propose", "append", "quorum", "commit", "app
     const applied = await app.finish();
     expect(applied).toMatch(/pod\/dnsutils created|Error from server|error: /);
     await app.advanceTo('[data-cell="story"]', /is the leader of term \d+/);
-    await app.expectText('[data-cell="story"]', `${leader} has stopped`);
+    await app.expectText('[data-cell="story"]', `${leader} has crashed`);
     await app.advanceTo('[data-cell="kept"]', /^✓ /);
 
     // An acknowledged write is readable under the new leader.

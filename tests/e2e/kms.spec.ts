@@ -33,7 +33,7 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
   await app.expectAccessible();
 
   await app.do("kms-toggle");
-  await app.expectText('[data-cell="kms-state"]', "stopped");
+  await app.expectText('[data-cell="kms-state"]', "not running");
   for (let i = 0; i < 3; i++) await skipMinute();
   await app.expectText(SEED, "has expired");
   expect(await app.run("kubectl get secret db -o jsonpath={.data.password}")).toBe("cGl5bw==");

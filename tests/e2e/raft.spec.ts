@@ -82,7 +82,7 @@ test("the status reports a leader crash, the election and the new leader", async
   await app.do(`crash-${leader}`);
   await app.expectText(STATUS, "No leader");
   await app.clusterPanel();
-  await app.expectText(".news", `${leader} has stopped`);
+  await app.expectText(".news", `${leader} has crashed`);
   await app.advanceTo(".news", /requests votes|There is no leader/, 100);
   await app.advanceTo(".news", /m\d is the leader of term \d+/, 500);
   await app.expectText(STATUS, `${leader} is down`);

@@ -180,7 +180,10 @@ impl Daemons for ControlPlane {
             // Nothing restarts a member of the basic profile.
             None => match (member, ShutdownSignal::from_number(signal)) {
                 (Some(index), Some(signal)) => self.etcd.shut_down(index, signal),
-                (Some(index), None) => self.etcd.crash(index),
+                (Some(index), None) => {
+                    self.etcd.process(index).record_crash();
+                    self.etcd.crash(index)
+                }
                 (None, _) => return gap,
             },
         }

@@ -9,6 +9,7 @@ pub fn sentence(t: T, h: &ClusterEvent) -> String {
     let process = &h.process;
     match &h.kind {
         ClusterEventKind::Crashed => say!(t, msg::STORY_CRASHED, process),
+        ClusterEventKind::Stopped => say!(t, msg::STORY_STOPPED, process),
         ClusterEventKind::ShuttingDown => say!(t, msg::STORY_SHUTTING_DOWN, process),
         ClusterEventKind::Restarted => say!(t, msg::STORY_RESTARTED, process),
         ClusterEventKind::Paused => say!(t, msg::STORY_PAUSED, process),

@@ -53,10 +53,11 @@ pub fn interruption(cluster: &Cluster, m: &Member) -> Option<Msg> {
     paused.or(m.is_shutting_down().then_some(msg::ROLE_STOPPING))
 }
 
-/// Returns a member's role, which it keeps during a shutdown. Also names a stale leader, and a graceful exit.
+/// Returns a member's role, which it keeps during a shutdown. Also names a stale leader, a crash and a graceful exit.
 pub fn role_in(cluster: &Cluster, m: &Member) -> Msg {
     match m.shutdown {
         Some(Shutdown::Finished { .. }) => msg::ROLE_SHUT_DOWN,
+        _ if cluster.has_crashed(m) => msg::PROCESS_CRASHED,
         _ if cluster.is_stale_leader(m) => msg::RAFT_ROLE_STALE,
         _ => role(m.role),
     }

@@ -162,6 +162,7 @@ pub fn stage_about(stage: Stage) -> Msg {
 pub fn process_state(state: ProcessState) -> Msg {
     match state {
         ProcessState::Stopped => msg::PROCESS_STOPPED,
+        ProcessState::Crashed => msg::PROCESS_CRASHED,
         ProcessState::Paused => msg::PROCESS_PAUSED,
         ProcessState::Starting => msg::PROCESS_STARTING,
         ProcessState::Stopping => msg::ROLE_STOPPING,
@@ -240,7 +241,7 @@ pub fn unknown_reason(reason: UnknownReason) -> Msg {
 /// Returns the name of a fault during a workload.
 pub fn condition(condition: Condition) -> Msg {
     match condition {
-        Condition::Stopped => msg::CONDITION_STOPPED,
+        Condition::Stopped => msg::PROCESS_DOWN,
         Condition::Paused => msg::CONDITION_PAUSED,
         Condition::Partitioned => msg::CONDITION_PARTITIONED,
         Condition::SlowDisk => msg::CONDITION_SLOW_DISK,

@@ -146,7 +146,7 @@ impl FaultInjector {
             Err(error) => return outbox.reject(host, &error.to_string()),
         };
         for process in processes {
-            let kind = if running { ClusterEventKind::Restarted } else { ClusterEventKind::Crashed };
+            let kind = if running { ClusterEventKind::Restarted } else { ClusterEventKind::Stopped };
             world.sim().trace().record_cluster_event(&process, kind, "");
         }
     }
@@ -172,7 +172,13 @@ impl FaultInjector {
 
     fn control(&self, name: &str, action: ProcessAction, world: &World, outbox: &Outbox) {
         use ProcessAction::{Crash, Pause, Restart, Resume, Stop};
+        let record = |process: &sim::Process| {
+            if matches!(action, Crash) {
+                process.record_crash();
+            }
+        };
         if let Some(pod) = world.static_pod(name) {
+            record(&pod.process());
             match action {
                 Crash => pod.crash(),
                 Stop => pod.stop(),
@@ -181,6 +187,7 @@ impl FaultInjector {
                 Resume => pod.process().resume(),
             }
         } else if let Some(Slot { etcd, index: i }) = slot(world, name) {
+            record(&etcd.process(i));
             match action {
                 Crash => etcd.crash(i),
                 Stop => etcd.shut_down(i, ShutdownSignal::Terminate),
@@ -189,6 +196,7 @@ impl FaultInjector {
                 Resume => etcd.resume(i),
             }
         } else if let Some(plugin) = world.kms_plugin().filter(|plugin| plugin.process().name() == name) {
+            record(plugin.process());
             match action {
                 Crash | Stop => plugin.process().crash(),
                 Restart => plugin.start(),
@@ -198,6 +206,7 @@ impl FaultInjector {
         } else if let Some(controllers) = world.controllers()
             && let Some(process) = controllers.process(name)
         {
+            record(&process);
             match action {
                 Crash | Stop => drop(controllers.crash(name)),
                 Restart => drop(controllers.restart(name)),

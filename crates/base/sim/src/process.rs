@@ -19,6 +19,7 @@ pub(crate) struct ProcState {
     pub(crate) writer: Rc<crate::Writer>,
     pub(crate) alive: bool,
     pub(crate) paused: bool,
+    crashed: bool,
     pub(crate) starts: u32,
     on_exit: Vec<Box<dyn FnOnce()>>,
 }
@@ -41,6 +42,7 @@ impl Process {
                 writer,
                 alive: true,
                 paused: false,
+                crashed: false,
                 starts: 1,
                 on_exit: Vec::new(),
             });
@@ -106,6 +108,18 @@ impl Process {
         self.sim.disk(&self.name).crash();
     }
 
+    /// Records that a running process is about to be killed by a fault or a signal. [`Process::crash`] does not,
+    /// because orderly exits end with it too.
+    pub fn record_crash(&self) {
+        let p = &mut self.sim.0.procs.borrow_mut()[self.id.0 as usize];
+        p.crashed |= p.alive;
+    }
+
+    /// Returns true from [`Process::record_crash`] to the next restart.
+    pub fn has_crashed(&self) -> bool {
+        self.sim.0.procs.borrow()[self.id.0 as usize].crashed
+    }
+
     /// Syncs the process's disk, then kills it like [`Process::crash`].
     pub fn stop(&self) {
         self.sim.disk(&self.name).sync_all();
@@ -119,6 +133,7 @@ impl Process {
         let p = &mut procs[self.id.0 as usize];
         if !p.alive {
             p.alive = true;
+            p.crashed = false;
             p.starts += 1;
         }
     }

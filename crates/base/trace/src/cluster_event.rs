@@ -36,6 +36,8 @@ pub enum ClusterEventKind {
     BecameCandidate(u64),
     /// The member won the election for this term.
     BecameLeader(u64),
+    /// The process exited, or its host was stopped.
+    Stopped,
 }
 
 /// How far an etcd member has come in a graceful shutdown. Members are given by their IDs.

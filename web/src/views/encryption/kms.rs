@@ -90,7 +90,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                     <span lang="en">{ "kms-plugin" }</span>
                     { " " }
                     <span class={if kms.running { "label" } else { "label bad" }} data-cell="kms-state">
-                        { t.s(if kms.running { msg::PROCESS_READY } else { msg::PROCESS_STOPPED }) }
+                        { t.s(if kms.running { msg::PROCESS_READY } else { msg::PROCESS_DOWN }) }
                     </span>
                 </h3>
                 <table class="table" data-part={Part::Kms.name()}>

@@ -49,7 +49,7 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
                         }
                     </td>
                 } else {
-                    <td colspan="2">{ t.s(msg::PROCESS_STOPPED) }</td>
+                    <td colspan="2">{ t.s(msg::PROCESS_DOWN) }</td>
                 }
             </tr>
         }

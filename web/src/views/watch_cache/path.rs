@@ -78,7 +78,7 @@ fn frame(props: &Props, from_etcd: Html, inside: Html, to_watchers: Html) -> Htm
     let etcd = match copy {
         Some(copy) if props.cluster.source.is_current() => say!(t, msg::LABEL_REVISION, n = copy.revision),
         Some(_) => t.s(msg::CACHE_ZONE_UNKNOWN).into(),
-        None => t.s(msg::PROCESS_STOPPED).into(),
+        None => t.s(msg::PROCESS_DOWN).into(),
     };
     html! {
         <div class="cache-path">

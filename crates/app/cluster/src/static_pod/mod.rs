@@ -227,6 +227,7 @@ impl StaticPod {
             return self.shut_down(|pod| pod.start_after(SIGNAL_RESTART_DELAY));
         }
         self.stopping.take().inspect(|task| task.abort());
+        self.process().record_crash();
         self.program.crash();
         self.finish_attempt(128 + signal);
         self.start_after(SIGNAL_RESTART_DELAY);

@@ -1,6 +1,6 @@
 //! Detects crashes, restarts and elections by comparing consecutive results of the cluster query.
 
-use protocol::query::{Cluster, Member};
+use protocol::query::{Cluster, Member, ProcessState};
 use trace::{ClusterEvent, ClusterEventKind};
 
 /// The latest change to the cluster's processes or leader.
@@ -36,7 +36,8 @@ fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent> {
     let mut changed = now.processes.iter().filter_map(|p| {
         let was = before.processes.iter().find(|old| old.name == p.name)?;
         let kind = match (was.alive, p.alive, was.paused, p.paused) {
-            (true, false, ..) => ClusterEventKind::Crashed,
+            (true, false, ..) if p.state == ProcessState::Crashed => ClusterEventKind::Crashed,
+            (true, false, ..) => ClusterEventKind::Stopped,
             (false, true, ..) => ClusterEventKind::Restarted,
             (_, _, false, true) => ClusterEventKind::Paused,
             (_, _, true, false) => ClusterEventKind::Resumed,
@@ -80,13 +81,16 @@ mod tests {
 
         let unknown = Cluster::default();
         let healthy = cluster([Leader, Follower, Follower], 2);
-        let killed = cluster([Stopped, Follower, Follower], 2);
+        let stopped = cluster([Stopped, Follower, Follower], 2);
+        let mut killed = stopped.clone();
+        killed.processes[0].state = ProcessState::Crashed;
         let campaigning = cluster([Stopped, Candidate, Follower], 3);
         let elected = cluster([Stopped, Leader, Follower], 3);
         let event = |a, b| since(a, b, 7).map(|event| (event.process, event.kind));
         assert_eq!(event(&unknown, &healthy), None);
         assert_eq!(event(&healthy, &healthy), None);
         assert_eq!(event(&healthy, &killed), Some(("m1".into(), ClusterEventKind::Crashed)));
+        assert_eq!(event(&healthy, &stopped), Some(("m1".into(), ClusterEventKind::Stopped)));
         assert_eq!(event(&killed, &campaigning), None);
         assert_eq!(event(&campaigning, &elected), Some(("m2".into(), ClusterEventKind::BecameLeader(3))));
     }

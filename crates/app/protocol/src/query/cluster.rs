@@ -78,6 +78,11 @@ impl Cluster {
         m.role != RaftRole::Stopped && self.processes.iter().any(|p| p.name == m.name && p.paused)
     }
 
+    /// Reports whether a member is down because a fault or a signal has killed it.
+    pub fn has_crashed(&self, m: &Member) -> bool {
+        self.processes.iter().any(|p| p.name == m.name && p.state == ProcessState::Crashed)
+    }
+
     /// Reports whether a member takes itself for the leader, although its cluster has elected another since.
     pub fn is_stale_leader(&self, m: &Member) -> bool {
         m.role == RaftRole::Leader
@@ -305,7 +310,7 @@ pub struct Process {
 /// Whether a [`Process`] does its work.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ProcessState {
-    /// It has crashed or exited.
+    /// It has exited, or its host is stopped.
     #[default]
     Stopped,
     /// The user has suspended it.
@@ -316,6 +321,8 @@ pub enum ProcessState {
     Ready,
     /// It is an API server in a graceful shutdown. For a member, see [`Member::shutdown`].
     Stopping,
+    /// A fault or a signal has killed it.
+    Crashed,
 }
 
 /// One direction between two members.

@@ -327,3 +327,20 @@ fn a_member_that_has_forced_a_new_cluster_is_not_promised_to_rejoin() {
     crash(page, &["m1"]);
     assert_eq!(page.query(ClusterQuery {}).members[0].startup, Startup::Doubtful);
 }
+
+#[test]
+fn a_member_is_called_crashed_only_after_a_crash() {
+    let page = &mut etcd(3);
+    let caption = |page: &mut Page| {
+        page.pass(10);
+        let cluster = page.query(ClusterQuery {});
+        EN.s(i18n::raft::caption(&cluster, &cluster.members[2]))
+    };
+    let process = || "m3".to_owned();
+    page.fault(Fault::Crash { process: process() });
+    assert_eq!(caption(page), "crashed");
+    page.fault(Fault::Restart { process: process() });
+    assert_eq!(caption(page), "follower");
+    page.fault(Fault::Stop { process: process() });
+    assert_eq!(caption(page), "shut down");
+}

@@ -16,6 +16,7 @@ use raft::StateRole;
 
 fn row(process: &sim::Process, ready: bool) -> Process {
     let state = match (process.alive(), process.paused()) {
+        (false, _) if process.has_crashed() => ProcessState::Crashed,
         (false, _) => ProcessState::Stopped,
         (true, true) => ProcessState::Paused,
         (true, false) if ready => ProcessState::Ready,

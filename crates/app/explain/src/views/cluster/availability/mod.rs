@@ -99,11 +99,15 @@ impl Situation<'_> {
     fn require_running(&self, name: &str) -> Result<(), Verdict> {
         let reason = match self.state_of(name) {
             Some(ProcessState::Starting | ProcessState::Ready) => return Ok(()),
-            Some(ProcessState::Stopped) if self.world.has_lost_lease(name) => Reason::LeaseLost(name.into()),
-            Some(ProcessState::Stopped) if self.network.cluster.lacks_manifest(name) => {
+            Some(ProcessState::Stopped | ProcessState::Crashed) if self.world.has_lost_lease(name) => {
+                Reason::LeaseLost(name.into())
+            }
+            Some(ProcessState::Stopped | ProcessState::Crashed)
+                if self.network.cluster.lacks_manifest(name) =>
+            {
                 Reason::NoManifest(name.into())
             }
-            Some(ProcessState::Stopped) => Reason::Stopped(name.into()),
+            Some(ProcessState::Stopped | ProcessState::Crashed) => Reason::Stopped(name.into()),
             Some(ProcessState::Stopping) => return Err(uncertain(Reason::ShuttingDown(name.into()))),
             Some(ProcessState::Paused) => Reason::Paused(name.into()),
             None => Reason::Off,
