@@ -27,9 +27,9 @@ scenario:
     - new_requests.exists(r, r.verb == "GET" && r.name == "app" && r.served_by == "etcd")
     - new_requests.exists(r, r.verb == "GET" && r.resource == "configmaps" && r.name == "" && r.served_by == "cache")
   - note:
-      en: With etcd paused, both the get and the list hang.
-      ko: etcd를 일시 정지하면 단일 조회와 목록 조회 모두 응답이 없습니다.
-      ja: etcdを一時停止すると、単一の取得もリストも応答しません。
+      en: With etcd suspended, both the get and the list hang.
+      ko: etcd를 일시 중단하면 단일 조회와 목록 조회 모두 응답이 없습니다.
+      ja: etcdをサスペンドすると、単一の取得もリストも応答しません。
     moves:
     - {fault: pause, member: m1}
     - timeout 2 kubectl get configmap app || echo no response

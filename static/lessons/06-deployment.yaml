@@ -107,9 +107,9 @@ steps:
   stage: {view: changes}
   predict:
     question:
-      en: You ask for more Pods while the scheduler is paused. What happens?
+      en: You ask for more Pods while the scheduler is suspended. What happens?
       ko: 스케줄러가 멈춘 동안 파드를 늘리면 어떻게 될까요?
-      ja: スケジューラーの停止中にPodを増やすと、どうなるでしょうか。
+      ja: スケジューラーのサスペンド中にPodを増やすと、どうなるでしょうか。
     options:
     - {en: "They are stored, and wait", ko: 파드가 저장된 뒤 대기함, ja: Podが保存され、待機する}
     - {en: The command fails, ko: 명령이 실패함, ja: コマンドが失敗する}
@@ -122,9 +122,9 @@ steps:
   actions:
   - goal: '"kube-scheduler" in <<stopped>>'
     text:
-      en: Pause the scheduler, with the menu "Pause" above the picture
-      ko: 그림 위의 ‘일시 정지’ 메뉴에서 스케줄러를 일시 정지하세요
-      ja: 図の上の「一時停止」メニューで、スケジューラーを一時停止してください
+      en: Suspend the scheduler, with the menu "Suspend" above the picture
+      ko: 그림 위의 ‘일시 중단’ 메뉴에서 스케줄러를 일시 중단하세요
+      ja: 図の上の「サスペンド」メニューで、スケジューラーをサスペンドしてください
     hints:
     - {en: Its name is `kube-scheduler`., ko: 이름은 `kube-scheduler`입니다., ja: 名前は`kube-scheduler`です。}
     solution: [&pause {fault: pause, member: kube-scheduler}]

@@ -58,7 +58,7 @@ steps:
       en: It has been deleted. It could ask for zero Pods instead.
       ko: 디플로이먼트가 삭제되었습니다. 삭제하지 않고도 파드를 0개로 줄일 수 있습니다.
       ja: Deploymentが削除されました。削除しなくても、Podは0個にできます。
-  - text: {en: The scheduler stays paused, ko: 스케줄러는 멈춘 채로 둠, ja: スケジューラーは止めたままにする}
+  - text: {en: The scheduler stays suspended, ko: 스케줄러는 멈춘 채로 둠, ja: スケジューラーは止めたままにする}
     cel: >-
       processes.exists(p, p.name == "kube-scheduler" && !p.running)
       && !changes.exists(c, c.writer == "kube-scheduler" && c.key == "/registry/pods/default/checkout")

@@ -204,9 +204,9 @@ steps:
     text: {en: Every component is running, ko: 모든 컴포넌트가 실행 중임, ja: すべてのコンポーネントが動いている}
     cel: <<stopped>> == []
     lost:
-      en: 'Paused or stopped: {<<stopped>>}'
-      ko: '일시 정지되었거나 중지됨: {<<stopped>>}'
-      ja: '一時停止中または停止中: {<<stopped>>}'
+      en: 'Suspended or stopped: {<<stopped>>}'
+      ko: '일시 중단되었거나 중지됨: {<<stopped>>}'
+      ja: 'サスペンド中または停止中: {<<stopped>>}'
   - *web
   - *history
   claims:

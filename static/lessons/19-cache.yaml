@@ -42,13 +42,13 @@ steps:
     ja: 注文はキャッシュから返されました。etcdが送ったのは、キャッシュが最新かどうかを確かめるための現在のリビジョンだけです。
 - title: {en: What if the cache falls behind?, ko: 캐시가 뒤처지면 어떻게 될까요?, ja: キャッシュが遅れたら}
   text:
-    en: etcd reports each write to the cache. A busy server can delay those updates. Here, you pause them.
+    en: etcd reports each write to the cache. A busy server can delay those updates. Here, you suspend them.
     ko: etcd는 쓰기가 있을 때마다 캐시에 알립니다. 서버가 바쁘면 이 갱신이 늦어질 수 있습니다. 여기서는 직접 멈춰 봅니다.
     ja: etcdは、書き込みのたびにキャッシュへ通知します。サーバーが忙しいと、この更新は遅れることがあります。ここでは手動で止めます。
   stage: *cache
   actions:
   - control: {hold: reflector}
-    text: {en: Pause the cache's updates, ko: 캐시 갱신을 일시 정지하세요, ja: キャッシュの更新を一時停止してください}
+    text: {en: Suspend the cache's updates, ko: 캐시 갱신을 일시 중단하세요, ja: キャッシュの更新をサスペンドしてください}
   - goal: >-
       <<missing>> != [] && requests.exists(r, r.resource == "configmaps" && r.verb == "POST" && "etcd-watch" in r.stages && !("watch-cache" in r.stages))
     text:
@@ -62,7 +62,7 @@ steps:
   keep:
   - text: {en: The cache misses the new order, ko: 캐시가 새 주문을 받지 못함, ja: 新しい注文がキャッシュに届かない}
     cel: <<missing>> != [] || !("order-2" in cached("configmaps", "default"))
-    lost: {en: Its updates were not paused., ko: 캐시 갱신이 멈춰 있지 않았습니다., ja: キャッシュの更新が止まっていませんでした。}
+    lost: {en: Its updates were not suspended., ko: 캐시 갱신이 멈춰 있지 않았습니다., ja: キャッシュの更新が止まっていませんでした。}
   claims: ['<<missing>> != []']
   evidence: {part: picture}
   after:

@@ -41,7 +41,7 @@ test("a paused scheduler ends the chain until it resumes", async ({ open }) => {
   await app.do("pause-menu");
   await app.click('[data-menu="kube-scheduler"]');
   await applyWeb(app);
-  await app.expectText(".changes .stopped", /kube-scheduler is paused, and has not received revisions \d+/);
+  await app.expectText(".changes .stopped", /kube-scheduler is suspended, and has not received revisions \d+/);
   await expect(binding(app)).toHaveCount(0);
   await app.expectAccessible();
   await app.do("resume-process");

@@ -246,7 +246,7 @@ fn a_paused_member_is_not_captioned_by_its_role() {
     let page = &mut etcd(1);
     let caption = |cluster: &Cluster| EN.s(i18n::raft::caption(cluster, &cluster.members[0]));
     page.fault(Fault::Pause { process: "m1".into() });
-    assert_eq!(caption(&page.query(ClusterQuery {})), "paused");
+    assert_eq!(caption(&page.query(ClusterQuery {})), "suspended");
     page.fault(Fault::Resume { process: "m1".into() });
     assert_eq!(caption(&page.query(ClusterQuery {})), "leader");
 }

@@ -127,7 +127,8 @@ fn the_chain_ends_at_a_paused_scheduler_and_continues_when_it_resumes() {
     let marked = changes.marks.iter().filter(|mark| mark.is_waiting).map(|mark| &mark.write);
     let (kinds, pods): (Vec<_>, Vec<_>) = marked.map(|w| (&*w.target.kind, w.revision.to_string())).unzip();
     assert_eq!(kinds, ["Pod"; 3]);
-    let expected = format!("kube-scheduler is paused, and has not received revisions {}.", pods.join(", "));
+    let expected =
+        format!("kube-scheduler is suspended, and has not received revisions {}.", pods.join(", "));
     assert_eq!(words::idle(T::default(), &changes, &process(), true), expected);
     assert_eq!(
         (changes.detail.unwrap().unread_by, changes.kubelets),

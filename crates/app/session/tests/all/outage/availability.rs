@@ -122,7 +122,7 @@ fn the_status_panel_names_every_member_that_is_down() {
     crash(page, &["m4"]);
     assert_eq!(text(page), None);
     page.fault(Fault::Pause { process: "m5".into() });
-    assert_eq!(text(page).unwrap(), "Not running: m4. Paused: m5.");
+    assert_eq!(text(page).unwrap(), "Not running: m4. Suspended: m5.");
 }
 
 #[test]

@@ -35,7 +35,10 @@ fn an_evicted_pod_runs_until_its_kubelet_returns() {
     assert_eq!(state(page), "NotReady Ready Terminating False");
     assert_eq!(
         nodes(page),
-        ["node-1: web · its kubelet is stopped or paused, so no Pod starts or ends here", "node-2: no Pods"]
+        [
+            "node-1: web · its kubelet is stopped or suspended, so no Pod starts or ends here",
+            "node-2: no Pods"
+        ]
     );
     restart(page, &["kubelet@node-1"]);
     page.pass(2);

@@ -135,7 +135,7 @@ fn a_candidate_says_what_it_waits_for() {
     page.fault(Fault::Crash { process: "m3".into() });
     page.fault(Fault::Pause { process: "m2".into() });
     page.pass(120);
-    assert!(row(page, Writes).ends_with("(it needs 2 of 3). Not running: m3. Paused: m2."));
+    assert!(row(page, Writes).ends_with("(it needs 2 of 3). Not running: m3. Suspended: m2."));
     assert!(row(page, Scheduling).ends_with("must list the cluster's objects before it asks for its Lease."));
     assert!(row(page, Controllers).ends_with("cannot acquire its Lease while writes fail."));
 }
