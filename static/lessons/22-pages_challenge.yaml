@@ -72,9 +72,9 @@ steps:
   - en: Every write adds a row, and a delete removes none. Search the file, and select pages to see their rows.
     ko: 쓰기마다 행이 추가되고, 삭제해도 행은 없어지지 않습니다. 파일을 검색하고, 페이지를 선택해 행을 확인하세요.
     ja: 書き込みのたびに行が増え、削除しても行は消えません。ファイルを検索し、ページを選択して行を確認してください。
-  - en: Rule out the tokens of the Secrets that still exist. The Keys view lists the versions of `<<large>>`. Its current row is in a long run of blue pages.
-    ko: 아직 있는 시크릿의 토큰은 제외하세요. `<<large>>` 컨피그맵의 버전은 ‘키’ 뷰에 나옵니다. 현재 행은 길게 이어진 페이지 중 파란색 부분에 있습니다.
-    ja: まだ存在するSecretのトークンを除外してください。`<<large>>`のバージョンは「キー」ビューで確認できます。現在の行は、長く連続したページのうち青いものにあります。
+  - en: Rule out the tokens of the Secrets that still exist. The Keys view lists the versions of `<<large>>`. Its current row is in a long run of solid teal pages.
+    ko: 아직 있는 시크릿의 토큰은 제외하세요. `<<large>>` 컨피그맵의 버전은 ‘키’ 뷰에 나옵니다. 현재 행은 길게 이어진 페이지 중 청록색으로 채워진 부분에 있습니다.
+    ja: まだ存在するSecretのトークンを除外してください。`<<large>>`のバージョンは「キー」ビューで確認できます。現在の行は、長く連続したページのうち青緑で塗られたものにあります。
   - en: |-
       Compare the output of these commands:
       `strings /var/lib/etcd/member/snap/db | grep tok-`

@@ -33,6 +33,8 @@ test("a pasted value is decoded stage by stage, up to the stage that fails", JOU
   await app.showTab("detail");
   await app.click(app.locator('.inspector [data-f="data.color"]').last());
   expect((await highlighted(app, ".blocks")).text).toBe("teal");
+  await app.press("ArrowDown", ".inspector .yaml");
+  await app.expectText(".inspector .foot", /^kind/);
 
   await app.fill(PASTE, VALUE.toString("base64"));
   await app.expectText('[data-step="input"]', "base64");

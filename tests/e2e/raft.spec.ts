@@ -80,6 +80,7 @@ test("previews count only reachable members", async ({ app }) => {
 test("the status reports a leader crash, the election and the new leader", async ({ app }) => {
   const leader = await leaderOf(app);
   await app.do(`crash-${leader}`);
+  await app.expectText(`.member-card[data-member="${leader}"] .role`, /crashed/i);
   await app.expectText(STATUS, "No leader");
   await app.clusterPanel();
   await app.expectText(".news", `${leader} has crashed`);

@@ -122,7 +122,7 @@ test("by keyboard", async ({ app }) => {
   await app.press("Enter");
   expect(await app.finish()).toBe("pod/dnsutils created");
   await app.press("7");
-  await focus("#region-main", "F6");
+  await focus("#region-main button", "F6");
   await focus('[data-do="encryption-on"]');
   await app.press("Enter");
   await app.advance(RESTART_MS);

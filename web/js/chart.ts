@@ -117,7 +117,7 @@ export class Plot {
     };
     const top = (highest: number | null) => Math.max((highest ?? 0) * 1.05, this.style.minTop * 1.05) || 1;
     return {
-      padding: [MARK_ROW, 2 * em, 0, 0],
+      padding: [MARK_ROW, 2.5 * em, 0, 0],
       legend: { show: false },
       cursor: {
         y: false,
@@ -174,7 +174,7 @@ export class Plot {
     Object.assign(ctx, {
       lineWidth: px,
       fillStyle: this.token("--ink-2"),
-      font: `${(em - 2) * px}px ${this.token("--ui")}`,
+      font: `${em * px}px ${this.token("--ui")}`,
       textAlign: "center",
       textBaseline: "bottom",
     });

@@ -1,4 +1,4 @@
-//! The bar that selects one of several API servers, stops or freezes it, and flags where they disagree.
+//! The bar that selects one of several API servers, crashes or suspends it, and flags where they disagree.
 
 use i18n::{Msg, msg, say, terms};
 use protocol::query::{ApiServer, ProcessState, Request};
@@ -47,7 +47,7 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
     };
     html! {
         <div class="api-servers">
-            <b>{ t.s(msg::SERVERS_ONE) }</b>
+            <b class="part-api">{ t.s(msg::SERVERS_ONE) }</b>
             <Seg
                 label={t.s(msg::SERVERS_ONE)}
                 {options}

@@ -107,7 +107,7 @@ fn figure(props: &Props, index: usize, data: &Rc<ChartData>, uncounted: Option<&
     let uncounted = uncounted.filter(|_| METRICS[index].aggregation == Aggregation::ByResource);
     let onclick = move |_| view.dispatch(ViewAction::Metrics(MetricsAction::Metric(index)));
     html! {
-        <figure key={name} class="metric" data-metric={name} data-part={Item::Metric(name).name()}>
+        <figure key={name} class="tile metric" data-metric={name} data-part={Item::Metric(name).name()}>
             <figcaption>
                 <button
                     class="strong"

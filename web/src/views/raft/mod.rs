@@ -47,6 +47,8 @@ const STACKED_BELOW: i32 = 720;
 const THREE_PANES_FROM: i32 = 900;
 /// It does so if it has less than this height for them, in px.
 const THREE_PANES_BELOW: i32 = 340;
+/// What a stacked topology leaves for the first row of fault buttons, in px.
+const FAULT_BUTTONS: i32 = 48;
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
@@ -106,9 +108,10 @@ fn heal(props: &Props) {
     }
 }
 
-/// Returns a style that sets `--term` to the hue of a term. Consecutive terms differ.
+/// Returns a style that sets `--term` to the hue of a term. Consecutive terms differ, and a new cluster's, which
+/// is 2, has etcd's own.
 fn term_color(term: u64) -> String {
-    format!("--term:var(--f{});", [8, 1, 3, 6, 2, 5][(term % 6) as usize])
+    format!("--term:var(--{});", ["series-3", "series-4", "etcd", "series-1"][(term % 4) as usize])
 }
 
 #[derive(Properties, PartialEq)]
@@ -280,7 +283,7 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
     let (width, logs_width) = match (stacked, three_panes) {
         (true, _) => (size.width, size.width),
         (_, true) => (size.width * 38 / 100, size.width * 36 / 100),
-        _ => (size.width * 53 / 100, size.width * 47 / 100),
+        _ => (size.width / 2, size.width / 2),
     };
     // The view scrolls if it is lower than the topology needs.
     let least = match (members > 3, network.groups().len() > 1) {
@@ -288,7 +291,11 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
         (_, true) => 240,
         _ => 200,
     };
-    let height = if stacked { size.height.clamp(least, least.max(300)) } else { size.height.max(least) };
+    let height = if stacked {
+        (size.height - FAULT_BUTTONS).clamp(least, least.max(300))
+    } else {
+        size.height.max(least)
+    };
     let dense = !stacked && size.height < 300 + 48 * members;
     let columns = (logs_width - 72) / (size.font * 5 + 2);
     let class = classes!(

@@ -47,16 +47,20 @@ pub struct Series {
     pub label: String,
     /// One value per sample time; NaN leaves a gap.
     pub values: Vec<f64>,
-    /// An index into the palette, which repeats after eight colours.
+    /// An index into the palette, which repeats after four colours.
     pub color: usize,
     /// The pattern of the line.
     pub stroke: Stroke,
 }
 
+/// The order of the `--series` colours, in which neighbours are far apart in hue.
+const PALETTE: [u8; 4] = [2, 3, 1, 4];
+
 impl Series {
-    /// Creates a solid line.
+    /// Creates a solid line, or a dashed one if its colour is a repeated one.
     pub fn new(label: impl Into<String>, values: Vec<f64>, color: usize) -> Series {
-        Series { label: label.into(), values, color, stroke: Stroke::Solid }
+        let stroke = if color < PALETTE.len() { Stroke::Solid } else { Stroke::Dashed };
+        Series { label: label.into(), values, color, stroke }
     }
 
     /// Returns a sample, or NaN if there is none.
@@ -64,9 +68,9 @@ impl Series {
         self.values.get(index).copied().unwrap_or(f64::NAN)
     }
 
-    /// Returns the CSS variable of the colour. Neighbours in the palette are far apart in hue.
+    /// Returns the CSS variable of the colour.
     pub fn color_variable(&self) -> String {
-        format!("--f{}", [3, 7, 5, 1, 6, 4, 2, 8][self.color % 8])
+        format!("--series-{}", PALETTE[self.color % PALETTE.len()])
     }
 }
 
