@@ -128,13 +128,13 @@ test("interaction", async ({ app, page }) => {
     row(`  ${view}: the slowest of ${times.length}, ms`, Math.max(...times));
   }
   await app.showTab("editor");
-  await point("Summary", ".cm-content .underlined", [".cm-content .highlighted"]);
+  await point("Summary", ".cm-content [data-f]", [".cm-content .highlighted"]);
   await showStages(app);
-  await point("Stages", ".cm-content .underlined", [".cm-content .highlighted", ".byte.highlighted"]);
+  await point("Stages", ".cm-content [data-f]", [".cm-content .highlighted", ".byte.highlighted"]);
   await app.click(panelTab("summary"));
   await page.click("[data-view=bytes]");
   await page.click('.by .segmented button:text("Hex")');
-  await page.click('.inspector .segmented button:text("Text")');
+  await page.click("[data-tab=detail]");
   await page.waitForSelector('.inspector [data-f$="containerPort"]');
   await point("Bytes", ".inspector .yaml-line .underlined", [".yaml-line.highlighted", ".byte.highlighted"]);
   await page.click('.by .segmented button:text("Explained")');

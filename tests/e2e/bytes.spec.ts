@@ -55,7 +55,7 @@ test("the last write is explained row by row, linked to the editor, and at each 
   await app.expectText("#node-title", "data.password The bytes as they are, not base64");
   await app.expectText(".segments", /12\s+Tag\s+field 2 × 8 \+ type 2.*28\s+Length\s+0x28 = 40 bytes/s);
   await app.press("Enter", ".byte-rows");
-  await app.expectText(".cm-content .underlined.highlighted", "correct horse battery staple");
+  await app.expectText(".cm-content .highlighted", "correct horse battery staple");
   await app.expectAccessible(".main");
   await app.advanceTo(".layer-bar", /Page\s+\d+/);
   await app.click(app.locator(".layer-bar button", "Row"));

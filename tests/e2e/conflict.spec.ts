@@ -50,7 +50,7 @@ test("a replace conflicts and a patch is retried", async ({ app }) => {
   expect(await app.run("kubectl label cm cm tier=one", 2)).toBe("configmap/cm labeled");
   await app.expectText('[data-cell="held"]', /PUT .*\/configmaps\/cm/);
   // Once released, it fails.
-  await stepUntil(".status.bad");
+  await stepUntil(".position.failed");
   await app.expectVisible('.phase.failed[data-phase="read"]');
   await step(app);
   await app.expectText(OUTCOME, "409");

@@ -60,9 +60,8 @@ for (const size of [{ width: 1440 }, PHONE]) {
     await app.click(app.locator(".code-editor").getByText("a: 1"));
     await app.do("save");
     expect(await app.finish()).toContain("0 done");
-    // The previous tab is restored.
     await app.expectVisible('[data-term="1"]');
-    await app.expectHidden(".code-editor");
+    await app.expectAbsent(".bar.asked");
   });
 }
 

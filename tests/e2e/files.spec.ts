@@ -123,7 +123,7 @@ test("a dropped file whose name exists can be renamed or replace the old one", a
 test("a file is created, renamed, downloaded and deleted by keyboard", JOURNEY, async ({ app }) => {
   const expectFocus = (selector: string) => expect(app.locator(selector)).toBeFocused();
   const activate = (name: string) => app.press("Enter", button(app.page, name));
-  await app.press("Enter", '[data-do="new-file"]');
+  for (const name of ["open-file", "new-file"]) await app.press("Enter", `[data-do="${name}"]`);
   await expectFocus("#file-name");
   await app.type("web\n");
   await app.expectText(DIALOG, "A file named web.yaml already exists.");

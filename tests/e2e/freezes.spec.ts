@@ -128,7 +128,7 @@ test("text that takes minutes to draw is not drawn in the editor, in Learn or fr
   );
   await app.goto(pack(exercise("one"), exercise("two", { question: marks })));
   await app.goto(`#learn&key=${marks}`);
-  await app.expectText('[data-lesson="two"]', /^two .{500}…/);
+  await app.expectText('.entry:has([data-lesson="two"]) > p', /^.{500}…/);
   expect(app.page.url()).not.toContain("key=");
 });
 

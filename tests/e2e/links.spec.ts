@@ -82,13 +82,14 @@ test("the single file shares a cluster as a file", async ({ open }) => {
 
 for (const locale of ["en-US", "ko-KR", "ja-JP"]) {
   test(`the top bar has room for Share in ${locale}`, async ({ open }) => {
-    const app = await open({ locale, path: "#view=metrics" });
-    for (const width of [1220, 1320, 1366, 1440, 1500]) {
+    const app = await open({ locale });
+    // This is the longest status of a healthy cluster.
+    await app.pause();
+    for (const width of [950, 1200, 1366]) {
       await app.act(app.page.setViewportSize({ width, height: 650 }));
       await app.expectVisible('[data-do="share"]');
-      const [last, tools] = [await app.box(".views .tab:visible >> nth=-1"), await app.box(".top .tools")];
-      expect.soft(last.x + last.width, `at ${width} px`).toBeLessThanOrEqual(tools.x);
-      expect.soft(tools.x + tools.width, `at ${width} px`).toBeLessThanOrEqual(width);
+      const menu = await app.box('[data-menu="open"]');
+      expect.soft(menu.x + menu.width, `at ${width} px`).toBeLessThanOrEqual(width);
     }
   });
 }

@@ -47,7 +47,7 @@ test("a term opens its glossary entry in the current language", async ({ open })
 
 test("a URL opens a view at a key", async ({ open }) => {
   const app = await open({ path: "#view=keys&key=%2Fregistry%2Fnamespaces%2Fdefault&lang=ja" });
-  await app.expectVisible('.views [data-view="keys"][aria-current]');
+  await app.expectVisible('.rail [data-view="keys"][aria-current]');
   await expect(app.locator("html")).toHaveAttribute("lang", "ja");
   expect(await app.attribute(".key-tree .key-row.on .name", "title")).toBe("/registry/namespaces/default");
   // The list scrolls to the key.
@@ -58,7 +58,7 @@ test("a URL opens a view at a key", async ({ open }) => {
 
 test("a malicious URL has no effect", async ({ open }) => {
   const app = await open({ path: "?lang=%3Cscript%3E&theme=x#view=%22%3E%3Cimg&key=%00%ff&at=-3&world=AAAA" });
-  await app.expectVisible('.views [data-view="overview"][aria-current]');
+  await app.expectVisible('.rail [data-view="overview"][aria-current]');
   await app.expectVisible(".notice");
 });
 

@@ -178,7 +178,7 @@ for (const name of ["creating the sample Pod", "reading an encrypted Secret", "a
 
 test("pointing at a field in the editor finds it in the summaries", async ({ open }) => {
   const app = await open(LAPTOP);
-  const field = (text: string) => app.locator(".cm-content [data-h]", text).first();
+  const field = (text: string) => app.locator(".cm-content [data-f]", text).first();
   await stepTo(app, "codec");
   await expect(app.locator(".encoded-field")).toHaveAttribute("data-field", "metadata.name");
   await app.expectText(".encoded-field code", "64 6e 73 75 74 69 6c 73");

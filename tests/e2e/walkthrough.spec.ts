@@ -40,7 +40,7 @@ test("by mouse", JOURNEY, async ({ open }) => {
   // Hovering over a field highlights exactly its bytes.
   await app.click(".phase[data-phase=encode]");
   await app.expectVisible(".payload-body[data-stage=codec] .hex-box");
-  const image = app.locator(".cm-content [data-h]", "agnhost").first();
+  const image = app.locator(".cm-content [data-f]", "agnhost").first();
   await app.hover(image);
   expect(await app.text(".foot .mono")).toBe(IMAGE_FIELD);
   await app.click(image);
@@ -91,8 +91,9 @@ test("by keyboard", async ({ app }) => {
     );
   const focus = (selector: string, key = "Tab") => pressUntil(key, `${selector}:focus`);
   const next = () => app.press("ArrowRight");
+  await app.press("Control+Enter");
   await focus('[data-do="options"]');
-  for (const key of ["Enter", "Tab", "ArrowRight", "Escape", "Control+Enter"]) await app.press(key);
+  for (const key of ["Enter", "Tab", "ArrowRight", "Escape", "Home"]) await app.press(key);
   await expectStage(app, "kubectl");
   for (const stage of STAGES) await stepTo(app, stage, next);
   await app.press("ArrowLeft");

@@ -164,6 +164,8 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     highlightSpecialChars({ addSpecialChars: JOINING }),
     autocompletion({ override: [source], icons: false }),
     marks,
+    // The description of a field covers the bottom of the editor.
+    EditorView.scrollMargins.of(() => ({ bottom: 24 })),
     hooks.wrap ? [EditorView.lineWrapping, hang] : [],
     EditorView.contentAttributes.of(() => ({ "aria-label": label, tabindex: "0" })),
     keymap.of([

@@ -17,7 +17,7 @@ use crate::components::size::use_window_size;
 use crate::effects;
 use crate::frame::dock::Dock;
 use crate::frame::main_area::MainArea;
-use crate::frame::navigation::{self, Rail};
+use crate::frame::navigation::{self, Rail, ViewMenu};
 use crate::frame::palette::Palette;
 use crate::frame::panels::Sheet;
 use crate::frame::status;
@@ -148,6 +148,9 @@ fn frame(props: &Props) -> Html {
         && !is_replay
         && session.lesson.as_ref().is_some_and(|l| step::is_focused(l, &view));
     let is_focused = can_focus && !view.frame.lesson.all_controls;
+    let has_menu = view.shows_view() && !(layout.has_rail() || layout.presenting || embedded || is_focused);
+    // Under a lesson, a phone has no height to spare for it.
+    let menu_in_top_bar = layout.narrow && mode == Mode::Lesson;
     let status = status::button(&ui, &session, &view);
     let class = classes!(
         "app",
@@ -212,7 +215,12 @@ fn frame(props: &Props) -> Html {
                             narrow={layout.narrow}
                             is_focused={can_focus.then_some(is_focused)}
                         >
-                            if !is_focused || layout.transport { { status.clone() } }
+                            if has_menu && menu_in_top_bar {
+                                <ViewMenu ui={ui.clone()} current={view.view_kind} />
+                            }
+                            if !is_focused || layout.transport {
+                                { status.clone() }
+                            }
                         </TopBar>
                     }
                     { notice::notices(&ui, &session, extra_notices) }
@@ -255,7 +263,7 @@ fn frame(props: &Props) -> Html {
                             session={session.clone()}
                             view={view.clone()}
                             inspected={inspected.clone()}
-                            has_menu={!(layout.has_rail() || layout.presenting || embedded || is_focused)}
+                            has_menu={has_menu && !menu_in_top_bar}
                             has_footer={layout.transport}
                         />
                     }

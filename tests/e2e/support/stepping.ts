@@ -28,11 +28,14 @@ export const currentStage = (app: App) => app.locator(".overview").getAttribute(
 
 export const expectStage = async (app: App, stage: string) => expect(await currentStage(app)).toBe(stage);
 
-/** Opens the stepping options for the duration of `work`. */
+/** Opens the Stepping menu for the duration of `work`. A view without a footer gives way to Raft, which has one. */
 export async function withOptions(app: App, work: Action) {
+  const view = (await app.has(".transport")) ? undefined : await app.attribute(".main", "data-shows");
+  if (view) await app.showView("raft");
   await app.do("options");
   await work();
   await app.do("options");
+  if (view) await app.showView(view);
 }
 
 /** Sets the speed of virtual time, in thousandths of real time. The manual clock ignores it. */

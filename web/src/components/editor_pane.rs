@@ -59,8 +59,8 @@ pub fn editor_pane(props: &Props) -> Html {
                 label={name}
                 seen={props.visible}
             />
-            { problems(props) }
             if props.visible { <FieldFooter ui={ui.clone()} value={props.value.clone()} /> }
+            { problems(props) }
             { editor_bar(ui, doc) }
         </div>
     }

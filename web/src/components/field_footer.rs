@@ -31,20 +31,12 @@ pub fn field_footer(props: &Props) -> Html {
             }
         })
     };
-    let (hue, pattern) = path.as_ref().map_or((0, 0), |p| highlight.style(p));
     let description = field.and_then(|i| props.value.as_ref().map(|v| describe(props, v, i)));
     html! {
         <div class="foot" aria-live="polite">
             <div class="row">
                 if let Some(path) = &path {
-                    <span
-                        class={classes!("mono", "cut", "strong", "underlined", "highlighted")}
-                        data-h={(hue > 0).then(|| hue.to_string())}
-                        data-p={(hue > 0).then(|| pattern.to_string())}
-                        lang="en"
-                    >
-                        { path.to_string() }
-                    </span>
+                    <span class="mono cut strong" lang="en">{ path.to_string() }</span>
                 } else {
                     <span class="ink2 key-hint">{ t.s(msg::FOOTER_NONE) }</span>
                     <span class="ink2 touch-hint">{ t.s(msg::FOOTER_TOUCH) }</span>

@@ -42,6 +42,7 @@ pub fn main_area(Props { ui, session, view, inspected, has_menu, has_footer }: &
     html! {
         <main
             class="card main"
+            data-shows={kind.id()}
             inert={session.lifecycle == Lifecycle::Reopening}
             data-drop={target.as_ref().map(|target| upload::hint(ui, target))}
             ondrop={target.map(|target| upload::on_drop(ui, target))}
@@ -64,9 +65,7 @@ pub fn main_area(Props { ui, session, view, inspected, has_menu, has_footer }: &
                     if let Some(size) = size { { views::main(ui, session, view, inspected, size) } }
                 </section>
             </div>
-            if *has_footer {
-                <Transport ui={ui.clone()} session={session.clone()} view={view.clone()} />
-            }
+            if *has_footer { <Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /> }
         </main>
     }
 }

@@ -60,7 +60,7 @@ pub fn focus_toggle(is_focused: bool) -> (&'static str, Msg) {
 #[component(Menu)]
 pub fn menu(props: &Props) -> Html {
     let t = props.ui.t;
-    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".top .menu :is(button, a)");
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".main-menu :is(button, a)");
     let entry =
         |name: &'static str, title: &'static str, shortcut: Option<&'static str>, act: Callback<()>| {
             let close = close.clone();
@@ -89,7 +89,7 @@ pub fn menu(props: &Props) -> Html {
     let ui = props.ui.clone();
     let picture = props.view_kind.map(|kind| Callback::from(move |()| page::save_picture(&ui, kind)));
     html! {
-        <div class="menu" ref={root} {onkeydown}>
+        <div class="menu main-menu" ref={root} {onkeydown}>
             <button
                 class="button quiet"
                 ref={button}

@@ -13,7 +13,6 @@ macro_rules! icons {
 }
 
 icons! {
-    Activity
     Binary
     BookOpen
     ChartLine
@@ -30,9 +29,7 @@ icons! {
     Crown
     Database
     Download
-    Ellipsis
     FileCode
-    FlaskConical
     GitBranch
     Globe
     GraduationCap
@@ -54,7 +51,6 @@ icons! {
     Search
     Share2
     ShieldCheck
-    Siren
     SquareTerminal
     SunMoon
     Trash

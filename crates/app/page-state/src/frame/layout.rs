@@ -126,7 +126,7 @@ impl Layout {
             _ => 512 - (LAPTOP - width).max(0),
         });
         let terminal_height = if lesson {
-            let above = if narrow { height * 36 / 100 } else { 0 };
+            let above = if narrow { height * 40 / 100 } else { 0 };
             let spare = height - above - LESSON_HEIGHT - bars * BAR - if transport { FOOTER } else { 0 };
             frame.lesson.height.unwrap_or_else(|| lesson_dock(frame, spare, large, narrow, dock))
         } else {

@@ -7,7 +7,7 @@ use super::{File, Report};
 const TOKENS: &str = "static/styles/10-tokens.css";
 
 /// Text colours with their backgrounds. The minimum ratio is 4.5.
-const TEXT: [(&str, &[&str]); 21] = [
+const TEXT: [(&str, &[&str]); 20] = [
     ("ink", SURFACES),
     ("ink-2", SURFACES),
     ("ink-3", SURFACES),
@@ -26,7 +26,6 @@ const TEXT: [(&str, &[&str]); 21] = [
     ("series-4", &["card"]),
     ("key", &["card", "sunken"]),
     ("string", &["card", "sunken"]),
-    ("number", &["card", "sunken"]),
     ("terminal-ink", &["terminal", "terminal-line"]),
     ("terminal-dim", &["terminal", "terminal-line"]),
 ];
