@@ -76,7 +76,10 @@ test("the status says what is wrong, and its panel rewinds and undoes a crash", 
   await app.expectText(STATUS, "m3 is down");
 
   await app.clusterPanel();
+  await app.fill("#rewind", "5");
+  await app.expectAbsent('[data-cell="outcome"]');
   await app.fill("#rewind", "20");
+  await app.expectText('[data-cell="outcome"]', "kubectl create cm kept");
   await expect(app.locator("#rewind")).toHaveAttribute("aria-valuetext", "Before: Crash: m3");
   await app.expectText(STATUS, /^Paused at revision \d+ · Rewound$/);
   await app.press("End", "#rewind");

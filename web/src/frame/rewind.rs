@@ -26,7 +26,7 @@ pub fn rewind(Props { ui, session }: &Props) -> Html {
     let (latest, dispatcher) = (session.clone(), ui.session.clone());
     let onchange = move |e: Event| {
         let event = value(&e).map(|position| Slider::new(&latest.timeline).event(position));
-        event.into_iter().for_each(|event| dispatcher.dispatch(SessionAction::Rewind(event)));
+        event.into_iter().for_each(|event| dispatcher.dispatch(SessionAction::ShowMoment(event)));
         on_release.set(None);
     };
     let moment = slider.describe(t, position);

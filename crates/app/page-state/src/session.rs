@@ -233,6 +233,8 @@ pub enum SessionAction {
     Rewinding(Option<u64>),
     /// The user moves the cluster to an event that has run.
     Rewind(u64),
+    /// Like [`SessionAction::Rewind`], and the views then show the command that was the newest at that event.
+    ShowMoment(u64),
     /// The user goes to the playground, which ends a lesson.
     OpenPlayground,
     /// Real programs can no longer reach the cluster.
@@ -565,7 +567,10 @@ impl Session {
             }
             SessionAction::Unresponsive(cluster) => s.notices.unresponsive = cluster,
             SessionAction::Rewinding(to) if s.is_usable() => s.lifecycle = Lifecycle::Rewinding { to },
-            SessionAction::Rewinding(_) | SessionAction::Rewind(_) | SessionAction::OpenPlayground => {}
+            SessionAction::Rewinding(_)
+            | SessionAction::Rewind(_)
+            | SessionAction::ShowMoment(_)
+            | SessionAction::OpenPlayground => {}
             SessionAction::Disconnected => s.relay = None,
             SessionAction::Saved(revision) => s.persistence.saved_revision = Some(revision),
             SessionAction::Forked(fork) => s.timeline.fork = fork,

@@ -4,13 +4,14 @@ use std::mem;
 
 use protocol::explanation::changes::Scope;
 use protocol::query::{ShownCommand, Written};
+use protocol::view::Follow;
 use protocol::{Command, Run, RunId, TraceId, ViewKind};
 
 use super::{Effect, Latest, Page};
 use crate::components::api_server;
 use crate::following::command::Followed;
 use crate::following::{self, Awaited, Candidate, Decision, Shown};
-use crate::session::{Guidance, Session, SessionAction};
+use crate::session::{Guidance, Lifecycle, Session, SessionAction};
 use crate::stepper::{Position, StepperAction};
 use crate::view::{DocumentAction, KeysAction, ViewAction};
 use crate::views::changes::ChangesAction;
@@ -33,6 +34,10 @@ pub(super) struct Seen {
     resource: Latest<(TraceId, Option<String>)>,
     /// The command on screen, and the file that it has read.
     file: Latest<(RunId, String)>,
+    /// The event that the user has rewound to, while the cluster stays there.
+    moment: Option<u64>,
+    /// The newest command at that event, and its selection.
+    command_of_moment: Latest<(Option<ShownCommand>, Option<TraceId>)>,
     /// Whether Encryption shows the key of a chosen command.
     compares_chosen: bool,
     /// Whether [`Session::path`] is that of the last write, for Bytes, although a later request is followed.
@@ -53,6 +58,7 @@ impl Page {
         {
             self.change_session(SessionAction::Path(None));
         }
+        self.follow_moment(&session);
         self.follow_candidate(Candidate::of(&session, &view));
         self.show_breakpoint(&session);
         if let Some(index) = api_server::correction(&session, &view) {
@@ -135,6 +141,27 @@ impl Page {
             && evidence.is_none_or(|evidence| evidence.view.open.is_empty())
         {
             self.change_view(ViewAction::Editor(DocumentAction::ReadByCommand(file.clone())));
+        }
+    }
+
+    /// Rewinds the cluster. The request on screen may not have been sent by then, so another takes its place.
+    pub(super) fn show_moment(&mut self, event: u64) {
+        (self.seen.moment, self.seen.command_of_moment) = (Some(event), Latest::default());
+        self.rewind(event);
+    }
+
+    fn follow_moment(&mut self, session: &Session) {
+        self.seen.moment.take_if(|event| *event != session.target_event());
+        let newest = (session.now.command, session.now.typed);
+        let has_arrived = self.seen.moment.is_some() && session.lifecycle == Lifecycle::Ready;
+        if !has_arrived || !self.seen.command_of_moment.set(&newest) {
+            return;
+        }
+        if let (Some(command), selection) = newest {
+            self.change_session(SessionAction::FollowCommand(command.run, selection));
+        } else {
+            self.change_session(SessionAction::Follow(None));
+            self.send(protocol::View::Follow(Follow::Nothing));
         }
     }
 

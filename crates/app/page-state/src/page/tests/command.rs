@@ -176,3 +176,21 @@ fn the_file_of_a_link_stays_in_the_editor_only_if_the_user_has_changed_it() {
         assert_eq!(page.text(), expected);
     }
 }
+
+#[test]
+fn rewinding_shows_the_command_of_that_moment() {
+    let mut page = cluster();
+    [1, 2, 3].into_iter().for_each(|n| page.enter(n, true));
+    for (event, newest) in [(6, Some(2)), (1, None), (9, Some(3))] {
+        assert!(
+            update(&mut page, Message::Session(SessionAction::ShowMoment(event)))
+                .contains(&Effect::Rewind(event))
+        );
+        page.respond(response(Cause::Rewound, event));
+        // The results of queries arrive later.
+        page.render();
+        page.report_now(Now { command: newest.map(command), typed: newest, ..Now::default() });
+        page.render();
+        assert_eq!((page.session.run(), page.session.following.trace), (newest, newest));
+    }
+}
