@@ -89,7 +89,9 @@ test("the status says what is wrong, and its panel rewinds and undoes a crash", 
   await app.resume();
   await app.controlTime("undo");
   await app.expectText(STATUS, "Everything works");
+  await app.expectText('[data-cell="fork"]', /Undone.*Crash: m3/);
   expect(await app.run("kubectl get cm kept -o name")).toBe("configmap/kept");
+  await app.expectAbsent('[data-cell="fork"]');
 });
 
 test("a phone shows the view, the editor or the terminal, and keeps the status", async ({ open }) => {

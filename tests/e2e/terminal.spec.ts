@@ -49,7 +49,7 @@ test("input typed before the prompt is buffered", async ({ newTab }) => {
 test("the last command can be undone from the status and the palette", async ({ app }) => {
   for (const name of ["first", "second", "third"]) await app.run(`kubectl create cm ${name}`);
   await app.controlTime("undo");
-  await app.expectText(".notice", /undone\.\s*kubectl create cm third/);
+  await app.expectText(".notice", /Undone.*:\s*kubectl create cm third/);
   await app.menu("palette");
   await app.type("undo last");
   await app.press("Enter");

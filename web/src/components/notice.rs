@@ -8,10 +8,11 @@ use yew::prelude::*;
 use crate::actions::{cluster, files, lesson, page};
 use crate::components::text_field::TextField;
 use crate::state::components::notice::{Remedy, Topic, unresponsive_text};
+use crate::state::frame::rewind::action_name;
 use crate::state::session::{Fork, Session, SessionAction, Share};
 use crate::state::view::{View, ViewAction};
 use crate::ui::{Icon, Ui, icon};
-use i18n::{Msg, msg, num, say, terms};
+use i18n::{Msg, msg, say, terms};
 
 /// Renders all notices, followed by `extra`.
 pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
@@ -305,19 +306,20 @@ fn share(ui: &Ui, session: &Session) -> Html {
 
 /// Offers to switch to the abandoned branch of the timeline.
 fn fork(ui: &Ui, session: &Session) -> Html {
-    let Some(Fork { end, first_line, undone }) = &session.timeline.fork else { return Html::default() };
-    let text =
-        if *undone { ui.t.s(msg::UNDO_DONE).into() } else { say!(ui.t, msg::FORK_TEXT, event = num(*end)) };
+    let (t, timeline) = (ui.t, &session.timeline);
+    let Some(Fork { first_line, undone, .. }) = &timeline.fork else { return Html::default() };
+    let action = timeline.undone.as_ref().map_or_else(|| first_line.clone(), |input| action_name(t, input));
     html! {
-        <div class="notice left" role="status">
-            <span>{ text }</span>
-            if !first_line.is_empty() {
-                if !undone { <span class="label">{ ui.t.s(msg::FORK_FIRST_INPUT) }</span> }
-                <code lang="en">{ first_line }</code>
-            }
-            <span
-                class="spacer"
-            />
+        <div class="notice left" role="status" data-cell="fork">
+            <span>
+                { t.s(if *undone { msg::UNDO_DONE } else { msg::FORK_TEXT }) }
+                if !action.is_empty() {
+                    { " " }
+                    if !undone { { t.s(msg::FORK_FIRST_INPUT) }{ " " } }
+                    <code>{ action }</code>
+                }
+            </span>
+            <span class="spacer" />
             <button class="button small" data-do="reopen" onclick={|_| cluster::switch_timeline()}>
                 { ui.t.s(msg::FORK_RESTORE) }
             </button>

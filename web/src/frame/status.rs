@@ -41,13 +41,13 @@ pub fn button(ui: &Ui, session: &Session, view: &View) -> Html {
 
 /// Renders the controls of the cluster's time.
 pub fn time(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
-    let (t, paused, timeline) = (ui.t, session.paused(), &session.timeline);
+    let (t, paused, last) = (ui.t, session.paused(), session.last_action());
     let toggle = {
         let (ui, session, view) = (ui.clone(), session.clone(), view.clone());
         move |_| step::toggle_run(&ui, &session, &view)
     };
-    let last = timeline.actions.iter().rfind(|(event, _)| *event <= session.progress.event);
     let undoer = ui.clone();
+    let undo = last.map(|_| move |_| cluster::undo_action(&undoer));
     html! {
         <div class="cluster-time">
             <div class="row wrap">
@@ -65,8 +65,9 @@ pub fn time(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
                 <button
                     class="button"
                     data-do="undo"
-                    title={last.map(|(_, input)| action_name(t, input))}
-                    onclick={move |_| cluster::undo_action(&undoer)}
+                    title={last.map(|input| action_name(t, input))}
+                    aria-disabled={last.is_none().to_string()}
+                    onclick={undo}
                 >
                     { icon(Icon::Undo2) }
                     { t.s(msg::UNDO_ACTION) }

@@ -99,6 +99,8 @@ pub struct Timeline {
     pub epoch: u32,
     /// The abandoned branch, until its notice is closed.
     pub fork: Option<Fork>,
+    /// The action whose undoing has abandoned that branch.
+    pub undone: Option<Input>,
     /// The user's latest commands and faults, in order: the event at which each entered, and its first input.
     pub actions: Rc<[(u64, Input)]>,
 }
@@ -319,6 +321,11 @@ impl Session {
     /// Whether the cluster is rewound to before its furthest event.
     pub fn is_rewound(&self) -> bool {
         self.progress.event < self.timeline.newest
+    }
+
+    /// Returns the first input of the action that *Undo* would take back.
+    pub fn last_action(&self) -> Option<&Input> {
+        self.timeline.actions.iter().rfind(|(event, _)| *event <= self.progress.event).map(|(_, input)| input)
     }
 
     /// Whether virtual time is stopped.
@@ -573,13 +580,21 @@ impl Session {
             | SessionAction::OpenPlayground => {}
             SessionAction::Disconnected => s.relay = None,
             SessionAction::Saved(revision) => s.persistence.saved_revision = Some(revision),
-            SessionAction::Forked(fork) => s.timeline.fork = fork,
+            SessionAction::Forked(fork) => {
+                let is_undo = fork.as_ref().is_some_and(|fork| fork.undone);
+                (s.timeline.fork, s.timeline.undone) = (fork, s.last_action().filter(|_| is_undo).cloned());
+            }
             SessionAction::Actions(list) => {
                 let decode = |action: &UserAction| match protocol::decode(&action.command) {
                     Ok(Command::Input(input)) => Some((action.event, input)),
                     _ => None,
                 };
                 s.timeline.actions = list.iter().filter_map(decode).collect();
+                // After another action, "your last action" would mean that one.
+                let end =
+                    |s: &Session| (s.timeline.actions.last().map(|last| last.0), s.timeline.actions.len());
+                let has_grown = end(&s) > end(&self);
+                s.timeline.fork.take_if(|fork| fork.undone && has_grown);
             }
             SessionAction::Shared(share) => s.persistence.share = Some(share),
             SessionAction::DismissShare => s.persistence.share = None,
