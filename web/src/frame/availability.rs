@@ -15,7 +15,9 @@ pub fn section(ui: &Ui, network: Network, news: Option<String>) -> Html {
     let pods = if model.failed_node().is_some() { Works::Uncertain } else { Works::Yes };
     let (word, why) = availability::pods(model);
     html! {
-        if !ui.in_incident() && !model.rows.is_empty() {
+        if ui.in_incident() {
+            <p class="ink2">{ t.s(msg::WORKS_HIDDEN) }</p>
+        } else if !model.rows.is_empty() {
             <div class="row works-title">
                 <h3 id="works-title">{ t.s(msg::WORKS_TITLE) }</h3>
                 <span class="spacer" />

@@ -1,7 +1,6 @@
 //! The cluster's status, and the first sections of the panel that it opens: the clock, undo and rewind.
 
 use i18n::msg;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::rewind::Rewind;
@@ -60,7 +59,6 @@ pub fn time(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
                     { icon(if paused { Icon::Play } else { Icon::Pause }) }
                     { t.s(if paused { msg::DO_RESUME } else { msg::CLOCK_PAUSE }) }
                 </button>
-                { speed(ui, session, view) }
                 <span class="spacer" />
                 <button
                     class="button"
@@ -75,22 +73,5 @@ pub fn time(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
             </div>
             <Rewind ui={ui.clone()} session={session.clone()} />
         </div>
-    }
-}
-
-/// Renders the select for the speed of virtual time.
-pub fn speed(ui: &Ui, session: &Handle<Session>, view: &View) -> Html {
-    let (label, ui, session) = (ui.t.s(msg::CLOCK_SPEED), ui.clone(), session.clone());
-    let onchange = move |e: Event| {
-        if let Ok(speed) = e.target_unchecked_into::<HtmlSelectElement>().value().parse() {
-            step::speed(&ui, &session, speed);
-        }
-    };
-    html! {
-        <select autocomplete="off" class="speed" aria-label={label} title={label} {onchange}>
-            for (speed, name) in step::SPEEDS {
-                <option value={speed.to_string()} selected={speed == view.cluster.speed}>{ name }</option>
-            }
-        </select>
     }
 }

@@ -70,7 +70,7 @@ pub fn top_bar(props: &Props) -> Html {
             if shows_all {
                 <div class="search" role="search">
                     { icon(Icon::Search) }
-                    { search_field(ui, &props.query, msg::SEARCH_PLACEHOLDER) }
+                    { search_field(ui, &props.query) }
                 </div>
             }
             <div

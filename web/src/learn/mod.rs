@@ -112,7 +112,7 @@ fn index(props @ Props { ui, page, query, course, .. }: &Props, catalog: &Ptr<Ca
                 { t.s(msg::LEARN_TITLE) }
             </h2>
             { course::back_button(ui) }
-            { search_field(ui, query, msg::SEARCH_HINT) }
+            { search_field(ui, query) }
             <search::Results ui={ui.clone()} {query} catalog={catalog.clone()} />
             { assignments::list(ui, course) }
             { course::essentials(ui, course, catalog) }

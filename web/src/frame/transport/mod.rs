@@ -5,6 +5,7 @@ mod breakpoints;
 use i18n::{clock, msg};
 use protocol::ViewKind;
 use protocol::query::Stride;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use self::breakpoints::Breakpoints;
@@ -127,6 +128,12 @@ fn options(props: &Props) -> Html {
     let chosen = usize::from(v.stepper.stride == Stride::Stage);
     let ui = props.ui.clone();
     let choose = Callback::from(move |i: usize| ui.stepper(StepperAction::Stride(strides[i].0)));
+    let (ui, session) = (props.ui.clone(), props.session.clone());
+    let set_speed = move |e: Event| {
+        if let Ok(speed) = e.target_unchecked_into::<HtmlSelectElement>().value().parse() {
+            step::speed(&ui, &session, speed);
+        }
+    };
     let toggle = open.clone();
     let by_message = transport::steps_by_message(s, v);
     let by_write = transport::write_cursor(v).is_some();
@@ -173,7 +180,13 @@ fn options(props: &Props) -> Html {
                     <label class="row">
                         <span>{ t.s(msg::CLOCK_SPEED) }</span>
                         <span class="spacer" />
-                        { super::status::speed(&props.ui, &props.session, v) }
+                        <select autocomplete="off" class="speed" onchange={set_speed}>
+                            for (speed, name) in step::SPEEDS {
+                                <option value={speed.to_string()} selected={speed == v.cluster.speed}>
+                                    { name }
+                                </option>
+                            }
+                        </select>
                     </label>
                     <div class="row">
                         <span>{ t.s(msg::CLOCK_TIME) }</span>

@@ -1,6 +1,7 @@
 //! The cluster's status: the one line in the top bar that says whether it runs and what is wrong.
 
 use i18n::{T, cluster_events, msg, num, say};
+use protocol::Mode;
 use protocol::query::availability::{Capability, Reason, Works};
 use protocol::query::{Cluster, DataSource};
 
@@ -22,7 +23,7 @@ pub enum Health {
     Failure,
 }
 
-/// Returns the status, such as "Paused · m3 is down".
+/// Returns the status, such as "Paused · m3 is down". It names any speed other than that of real time.
 pub fn status(t: T, s: &Session) -> (Health, String) {
     let alone = match s.lifecycle {
         _ if s.download.error.is_some() => Some((Health::Failure, msg::NOW_UNLOADED)),
@@ -47,11 +48,17 @@ pub fn status(t: T, s: &Session) -> (Health, String) {
     });
     let rewound = s.is_rewound().then(|| t.s(msg::NOW_PAST).into());
     let parts: Vec<String> = [paused, rewound, problem].into_iter().flatten().collect();
-    match (parts.is_empty(), is_known, s.has_api_server()) {
+    let (health, text) = match (parts.is_empty(), is_known, s.has_api_server()) {
         (false, ..) => (health.unwrap_or(Health::Attention), parts.join(" · ")),
         (true, false, _) => (Health::Unknown, t.s(msg::STATUS_RUNNING).into()),
         (true, true, false) => (Health::Ok, t.s(msg::STATUS_ONLY_ETCD).into()),
         (true, true, true) => (Health::Ok, t.s(msg::STATUS_OK).into()),
+    };
+    match s.progress.mode {
+        Mode::RealTime { speed } if speed != 1000 => {
+            (health, format!("{text} · ×{}", f64::from(speed) / 1000.0))
+        }
+        _ => (health, text),
     }
 }
 
@@ -96,10 +103,10 @@ pub fn news(t: T, s: &Session) -> Option<String> {
 mod tests {
     use super::*;
     use crate::Ptr;
+    use protocol::RunProgress;
     use protocol::query::availability::Verdict;
     use protocol::query::{ApiServer, Process, StoreCopy};
     use protocol::worker::Unresponsive;
-    use protocol::{Mode, RunProgress};
 
     const QUORUM: Reason = Reason::Quorum { reached: 2, voters: 3 };
     const RUNNING: Mode = Mode::RealTime { speed: 1000 };
@@ -123,6 +130,7 @@ mod tests {
         use {Health::*, Works::*};
         for (mode, works, reason, down, health, text) in [
             (RUNNING, Yes, QUORUM, &[][..], Ok, "Everything works"),
+            (Mode::RealTime { speed: 100 }, Yes, QUORUM, &[], Ok, "Everything works · ×0.1"),
             (Mode::Paused, Yes, QUORUM, &[], Attention, "Paused at revision 7"),
             (Mode::Paused, Yes, QUORUM, &["m3"], Failure, "Paused · m3 is down"),
             (RUNNING, Uncertain, Reason::Election, &["m1"], Failure, "No leader"),
