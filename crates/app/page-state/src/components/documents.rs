@@ -68,7 +68,7 @@ pub struct Documents {
     parked: Option<(Doc, Drafts)>,
     /// The document that was open when the cluster of a link or an answer started.
     before_link: Option<Doc>,
-    /// The manifest whose changes were saved last, until a command reads it.
+    /// The manifest whose changes were saved last, until a command applies it.
     unapplied: Option<String>,
 }
 
@@ -86,6 +86,8 @@ pub enum DocumentAction {
     Open(String, Rc<str>, Option<(u64, TermId)>),
     /// The followed command has read this file. Sets [`Documents::wanted`].
     ReadByCommand(String),
+    /// A command has read this file, and has succeeded.
+    Applied(String),
     /// Opens the wanted file with this text, unless that would hide changes. `None` if it cannot be shown.
     Wanted(Option<Rc<str>>),
     /// The open document's command has received its text.
@@ -159,9 +161,9 @@ impl Documents {
                 }
             }
             DocumentAction::ReadByCommand(path) => {
-                self.unapplied.take_if(|saved| *saved == path);
                 self.wanted = Some(path).filter(|path| !self.doc.is_file(path) && self.can_give_way());
             }
+            DocumentAction::Applied(path) => _ = self.unapplied.take_if(|saved| *saved == path),
             DocumentAction::Wanted(text) => {
                 if let Some((path, text)) = self.wanted.take().zip(text).filter(|_| self.can_give_way()) {
                     self.apply(DocumentAction::Open(path, text, None));

@@ -3,6 +3,7 @@
 use std::mem;
 
 use protocol::explanation::changes::Scope;
+use protocol::explanation::command::Mark;
 use protocol::query::{ShownCommand, Written};
 use protocol::view::Follow;
 use protocol::{Command, Run, RunId, TraceId, ViewKind};
@@ -34,6 +35,8 @@ pub(super) struct Seen {
     resource: Latest<(TraceId, Option<String>)>,
     /// The command on screen, and the file that it has read.
     file: Latest<(RunId, String)>,
+    /// The last command on screen that has succeeded with a file.
+    applied: Latest<RunId>,
     /// The event that the user has rewound to, while the cluster stays there.
     moment: Option<u64>,
     /// The newest command at that event, and its selection.
@@ -133,6 +136,12 @@ impl Page {
 
     /// Lets the editor show the file that the command on screen has read. A lesson and an answer name their own files.
     fn report_file(&mut self, session: &Session) {
+        let applied = session.shown_command().filter(|command| command.mark == Mark::Success);
+        if let Some((run, file)) = applied.and_then(|command| Some((command.run, command.file.clone()?)))
+            && self.seen.applied.set(&run)
+        {
+            self.change_view(ViewAction::Editor(DocumentAction::Applied(file)));
+        }
         let evidence = session.scenario.as_ref().and_then(|scenario| scenario.evidence.as_ref());
         if let Some(command) = session.shown_command()
             && let Some(file) = &command.file

@@ -1,7 +1,7 @@
 //! One command for all views, and its file in the editor.
 
 use protocol::explanation::changes::{Changes, Scope, ScopeLine};
-use protocol::explanation::command::CommandExplanation;
+use protocol::explanation::command::{CommandExplanation, Mark};
 use protocol::query::{Key, KeyRow, Path, Request, Writer, Written};
 
 use super::*;
@@ -46,9 +46,13 @@ impl Page {
 
     /// Enters a command that reads a file, and sends the file's text if the page asks for it.
     fn apply_file(&mut self, n: u64, path: &str) {
+        self.read_file(n, path, Mark::Success);
+    }
+
+    fn read_file(&mut self, n: u64, path: &str, mark: Mark) {
         self.enter(n, true);
         let explanation =
-            CommandExplanation { run: n, file: Some(path.into()), ..CommandExplanation::default() };
+            CommandExplanation { run: n, mark, file: Some(path.into()), ..CommandExplanation::default() };
         self.report(SessionAction::Command(Some(Ptr::new(explanation))));
         self.render();
         self.act(ViewAction::Editor(DocumentAction::Wanted(Some(path.into()))));
@@ -151,10 +155,11 @@ fn the_editor_shows_a_commands_file_without_coming_forward_or_hiding_unapplied_t
     page.type_text("mine");
     page.apply_file(2, "~/c.yaml");
     page.act(ViewAction::Editor(DocumentAction::Written));
-    page.apply_file(3, "~/c.yaml");
+    page.read_file(3, "~/b.yaml", Mark::Failure);
+    page.apply_file(4, "~/c.yaml");
     assert_eq!(page.text(), "mine");
-    page.apply_file(4, "~/b.yaml");
-    page.apply_file(5, "~/c.yaml");
+    page.apply_file(5, "~/b.yaml");
+    page.apply_file(6, "~/c.yaml");
     assert_eq!(page.text(), "~/c.yaml");
 
     page.act(ViewAction::Editor(DocumentAction::ReadByCommand("~/d.yaml".into())));
