@@ -115,10 +115,11 @@ pub fn next_region(forward: bool) {
             let mut all = (0..all.length()).filter_map(|i| all.item(i)?.dyn_into::<HtmlElement>().ok());
             all.any(|stop| stop.focus().is_ok() && document.active_element().is_some_and(|a| a == *stop))
         };
-        if !focused(stops) && !focused("[aria-selected=true]") {
-            let _ = region.focus();
+        let takes_focus =
+            || region.focus().is_ok() && document.active_element().is_some_and(|a| a == **region);
+        if focused(stops) || focused("[aria-selected=true]") || takes_focus() {
+            return;
         }
-        return;
     }
 }
 

@@ -38,7 +38,7 @@ pub fn commands(props: &Props) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                { props.ui.t.s(msg::FOLLOWING_LABEL) }
+                <span>{ props.ui.t.s(msg::FOLLOWING_LABEL) }</span>
                 { icon(Icon::ChevronDown) }
             </button>
             if *open { <List ui={props.ui.clone()} run={props.run} trace={props.trace} {close} /> }

@@ -40,7 +40,12 @@ pub fn sheet(props: &Props) -> Html {
         move || {
             let unfocused =
                 active().is_none_or(|element| element.matches("body,.sheet,.sheet *") == Ok(true));
-            let _ = opener.filter(|_| unfocused).map(|opener| opener.focus());
+            // The panel hides the editor, which may have the opener, until it is gone.
+            wasm_bindgen_futures::spawn_local(async move {
+                let _ = opener
+                    .filter(|_| unfocused && !crate::dom::exists(".sheet"))
+                    .map(|opener| opener.focus());
+            });
         }
     });
     let Props { ui, view, .. } = props;
