@@ -82,7 +82,7 @@ test("on a phone, the tour takes taps, explains two crashes, and undoes them", a
 
 test("the first hour hides other controls and later goals, and advises only after a slip", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=tour" });
-  await app.expectHidden('[data-view="raft"]');
+  await app.expectAbsent('[data-do="views"]');
   await app.expectHidden('[data-offer="tap"] >> nth=0');
   await app.expectAbsent(".lesson .advice");
   const learner = new Learner(app, "tour");
@@ -92,7 +92,7 @@ test("the first hour hides other controls and later goals, and advises only afte
   await learner.solve(1);
   await expect(app.locator(".step-actions > li")).toHaveCount(1);
   await app.do("all-controls");
-  await app.expectVisible('[data-view="raft"]');
+  await app.expectVisible('[data-do="views"]');
   await app.do("fewer-controls");
   await app.expectHidden('[data-view="raft"]');
 });

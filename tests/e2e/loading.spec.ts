@@ -62,7 +62,8 @@ test("an action taken during the download runs when the engine has started", asy
   const { page } = app;
   await page.goto(host.url);
   await page.locator(".cm-content").fill("# saved early");
-  for (const control of ['[data-do="save"]', '[data-panel="cluster"]', '[data-do="export"]']) await page.click(control);
+  for (const control of ['[data-do="save"]', ".status", 'text="Save and open"', '[data-do="export"]'])
+    await page.click(control);
   const download = page.waitForEvent("download");
   // Some hosts do not know the media type of wasm.
   (await host.nextResponse()).writeHead(200, { "Content-Type": "application/octet-stream" }).end(host.engine);
