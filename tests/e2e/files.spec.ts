@@ -137,7 +137,10 @@ test("a file is created, renamed, downloaded and deleted by keyboard", JOURNEY, 
   await activate("Rename notes.yaml");
   await expectFocus("#file-name");
   await app.type("renamed\n");
+  await app.do("close-panel");
+  await expectFocus('[data-do="open-file"]');
   await expectEditing(app, "renamed.yaml", "# first");
+  await app.press("Enter");
   expect(await download(app, "renamed.yaml")).toBe("# first");
   for (let i = 0; i < 2; i++) expect(await download(app, "web.yaml")).toContain("kind: Deployment");
 

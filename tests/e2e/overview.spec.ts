@@ -103,9 +103,10 @@ test("Step commands pauses a typed command, and Ctrl-C ends its walk", async ({ 
   const app = await open(PHONE);
   await withOptions(app, () => app.do("step-commands"));
   await step(app, () => app.enter("etcdctl put /a b"));
-  expect(await app.text(PRIMARY)).toBe("Next: Replicate");
   await app.expectVisible(".app.paused");
+  await expect(app.locator(PRIMARY)).toHaveText("Next: Replicate");
   await app.press("Control+c");
+  await app.click('[data-page="view"]');
   for (let i = 0; i < 10 && /^(Next|Afterwards)/.test(await app.text(PRIMARY)); i++) await app.click(PRIMARY);
   expect(await app.text(PRIMARY)).not.toMatch(/^Next|^Afterwards|Stepping/);
 });

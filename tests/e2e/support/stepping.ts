@@ -28,10 +28,10 @@ export const currentStage = (app: App) => app.locator(".overview").getAttribute(
 
 export const expectStage = async (app: App, stage: string) => expect(await currentStage(app)).toBe(stage);
 
-/** Opens the Stepping menu for the duration of `work`. A view without a footer gives way to Raft, which has one. */
+/** Opens the Stepping menu for the duration of `work`. A view without a footer gives way to Changes, which has one. */
 export async function withOptions(app: App, work: Action) {
   const view = (await app.has(".transport")) ? undefined : await app.attribute(".main", "data-shows");
-  if (view) await app.showView("raft");
+  if (view) await app.showView("changes");
   await app.do("options");
   await work();
   await app.do("options");

@@ -104,7 +104,10 @@ pub fn overview(props: &Props) -> Html {
     });
     use_effect_with((vertical, cursor.screen), |(vertical, _)| {
         if *vertical {
-            crate::dom::scroll_to_top(".phase.current, .phases > li:last-child > .phase-panel", None);
+            crate::dom::scroll_to_top(
+                ".phases > li:has(> .phase.current), .phases > li:last-child > .phase-panel",
+                None,
+            );
         }
     });
 
