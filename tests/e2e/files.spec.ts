@@ -155,6 +155,7 @@ test("a file is created, renamed, downloaded and deleted by keyboard", JOURNEY, 
   const names = "db-password.yaml dnsutils.yaml renamed.yaml web.yaml";
   expect(await app.run("echo *.yaml")).toBe(names);
 
+  await app.do("close-panel");
   await app.reload();
   await expectEditing(app, "renamed.yaml", "# first");
   expect(await app.run("echo *.yaml")).toBe(names);
