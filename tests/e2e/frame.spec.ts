@@ -90,6 +90,8 @@ test("the status says what is wrong, and its panel rewinds and undoes a crash", 
   await app.controlTime("undo");
   await app.expectText(STATUS, "Everything works");
   await app.expectText('[data-cell="fork"]', /Undone.*Crash: m3/);
+  await app.showView("overview");
+  await app.expectText('[data-cell="outcome"]', "kubectl create cm kept");
   expect(await app.run("kubectl get cm kept -o name")).toBe("configmap/kept");
   await app.expectAbsent('[data-cell="fork"]');
 });

@@ -85,10 +85,9 @@ pub fn switch_timeline() {
     host::post(Request::SwitchTimeline);
 }
 
-/// Returns to before the last command or fault. The followed request may then no longer exist.
-pub fn undo_action(ui: &Ui) {
+/// Returns to before the last command or fault.
+pub fn undo_action() {
     host::post(Request::UndoAction);
-    super::step::unfollow(ui);
 }
 
 /// Makes this tab the one that saves the cluster.

@@ -236,7 +236,7 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
             _ if click.detail() > 1 => {}
             Remedy::Dismiss => dismiss(&ui, SessionAction::Dismiss(topic)),
             Remedy::TakeOver => cluster::take_over(),
-            Remedy::UndoAction => cluster::undo_action(&ui),
+            Remedy::UndoAction => cluster::undo_action(),
             Remedy::Reload => page::reload(),
             Remedy::OpenBackup => cluster::open_backup(),
             Remedy::ReturnToGuest => cluster::return_to_guest(&ui),

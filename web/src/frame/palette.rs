@@ -154,8 +154,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     add(t.s(msg::TERMINAL_NEW).to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
     let ui = props.ui.clone();
     add(t.s(msg::LESSON_FILE).to_string(), "", Box::new(move || upload::choose(&ui, Target::Exercise)));
-    let ui = props.ui.clone();
-    add(t.s(msg::UNDO_ACTION).to_string(), "", Box::new(move || cluster::undo_action(&ui)));
+    add(t.s(msg::UNDO_ACTION).to_string(), "", Box::new(cluster::undo_action));
     if props.session.is_copy() {
         add(t.s(msg::TABS_TAKE_OVER).to_string(), "", Box::new(cluster::take_over));
     }

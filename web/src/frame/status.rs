@@ -45,8 +45,7 @@ pub fn time(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
         let (ui, session, view) = (ui.clone(), session.clone(), view.clone());
         move |_| step::toggle_run(&ui, &session, &view)
     };
-    let undoer = ui.clone();
-    let undo = last.map(|_| move |_| cluster::undo_action(&undoer));
+    let undo = last.map(|_| |_| cluster::undo_action());
     html! {
         <div class="cluster-time">
             <div class="row wrap">

@@ -134,6 +134,10 @@ pub fn update(page: &mut Page, message: Message) -> Vec<Effect> {
     match message {
         Message::Session(SessionAction::Rewind(event)) => page.rewind(event),
         Message::Session(SessionAction::ShowMoment(event)) => page.show_moment(event),
+        Message::Session(action @ SessionAction::Forked(Some(Fork { undone: true, .. }))) => {
+            page.change_session(action);
+            page.undone();
+        }
         Message::Session(SessionAction::OpenPlayground) => page.open_playground(),
         Message::Session(action) => page.change_session(action),
         Message::View(action) => page.change_view(action),

@@ -6,7 +6,7 @@ use protocol::explanation::changes::Scope;
 use protocol::explanation::command::Mark;
 use protocol::query::{ShownCommand, Written};
 use protocol::view::Follow;
-use protocol::{Command, Run, RunId, TraceId, ViewKind};
+use protocol::{Command, Input, Run, RunId, TraceId, ViewKind};
 
 use super::{Effect, Latest, Page};
 use crate::components::api_server;
@@ -169,9 +169,22 @@ impl Page {
         if let (Some(command), selection) = newest {
             self.change_session(SessionAction::FollowCommand(command.run, selection));
         } else {
-            self.change_session(SessionAction::Follow(None));
-            self.send(protocol::View::Follow(Follow::Nothing));
+            self.unfollow();
         }
+    }
+
+    /// Stops following a request that an undo may have taken back. Undoing a fault leaves every command.
+    pub(super) fn undone(&mut self) {
+        if matches!(self.session.timeline.undone, Some(Input::TermLine { .. }))
+            || self.session.run().is_none()
+        {
+            self.unfollow();
+        }
+    }
+
+    fn unfollow(&mut self) {
+        self.change_session(SessionAction::Follow(None));
+        self.send(protocol::View::Follow(Follow::Nothing));
     }
 
     fn follow_candidate(&mut self, candidate: Candidate) {
