@@ -46,7 +46,7 @@ for (const dark of [false, true]) {
       await app.menu(panel);
       await scan(panel, ".sheet");
     }
-    await app.click('[data-menu="open"]');
+    await app.click('[data-do="menu"]');
     await scan("menu", ".top");
   });
 }

@@ -71,6 +71,6 @@ test("if the fonts fail to load, everything works without them", async ({ newTab
   expect(await app.terminal()).toContain("configmap/hello created");
   await app.expectText(".main", "default/hello");
   await app.expectAccessible();
-  await app.click('[data-menu="open"]');
+  await app.click('[data-do="menu"]');
   expect((await app.download('[data-menu="picture"]')).name).toBe("etcdscope-overview.png");
 });

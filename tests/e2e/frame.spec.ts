@@ -106,7 +106,7 @@ test("a phone shows the view, the editor or the terminal, and keeps the status",
   }
   await app.expectText(STATUS, "一時停止中");
   await expectInside(app, STATUS, ".top");
-  await expectInside(app, '[data-menu="open"]', ".app");
+  await expectInside(app, '[data-do="menu"]', ".app");
 });
 
 test("Playground leaves a lesson", async ({ open }) => {

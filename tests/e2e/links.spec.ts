@@ -88,7 +88,7 @@ for (const locale of ["en-US", "ko-KR", "ja-JP"]) {
     for (const width of [950, 1200, 1366]) {
       await app.act(app.page.setViewportSize({ width, height: 650 }));
       await app.expectVisible('[data-do="share"]');
-      const menu = await app.box('[data-menu="open"]');
+      const menu = await app.box('[data-do="menu"]');
       expect.soft(menu.x + menu.width, `at ${width} px`).toBeLessThanOrEqual(width);
     }
   });

@@ -150,7 +150,7 @@ test("a demonstration is recorded, presented and embedded", async ({ open }) => 
 for (const singleFile of [false, true]) {
   test(`a view is saved as a picture${singleFile ? " in the single file" : ""}`, async ({ open }) => {
     const app = await open({ ...LAPTOP, singleFile, view: "raft", dark: true });
-    await app.click('[data-menu="open"]');
+    await app.click('[data-do="menu"]');
     const { name, bytes } = await app.download('[data-menu="picture"]');
     const [{ width, height, data }, view] = [PNG.sync.read(bytes), await app.box(".main")];
     expect([name, width, height]).toEqual(["etcdscope-raft.png", 2 * view.width, 2 * view.height]);

@@ -56,7 +56,7 @@ test("the single file measures a cluster and opens a snapshot", async ({ open })
 
 test("the single file offers no link to itself, and has the licence notices", async ({ open }) => {
   const app = await open({ singleFile: true });
-  await app.click('[data-menu="open"]');
+  await app.click('[data-do="menu"]');
   await app.expectAbsent(DOWNLOAD);
   await app.click('[data-menu="help"]');
   const { text } = await app.download('a:text("Open-source licences")');
@@ -116,7 +116,7 @@ test("a site offers the single file, and neither caches it nor substitutes the p
   const app = await open({ path: host.url, serviceWorker: true });
   await app.untilCached();
   expect(requested).not.toContain("etcdscope.html");
-  await app.click('[data-menu="open"]');
+  await app.click('[data-do="menu"]');
   await app.expectAccessible(".menu");
   const { name, bytes } = await app.download(DOWNLOAD);
   expect([name, bytes.equals(files.get("etcdscope.html")!)]).toEqual(["etcdscope.html", true]);

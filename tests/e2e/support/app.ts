@@ -207,7 +207,7 @@ export class App {
 
   /** Chooses an item of the top bar's menu. */
   async menu(item: string) {
-    await this.click('[data-menu="open"]');
+    await this.click('[data-do="menu"]');
     await this.click(`[data-menu="${item}"]`);
   }
 

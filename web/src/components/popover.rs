@@ -9,7 +9,7 @@ use crate::dom::move_focus;
 
 /// Returns a state that becomes false when a click or the focus goes outside `root`.
 #[hook]
-pub fn use_popover(root: &NodeRef) -> UseStateHandle<bool> {
+fn use_popover(root: &NodeRef) -> UseStateHandle<bool> {
     let open = use_state_eq(|| false);
     use_effect_with(*open, {
         let (root, setter) = (root.clone(), open.setter());
@@ -29,12 +29,29 @@ pub fn use_popover(root: &NodeRef) -> UseStateHandle<bool> {
 /// The element references, state and handlers of a menu.
 pub struct MenuHandle {
     pub root: NodeRef,
-    /// The button that opens the menu.
-    pub button: NodeRef,
-    pub open: UseStateHandle<bool>,
+    pub button: MenuButton,
+    pub open: bool,
     /// Closes the menu and returns the focus to its button.
     pub close: Callback<()>,
     pub onkeydown: Callback<KeyboardEvent>,
+}
+
+/// The button that opens and closes a menu.
+pub struct MenuButton {
+    node: NodeRef,
+    open: UseStateHandle<bool>,
+}
+
+impl MenuButton {
+    /// Renders it. `name` is its `data-do`.
+    pub fn render(self, class: &'static str, name: &'static str, content: Html) -> Html {
+        let MenuButton { node, open } = self;
+        let expanded = open.to_string();
+        let onclick = move |_| open.set(!*open);
+        html! {
+            <button {class} ref={node} data-do={name} aria-expanded={expanded} {onclick}>{ content }</button>
+        }
+    }
 }
 
 /// Returns a popover that Escape closes, and in which the arrow keys move among the elements that match `items`.
@@ -61,5 +78,5 @@ pub fn use_menu(items: &'static str) -> MenuHandle {
             e.prevent_default();
         })
     };
-    MenuHandle { root, button, open, close, onkeydown }
+    MenuHandle { root, open: *open, button: MenuButton { node: button, open }, close, onkeydown }
 }

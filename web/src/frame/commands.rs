@@ -28,20 +28,11 @@ pub fn commands(props: &Props) -> Html {
     let MenuHandle { root, button, open, close, onkeydown } = use_menu(
         ".commands > button, .command-list > ul > li > button, .command-list summary, .command-list [open] button",
     );
-    let toggle = open.clone();
+    let label = html! { <><span>{ props.ui.t.s(msg::FOLLOWING_LABEL) }</span>{ icon(Icon::ChevronDown) }</> };
     html! {
         <div class="commands" ref={root} {onkeydown}>
-            <button
-                ref={button}
-                class="button quiet small"
-                data-do="commands"
-                aria-expanded={open.to_string()}
-                onclick={move |_| toggle.set(!*toggle)}
-            >
-                <span>{ props.ui.t.s(msg::FOLLOWING_LABEL) }</span>
-                { icon(Icon::ChevronDown) }
-            </button>
-            if *open { <List ui={props.ui.clone()} run={props.run} trace={props.trace} {close} /> }
+            { button.render("button quiet small", "commands", label) }
+            if open { <List ui={props.ui.clone()} run={props.run} trace={props.trace} {close} /> }
         </div>
     }
 }

@@ -82,25 +82,17 @@ pub fn menu(props: &Props) -> Html {
         entry(name, title, shortcut, Callback::from(move |()| view.dispatch(action())))
     };
     let theme = say!(t, msg::THEME_LABEL, name = t.s(props.prefs.theme.key()));
-    let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
+    let prefs = props.prefs.dispatcher();
     let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
     let toggle_focus = || ViewAction::Frame(FrameAction::ToggleAllControls);
     let present = || ViewAction::Frame(FrameAction::Present(true));
     let ui = props.ui.clone();
     let picture = props.view_kind.map(|kind| Callback::from(move |()| page::save_picture(&ui, kind)));
+    let label = html! { <>{ icon(Icon::Menu) }<span>{ t.s(msg::MENU_TITLE) }</span></> };
     html! {
         <div class="menu main-menu" ref={root} {onkeydown}>
-            <button
-                class="button quiet"
-                ref={button}
-                data-menu="open"
-                aria-expanded={open.to_string()}
-                onclick={move |_| toggle.set(!*toggle)}
-            >
-                { icon(Icon::Menu) }
-                <span>{ t.s(msg::MENU_TITLE) }</span>
-            </button>
-            if *open {
+            { button.render("button quiet", "menu", label) }
+            if open {
                 <ul class="menu-items">
                     if props.narrow {
                         for (_, name, title, open) in places(&props.ui) {

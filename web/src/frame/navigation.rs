@@ -90,25 +90,17 @@ pub fn rail(Props { ui, current }: &Props) -> Html {
 #[component(ViewMenu)]
 pub fn view_menu(Props { ui, current }: &Props) -> Html {
     let MenuHandle { root, button, open, close, onkeydown } = use_menu(".view-menu button");
-    let (t, view, toggle) = (ui.t, ui.view.clone(), open.clone());
+    let (t, view) = (ui.t, ui.view.clone());
     let choose = Callback::from(move |kind| {
         close.emit(());
         view.dispatch(ViewAction::Open(kind));
     });
+    let label =
+        html! { <>{ view_icon(*current) }{ t.s(terms::view(*current)) }{ icon(Icon::ChevronDown) }</> };
     html! {
         <nav class="menu view-menu" aria-label={t.s(msg::VIEWS_LABEL)} ref={root} {onkeydown}>
-            <button
-                class="button small"
-                ref={button}
-                data-do="views"
-                aria-expanded={open.to_string()}
-                onclick={move |_| toggle.set(!*toggle)}
-            >
-                { view_icon(*current) }
-                { t.s(terms::view(*current)) }
-                { icon(Icon::ChevronDown) }
-            </button>
-            if *open { <div class="menu-items">{ groups(t, *current, choose) }</div> }
+            { button.render("button small", "views", label) }
+            if open { <div class="menu-items">{ groups(t, *current, choose) }</div> }
         </nav>
     }
 }

@@ -121,19 +121,11 @@ pub struct ExitProps {
 pub fn exit(ExitProps { ui, course }: &ExitProps) -> Html {
     let MenuHandle { root, button, open, onkeydown, .. } =
         use_menu(".lesson-exit .popover :is(button, input)");
-    let (t, toggle) = (ui.t, open.clone());
+    let t = ui.t;
     html! {
         <div class="lesson-exit" ref={root} {onkeydown}>
-            <button
-                class="button quiet small"
-                ref={button}
-                data-do="exit"
-                aria-expanded={open.to_string()}
-                onclick={move |_| toggle.set(!*toggle)}
-            >
-                { t.s(msg::LESSON_EXIT) }
-            </button>
-            if *open {
+            { button.render("button quiet small", "exit", t.s(msg::LESSON_EXIT).into()) }
+            if open {
                 <div class="popover">
                     <button class="button" data-do="leave" onclick={leave(ui)}>
                         { t.s(msg::LESSON_LEAVE) }

@@ -134,23 +134,14 @@ fn options(props: &Props) -> Html {
             step::speed(&ui, &session, speed);
         }
     };
-    let toggle = open.clone();
     let by_message = transport::steps_by_message(s, v);
     let by_write = transport::write_cursor(v).is_some();
     let (time, fraction) = clock(s.progress.now);
+    let label = html! { <><span>{ t.s(msg::TRANSPORT_LABEL) }</span>{ icon(Icon::ChevronUp) }</> };
     html! {
         <div class="step-options" ref={root} {onkeydown}>
-            <button
-                class="button quiet"
-                ref={button}
-                data-do="options"
-                aria-expanded={open.to_string()}
-                onclick={move |_| toggle.set(!*toggle)}
-            >
-                <span>{ t.s(msg::TRANSPORT_LABEL) }</span>
-                { icon(Icon::ChevronUp) }
-            </button>
-            if *open {
+            { button.render("button quiet", "options", label) }
+            if open {
                 <div class="popover">
                     if !by_message && !by_write {
                         <div class="row">

@@ -49,21 +49,12 @@ pub fn pause_menu(Props { ui, cluster, names }: &Props) -> Html {
         };
         html! { <li><button data-menu={process.name.clone()} {onclick}>{ label }</button></li> }
     };
-    let state = open.clone();
+    let label = html! { <>{ ui.t.s(msg::CHANGES_PAUSE) }{ icon(Icon::ChevronDown) }</> };
     html! {
         if !names.is_empty() {
             <div class="menu pause-menu" ref={root} {onkeydown}>
-                <button
-                    class="button small"
-                    ref={button}
-                    data-do="pause-menu"
-                    aria-expanded={open.to_string()}
-                    onclick={move |_| state.set(!*state)}
-                >
-                    { ui.t.s(msg::CHANGES_PAUSE) }
-                    { icon(Icon::ChevronDown) }
-                </button>
-                if *open { <ul class="menu-items">{ for listed(cluster, names).map(item) }</ul> }
+                { button.render("button small", "pause-menu", label) }
+                if open { <ul class="menu-items">{ for listed(cluster, names).map(item) }</ul> }
             </div>
         }
     }

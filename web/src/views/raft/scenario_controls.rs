@@ -2,7 +2,6 @@
 
 use protocol::query::network::Outlook;
 use protocol::scenario::{RaftScenario, ScenarioId};
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::{Props, faults};
@@ -41,27 +40,18 @@ pub fn scenario_menu(props: &Props) -> Html {
         }
     };
     let recover = {
-        let (ui, button, recovery) = (props.ui.clone(), button.clone(), recovery.clone());
+        let (ui, close, recovery) = (props.ui.clone(), close.clone(), recovery.clone());
         move |_| {
-            let _ = button.cast::<HtmlElement>().map(|button| button.focus());
+            close.emit(());
             faults::inject(&recovery);
             exit(&ui);
         }
     };
-    let toggle = open.clone();
+    let label = html! { <>{ t.s(msg::RAFT_SCENARIOS) }{ icon(Icon::ChevronDown) }</> };
     html! {
         <div class="menu scenarios" ref={root} {onkeydown}>
-            <button
-                class="button small"
-                ref={button}
-                data-do="scenarios"
-                aria-expanded={open.to_string()}
-                onclick={move |_| toggle.set(!*toggle)}
-            >
-                { t.s(msg::RAFT_SCENARIOS) }
-                { icon(Icon::ChevronDown) }
-            </button>
-            if *open {
+            { button.render("button small", "scenarios", label) }
+            if open {
                 <ul class="menu-items">
                     { for RaftScenario::ALL.map(item) }
                     if let Some(obstacle) = obstacle { <li class="label">{ obstacle }</li> }
