@@ -95,7 +95,7 @@ const VIEWS = {
 test("interaction", async ({ app, page }) => {
   await page.click("[data-view=encryption]");
   await page.click('[data-do="encryption-on"]');
-  await page.waitForSelector('.configuration-text:has-text("aescbc")');
+  await page.waitForSelector('.encryption .panel-head:has-text("aescbc")');
   await run(app, "until kubectl get ns default; do sleep 1; done");
   await page.click("[data-view=overview]");
   await follow(app, "kubectl apply -f dnsutils.yaml");
@@ -117,7 +117,7 @@ test("interaction", async ({ app, page }) => {
       const place = await middle(field);
       await page.waitForTimeout(100);
       // On the second hover the bytes are already scrolled into view.
-      for (const wanted of [[".foot .highlighted"], [".foot .highlighted", ...linked]]) {
+      for (const wanted of [[".foot .mono"], [".foot .mono", ...linked]]) {
         times.push(await shown(page, "mouseover", wanted, () => page.mouse.move(...place)));
         await page.waitForTimeout(300);
         await page.mouse.move(0, 0);
@@ -263,7 +263,8 @@ test("load", async ({ app, page }) => {
       app,
       String.raw`printf -- '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}-%s}}\n' $(seq 5000) > many.yaml`,
     );
-    await app.paste("kubectl create -f many.yaml\n");
+    // With `-f many.yaml`, the editor would open that file, and the keys below would edit its 10,000 lines.
+    await app.paste("kubectl create -f - < many.yaml\n");
   }
   // Read only the visible rows; reading the whole buffer would itself be the longest task.
   const lastPrinted = () => document.querySelector(".xterm-rows")!.textContent.includes("a-5000");
@@ -426,8 +427,8 @@ test("gradebook", async ({ app, page }) => {
   await app.do("teach");
   await addCopy(app, exercises.join("---\n"));
   await grade(app, results, 2000);
-  await app.click(".class-results .segmented button:last-child");
-  const open = () => page.click(".class-results .segmented button:first-child");
+  await app.click(".results-main .segmented button:last-child");
+  const open = () => page.click(".results-main .segmented button:first-child");
   const ms = await shown(page, "click", [".gradebook tbody tr:nth-child(200)"], open);
   row("the gradebook of 200 learners and 10 exercises opens, ms", ms, 300);
 });
