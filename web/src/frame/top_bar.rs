@@ -49,7 +49,7 @@ pub fn top_bar(props: &Props) -> Html {
                         onclick={move |_| page::show_start(&home)}
                     >
                         { logo() }
-                        <span lang="en">{ "etcdscope" }</span>
+                        <span class="brand-name" lang="en">{ "etcdscope" }</span>
                     </button>
                 </h1>
                 if !narrow {

@@ -74,7 +74,7 @@ fn exhibit(t: T, Exhibit { source, lines }: &Exhibit) -> Html {
                     <p><b lang="en">{ "$ " }{ words(line) }</b>{ " " }<i>{ t.s(msg::PRESENT_RUNNING) }</i></p>
                 },
             } }
-            <div lang="en">{ for lines.iter().map(row) }</div>
+            <div class="exhibit-lines" lang="en">{ for lines.iter().map(row) }</div>
         </div>
     }
 }

@@ -9,6 +9,7 @@ mod layout;
 mod line_width;
 mod output;
 mod references;
+mod selectors;
 mod string_paths;
 mod unrun_tests;
 
@@ -59,6 +60,7 @@ pub fn tidy() -> Result {
     i18n::page_strings(&files, &mut report);
     form_controls::check(&files, &mut report);
     contrast::contrast(&files, &mut report);
+    selectors::check(&files, &mut report);
     for warning in &report.warnings {
         eprintln!("warning: {warning}");
     }

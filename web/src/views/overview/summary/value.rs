@@ -169,7 +169,7 @@ pub fn cipher(
     let keys = cipher.keys.as_ref().filter(|_| failure.is_none());
     html! {
         <>
-            { parts(cipher.parts.iter().map(part)) }
+            <div class="cipher-parts">{ parts(cipher.parts.iter().map(part)) }</div>
             <div class="cards cipher">
                 { field }
                 { keys.map(|keys| card(t.s(msg::ENVELOPE_TITLE), envelope::key_list(t, keys))) }
