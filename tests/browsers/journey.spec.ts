@@ -122,7 +122,7 @@ for (const engine of BROWSERS) {
         await tab.goto(pasted);
         await expectStored(tab, "shared");
         await tab.click('[data-do="own"]');
-        await tab.click(".notice[role=alert] .btn:last-of-type");
+        await tab.click(".notice[role=alert] .button:last-of-type");
         return new URL(pasted);
       });
       await test.step("play the tour", () => playTour(tab));
