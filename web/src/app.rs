@@ -22,6 +22,7 @@ use crate::frame::palette::Palette;
 use crate::frame::panels::Sheet;
 use crate::frame::status;
 use crate::frame::top_bar::TopBar;
+use crate::highlight::DefaultField;
 use crate::host;
 use crate::keys::Keys;
 use crate::learn::Learn;
@@ -35,7 +36,7 @@ use crate::state::components::lesson::step;
 use crate::state::frame::Tab;
 use crate::state::frame::layout::{self, Layout, Mode};
 use crate::state::frame::place::Place;
-use crate::state::highlight::{Highlight, Slots};
+use crate::state::highlight::Highlight;
 use crate::state::page::Page;
 use crate::state::teach::TeachTab;
 use crate::state::view::View;
@@ -117,7 +118,8 @@ fn frame(props: &Props) -> Html {
     effects::editor::use_documents(&ui, &view, own);
     effects::course::use_course(&ui, &session, &view);
 
-    let slots = effects::highlight::use_slots(&view, &inspected);
+    let followed =
+        DefaultField(crate::state::inspected::followed(&session, &view, &inspected).map(Into::into));
     let slides = &session.slides;
     let on_script = session.on_script().filter(|_| view.frame.presenting);
     // A presentation has captions in place of the lesson's panel, and a demonstration has no steps yet.
@@ -181,7 +183,7 @@ fn frame(props: &Props) -> Html {
         session.scenario.as_ref().map(|scenario| format!("#answer={}&lang={}", scenario.answer, t.0.tag()));
     html! {
         <ContextProvider<Glossary> context={glossary}>
-            <ContextProvider<Ptr<Slots>> context={slots}>
+            <ContextProvider<DefaultField> context={followed}>
                 <div
                     {class}
                     style={layout.style()}
@@ -307,7 +309,7 @@ fn frame(props: &Props) -> Html {
                         </footer>
                     }
                 </div>
-            </ContextProvider<Ptr<Slots>>>
+            </ContextProvider<DefaultField>>
         </ContextProvider<Glossary>>
     }
 }

@@ -56,8 +56,8 @@ fn pressing(e: &KeyboardEvent) -> bool {
 }
 
 impl Keys {
-    fn active(&self) -> Option<Rc<str>> {
-        self.highlight.borrow().active().cloned()
+    fn chosen(&self) -> Option<Rc<str>> {
+        self.highlight.borrow().chosen().cloned()
     }
 
     /// Handles a key press that no widget has consumed.
@@ -163,7 +163,7 @@ impl Keys {
             focus("[data-do=learn], [data-page=learn]");
         } else if self.view.frame.presenting && !host::embedded() {
             self.ui.frame(FrameAction::Present(false));
-        } else if self.active().is_some() {
+        } else if self.chosen().is_some() {
             self.ui.highlight.dispatch(HighlightAction::Pin(None));
         } else if self.view.stepper.stage_selected(&self.session.path) {
             step::show(&self.ui, &self.session, Position::Latest);
@@ -216,7 +216,7 @@ impl Keys {
             "k" | "K" => return press(".raft tr:focus-within [data-do=link]"),
             "f" | "F" => self.field(if shift { -1 } else { 1 }),
             "c" | "C" => {
-                if let Some(path) = &self.active() {
+                if let Some(path) = &self.chosen() {
                     copy(&self.inspected, path, shift);
                 }
             }
@@ -247,7 +247,7 @@ impl Keys {
 
     /// Pins the highlighted field's parent or its first child.
     fn group(&self, into: bool) {
-        let (Some(active), Some(value)) = (&self.active(), self.inspected.value_or_text()) else {
+        let (Some(active), Some(value)) = (&self.chosen(), self.inspected.value_or_text()) else {
             return;
         };
         let inside = |path: &&str| path.len() > active.len() && related(active, path);
@@ -261,7 +261,7 @@ impl Keys {
     /// Pins the next or previous field that the user wrote.
     fn field(&self, by: i32) {
         let subject = self.inspected.value_or_text();
-        let next = subject.and_then(|v| field_footer::neighbour(&v, self.active().as_deref(), by));
+        let next = subject.and_then(|v| field_footer::neighbour(&v, self.chosen().as_deref(), by));
         if let Some(next) = next {
             self.ui.highlight.dispatch(HighlightAction::Pin(Some(next.into())));
         }

@@ -26,6 +26,8 @@ pub struct Props {
     pub text: Option<Ptr<Value>>,
     /// The same object as it is sent or stored, or else the parsed text.
     pub value: Option<Ptr<Value>>,
+    /// Whether the followed value belongs to another object than the text.
+    pub is_other_object: bool,
     pub diagnostics: Ptr<Vec<Diagnostic>>,
     /// The file buttons, unless they are in the tab bar.
     pub buttons: Option<Html>,
@@ -55,6 +57,7 @@ pub fn editor_pane(props: &Props) -> Html {
                 ui={ui.clone()}
                 doc={doc.clone()}
                 text={props.text.clone()}
+                is_other_object={props.is_other_object}
                 diagnostics={props.diagnostics.clone()}
                 label={name}
                 seen={props.visible}

@@ -21,7 +21,7 @@ pub struct Props {
 pub fn field_footer(props: &Props) -> Html {
     let t = props.ui.t;
     let highlight = use_highlight();
-    let path = highlight.state.active().cloned();
+    let path = highlight.state.chosen().cloned();
     let field = path.as_ref().and_then(|p| props.value.as_ref()?.fields.iter().position(|f| f.path == **p));
     let step = |by: i32| {
         let (link, value, path) = (props.ui.highlight.clone(), props.value.clone(), path.clone());
@@ -42,7 +42,7 @@ pub fn field_footer(props: &Props) -> Html {
                     <span class="ink2 touch-hint">{ t.s(msg::FOOTER_TOUCH) }</span>
                 }
                 <span class="spacer" />
-                if highlight.state.pinned.is_some() {
+                if path.is_some() && path == highlight.state.pinned {
                     <span class="label key-hint">{ t.s(msg::FOOTER_PINNED) }</span>
                     <span class="label touch-hint">{ t.s(msg::FOOTER_PINNED_TOUCH) }</span>
                 }

@@ -21,7 +21,7 @@ where
     let highlight = use_highlight().state;
     let pane = pane.clone();
     use_effect_with(
-        (highlight.active().cloned(), highlight.pinned.is_some(), position),
+        (highlight.scroll_target().cloned(), highlight.pinned.is_some(), position),
         move |(_, pinned, position)| {
             let timer = position.zip(pane.cast::<Element>()).and_then(|(position, pane)| {
                 if *pinned {

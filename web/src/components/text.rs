@@ -11,7 +11,7 @@ use super::scroll_to_field::use_scroll_to_field;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::components::text::{LINES, Piece, lines, shown};
-use crate::state::highlight::{FieldHighlight, HighlightAction};
+use crate::state::highlight::{FieldHighlight, HighlightAction, related};
 use crate::ui::Ui;
 
 /// The number of lines in the first render, and the delay in ms before the rest.
@@ -48,7 +48,8 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     let highlight = use_highlight();
     // The text that contains the highlighted field may arrive after the highlight.
     let node = use_node_ref();
-    let has = (props.at.fields)(&props.at.result).iter().any(|f| highlight.is(&f.path));
+    let (fields, target) = ((props.at.fields)(&props.at.result), highlight.state.scroll_target());
+    let has = target.is_some_and(|target| fields.iter().any(|f| related(target, &f.path)));
     use_scroll_to_field(&node, has.then_some(()), |pane, ()| reveal(pane));
     let all = use_state_eq(|| has);
     let rest = all.setter();

@@ -148,6 +148,7 @@ pub fn dock(props: &Props) -> Html {
                     line={view.editor.line_to_show()}
                     text={inspected.text.clone()}
                     value={editor_value}
+                    is_other_object={inspected.is_other_object()}
                     diagnostics={session.diagnostics.clone()}
                     buttons={file_buttons.filter(|_| shares_tabs)}
                     visible={visible(Tab::Editor)}

@@ -86,6 +86,7 @@ fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
         subject: last.map_or_else(|| subject::of(walk), |last| last.subject.clone()),
         phases: walk.steps.pipeline.phases().iter().map(report).collect(),
         disk,
+        followed: walk.followed().map(str::to_owned),
         ..Explanation::default()
     };
     explanation.outcome = last.map_or_else(|| outcome::of(walk, &explanation), |last| last.outcome.clone());

@@ -1,6 +1,6 @@
 //! A trace together with its steps, which is what every part of an explanation reads.
 
-use crate::{Context, ending, provenance, steps};
+use crate::{Context, ending, provenance, steps, summary};
 use inspect::provenance::Provenance;
 use protocol::explanation::Failure;
 use protocol::query::{Pipeline, RequestStep, Steps};
@@ -22,13 +22,21 @@ pub(crate) struct Walk<'a> {
     /// The indexes of its steps. Those of Request, Respond and Notify belong to every attempt.
     pub attempt: Range<usize>,
     origins: Rc<OnceCell<Provenance>>,
+    followed: Rc<OnceCell<Option<String>>>,
 }
 
 impl<'a> Walk<'a> {
     /// Returns the last attempt.
     pub fn new(context: Context<'a>, t: &'a TraceRecord) -> Walk<'a> {
         let steps = Rc::new(steps::of(t, context.sim.now()));
-        Walk { context, t, attempt: steps.attempt(usize::MAX), steps, origins: Rc::default() }
+        Walk {
+            context,
+            t,
+            attempt: steps.attempt(usize::MAX),
+            steps,
+            origins: Rc::default(),
+            followed: Rc::default(),
+        }
     }
 
     /// Returns the attempt that includes a step.
@@ -121,5 +129,10 @@ impl<'a> Walk<'a> {
     /// Returns the origin of each field of the request's object.
     pub fn origins(&self) -> &Provenance {
         self.origins.get_or_init(|| provenance::of_trace(self.t))
+    }
+
+    /// Returns the path of the followed field, which is the same for every attempt.
+    pub fn followed(&self) -> Option<&str> {
+        self.followed.get_or_init(|| summary::followed::of(&self.attempt_of(usize::MAX))).as_deref()
     }
 }

@@ -3,7 +3,7 @@
 use crate::input_format::{self, ParsedInput};
 use crate::layers::{self, Fields, ValueBytes};
 use crate::provenance::Provenance;
-use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX, later};
+use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX, followed, later};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec;
 use apimachinery::codec::proto::ProtoError;
@@ -274,6 +274,7 @@ pub fn add_layers(
         lower.push(layers::layer(message, name, known, &mut fields, &from, window));
     }
     if let Some(json) = json {
+        value.followed = followed::field(&json, None, &from);
         value.layers.push(layers::yaml(&apimachinery::yaml::from_json(&json), &fields));
     }
     value.layers.extend(lower);
@@ -342,21 +343,24 @@ pub fn decode_manifest(text: &str, object: Option<&(String, String)>) -> Value {
     // Blanking the earlier documents keeps the offsets of the fields.
     let blank = text[..start].bytes().map(|byte| if byte == b'\n' { byte } else { b' ' });
     let bytes: Bytes = blank.chain(text[start..].bytes()).collect();
-    let (mut fields, mut from) = (Fields::default(), Provenance::default());
+    let (mut fields, mut from, mut followed) = (Fields::default(), Provenance::default(), None);
     let layer = if text.starts_with("#!") {
         let layer =
             layers::layer(&bytes, "", &ValueBytes::default(), &mut Fields::default(), &from, (0, u32::MAX));
         Layer { form: Form::Text, ..layer }
     } else {
         match apimachinery::yaml::to_json(&bytes) {
-            Ok(json) => from.mark_sent(&json, true),
+            Ok(json) => {
+                from.mark_sent(&json, true);
+                followed = followed::field(&json, None, &from);
+            }
             Err(e) => return Value { error: Some(e.converting()), ..Value::default() },
         }
         let mut layer = layers::text_layer(&bytes, &mut fields, &from);
         layer.data = text.as_bytes()[..layer.data.len()].to_vec();
         layer
     };
-    Value { layers: vec![layer], fields: fields.into_list(), objects, ..Value::default() }
+    Value { layers: vec![layer], fields: fields.into_list(), followed, objects, ..Value::default() }
 }
 
 /// Returns the offset of each document, with its kind and name; none if there is only one.

@@ -15,6 +15,7 @@ pub mod decode;
 pub mod elide;
 pub mod encodings;
 pub mod etcd_message;
+pub mod followed;
 pub mod indent;
 mod input_format;
 pub mod later;

@@ -102,6 +102,8 @@ pub struct Highlight {
     pub hover: Option<Rc<str>>,
     /// The field that stays highlighted.
     pub pinned: Option<Rc<str>>,
+    /// The field that is followed without either: see [`inspected::followed`]. No action sets it.
+    pub default: Option<Rc<str>>,
     /// The offsets that a lesson has highlighted in a decrypted value, inclusive.
     pub bytes: Option<(u32, u32)>,
     /// The field that the user selected last, since a lesson last highlighted something.
@@ -111,8 +113,18 @@ pub struct Highlight {
 }
 
 impl Highlight {
-    /// Returns the highlighted field: the pinned one, or else the one under the pointer.
+    /// Returns the field that has the mark: the [chosen](Self::chosen) one, or else the default.
     pub fn active(&self) -> Option<&Rc<str>> {
+        self.chosen().or(self.default.as_ref().filter(|_| self.bytes.is_none()))
+    }
+
+    /// Returns the field that the user points at, or else has pinned.
+    pub fn chosen(&self) -> Option<&Rc<str>> {
+        self.hover.as_ref().or(self.pinned.as_ref())
+    }
+
+    /// Returns the field that panes scroll to. They stay at a pinned one while the pointer moves.
+    pub fn scroll_target(&self) -> Option<&Rc<str>> {
         self.pinned.as_ref().or(self.hover.as_ref())
     }
 }
@@ -138,7 +150,7 @@ impl Highlight {
     pub fn reduce(self: Rc<Self>, action: HighlightAction) -> Rc<Self> {
         let pin = |pinned, picked: Option<Rc<str>>| {
             let picked = picked.map(Ptr::new).or(self.picked.clone());
-            Highlight { hover: None, pinned, bytes: None, picked, kind: self.kind.clone() }
+            Highlight { hover: None, pinned, bytes: None, picked, ..(*self).clone() }
         };
         let next = match action {
             HighlightAction::Hover(hover) => Highlight { hover, ..(*self).clone() },
@@ -195,6 +207,12 @@ impl FieldHighlight {
         FieldHighlight { state, slots: self.slots.clone() }
     }
 
+    /// Drops the default, for a component that shows another object than the followed one.
+    pub fn only_chosen(mut self) -> FieldHighlight {
+        self.state.default = None;
+        self
+    }
+
     /// Returns a field's hue and pattern, or zeros if it has no slot.
     pub fn style(&self, path: &str) -> (u8, u8) {
         let as_stored = || self.slots.get(&format!("data{}", path.strip_prefix("stringData")?));
@@ -247,6 +265,21 @@ mod tests {
         };
         assert!(stays(inspect("Secret", "type")) && stays(inspect("ConfigMap", "data.color")));
         assert!(!stays(inspect("Pod", "spec")) && !stays(HighlightAction::NewCluster));
+    }
+
+    #[test]
+    fn the_mark_is_on_the_pointer_or_else_the_pin_or_else_the_default() {
+        let mut state = Rc::new(Highlight { default: Some("default".into()), ..Highlight::default() });
+        assert_eq!(state.chosen(), None);
+        for (action, active) in [
+            (HighlightAction::Pin(Some("pinned".into())), "pinned"),
+            (HighlightAction::Hover(Some("pointer".into())), "pointer"),
+            (HighlightAction::Hover(None), "pinned"),
+            (HighlightAction::Pin(None), "default"),
+        ] {
+            state = state.reduce(action);
+            assert_eq!(state.active().map(|path| &**path), Some(active));
+        }
     }
 
     #[test]

@@ -78,3 +78,16 @@ pub fn source(session: &Session, view: &View) -> Option<Source> {
         _ => request(None),
     }
 }
+
+/// Returns the field that has the mark until the user points at another: that of the request or the value on screen,
+/// or else of the editor's text. There is none while a lesson asks the learner to find one.
+pub fn followed(session: &Session, view: &View, inspected: &Inspected) -> Option<String> {
+    match source(session, view) {
+        _ if view.frame.lesson.needs.finds_field => None,
+        None => inspected.text.as_ref()?.followed.clone(),
+        Some(Source::Request { trace, .. }) if trace == Some(session.path.request.trace) => {
+            session.path.explanation.followed.clone()
+        }
+        Some(_) => inspected.value.found().and_then(|value| value.written.clone().or(value.followed.clone())),
+    }
+}

@@ -63,7 +63,7 @@ pub fn blocks(props: &Props) -> Html {
             }
         }
     };
-    let (field, show_field) = (v.layers.get(props.plain).zip(highlight.state.active()), show.clone());
+    let (field, show_field) = (v.layers.get(props.plain).zip(highlight.state.scroll_target()), show.clone());
     let field_start = field.and_then(|(layer, path)| first_byte(layer, &v.fields, path));
     use_scroll_to_field(&node, field_start, move |_, byte| show_field(byte));
     let shift = props.encrypted.and_then(|i| v.layers.get(i)).map_or(0, |l| inner(l) as usize);

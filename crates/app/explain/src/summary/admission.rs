@@ -29,10 +29,7 @@ fn last<'a>(walk: &Walk<'a>, stage: Stage) -> Option<&'a SpanRecord> {
 pub(super) fn of(walk: &Walk) -> Option<AdmissionSummary> {
     walk.last_step(Phase::Admission)?;
     let kind = kind(walk);
-    let read = walk.spans(Phase::Read).rfind(|span| {
-        matches!(span.stage, Some(Stage::CacheRead | Stage::Deserialize)) && span.output().is_some()
-    });
-    let current = read.and_then(|span| parse(span.output()));
+    let current = current(walk);
     let evicted = !walk.spans(Phase::Request).any(SpanRecord::has_payload);
     let steps = match kind {
         _ if evicted => None,
@@ -93,8 +90,16 @@ pub(crate) fn kind(walk: &Walk) -> WriteKind {
     }
 }
 
+/// Returns the object that an update starts from.
+pub(super) fn current(walk: &Walk) -> Option<Json> {
+    let read = walk.spans(Phase::Read).rfind(|span| {
+        matches!(span.stage, Some(Stage::CacheRead | Stage::Deserialize)) && span.output().is_some()
+    });
+    parse(read?.output())
+}
+
 /// Returns the object as it leaves the phase.
-fn result(walk: &Walk) -> Option<Json> {
+pub(super) fn result(walk: &Walk) -> Option<Json> {
     let validated = last(walk, Stage::Validate).and_then(SpanRecord::input);
     let prepared = || last(walk, Stage::Strategy)?.output();
     // A Binding records the output of neither stage.
@@ -109,7 +114,7 @@ fn is_custom(walk: &Walk) -> bool {
 }
 
 /// Returns the new object in a version that can be compared with `old`.
-fn comparable(walk: &Walk, old: &Json, mut new: Json) -> Option<Json> {
+pub(super) fn comparable(walk: &Walk, old: &Json, mut new: Json) -> Option<Json> {
     // The storage layer drops it after this phase.
     new.remove_at("metadata.selfLink");
     let has_version = |object: &Json| Gvk::of_json(object).api_version() == Gvk::of_json(old).api_version();

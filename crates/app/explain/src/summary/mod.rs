@@ -1,6 +1,7 @@
 //! The facts that answer each phase's question.
 
 mod admission;
+pub(crate) mod followed;
 mod notify;
 mod raft;
 mod read;

@@ -14,6 +14,7 @@ const MAX_CHARS: usize = 22;
 
 /// Returns the samples of each phase that has the object, given the summaries in `e`. Those of Range are as stored.
 pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
+    let fields = |encoded: &Bytes, holds_bytes| fields(encoded, holds_bytes, walk.followed());
     let output = |phase, stage| fields(walk.last(phase, stage)?.output()?, false);
     let is_secret = matches!(&e.subject, Subject::Object(_, object) if object.kind == "Secret");
     let in_memory = |phase, stage| fields(walk.last(phase, stage)?.output()?, is_secret);
@@ -48,13 +49,12 @@ fn secret_entry(json: &[u8]) -> Option<SampleValue> {
     Some(SampleValue::SecretEntry(key.trim_matches('"').into(), bytes.into_iter().take(MAX_CHARS).collect()))
 }
 
-fn fields(encoded: &Bytes, holds_bytes: bool) -> Option<Vec<Sample>> {
+fn fields(encoded: &Bytes, holds_bytes: bool, followed: Option<&str>) -> Option<Vec<Sample>> {
     if encoded.len() > MAX_BYTES {
         return Some(Vec::new());
     }
     let object = inspect::decode::object_json(encoded).ok()??;
-    let spans =
-        leaf_spans(encoded, &object, |path| path.starts_with("data") || path.starts_with("stringData"));
+    let spans = leaf_spans(encoded, &object, followed);
     let samples = spans.into_iter().map(|span| Sample {
         value: match encoded[0] {
             b'{' if holds_bytes

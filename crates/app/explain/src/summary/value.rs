@@ -100,7 +100,7 @@ fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
         json_bytes: (form != Form::Json).then_some(json.len() + 1),
         type_name: format!("{} {}", object.str_at("apiVersion"), object.str_at("kind")),
         shares: shares.into_iter().collect(),
-        fields: leaf_spans(encoded, &object, |path| path == "metadata.name").into_iter().map(field).collect(),
+        fields: leaf_spans(encoded, &object, walk.followed()).into_iter().map(field).collect(),
         values: 1,
         ..CodecSummary::default()
     }
@@ -114,8 +114,8 @@ fn last_part(path: &str) -> &str {
     }
 }
 
-/// Returns the bytes of the leaf fields that a learner may point at, starting with the first that is `featured`.
-pub(super) fn leaf_spans(encoded: &[u8], object: &Json, featured: impl Fn(&str) -> bool) -> Vec<FieldSpan> {
+/// Returns the bytes of the leaf fields that a learner may point at, starting with the `followed` one.
+pub(super) fn leaf_spans(encoded: &[u8], object: &Json, followed: Option<&str>) -> Vec<FieldSpan> {
     let json = object.to_vec();
     let (known, all) = (leaves(&json), spans::spans(encoded).unwrap_or_default());
     let is_leaf = |(i, span): &(usize, &FieldSpan)| {
@@ -128,12 +128,19 @@ pub(super) fn leaf_spans(encoded: &[u8], object: &Json, featured: impl Fn(&str) 
             && span.path != LAST_APPLIED
     };
     let mut found: Vec<_> = all.iter().enumerate().filter(is_leaf).map(|(_, span)| span).collect();
-    let first = found.iter().position(|span| featured(&span.path));
-    let first = first.or_else(|| found.iter().position(|span| span.path == "metadata.name"));
-    if let Some(first) = first {
-        found[..=first].rotate_right(1);
+    // The last span of a path is its value, even if that is a message in protobuf, as a quantity is.
+    if let Some(first) = all.iter().rfind(|span| followed.is_some_and(|path| is_same_field(path, &span.path)))
+    {
+        found.retain(|span| span.path != first.path);
+        found.insert(0, first);
     }
     found.into_iter().take(MAX_FIELDS).cloned().collect()
+}
+
+/// A Secret's `stringData` is stored as its `data`.
+fn is_same_field(a: &str, b: &str) -> bool {
+    let key = |path| str::strip_prefix(path, "stringData").or(str::strip_prefix(path, "data"));
+    a == b || key(a).is_some() && key(a) == key(b)
 }
 
 pub(super) fn encrypted(walk: &Walk) -> Option<CipherSummary> {
@@ -199,8 +206,7 @@ fn cipher(
         stored: stored.get(body + span.value.start..body + span.value.end).map(head).unwrap_or_default(),
         path: span.path,
     };
-    let is_data = |path: &str| path.starts_with("data.") || path.starts_with("data[");
-    summary.fields = leaf_spans(plain, &object, is_data).into_iter().map(field).collect();
+    summary.fields = leaf_spans(plain, &object, walk.followed()).into_iter().map(field).collect();
     summary
 }
 

@@ -1,9 +1,10 @@
 //! Shows a stored value, or the payload of a request, in all its forms.
 
 use crate::fate::{Fate, Write};
+use crate::payload;
 use crate::request_trace::kubectl_get;
 use crate::store;
-use crate::{payload, provenance};
+use crate::walk::Walk;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
 use inspect::decode::{self, add_layers};
@@ -90,7 +91,10 @@ pub fn stored_value(
     let plain = decrypted.ok();
     let trace = store::trace_of_revision(world, kv.mod_revision);
     value.trace = trace.as_ref().map(|t| t.id.0);
-    let from = trace.as_ref().map(provenance::of_trace);
+    let walk = trace.as_ref().map(|t| Walk::new(world.into(), t));
+    let by_user = walk.as_ref().filter(|walk| walk.t.client.is_user());
+    value.written = by_user.and_then(Walk::followed).map(str::to_owned);
+    let from = walk.map(|walk| walk.origins().clone());
     let known = ValueBytes { plain, stored: Some(kv.value.clone()) };
     add_layers(&mut value, &known, from, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
     value
@@ -197,7 +201,8 @@ pub fn request_value(world: &World, trace: TraceId, span: Option<u64>, window: (
             entry = bytes.map(|bytes| (bytes, name));
         }
     }
-    let from = Some(provenance::of_trace(&t));
+    let walk = Walk::new(world.into(), &t);
+    let from = Some(walk.origins().clone());
     if known.plain.is_none() && entry.is_none() {
         // No object has been decoded yet.
         let payload = spans.iter().rev().find_map(|s| {
@@ -211,6 +216,7 @@ pub fn request_value(world: &World, trace: TraceId, span: Option<u64>, window: (
     } else {
         add_layers(&mut value, &known, from, entry.as_ref().map(|(b, n)| (b, *n)), window);
     }
+    value.followed = walk.followed().map(str::to_owned);
     Some(value)
 }
 

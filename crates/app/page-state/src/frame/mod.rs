@@ -60,6 +60,8 @@ pub struct LessonNeeds {
     pub terminal_first: bool,
     /// The learner is to find a key, so Keys must not select it.
     pub finds_key: bool,
+    /// Whether a field or bytes are still to be found, which the mark must not give away.
+    pub finds_field: bool,
     /// What the learner now selects. On a phone, the list of such items gets the height.
     pub selects: Option<protocol::lesson::SelectionKind>,
     /// The step opens a file, which names the editor's tab.

@@ -180,6 +180,10 @@ pub struct Value {
     pub trace: Option<crate::TraceId>,
     /// The fields of all layers.
     pub fields: Vec<Field>,
+    /// The path of the field that says most about the object.
+    pub followed: Option<String>,
+    /// For a value that the user has stored: the field followed through that request, while its trace is kept.
+    pub written: Option<String>,
     /// Those that exist of: YAML, protobuf or JSON, ciphertext, enclosing message.
     pub layers: Vec<Layer>,
     /// For a manifest with several documents: the kind and the name of each.

@@ -52,6 +52,8 @@ pub fn needs(step: &Step) -> LessonNeeds {
         terminal_first: in_terminal
             || typed_terminal(step).is_some()
             || matches!(current, Some(ActionKind::Goal | ActionKind::Enter)),
+        finds_field: !step.is_complete
+            && any(|kind| matches!(kind, ActionKind::Find(SelectionKind::Field | SelectionKind::Bytes))),
         finds_key: any(|kind| *kind == ActionKind::Find(SelectionKind::Key)),
         file: step.actions.iter().flat_map(|a| &a.view).chain(&step.view).any(|view| !view.open.is_empty()),
         file_beside: step.view.as_ref().is_some_and(|view| {

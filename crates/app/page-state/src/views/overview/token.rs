@@ -55,7 +55,7 @@ pub fn last_hop(diagram: &Diagram, phase: Phase) -> Option<Wire> {
 
 /// Returns the path of the field that the token shows while none is selected.
 pub fn default_field(explanation: &Explanation) -> Option<&str> {
-    explanation.samples.iter().find_map(|(_, samples)| samples.first()).map(|sample| &*sample.path)
+    explanation.followed.as_deref()
 }
 
 fn plain(text: impl Into<String>) -> Token {

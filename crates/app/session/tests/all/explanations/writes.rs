@@ -322,3 +322,31 @@ fn second_delete_of_a_namespace() {
     let delete = "kubectl delete namespace n --wait=false";
     assert_explains!(Scene::new(bare()).after("kubectl create namespace n").after(delete).show(delete));
 }
+
+#[test]
+fn a_request_follows_a_value_that_it_carries() {
+    let mut scene = Scene::with_configmap();
+    let many: String = (0..300).map(|n| format!(" --from-literal=k{n}=v")).collect();
+    let dropped = r#"{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"s"},"spec":{"a":"b"}}"#;
+    for (command, expected) in [
+        ("kubectl create secret generic db --from-literal=password=hunter2", Some("data.password")),
+        ("kubectl get secret db -o yaml", Some("data.password")),
+        ("kubectl create deployment web --image=nginx", Some("spec.template.spec.containers[0].image")),
+        ("kubectl scale deployment web --replicas=2", Some("spec.replicas")),
+        ("kubectl label configmap a x=1", Some("metadata.labels.x")),
+        ("kubectl create quota q --hard=pods=2", Some("spec.hard.pods")),
+        ("kubectl create namespace n", Some("metadata.name")),
+        (&format!("kubectl create configmap many{many}"), Some("data.k0")),
+        (r#"kubectl patch configmap many -p '{"data":{"k99":"w"}}'"#, Some("data.k99")),
+        (&format!("echo '{dropped}' | kubectl create --validate=false -f -"), Some("metadata.name")),
+        ("kubectl delete configmap a --wait=false", None),
+        ("etcdctl put a b", None),
+    ] {
+        let id = scene.run(command);
+        let e = scene.explanation(id);
+        assert_eq!(e.followed.as_deref(), expected, "{command:.80}");
+        if let Some(Summary::Encode(codec)) = e.summary(trace::Phase::Encode).filter(|_| expected.is_some()) {
+            assert_eq!(Some(&*codec.fields[0].path), expected, "{command:.80}");
+        }
+    }
+}
