@@ -1,7 +1,7 @@
 // The start screen: its picture, its buttons and its examples.
 
 import { type App, PRIMARY, STATUS } from "./support/app";
-import { LAPTOP, expect, test } from "./support/fixtures";
+import { LAPTOP, PHONE, expect, test } from "./support/fixtures";
 import { Learner, expectStep } from "./support/lessons";
 import { expectRequest, currentScreen } from "./support/stepping";
 
@@ -103,13 +103,35 @@ for (const locale of ["en-US", "ko-KR", "ja-JP"]) {
 
 test("the start screen's picture follows the cluster", async ({ open }) => {
   const app = await open(LAPTOP);
-  await app.expectText(".picture .leads", /m1 leader\s*a copy of every object/);
+  await app.expectText(".picture .leads", /m1\s+leader\s*a copy of every object/);
   await app.clusterPanel("processes");
   await app.click('[data-host="cp1"] button');
   await app.do("close-panel");
   await app.advanceTo(".picture-title", /2 of 3 run, which is enough/);
   await app.expectText('.picture [data-member="m1"]', /stopped\s*its copy stays on its disk/);
 });
+
+for (const screen of [LAPTOP, PHONE]) {
+  test(`selecting a member offers its faults (${screen.width})`, async ({ open }) => {
+    const app = await open(screen);
+    const [row, menu] = ['.member[data-member="m3"]', ".floating-menu"];
+    await app.page.addStyleTag({ content: ".picture { zoom: 0.9 }" });
+    await app.click(row);
+    await app.expectText(`${menu} > p`, "m3 · follower · Host cp3");
+    await expect(app.locator(menu)).toBeInViewport({ ratio: 1 });
+    const [a, b] = [(await app.locator(row).boundingBox())!, (await app.locator(menu).boundingBox())!];
+    expect(Math.min(Math.abs(b.y - a.y - a.height), Math.abs(a.y - b.y - b.height))).toBeLessThan(6);
+    await app.expectAccessible();
+    await app.press("ArrowDown");
+    await app.expectText(`${menu} .current`, "If you crash m3, m1 leads 2 of 3 members and can commit writes.");
+    await app.press("Enter");
+    await app.advanceTo(`${row}.down`, /m3\s+crashed/);
+    // The focus is back on the row.
+    await app.press("Enter");
+    await app.click('[data-fault="restart"]');
+    await app.advanceTo(`${row}:not(.down)`, /m3\s+follower/);
+  });
+}
 
 test("the outage example shows what stops, and the cluster recovers", async ({ open }) => {
   const app = await open(LAPTOP);

@@ -17,6 +17,7 @@ pub mod hex;
 pub mod inspector;
 pub mod learn_link;
 pub mod lesson;
+pub mod member;
 pub mod motion;
 pub mod notice;
 pub mod origin;

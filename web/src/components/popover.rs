@@ -1,22 +1,23 @@
 //! The open state of a menu or popover.
 
 use gloo::events::EventListener;
+use gloo::utils::{body, document_element};
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, Node};
+use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-use crate::dom::move_focus;
+use crate::dom::{focus, move_focus};
 
-/// Returns a state that becomes false when a click or the focus goes outside `root`.
+/// Returns a state that becomes false when a click or the focus goes outside all of `parts`.
 #[hook]
-fn use_popover(root: &NodeRef) -> UseStateHandle<bool> {
+fn use_popover(parts: [NodeRef; 2]) -> UseStateHandle<bool> {
     let open = use_state_eq(|| false);
     use_effect_with(*open, {
-        let (root, setter) = (root.clone(), open.setter());
+        let setter = open.setter();
         move |open| {
             let dismiss = move |e: &Event| {
                 let target = e.target().and_then(|target| target.dyn_into::<Node>().ok());
-                setter.set(root.get().is_some_and(|root| root.contains(target.as_ref())));
+                setter.set(parts.iter().filter_map(NodeRef::get).any(|part| part.contains(target.as_ref())));
             };
             let listen = |event| EventListener::new(&gloo::utils::document(), event, dismiss.clone());
             let listeners = open.then(|| ["pointerdown", "focusin"].map(listen));
@@ -37,6 +38,7 @@ pub struct MenuHandle {
 }
 
 /// The button that opens and closes a menu.
+#[derive(Clone)]
 pub struct MenuButton {
     node: NodeRef,
     open: UseStateHandle<bool>,
@@ -58,7 +60,7 @@ impl MenuButton {
 #[hook]
 pub fn use_menu(items: &'static str) -> MenuHandle {
     let (root, button) = (use_node_ref(), use_node_ref());
-    let open = use_popover(&root);
+    let open = use_popover([root.clone(), button.clone()]);
     let close = {
         let (button, open) = (button.clone(), open.setter());
         Callback::from(move |()| {
@@ -79,4 +81,49 @@ pub fn use_menu(items: &'static str) -> MenuHandle {
         })
     };
     MenuHandle { root, open: *open, button: MenuButton { node: button, open }, close, onkeydown }
+}
+
+/// Returns a menu that is drawn above the whole page, next to its button.
+///
+/// No ancestor can clip or zoom such a menu. It is not next in the order of the Tab key, so it takes the focus.
+#[hook]
+pub fn use_floating_menu() -> FloatingMenu {
+    const ITEMS: &str = ".floating-menu button:enabled";
+    let menu = use_menu(ITEMS);
+    use_effect_with(menu.open, |open| _ = *open && (focus(ITEMS) || focus(".floating-menu")));
+    FloatingMenu(menu)
+}
+
+/// See [`use_floating_menu`].
+pub struct FloatingMenu(pub MenuHandle);
+
+impl FloatingMenu {
+    /// Renders the menu if it is open, on the side of its button that has more room.
+    pub fn render(&self, label: &str, content: impl FnOnce() -> Html) -> Html {
+        let MenuHandle { root, button, open, close, onkeydown } = &self.0;
+        let Some(button) = button.node.cast::<Element>().filter(|_| *open) else { return Html::default() };
+        let (at, height) = (button.get_bounding_client_rect(), document_element().client_height());
+        let (above, below) = (at.top(), f64::from(height) - at.bottom());
+        let side = if below >= above { "top" } else { "bottom" };
+        let style = format!("--left:{}px;--room:{}px;{side}:var(--offset)", at.left(), above.max(below));
+        let (close, onkeydown) = (close.clone(), onkeydown.clone());
+        let onkeydown = move |e: KeyboardEvent| match e.key().as_str() {
+            "Tab" => close.emit(()),
+            _ => onkeydown.emit(e),
+        };
+        let menu = html! {
+            <div
+                class="menu-items floating-menu"
+                ref={root}
+                role="dialog"
+                aria-label={label.to_owned()}
+                tabindex="-1"
+                {style}
+                {onkeydown}
+            >
+                { content() }
+            </div>
+        };
+        create_portal(menu, body().into())
+    }
 }

@@ -76,7 +76,7 @@ pub fn main(
                 aria-label={ui.t.s(msg::OVERVIEW_DIAGRAM)}
             >
                 <SimplePicture
-                    t={ui.t}
+                    ui={ui.clone()}
                     session={session.clone()}
                     selection={view.cluster.picture.clone()}
                     step={view.lesson_step.as_ref().map(|(_, index)| *index)}

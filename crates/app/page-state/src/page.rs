@@ -39,6 +39,7 @@ use crate::session::{Fork, Session, SessionAction};
 use crate::stepper::{self, StepperAction};
 use crate::teach::slides::Origin;
 use crate::view::{KeysAction, View, ViewAction};
+use crate::views::raft::faults::Action;
 
 /// The page's state. Each part is replaced when it changes, so that comparing pointers tells what to render.
 pub struct Page {
@@ -74,7 +75,7 @@ pub enum Message {
 pub enum Effect {
     /// Sends a command that is not an input to the engine.
     Send(Command),
-    /// Sends an input of a scenario.
+    /// Sends an input to the engine.
     Input(Input),
     /// Types a command of a scenario, for the selected API server.
     Type {
@@ -139,6 +140,7 @@ pub fn update(page: &mut Page, message: Message) -> Vec<Effect> {
             page.undone();
         }
         Message::Session(SessionAction::OpenPlayground) => page.open_playground(),
+        Message::Session(SessionAction::Member(name, action)) => page.act_on_member(name, action),
         Message::Session(action) => page.change_session(action),
         Message::View(action) => page.change_view(action),
         Message::Catalog(catalog) => page.catalog = Some(catalog),
@@ -214,6 +216,13 @@ impl Page {
         self.change_view(ViewAction::Keys(KeysAction::At(None)));
         self.change_session(SessionAction::Rewinding(Some(event)));
         self.effects.push(Effect::Rewind(event));
+    }
+
+    fn act_on_member(&mut self, name: String, action: Action) {
+        let Some(member) = self.session.cluster.members.iter().find(|m| m.name == name) else { return };
+        let faults = action.faults(self.session.network(), member);
+        self.effects.extend(faults.into_iter().map(|fault| Effect::Input(Input::Fault(fault))));
+        self.change_session(SessionAction::Member(name, action));
     }
 
     fn open_playground(&mut self) {

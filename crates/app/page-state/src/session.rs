@@ -26,6 +26,7 @@ use crate::session::cluster_changes::ClusterChanges;
 use crate::session::terminals::{EditRequest, Terminals};
 pub use crate::share::Share;
 use crate::teach::slides::{Show, SlideAction, Slides};
+use crate::views::raft::faults::Action;
 
 /// What the page is waiting for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -239,6 +240,8 @@ pub enum SessionAction {
     ShowMoment(u64),
     /// The user goes to the playground, which ends a lesson.
     OpenPlayground,
+    /// The user injects a fault into the member with this name, or repairs it.
+    Member(String, Action),
     /// Real programs can no longer reach the cluster.
     Disconnected,
     /// The cluster was saved, or has just been loaded, at this revision.
@@ -574,7 +577,10 @@ impl Session {
             }
             SessionAction::Unresponsive(cluster) => s.notices.unresponsive = cluster,
             SessionAction::Rewinding(to) if s.is_usable() => s.lifecycle = Lifecycle::Rewinding { to },
-            SessionAction::Rewinding(_)
+            // If the member stays down, that warning says why.
+            SessionAction::Member(_, Action::Restart) => s.notices.outages_dismissed = false,
+            SessionAction::Member(..)
+            | SessionAction::Rewinding(_)
             | SessionAction::Rewind(_)
             | SessionAction::ShowMoment(_)
             | SessionAction::OpenPlayground => {}

@@ -7,20 +7,21 @@ use protocol::explanation::changes::Changes;
 use protocol::lesson::{OverviewTab, Part};
 use protocol::query::network::Network;
 use protocol::query::picture::{FieldValue, ListedKey, Listing, Picture};
-use protocol::query::{ChangesQuery, ListingQuery, Member, PictureQuery, ProcessState, RaftRole};
-use protocol::{Fault, Input};
+use protocol::query::{ChangesQuery, ListingQuery, Member, PictureQuery, ProcessState, RaftRole, Startup};
 use yew::prelude::*;
 
-use crate::host;
+use crate::components::member::MemberRow;
 use crate::query::{QueryState, use_query};
-use crate::state::session::Session;
+use crate::state::components::member::MemberLook;
+use crate::state::session::{Session, SessionAction};
 use crate::state::views::overview::picture::{self, PictureSelection};
+use crate::state::views::raft::faults::Action;
 use crate::store::Handle;
-use crate::ui::Seg;
+use crate::ui::{Seg, Ui};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub t: T,
+    pub ui: Ui,
     pub session: Handle<Session>,
     /// With the default, the box for etcd lists the members.
     #[prop_or_default]
@@ -31,8 +32,8 @@ pub struct Props {
 }
 
 #[component(SimplePicture)]
-pub fn simple_picture(Props { t, session, selection, step }: &Props) -> Html {
-    let (t, network) = (*t, session.network());
+pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
+    let (t, network) = (ui.t, session.network());
     let (state, is_stuck) = picture::state(t, network);
     // Members that cannot work matter more than what they store, and their buttons are the way out.
     let tab =
@@ -52,9 +53,9 @@ pub fn simple_picture(Props { t, session, selection, step }: &Props) -> Html {
         use_query((tab == OverviewTab::Writes).then(|| ChangesQuery { selection: Default::default() }))
             .found();
     let (note, content) = match tab {
-        OverviewTab::Phases => (state, members(t, network, &|m| label(t.s(picture::copy(network, m))))),
+        OverviewTab::Phases => (state, members(ui, session, &|m| label(t.s(picture::copy(network, m))))),
         OverviewTab::Copies => {
-            (state, members(t, network, &|m| copy(t, network, m, selection, values.as_deref())))
+            (state, members(ui, session, &|m| copy(ui, network, m, selection, values.as_deref())))
         }
         OverviewTab::Versions => {
             let content = values.map(|values| versions(t, selection, &values));
@@ -115,20 +116,14 @@ fn label(text: &str) -> Html {
 }
 
 /// Renders a row for each member. Until they are known, three rows without names keep their place.
-fn members(t: T, network: Network, rest: &dyn Fn(&Member) -> Html) -> Html {
+fn members(ui: &Ui, session: &Handle<Session>, rest: &dyn Fn(&Member) -> Html) -> Html {
+    let (t, network) = (ui.t, session.network());
     let row = |m: &Member| {
-        let (leads, is_down) = (network.keeps_leadership(m), !network.is_running(m));
         html! {
-            <li
-                class={classes!("picture-row", leads.then_some("leads"), is_down.then_some("down"))}
-                data-member={m.name.clone()}
-            >
-                <span class="picture-name">
-                    <b lang="en">{ &m.name }</b>
-                    { " " }
-                    { picture::role(network, m).map(|role| t.s(role)) }
-                </span>
-                { rest(m) }
+            <li>
+                <MemberRow ui={ui.clone()} session={session.clone()} member={MemberLook::of(network, m)}>
+                    { rest(m) }
+                </MemberRow>
             </li>
         }
     };
@@ -142,12 +137,20 @@ fn members(t: T, network: Network, rest: &dyn Fn(&Member) -> Html) -> Html {
 }
 
 /// Renders a member's copy of the field, and the button that crashes or restarts it.
-fn copy(t: T, network: Network, m: &Member, selection: &PictureSelection, values: Option<&Picture>) -> Html {
-    let process = m.name.clone();
-    let (action, text, fault) = match m.role {
-        RaftRole::Stopped => ("restart", t.s(msg::FAULT_RESTART), Fault::Restart { process }),
-        _ => ("crash", t.s(msg::FAULT_CRASH), Fault::Crash { process }),
+fn copy(
+    ui: &Ui,
+    network: Network,
+    m: &Member,
+    selection: &PictureSelection,
+    values: Option<&Picture>,
+) -> Html {
+    let (t, session, process) = (ui.t, ui.session.clone(), m.name.clone());
+    let action = if m.role == RaftRole::Stopped && m.startup != Startup::Underway {
+        Action::Restart
+    } else {
+        Action::Crash
     };
+    let text = t.s(action.label_key());
     let own = values.and_then(|values| values.copies.iter().find(|(name, _)| *name == m.name));
     let name = selection.key.rsplit('/').next().unwrap_or_default();
     html! {
@@ -166,10 +169,9 @@ fn copy(t: T, network: Network, m: &Member, selection: &PictureSelection, values
             }
             <button
                 class="button"
-                data-do={format!("{action}-{}", m.name)}
+                data-do={format!("{}-{}", action.name(), m.name)}
                 aria-label={format!("{text}: {}", m.name)}
-                disabled={m.role == RaftRole::Stopped && !picture::can_restart(m)}
-                onclick={move |_| host::input(Input::Fault(fault.clone()))}
+                onclick={move |_| session.dispatch(SessionAction::Member(process.clone(), action))}
             >
                 { text }
             </button>

@@ -53,7 +53,7 @@ pub fn start(props @ Props { ui, session, .. }: &Props) -> Html {
                     { marked(t.s(msg::START_TITLE), APPLY, html! { <code lang="en">{ APPLY }</code> }) }
                 </h2>
                 <p class="start-text">{ t.s(msg::START_TEXT) }</p>
-                <SimplePicture {t} session={session.clone()} />
+                <SimplePicture ui={ui.clone()} session={session.clone()} />
                 <div class="start-buttons">
                     if !embedded { { learn(props) } }
                     { explore(props) }

@@ -1,10 +1,11 @@
 //! The selected member: its faults with a preview of their consequences, and its state.
 
 use protocol::query::network::Network;
-use protocol::query::{Cluster, Member, RaftRole, Startup};
+use protocol::query::{Cluster, Member, RaftRole};
 use yew::prelude::*;
 
-use super::{Props, faults};
+use super::Props;
+use crate::state::session::SessionAction;
 use crate::state::view::ViewAction;
 use crate::state::views::raft::faults::Action;
 use crate::state::views::raft::{RaftAction, consequences};
@@ -28,16 +29,16 @@ pub fn member_faults(props: &Props) -> Html {
     actions.sort_by_key(|action| !matches!(action, Action::Isolate | Action::Reconnect));
     let button = |&action: &Action| {
         let (hover, focus) = (pointed.setter(), pointed.setter());
-        let (view, name, faults) = (props.ui.view.clone(), m.name.clone(), action.faults(network, m));
+        let (ui, name) = (props.ui.clone(), m.name.clone());
         // Selecting the member keeps its buttons here when another becomes the leader.
         let onclick = move |_| {
-            view.dispatch(ViewAction::Raft(RaftAction::Member(name.clone())));
-            faults::inject(&faults);
+            ui.view.dispatch(ViewAction::Raft(RaftAction::Member(name.clone())));
+            ui.session.dispatch(SessionAction::Member(name.clone(), action));
         };
         html! {
             <button
                 class="button small"
-                disabled={action == Action::Lead && network.transfer_to(m).is_none()}
+                disabled={!action.is_enabled(network, m)}
                 data-do={format!("{}-{}", action.name(), m.name)}
                 aria-describedby="fault-preview"
                 {onclick}
@@ -62,8 +63,8 @@ pub fn member_faults(props: &Props) -> Html {
                 }
             </div>
             <p id="fault-preview">
-                if m.role == RaftRole::Stopped && m.startup == Startup::Impossible {
-                    { t.s(msg::RAFT_MEMBER_UNSTARTABLE) }
+                if let Some(obstacle) = consequences::obstacle(t, &props.cluster, m, props.ui.in_incident()) {
+                    { obstacle }
                     { " " }
                 }
                 if let Some((condition, consequence)) = preview {

@@ -11,6 +11,7 @@ pub mod glossary;
 pub mod hex;
 pub mod icon;
 pub mod lesson;
+pub mod member;
 pub mod motion;
 pub mod notice;
 pub mod snapshot;

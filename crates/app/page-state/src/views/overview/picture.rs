@@ -4,7 +4,7 @@ use i18n::{Msg, T, msg, say};
 use protocol::ViewKind;
 use protocol::lesson::OverviewTab;
 use protocol::query::network::{Network, Outlook};
-use protocol::query::{Member, RaftRole, Startup};
+use protocol::query::{Member, RaftRole};
 
 use crate::session::Session;
 use crate::view::View;
@@ -31,12 +31,6 @@ pub fn is_start_screen(session: &Session, view: &View) -> bool {
         && session.shown_command().is_none()
 }
 
-/// Returns the word after a member's name. A beginner needs none for a follower.
-pub fn role(network: Network, m: &Member) -> Option<Msg> {
-    let caption = i18n::raft::caption(network.cluster, m);
-    [msg::ROLE_FOLLOWER, msg::ROLE_CANDIDATE].iter().all(|plain| *plain != caption).then_some(caption)
-}
-
 /// Says what a member has. Only one that is in contact with a working leader is known to have everything.
 pub fn copy(network: Network, m: &Member) -> Msg {
     match network.leader_of(m) {
@@ -61,11 +55,6 @@ pub fn state(t: T, network: Network) -> (String, bool) {
         }
         Outlook::NoQuorum | Outlook::Held { .. } | Outlook::Split => (t.s(msg::PICTURE_APART).into(), true),
     }
-}
-
-/// Reports whether a stopped member's button can start it.
-pub fn can_restart(m: &Member) -> bool {
-    matches!(m.startup, Startup::Possible | Startup::Doubtful)
 }
 
 #[cfg(test)]

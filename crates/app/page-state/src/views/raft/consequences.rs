@@ -2,7 +2,7 @@
 
 use protocol::Fault;
 use protocol::query::network::{Network, Outlook, Transfer};
-use protocol::query::{Cluster, Host, Link, Member, Startup};
+use protocol::query::{Cluster, Host, Link, Member, OutageCause, RaftRole, Startup};
 
 use crate::views::raft::faults::{Action, host_crashes};
 use i18n::{T, msg, say};
@@ -62,6 +62,19 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
         _ => outlook(t, network, &action.faults(network, m)),
     };
     (condition, consequence)
+}
+
+/// Says why a stopped member cannot start, or why it has exited. In an incident, finding the latter is the task.
+pub fn obstacle(t: T, cluster: &Cluster, m: &Member, in_incident: bool) -> Option<String> {
+    let exit = cluster.outages.iter().find_map(|outage| match &outage.cause {
+        OutageCause::Failed { error, .. } if outage.process == m.name && !in_incident => Some(error),
+        _ => None,
+    });
+    match m.startup {
+        _ if m.role != RaftRole::Stopped => None,
+        Startup::Impossible => Some(t.s(msg::RAFT_MEMBER_UNSTARTABLE).into()),
+        _ => exit.map(|error| say!(t, msg::MEMBER_EXITED, error)),
+    }
 }
 
 /// Describes the effect of `toggle`, which cuts or restores a link.

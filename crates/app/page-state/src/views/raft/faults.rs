@@ -73,6 +73,11 @@ impl Action {
         actions
     }
 
+    /// Reports whether an available action can do anything. Without a leader, there is no leadership to transfer.
+    pub fn is_enabled(self, network: Network, m: &Member) -> bool {
+        self != Action::Lead || network.transfer_to(m).is_some()
+    }
+
     /// Returns the name used in `data-do` attributes.
     pub fn name(self) -> &'static str {
         match self {

@@ -1,0 +1,117 @@
+//! A member of etcd, which is the same row in every picture. Selecting it offers its faults.
+
+use i18n::msg;
+use protocol::query::Member;
+use yew::prelude::*;
+
+use super::popover::use_floating_menu;
+use crate::state::components::member::{MemberLook, MemberState};
+use crate::state::session::{Session, SessionAction};
+use crate::state::views::raft::consequences;
+use crate::state::views::raft::faults::Action;
+use crate::store::Handle;
+use crate::ui::{Icon, Ui, icon};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub session: Handle<Session>,
+    /// It may be of the past. The faults are those of the cluster's member with its name, if there is one.
+    pub member: MemberLook,
+    /// What the row has at its right.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// Fills the width and the height of its parent.
+#[component(MemberRow)]
+pub fn member_row(Props { ui, session, member, children }: &Props) -> Html {
+    let (menu, pointed) = (use_floating_menu(), use_state_eq(|| None));
+    let (name, caption) = (&member.name, ui.t.s(member.caption));
+    let (state, sign) = match member.state {
+        MemberState::Leader => (Some("leads"), Some(Icon::Crown)),
+        MemberState::Down => (Some("down"), Some(Icon::X)),
+        MemberState::Plain | MemberState::Other => (None, None),
+    };
+    let class = if member.state == MemberState::Plain { "visually-hidden" } else { "member-caption" };
+    let title = html! {
+        <>
+            <b lang="en">{ name }</b>
+            { " " }
+            <span {class} title={caption}><span class="cut">{ caption }</span>{ sign.map(icon) }</span>
+        </>
+    };
+    html! {
+        <div class={classes!("member", state)} data-member={name.clone()}>
+            if let Some(m) = session.cluster.members.iter().find(|m| m.name == *name) {
+                { menu.0.button.clone().render("member-name", "member", title) }
+                { menu.render(name, || faults(ui, session, m, &pointed, &menu.0.close)) }
+            } else {
+                <span class="member-name">{ title }</span>
+            }
+            { children.clone() }
+        </div>
+    }
+}
+
+/// Renders a member's present state, its faults, and what the one under the pointer or with the focus would do.
+fn faults(
+    ui: &Ui,
+    session: &Session,
+    m: &Member,
+    pointed: &UseStateHandle<Option<Action>>,
+    close: &Callback<()>,
+) -> Html {
+    let (t, network) = (ui.t, session.network());
+    let actions = Action::available(network, m);
+    let button = |&action: &Action| {
+        let (hover, focus) = (pointed.setter(), pointed.setter());
+        let (session, name, close) = (ui.session.clone(), m.name.clone(), close.clone());
+        let onclick = move |_| {
+            close.emit(());
+            session.dispatch(SessionAction::Member(name.clone(), action));
+        };
+        html! {
+            <button
+                key={action.name()}
+                data-fault={action.name()}
+                disabled={!action.is_enabled(network, m)}
+                aria-describedby={format!("if-{}", action.name())}
+                {onclick}
+                onpointerenter={move |_| hover.set(Some(action))}
+                onfocus={move |_| focus.set(Some(action))}
+            >
+                { t.s(action.label_key()) }
+            </button>
+        }
+    };
+    let preview = |&action: &Action| {
+        let (condition, consequence) = consequences::of_action(t, network, m, action);
+        html! {
+            <p id={format!("if-{}", action.name())} class={(**pointed == Some(action)).then_some("current")}>
+                <b>{ condition }</b>
+                { " " }
+                { consequence }
+            </p>
+        }
+    };
+    html! {
+        <>
+            <p class="label">
+                <b lang="en">{ &m.name }</b>
+                { " · " }
+                { t.s(i18n::raft::caption(network.cluster, m)) }
+                if let Some(host) = network.cluster.host_of(&m.name) {
+                    { format!(" · {} {}", t.s(msg::HOST_ONE), host.name) }
+                }
+            </p>
+            if let Some(obstacle) = consequences::obstacle(t, network.cluster, m, ui.in_incident()) {
+                <p class="err">{ obstacle }</p>
+            }
+            <>
+                { for actions.iter().map(button) }
+            </>
+            <div class="label member-previews">{ for actions.iter().map(preview) }</div>
+        </>
+    }
+}
