@@ -28,9 +28,9 @@ setup:
 steps:
 - title: {en: What happens on the way?, ko: 가는 길에 무슨 일이 생길까요?, ja: 途中で何が起きるか}
   text:
-    en: "`pod.yaml` describes a Pod, which runs your shop's checkout. Each numbered box is one phase of its way to etcd and back."
-    ko: "`pod.yaml` 파일은 상점의 결제 프로그램을 실행할 파드를 정의합니다. 번호가 붙은 상자는 etcd에 다녀오는 동안 거치는 단계입니다."
-    ja: "`pod.yaml`は、ショップのレジを動かすPodの定義です。番号付きの箱は、etcdとの往復で通るフェーズです。"
+    en: "`pod.yaml` describes a Pod, which runs your shop's checkout. Each stop on the line is one phase of its way to etcd and back."
+    ko: "`pod.yaml` 파일은 상점의 결제 프로그램을 실행할 파드를 정의합니다. 선 위의 동그라미는 etcd에 다녀오는 동안 거치는 단계입니다."
+    ja: "`pod.yaml`は、ショップのレジを動かすPodの定義です。線の上の丸は、etcdとの往復で通るフェーズです。"
   stage: {view: overview, tab: phases, open: ~/pod.yaml}
   predict:
     question:
@@ -58,9 +58,9 @@ steps:
   - step: admission
     stage: {view: overview, phase: request}
     text:
-      en: Follow the Pod to the second box
-      ko: 파드를 따라 두 번째 상자로 가세요
-      ja: Podを追って、2つ目の箱に進んでください
+      en: Follow the Pod to the second stop
+      ko: 파드를 따라 두 번째 단계로 가세요
+      ja: Podを追って、2つ目の丸に進んでください
   keep:
   - &stored
     text: {en: "`checkout` stays stored", ko: "`checkout` 파드가 유지됨", ja: "`checkout`が残っている"}
@@ -136,9 +136,9 @@ steps:
   claims: ['key("/registry/configmaps/default/Order-1") == null']
   evidence: {phase: admission}
   after:
-    en: The request stopped in the red box, and never reached etcd.
-    ko: 요청은 빨간 상자에서 멈췄고, etcd에는 닿지 않았습니다.
-    ja: リクエストは赤い箱で止まり、etcdには届きませんでした。
+    en: The request ended at the red stop, and never reached etcd.
+    ko: 요청은 빨간 단계에서 멈췄고, etcd에는 닿지 않았습니다.
+    ja: リクエストは赤い丸で止まり、etcdには届きませんでした。
 - title: {en: Does apply replace everything?, ko: 적용하면 전부 바뀔까요?, ja: 適用ですべて置き換わるのか}
   text:
     en: A label is a tag on an object. You add one without the file, and then apply the file again.

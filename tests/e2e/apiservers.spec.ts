@@ -26,9 +26,7 @@ test("Overview shows the server that a request went to", async ({ app }) => {
   await selectServer(app, 1);
   await app.expectAbsent(".diagram .api-server");
   await app.run("kubectl get cm a");
-  await app.expectText(".diagram .api-server", /^kube-apiserver$/);
-  await app.do("hosts");
-  await app.expectText(".diagram .api-server", /^kube-apiserver\s+Host\s+cp1$/);
+  await app.expectText(".diagram .api-server .label", /^kube-apiserver$/);
   await app.click('.api-servers [data-fault="crash"]');
   await app.expectVisible('.api-servers [data-fault="restart"]');
   expect(await app.run(`kubectl get cm a; ${SECOND} get cm a -o name`)).toMatch(/was refused.*configmap\/a$/s);

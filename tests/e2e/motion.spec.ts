@@ -32,20 +32,22 @@ test("a phase and a WAL change only when the token arrives", async ({ app }) => 
   await stepToScreen(app, "encode");
   // The summary does not wait.
   await app.expectVisible(".encoded-field");
-  await app.expectText(MOVING, "password: correct");
+  await app.expectText(MOVING, "correct horse");
   await app.expectVisible(".phase.pending[data-phase=encode]");
   const [token, encode] = [await app.box(MOVING), await app.box(".phase[data-phase=encode]")];
   expect(Math.abs(token.x + token.width / 2 - encode.x)).toBeLessThan(10);
   await arrive(app);
   await app.expectVisible(".phase.current[data-phase=encode]");
-  await app.expectText(".token", "12 1c 63 6f 72");
+  await app.expectText(".token", "63 6f 72 72 65");
 
   await stepToScreen(app, "replicate");
-  while ((await app.locator(MOVING).count()) === 1) await arrive(app);
-  await app.expectText(MOVING, /^\d+$/);
+  await arrive(app);
+  await app.expectText(MOVING, "63 6f 72 72 65");
   await app.expectAbsent(".wal.done");
   await arrive(app);
-  await app.expectText(MOVING, "ack");
+  await expect(app.locator(".wal.done")).toHaveCount(1);
+  await app.expectVisible(".member.leads .wal.value-pill");
+  await arrive(app);
   expect(await app.locator(".wal.done").count()).toBeGreaterThanOrEqual(2);
 });
 

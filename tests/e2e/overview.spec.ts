@@ -45,8 +45,8 @@ test("a first visit reaches the stored bytes and reads them back", JOURNEY, asyn
   expect(await walk(app)).toEqual(["Encode", "Encrypt", "Replicate", "Store", "Respond", "Notify", "Disk"]);
   await app.expectVisible('.phase-panel[data-screen="disk"] .hex-box');
   await app.expectText(CONCLUSION, /page \d+/);
-  const [revision] = /revision \d+/.exec(await app.text(OUTCOME))!;
-  await expect(app.locator(".member .database")).toHaveText([revision, revision, revision], { ignoreCase: true });
+  const revision = `rev ${/revision (\d+)/.exec(await app.text(OUTCOME))![1]}`;
+  await expect(app.locator(".member .database.value-pill")).toHaveText([revision, revision, revision]);
   expect(await app.text(PRIMARY)).toBe("Read it back");
   await stepTo(app, "range");
   const rangeResult = '.phase.done[data-phase="range"]';

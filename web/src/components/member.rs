@@ -1,21 +1,25 @@
 //! A member of etcd, which is the same row in every picture. Selecting it offers its faults.
 
 use i18n::msg;
-use protocol::query::Member;
+use protocol::query::network::Network;
+use protocol::query::raft::HoldRule;
+use protocol::query::{Cluster, Member};
 use yew::prelude::*;
 
 use super::popover::use_floating_menu;
+use crate::state::Ptr;
 use crate::state::components::member::{MemberLook, MemberState};
-use crate::state::session::{Session, SessionAction};
+use crate::state::session::SessionAction;
 use crate::state::views::raft::consequences;
 use crate::state::views::raft::faults::Action;
-use crate::store::Handle;
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub session: Handle<Session>,
+    pub cluster: Ptr<Cluster>,
+    /// The Raft messages that are held back, which changes what a fault would do.
+    pub holds: Vec<HoldRule>,
     /// It may be of the past. The faults are those of the cluster's member with its name, if there is one.
     pub member: MemberLook,
     /// What the row has at its right.
@@ -25,7 +29,7 @@ pub struct Props {
 
 /// Fills the width and the height of its parent.
 #[component(MemberRow)]
-pub fn member_row(Props { ui, session, member, children }: &Props) -> Html {
+pub fn member_row(Props { ui, cluster, holds, member, children }: &Props) -> Html {
     let (menu, pointed) = (use_floating_menu(), use_state_eq(|| None));
     let (name, caption) = (&member.name, ui.t.s(member.caption));
     let (state, sign) = match member.state {
@@ -43,9 +47,9 @@ pub fn member_row(Props { ui, session, member, children }: &Props) -> Html {
     };
     html! {
         <div class={classes!("member", state)} data-member={name.clone()}>
-            if let Some(m) = session.cluster.members.iter().find(|m| m.name == *name) {
+            if let Some(m) = cluster.members.iter().find(|m| m.name == *name) {
                 { menu.0.button.clone().render("member-name", "member", title) }
-                { menu.render(name, || faults(ui, session, m, &pointed, &menu.0.close)) }
+                { menu.render(name, || faults(ui, Network { cluster, holds }, m, &pointed, &menu.0.close)) }
             } else {
                 <span class="member-name">{ title }</span>
             }
@@ -57,12 +61,12 @@ pub fn member_row(Props { ui, session, member, children }: &Props) -> Html {
 /// Renders a member's present state, its faults, and what the one under the pointer or with the focus would do.
 fn faults(
     ui: &Ui,
-    session: &Session,
+    network: Network,
     m: &Member,
     pointed: &UseStateHandle<Option<Action>>,
     close: &Callback<()>,
 ) -> Html {
-    let (t, network) = (ui.t, session.network());
+    let t = ui.t;
     let actions = Action::available(network, m);
     let button = |&action: &Action| {
         let (hover, focus) = (pointed.setter(), pointed.setter());

@@ -90,6 +90,7 @@ pub fn main(
                 path: session.path.clone(),
                 command: session.shown_command().cloned(),
                 cluster: session.cluster.clone(),
+                hold_rules: session.messages.rules.clone(),
                 stepper: view.stepper.clone(),
                 live,
                 paused: session.paused(),

@@ -67,6 +67,7 @@ pub fn role_in(cluster: &Cluster, m: &Member) -> Msg {
 pub fn quorum(t: T, cluster: &Cluster) -> String {
     match (cluster.separate_clusters().len(), cluster.voters().count()) {
         (0, 0) => t.s(msg::RAFT_TITLE_UNKNOWN).into(),
+        (0, n) if n == cluster.size() => say!(t, msg::RAFT_TITLE_MEMBERS, n, quorum = cluster.quorum()),
         (0, n) => say!(t, msg::RAFT_TITLE, n, quorum = cluster.quorum()),
         (n, _) => say!(t, msg::RAFT_TITLE_SEPARATE, n),
     }

@@ -1,185 +1,188 @@
-//! Draws the [`Diagram`]: the client, the API server and the etcd members, with the phases and arrows.
+//! Draws the [`Diagram`]: a line of stops from the client through the API server to etcd, and back.
+//!
+//! A narrow view has the same stops as a list.
 
 use i18n::{msg, say, terms};
-use protocol::explanation::{Endpoint, PhaseState};
-use protocol::query::{Pipeline, ProcessState, RaftRole};
+use protocol::explanation::Endpoint;
+use protocol::query::ProcessState;
 use trace::Phase;
 use yew::prelude::*;
 
 use super::Scene;
-use super::geometry::{self, HEIGHT, Layout, Point, Rect, WIDTH, arrow_data};
-use crate::components::motion::travel;
+use super::geometry::{self, Layout, WIDTH};
+use super::members::Members;
+use super::stop::{self, part_of};
 use crate::state::stepper::{Position, Screen};
-use crate::state::views::overview::diagram::{Diagram, MemberRow, PhaseBox, Wire};
-use crate::state::views::overview::motion::Hop;
+use crate::state::views::overview::diagram::{Diagram, Stop, Wire};
+use crate::ui::{Icon, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub scene: Scene,
     pub diagram: Diagram,
+    #[prop_or(1.0)]
     pub scale: f64,
     pub tokens: Html,
 }
 
-/// Renders an arrow along `points`.
-pub fn arrow(points: &[Point], class: Classes) -> Html {
-    let (line, head) = arrow_data(points);
-    html! { <g class={classes!("arrow", class)}><path class="line" d={line} /><path d={head} /></g> }
-}
-
 #[component(DiagramView)]
-pub fn diagram_view(props: &Props) -> Html {
-    let (scene, diagram) = (&props.scene, &props.diagram);
-    let (t, cluster, explanation) = (scene.ui.t, &scene.cluster, &scene.path.explanation);
-    let layout = Layout::of(diagram);
-    let show_hosts = use_state(|| false);
-    let direct = diagram.pipeline.is_direct();
-    let client = match explanation.client.as_str() {
-        "" if direct => "etcdctl",
-        "" => "kubectl",
-        name => name,
-    };
-    let server = scene.path.request.server.as_deref().unwrap_or(&scene.ui.server.name);
-    // A finished request is shown as it was.
-    let present = cluster.processes.iter().find(|p| p.name == server).filter(|_| {
-        !scene.path.steps.finished
-            || !explanation.messages.iter().any(|m| matches!(m.from, Endpoint::ApiServer(_)))
-    });
-    let down = present
-        .filter(|p| !matches!(p.state, ProcessState::Starting | ProcessState::Ready))
-        .map(|p| terms::process_state(p.state));
+pub fn diagram_view(Props { scene, diagram, scale, tokens }: &Props) -> Html {
+    let (t, layout, height) = (scene.ui.t, Layout::of(diagram), geometry::height(diagram.rows.len()));
     let mut wires = diagram.wires.clone();
-    wires.retain(|(wire, _)| !diagram.lost.contains(wire));
-    wires.extend(diagram.lost.iter().map(|wire| (*wire, false)));
     wires.sort_by_key(|(_, travelled)| *travelled);
-    let wire = |(wire, travelled): &(Wire, bool)| {
-        let kind = match wire {
-            Wire::Event(_) | Wire::ToCache | Wire::ToWatchers => Some("watch"),
-            Wire::Forward(..) | Wire::FromCache | Wire::Fetched(_) => Some("forward"),
-            Wire::Fetching(_) => Some("unanswered"),
-            Wire::Retry => Some("retry"),
-            _ => None,
-        };
-        arrow(&layout.wire(*wire), classes!(kind, travelled.then_some("travelled")))
-    };
-    let plugin = diagram.wires.iter().find_map(|(wire, _)| match wire {
-        Wire::Kms(phase) => Some((*phase, cluster.processes.iter().find(|p| p.name == "kms-plugin")?)),
-        _ => None,
-    });
-    let toggle = show_hosts.clone();
+    let place = |(x, y)| format!("left:{x}px;top:{y}px");
     html! {
         <div
             class="diagram"
-            style={format!("zoom:{:.3};width:{WIDTH}px;height:{HEIGHT}px", props.scale)}
+            style={format!("zoom:{scale:.3};width:{WIDTH}px;height:{height}px")}
             role="group"
             aria-label={t.s(msg::OVERVIEW_DIAGRAM)}
         >
-            if scene.command.is_some() {
-                { client_button(scene, Some((layout.client(), direct))) }
-            } else {
-                <div class={client_class(client, direct)} style={layout.client().style()}>
-                    { client_name(client) }
+            { client(scene, diagram, Some(layout.client().style())) }
+            if !diagram.pipeline.is_direct() {
+                <div class="process api-server part-api" style={layout.api_server().style()}>
+                    { api_server_title(scene, diagram) }
                 </div>
             }
-            if !direct {
-                <div
-                    class={classes!("process", "api-server", "part-api", down.map(|_| "inactive"))}
-                    style={geometry::API_SERVER.style()}
-                >
-                    <b lang="en">{ server }</b>
-                    if let Some(key) = down { <span class="down">{ t.s(key) }</span> }
-                    { host(scene, server, *show_hosts) }
-                </div>
-            }
-            <div class="process etcd part-etcd" style={geometry::ETCD.style()}>
-                <b lang="en">{ "etcd" }</b>
-                if !cluster.hosts.is_empty() && !diagram.is_elsewhere {
-                    <button
-                        class="link"
-                        data-do="hosts"
-                        aria-pressed={show_hosts.to_string()}
-                        onclick={move |_| toggle.set(!*toggle)}
-                    >
-                        { t.s(msg::OVERVIEW_HOSTS) }
-                    </button>
-                }
-                if diagram.is_elsewhere {
-                    <span class="warn">{ t.s(msg::OVERVIEW_ELSEWHERE) }</span>
-                } else if cluster.size() > 0 {
-                    <span class="label">{ i18n::raft::quorum(t, cluster) }</span>
-                }
+            <div
+                class="process etcd part-etcd"
+                style={layout.etcd().style()}
+            >
+                <p class="process-title"><b lang="en">{ "etcd" }</b>{ etcd_note(scene, diagram) }</p>
             </div>
             if diagram.pipeline.is_write() {
-                <div class="process watch-clients part-client" style={geometry::WATCHERS.style()}>
+                <div class="process client part-client" style={layout.watchers().style()}>
+                    { icon(Icon::Eye) }
                     <b>{ t.s(msg::OVERVIEW_WATCHERS) }</b>
                 </div>
             }
+            <svg
+                width={WIDTH.to_string()}
+                height={height.to_string()}
+                aria-hidden="true"
+            >
+                { for wires.iter().map(|(piece, travelled)| wire(diagram, *piece, *travelled)) }
+            </svg>
             if diagram.has_cache() {
-                <div class="cache-box" style={geometry::WATCH_CACHE.style()}>{ t.s(msg::VIEW_CACHE) }</div>
-            }
-            if let Some((phase, plugin)) = plugin {
-                <div class="process kms-plugin part-api" style={layout.kms_plugin(phase).style()}>
-                    <b lang="en" class={(!plugin.alive || plugin.paused).then_some("down")}>
-                        { &plugin.name }
-                    </b>
-                    <span class="visually-hidden">{ t.s(terms::process_state(plugin.state)) }</span>
+                <div class="cache-box part-api" style={geometry::WATCH_CACHE.style()}>
+                    { icon(Icon::Layers) }
+                    <span>{ t.s(msg::VIEW_CACHE) }</span>
                 </div>
             }
-            for (index, row) in diagram.rows.iter().enumerate() {
-                { member(scene, diagram.pipeline, row, layout.member(index), *show_hosts) }
+            if diagram.attempt > 0 {
+                <b class="retry-label" style={place(geometry::RETRY)}>{ t.s(msg::OVERVIEW_RETRY) }</b>
             }
-            <svg width={WIDTH.to_string()} height={HEIGHT.to_string()} aria-hidden="true">
-                { for wires.iter().map(wire) }
-            </svg>
-            for (index, phase) in diagram.boxes.iter().enumerate() {
-                { phase_button(scene, phase, index, Some(layout.phase(phase.report.phase))) }
-            }
-            for wire in &diagram.lost {
-                <b
-                    class="token error"
-                    role="img"
-                    aria-label={t.s(msg::OVERVIEW_LOST)}
-                    title={t.s(msg::OVERVIEW_LOST)}
-                    style={travel(&layout.hop(Hop::Lost(*wire)))}
+            for each in &diagram.stops {
+                <div
+                    class={classes!("stop", layout.label_side(each.report.phase))}
+                    style={place(layout.stop(each.report.phase))}
                 >
-                    { "✕" }
-                </b>
+                    { stop::button(scene, diagram, each) }
+                </div>
             }
-            { props.tokens.clone() }
+            <Members scene={scene.clone()} diagram={diagram.clone()} is_placed=true />
+            { tokens.clone() }
         </div>
     }
 }
 
-fn client_class(name: &str, direct: bool) -> Classes {
-    classes!(
-        "process",
-        "client",
-        "part-client",
-        direct.then_some("direct"),
-        (name.len() > 9).then_some("long")
-    )
-}
-
-fn client_name(name: &str) -> Html {
+#[component(StopList)]
+pub fn stop_list(Props { scene, diagram, tokens, .. }: &Props) -> Html {
+    let part = |stop: &Stop| part_of(diagram, stop.report.phase);
+    let first_in_etcd = diagram.stops.iter().position(|stop| part(stop) == "part-etcd").unwrap_or_default();
+    let (out, rest) = diagram.stops.split_at(first_in_etcd);
+    let (in_etcd, back) = rest.split_at(rest.iter().take_while(|stop| part(stop) == "part-etcd").count());
+    let list = |stops: &[Stop]| {
+        html! {
+            <ol class="plain">
+                for each in stops {
+                    <li class="stop">
+                        { stop::button(scene, diagram, each) }
+                        if each.current { { tokens.clone() } }
+                    </li>
+                }
+            </ol>
+        }
+    };
+    let outside = part_of(diagram, Phase::Request);
     html! {
-        <b lang="en">{ for name.split_inclusive(['@', '-']).map(|part| html! { <>{ part }<wbr /></> }) }</b>
+        <div class="stop-list" role="group" aria-label={scene.ui.t.s(msg::OVERVIEW_DIAGRAM)}>
+            if scene.command.is_some() { { client(scene, diagram, None) } }
+            <div class={classes!("process", outside)}>
+                if !diagram.pipeline.is_direct() { { api_server_title(scene, diagram) } }
+                { list(out) }
+            </div>
+            <div class="process etcd part-etcd">
+                { list(in_etcd) }
+                <div class="member-column">
+                    <p class="process-title">{ etcd_note(scene, diagram) }<b lang="en">{ "etcd" }</b></p>
+                    <Members scene={scene.clone()} diagram={diagram.clone()} is_placed=false />
+                </div>
+            </div>
+            <div class={classes!("process", "way-back", outside)}>{ list(back) }</div>
+        </div>
     }
 }
 
-/// Renders the client as the phase of its command. `at` positions it in the diagram, and says if it calls etcd itself.
-pub fn client_button(scene: &Scene, at: Option<(Rect, bool)>) -> Html {
-    let Some(command) = &scene.command else { return Html::default() };
-    let is_current = scene.cursor().screen == Screen::Client;
-    let shape = at.map_or_else(|| classes!("phase"), |(_, direct)| client_class(&command.program, direct));
+fn wire(diagram: &Diagram, wire: Wire, travelled: bool) -> Html {
+    let (class, has_head) = match wire {
+        Wire::Event | Wire::ToCache => (Some("watch"), false),
+        Wire::ToWatchers => (Some("watch"), true),
+        Wire::Fetching => (Some("unanswered"), true),
+        Wire::Retry => (Some("retry"), true),
+        Wire::FromCache | Wire::Fetched => (Some("side"), true),
+        Wire::Return(_) => (Some("side"), false),
+        Wire::Leave => (None, true),
+        Wire::Enter | Wire::Next(..) | Wire::ToEtcd(..) | Wire::FromEtcd(_) => (None, false),
+    };
+    let draw = |points: &[_], phase| {
+        html! {
+            <g class={classes!("wire", part_of(diagram, phase), class, travelled.then_some("travelled"))}>
+                <path d={geometry::line(points)} />
+                if has_head { <path class="wire-head" d={geometry::head(points)} /> }
+            </g>
+        }
+    };
+    let points = Layout::of(diagram).wire(wire);
+    match wire {
+        Wire::Next(_, to) => draw(&points, to),
+        // The line has the colour of the box that it is in.
+        Wire::ToEtcd(from, to) => {
+            let edge = (geometry::ETCD, points[0].1);
+            html! { <>{ draw(&[points[0], edge], from) }{ draw(&[edge, points[1]], to) }</> }
+        }
+        _ => draw(&points, Phase::Request),
+    }
+}
+
+/// Renders the client. It is the first phase of a command, and only a box for a component's request.
+fn client(scene: &Scene, diagram: &Diagram, style: Option<String>) -> Html {
+    let name = match (&scene.command, scene.path.explanation.client.as_str()) {
+        (Some(command), _) => &command.program,
+        (None, "") if diagram.pipeline.is_direct() => "etcdctl",
+        (None, "") => "kubectl",
+        (None, name) => name,
+    };
+    let content = html! {
+        <>
+            { icon(Icon::SquareTerminal) }
+            <b lang="en">
+                { for name.split_inclusive(['@', '-']).map(|part| html! { <>{ part }<wbr /></> }) }
+            </b>
+        </>
+    };
+    let Some(command) = &scene.command else {
+        return html! { <div class="process client part-client" {style}>{ content }</div> };
+    };
     html! {
         <button
-            class={classes!(shape, is_current.then_some("current"))}
+            class="process client part-client"
             data-phase={Phase::Client.id()}
-            style={at.map(|(at, _)| at.style())}
-            aria-current={is_current.then_some("step")}
+            {style}
+            aria-current={(scene.cursor().screen == Screen::Client).then_some("step")}
             onclick={scene.go(Position::Phase(Phase::Client))}
         >
-            { client_name(&command.program) }
+            { content }
             if command.is_traced() {
                 <span class="result">
                     { say!(scene.ui.t, msg::CLIENT_REQUESTS, n = i18n::num(command.requests as u64)) }
@@ -189,84 +192,39 @@ pub fn client_button(scene: &Scene, at: Option<(Rect, bool)>) -> Html {
     }
 }
 
-/// Renders the phase at `index` in its pipeline. `at` positions it in the diagram.
-pub fn phase_button(scene: &Scene, phase: &PhaseBox, index: usize, at: Option<Rect>) -> Html {
-    let (t, id) = (scene.ui.t, phase.report.phase.id());
-    let is_etcd = scene.path.steps.pipeline.is_direct()
-        || matches!(phase.report.phase, Phase::Replicate | Phase::Store | Phase::ReadIndex | Phase::Range);
-    let part = if is_etcd { "part-etcd" } else { "part-api" };
+/// Renders the API server's name, what is wrong with it, and its KMS plugin.
+fn api_server_title(scene: &Scene, diagram: &Diagram) -> Html {
+    let (t, cluster, path) = (scene.ui.t, &scene.cluster, &scene.path);
+    let name = path.request.server.as_deref().unwrap_or(&scene.ui.server.name);
+    // A finished request is shown as it was.
+    let has_responded = path.steps.finished
+        && path.explanation.messages.iter().any(|m| matches!(m.from, Endpoint::ApiServer(_)));
+    let fault = |process: &str| {
+        let state = cluster.processes.iter().find(|p| p.name == process && !has_responded)?.state;
+        let is_up = matches!(state, ProcessState::Starting | ProcessState::Ready);
+        (!is_up).then(|| html! { <span class="bad">{ "✕ " }{ t.s(terms::process_state(state)) }</span> })
+    };
     html! {
-        <button
-            class={classes!("phase", part, phase.state.id(), phase.current.then_some("current"))}
-            data-phase={id}
-            style={at.map(Rect::style)}
-            aria-current={phase.current.then_some("step")}
-            disabled={scene.path.steps.passed.is_empty()}
-            onclick={scene.go(Position::Phase(phase.report.phase))}
-        >
-            <span class="number">{ index + 1 }</span>
-            <b>{ t.s(terms::phase(phase.report.phase)) }</b>
-            <span class="result">{ i18n::conclusion::label(t, &phase.report) }</span>
-            if matches!(phase.state, PhaseState::Done | PhaseState::Failed) {
-                <span class="visually-hidden">{ t.s(terms::phase_state(phase.state)) }</span>
+        <p class="process-title">
+            <b>{ t.s(msg::PICTURE_SERVER) }</b>
+            if cluster.apiservers.len() > 1 { <span class="label" lang="en">{ name }</span> }
+            { fault(name) }
+            if let Some(is_called) = diagram.kms {
+                <span class={classes!("kms-plugin", is_called.then_some("done"))}>
+                    <span lang="en">{ if is_called { "kms-plugin ✓" } else { "kms-plugin" } }</span>
+                    { fault("kms-plugin") }
+                </span>
             }
-        </button>
+        </p>
     }
 }
 
-fn member(scene: &Scene, pipeline: Pipeline, row: &MemberRow, at: Rect, show_host: bool) -> Html {
-    let t = scene.ui.t;
-    let role = match row.role {
-        RaftRole::Leader => Some("leader"),
-        RaftRole::Stopped => Some("stopped"),
-        _ => None,
-    };
-    let database =
-        row.revision.map_or(t.s(msg::OVERVIEW_DATABASE).into(), |n| say!(t, msg::LABEL_REVISION, n));
-    // From four members a row is one line, in which only a role other than follower is spelled out.
-    let is_low = at.3 < 30.0;
+fn etcd_note(scene: &Scene, diagram: &Diagram) -> Html {
     html! {
-        <div
-            class={classes!("member", role, is_low.then_some("low"))}
-            style={at.style()}
-            data-member={row.name.clone()}
-        >
-            <span class="name" title={format!("{} {}", row.name, t.s(row.caption))}>
-                <b lang="en">{ &row.name }</b>
-                { " " }
-                <span class={(is_low && row.caption == msg::ROLE_FOLLOWER).then_some("visually-hidden")}>
-                    { t.s(row.caption) }
-                </span>
-            </span>
-            { host(scene, &row.name, show_host) }
-            if pipeline.is_write() {
-                <span class={classes!("wal", row.appended.then_some("done"))} lang="en">
-                    { if row.appended { "WAL ✓" } else { "WAL" } }
-                </span>
-            } else {
-                <span class="wal" lang="en">{ "Raft" }</span>
-            }
-            <span
-                class={classes!("database", row.revision.map(|_| "done"), row.on_disk.then_some("current"))}
-            >
-                { database }
-            </span>
-        </div>
-    }
-}
-
-/// Renders the host of a process, on request or when it is down.
-fn host(scene: &Scene, process: &str, requested: bool) -> Html {
-    let Some(host) = scene.cluster.host_of(process).filter(|host| requested || !host.running) else {
-        return Html::default();
-    };
-    html! {
-        <span
-            class={classes!("host", (!host.running).then_some("down"))}
-            title={say!(scene.ui.t, msg::HOST_RUNS, host = host.name, processes = host.processes.join(", "))}
-        >
-            <span class="visually-hidden">{ scene.ui.t.s(msg::HOST_ONE) }{ " " }</span>
-            { &host.name }
-        </span>
+        if diagram.is_elsewhere {
+            <span class="warn cut">{ scene.ui.t.s(msg::OVERVIEW_ELSEWHERE) }</span>
+        } else if scene.cluster.size() > 0 {
+            <span class="label cut">{ i18n::raft::quorum(scene.ui.t, &scene.cluster) }</span>
+        }
     }
 }

@@ -6,20 +6,23 @@ mod cluster_events;
 mod diagram;
 mod envelope;
 mod geometry;
+mod members;
 mod panel;
 pub mod picture;
 mod stages;
 pub mod start;
+mod stop;
 mod summary;
 mod token;
 
 use i18n::{msg, say};
 use protocol::explanation::command::{CommandExplanation, Mark};
+use protocol::query::raft::HoldRule;
 use protocol::query::{Cluster, Held, Path};
 use yew::prelude::*;
 
 use self::client::ClientPanel;
-use self::diagram::{DiagramView, client_button, phase_button};
+use self::diagram::{DiagramView, StopList};
 use self::panel::Panel;
 use self::token::TokenLayer;
 use crate::actions::hold;
@@ -28,12 +31,14 @@ use crate::components::size::Size;
 use crate::state::Ptr;
 use crate::state::stepper::{Cursor, Position, Screen, Stepper, StepperAction};
 use crate::state::views::overview::diagram::Diagram;
-use crate::state::views::overview::{motion, token::is_shown};
+use crate::state::views::overview::{motion, token::is_travelling};
 use crate::ui::{Seg, Ui};
 
 /// The panel needs this height to be shown together with the diagram, in px.
 const MIN_PANEL_HEIGHT: i32 = 128;
-const MAX_SCALE: f64 = 1.45;
+/// The height that a summary is made for, in px before scaling.
+const PANEL_HEIGHT: f64 = 280.0;
+const MAX_SCALE: f64 = 1.6;
 
 /// The state that the parts of Overview draw.
 #[derive(Clone, PartialEq)]
@@ -43,6 +48,7 @@ pub struct Scene {
     /// The command that sent the request, or that has sent none.
     pub command: Option<Ptr<CommandExplanation>>,
     pub cluster: Ptr<Cluster>,
+    pub hold_rules: Vec<HoldRule>,
     pub stepper: Stepper,
     /// The followed request can be held or interrupted: it is in progress and the cluster is not in the past.
     pub live: bool,
@@ -85,8 +91,9 @@ pub fn overview(props: &Props) -> Html {
     let (t, cursor) = (scene.ui.t, scene.cursor());
     let vertical = f64::from(size.width) < geometry::WIDTH;
     let fitting = f64::from(size.width) / geometry::WIDTH;
-    let scale = (f64::from(size.height) / 2.2 / geometry::HEIGHT).clamp(1.0, MAX_SCALE).min(fitting);
-    let top_height = (geometry::HEIGHT * scale) as i32;
+    let unscaled = geometry::height(scene.cluster.members.len());
+    let scale = (f64::from(size.height) / (unscaled + PANEL_HEIGHT)).clamp(1.0, MAX_SCALE).min(fitting);
+    let top_height = (unscaled * scale) as i32;
     let compact = !vertical && size.height - top_height < MIN_PANEL_HEIGHT;
     // With space for only one of them, selecting a stage or a phase shows the panel. Stepping keeps what is shown.
     let position = Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, Position::Move(..)));
@@ -100,14 +107,6 @@ pub fn overview(props: &Props) -> Html {
             if shown.replace(*trace) != *trace || position.is_some() {
                 show_panel.set(*selected);
             }
-        }
-    });
-    use_effect_with((vertical, cursor.screen), |(vertical, _)| {
-        if *vertical {
-            crate::dom::scroll_to_top(
-                ".phases > li:has(> .phase.current), .phases > li:last-child > .phase-panel",
-                None,
-            );
         }
     });
 
@@ -124,18 +123,18 @@ pub fn overview(props: &Props) -> Html {
         }
         _ => Diagram::of(&scene.path, &scene.cluster, cursor, kms),
     };
-    let has_token =
-        cursor.screen != Screen::Client && is_shown(&scene.path, &scene.stepper, props.is_stopped);
-    let diagram = if has_token { motion::without_later_failures(diagram) } else { diagram };
-    let at = (scene.path.request.trace, cursor.step, has_token);
-    let moving = use_motion(at, (at, diagram.clone()), |((trace, step, had_token), before), _| {
+    let travels =
+        cursor.screen != Screen::Client && is_travelling(&scene.path, &scene.stepper, props.is_stopped);
+    let diagram = if travels { motion::without_later_failures(diagram) } else { diagram };
+    let at = (scene.path.request.trace, cursor.step, travels);
+    let moving = use_motion(at, (at, diagram.clone()), |((trace, step, travelled), before), _| {
         let is_first = cursor.screen == Screen::Phase(trace::Phase::Request);
         match () {
-            () if !has_token || position.is_some() || vertical || compact && *show_panel => Vec::new(),
+            () if !travels || position.is_some() || vertical || compact && *show_panel => Vec::new(),
             () if *trace == at.0 && *step < cursor.step => {
                 motion::frames(&motion::without_later_failures(before.clone()), &diagram)
             }
-            () if is_first && (*trace != at.0 || !had_token) => {
+            () if is_first && (*trace != at.0 || !travelled) => {
                 let start = Diagram::of(&scene.path, &scene.cluster, Cursor::default(), kms);
                 motion::frames(&motion::without_later_failures(start), &diagram)
             }
@@ -145,8 +144,7 @@ pub fn overview(props: &Props) -> Html {
     let layer = |hops| html! { <TokenLayer path={scene.path.clone()} diagram={diagram.clone()} {hops} /> };
     let tokens = match &moving {
         Some(moving) => moving.stage(layer(moving.frame().hops.clone())),
-        None if has_token => layer(Vec::new()),
-        None => Html::default(),
+        None => layer(Vec::new()),
     };
     let diagram = moving.map_or(diagram, |moving| moving.frame().diagram.clone());
     let height = if vertical || compact { size.height } else { size.height - top_height };
@@ -171,22 +169,8 @@ pub fn overview(props: &Props) -> Html {
             if vertical {
                 <div class="scroll fill">
                     { for holds }
-                    if cursor.screen == Screen::Start { { panel.clone() } }
-                    <ol class="phases">
-                        if scene.command.is_some() {
-                            <li>
-                                { client_button(scene, None) }
-                                if cursor.screen == Screen::Client { { panel.clone() } }
-                            </li>
-                        }
-                        for (index, phase) in diagram.boxes.iter().enumerate() {
-                            <li>
-                                { phase_button(scene, phase, index, None) }
-                                if phase.current { { tokens.clone() }{ panel.clone() } }
-                            </li>
-                        }
-                        if cursor.screen == Screen::Disk { <li>{ panel.clone() }</li> }
-                    </ol>
+                    <StopList scene={scene.clone()} {diagram} {tokens} />
+                    { panel }
                 </div>
             } else {
                 if !compact || !*show_panel { <DiagramView scene={scene.clone()} {diagram} {scale} {tokens} /> }

@@ -121,7 +121,12 @@ fn members(ui: &Ui, session: &Handle<Session>, rest: &dyn Fn(&Member) -> Html) -
     let row = |m: &Member| {
         html! {
             <li>
-                <MemberRow ui={ui.clone()} session={session.clone()} member={MemberLook::of(network, m)}>
+                <MemberRow
+                    ui={ui.clone()}
+                    cluster={session.cluster.clone()}
+                    holds={session.messages.rules.clone()}
+                    member={MemberLook::of(network, m)}
+                >
                     { rest(m) }
                 </MemberRow>
             </li>

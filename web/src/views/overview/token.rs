@@ -1,21 +1,23 @@
-//! Draws the token, which follows the highlighted field.
+//! Draws the followed value in the current phase, or the tokens on their way to it.
 
 use protocol::query::Path;
 use yew::prelude::*;
 
 use super::geometry::Layout;
+use super::stop::part_of;
 use crate::components::motion::travel;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::views::overview::diagram::Diagram;
 use crate::state::views::overview::motion::Hop;
-use crate::state::views::overview::token::{Token, TokenKind, Tokens, last_hop};
+use crate::state::views::overview::token::{Token, TokenKind, Tokens};
+use crate::ui::{Icon, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub path: Ptr<Path>,
     pub diagram: Diagram,
-    /// The tokens in motion. Without any, one rests in the current phase.
+    /// The tokens in motion. Without any, the value rests in the current phase.
     #[prop_or_default]
     pub hops: Vec<Hop>,
 }
@@ -26,20 +28,24 @@ pub fn token_layer(Props { path, diagram, hops }: &Props) -> Html {
     let tokens =
         Tokens { explanation: &path.explanation, field: highlight.state.active().map(|path| &**path) };
     let layout = Layout::of(diagram);
+    let current = diagram.stops.iter().find(|stop| stop.current && hops.is_empty());
+    // In etcd, the members hold it.
     let current =
-        diagram.boxes.iter().find(|phase| phase.current && hops.is_empty()).map(|phase| phase.report.phase);
-    let resting = current.map(|phase| {
-        token(tokens.resting(diagram, phase), travel(&[layout.rest(phase, last_hop(diagram, phase))]))
-    });
+        current.map(|stop| stop.report.phase).filter(|phase| part_of(diagram, *phase) != "part-etcd");
+    let resting = current.and_then(|phase| Some(token(tokens.value(phase)?, travel(&[layout.rest(phase)]))));
     hops.iter().map(|hop| token(tokens.on(*hop), travel(&layout.hop(*hop)))).chain(resting).collect()
 }
 
 fn token(Token { text, kind }: Token, style: String) -> Html {
     let class = match kind {
-        TokenKind::Plain => None,
-        TokenKind::Encrypted => Some("encrypted"),
-        TokenKind::Ack => Some("ack"),
-        TokenKind::Error => Some("error"),
+        TokenKind::Value | TokenKind::Ciphertext => "value-pill",
+        TokenKind::Message => "message-token",
+        TokenKind::Error => "error",
     };
-    html! { <code class={classes!("token", class)} lang="en" aria-hidden="true" {style}>{ text }</code> }
+    html! {
+        <code class={classes!("token", class)} lang="en" aria-hidden="true" {style}>
+            if kind == TokenKind::Ciphertext { { icon(Icon::Lock) } }
+            { text }
+        </code>
+    }
 }

@@ -3,21 +3,23 @@
 use super::value::{head, leaf_spans};
 use crate::diff::shorten;
 use crate::walk::Walk;
+use apimachinery::codec::spans::FieldSpan;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
+use inspect::layers::find_head;
 use protocol::explanation::{Explanation, Sample, SampleValue, Subject, Summary};
 use trace::{Phase, Stage};
 
-/// A larger object is not parsed again for its samples.
-const MAX_BYTES: usize = 32 * 1024;
-const MAX_CHARS: usize = 22;
+const MAX_CHARS: usize = 40;
 
 /// Returns the samples of each phase that has the object, given the summaries in `e`. Those of Range are as stored.
 pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
-    let fields = |encoded: &Bytes, holds_bytes| fields(encoded, holds_bytes, walk.followed());
-    let output = |phase, stage| fields(walk.last(phase, stage)?.output()?, false);
     let is_secret = matches!(&e.subject, Subject::Object(_, object) if object.kind == "Secret");
-    let in_memory = |phase, stage| fields(walk.last(phase, stage)?.output()?, is_secret);
+    let output = |phase, stage| walk.last(phase, stage)?.output();
+    let encoded = |bytes: &Bytes| fields(bytes, walk.followed(), "");
+    let in_memory = |phase, stage| {
+        fields(output(phase, stage)?, walk.followed(), if is_secret { "data" } else { "binaryData" })
+    };
     let ciphertext = |phase| match e.summary(phase)? {
         Summary::Encrypt(cipher) | Summary::Decrypt(cipher) if cipher.provider.is_some() => {
             let all = cipher
@@ -29,44 +31,43 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
         _ => None,
     };
     let samples = |phase: Phase| match phase {
-        Phase::Request => fields(&super::request_body(walk.t)?, false),
+        Phase::Request => encoded(&super::request_body(walk.t)?),
         Phase::Admission => in_memory(phase, Stage::Strategy).or_else(|| in_memory(phase, Stage::Mutate)),
-        Phase::Encode => output(phase, Stage::Codec),
+        Phase::Encode => encoded(output(phase, Stage::Codec)?),
         Phase::Encrypt => ciphertext(phase),
-        Phase::Range => ciphertext(Phase::Decrypt).or_else(|| output(Phase::Decrypt, Stage::Decrypt)),
-        Phase::Decrypt => output(phase, Stage::Decrypt),
+        Phase::Range => {
+            ciphertext(Phase::Decrypt).or_else(|| encoded(output(Phase::Decrypt, Stage::Decrypt)?))
+        }
+        Phase::Decrypt => encoded(output(phase, Stage::Decrypt)?),
         Phase::Decode => in_memory(phase, Stage::Deserialize),
         Phase::Cache => in_memory(phase, Stage::CacheRead),
+        Phase::Respond if !e.outcome.is_failure() => {
+            let message = output(phase, Stage::Response)?;
+            encoded(&message.slice(find_head(message).map_or(0, |head| head.1)..))
+        }
         _ => None,
     };
     e.phases.iter().filter_map(|report| Some((report.phase, samples(report.phase)?))).collect()
 }
 
-/// Returns a Secret's entry as the server holds it. The base64 belongs to the JSON in which the trace has the object.
-fn secret_entry(json: &[u8]) -> Option<SampleValue> {
-    let (key, value) = str::from_utf8(json).ok()?.rsplit_once(':')?;
-    let bytes = BASE64_STANDARD.decode(value.trim().trim_matches('"')).ok()?;
-    Some(SampleValue::SecretEntry(key.trim_matches('"').into(), bytes.into_iter().take(MAX_CHARS).collect()))
-}
-
-fn fields(encoded: &Bytes, holds_bytes: bool, followed: Option<&str>) -> Option<Vec<Sample>> {
-    if encoded.len() > MAX_BYTES {
-        return Some(Vec::new());
-    }
+/// Returns the values of an encoded object. The trace has an object in memory as JSON, so the entries of its map
+/// `bytes_in` are base64 there, and are decoded again.
+fn fields(encoded: &Bytes, followed: Option<&str>, bytes_in: &str) -> Option<Vec<Sample>> {
     let object = inspect::decode::object_json(encoded).ok()??;
+    let value = |span: &FieldSpan| {
+        let bytes = &encoded[span.value.clone()];
+        if encoded[0] != b'{' {
+            return SampleValue::Encoded(head(bytes));
+        }
+        let bytes = bytes.strip_prefix(b"\"").and_then(|rest| rest.strip_suffix(b"\"")).unwrap_or(bytes);
+        let holds_bytes = span.path.strip_prefix(bytes_in).is_some_and(|rest| rest.starts_with(['.', '[']));
+        let decoded = holds_bytes.then(|| BASE64_STANDARD.decode(bytes).ok()).flatten();
+        let bytes = decoded.as_deref().unwrap_or(bytes);
+        match str::from_utf8(bytes).map(|text| shorten(text, MAX_CHARS)) {
+            Ok(text) if !text.contains(|c: char| c.is_control() && c != '\n') => SampleValue::Text(text),
+            _ => SampleValue::Encoded(head(bytes)),
+        }
+    };
     let spans = leaf_spans(encoded, &object, followed);
-    let samples = spans.into_iter().map(|span| Sample {
-        value: match encoded[0] {
-            b'{' if holds_bytes
-                && span.path.starts_with("data")
-                && let Some(entry) = secret_entry(&encoded[span.whole()]) =>
-            {
-                entry
-            }
-            b'{' => SampleValue::Json(shorten(&String::from_utf8_lossy(&encoded[span.whole()]), MAX_CHARS)),
-            _ => SampleValue::Encoded(head(&encoded[span.whole()])),
-        },
-        path: span.path,
-    });
-    Some(samples.collect())
+    Some(spans.into_iter().map(|span| Sample { value: value(&span), path: span.path }).collect())
 }

@@ -13,8 +13,10 @@ macro_rules! icons {
 }
 
 icons! {
+    Bell
     Binary
     BookOpen
+    Braces
     ChartLine
     Check
     ChevronDown
@@ -26,17 +28,22 @@ icons! {
     CirclePlay
     CircleQuestionMark
     CircleX
+    Copy
+    CornerDownLeft
     Crown
     Database
     Download
+    Eye
     FileCode
     GitBranch
     Globe
     GraduationCap
+    Inbox
     KeyRound
     Layers
     Lightbulb
     Lock
+    LockOpen
     Maximize2
     Menu
     Minimize2
@@ -51,8 +58,10 @@ icons! {
     Search
     Share2
     ShieldCheck
+    Signpost
     SquareTerminal
     SunMoon
+    Tag
     Trash
     TriangleAlert
     Undo2

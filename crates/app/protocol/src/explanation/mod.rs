@@ -54,7 +54,7 @@ pub struct Explanation {
     pub messages: Vec<Message>,
     /// The path of the field to mark until the user points at another. A deletion and an etcdctl command have none.
     pub followed: Option<String>,
-    /// The fields of the object as each phase leaves it, if it is small. The followed one is first.
+    /// The fields of the object as each phase leaves it. The followed one is first.
     pub samples: Vec<(Phase, Vec<Sample>)>,
     /// The earlier attempts of an update, one for each of [`crate::query::Steps::retries`]. Their phases, members,
     /// messages and samples are those of the attempt; the fields above are those of the last.

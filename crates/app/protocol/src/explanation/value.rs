@@ -144,11 +144,9 @@ pub struct Sample {
 /// The form that a field has at one point.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SampleValue {
-    /// A member of a JSON object, with its name. An object in memory is shown as JSON.
-    Json(String),
-    /// The name of a Secret's entry and the start of its bytes, which are not base64 in memory.
-    SecretEntry(String, Vec<u8>),
-    /// Protobuf or CBOR.
+    /// Text, as it is written in JSON or held in memory.
+    Text(String),
+    /// Protobuf, CBOR, or binary data in memory.
     Encoded(Vec<u8>),
     /// The ciphertext at its position.
     Encrypted(Vec<u8>),

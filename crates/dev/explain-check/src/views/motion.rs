@@ -4,9 +4,9 @@ use super::{Evidence, Screens};
 use crate::Verdict;
 use base64::prelude::{BASE64_STANDARD_NO_PAD, Engine};
 use page_state::stepper::{Cursor, Screen};
-use page_state::views::overview::diagram::{Diagram, Wire};
+use page_state::views::overview::diagram::{Ack, Diagram, Wire};
 use page_state::views::overview::motion::{Frame, Hop, frames};
-use protocol::explanation::{MessageKind, SampleValue};
+use protocol::explanation::SampleValue;
 use protocol::query::Path;
 use sim::{TraceId, TraceRecord};
 use trace::{Attribute, Phase, Stage, find};
@@ -21,7 +21,9 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         for hop in &frame.hops {
             ensure!(is_recorded(&t, path, &frame, *hop), "{hop:?} is not in the trace of {}", t.request);
             let is_early = match *hop {
-                Hop::Along(Wire::Broadcast(_, to)) => frame.diagram.rows[to].appended,
+                Hop::ToLeader(row) | Hop::ToFollower { row, .. } => {
+                    frame.diagram.rows[row].ack != Ack::Pending
+                }
                 Hop::Apply(row) => frame.diagram.rows[row].revision.is_some(),
                 _ => false,
             };
@@ -30,26 +32,28 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
     }
     let payloads = || t.spans.iter().flat_map(|span| span.input().into_iter().chain(span.output()));
     for sample in path.explanation.samples.iter().filter_map(|(_, samples)| samples.first()) {
-        let json;
         let bytes = match &sample.value {
-            SampleValue::SecretEntry(name, bytes) => {
-                // The last digit can depend on a byte that the sample lacks.
-                json = format!(r#""{name}":"{}"#, BASE64_STANDARD_NO_PAD.encode(bytes));
-                &json.as_bytes()[..json.len() - 1]
-            }
-            SampleValue::Json(text) => text.trim_end_matches('…').as_bytes(),
+            SampleValue::Text(text) => text.trim_end_matches('…').as_bytes(),
             SampleValue::Encoded(bytes) | SampleValue::Encrypted(bytes) => bytes,
         };
-        let occurs = bytes.is_empty()
-            || payloads().any(|payload| payload.windows(bytes.len()).any(|part| part == bytes));
-        ensure!(occurs, "{sample:?} is in no payload of {}", t.request);
+        // The trace has an object in memory as JSON, with base64. Its last digit depends on the next byte.
+        let base64 = BASE64_STANDARD_NO_PAD.encode(bytes);
+        let occurs = |bytes: &[u8]| {
+            bytes.is_empty()
+                || payloads().any(|payload| payload.windows(bytes.len()).any(|part| part == bytes))
+        };
+        ensure!(
+            occurs(bytes) || occurs(&base64.as_bytes()[..base64.len() - 1]),
+            "{sample:?} is in no payload of {}",
+            t.request
+        );
     }
     Ok(())
 }
 
 fn is_recorded(t: &TraceRecord, path: &Path, frame: &Frame, hop: Hop) -> bool {
     use Stage::*;
-    let name = |row: usize| &frame.diagram.rows[row].name;
+    let name = |row: usize| &frame.diagram.rows[row].look.name;
     let ran = |stages: &[Stage], row: Option<usize>| {
         stages
             .iter()
@@ -65,34 +69,27 @@ fn is_recorded(t: &TraceRecord, path: &Path, frame: &Frame, hop: Hop) -> bool {
     let position = |phase: Phase| path.steps.pipeline.position(phase);
     match hop {
         Hop::Apply(row) => ran(&[Mvcc, Range], Some(row)),
-        Hop::Reply(MessageKind::ReadIndexResponse, _, to) => ran(&[ReadIndex], Some(to)),
-        Hop::Reply(_, from, _) => acknowledged(from),
-        Hop::Lost(Wire::Broadcast(from, _)) if ran(&[Append], Some(from)) => true,
-        Hop::Along(wire) | Hop::Lost(wire) => match wire {
-            Wire::Enter => ran(&[Kubectl, Http], None),
+        Hop::ToLeader(row) | Hop::ToFollower { row, .. } => {
+            ran(&[Append, ReadIndex], Some(row))
+                || acknowledged(row)
+                || path.lost.iter().any(|(_, to)| to == name(row))
+        }
+        Hop::Along(wire) => match wire {
+            Wire::Enter => path.steps.pipeline.is_direct() || ran(&[Kubectl, Http], None),
             // A request passes through the phases that it skips.
             Wire::Next(_, to) => path.steps.passed.iter().any(|step| position(step.phase) >= position(to)),
-            Wire::ToEtcd(_, row) => ran(&[ClientTxn, Propose, ReadIndex, Range, TxnResponse, EtcdWatch], row),
-            Wire::FromEtcd(row, _) => ran(&[Range, TxnResponse, EtcdWatch], row),
+            Wire::ToEtcd(..) => ran(&[ClientTxn, Propose, ReadIndex, Range, TxnResponse, EtcdWatch], None),
+            Wire::FromEtcd(_) => ran(&[Range, TxnResponse, EtcdWatch], None),
             Wire::Return(_) | Wire::Leave => ran(&[Response], None) || path.request.outcome.is_some(),
-            Wire::Forward(from, _) => ran(&[Propose, ReadIndex], Some(from)),
-            Wire::Broadcast(_, to) if path.steps.pipeline.is_write() => {
-                ran(&[Append], Some(to)) || acknowledged(to)
-            }
-            Wire::Broadcast(_, to) => quorums().any(|(_, voters)| voters.contains(name(to))),
-            Wire::Event(row) => ran(&[EtcdWatch], row),
+            Wire::Event => ran(&[EtcdWatch], None),
             Wire::FromCache => ran(&[Route], None),
-            Wire::Fetched(row) => ran(&[Range], row),
-            Wire::Fetching(row) => ran(&[Route, ReadIndex, Range], row),
+            Wire::Fetched => ran(&[Range], None),
+            Wire::Fetching => ran(&[Route, ReadIndex, Range], None),
             Wire::Retry => ran(&[Mvcc], None),
             Wire::ToCache => ran(&[WatchCache], None),
             Wire::ToWatchers => {
                 ran(if path.steps.pipeline.is_direct() { &[EtcdWatch] } else { &[Watcher] }, None)
             }
-            Wire::Kms(_) => t
-                .spans
-                .iter()
-                .any(|span| find!(span.attributes, Attribute::Envelope(keys) => keys.plugin_calls) > Some(0)),
         },
     }
 }

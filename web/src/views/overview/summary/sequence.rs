@@ -3,7 +3,7 @@
 use protocol::explanation::{Exchange, LaneRole, MessageKind, Node, NodeKind, Sequence};
 use yew::prelude::*;
 
-use super::super::diagram::arrow;
+use super::super::geometry;
 use i18n::{Msg, T, msg, say, vars};
 
 const WIDTH: f64 = 716.0;
@@ -156,5 +156,14 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
                 { for sequence.nodes.iter().enumerate().map(item) }
             </ol>
         </>
+    }
+}
+
+fn arrow(points: &[(f64, f64)], class: Classes) -> Html {
+    html! {
+        <g class={classes!("wire", class)}>
+            <path d={geometry::line(points)} />
+            <path d={geometry::head(points)} />
+        </g>
     }
 }

@@ -10,7 +10,6 @@ use super::parts::{Part, bar, card, error, hex, parts, printable};
 use crate::components::turn_on_encryption::TurnOnEncryption;
 use crate::state::highlight::related;
 use crate::state::highlight::{FieldHighlight, HighlightAction};
-use crate::state::views::overview::token::default_field;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 
@@ -36,7 +35,11 @@ pub fn codec(scene: &Scene, highlight: &FieldHighlight, codec: &CodecSummary) ->
         };
         (class, t.s(key), *bytes)
     };
-    let carried = default_field(&scene.path.explanation)
+    let carried = scene
+        .path
+        .explanation
+        .followed
+        .as_deref()
         .and_then(|path| codec.fields.iter().find(|field| related(path, &field.path)));
     let field =
         codec.fields.iter().find(|field| highlight.is(&field.path)).or(carried).or(codec.fields.first());

@@ -1,14 +1,17 @@
-//! What Overview's diagram shows at one step of a request: its boxes, its members and its arrows.
+//! What Overview's diagram shows at one step of a request: its stops, its members and the lines between them.
 //!
 //! This selects from the request's [`Explanation`] by step. It adds nothing but the present state of the members.
 
+use i18n::msg;
 use protocol::explanation::command::{CommandExplanation, RowResult};
 use protocol::explanation::{
     Endpoint, Explanation, Found, MemberReport, MessageKind, PhaseReport, PhaseState, ReadFrom, Summary,
 };
+use protocol::query::network::Network;
 use protocol::query::{Cluster, Member, Path, Pipeline, RaftRole, Standing, Steps};
 use trace::{Phase, Stage};
 
+use crate::components::member::{MemberLook, MemberState};
 use crate::stepper::{Cursor, Screen};
 
 /// The diagram at one step.
@@ -19,22 +22,20 @@ pub struct Diagram {
     /// The first step of the attempt that it shows.
     pub attempt: usize,
     /// One for each phase of the pipeline.
-    pub boxes: Vec<PhaseBox>,
+    pub stops: Vec<Stop>,
     /// One for each member of the cluster, in its order.
-    pub rows: Vec<MemberRow>,
+    pub rows: Vec<Row>,
     /// Whether another etcd, as in a terminal, served the request. The rows are then its members that took part.
     pub is_elsewhere: bool,
-    /// Every arrow, and whether the request has travelled it.
+    /// Every line, and whether the request has travelled it.
     pub wires: Vec<(Wire, bool)>,
-    /// The responses between members so far, with the rows of their senders and receivers. They have no arrows.
-    pub replies: Vec<(MessageKind, usize, usize)>,
-    /// The arrows between members on which the entry or the heartbeat was lost, and has not arrived since.
-    pub lost: Vec<Wire>,
+    /// Whether the request has called the KMS plugin, if the API server has one.
+    pub kms: Option<bool>,
 }
 
-/// The box of a phase.
+/// A phase on the line.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PhaseBox {
+pub struct Stop {
     /// The phase and its result.
     pub report: PhaseReport,
     /// Its state at this step: a phase that is done but lies ahead is pending. A failure is marked at once.
@@ -45,54 +46,57 @@ pub struct PhaseBox {
 
 /// The row of an etcd member.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MemberRow {
-    /// Its name.
-    pub name: String,
+pub struct Row {
+    /// Its name and its role. If it has another role now than in the request, the caption says so.
+    pub look: MemberLook,
     /// Its role at the time of the request.
     pub role: RaftRole,
-    /// Names its role, and says so if that is no longer its present one.
-    pub caption: i18n::Msg,
-    /// Whether its WAL has the request's entry.
-    pub appended: bool,
+    /// Its part in the quorum.
+    pub ack: Ack,
     /// The revision that it created for the request, or read at.
     pub revision: Option<i64>,
     /// Whether the panel shows its database file.
     pub on_disk: bool,
 }
 
-/// An arrow. A number is an index into [`Diagram::rows`]; without one, the arrow ends at etcd as a whole.
+/// Whether a member counts towards the request's quorum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ack {
+    /// Not at this step.
+    Pending,
+    /// Its WAL has the entry of a write, or it has confirmed the leader for a read.
+    Given,
+    /// The entry or the heartbeat was lost on its way there, and has not arrived since.
+    Lost,
+}
+
+/// A piece of the line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wire {
     /// From the client to the first phase.
     Enter,
     /// From one phase to the next.
     Next(Phase, Phase),
-    /// From the last phase before etcd to a member.
-    ToEtcd(Phase, Option<usize>),
-    /// From a member to the phase that gets its response.
-    FromEtcd(Option<usize>, Phase),
+    /// From the last phase before etcd to the first in it.
+    ToEtcd(Phase, Phase),
+    /// From etcd to the phase that gets its response.
+    FromEtcd(Phase),
     /// From a phase straight to Respond, without etcd.
     Return(Phase),
     /// From Respond to the client.
     Leave,
-    /// From a follower to the leader: a proposal, or a request for its commit index.
-    Forward(usize, usize),
-    /// From the leader to a member's WAL: an entry, or a heartbeat.
-    Broadcast(usize, usize),
-    /// A watch event from a member to Notify.
-    Event(Option<usize>),
+    /// A watch event from etcd to Notify.
+    Event,
     /// From Notify to the watch cache.
     ToCache,
     /// From the watch cache, or from Notify if there is none, to the watchers.
     ToWatchers,
-    /// From a phase to the KMS plugin.
-    Kms(Phase),
     /// From the watch cache to Read.
     FromCache,
-    /// From a member to Read, with the object.
-    Fetched(Option<usize>),
-    /// From Read to a member that has not responded.
-    Fetching(Option<usize>),
+    /// From etcd to Read, with the object.
+    Fetched,
+    /// From Read to etcd, which has not responded.
+    Fetching,
     /// From Store back to Read, for another attempt.
     Retry,
 }
@@ -120,7 +124,7 @@ impl Diagram {
         let is_unknown =
             command.rows.iter().any(|row| matches!(row.result, RowResult::Evicted | RowResult::Untraced));
         let state = if is_unknown { PhaseState::Undecided } else { PhaseState::Unused };
-        diagram.boxes.iter_mut().for_each(|phase| (phase.state, phase.report.state) = (state, state));
+        diagram.stops.iter_mut().for_each(|phase| (phase.state, phase.report.state) = (state, state));
         diagram
     }
 
@@ -137,7 +141,7 @@ impl Diagram {
             }
             _ => path.steps.pipeline,
         };
-        let phase_box = |phase: &Phase| {
+        let stop = |phase: &Phase| {
             let idle = PhaseReport {
                 phase: *phase,
                 state: PhaseState::Pending,
@@ -149,23 +153,28 @@ impl Diagram {
             let ahead =
                 report.state == PhaseState::Done && !b.reached(*phase) && !b.is_of_earlier_attempt(*phase);
             let state = if ahead { PhaseState::Pending } else { report.state };
-            PhaseBox { report, state, current: cursor.screen == Screen::Phase(*phase) }
+            Stop { report, state, current: cursor.screen == Screen::Phase(*phase) }
         };
         let other = b.other_cluster(cluster);
         let mut rows = b.rows(other.as_ref().unwrap_or(cluster), cursor.screen);
         // The roles in another cluster are known only for some requests.
-        rows.iter_mut().filter(|_| other.is_some()).for_each(|row| row.caption = i18n::msg::ROLE_MEMBER);
-        let wires = b.wires(pipeline, &rows, kms);
+        for row in rows.iter_mut().filter(|_| other.is_some()) {
+            (row.look.caption, row.look.state) = (msg::ROLE_MEMBER, MemberState::Plain);
+        }
         Diagram {
             pipeline,
             attempt: b.attempt.start,
-            boxes: pipeline.phases().iter().map(phase_box).collect(),
-            replies: b.replies(&rows),
-            lost: b.lost(&rows),
+            stops: pipeline.phases().iter().map(stop).collect(),
             rows,
             is_elsewhere: other.is_some(),
-            wires,
+            wires: b.wires(pipeline),
+            kms: b.kms(pipeline, kms),
         }
+    }
+
+    /// Returns the row of the member that leads.
+    pub fn leader(&self) -> Option<usize> {
+        self.rows.iter().position(|row| row.role == RaftRole::Leader)
     }
 }
 
@@ -186,18 +195,16 @@ impl Builder<'_> {
         earlier.iter().any(|step| step.phase == phase) && rest.iter().all(|step| step.phase != phase)
     }
 
-    /// Returns the arrows by which an update's object has reached Read.
-    fn read_wires(&self, rows: &[MemberRow]) -> Vec<(Wire, bool)> {
+    /// Returns the lines by which an update's object has reached Read.
+    fn read_wires(&self) -> Vec<(Wire, bool)> {
         let Some(Summary::Read(read)) = self.e.summary(Phase::Read) else { return Vec::new() };
         let mut wires = Vec::from_iter((self.attempt.start > 0).then_some((Wire::Retry, true)));
         for read in read.reads.iter().filter(|read| read.step < self.count) {
             let wire = match &read.from {
                 ReadFrom::Response => continue,
                 ReadFrom::WatchCache => Wire::FromCache,
-                ReadFrom::Etcd(member) => {
-                    let row = rows.iter().position(|row| Some(&row.name) == member.as_ref());
-                    if read.found == Found::Unknown { Wire::Fetching(row) } else { Wire::Fetched(row) }
-                }
+                ReadFrom::Etcd(_) if read.found == Found::Unknown => Wire::Fetching,
+                ReadFrom::Etcd(_) => Wire::Fetched,
             };
             wires.extend(Some((wire, true)).filter(|wire| !wires.contains(wire)));
         }
@@ -216,7 +223,7 @@ impl Builder<'_> {
             .then(|| Cluster { members: self.e.members.iter().map(member).collect(), ..Cluster::default() })
     }
 
-    fn rows(&self, cluster: &Cluster, screen: Screen) -> Vec<MemberRow> {
+    fn rows(&self, cluster: &Cluster, screen: Screen) -> Vec<Row> {
         let shown = |step: &usize| *step < self.count;
         let leads = self.e.members.iter().filter_map(|m| Some((m.leads_from.filter(shown)?, &m.name)));
         // While a request runs, the cluster is at its time. Afterwards only the trace knows who led.
@@ -233,17 +240,18 @@ impl Builder<'_> {
                 }
                 (_, role) => role,
             };
-            MemberRow {
-                name: member.name.clone(),
+            let now = MemberLook::of(Network { cluster, holds: &[] }, member);
+            let (caption, state) = match (role, now.state) {
+                _ if role == member.role => (now.caption, now.state),
+                (_, MemberState::Down) => (msg::ROLE_DOWN_NOW, MemberState::Down),
+                (RaftRole::Leader, _) => (msg::ROLE_WAS_LEADER, MemberState::Leader),
+                (_, MemberState::Leader) => (msg::ROLE_LEADS_NOW, MemberState::Other),
+                _ => (now.caption, now.state),
+            };
+            Row {
+                look: MemberLook { caption, state, ..now },
                 role,
-                caption: match role {
-                    RaftRole::Leader if role != member.role => i18n::msg::ROLE_WAS_LEADER,
-                    RaftRole::Follower if role != member.role && !cluster.is_stale_leader(member) => {
-                        i18n::msg::ROLE_WAS_FOLLOWER
-                    }
-                    _ => i18n::raft::caption(cluster, member),
-                },
-                appended: report.and_then(|report| report.appended).is_some_and(|step| shown(&step)),
+                ack: self.ack(&member.name, report),
                 revision: report
                     .and_then(|report| report.revision)
                     .filter(|(step, _)| shown(step))
@@ -255,28 +263,31 @@ impl Builder<'_> {
         cluster.members.iter().map(row).collect()
     }
 
-    /// Finds the first message of one kind that `matches`. Returns the row of its member, and whether it has been sent.
-    fn message(
-        &self,
-        rows: &[MemberRow],
-        kind: MessageKind,
-        matches: fn(&Endpoint, &Endpoint) -> bool,
-    ) -> (Option<usize>, bool) {
-        let found = self
-            .e
-            .messages
-            .iter()
-            .find(|message| message.kind == kind && matches(&message.from, &message.to));
-        found.map_or((None, false), |m| (row_of(rows, &m.from).or(row_of(rows, &m.to)), m.step < self.count))
+    fn ack(&self, member: &str, report: Option<&MemberReport>) -> Ack {
+        let has_entry = report.and_then(|report| report.appended).is_some_and(|step| step < self.count);
+        // The leader counts itself.
+        let has_confirmed = self
+            .has_sent(MessageKind::HeartbeatAck, |from, to| is_member(from, member) || is_member(to, member));
+        let is_due = self.reached(Phase::Replicate) || self.reached(Phase::ReadIndex);
+        if has_entry || has_confirmed && !self.path.steps.pipeline.is_write() {
+            Ack::Given
+        } else if is_due && self.path.lost.iter().any(|(_, to)| to == member) {
+            Ack::Lost
+        } else {
+            Ack::Pending
+        }
     }
 
-    fn wires(&self, pipeline: Pipeline, rows: &[MemberRow], kms: bool) -> Vec<(Wire, bool)> {
+    /// Reports whether a message of one kind has been sent by this step, between a sender and a receiver that match.
+    fn has_sent(&self, kind: MessageKind, matches: impl Fn(&Endpoint, &Endpoint) -> bool) -> bool {
+        self.e.messages.iter().any(|m| m.kind == kind && m.step < self.count && matches(&m.from, &m.to))
+    }
+
+    fn wires(&self, pipeline: Pipeline) -> Vec<(Wire, bool)> {
         use Phase::*;
-        let to_member = |_: &Endpoint, to: &Endpoint| matches!(to, Endpoint::Member(_));
         let from_member = |from: &Endpoint, _: &Endpoint| matches!(from, Endpoint::Member(_));
-        let (entrance, sent) = self.message(rows, MessageKind::Request, to_member);
-        let (exit, returned) = self.message(rows, MessageKind::Response, from_member);
-        let (_, delivered) = self.message(rows, MessageKind::Response, |_, to| *to == Endpoint::Client);
+        let sent = self.has_sent(MessageKind::Request, |_, to| matches!(to, Endpoint::Member(_)));
+        let returned = self.has_sent(MessageKind::Response, from_member);
         let (responded, cached) = (self.reached(Respond), self.reached(Cache));
 
         // The phases on the way to etcd. One that is skipped is still passed if a later one is reached.
@@ -288,36 +299,32 @@ impl Builder<'_> {
         };
         let in_etcd = sent || self.reached(Replicate);
         let passed = |from: usize| in_etcd || outward[from..].iter().any(|phase| self.reached(*phase));
-        let mut wires = Vec::new();
-        if !pipeline.is_direct() {
-            wires.push((Wire::Enter, self.reached(Request)));
-        }
+        let mut wires = vec![(Wire::Enter, self.reached(Request))];
         wires.extend((1..outward.len()).map(|i| (Wire::Next(outward[i - 1], outward[i]), passed(i))));
-        wires.push((Wire::ToEtcd(outward[outward.len() - 1], entrance), in_etcd));
+        wires.push((Wire::ToEtcd(outward[outward.len() - 1], pipeline.phases()[outward.len()]), in_etcd));
         match pipeline {
             Pipeline::Write | Pipeline::Update | Pipeline::EtcdWrite => {
                 wires.push((Wire::Next(Replicate, Store), self.reached(Store)))
             }
             Pipeline::Read | Pipeline::EtcdRead => {
-                wires.push((Wire::Next(ReadIndex, Range), self.reached(ReadIndex) && self.reached(Range)));
+                wires.push((Wire::Next(ReadIndex, Range), self.reached(Range)));
             }
             Pipeline::EtcdWatch => {}
         }
 
-        let exit = exit.or(entrance);
         if pipeline == Pipeline::Read {
             let probe = matches!(self.e.summary(Range), Some(Summary::Range(range)) if range.probe);
             let values = returned && !probe;
             wires.extend([
-                (Wire::FromEtcd(exit, Decrypt), values),
+                (Wire::FromEtcd(Decrypt), values),
                 (Wire::Next(Decrypt, Decode), values && (responded || self.reached(Decode))),
                 (Wire::Next(Decode, Respond), values && responded),
                 (Wire::Next(Route, Cache), cached),
                 (Wire::Next(Cache, Respond), cached && responded),
             ]);
-            wires.extend(probe.then_some((Wire::FromEtcd(exit, Cache), returned)));
+            wires.extend(probe.then_some((Wire::FromEtcd(Cache), returned)));
         } else {
-            wires.push((Wire::FromEtcd(exit, Respond), returned));
+            wires.push((Wire::FromEtcd(Respond), returned));
         }
         if !pipeline.is_direct() {
             let has_failed =
@@ -329,14 +336,14 @@ impl Builder<'_> {
             wires.extend(
                 last.filter(|_| responded && !in_etcd && !cached).map(|last| (Wire::Return(*last), true)),
             );
-            wires.push((Wire::Leave, delivered));
         }
+        wires.push((Wire::Leave, self.has_sent(MessageKind::Response, |_, to| *to == Endpoint::Client)));
 
         if pipeline.is_write() {
-            let (source, notified) = self.message(rows, MessageKind::WatchEvent, from_member);
-            let (_, watched) = self.message(rows, MessageKind::WatchEvent, |_, to| *to == Endpoint::Watchers);
+            let notified = self.has_sent(MessageKind::WatchEvent, from_member);
+            let watched = self.has_sent(MessageKind::WatchEvent, |_, to| *to == Endpoint::Watchers);
             let stage = |stage| self.path.steps.passed[..self.count].iter().any(|step| step.stage == stage);
-            wires.extend([(Wire::Event(source), notified), (Wire::ToWatchers, watched)]);
+            wires.extend([(Wire::Event, notified), (Wire::ToWatchers, watched)]);
             let is_uncached = matches!(
             self.e.summary(Notify),
             Some(Summary::Notify(notify)) if notify.caches == 0 && !notify.receivers.is_empty()
@@ -345,78 +352,22 @@ impl Builder<'_> {
                 (!pipeline.is_direct() && !is_uncached).then_some((Wire::ToCache, stage(Stage::WatchCache))),
             );
         }
-        let cipher = if pipeline.is_write() { Encrypt } else { Decrypt };
-        let enveloped = match self.e.summary(cipher) {
+        wires.extend(self.read_wires());
+        wires
+    }
+
+    fn kms(&self, pipeline: Pipeline, is_configured: bool) -> Option<bool> {
+        let has_keys = |report: &PhaseReport| match &report.summary {
             Some(Summary::Encrypt(value) | Summary::Decrypt(value)) => value.keys.is_some(),
             _ => false,
         };
-        if !pipeline.is_direct() && (kms || enveloped) {
-            let (_, called) = self.message(rows, MessageKind::Request, |_, to| *to == Endpoint::KmsPlugin);
-            wires.push((Wire::Kms(cipher), called));
-        }
-        wires.extend(self.read_wires(rows));
-        wires.extend(self.raft_wires(rows));
-        wires
-    }
-
-    fn replies(&self, rows: &[MemberRow]) -> Vec<(MessageKind, usize, usize)> {
-        use MessageKind::*;
-        let all = self.e.messages.iter().filter(|m| {
-            m.step < self.count && matches!(m.kind, AppendAck | HeartbeatAck | ReadIndexResponse)
-        });
-        all.filter_map(|m| Some((m.kind, row_of(rows, &m.from)?, row_of(rows, &m.to)?))).collect()
-    }
-
-    fn lost(&self, rows: &[MemberRow]) -> Vec<Wire> {
-        let row = |name: &String| rows.iter().position(|row| row.name == *name);
-        let wire = |(from, to): &(String, String)| match (row(from)?, row(to)?) {
-            (_, to) if rows[to].appended => None,
-            (from, to) if rows[from].appended => Some(Wire::Broadcast(from, to)),
-            (from, to) if self.replies(rows).contains(&(MessageKind::HeartbeatAck, to, from)) => None,
-            (from, to) => {
-                let wire = if self.reached(Phase::ReadIndex) {
-                    Wire::Broadcast(from, to)
-                } else {
-                    Wire::Forward(from, to)
-                };
-                Some(wire).filter(|wire| self.raft_wires(rows).contains(&(*wire, true)))
-            }
-        };
-        self.path.lost.iter().filter_map(wire).collect()
-    }
-
-    /// Returns the arrows between members. Those of an earlier leader are left out, because its label has moved.
-    fn raft_wires(&self, rows: &[MemberRow]) -> Vec<(Wire, bool)> {
-        let leads = |row: usize| rows[row].role == RaftRole::Leader;
-        let is_lost = |row: usize| rows[row].role == RaftRole::Stopped && !rows[row].appended;
-        let mut wires = Vec::new();
-        for message in self.e.messages.iter().filter(|message| message.step < self.count) {
-            let Some((from, to)) = row_of(rows, &message.from).zip(row_of(rows, &message.to)) else {
-                continue;
-            };
-            match message.kind {
-                // A follower goes on forwarding to a leader that has stopped, until an election.
-                MessageKind::Proposal | MessageKind::ReadIndexRequest if leads(to) || is_lost(to) => {
-                    wires.push((Wire::Forward(from, to), true));
-                }
-                MessageKind::Append { .. } | MessageKind::Heartbeat { .. } if leads(from) => {
-                    wires.push((Wire::Broadcast(from, to), true));
-                }
-                _ => {}
-            }
-        }
-        let own = (0..rows.len()).filter(|row| leads(*row) && rows[*row].appended);
-        wires.extend(own.map(|row| (Wire::Broadcast(row, row), true)));
-        wires
+        (!pipeline.is_direct() && (is_configured || self.e.phases.iter().any(has_keys)))
+            .then(|| self.has_sent(MessageKind::Request, |_, to| *to == Endpoint::KmsPlugin))
     }
 }
 
 fn is_member(endpoint: &Endpoint, name: &str) -> bool {
     matches!(endpoint, Endpoint::Member(member) if member == name)
-}
-
-fn row_of(rows: &[MemberRow], endpoint: &Endpoint) -> Option<usize> {
-    rows.iter().position(|row| is_member(endpoint, &row.name))
 }
 
 #[cfg(test)]

@@ -1,12 +1,10 @@
-//! What the token in Overview says: the user's value in the form that it has there, or else the message that it is.
+//! What the token in Overview says: the followed value in the form that it has there, or else the message that it is.
 
-use protocol::explanation::{
-    Action, Effect, Explanation, Failure, MessageKind, Outcome, SampleValue, Subject, Summary,
-};
+use protocol::explanation::{Action, Effect, Explanation, PhaseState, SampleValue, Subject, Summary};
 use protocol::query::Path;
 use trace::Phase;
 
-use super::diagram::{Diagram, Wire};
+use super::diagram::Wire;
 use super::motion::Hop;
 use crate::highlight::related;
 use crate::stepper::{Position, Stepper};
@@ -26,40 +24,25 @@ pub struct Token {
 /// What a [`Token`] carries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TokenKind {
-    /// Readable data, or a request or response.
-    Plain,
-    /// Ciphertext.
-    Encrypted,
-    /// An acknowledgement.
-    Ack,
+    /// The followed value, as text or as bytes.
+    Value,
+    /// The ciphertext at the followed value's position.
+    Ciphertext,
+    /// A request or a response without that value.
+    Message,
     /// An error.
     Error,
 }
 
-/// Reports whether the request has a token: once the user steps or plays, but not if it has just run to its end.
+/// Reports whether the user is stepping through the request or playing it, and it has not just run to its end.
 /// `is_stopped` is whether the cluster is paused or stepping.
-pub fn is_shown(path: &Path, stepper: &Stepper, is_stopped: bool) -> bool {
+pub fn is_travelling(path: &Path, stepper: &Stepper, is_stopped: bool) -> bool {
     let is_stepped = stepper.playing || is_stopped && !path.steps.finished;
     !path.steps.passed.is_empty() && (is_stepped || matches!(stepper.position(path), Position::Move(1.., _)))
 }
 
-/// Returns the hop after which the token of a phase rests, if it does not rest at the phase's own box.
-pub fn last_hop(diagram: &Diagram, phase: Phase) -> Option<Wire> {
-    let onward: &[Wire] = match phase {
-        Phase::Respond => &[Wire::Leave],
-        Phase::Notify => &[Wire::ToWatchers, Wire::ToCache],
-        _ => &[],
-    };
-    onward.iter().copied().find(|wire| diagram.wires.contains(&(*wire, true)))
-}
-
-/// Returns the path of the field that the token shows while none is selected.
-pub fn default_field(explanation: &Explanation) -> Option<&str> {
-    explanation.followed.as_deref()
-}
-
-fn plain(text: impl Into<String>) -> Token {
-    Token { text: text.into(), kind: TokenKind::Plain }
+fn message(text: impl Into<String>) -> Token {
+    Token { text: text.into(), kind: TokenKind::Message }
 }
 
 /// The tokens of one request.
@@ -67,156 +50,114 @@ fn plain(text: impl Into<String>) -> Token {
 pub struct Tokens<'a> {
     /// The request.
     pub explanation: &'a Explanation,
-    /// The path of the selected field.
+    /// The path of the followed field.
     pub field: Option<&'a str>,
 }
 
 impl Tokens<'_> {
-    /// Returns the token that rests in a phase.
-    pub fn resting(self, diagram: &Diagram, phase: Phase) -> Token {
-        let token =
-            last_hop(diagram, phase).map_or_else(|| self.leaving(phase), |wire| self.on(Hop::Along(wire)));
-        // An entry whose outcome is unknown is not lost.
-        let may_commit =
-            phase == Phase::Replicate && matches!(self.explanation.outcome, Outcome::Unknown { .. });
-        if self.has_failed(phase) && !may_commit {
-            Token { text: format!("✕ {}", token.text), kind: TokenKind::Error }
-        } else {
-            token
+    /// Returns the followed value as a phase passes it on, if that phase has it.
+    pub fn value(self, phase: Phase) -> Option<Token> {
+        use Phase::*;
+        let report = self.explanation.phase(phase)?;
+        if matches!(report.state, PhaseState::Unused | PhaseState::Undecided) {
+            return None;
         }
-    }
-
-    fn has_failed(self, phase: Phase) -> bool {
-        self.failure(phase).is_some()
-    }
-
-    fn failure(&self, phase: Phase) -> Option<&Failure> {
-        self.explanation.phase(phase)?.failure.as_ref()
+        match (phase, &report.summary) {
+            (Request | Replicate | Store | Notify, _) if let Some(value) = self.put_value() => Some(value),
+            (Admission | Key, _) => self.sample(&[Admission, Request]),
+            (Encrypt, _) if report.failure.is_some() => None,
+            (Encrypt | Replicate | Store, _) => self.sample(&[Encrypt, Encode]),
+            (Notify, Some(Summary::Notify(notify))) if !notify.unreadable => self.sample(&[Admission]),
+            _ => self.sample(&[phase]),
+        }
     }
 
     /// Returns the token that makes a hop. It changes its form only on arrival.
     pub fn on(self, hop: Hop) -> Token {
         let is_read = self.explanation.phase(Phase::ReadIndex).is_some();
+        let leaving = |phase| self.value(phase).unwrap_or_else(|| self.request());
         let wire = match hop {
-            Hop::Along(wire) | Hop::Lost(wire) => wire,
-            Hop::Reply(MessageKind::ReadIndexResponse, ..) => return plain("index"),
-            Hop::Reply(..) => return Token { text: "ack".into(), kind: TokenKind::Ack },
-            Hop::Apply(_) if is_read => return plain("Range"),
-            Hop::Apply(_) => return self.leaving(Phase::Replicate),
+            Hop::ToFollower { .. } if is_read => return message("heartbeat"),
+            Hop::ToLeader(_) if is_read => return message("ReadIndex"),
+            Hop::Apply(_) if is_read => return message("Range"),
+            Hop::ToLeader(_) | Hop::ToFollower { .. } | Hop::Apply(_) => return leaving(Phase::Replicate),
+            Hop::Along(wire) => wire,
         };
-        let failure = || Token { text: "✕".into(), kind: TokenKind::Error };
         match wire {
-            Wire::Enter => self.leaving(Phase::Request),
-            Wire::Next(_, Phase::Respond) | Wire::FromEtcd(_, Phase::Respond)
-                if self.explanation.outcome.is_failure() =>
-            {
-                failure()
+            Wire::Enter => leaving(Phase::Request),
+            Wire::ToEtcd(Phase::Route, _) | Wire::Fetching | Wire::Next(Phase::ReadIndex, _) => {
+                message("Range")
             }
-            Wire::Next(Phase::Decrypt, _)
-                if self.has_failed(Phase::Range) || self.has_failed(Phase::Decrypt) =>
-            {
-                failure()
+            Wire::FromCache | Wire::Fetched | Wire::Retry | Wire::Next(Phase::Read, _) => {
+                self.stored_object()
             }
-            Wire::ToEtcd(Phase::Route, _) | Wire::Fetching(_) => plain("Range"),
-            Wire::FromCache | Wire::Fetched(_) | Wire::Retry => self.leaving(Phase::Read),
-            Wire::Next(from, _) | Wire::ToEtcd(from, _) => self.leaving(from),
-            Wire::FromEtcd(_, Phase::Decrypt) => self.leaving(Phase::Range),
-            Wire::FromEtcd(..) => {
-                self.revision().map_or_else(|| self.response(), |n| plain(format!("revision {n}")))
+            Wire::Next(from @ (Phase::Decrypt | Phase::Decode | Phase::Cache), _) => {
+                self.value(from).unwrap_or_else(|| self.result())
             }
-            Wire::Return(_) | Wire::Leave => self.response(),
-            Wire::Forward(..) if is_read => plain("ReadIndex"),
-            Wire::Forward(..) => self.carrying("MsgProp".into()),
-            Wire::Broadcast(..) if is_read => plain("heartbeat"),
-            Wire::Broadcast(..) => self.leaving(Phase::Replicate),
-            Wire::Event(_) => self.leaving(Phase::Notify),
-            Wire::ToCache => self.sample(&[Phase::Admission]).unwrap_or_else(|| self.event(false)),
+            Wire::Next(from, _) | Wire::ToEtcd(from, _) => leaving(from),
+            Wire::FromEtcd(Phase::Decrypt) => self.value(Phase::Range).unwrap_or_else(|| self.result()),
+            Wire::FromEtcd(_) => self.result(),
+            Wire::Return(_) | Wire::Leave => self.value(Phase::Respond).unwrap_or_else(|| self.response()),
+            Wire::Event => self.value(Phase::Store).unwrap_or_else(|| self.event(false)),
+            Wire::ToCache => self.value(Phase::Notify).unwrap_or_else(|| self.event(false)),
             Wire::ToWatchers => self.event(true),
-            // The plugin never sees the object.
-            Wire::Kms(_) => plain("DEK"),
         }
     }
 
-    /// Returns the token as a phase passes it on.
-    fn leaving(self, phase: Phase) -> Token {
-        use Phase::*;
-        let found = match (phase, self.explanation.summary(phase)) {
-            (Respond, _) => Some(self.response()),
-            (Read, Some(Summary::Read(read))) => read.found().map(|(_, n)| plain(format!("revision {n}"))),
-            (Admission | Key, _) => self.sample(&[Admission, Request]),
-            (Replicate, Some(Summary::Replicate(raft))) if let Some(index) = raft.index => {
-                Some(self.carrying(index.to_string()))
-            }
-            (Encrypt | Replicate | Store, _) => self.sample(&[Encrypt, Encode]),
-            (Notify, Some(Summary::Notify(_))) => {
-                self.sample(&[Encrypt, Encode]).or_else(|| Some(self.event(false)))
-            }
-            (ReadIndex, _) => Some(plain("Range")),
-            (Range, _) if matches!(self.failure(Range), Some(Failure::Status { code: 404, .. })) => {
-                Some(plain("count: 0"))
-            }
-            (Range, _) => {
-                self.sample(&[Range]).or_else(|| Some(plain(format!("revision {}", self.revision()?))))
-            }
-            (Decrypt | Decode, _) => self.sample(&[phase]).or_else(|| Some(self.leaving(Range))),
-            _ => self.sample(&[phase]),
-        };
-        found.unwrap_or_else(|| self.request())
-    }
-
-    /// Returns the field in the first of `phases` that has the object.
+    /// Returns the followed field in the first of `phases` that has the object.
     fn sample(self, phases: &[Phase]) -> Option<Token> {
-        let all = &self.explanation.samples;
         // The body of these is not the object.
         if let Subject::Object(Action::Delete | Action::DeleteCollection | Action::Evict, _) =
             self.explanation.subject
         {
             return None;
         }
+        let (all, field) = (&self.explanation.samples, self.field?);
         let (_, samples) = phases.iter().find_map(|wanted| all.iter().find(|(phase, _)| phase == wanted))?;
-        let sample = [self.field, default_field(self.explanation)]
-            .into_iter()
-            .flatten()
-            .find_map(|path| samples.iter().find(|s| related(path, &s.path)));
         let hex = |bytes: &[u8]| {
-            bytes.iter().take(BYTES).map(|byte| format!("{byte:02x} ")).collect::<String>() + "…"
+            let digits: Vec<_> = bytes.iter().take(BYTES).map(|byte| format!("{byte:02x}")).collect();
+            digits.join(" ") + if bytes.len() > BYTES { "…" } else { "" }
         };
-        Some(match &sample.or(samples.first())?.value {
-            SampleValue::Json(text) => plain(text),
-            SampleValue::SecretEntry(name, bytes) => {
-                plain(format!("{name}: {}", String::from_utf8_lossy(bytes).escape_debug()))
-            }
-            SampleValue::Encoded(bytes) => plain(hex(bytes)),
-            SampleValue::Encrypted(bytes) => Token { text: hex(bytes), kind: TokenKind::Encrypted },
-        })
+        let (text, kind) = match &samples.iter().find(|sample| related(field, &sample.path))?.value {
+            SampleValue::Text(text) => (text.clone(), TokenKind::Value),
+            SampleValue::Encoded(bytes) => (hex(bytes), TokenKind::Value),
+            SampleValue::Encrypted(bytes) => (hex(bytes), TokenKind::Ciphertext),
+        };
+        Some(Token { text: if text.is_empty() { r#""""#.into() } else { text }, kind })
     }
 
-    /// Returns a message that contains the stored value.
-    fn carrying(self, text: String) -> Token {
-        let summary = self.explanation.summary(Phase::Encrypt);
-        let is_encrypted = matches!(summary, Some(Summary::Encrypt(value)) if value.provider.is_some());
-        Token { text, kind: if is_encrypted { TokenKind::Encrypted } else { TokenKind::Plain } }
+    /// Returns the value that a client of etcd puts.
+    fn put_value(self) -> Option<Token> {
+        let Summary::Rpc(rpc) = self.explanation.summary(Phase::Request)? else { return None };
+        let (_, value) = rpc.fields.iter().find(|(field, _)| field == "value")?;
+        Some(Token { text: value.clone(), kind: TokenKind::Value })
     }
 
     fn request(self) -> Token {
-        let (method, fields) = match self.explanation.summary(Phase::Request) {
-            Some(Summary::Request(request)) => (&*request.method, &[][..]),
-            Some(Summary::Rpc(rpc)) => (&*rpc.method, &rpc.fields[..]),
-            _ => Default::default(),
+        let method = match self.explanation.summary(Phase::Request) {
+            Some(Summary::Request(request)) => &*request.method,
+            Some(Summary::Rpc(rpc)) => &*rpc.method,
+            _ => "",
         };
         let name = match &self.explanation.subject {
             Subject::Object(_, object) if object.name.is_empty() => &object.plural,
             Subject::Object(_, object) => &object.name,
             Subject::Etcd { key: name, .. } | Subject::Url(name) => name,
         };
-        match fields.iter().find(|(field, _)| field == "value") {
-            Some((_, value)) => plain(format!("{method} {name} = {value}")),
-            None => plain(format!("{method} {name}").trim()),
+        message(format!("{method} {name}").trim())
+    }
+
+    /// Returns the object that an update starts from.
+    fn stored_object(self) -> Token {
+        match self.explanation.summary(Phase::Read) {
+            Some(Summary::Read(read)) if let Some((_, n)) = read.found() => message(format!("revision {n}")),
+            _ => self.request(),
         }
     }
 
-    fn revision(self) -> Option<i64> {
-        self.explanation.phases.iter().find_map(|report| match report.summary.as_ref()? {
+    /// Returns what comes back from etcd or the cache.
+    fn result(self) -> Token {
+        let revision = self.explanation.phases.iter().find_map(|report| match report.summary.as_ref()? {
             Summary::Store(store)
                 if let Effect::Revision { revision, .. } | Effect::Unchanged(revision) = store.effect =>
             {
@@ -224,11 +165,18 @@ impl Tokens<'_> {
             }
             Summary::Range(range) => Some(range.revision),
             _ => None,
-        })
+        });
+        match revision {
+            _ if self.explanation.outcome.is_failure() => {
+                Token { text: "✕".into(), kind: TokenKind::Error }
+            }
+            Some(n) => message(format!("revision {n}")),
+            None => self.response(),
+        }
     }
 
     fn response(self) -> Token {
-        let kind = if self.explanation.outcome.is_failure() { TokenKind::Error } else { TokenKind::Plain };
+        let kind = if self.explanation.outcome.is_failure() { TokenKind::Error } else { TokenKind::Message };
         match self.explanation.summary(Phase::Respond) {
             Some(Summary::Respond(response)) => {
                 Token { text: i18n::outcome::status(response.code, &response.reason), kind }
@@ -248,6 +196,6 @@ impl Tokens<'_> {
             .first()
             .filter(|_| is_delivered)
             .map_or(in_etcd, |receiver| &receiver.event_type);
-        plain(format!("{kind} {}", notify.revision))
+        message(format!("{kind} {}", notify.revision))
     }
 }

@@ -2,19 +2,22 @@
 
 use super::*;
 use page_state::stepper::{Cursor, Screen};
-use page_state::views::overview::diagram::Diagram;
+use page_state::views::overview::diagram::{Ack, Diagram};
 use page_state::views::overview::motion::frames;
 use page_state::views::overview::token::Tokens;
 use protocol::query::{ClusterQuery, Stride};
 
-/// Runs a command, and prints a line for each frame and for where the token then rests, with the WALs that are ticked.
-fn play(scene: &mut Scene, command: &str) -> String {
+/// Runs a command, and prints a line for each frame and for `field` in each phase, with the members' ticks.
+fn play(scene: &mut Scene, command: &str, field: &str) -> String {
     let id = scene.run(command);
     let (path, cluster) = (scene.page.path(Some(id.0)), scene.page.query(ClusterQuery {}));
-    let tokens = Tokens { explanation: &path.explanation, field: None };
-    let wals = |diagram: &Diagram| {
-        diagram.rows.iter().map(|row| if row.appended { '✓' } else { '·' }).collect::<String>()
+    let tokens = Tokens { explanation: &path.explanation, field: Some(field) };
+    let tick = |ack| match ack {
+        Ack::Pending => '·',
+        Ack::Given => '✓',
+        Ack::Lost => '✕',
     };
+    let wals = |diagram: &Diagram| diagram.rows.iter().map(|row| tick(row.ack)).collect::<String>();
     let (mut out, mut next) = (format!("$ {command}\n"), 0);
     let mut before = Diagram::of(&path, &cluster, Cursor::default(), false);
     while let Some(step) =
@@ -31,8 +34,8 @@ fn play(scene: &mut Scene, command: &str) -> String {
             writeln!(out, "{}   {:?}: {}", wals(&frame.diagram), frame.hops, tokens.on(frame.hops[0]).text)
                 .unwrap();
         }
-        let token = tokens.resting(&after, phase);
-        writeln!(out, "{} {phase:?}: {} ({:?})", wals(&after), token.text, token.kind).unwrap();
+        let value = tokens.value(phase).map(|token| format!(": {} ({:?})", token.text, token.kind));
+        writeln!(out, "{} {phase:?}{}", wals(&after), value.unwrap_or_default()).unwrap();
         (before, next) = (after, step + 1);
     }
     out
@@ -44,7 +47,9 @@ fn motion_of_an_encrypted_write_and_its_read() {
     scene.page.type_line(2, "kubectl get secrets -w");
     scene.page.pass(1);
     let create = r#"echo '{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {pin: abc}}' | kubectl apply -f -"#;
-    assert_explains!([create, "kubectl get secret a"].map(|command| play(scene, command)).join("\n"));
+    assert_explains!(
+        [create, "kubectl get secret a -o yaml"].map(|command| play(scene, command, "data.pin")).join("\n")
+    );
 }
 
 #[test]
@@ -52,7 +57,26 @@ fn motion_of_a_lost_message_and_of_refusals() {
     let scene = &mut Scene::led_by("m2");
     scene.fault(Fault::Cut { from: "m2".into(), to: "m3".into(), both: false });
     let commands = ["etcdctl put /a b", "kubectl create configmap A_", "kubectl get configmap missing"];
-    assert_explains!(commands.map(|command| play(scene, command)).join("\n"));
+    assert_explains!(commands.map(|command| play(scene, command, "metadata.name")).join("\n"));
+}
+
+#[test]
+fn no_other_field_stands_in_for_the_followed_one() {
+    use trace::Phase::{Admission, Encode, Request, Respond};
+
+    let scene = &mut Scene::new(bare());
+    let mut forms = |manifest: &str, field| {
+        let id = scene.run(&format!("{manifest} | kubectl create --validate=false -f -"));
+        let tokens = Tokens { explanation: &scene.explanation(id), field: Some(field) };
+        [Request, Admission, Encode, Respond].map(|phase| tokens.value(phase).map_or("-".into(), |t| t.text))
+    };
+    let dropped = "echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, colour: red}'";
+    assert_eq!(forms(dropped, "colour"), ["red", "-", "-", "-"]);
+    let binary = "echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: b}, binaryData: {x: AP8=}}'";
+    assert_eq!(forms(binary, "binaryData.x"), ["AP8=", "00 ff", "00 ff", "AP8="]);
+    let large = r"printf '{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {x: x%01000000d}}' 0";
+    let text = format!("x{}…", "0".repeat(39));
+    assert_eq!(forms(large, "data.x"), [&text, &text, "78 30 30 30 30…", &text]);
 }
 
 #[test]

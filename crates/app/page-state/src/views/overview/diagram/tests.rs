@@ -48,31 +48,31 @@ fn at(path: &Path, cluster: &Cluster, phase: Phase) -> Diagram {
     Diagram::of(path, cluster, stepper.cursor(path), false)
 }
 
-fn between_members(diagram: &Diagram) -> Vec<Wire> {
-    let wires = diagram.wires.iter().map(|(wire, _)| *wire);
-    wires.filter(|wire| matches!(wire, Wire::Forward(..) | Wire::Broadcast(..))).collect()
+fn acks(diagram: &Diagram) -> Vec<Ack> {
+    diagram.rows.iter().map(|row| row.ack).collect()
 }
 
 const STEADY: [RaftRole; 3] = [RaftRole::Leader, RaftRole::Follower, RaftRole::Follower];
 const AFTER_ELECTION: [RaftRole; 3] = [RaftRole::Stopped, RaftRole::Follower, RaftRole::Leader];
 
 #[test]
-fn a_follower_forwards_and_only_the_leader_sends_entries() {
-    let diagram = at(&forwarded_write(), &cluster(STEADY), Phase::Replicate);
-    assert!(diagram.wires.contains(&(Wire::ToEtcd(Phase::Encrypt, Some(1)), true)));
-    let expected = [Wire::Forward(1, 0), Wire::Broadcast(0, 1), Wire::Broadcast(0, 2), Wire::Broadcast(0, 0)];
-    assert_eq!(between_members(&diagram), expected);
+fn rows_show_only_what_has_happened_by_the_current_step() {
+    let marks = |phase| {
+        let row = &at(&forwarded_write(), &cluster(STEADY), phase).rows[1];
+        (row.ack, row.revision)
+    };
+    assert_eq!(marks(Phase::Key), (Ack::Pending, None));
+    assert_eq!(marks(Phase::Replicate), (Ack::Given, None));
+    assert_eq!(marks(Phase::Store), (Ack::Given, Some(258)));
 }
 
 #[test]
-fn rows_show_only_what_has_happened_by_the_current_step() {
-    let marks = |phase| {
-        let diagram = at(&forwarded_write(), &cluster(STEADY), phase);
-        (diagram.rows[1].appended, diagram.rows[1].revision, between_members(&diagram).len())
-    };
-    assert_eq!(marks(Phase::Key), (false, None, 0));
-    assert_eq!(marks(Phase::Replicate), (true, None, 4));
-    assert_eq!(marks(Phase::Store), (true, Some(258), 4));
+fn a_lost_entry_is_marked_from_replicate_on_unless_it_was_sent_again() {
+    let mut path = forwarded_write();
+    path.lost = ["m2", "m3"].map(|to| ("m1".into(), to.into())).into();
+    path.explanation.members[2].appended = None;
+    assert_eq!(acks(&at(&path, &cluster(STEADY), Phase::Key)), [Ack::Pending; 3]);
+    assert_eq!(acks(&at(&path, &cluster(STEADY), Phase::Replicate)), [Ack::Given, Ack::Given, Ack::Lost]);
 }
 
 #[test]
@@ -82,12 +82,11 @@ fn a_finished_request_keeps_the_leader_of_its_time() {
 }
 
 #[test]
-fn in_a_running_request_the_label_moves_and_the_old_leaders_arrows_go() {
+fn in_a_running_request_the_label_moves() {
     let mut path = forwarded_write();
     path.steps.finished = false;
     let diagram = at(&path, &cluster(AFTER_ELECTION), Phase::Replicate);
     assert_eq!(Vec::from_iter(diagram.rows.iter().map(|row| row.role)), AFTER_ELECTION);
-    assert_eq!(between_members(&diagram), [Wire::Broadcast(2, 2)]);
 }
 
 #[test]
@@ -102,7 +101,7 @@ fn a_rejected_request_returns_without_reaching_etcd() {
         is_earlier: false,
     };
     path.explanation.phases = vec![failed];
-    assert_eq!(at(&path, &cluster(STEADY), Phase::Request).boxes[1].state, PhaseState::Failed);
+    assert_eq!(at(&path, &cluster(STEADY), Phase::Request).stops[1].state, PhaseState::Failed);
     let wires = at(&path, &cluster(STEADY), Phase::Respond).wires;
     let travelled: Vec<_> =
         wires.into_iter().filter_map(|(wire, travelled)| travelled.then_some(wire)).collect();
@@ -113,10 +112,10 @@ fn a_rejected_request_returns_without_reaching_etcd() {
 }
 
 #[test]
-fn a_role_that_has_changed_since_the_request_is_marked_as_past() {
+fn a_role_that_has_changed_since_the_request_says_so() {
     let rows = at(&forwarded_write(), &cluster(AFTER_ELECTION), Phase::Replicate).rows;
-    let captions: Vec<_> = rows.iter().map(|row| i18n::T::default().s(row.caption)).collect();
-    assert_eq!(captions, ["was leader", "follower", "was follower"]);
+    let captions: Vec<_> = rows.iter().map(|row| i18n::T::default().s(row.look.caption)).collect();
+    assert_eq!(captions, ["down now", "follower", "leads now"]);
 }
 
 #[test]
@@ -126,7 +125,7 @@ fn a_leader_that_stopped_before_the_proposal_arrived_is_drawn_as_stopped() {
     path.explanation.members.iter_mut().for_each(|member| (member.appended, member.revision) = (None, None));
     let diagram = at(&path, &cluster(AFTER_ELECTION), Phase::Replicate);
     assert_eq!(diagram.rows[0].role, RaftRole::Stopped);
-    assert_eq!(between_members(&diagram), [Wire::Forward(1, 0)]);
+    assert_eq!(acks(&diagram), [Ack::Pending; 3]);
 }
 
 #[test]
@@ -138,7 +137,7 @@ fn a_request_to_another_etcd_is_not_drawn_on_the_cluster() {
     let Diagram { rows, is_elsewhere, .. } = at(&path, &cluster(STEADY), Phase::Store);
     assert!(is_elsewhere);
     assert_eq!(
-        rows.iter().map(|row| (&*row.name, row.revision)).collect::<Vec<_>>(),
+        rows.iter().map(|row| (&*row.look.name, row.revision)).collect::<Vec<_>>(),
         [("default@1", Some(258))]
     );
 }
