@@ -5,6 +5,7 @@ use super::request::request_object;
 use crate::request_trace::info;
 use crate::subject;
 use crate::walk::Walk;
+use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use inspect::followed::field;
 use inspect::provenance::{Provenance, leaves};
@@ -41,7 +42,7 @@ fn sent(walk: &Walk) -> Option<String> {
     let body = request_object(walk.t).filter(|body| body.as_obj().is_some() && !omits_items(body))?;
     let mut from = Provenance::default();
     from.mark_sent(&body, walk.t.client.is_user());
-    field(&body, None, &from).filter(|_| body.str_at("kind") != "Binding")
+    field(&body, None, &from).filter(|_| Gvk::of_json(&body).kind != "Binding")
 }
 
 /// Reports whether a strategic merge patch changes a list of several items. Its indexes are then not the object's.
