@@ -6,7 +6,7 @@ import type { App } from "../e2e/support/app";
 import { test as base } from "../e2e/support/fixtures";
 import { readExercises } from "../e2e/support/lessons";
 import { CAPTION } from "../e2e/support/presenting";
-import { follow, panelTab, setSpeed, showStages, step } from "../e2e/support/stepping";
+import { follow, setSpeed, showStages, showSummary, step } from "../e2e/support/stepping";
 import { addCopy, grade, solve } from "../e2e/support/teaching";
 import { median, row, seconds } from "./report";
 import { timeLoading } from "./timings";
@@ -131,7 +131,7 @@ test("interaction", async ({ app, page }) => {
   await point("Summary", ".cm-content [data-f]", [".cm-content .highlighted"]);
   await showStages(app);
   await point("Stages", ".cm-content [data-f]", [".cm-content .highlighted", ".byte.highlighted"]);
-  await app.click(panelTab("summary"));
+  await showSummary(app);
   await page.click("[data-view=bytes]");
   await page.click('.by .segmented button:text("Hex")');
   await page.click("[data-tab=detail]");

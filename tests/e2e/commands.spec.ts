@@ -14,10 +14,10 @@ test("a file with a slip opens on its objects, and the error leads to its line",
   expect(await currentScreen(app)).toBe("client");
   await expectRequest(app, /^POST configmaps .* 400$/);
 
-  await app.press("Enter", app.locator("button.request", "POST 201"));
+  await app.press("Enter", app.locator("button.request", /POST.*201/));
   await expectRequest(app, /^POST configmaps .* 201$/);
   expect(await currentScreen(app)).toBe("client");
-  await expect(app.locator("button.request", "POST 201")).toBeFocused();
+  await expect(app.locator("button.request", /POST.*201/)).toBeFocused();
   await step(app);
   expect(await currentScreen(app)).toBe("request");
   await app.do("back");

@@ -32,7 +32,7 @@ test("a first visit reaches the stored bytes and reads them back", JOURNEY, asyn
   const app = await open(LAPTOP);
   await app.expectVisible(".start");
   await stepTo(app, "storage");
-  await expect(app.locator(".key-parts .part")).toHaveText(["/registry", "pods", "default", "dnsutils"]);
+  await expect(app.locator(".key-parts .part")).toHaveText(["/registry", "/pods", "/default", "/dnsutils"]);
 
   // Back rewinds the cluster, and Next runs it again to the same event.
   const atKey = await app.state("event");
@@ -69,7 +69,7 @@ test("a typed read of an encrypted Secret is replayed without pausing the cluste
   await app.showTab("detail");
   await app.expectText(".inspector", "kind: Secret");
   await stepTo(app, "range");
-  await app.expectVisible(".key-history .chosen");
+  await app.expectVisible(".key-revisions .chosen");
   await showStages(app);
   await app.expectVisible(".key-index .chosen");
   await app.expectAccessible();

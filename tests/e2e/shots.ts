@@ -9,7 +9,7 @@ import { parse, stringify } from "yaml";
 import { type App, PRIMARY } from "./support/app";
 import { LAPTOP, PHONE, test } from "./support/fixtures";
 import { Learner, saveResult } from "./support/lessons";
-import { panelTab, showStages, stepToScreen } from "./support/stepping";
+import { showStages, showSummary, stepToScreen } from "./support/stepping";
 import { grade, openEditor } from "./support/teaching";
 
 const DIR = process.env.SHOTS ?? "target/shots";
@@ -170,7 +170,7 @@ const STATES = Object.entries<(app: App) => Promise<void>>({
   encode: (app) => stepToScreen(app, "encode"),
   stages: showStages,
   replicate: async (app) => {
-    await app.click(panelTab("summary"));
+    await showSummary(app);
     await stepToScreen(app, "replicate");
   },
   store: (app) => stepToScreen(app, "store"),

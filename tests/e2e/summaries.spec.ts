@@ -6,8 +6,8 @@ import {
   expectRequest,
   CONCLUSION,
   OUTCOME,
+  STAGES,
   currentScreen,
-  panelTab,
   selectPhase,
   step,
   stepTo,
@@ -110,10 +110,11 @@ const SITUATIONS: Record<string, Situation> = {
 /** Describes everything in Overview that scrolls, is cut off or reaches out of its box. */
 function misfits(app: App) {
   return app.element(".view-column").evaluate((overview) => {
-    // These abbreviate a value of any length on purpose: a command, the bytes of a key's part, and a row's grid.
-    const abbreviated = ".outcome-line code, .key-parts .bytes, .hex-box, .hex-box *";
+    // These abbreviate a value of any length on purpose: a command, a request's body, and a row's grid.
+    // A member's caption drops its icon, and its word is checked.
+    const abbreviated = ".outcome-line code, .body-text, .member-caption, .hex-box, .hex-box *";
     const boxes =
-      ".phase, .member, .member .wal, .member .database, .process, .cache-box, .tile, .node, .phase-panel > header";
+      ".phase, .member, .member .wal, .member .database, .process, .cache-box, .part, .node, .phase-panel > header";
     const frame = overview.getBoundingClientRect();
     return Array.from(overview.querySelectorAll<HTMLElement>("*")).flatMap((e) => {
       if (!e.offsetParent || e.matches(`${abbreviated}, select, select *`) || e.closest(".visually-hidden")) return [];
@@ -180,23 +181,44 @@ test("pointing at a field in the editor finds it in the summaries", async ({ ope
   const app = await open(LAPTOP);
   const field = (text: string) => app.locator(".cm-content [data-f]", text).first();
   await stepTo(app, "codec");
-  await expect(app.locator(".encoded-field")).toHaveAttribute("data-field", "metadata.name");
-  await app.expectText(".encoded-field code", "64 6e 73 75 74 69 6c 73");
-  await app.hover(field("agnhost"));
   await expect(app.locator(".encoded-field")).toHaveAttribute("data-field", "spec.containers[0].image");
-  await app.expectText(".encoded-field code", /^72 65 67 69 73 74 72 79/);
+  await app.expectText(".encoded-field mark.part", "72 65 67 69 73 74 72 79…");
+  await app.hover(field("dnsutils"));
+  await expect(app.locator(".encoded-field")).toHaveAttribute("data-field", "metadata.name");
+  await app.expectText(".encoded-field mark.part", "64 6e 73 75 74 69 6c 73");
   await app.resume();
   await app.finish();
 
   // The diff of an update contains a field of the manifest.
   await app.run("sed s/2.39/2.40/ dnsutils.yaml | kubectl apply -f -");
   await selectPhase(app, "admission");
-  await app.expectAbsent(".yaml-diff .linked");
-  await app.hover(field("agnhost"));
   await app.expectText(".yaml-diff .added.linked", "agnhost:2.40");
 });
 
-test("the phases and the panel's tabs work by keyboard", async ({ open }) => {
+test("each summary marks the password in the form that it has there", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.writeFile(
+    "db.yaml",
+    "{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: hunter2}}",
+  );
+  await app.run("kubectl apply -f db.yaml");
+  const hex = "68 75 6e 74 65 72 32";
+  const forms = {
+    request: ["hunter2"],
+    key: [],
+    encode: ["hunter2", hex],
+    encrypt: ["hunter2", "hunter2"],
+    store: [hex],
+    respond: [hex, "aHVudGVyMg=="],
+    notify: ["hunter2"],
+  };
+  for (const [phase, marks] of Object.entries(forms)) {
+    await selectPhase(app, phase);
+    expect(await app.locator(".summary-figure mark").allInnerTexts(), phase).toEqual(marks);
+  }
+});
+
+test("the phases and Stages work by keyboard", async ({ open }) => {
   const app = await open(LAPTOP);
   const expectFocus = (selector: string) => expect(app.locator(selector)).toBeFocused();
   await app.run(CREATE);
@@ -206,17 +228,14 @@ test("the phases and the panel's tabs work by keyboard", async ({ open }) => {
   await expectFocus('.phase[data-phase="key"][aria-current="step"]');
   await app.expectVisible(".key-parts");
 
-  // After the six remaining phases come the tabs. In them, the arrows switch the tab and do not step.
-  for (let i = 0; i < 7; i++) await app.press("Tab");
-  await expectFocus(`${panelTab("summary")}[aria-pressed="true"]`);
-  await app.press("ArrowRight");
-  await expectFocus(`${panelTab("stages")}[aria-pressed="true"]`);
+  await app.press("Enter", STAGES);
+  await expectFocus(`${STAGES}[aria-pressed="true"]`);
   await app.expectVisible('.payload-body[data-stage="storage"]');
-  await app.press("ArrowLeft");
-  await expectFocus(`${panelTab("summary")}[aria-pressed="true"]`);
+  await app.press("Space");
+  await expectFocus(`${STAGES}[aria-pressed="false"]`);
   await app.expectVisible(".key-parts");
 
-  // Elsewhere they step.
+  // The arrows step.
   await app.press("ArrowRight", ".summary-body");
   expect(await currentScreen(app)).toBe("encode");
   await expectFocus(".summary-body");

@@ -13,11 +13,12 @@ export const CONCLUSION = '[data-cell="conclusion"]';
 export const expectRequest = (app: App, name: RegExp) =>
   expect(app.locator(".outcome-line")).toHaveAttribute("data-request", name);
 
-/** A tab of Overview's panel. */
-export const panelTab = (name: "summary" | "stages") =>
-  `.phase-panel > header .segmented button:nth-child(${name === "summary" ? 1 : 2})`;
+/** The button that switches Overview's panel between a phase's summary and its stages. */
+export const STAGES = '[data-do="stages"]';
 
-export const showStages = (app: App) => app.click(panelTab("stages"));
+export const showStages = (app: App) => app.click(`${STAGES}[aria-pressed="false"]`);
+
+export const showSummary = (app: App) => app.click(`${STAGES}[aria-pressed="true"]`);
 
 export const selectPhase = (app: App, phase: string) => app.click(`.phase[data-phase="${phase}"]`);
 

@@ -28,6 +28,7 @@ pub mod processes;
 pub mod scroll_to_field;
 pub mod search_field;
 pub mod size;
+pub mod size_bar;
 pub mod snapshot;
 pub mod splitter;
 pub mod tabs;

@@ -2,16 +2,18 @@
 
 use i18n::{command, msg, num, say};
 use protocol::TraceId;
-use protocol::explanation::command::{CommandExplanation, Mark, ObjectRow, RowKind, RowResult, SentRequest};
+use protocol::explanation::command::{
+    CommandExplanation, CommandResult, Mark, ObjectRow, RowKind, RowResult, SentRequest,
+};
 use protocol::query::{CommandQuery, MergeQuery};
 use trace::{FileLine, Phase};
 use yew::prelude::*;
 
 use super::Scene;
+use super::summary::body;
 use super::summary::merge::three_way;
-use super::summary::parts::{error, head};
+use super::summary::parts::{error, head, path};
 use crate::actions::{changes, files, step};
-use crate::evidence::Item;
 use crate::highlight::use_highlight;
 use crate::query::{COMMAND_ROWS, use_query};
 use crate::state::views::changes::ChangesAction;
@@ -23,7 +25,6 @@ const MORE_ROWS: u32 = 200;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub scene: Scene,
-    pub zoom: f64,
 }
 
 #[component(ClientPanel)]
@@ -66,7 +67,7 @@ pub fn client_panel(props: &Props) -> Html {
         >
             <header>
                 <h2 id="panel-title">
-                    <span class="phase-name" lang="en">{ &e.program }</span>
+                    <span class="phase-name part-client" lang="en">{ &e.program }</span>
                     { " " }
                     { t.s(question) }
                     if let Some(row) = named { { " " }<span class="label" lang="en">{ &row.title }</span> }
@@ -81,21 +82,7 @@ pub fn client_panel(props: &Props) -> Html {
                     />
                 }
             </header>
-            <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s(msg::PANEL_SUMMARY)}>
-                <div class="summary-content" style={format!("--zoom:{:.3}", props.zoom)}>
-                    <p
-                        class="conclusion"
-                        aria-live="polite"
-                        data-cell="conclusion"
-                        data-part={Item::Phase(Phase::Client).name()}
-                    >
-                        <b>{ conclusion.lead }</b>
-                        { " " }
-                        <span>{ conclusion.rest }</span>
-                    </p>
-                    { picture }
-                </div>
-            </div>
+            { body(t, Some(Phase::Client), conclusion, picture) }
         </section>
     }
 }
@@ -129,7 +116,7 @@ fn requests(ui: &Ui, e: &CommandExplanation, selected: TraceId, show_more: Callb
                         { say!(t, msg::CLIENT_DISCOVERY_FOLD, n = num(e.discovery_count as u64)) }
                     </summary>
                     <span class="requests">
-                        for request in &e.discovery { { chip(ui, request, &request.target, selected) } }
+                        for request in &e.discovery { { chip(ui, request, true, selected) } }
                     </span>
                 </details>
             }
@@ -142,6 +129,22 @@ fn objects(ui: &Ui, e: &CommandExplanation, selected: TraceId) -> Html {
     if let [ObjectRow { result: RowResult::Invalid(_, message), line, .. }] = &e.rows[..] {
         return html! {
             <>{ error(message) }<p>{ line.as_ref().map(|at| line_link(ui, at, "button small")) }</p></>
+        };
+    }
+    if let [row] = &e.rows[..]
+        && !row.requests.is_empty()
+        && row.result != RowResult::Untraced
+        && e.row_count() == 1
+    {
+        return html! {
+            <>
+                <ol class="exchanges" data-cell="objects">
+                    for request in &row.requests { <li>{ chip(ui, request, true, selected) }</li> }
+                    { omitted(row).map(|text| html! { <li>{ text }</li> }) }
+                </ol>
+                // The headline has the result.
+                { result(ui, e, row, !matches!(e.result, CommandResult::One(_))) }
+            </>
         };
     }
     let folds = e.count(RowKind::Empty) > 1 && e.count(RowKind::Empty) < e.row_count();
@@ -168,8 +171,33 @@ fn objects(ui: &Ui, e: &CommandExplanation, selected: TraceId) -> Html {
 }
 
 fn row(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, selected: TraceId) -> Html {
-    let t = ui.t;
     let is_selected = row.requests.iter().any(|request| request.trace == selected);
+    html! {
+        <tr class={is_selected.then_some("selected-row")}>
+            <th scope="row" lang="en">
+                if row.title.is_empty() { { ui.t.s(msg::ROW_DOCUMENT) } } else { { &row.title } }
+            </th>
+            <td>
+                <span class="requests">
+                    for request in row.requests.iter().filter(|_| row.result != RowResult::Untraced) {
+                        { chip(ui, request, false, selected) }
+                    }
+                    { omitted(row) }
+                </span>
+            </td>
+            <td>{ result(ui, e, row, true) }</td>
+        </tr>
+    }
+}
+
+fn omitted(row: &ObjectRow) -> Option<Html> {
+    (row.omitted > 0)
+        .then(|| html! { <span class="label">{ format!("+{}", num(row.omitted as u64)) }</span> })
+}
+
+/// Renders what has become of an object, with the links that explain it.
+fn result(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, names_result: bool) -> Html {
+    let t = ui.t;
     let tone = match row.kind {
         RowKind::Failed => Some("bad"),
         RowKind::Unknown => Some("warn"),
@@ -177,40 +205,23 @@ fn row(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, selected: TraceId) -> H
         _ => None,
     };
     html! {
-        <tr class={is_selected.then_some("selected-row")}>
-            <th scope="row" lang="en">
-                if row.title.is_empty() { { t.s(msg::ROW_DOCUMENT) } } else { { &row.title } }
-            </th>
-            <td>
-                <span class="requests">
-                    for request in row.requests.iter().filter(|_| row.result != RowResult::Untraced) {
-                        { chip(ui, request, &request.status, selected) }
-                    }
-                    if row.omitted > 0 {
-                        <span class="label">{ format!("+{}", num(row.omitted as u64)) }</span>
-                    }
-                </span>
-            </td>
-            <td>
-                <span class="row-result">
-                    <span class={tone}>{ command::result(t, e, row) }</span>
-                    if row.is_pruned { <span>{ t.s(msg::ROW_PRUNED) }</span> }
-                    if !row.since.other_revisions.is_empty() { <span>{ command::other_writes(t, row) }</span> }
-                    if row.since.recreated_at.is_some() { <span>{ command::recreation(t, row) }</span> }
-                    { row.line.as_ref().map(|at| line_link(ui, at, "link")) }
-                    { reason_link(ui, row) }
-                    if let Some((id, n)) = row.since.effects {
-                        <button
-                            class="link"
-                            data-do="open-changes"
-                            onclick={changes::open(ui, ChangesAction::Reveal(id))}
-                        >
-                            { say!(t, msg::ROW_EFFECTS, n = num(n as u64)) }
-                        </button>
-                    }
-                </span>
-            </td>
-        </tr>
+        <span class="row-result">
+            if names_result { <span class={tone}>{ command::result(t, e, row) }</span> }
+            if row.is_pruned { <span>{ t.s(msg::ROW_PRUNED) }</span> }
+            if !row.since.other_revisions.is_empty() { <span>{ command::other_writes(t, row) }</span> }
+            if row.since.recreated_at.is_some() { <span>{ command::recreation(t, row) }</span> }
+            { row.line.as_ref().map(|at| line_link(ui, at, "link")) }
+            { reason_link(ui, row) }
+            if let Some((id, n)) = row.since.effects {
+                <button
+                    class="link"
+                    data-do="open-changes"
+                    onclick={changes::open(ui, ChangesAction::Reveal(id))}
+                >
+                    { say!(t, msg::ROW_EFFECTS, n = num(n as u64)) }
+                </button>
+            }
+        </span>
     }
 }
 
@@ -229,7 +240,7 @@ fn reason_link(ui: &Ui, row: &ObjectRow) -> Option<Html> {
 }
 
 /// Renders a request as a button that draws it.
-fn chip(ui: &Ui, request: &SentRequest, detail: &str, selected: TraceId) -> Html {
+fn chip(ui: &Ui, request: &SentRequest, has_target: bool, selected: TraceId) -> Html {
     let (ui, trace, role) = (ui.clone(), request.trace, request.is_auxiliary.then_some("auxiliary"));
     html! {
         <button
@@ -240,7 +251,10 @@ fn chip(ui: &Ui, request: &SentRequest, detail: &str, selected: TraceId) -> Html
             disabled={!request.has_steps}
             onclick={move |_| step::select_request(&ui, trace, Phase::Client)}
         >
-            { format!("{} {detail}", request.verb) }
+            <b>{ &request.verb }</b>
+            { " " }
+            if has_target { <span class="target">{ path(&request.target) }{ " " }</span> }
+            <span>{ &request.status }</span>
         </button>
     }
 }

@@ -22,12 +22,16 @@ pub struct Props {
     pub diagram: Diagram,
     #[prop_or(1.0)]
     pub scale: f64,
+    /// The height to add, in px before scaling.
+    #[prop_or_default]
+    pub spare: f64,
     pub tokens: Html,
 }
 
 #[component(DiagramView)]
-pub fn diagram_view(Props { scene, diagram, scale, tokens }: &Props) -> Html {
-    let (t, layout, height) = (scene.ui.t, Layout::of(diagram), geometry::height(diagram.rows.len()));
+pub fn diagram_view(Props { scene, diagram, scale, spare, tokens }: &Props) -> Html {
+    let (t, layout) = (scene.ui.t, Layout::of(diagram, *spare));
+    let height = layout.height();
     let mut wires = diagram.wires.clone();
     wires.sort_by_key(|(_, travelled)| *travelled);
     let place = |(x, y)| format!("left:{x}px;top:{y}px");
@@ -61,10 +65,10 @@ pub fn diagram_view(Props { scene, diagram, scale, tokens }: &Props) -> Html {
                 height={height.to_string()}
                 aria-hidden="true"
             >
-                { for wires.iter().map(|(piece, travelled)| wire(diagram, *piece, *travelled)) }
+                { for wires.iter().map(|(piece, travelled)| wire(diagram, layout, *piece, *travelled)) }
             </svg>
             if diagram.has_cache() {
-                <div class="cache-box part-api" style={geometry::WATCH_CACHE.style()}>
+                <div class="cache-box part-api" style={layout.watch_cache().style()}>
                     { icon(Icon::Layers) }
                     <span>{ t.s(msg::VIEW_CACHE) }</span>
                 </div>
@@ -80,7 +84,7 @@ pub fn diagram_view(Props { scene, diagram, scale, tokens }: &Props) -> Html {
                     { stop::button(scene, diagram, each) }
                 </div>
             }
-            <Members scene={scene.clone()} diagram={diagram.clone()} is_placed=true />
+            <Members scene={scene.clone()} diagram={diagram.clone()} layout={Some(layout)} />
             { tokens.clone() }
         </div>
     }
@@ -88,7 +92,7 @@ pub fn diagram_view(Props { scene, diagram, scale, tokens }: &Props) -> Html {
 
 #[component(StopList)]
 pub fn stop_list(Props { scene, diagram, tokens, .. }: &Props) -> Html {
-    let part = |stop: &Stop| part_of(diagram, stop.report.phase);
+    let part = |stop: &Stop| part_of(diagram.pipeline, stop.report.phase);
     let first_in_etcd = diagram.stops.iter().position(|stop| part(stop) == "part-etcd").unwrap_or_default();
     let (out, rest) = diagram.stops.split_at(first_in_etcd);
     let (in_etcd, back) = rest.split_at(rest.iter().take_while(|stop| part(stop) == "part-etcd").count());
@@ -104,7 +108,7 @@ pub fn stop_list(Props { scene, diagram, tokens, .. }: &Props) -> Html {
             </ol>
         }
     };
-    let outside = part_of(diagram, Phase::Request);
+    let outside = part_of(diagram.pipeline, Phase::Request);
     html! {
         <div class="stop-list" role="group" aria-label={scene.ui.t.s(msg::OVERVIEW_DIAGRAM)}>
             if scene.command.is_some() { { client(scene, diagram, None) } }
@@ -116,7 +120,7 @@ pub fn stop_list(Props { scene, diagram, tokens, .. }: &Props) -> Html {
                 { list(in_etcd) }
                 <div class="member-column">
                     <p class="process-title">{ etcd_note(scene, diagram) }<b lang="en">{ "etcd" }</b></p>
-                    <Members scene={scene.clone()} diagram={diagram.clone()} is_placed=false />
+                    <Members scene={scene.clone()} diagram={diagram.clone()} layout={None} />
                 </div>
             </div>
             <div class={classes!("process", "way-back", outside)}>{ list(back) }</div>
@@ -124,7 +128,7 @@ pub fn stop_list(Props { scene, diagram, tokens, .. }: &Props) -> Html {
     }
 }
 
-fn wire(diagram: &Diagram, wire: Wire, travelled: bool) -> Html {
+fn wire(diagram: &Diagram, layout: Layout, wire: Wire, travelled: bool) -> Html {
     let (class, has_head) = match wire {
         Wire::Event | Wire::ToCache => (Some("watch"), false),
         Wire::ToWatchers => (Some("watch"), true),
@@ -137,13 +141,15 @@ fn wire(diagram: &Diagram, wire: Wire, travelled: bool) -> Html {
     };
     let draw = |points: &[_], phase| {
         html! {
-            <g class={classes!("wire", part_of(diagram, phase), class, travelled.then_some("travelled"))}>
-                <path d={geometry::line(points)} />
+            <g
+                class={classes!("wire", part_of(diagram.pipeline, phase), class, travelled.then_some("travelled"))}
+            >
+                <path d={geometry::line(points, 7.0)} />
                 if has_head { <path class="wire-head" d={geometry::head(points)} /> }
             </g>
         }
     };
-    let points = Layout::of(diagram).wire(wire);
+    let points = layout.wire(wire);
     match wire {
         Wire::Next(_, to) => draw(&points, to),
         // The line has the colour of the box that it is in.

@@ -26,7 +26,7 @@ impl Rect {
     }
 }
 
-/// The top of the boxes, and the heights of the three lines.
+/// The top of the boxes, and the least heights of the three lines.
 const TOP: f64 = 7.0;
 const OUT: f64 = 63.0;
 const BACK: f64 = 143.0;
@@ -44,16 +44,17 @@ const DATABASE: f64 = 692.0;
 const MEMBERS: f64 = 100.0;
 const MIN_PITCH: f64 = 26.0;
 
-pub const WATCH_CACHE: Rect = Rect(148.0, WATCH - 15.0, 136.0, 30.0);
 /// The place of the label on [`Wire::Retry`].
 pub const RETRY: Point = (330.0, TOP - 4.0);
 
 /// The diagram of one pipeline with a number of members.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 pub struct Layout {
     pipeline: Pipeline,
     members: usize,
     has_cache: bool,
+    /// The height beyond [`height`], over which the lines and the members spread.
+    spare: f64,
 }
 
 /// Returns the diagram's height, which grows from five members.
@@ -62,21 +63,44 @@ pub fn height(members: usize) -> f64 {
 }
 
 impl Layout {
-    pub fn of(diagram: &Diagram) -> Layout {
-        Layout { pipeline: diagram.pipeline, members: diagram.rows.len(), has_cache: diagram.has_cache() }
+    pub fn of(diagram: &Diagram, spare: f64) -> Layout {
+        Layout {
+            pipeline: diagram.pipeline,
+            members: diagram.rows.len(),
+            has_cache: diagram.has_cache(),
+            spare,
+        }
+    }
+
+    pub fn height(self) -> f64 {
+        height(self.members) + self.spare
+    }
+
+    /// Returns the height of the response's line, and of the watch event's.
+    fn lines(self) -> (f64, f64) {
+        let spare = self.height() - height(0);
+        (BACK + spare * 0.45, WATCH + spare * 0.85)
+    }
+
+    pub fn watch_cache(self) -> Rect {
+        Rect(148.0, self.lines().1 - 15.0, 136.0, 30.0)
     }
 
     fn column(self, left: f64, right: f64, top: f64) -> Rect {
-        Rect(left, top, right - left, height(self.members) - TOP - top)
+        Rect(left, top, right - left, self.height() - TOP - top)
     }
 
     pub fn client(self) -> Rect {
         let whole = self.column(7.0, CLIENT, TOP);
-        if self.pipeline.is_write() { Rect(whole.0, TOP, whole.2, 150.0) } else { whole }
+        if self.pipeline.is_write() {
+            Rect(whole.0, TOP, whole.2, self.watchers().1 - 2.0 * TOP)
+        } else {
+            whole
+        }
     }
 
     pub fn watchers(self) -> Rect {
-        self.column(7.0, CLIENT, 164.0)
+        self.column(7.0, CLIENT, 2.0 * self.lines().1 + TOP - self.height() + 1.0)
     }
 
     pub fn api_server(self) -> Rect {
@@ -88,13 +112,14 @@ impl Layout {
     }
 
     pub fn member(self, row: usize) -> Rect {
-        let pitch = (114.0 / self.members.max(3) as f64).max(MIN_PITCH);
+        let pitch = (self.height() - MEMBERS - 10.0) / self.members.max(3) as f64;
         let gap = if self.members > 3 { 2.0 } else { 4.0 };
         Rect(ETCD + 7.0, MEMBERS + pitch * row as f64, 228.0, pitch - gap)
     }
 
     /// Returns the middle of a phase's circle.
     pub fn stop(self, phase: Phase) -> Point {
+        let (back, watch) = self.lines();
         let out = |index: f64| (132.0 + 80.0 * index, OUT);
         match (phase, self.pipeline) {
             (Phase::Request, _) if self.pipeline.is_direct() => out(2.0),
@@ -106,13 +131,13 @@ impl Layout {
             (Phase::Encrypt, _) => out(4.0),
             (Phase::Replicate | Phase::ReadIndex, _) => (LOG - 6.0, OUT),
             (Phase::Store | Phase::Range, _) | (Phase::Notify, Pipeline::EtcdWatch) => (DATABASE + 4.0, OUT),
-            (Phase::Respond, Pipeline::Read) => (194.0, BACK),
-            (Phase::Respond, _) if self.pipeline.is_direct() => (out(2.0).0, BACK),
-            (Phase::Notify, Pipeline::EtcdWrite) => (out(2.0).0, WATCH),
-            (Phase::Respond | Phase::Decrypt, _) => (out(4.0).0, BACK),
-            (Phase::Decode, _) => (344.0, BACK),
-            (Phase::Cache, _) => (out(1.25).0, WATCH),
-            (Phase::Notify, _) => (out(4.0).0, WATCH),
+            (Phase::Respond, Pipeline::Read) => (194.0, back),
+            (Phase::Respond, _) if self.pipeline.is_direct() => (out(2.0).0, back),
+            (Phase::Notify, Pipeline::EtcdWrite) => (out(2.0).0, watch),
+            (Phase::Respond | Phase::Decrypt, _) => (out(4.0).0, back),
+            (Phase::Decode, _) => (344.0, back),
+            (Phase::Cache, _) => (out(1.25).0, watch),
+            (Phase::Notify, _) => (out(4.0).0, watch),
         }
     }
 
@@ -127,13 +152,13 @@ impl Layout {
 
     /// Returns where the value rests in a phase.
     pub fn rest(self, phase: Phase) -> Point {
-        let (x, y) = self.stop(phase);
+        let ((x, y), (back, watch), cache) = (self.stop(phase), self.lines(), self.watch_cache());
         match phase {
             _ if y == OUT => (x.clamp(174.0, 410.0), BELOW + 12.0),
-            Phase::Notify if self.has_cache => (WATCH_CACHE.0 + WATCH_CACHE.2 / 2.0, WATCH - 26.0),
-            Phase::Notify => (150.0, WATCH),
-            Phase::Cache => (x + 170.0, WATCH),
-            _ => ((x - 42.0).max(174.0), BACK - 29.0),
+            Phase::Notify if self.has_cache => (cache.0 + cache.2 / 2.0, watch - 26.0),
+            Phase::Notify => (150.0, watch),
+            Phase::Cache => (x + 170.0, watch),
+            _ => ((x - 42.0).max(174.0), back - 29.0),
         }
     }
 
@@ -150,24 +175,25 @@ impl Layout {
 
     /// Returns the corners of a line. Stops cover its ends.
     pub fn wire(self, wire: Wire) -> Vec<Point> {
+        let ((back, watch), cache) = (self.lines(), self.watch_cache());
         let [read, respond, notify] =
             [Phase::Read, Phase::Respond, Phase::Notify].map(|phase| self.stop(phase));
         match wire {
             Wire::Enter => vec![(CLIENT, OUT), self.stop(Phase::Request)],
             Wire::Next(Phase::Route, to @ Phase::Cache) => vec![(self.stop(to).0, BELOW), self.stop(to)],
-            Wire::Next(from @ Phase::Cache, _) => vec![self.stop(from), (respond.0, WATCH), respond],
+            Wire::Next(from @ Phase::Cache, _) => vec![self.stop(from), (respond.0, watch), respond],
             Wire::Next(from, to) | Wire::ToEtcd(from, to) => vec![self.stop(from), self.stop(to)],
             Wire::FromEtcd(to) => vec![(ETCD, self.stop(to).1), self.stop(to)],
             Wire::Return(from) => {
-                let (x, y) = (self.stop(from).0, BACK - 23.0);
+                let (x, y) = (self.stop(from).0, back - 23.0);
                 vec![(x, BELOW), (x, y), (respond.0, y), respond]
             }
-            Wire::Leave => vec![respond, (CLIENT + 1.0, BACK)],
-            Wire::Event => vec![(ETCD, WATCH), notify],
-            Wire::ToCache => vec![notify, (WATCH_CACHE.0 + WATCH_CACHE.2, WATCH)],
-            Wire::ToWatchers if self.has_cache => vec![(WATCH_CACHE.0, WATCH), (CLIENT + 1.0, WATCH)],
-            Wire::ToWatchers => vec![notify, (CLIENT + 1.0, WATCH)],
-            Wire::FromCache => vec![(read.0 - 16.0, WATCH_CACHE.1), (read.0 - 16.0, BELOW)],
+            Wire::Leave => vec![respond, (CLIENT + 1.0, back)],
+            Wire::Event => vec![(ETCD, watch), notify],
+            Wire::ToCache => vec![notify, (cache.0 + cache.2, watch)],
+            Wire::ToWatchers if self.has_cache => vec![(cache.0, watch), (CLIENT + 1.0, watch)],
+            Wire::ToWatchers => vec![notify, (CLIENT + 1.0, watch)],
+            Wire::FromCache => vec![(read.0 - 16.0, cache.1), (read.0 - 16.0, BELOW)],
             Wire::Fetched => {
                 vec![(ETCD, BELOW + 14.0), (read.0 + 16.0, BELOW + 14.0), (read.0 + 16.0, BELOW)]
             }
@@ -180,15 +206,14 @@ impl Layout {
     }
 }
 
-/// Returns the SVG path data of a line with rounded corners.
-pub fn line(points: &[Point]) -> String {
-    const CORNER: f64 = 7.0;
+/// Returns the SVG path data of a line with rounded corners of at most `radius`.
+pub fn line(points: &[Point], radius: f64) -> String {
     let mut points = points.to_vec();
     points.dedup();
     let [first, .., last] = points[..] else { return String::new() };
     let corner = |three: &[Point]| {
         let ((x, y), from, to) =
-            (three[1], toward(three[1], three[0], CORNER), toward(three[1], three[2], CORNER));
+            (three[1], toward(three[1], three[0], radius), toward(three[1], three[2], radius));
         format!("L{} {}Q{x} {y} {} {}", from.0, from.1, to.0, to.1)
     };
     format!(

@@ -16,12 +16,12 @@ use crate::state::views::overview::token::Tokens;
 pub struct Props {
     pub scene: Scene,
     pub diagram: Diagram,
-    /// Whether the rows have their positions in the diagram, and are not a list.
-    pub is_placed: bool,
+    /// Positions the rows. Without it, they are a list.
+    pub layout: Option<Layout>,
 }
 
 #[component(Members)]
-pub fn members(Props { scene, diagram, is_placed }: &Props) -> Html {
+pub fn members(Props { scene, diagram, layout }: &Props) -> Html {
     let (t, highlight) = (scene.ui.t, use_highlight());
     let tokens =
         Tokens { explanation: &scene.path.explanation, field: highlight.state.active().map(|path| &**path) };
@@ -67,7 +67,7 @@ pub fn members(Props { scene, diagram, is_placed }: &Props) -> Html {
     };
     html! {
         for (index, row) in diagram.rows.iter().enumerate() {
-            <div class="member-place" style={is_placed.then(|| Layout::of(diagram).member(index).style())}>
+            <div class="member-place" style={layout.map(|layout| layout.member(index).style())}>
                 <MemberRow
                     ui={scene.ui.clone()}
                     cluster={scene.cluster.clone()}

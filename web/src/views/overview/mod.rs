@@ -38,7 +38,9 @@ use crate::ui::{Seg, Ui};
 const MIN_PANEL_HEIGHT: i32 = 128;
 /// The height that a summary is made for, in px before scaling.
 const PANEL_HEIGHT: f64 = 280.0;
-const MAX_SCALE: f64 = 1.6;
+const MAX_SCALE: f64 = 2.0;
+/// The most that the diagram gains of the height that is left after scaling.
+const MAX_SPARE: f64 = 80.0;
 
 /// The state that the parts of Overview draw.
 #[derive(Clone, PartialEq)]
@@ -93,7 +95,9 @@ pub fn overview(props: &Props) -> Html {
     let fitting = f64::from(size.width) / geometry::WIDTH;
     let unscaled = geometry::height(scene.cluster.members.len());
     let scale = (f64::from(size.height) / (unscaled + PANEL_HEIGHT)).clamp(1.0, MAX_SCALE).min(fitting);
-    let top_height = (unscaled * scale) as i32;
+    let spare =
+        ((f64::from(size.height) / scale - unscaled - PANEL_HEIGHT) / 2.0).clamp(0.0, MAX_SPARE).floor();
+    let top_height = ((unscaled + spare) * scale) as i32;
     let compact = !vertical && size.height - top_height < MIN_PANEL_HEIGHT;
     // With space for only one of them, selecting a stage or a phase shows the panel. Stepping keeps what is shown.
     let position = Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, Position::Move(..)));
@@ -141,7 +145,9 @@ pub fn overview(props: &Props) -> Html {
             () => Vec::new(),
         }
     });
-    let layer = |hops| html! { <TokenLayer path={scene.path.clone()} diagram={diagram.clone()} {hops} /> };
+    let layout = geometry::Layout::of(&diagram, spare);
+    let layer =
+        |hops| html! { <TokenLayer path={scene.path.clone()} diagram={diagram.clone()} {layout} {hops} /> };
     let tokens = match &moving {
         Some(moving) => moving.stage(layer(moving.frame().hops.clone())),
         None => layer(Vec::new()),
@@ -151,7 +157,7 @@ pub fn overview(props: &Props) -> Html {
     let panel = if cursor.screen == Screen::Start && cursor.missing.is_none() {
         Html::default()
     } else if cursor.screen == Screen::Client {
-        html! { <ClientPanel scene={scene.clone()} zoom={if vertical { 1.0 } else { scale }} /> }
+        html! { <ClientPanel scene={scene.clone()} /> }
     } else {
         html! { <Panel scene={scene.clone()} size={Size { height, ..size }} {vertical} {scale} /> }
     };
@@ -162,6 +168,7 @@ pub fn overview(props: &Props) -> Html {
     html! {
         <div
             class={classes!("overview", vertical.then_some("vertical"), compact.then_some("compact"))}
+            style={format!("--zoom:{:.3}", scale.max(1.0))}
             data-step={step.map(|step| step.span.to_string())}
             data-stage={step.map(|step| step.stage.id())}
             data-phase={step.map(|step| step.phase.id())}
@@ -173,9 +180,13 @@ pub fn overview(props: &Props) -> Html {
                     { panel }
                 </div>
             } else {
-                if !compact || !*show_panel { <DiagramView scene={scene.clone()} {diagram} {scale} {tokens} /> }
+                if !compact || !*show_panel {
+                    <DiagramView scene={scene.clone()} {diagram} {scale} {spare} {tokens} />
+                }
                 { for holds }
-                if !compact || *show_panel { { panel } }
+                if !compact || *show_panel {
+                    { panel }
+                }
                 if compact {
                     <Seg
                         label={t.s(msg::VIEW_OVERVIEW)}

@@ -1,4 +1,4 @@
-//! The panel below the diagram: a phase's question, and its Summary or its Stages.
+//! The panel below the diagram: a phase's question, and its summary or its stages.
 
 use i18n::{msg, terms};
 use protocol::ViewKind;
@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::Scene;
 use super::stages::Stages;
+use super::stop::part_of;
 use super::summary::SummaryView;
 use crate::actions::changes;
 use crate::components::size::Size;
@@ -18,7 +19,6 @@ use crate::state::stepper::{Position, Screen, StepperAction};
 use crate::state::view::{KeysAction, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::changes::ChangesAction;
-use crate::ui::Seg;
 
 /// The height of the header, in px.
 const HEADER: i32 = 40;
@@ -58,14 +58,13 @@ pub fn panel(props: &Props) -> Html {
         }
     });
 
-    let (id, number, failed) = match cursor.screen {
+    let (id, part, failed) = match cursor.screen {
         Screen::Phase(phase) => {
             let failed = path.explanation.phase(phase).is_some_and(|report| report.failure.is_some());
-            let number = path.steps.pipeline.position(phase).map(|index| format!("{} ", index + 1));
-            (Some(phase.id()), if failed { Some("✕ ".into()) } else { number }, failed)
+            (Some(phase.id()), part_of(path.steps.pipeline, phase), failed)
         }
-        Screen::Disk => (Some("disk"), None, false),
-        Screen::Start | Screen::Client => (None, None, false),
+        Screen::Disk => (Some("disk"), "part-etcd", false),
+        Screen::Start | Screen::Client => (None, "part-client", false),
     };
     let heading = match cursor.screen {
         Screen::Phase(phase) => {
@@ -74,12 +73,12 @@ pub fn panel(props: &Props) -> Html {
         Screen::Disk => Some((msg::PHASE_DISK, msg::QUESTION_DISK)),
         Screen::Start | Screen::Client => None,
     };
-    let choose = {
+    let toggle = {
         let (ui, trace, selected) =
             (scene.ui.clone(), path.request.trace, scene.stepper.stage_selected(path));
-        move |tab: usize| {
-            ui.stepper(StepperAction::ShowStages(tab == 1));
-            if selected && tab == 0 {
+        move |_| {
+            ui.stepper(StepperAction::ShowStages(!stages));
+            if selected && stages {
                 let position =
                     cursor.step.map_or(Position::Latest, |step| Position::Move(step, Stride::Phase));
                 ui.stepper(StepperAction::Go(Some(trace), position));
@@ -97,7 +96,10 @@ pub fn panel(props: &Props) -> Html {
             <header>
                 <h2 id="panel-title">
                     if let Some((name, question)) = heading {
-                        <span class="phase-name">{ number }{ t.s(name) }</span>
+                        <span class={classes!("phase-name", part)}>
+                            { failed.then_some("✕ ") }
+                            { t.s(name) }
+                        </span>
                         { " " }
                         { t.s(question) }
                     } else {
@@ -105,12 +107,14 @@ pub fn panel(props: &Props) -> Html {
                     }
                 </h2>
                 <span class="spacer" />
-                <Seg
-                    label={t.s(msg::PANEL_LABEL)}
-                    options={vec![AttrValue::from(t.s(msg::PANEL_SUMMARY)), t.s(msg::PANEL_STAGES).into()]}
-                    chosen={usize::from(stages)}
-                    {choose}
-                />
+                <button
+                    class="button small quiet"
+                    data-do="stages"
+                    aria-pressed={stages.to_string()}
+                    onclick={toggle}
+                >
+                    { t.s(msg::PANEL_STAGES) }
+                </button>
                 if let Some(id) = path.explanation.change.filter(|_| ends_write && !stages) {
                     <button
                         class="button small"

@@ -12,11 +12,11 @@ use crate::state::views::overview::diagram::{Diagram, Stop};
 use crate::ui::{Icon, icon};
 
 /// Returns the class of the part in which a phase runs.
-pub fn part_of(diagram: &Diagram, phase: Phase) -> &'static str {
+pub fn part_of(pipeline: Pipeline, phase: Phase) -> &'static str {
     match phase {
         Phase::Replicate | Phase::Store | Phase::ReadIndex | Phase::Range => "part-etcd",
-        Phase::Notify if diagram.pipeline == Pipeline::EtcdWatch => "part-etcd",
-        _ if diagram.pipeline.is_direct() => "part-client",
+        Phase::Notify if pipeline == Pipeline::EtcdWatch => "part-etcd",
+        _ if pipeline.is_direct() => "part-client",
         _ => "part-api",
     }
 }
@@ -26,7 +26,7 @@ pub fn button(scene: &Scene, diagram: &Diagram, stop: &Stop) -> Html {
     let state = if stop.state == PhaseState::Undecided { "undecided" } else { stop.state.id() };
     html! {
         <button
-            class={classes!("phase", part_of(diagram, phase), state, stop.current.then_some("current"))}
+            class={classes!("phase", part_of(diagram.pipeline, phase), state, stop.current.then_some("current"))}
             data-phase={phase.id()}
             aria-current={stop.current.then_some("step")}
             disabled={scene.path.steps.passed.is_empty()}

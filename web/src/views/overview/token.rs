@@ -17,35 +17,38 @@ use crate::ui::{Icon, icon};
 pub struct Props {
     pub path: Ptr<Path>,
     pub diagram: Diagram,
+    pub layout: Layout,
     /// The tokens in motion. Without any, the value rests in the current phase.
     #[prop_or_default]
     pub hops: Vec<Hop>,
 }
 
 #[component(TokenLayer)]
-pub fn token_layer(Props { path, diagram, hops }: &Props) -> Html {
+pub fn token_layer(Props { path, diagram, layout, hops }: &Props) -> Html {
     let highlight = use_highlight();
     let tokens =
         Tokens { explanation: &path.explanation, field: highlight.state.active().map(|path| &**path) };
-    let layout = Layout::of(diagram);
     let current = diagram.stops.iter().find(|stop| stop.current && hops.is_empty());
     // In etcd, the members hold it.
-    let current =
-        current.map(|stop| stop.report.phase).filter(|phase| part_of(diagram, *phase) != "part-etcd");
+    let current = current
+        .map(|stop| stop.report.phase)
+        .filter(|phase| part_of(diagram.pipeline, *phase) != "part-etcd");
     let resting = current.and_then(|phase| Some(token(tokens.value(phase)?, travel(&[layout.rest(phase)]))));
     hops.iter().map(|hop| token(tokens.on(*hop), travel(&layout.hop(*hop)))).chain(resting).collect()
 }
 
-fn token(Token { text, kind }: Token, style: String) -> Html {
-    let class = match kind {
-        TokenKind::Value | TokenKind::Ciphertext => "value-pill",
+fn token(token: Token, style: String) -> Html {
+    let class = match token.kind {
+        TokenKind::Value | TokenKind::Base64 | TokenKind::Ciphertext => "value-pill",
         TokenKind::Message => "message-token",
         TokenKind::Error => "error",
     };
     html! {
-        <code class={classes!("token", class)} lang="en" aria-hidden="true" {style}>
-            if kind == TokenKind::Ciphertext { { icon(Icon::Lock) } }
-            { text }
-        </code>
+        <code class={classes!("token", class)} lang="en" aria-hidden="true" {style}>{ content(&token) }</code>
     }
+}
+
+/// Renders a token's text, after a lock if it is ciphertext.
+pub fn content(token: &Token) -> Html {
+    html! { <>if token.kind == TokenKind::Ciphertext { { icon(Icon::Lock) } }{ &token.text }</> }
 }

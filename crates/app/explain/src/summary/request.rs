@@ -9,7 +9,6 @@ use apimachinery::codec;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::ObjectMeta;
 use bytes::Bytes;
-use inspect::provenance::{LAST_APPLIED, leaves};
 use inspect::{etcd_message, layers};
 use protocol::explanation::{Action, Body, KeySummary, RequestSummary, RpcSummary};
 use protocol::query::Form;
@@ -65,17 +64,12 @@ fn body(bytes: &[u8]) -> Body {
     // A JSON patch is a list.
     let form =
         layers::object_form(bytes).unwrap_or(if bytes.starts_with(b"[") { Form::Json } else { Form::Yaml });
-    let (text, annotation_bytes) = if matches!(form, Form::Json | Form::Yaml) {
-        (bytes.to_vec(), leaves(bytes).get(LAST_APPLIED).map_or(0, |text| text.len()))
-    } else if let Ok((_, object)) = codec::proto::decode(bytes) {
-        let annotation = object.annotation("kubectl.kubernetes.io/last-applied-configuration").unwrap_or("");
-        // Invalid UTF-8 is longer once it is decoded.
-        (codec::json::to_text(&object), annotation.len().min(bytes.len()))
-    } else {
-        Default::default()
+    let text = match form {
+        Form::Json | Form::Yaml => bytes.to_vec(),
+        _ => codec::proto::decode(bytes).map(|(_, object)| codec::json::to_text(&object)).unwrap_or_default(),
     };
     let head = String::from_utf8_lossy(&text[..text.len().min(4 * MAX_BODY_CHARS)]);
-    Body { form, bytes: bytes.len(), annotation_bytes, head: shorten(head.trim_end(), MAX_BODY_CHARS) }
+    Body { form, bytes: bytes.len(), head: shorten(head.trim_end(), MAX_BODY_CHARS) }
 }
 
 pub(super) fn rpc(walk: &Walk) -> Option<RpcSummary> {

@@ -1,6 +1,6 @@
 //! The forms that the fields of a request's object take on their way.
 
-use super::value::{head, leaf_spans};
+use super::value::{head, last_part, leaf_spans};
 use crate::diff::shorten;
 use crate::walk::Walk;
 use apimachinery::codec::spans::FieldSpan;
@@ -15,17 +15,17 @@ const MAX_CHARS: usize = 40;
 /// Returns the samples of each phase that has the object, given the summaries in `e`. Those of Range are as stored.
 pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
     let is_secret = matches!(&e.subject, Subject::Object(_, object) if object.kind == "Secret");
+    let bytes_in = if is_secret { "data" } else { "binaryData" };
     let output = |phase, stage| walk.last(phase, stage)?.output();
-    let encoded = |bytes: &Bytes| fields(bytes, walk.followed(), "");
-    let in_memory = |phase, stage| {
-        fields(output(phase, stage)?, walk.followed(), if is_secret { "data" } else { "binaryData" })
-    };
+    let encoded = |bytes: &Bytes| fields(bytes, walk.followed(), bytes_in, false);
+    let in_memory = |phase, stage| fields(output(phase, stage)?, walk.followed(), bytes_in, true);
     let ciphertext = |phase| match e.summary(phase)? {
         Summary::Encrypt(cipher) | Summary::Decrypt(cipher) if cipher.provider.is_some() => {
-            let all = cipher
-                .fields
-                .iter()
-                .map(|f| Sample { path: f.path.clone(), value: SampleValue::Encrypted(f.stored.clone()) });
+            let all = cipher.fields.iter().map(|f| Sample {
+                path: f.path.clone(),
+                name: f.name.clone(),
+                value: SampleValue::Encrypted(f.stored.clone()),
+            });
             Some(all.collect())
         }
         _ => None,
@@ -50,9 +50,14 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
     e.phases.iter().filter_map(|report| Some((report.phase, samples(report.phase)?))).collect()
 }
 
-/// Returns the values of an encoded object. The trace has an object in memory as JSON, so the entries of its map
-/// `bytes_in` are base64 there, and are decoded again.
-fn fields(encoded: &Bytes, followed: Option<&str>, bytes_in: &str) -> Option<Vec<Sample>> {
+/// Returns the values of an encoded object. In JSON, the entries of its map `bytes_in` are base64. The trace also has
+/// an object in memory as JSON, so for that they are decoded again.
+fn fields(
+    encoded: &Bytes,
+    followed: Option<&str>,
+    bytes_in: &str,
+    is_in_memory: bool,
+) -> Option<Vec<Sample>> {
     let object = inspect::decode::object_json(encoded).ok()??;
     let value = |span: &FieldSpan| {
         let bytes = &encoded[span.value.clone()];
@@ -61,13 +66,16 @@ fn fields(encoded: &Bytes, followed: Option<&str>, bytes_in: &str) -> Option<Vec
         }
         let bytes = bytes.strip_prefix(b"\"").and_then(|rest| rest.strip_suffix(b"\"")).unwrap_or(bytes);
         let holds_bytes = span.path.strip_prefix(bytes_in).is_some_and(|rest| rest.starts_with(['.', '[']));
-        let decoded = holds_bytes.then(|| BASE64_STANDARD.decode(bytes).ok()).flatten();
+        let decoded = (holds_bytes && is_in_memory).then(|| BASE64_STANDARD.decode(bytes).ok()).flatten();
         let bytes = decoded.as_deref().unwrap_or(bytes);
         match str::from_utf8(bytes).map(|text| shorten(text, MAX_CHARS)) {
+            Ok(text) if holds_bytes && !is_in_memory => SampleValue::Base64(text),
             Ok(text) if !text.contains(|c: char| c.is_control() && c != '\n') => SampleValue::Text(text),
             _ => SampleValue::Encoded(head(bytes)),
         }
     };
     let spans = leaf_spans(encoded, &object, followed);
-    Some(spans.into_iter().map(|span| Sample { value: value(&span), path: span.path }).collect())
+    let sample =
+        |span: FieldSpan| Sample { value: value(&span), name: last_part(&span.path).into(), path: span.path };
+    Some(spans.into_iter().map(sample).collect())
 }

@@ -12,9 +12,8 @@ use inspect::provenance::{LAST_APPLIED, leaves};
 use protocol::explanation::{
     CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind, Share,
 };
-use protocol::query::{Form, Origin};
+use protocol::query::Form;
 use sim::SpanRecord;
-use std::collections::BTreeMap;
 use trace::{Attribute, Phase, ProviderResult, Stage, StorageResult, find};
 
 const MAX_FIELDS: usize = 200;
@@ -62,18 +61,6 @@ fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
     let Some(encoded) = encoded else { return CodecSummary { form, values: 1, ..CodecSummary::default() } };
     let object = inspect::decode::object_json(encoded).ok().flatten().unwrap_or_default();
     let json = object.to_vec();
-    let mut shares = BTreeMap::new();
-    for (origin, bytes) in layers::size_breakdown(encoded, walk.origins()) {
-        let share = match origin {
-            Origin::User => Share::Yours,
-            Origin::Annotation => Share::Annotation,
-            Origin::ManagedFields => Share::ManagedFields,
-            Origin::Defaults | Origin::Admission | Origin::System | Origin::Status => Share::Added,
-            Origin::Envelope => Share::Framing,
-            Origin::Unknown => Share::Other,
-        };
-        *shares.entry(share).or_default() += bytes as usize;
-    }
     let texts = leaves(&json);
     let field = |span: FieldSpan| EncodedField {
         name: last_part(&span.path).to_owned(),
@@ -99,7 +86,7 @@ fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
         // The JSON encoder ends with a newline.
         json_bytes: (form != Form::Json).then_some(json.len() + 1),
         type_name: format!("{} {}", object.str_at("apiVersion"), object.str_at("kind")),
-        shares: shares.into_iter().collect(),
+        shares: Share::totals(&layers::size_breakdown(encoded, walk.origins())),
         fields: leaf_spans(encoded, &object, walk.followed()).into_iter().map(field).collect(),
         values: 1,
         ..CodecSummary::default()
@@ -107,7 +94,7 @@ fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
 }
 
 /// Returns the name of a field: the last part of its path, or its key in a map.
-fn last_part(path: &str) -> &str {
+pub(super) fn last_part(path: &str) -> &str {
     match path.strip_suffix("\"]").and_then(|path| path.rsplit_once("[\"")) {
         Some((_, key)) => key,
         None => path.rsplit('.').next().unwrap_or(path),
@@ -201,6 +188,7 @@ fn cipher(
     // Every provider keeps the position of the bytes within its ciphertext.
     let body = layout.range_of(encryption::PartKind::Ciphertext).map_or(0, |body| body.start);
     let field = |span: FieldSpan| CipherField {
+        name: last_part(&span.path).to_owned(),
         bytes: span.value.len(),
         plain: head(&plain[span.value.clone()]),
         stored: stored.get(body + span.value.start..body + span.value.end).map(head).unwrap_or_default(),

@@ -36,8 +36,6 @@ pub struct Body {
     pub form: Form,
     /// Its size.
     pub bytes: usize,
-    /// The part of it that is kubectl's last-applied annotation.
-    pub annotation_bytes: usize,
     /// Its first characters; for protobuf, those of the same object as JSON.
     pub head: String,
 }

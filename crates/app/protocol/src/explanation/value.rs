@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use trace::{EnvelopeKeys, ProviderAttempt};
 
-use crate::query::Form;
+use crate::query::{Form, Origin};
 
 /// An encoded object. Of several, it is the first that etcd's last response has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,10 +31,8 @@ pub struct CodecSummary {
 }
 
 /// What a share of an encoded object holds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Share {
-    /// The magic number, the type, and the tags and lengths of nested messages.
-    Framing,
     /// The fields that the client sent.
     Yours,
     /// kubectl's last-applied annotation.
@@ -43,8 +41,26 @@ pub enum Share {
     ManagedFields,
     /// Defaults, admission, server fields and status.
     Added,
-    /// Fields that an earlier request set.
+    /// The magic number, the type, the tags and lengths of nested messages, and fields of unknown origin.
     Other,
+}
+
+impl Share {
+    /// Adds up sizes in bytes by share, in the order of the shares and without empty ones.
+    pub fn totals(sizes: &[(Origin, u32)]) -> Vec<(Share, usize)> {
+        let share = |origin| match origin {
+            Origin::User => Share::Yours,
+            Origin::Annotation => Share::Annotation,
+            Origin::ManagedFields => Share::ManagedFields,
+            Origin::Defaults | Origin::Admission | Origin::System | Origin::Status => Share::Added,
+            Origin::Envelope | Origin::Unknown => Share::Other,
+        };
+        let total = |of| {
+            (of, sizes.iter().filter(|(origin, _)| share(*origin) == of).map(|(_, n)| *n as usize).sum())
+        };
+        let all = [Share::Yours, Share::Annotation, Share::ManagedFields, Share::Added, Share::Other];
+        all.into_iter().map(total).filter(|(_, bytes)| *bytes > 0).collect()
+    }
 }
 
 /// The bytes of one leaf field.
@@ -124,6 +140,8 @@ pub enum PartKind {
 pub struct CipherField {
     /// As in [`crate::query::Field::path`].
     pub path: String,
+    /// The last part of the path.
+    pub name: String,
     /// The length of its encoded value.
     pub bytes: usize,
     /// The first bytes of that value.
@@ -137,6 +155,8 @@ pub struct CipherField {
 pub struct Sample {
     /// As in [`crate::query::Field::path`].
     pub path: String,
+    /// The last part of the path.
+    pub name: String,
     /// The start of its value.
     pub value: SampleValue,
 }
@@ -146,6 +166,8 @@ pub struct Sample {
 pub enum SampleValue {
     /// Text, as it is written in JSON or held in memory.
     Text(String),
+    /// Bytes as JSON writes them.
+    Base64(String),
     /// Protobuf, CBOR, or binary data in memory.
     Encoded(Vec<u8>),
     /// The ciphertext at its position.

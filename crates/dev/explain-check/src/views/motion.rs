@@ -33,7 +33,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
     let payloads = || t.spans.iter().flat_map(|span| span.input().into_iter().chain(span.output()));
     for sample in path.explanation.samples.iter().filter_map(|(_, samples)| samples.first()) {
         let bytes = match &sample.value {
-            SampleValue::Text(text) => text.trim_end_matches('…').as_bytes(),
+            SampleValue::Text(text) | SampleValue::Base64(text) => text.trim_end_matches('…').as_bytes(),
             SampleValue::Encoded(bytes) | SampleValue::Encrypted(bytes) => bytes,
         };
         // The trace has an object in memory as JSON, with base64. Its last digit depends on the next byte.

@@ -6,11 +6,12 @@ use yew::prelude::*;
 use super::parts::error;
 use crate::components::diff::DiffView;
 use crate::components::glossary::Prose;
+use crate::state::highlight::related;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 
 /// The lines of a diff whose place the row of actors takes.
-const ACTOR_ROWS: usize = 3;
+const ACTOR_ROWS: usize = 2;
 const MAX_ERRORS: usize = 2;
 
 #[derive(Properties, PartialEq)]
@@ -19,6 +20,8 @@ pub struct Props {
     pub summary: AdmissionSummary,
     /// The lines of a diff that fit below the conclusion.
     pub rows: usize,
+    /// Whether the object is a Secret, whose data a diff shows in base64.
+    pub is_secret: bool,
 }
 
 /// Returns the name of an actor, and what it does in general.
@@ -53,9 +56,10 @@ pub fn changes(props: &Props) -> Html {
         _ => None,
     };
     let rows = props.rows - if creates { ACTOR_ROWS } else { 0 };
-    // The first change that can be shown whole is the easiest to understand.
-    let chosen = use_state(|| steps.iter().position(|step| step.diff.lines.len() <= rows + 1).unwrap_or(0));
+    let chosen = use_state(|| 0);
     let shown = steps.get(*chosen).or(steps.first());
+    let mut lines = shown.iter().flat_map(|step| &step.diff.lines);
+    let shows_base64 = props.is_secret && lines.any(|line| related("data", &line.path));
     let actor = |(index, step): (usize, &protocol::explanation::AdmissionStep)| {
         let chosen = chosen.clone();
         html! {
@@ -102,6 +106,7 @@ pub fn changes(props: &Props) -> Html {
                     } else if !summary.plugins.is_empty() {
                         <p>{ say!(t, msg::ADMISSION_PLUGINS, names = t.list(&summary.plugins)) }</p>
                     }
+                    if shows_base64 { <p>{ t.s(msg::ADMISSION_BASE64) }</p> }
                 </div>
             </div>
         </>

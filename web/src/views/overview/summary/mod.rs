@@ -1,6 +1,7 @@
-//! The Summary tab: the conclusion of a phase, and one picture made for it.
+//! The summary of a phase: its conclusion, and one figure made for it.
 
 mod admission;
+mod followed;
 mod key;
 pub mod merge;
 mod notify;
@@ -12,10 +13,12 @@ mod store;
 mod update;
 mod value;
 
-use protocol::explanation::{Attempt, PhaseReport, Summary, Verdict};
+use protocol::explanation::{Attempt, PhaseReport, Subject, Summary, Verdict};
 use protocol::query::StageDetail;
+use trace::Phase;
 use yew::prelude::*;
 
+use self::followed::Followed;
 use super::Scene;
 use super::stages::layers::layers;
 use super::stages::read::watch_events;
@@ -26,15 +29,16 @@ use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::highlight::FieldHighlight;
 use crate::state::stepper::Screen;
+use crate::state::views::overview::token::Tokens;
 use i18n::conclusion::{self, Conclusion};
-use i18n::msg;
+use i18n::{T, msg};
 
-/// The height that the conclusion and the page's picture take above the bytes on disk, in px before scaling.
-const ABOVE_BYTES: f64 = 130.0;
-/// The height of a two-line conclusion with a diff's last line, and of one line of a diff, in px before scaling.
-const AROUND_DIFF: f64 = 88.0;
-const DIFF_LINE: f64 = 19.0;
-const MIN_DIFF_ROWS: usize = 8;
+/// Heights in px before scaling: of a two-line conclusion, of the page's picture above the bytes on disk, and of one
+/// line of a diff.
+const CONCLUSION: f64 = 66.0;
+const PAGE: f64 = 64.0;
+const DIFF_LINE: f64 = 20.0;
+const MIN_DIFF_ROWS: usize = 7;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -57,7 +61,7 @@ pub fn summary_view(props: &Props) -> Html {
         (Screen::Disk, Some(disk)) => {
             let detail = props.detail.as_ref().filter(|detail| Some(detail.span.span) == cursor.span);
             let size = Size {
-                height: props.size.height - (ABOVE_BYTES * props.scale.max(1.0)) as i32,
+                height: props.size.height - ((CONCLUSION + PAGE) * props.scale.max(1.0)) as i32,
                 ..props.size
             };
             let picture = html! {
@@ -72,17 +76,26 @@ pub fn summary_view(props: &Props) -> Html {
         }
         _ => (Conclusion { lead: t.s(msg::CONCLUSION_DONE).into(), rest: String::new() }, Html::default()),
     };
-    let part = if let Screen::Phase(phase) = cursor.screen { Some(Item::Phase(phase).name()) } else { None };
-    let zoom = if props.vertical { 1.0 } else { props.scale };
+    let phase = if let Screen::Phase(phase) = cursor.screen { Some(phase) } else { None };
+    body(t, phase, conclusion, picture)
+}
+
+/// Renders a conclusion above its figure.
+pub fn body(t: T, phase: Option<Phase>, conclusion: Conclusion, figure: Html) -> Html {
     html! {
         <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s(msg::PANEL_SUMMARY)}>
-            <div class="summary-content" style={format!("--zoom:{zoom:.3}")}>
-                <p class="conclusion" aria-live="polite" data-cell="conclusion" data-part={part}>
+            <div class="summary-content">
+                <p
+                    class="conclusion"
+                    aria-live="polite"
+                    data-cell="conclusion"
+                    data-part={phase.map(|phase| Item::Phase(phase).name())}
+                >
                     <b>{ conclusion.lead }</b>
                     { " " }
                     <span>{ conclusion.rest }</span>
                 </p>
-                { picture }
+                <div class="summary-figure">{ figure }</div>
             </div>
         </div>
     }
@@ -90,16 +103,18 @@ pub fn summary_view(props: &Props) -> Html {
 
 fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> Html {
     let scene = &props.scene;
-    let (ui, t) = (&scene.ui, scene.ui.t);
+    let (ui, t, field) = (&scene.ui, scene.ui.t, highlight.state.active().map(|path| &**path));
+    let followed = Followed { t, tokens: Tokens { explanation: &scene.path.explanation, field } };
     let message = report.failure.as_ref().and_then(|failure| failure.message());
     let error = message.map(parts::error);
     let Some(summary) = &report.summary else { return error.unwrap_or_default() };
-    let rows = ((f64::from(props.size.height) / props.scale - AROUND_DIFF) / DIFF_LINE) as usize;
-    let rows = if props.vertical { MIN_DIFF_ROWS } else { rows.max(MIN_DIFF_ROWS) };
+    let height = (!props.vertical).then(|| f64::from(props.size.height) / props.scale - CONCLUSION);
+    // One line is for the button that shows the rest.
+    let rows = ((height.unwrap_or(0.0) / DIFF_LINE - 1.0) as usize).max(MIN_DIFF_ROWS);
     match summary {
-        Summary::Request(request) => request::http(t, request, message),
-        Summary::Rpc(rpc) => html! { <>{ request::rpc(t, rpc) }{ error }</> },
-        Summary::Read(read) => update::read(ui, highlight, read, error),
+        Summary::Request(request) => request::http(followed, request, message),
+        Summary::Rpc(rpc) => html! { <>{ request::message(&rpc.fields, true) }{ error }</> },
+        Summary::Read(read) => update::read(ui, read, error),
         Summary::Admission(admission) if let Some(ownership) = admission.shown_ownership() => {
             merge::owners(ui, highlight, ownership, admission.verdict != Verdict::FieldConflict)
         }
@@ -116,32 +131,36 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
                     ui={ui.clone()}
                     summary={(**admission).clone()}
                     {rows}
+                    is_secret={matches!(&scene.path.explanation.subject, Subject::Object(_, o) if o.kind == "Secret")}
                 />
             },
         },
-        Summary::Key(key) => html! { <>{ key::key(ui, highlight, key) }{ error }</> },
+        Summary::Key(key) => html! { <>{ key::key(t, highlight, key) }{ error }</> },
         Summary::Decode(_) if error.is_some() => error.unwrap_or_default(),
         Summary::Encode(codec) | Summary::Decode(codec) => {
-            html! { <>{ value::codec(scene, highlight, codec) }{ error }</> }
+            html! { <>{ value::codec(t, highlight, codec, report.phase == Phase::Decode) }{ error }</> }
         }
         Summary::Encrypt(cipher) | Summary::Decrypt(cipher) => {
             value::cipher(scene, highlight, cipher, message)
         }
         Summary::Replicate(replicate) if replicate.receiver.is_some() => {
-            sequence::sequence(t, &replicate.sequence, props.vertical)
+            sequence::sequence(t, &replicate.sequence, height, followed.at(report.phase).is_some())
         }
-        Summary::ReadIndex(read) => sequence::sequence(t, &read.sequence, props.vertical),
+        Summary::ReadIndex(read) => sequence::sequence(t, &read.sequence, height, false),
         Summary::Store(store) if store.attempts.iter().any(Attempt::has_lost) => {
             update::attempts(t, &store.attempts)
         }
-        Summary::Store(store) => store::store(t, store, scene.path.explanation.disk.as_ref(), message),
+        Summary::Store(store) => html! { <>{ store::store(followed, store) }{ error }</> },
         Summary::Respond(respond) => html! {
-            <>{ request::response(t, respond, message) }{ watch_events(ui, &scene.path.watch_events) }</>
+            <>
+                { request::response(followed, respond, message) }
+                { watch_events(ui, &scene.path.watch_events) }
+            </>
         },
-        Summary::Notify(notify) => notify::notify(ui, notify, &props.scene.cluster),
-        Summary::Route(route) => error.unwrap_or_else(|| read::route(ui, highlight, route)),
-        Summary::Range(range) => read::range(t, range, error),
-        Summary::Cache(cache) => html! { <>{ read::cache(t, cache) }{ error }</> },
+        Summary::Notify(notify) => notify::notify(ui, followed, notify, &props.scene.cluster),
+        Summary::Route(route) => error.unwrap_or_else(|| read::route(t, highlight, route)),
+        Summary::Range(range) => html! { <>{ read::range(followed, range) }{ error }</> },
+        Summary::Cache(cache) => html! { <>{ read::cache(followed, cache) }{ error }</> },
         Summary::Replicate(_) | Summary::WatchCreated(_) => error.unwrap_or_default(),
     }
 }

@@ -3,16 +3,20 @@
 use i18n::{Msg, msg, say, vars};
 use protocol::explanation::NotifySummary;
 use protocol::query::Cluster;
+use trace::Phase;
 use yew::prelude::*;
 
+use super::super::token::content;
+use super::followed::Followed;
+use super::parts::{Part, parts};
 use crate::actions::changes;
 use crate::state::components::connection::watch_delay;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 
-pub fn notify(ui: &Ui, notify: &NotifySummary, cluster: &Cluster) -> Html {
+pub fn notify(ui: &Ui, followed: Followed, notify: &NotifySummary, cluster: &Cluster) -> Html {
     let t = ui.t;
-    let event = format!("etcd: {} {}", if notify.deleted { "DELETE" } else { "PUT" }, notify.revision);
+    let event = format!("{} {}", if notify.deleted { "DELETE" } else { "PUT" }, notify.revision);
     let count = |key: Msg<vars::N>, n: usize| say!(t, key, n = i18n::num(n as u64));
     let caches = if notify.caches == 1 {
         t.s(msg::VIEW_CACHE).into()
@@ -20,15 +24,19 @@ pub fn notify(ui: &Ui, notify: &NotifySummary, cluster: &Cluster) -> Html {
         count(msg::NOTIFY_CACHES, notify.caches)
     };
     let more = notify.receivers.len().saturating_sub(NotifySummary::NAMED);
+    let held = followed
+        .at(Phase::Notify)
+        .map(|value| html! { <mark>{ content(&value) }</mark> })
+        .unwrap_or_else(|| say!(t, msg::LABEL_REVISION, n = notify.revision).into());
+    let cache = (notify.caches > 0).then(|| Part::new(held, caches));
     html! {
-        <div class="fan-out">
-            <span class="node" lang="en">{ event }</span>
-            if notify.caches > 0 { <span class="node leads">{ caches }</span> }
+        <div class="fan-out steps">
+            { parts("steps", [Part::new(event, "etcd")].into_iter().chain(cache)) }
             if !notify.receivers.is_empty() || notify.filtered + notify.direct > 0 {
                 <ul>
                     for receiver in notify.receivers.iter().take(NotifySummary::NAMED) {
                         <li>
-                            <span class="node receives" lang="en">
+                            <span class="node" lang="en">
                                 { &receiver.client }
                                 if receiver.watches > 1 { { format!(" × {}", receiver.watches) } }
                                 { ": " }
@@ -51,13 +59,9 @@ pub fn notify(ui: &Ui, notify: &NotifySummary, cluster: &Cluster) -> Html {
                             }
                         </li>
                     }
-                    if more > 0 {
-                        <li><span class="node receives">{ count(msg::NOTIFY_MORE, more) }</span></li>
-                    }
+                    if more > 0 { <li><span class="node">{ count(msg::NOTIFY_MORE, more) }</span></li> }
                     if notify.caches == 0 && notify.direct > 0 {
-                        <li>
-                            <span class="node receives">{ count(msg::NOTIFY_DIRECT, notify.direct) }</span>
-                        </li>
+                        <li><span class="node">{ count(msg::NOTIFY_DIRECT, notify.direct) }</span></li>
                     }
                     if notify.filtered > 0 {
                         <li>

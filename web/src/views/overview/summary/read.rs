@@ -1,21 +1,22 @@
 //! Route, Range and Cache: where a read goes, and what it finds.
 
+use i18n::{Msg, T, duration, msg, num, say};
 use protocol::explanation::{CacheSummary, RangeSummary, RouteSummary};
-use trace::{KeyHistory, RouteReason};
+use trace::{KeyHistory, Phase, RouteReason};
 use yew::prelude::*;
 
+use super::followed::Followed;
 use super::key::key;
-use super::parts::{card, fields};
+use super::parts::{Part, fact, parts};
+use super::store::row;
 use crate::state::highlight::FieldHighlight;
-use crate::ui::Ui;
-use i18n::{Msg, T, duration, msg, num, say};
 
 /// The revisions of a key that are drawn.
 const MAX_REVISIONS: usize = 7;
 
-pub fn route(ui: &Ui, highlight: &FieldHighlight, route: &RouteSummary) -> Html {
-    let range = || route.key.as_ref().map(|parts| key(ui, highlight, parts));
-    routing_rules(ui.t, route.reason).or_else(range).unwrap_or_default()
+pub fn route(t: T, highlight: &FieldHighlight, route: &RouteSummary) -> Html {
+    let range = || route.key.as_ref().map(|parts| key(t, highlight, parts));
+    routing_rules(t, route.reason).or_else(range).unwrap_or_default()
 }
 
 /// Renders the rules for gets and lists, marking the one that applied. Returns `None` if none of them did.
@@ -47,7 +48,7 @@ fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
         }
     };
     Some(html! {
-        <table class="table routing">
+        <table class="summary-table routing">
             <thead>
                 <tr><th>{ t.s(msg::ROUTING_REQUEST) }</th><th>{ t.s(msg::ROUTING_SOURCE) }</th></tr>
             </thead>
@@ -56,7 +57,7 @@ fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
     })
 }
 
-/// Renders a key's revisions on a line, with the one that was read marked.
+/// Renders a key's revisions, with the one that was read marked.
 fn history(t: T, history: &KeyHistory, writers: &[(i64, String)]) -> Html {
     let all = &history.revisions;
     let chosen = all.iter().position(|r| Some(r.revision) == history.chosen && !r.tombstone);
@@ -67,8 +68,6 @@ fn history(t: T, history: &KeyHistory, writers: &[(i64, String)]) -> Html {
     };
     let revision = |index: usize| {
         let (revision, read) = (all[index], chosen == Some(index));
-        let note =
-            if read { Some(msg::INDEX_CHOSEN) } else { revision.tombstone.then_some(msg::INDEX_TOMBSTONE) };
         html! {
             <li>
                 <span
@@ -77,59 +76,42 @@ fn history(t: T, history: &KeyHistory, writers: &[(i64, String)]) -> Html {
                     { revision.revision }
                 </span>
                 for (_, name) in writers.iter().filter(|(at, _)| *at == revision.revision).take(1) {
-                    <span class="label writer" lang="en">{ name }</span>
+                    <span class="label">{ say!(t, msg::INDEX_WRITER, name) }</span>
                 }
-                <span class="label">{ note.map(|note| t.s(note)) }</span>
+                if revision.tombstone { <span class="label">{ t.s(msg::INDEX_TOMBSTONE) }</span> }
+                if read { <span class="visually-hidden">{ t.s(msg::INDEX_CHOSEN) }</span> }
             </li>
         }
     };
     html! {
-        <section class="key-history">
-            <h3>{ t.s(msg::INDEX_TITLE) }{ " " }<code lang="en">{ &history.key }</code></h3>
-            <ol>
-                { omitted(history.omitted.0 + start) }
-                { for (start..end).map(revision) }
-                { omitted(history.omitted.1 + all.len() - end) }
-            </ol>
-        </section>
+        <ol class="key-revisions">
+            { omitted(history.omitted.0 + start) }
+            { for (start..end).map(revision) }
+            { omitted(history.omitted.1 + all.len() - end) }
+        </ol>
     }
 }
 
-pub fn range(t: T, range: &RangeSummary, error: Option<Html>) -> Html {
-    let read = range.read.as_ref().filter(|_| !range.probe && range.pages.is_none());
-    let row = range.row.as_ref().filter(|_| read.is_some()).map(|row| {
-        let value = match read.is_some_and(|read| read.keys_only) {
-            true => t.s(msg::RANGE_NO_VALUE).into(),
-            false => say!(t, msg::BYTES, n = num(row.value_bytes as u64)),
-        };
-        let rows = [
-            ("create_revision", row.create_revision.to_string()),
-            ("mod_revision", row.mod_revision.to_string()),
-            ("version", row.version.to_string()),
-            ("value", value),
-        ];
-        let first = read.is_some_and(|read| read.returned > 1);
-        let title = match read.is_some_and(|read| read.only_index) {
-            true => t.s(msg::RANGE_ONLY_INDEX).into(),
-            false => {
-                say!(t, if first { msg::RANGE_FIRST } else { msg::RANGE_ROW }, revision = row.mod_revision)
-            }
-        };
-        card(title, fields(rows))
-    });
+pub fn range(followed: Followed, range: &RangeSummary) -> Html {
+    let t = followed.t;
+    if range.probe {
+        return parts("", [Part::new(range.revision, t.s(msg::UPDATE_REVISION))]);
+    }
+    let Some(read) = range.read.as_ref().filter(|_| range.pages.is_none()) else { return Html::default() };
+    let more = read.returned.saturating_sub(1);
     html! {
         <>
-            <div class="cards range">
-                { read.and_then(|read| read.index.as_ref()).map(|index| history(t, index, &range.writers)) }
-                { row }
+            { range.row.as_ref().map(|first| row(followed, Phase::Range, first, more, !read.keys_only)) }
+            <div class="figure-facts">
+                { read.index.as_ref().map(|index| fact(t.s(msg::INDEX_TITLE), history(t, index, &range.writers))) }
+                if read.only_index { <p>{ t.s(msg::RANGE_ONLY_INDEX) }</p> }
             </div>
-            { error }
         </>
     }
 }
 
-pub fn cache(t: T, cache: &CacheSummary) -> Html {
-    let large = |text: String| html! { <b class="large">{ text }</b> };
+pub fn cache(followed: Followed, cache: &CacheSummary) -> Html {
+    let t = followed.t;
     let wait = cache.wait.map(|(revision, required)| {
         let note = match cache.waited {
             _ if revision >= required => t.s(msg::CACHED_FRESH).into(),
@@ -137,16 +119,12 @@ pub fn cache(t: T, cache: &CacheSummary) -> Html {
             None => t.s(msg::CACHED_BEHIND).into(),
         };
         let relation = if revision >= required { "≥" } else { "<" };
-        card(
-            t.s(msg::CACHED_REVISIONS),
-            html! { <>{ large(format!("{revision} {relation} {required}")) }<p>{ note }</p></> },
-        )
+        Part::new(format!("{revision} {relation} {required}"), t.s(msg::CACHED_REVISIONS)).note(note)
     });
-    let read = cache.read.map(|_| {
-        let counts = say!(t, msg::NOW_PLACE, n = num(cache.returned as u64), of = num(cache.examined as u64));
-        let matches = html! { <>{ large(counts) }<p>{ t.s(msg::CACHED_MATCHED) }</p></> };
-        let sent = html! { <>{ large(say!(t, msg::BYTES, n = 0)) }<p>{ t.s(msg::CACHED_SENT_TEXT) }</p></> };
-        html! { <>{ card(t.s(msg::CACHED_ITEMS), matches) }{ card(t.s(msg::CACHED_SENT), sent) }</> }
+    let matches = cache.read.map(|_| {
+        let counts = format!("{} / {}", num(cache.returned as u64), num(cache.examined as u64));
+        Part::new(counts, t.s(msg::CACHED_ITEMS)).note(t.s(msg::CACHED_MATCHED))
     });
-    html! { <div class="cards">{ wait }{ read }</div> }
+    let value = followed.within(Phase::Cache, t.s(msg::CACHED_DECODED));
+    parts("", [wait, matches, value].into_iter().flatten())
 }

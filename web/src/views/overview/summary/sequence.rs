@@ -1,17 +1,18 @@
 //! Replicate and ReadIndex: a sequence diagram with one lane for each member.
 
+use protocol::explanation::NodeKind::{Appends, AppendsUncounted, Orders};
 use protocol::explanation::{Exchange, LaneRole, MessageKind, Node, NodeKind, Sequence};
 use yew::prelude::*;
 
 use super::super::geometry;
 use i18n::{Msg, T, msg, say, vars};
 
-const WIDTH: f64 = 716.0;
+const WIDTH: f64 = 712.0;
 /// The width of the lanes' names, and the height of a node, in px.
-const NAMES: f64 = 100.0;
+const NAMES: f64 = 84.0;
 const NODE: f64 = 26.0;
-/// The height that the lanes share, in px.
-const LANES: f64 = 144.0;
+/// The least and the greatest distance between two lanes, in px.
+const PITCH: (f64, f64) = (28.0, 72.0);
 
 fn text(t: T, kind: &NodeKind) -> (String, Option<&'static str>) {
     let number = |key: Msg<vars::N>, n: &u64| say!(t, key, n);
@@ -20,8 +21,8 @@ fn text(t: T, kind: &NodeKind) -> (String, Option<&'static str>) {
         NodeKind::Receives => (t.s(msg::NODE_RECEIVES).into(), None),
         NodeKind::Unreached => (t.s(msg::NODE_UNREACHED).into(), Some("missing")),
         NodeKind::Orders(index) => (number(msg::NODE_ORDERS, index), Some("leads")),
-        NodeKind::Appends => (t.s(msg::NODE_APPENDS).into(), None),
-        NodeKind::AppendsUncounted => (t.s(msg::NODE_APPENDS_UNCOUNTED).into(), None),
+        NodeKind::Appends => (t.s(msg::NODE_APPENDS).into(), Some("leads")),
+        NodeKind::AppendsUncounted => (t.s(msg::NODE_APPENDS_UNCOUNTED).into(), Some("leads")),
         NodeKind::Elected(term) => (number(msg::NODE_ELECTED, term), Some("leads")),
         NodeKind::Commits(n, all) => (share(msg::NODE_COMMITS, n, all), Some("decided")),
         NodeKind::NoQuorum => (t.s(msg::NODE_NO_QUORUM).into(), Some("failed")),
@@ -54,59 +55,45 @@ fn label(t: T, kind: MessageKind) -> &'static str {
     })
 }
 
-/// Renders the diagram, and the same as a list for screen readers. With `vertical`, only the list is shown.
-pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
+/// Renders the diagram within `height` px, and the same as a list for screen readers. Without a height, only the list
+/// is shown. `has_value` is whether the entry holds the followed value.
+pub fn sequence(t: T, sequence: &Sequence, height: Option<f64>, has_value: bool) -> Html {
     let columns = sequence.nodes.iter().map(|node| node.column + 1).max().unwrap_or(1).max(4) as f64;
-    let (step, pitch) = ((WIDTH - NAMES) / columns, (LANES / sequence.lanes.len().max(1) as f64).min(54.0));
-    let width = (step - 14.0).min(164.0);
+    let pitch = (height.unwrap_or(0.0) / sequence.lanes.len().max(1) as f64).clamp(PITCH.0, PITCH.1);
+    let step = (WIDTH - NAMES) / columns;
+    let width = step - 10.0;
     let middle = |lane: usize| pitch * (lane as f64 + 0.5);
     let centre = |node: &Node| (NAMES + step * (node.column as f64 + 0.5), middle(node.lane));
-    // An arrow meets the facing edge of a node or, so as not to cross others in the same column, its side.
-    let stacked = |node: &Node| sequence.nodes.iter().filter(|other| other.column == node.column).count() > 1;
-    let ends = |exchange: &Exchange| {
-        let (from, to) = (&sequence.nodes[exchange.from], &sequence.nodes[exchange.to]);
-        let down = (NODE / 2.0).copysign(middle(to.lane) - middle(from.lane));
-        [(from, 1.0), (to, -1.0)].map(|(node, side)| {
-            let (x, y) = centre(node);
-            if stacked(node) {
-                (x + side * width / 2.0, y)
-            } else {
-                (x + side * width * 0.3, y + side * down)
-            }
-        })
-    };
-    let to_leader = |kind| {
-        matches!(kind, MessageKind::Proposal | MessageKind::ReadIndexRequest | MessageKind::ReadIndexResponse)
-    };
-    let line = |exchange: &Exchange| {
-        let class = match sequence.has_arrived(exchange) {
-            true => classes!("travelled", to_leader(exchange.kind).then_some("forward")),
-            false => classes!("unanswered"),
+    let is_stacked =
+        |node: &Node| sequence.nodes.iter().filter(|other| other.column == node.column).count() > 1;
+    // An arrow turns once. It meets a node at its side if that has others above or below it.
+    let arrow = |exchange: &Exchange| {
+        let (source, target) = (&sequence.nodes[exchange.from], &sequence.nodes[exchange.to]);
+        let (from, to) = (centre(source), centre(target));
+        let (side, inset, down) =
+            (width / 2.0 + 1.0, width * 0.2, (NODE / 2.0 + 1.0).copysign(to.1 - from.1));
+        let [a, turn, b] = match is_stacked(source) {
+            true => [(from.0 + side, from.1), (to.0 - inset, from.1), (to.0 - inset, to.1 - down)],
+            false => [(from.0 + inset, from.1 + down), (from.0 + inset, to.1), (to.0 - side, to.1)],
         };
-        arrow(&ends(exchange), class)
-    };
-    // Each type of message is named once, on its shortest arrow.
-    let distance = |e: &&Exchange| sequence.nodes[e.from].lane.abs_diff(sequence.nodes[e.to].lane);
-    let named = sequence.exchanges.iter().filter(|exchange| {
-        let same = sequence.exchanges.iter().filter(|other| other.kind == exchange.kind);
-        same.min_by_key(distance) == Some(exchange)
-    });
-    let name = |exchange: &Exchange| {
-        let [from, to] = ends(exchange);
-        // The name goes in the gap below the upper node's lane.
-        let y =
-            middle(sequence.nodes[exchange.from].lane.min(sequence.nodes[exchange.to].lane)) + pitch / 2.0;
-        let x = from.0 + (to.0 - from.0) * (y - from.1) / (to.1 - from.1);
-        let clearance = 8.0 + 10.0 * (to.0 - from.0) / (to.1 - from.1).abs();
         html! {
-            <text x={format!("{:.0}", x + clearance)} y={format!("{:.0}", y + 5.0)}>
-                { label(t, exchange.kind) }
-            </text>
+            <g
+                class={classes!("wire", if sequence.has_arrived(exchange) { "travelled side" } else { "watch" })}
+            >
+                <path d={geometry::line(&[a, turn, b], 22.0)} />
+                <path class="wire-head" d={geometry::head(&[turn, b])} />
+            </g>
         }
+    };
+    let text = |kind: &NodeKind| match text(t, kind) {
+        (text, _) if has_value && matches!(kind, Orders(_) | Appends | AppendsUncounted) => {
+            (text, Some("value-pill"))
+        }
+        other => other,
     };
     let member = |node: usize| &sequence.lanes[sequence.nodes[node].lane].member;
     let item = |(index, node): (usize, &Node)| {
-        let (text, class) = text(t, &node.kind);
+        let (text, class) = text(&node.kind);
         let received = sequence.exchanges.iter().filter(|exchange| exchange.to == index);
         html! {
             <li>
@@ -119,51 +106,45 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
             </li>
         }
     };
-    let height = pitch * sequence.lanes.len() as f64;
+    let node = |node: &Node| {
+        let ((x, y), (text, class)) = (centre(node), text(&node.kind));
+        let style = format!("left:{x:.0}px;top:{y:.0}px;width:{width:.0}px");
+        html! { <span class={classes!("node", class)} {style}>{ text }</span> }
+    };
+    let lane = |index: usize, name: &str| {
+        let role = sequence.role(index);
+        let (is_silent, role) = (role == Some(LaneRole::Silent), role.map(|role| t.s(role_key(role))));
+        html! {
+            <div
+                class={classes!("member-lane", is_silent.then_some("silent"))}
+                style={format!("top:{:.0}px;--names:{NAMES}px", middle(index))}
+            >
+                <span><b lang="en">{ name }</b>{ " " }{ role.filter(|_| !is_silent) }</span>
+                if is_silent { <span>{ role }</span> }
+            </div>
+        }
+    };
+    let whole = pitch * sequence.lanes.len() as f64;
     html! {
         <>
-            if !vertical {
+            if height.is_some() {
                 <div
-                    class="sequence"
-                    style={format!("width:{WIDTH}px;height:{height:.0}px")}
+                    class="sequence part-etcd"
+                    style={format!("width:{WIDTH}px;height:{whole:.0}px")}
                     aria-hidden="true"
                 >
-                    for (index, lane) in sequence.lanes.iter().enumerate() {
-                        <div class="member-lane" style={format!("top:{:.0}px", middle(index))}>
-                            <span>
-                                <b lang="en">{ &lane.member }</b>
-                                { " " }
-                                { sequence.role(index).map(|role| t.s(role_key(role))) }
-                            </span>
-                        </div>
-                    }
-                    for node in &sequence.nodes {
-                        { {
-                                let ((x, y), (text, class)) = (centre(node), text(t, &node.kind));
-                                let style = format!("left:{x:.0}px;top:{y:.0}px;min-width:{width:.0}px");
-                                html! { <span class={classes!("node", class)} {style}>{ text }</span> }
-                            } }
-                    }
-                    <svg width={WIDTH.to_string()} height={format!("{height:.0}")}>
-                        { for sequence.exchanges.iter().map(line) }
-                        { for named.filter(|_| pitch > 40.0).map(name) }
+                    for (index, each) in sequence.lanes.iter().enumerate() { { lane(index, &each.member) } }
+                    <svg width={WIDTH.to_string()} height={format!("{whole:.0}")}>
+                        { for sequence.exchanges.iter().map(arrow) }
                     </svg>
+                    { for sequence.nodes.iter().map(node) }
                 </div>
             }
             <ol
-                class={if vertical { "sequence-list" } else { "visually-hidden" }}
+                class={if height.is_some() { "visually-hidden" } else { "sequence-list" }}
             >
                 { for sequence.nodes.iter().enumerate().map(item) }
             </ol>
         </>
-    }
-}
-
-fn arrow(points: &[(f64, f64)], class: Classes) -> Html {
-    html! {
-        <g class={classes!("wire", class)}>
-            <path d={geometry::line(points)} />
-            <path d={geometry::head(points)} />
-        </g>
     }
 }

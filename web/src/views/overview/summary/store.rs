@@ -1,60 +1,74 @@
-//! Store: the transaction, the key index and the new row.
+//! Store: the new row, the transaction that created it, and the key's revisions.
 
-use protocol::explanation::{DiskSummary, Row, StoreSummary, Transaction};
-use trace::TxnKind;
+use i18n::{T, msg, num, say};
+use protocol::explanation::{Row, StoreSummary, Transaction};
+use trace::{Phase, TxnKind};
 use yew::prelude::*;
 
-use super::parts::{card, error};
-use i18n::{T, msg, say};
+use super::followed::Followed;
+use super::parts::{Part, fact, parts, path, size};
+
+pub fn store(followed: Followed, store: &StoreSummary) -> Html {
+    let (t, txn) = (followed.t, &store.transaction);
+    let reason = store.guard.filter(|_| !txn.compares.is_empty()).map(|guard| match guard {
+        (TxnKind::Create, _) | (_, 0) => msg::STORE_CREATE,
+        _ => msg::STORE_UPDATE,
+    });
+    let request =
+        html! { <>{ transaction(txn) }{ reason.map(|reason| html! { <p>{ t.s(reason) }</p> }) }</> };
+    let title = t.s(if txn.compares.is_empty() { msg::STORE_REQUEST } else { msg::STORE_TXN });
+    html! {
+        <>
+            { store.effect.row().map(|own| row(followed, Phase::Store, own, store.more_rows, true)) }
+            <div class="figure-facts">
+                if *txn != Transaction::default() { { fact(title, request) } }
+                if let Some(row) = store.effect.row() {
+                    { fact(t.s(msg::STORE_INDEX), key_index(t, row, &store.history)) }
+                }
+            </div>
+        </>
+    }
+}
+
+/// Renders a row of the database, which is the first of `1 + more`. A read can leave out its value.
+pub fn row(followed: Followed, phase: Phase, row: &Row, more: usize, has_value: bool) -> Html {
+    let (t, caption) = (followed.t, followed.t.s(msg::CODEC_VALUE));
+    let bytes = size(t, row.value_bytes);
+    let value = match followed.within(phase, caption) {
+        _ if row.version == 0 => Part::new("–", caption).note(t.s(msg::INDEX_TOMBSTONE)),
+        _ if !has_value => Part::new("–", caption).note(t.s(msg::RANGE_NO_VALUE)),
+        Some(part) => part.note(bytes),
+        None => Part::new(bytes, caption),
+    };
+    let version = (row.version > 0).then(|| say!(t, msg::STORE_VERSION, version = row.version));
+    let more = (more > 0).then(|| say!(t, msg::STORE_MORE, n = num(more as u64)));
+    let revision = Part::new(row.mod_revision, t.s(msg::UPDATE_REVISION)).note(version.unwrap_or_default());
+    parts(
+        "db-row",
+        [revision, Part::new(path(&row.key), t.s(msg::PHASE_KEY)).note(more.unwrap_or_default()), value],
+    )
+}
 
 fn transaction(txn: &Transaction) -> Html {
-    let lines = |word: &'static str, parts: &[String], class: Option<&'static str>, mark: &'static str| {
-        let text = if parts.is_empty() { "–".to_owned() } else { parts.join(", ") };
-        html! {
-            <li {class} title={text.clone()}>
-                <b>{ word }</b>
-                <span class="cut">{ text }</span>
-                <i>{ mark }</i>
-            </li>
-        }
+    let clause = |word: &'static str, parts: &[String], class: Option<&'static str>, sign: &'static str| {
+        html! { if !parts.is_empty() { <li {class}><b>{ word }</b>{ parts.join(", ") }<i>{ sign }</i></li> } }
     };
-    let taken = |branch| Some(if txn.succeeded == Some(branch) { "taken" } else { "skipped" });
-    let (class, mark) = match txn.succeeded {
-        Some(true) => (Some("met"), "✓"),
-        Some(false) => (Some("broken"), "✕"),
+    let skipped = |branch| (txn.succeeded != Some(branch)).then_some("skipped");
+    let (class, sign) = match txn.succeeded {
+        Some(true) => (None, " ✓"),
+        Some(false) => (Some("broken"), " ✕"),
         None => (None, ""),
     };
     html! {
         <ol class="txn mono" lang="en">
             if txn.compares.is_empty() {
-                { lines("", &txn.success, None, "") }
+                { clause("", &txn.success, None, "") }
             } else {
-                { lines("if", &txn.compares, class, mark) }
-                { lines("then", &txn.success, taken(true), "") }
-                { lines("else", &txn.failure, taken(false), "") }
+                { clause("if ", &txn.compares, class, sign) }
+                { clause("then ", &txn.success, skipped(true), "") }
+                { clause("else ", &txn.failure, skipped(false), "") }
             }
         </ol>
-    }
-}
-
-pub fn store(t: T, store: &StoreSummary, disk: Option<&DiskSummary>, failure: Option<&str>) -> Html {
-    let txn = &store.transaction;
-    let reason = match store.guard.filter(|_| !txn.compares.is_empty()) {
-        Some((TxnKind::Create, _) | (_, 0)) => Some(t.s(msg::STORE_CREATE)),
-        Some(_) => Some(t.s(msg::STORE_UPDATE)),
-        None => None,
-    };
-    let request = html! { <>{ transaction(txn) }{ reason.map(|reason| html! { <p>{ reason }</p> }) }</> };
-    let title = t.s(if txn.compares.is_empty() { msg::STORE_REQUEST } else { msg::STORE_TXN });
-    html! {
-        <div class={classes!("cards", "store-cards", failure.is_none().then_some("flow"))}>
-            if *txn != Transaction::default() { { card(title, request) } }
-            if let Some(row) = store.effect.row() {
-                { card(t.s(msg::STORE_INDEX), key_index(t, row, &store.history)) }
-                { card(t.s(msg::STORE_DATABASE), database(t, row, store.more_rows, disk)) }
-            }
-            { failure.map(error) }
-        </div>
     }
 }
 
@@ -71,38 +85,6 @@ fn key_index(t: T, row: &Row, history: &[Option<i64>]) -> Html {
         }
     };
     html! {
-        <>
-            <code class="key" lang="en" title={row.key.clone()}>
-                { for row.key.split_inclusive('/').map(|part| html! { <>{ part }<wbr /></> }) }
-            </code>
-            <div class="row">{ for history.iter().map(revision) }</div>
-            <p>{ t.s(msg::STORE_INDEX_TEXT) }</p>
-        </>
-    }
-}
-
-fn database(t: T, row: &Row, more: usize, disk: Option<&DiskSummary>) -> Html {
-    let content = match row.version {
-        0 => t.s(msg::INDEX_TOMBSTONE).into(),
-        version => say!(t, msg::STORE_ROW, version, n = i18n::num(row.value_bytes as u64)),
-    };
-    html! {
-        <>
-            <ol class="db-rows">
-                <li><span>{ "…" }</span>{ t.s(msg::STORE_EARLIER) }</li>
-                <li class="new"><b>{ row.mod_revision }</b>{ content }</li>
-                if more > 0 {
-                    <li class="new">
-                        <b>{ row.mod_revision }</b>
-                        { say!(t, msg::STORE_MORE, n = i18n::num(more as u64)) }
-                    </li>
-                }
-            </ol>
-            <p>
-                { disk.map_or(t.s(msg::STORE_BATCH).into(), |disk| {
-                    say!(t, msg::STORE_PAGE, page = disk.row.page, member = disk.member)
-                }) }
-            </p>
-        </>
+        <><div class="row">{ for history.iter().map(revision) }</div><p>{ t.s(msg::STORE_INDEX_TEXT) }</p></>
     }
 }

@@ -8,17 +8,16 @@ use protocol::explanation::{
 use protocol::query::CompareQuery;
 use yew::prelude::*;
 
-use super::parts::{Part, card, head, parts};
+use super::parts::{Part, head, parts, path};
 use crate::components::diff::comparison;
 use crate::query::use_query;
-use crate::state::highlight::FieldHighlight;
 use crate::ui::Ui;
 
 /// The lines of a missed write's diff that are shown at first.
 const MISSED_ROWS: usize = 4;
 
 /// Renders the key and its revision, or the writes that a stale request has missed.
-pub fn read(ui: &Ui, highlight: &FieldHighlight, read: &ReadSummary, error: Option<Html>) -> Html {
+pub fn read(ui: &Ui, read: &ReadSummary, error: Option<Html>) -> Html {
     let t = ui.t;
     let Some(key) = &read.key else { return error.unwrap_or_default() };
     if let ReadVerdict::Stale { given, current, writes, omitted } = &read.verdict {
@@ -29,33 +28,21 @@ pub fn read(ui: &Ui, highlight: &FieldHighlight, read: &ReadSummary, error: Opti
         };
     }
     let found = read.found().filter(|_| error.is_none());
-    let revision =
-        found.map(|(_, n)| Part::new(n.to_string(), "mod_revision", 3).note(t.s(msg::UPDATE_COMPARE)));
+    let revision = found.map(|(_, n)| Part::new(n, "mod_revision").note(t.s(msg::UPDATE_COMPARE)));
     html! {
         <>
-            { parts([Part::new(key.key.clone(), t.s(msg::PHASE_KEY), 0)].into_iter().chain(revision)) }
+            { parts("", [Part::new(path(&key.key), t.s(msg::PHASE_KEY))].into_iter().chain(revision)) }
             { error }
             if let Some((ReadFrom::WatchCache, revision)) = found {
-                <p class="label">{ say!(t, msg::UPDATE_CACHED, revision) }</p>
+                <p class="figure-facts">{ say!(t, msg::UPDATE_CACHED, revision) }</p>
             }
-            <details
-                class="fold"
-            >
-                <summary>{ t.s(msg::UPDATE_KEY) }</summary>
-                { super::key::key(ui, highlight, key) }
-            </details>
         </>
     }
 }
 
 fn versions(t: T, given: u64, current: u64) -> Html {
-    let version = |n: u64| html! { <code class="large" lang="en">{ format!("resourceVersion: {n}") }</code> };
-    html! {
-        <div class="cards unequal">
-            { card(t.s(msg::ADMISSION_GIVEN), version(given)) }
-            { card(t.s(msg::ADMISSION_CURRENT), version(current)) }
-        </div>
-    }
+    let version = |n: u64, caption| Part::new(format!("resourceVersion: {n}"), t.s(caption));
+    parts("unequal", [version(given, msg::ADMISSION_GIVEN), version(current, msg::ADMISSION_CURRENT)])
 }
 
 fn missed(ui: &Ui, key: &KeySummary, writes: &[(i64, Author)], omitted: usize) -> Html {

@@ -1,109 +1,67 @@
-//! Encode, Decode, Encrypt and Decrypt: the bytes of a value, and of one field in it.
+//! Encode, Decode, Encrypt and Decrypt: one field's bytes, above what the whole value consists of.
 
-use protocol::explanation::{CipherSummary, CodecSummary, EncodedField, PartKind, Share};
+use i18n::{T, msg, num, say};
+use protocol::explanation::{CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind};
 use protocol::query::Form;
-use trace::ProviderResult;
+use trace::{ProviderAttempt, ProviderResult};
 use yew::prelude::*;
 
 use super::super::{Scene, envelope};
-use super::parts::{Part, bar, card, error, hex, parts, printable};
+use super::followed::BYTES;
+use super::parts::{Part, error, fact, parts, printable, size};
+use crate::components::size_bar::{Segment, shares, size_bar};
 use crate::components::turn_on_encryption::TurnOnEncryption;
-use crate::state::highlight::related;
-use crate::state::highlight::{FieldHighlight, HighlightAction};
-use crate::ui::Ui;
-use i18n::{T, msg, num, say};
+use crate::state::highlight::FieldHighlight;
+use crate::state::views::overview::token::hex;
+use crate::ui::{Icon, icon};
 
-/// The bytes shown of each random part of an encrypted value.
-const RANDOM_BYTES: usize = 4;
-/// The bytes of a field that are shown in hexadecimal before and after encryption.
-const FIELD_BYTES: usize = 7;
-
-fn size(t: T, bytes: usize) -> String {
-    say!(t, msg::BYTES, n = num(bytes as u64))
-}
-
-pub fn codec(scene: &Scene, highlight: &FieldHighlight, codec: &CodecSummary) -> Html {
-    let (ui, t) = (&scene.ui, scene.ui.t);
-    let share = |(share, bytes): &(Share, usize)| {
-        let (class, key) = match share {
-            Share::Framing => ("framing", msg::SHARE_FRAMING),
-            Share::Yours => ("yours", msg::SHARE_YOURS),
-            Share::Annotation => ("added", msg::ORIGIN_ANNOTATION),
-            Share::ManagedFields => ("added", msg::ORIGIN_MANAGED),
-            Share::Added => ("added", msg::SHARE_ADDED),
-            Share::Other => ("framing", msg::SHARE_OTHER),
+pub fn codec(t: T, highlight: &FieldHighlight, codec: &CodecSummary, decodes: bool) -> Html {
+    let marked = codec.fields.iter().find(|field| highlight.is(&field.path));
+    let figure = marked.or(codec.fields.first()).map(|field| {
+        let text = html! {
+            <code class="field" lang="en" title={field.path.clone()}>
+                { &field.name }
+                { ": " }
+                if marked.is_some() { <mark>{ &field.text }</mark> } else { { &field.text } }
+            </code>
         };
-        (class, t.s(key), *bytes)
-    };
-    let carried = scene
-        .path
-        .explanation
-        .followed
-        .as_deref()
-        .and_then(|path| codec.fields.iter().find(|field| related(path, &field.path)));
-    let field =
-        codec.fields.iter().find(|field| highlight.is(&field.path)).or(carried).or(codec.fields.first());
-    html! {
-        <>
-            { bar(codec.shares.iter().map(share)) }
-            { field.map(|field| encoded_field(ui, highlight, codec.form, field)) }
-        </>
-    }
+        let bytes = parts("", encoded_field(t, codec.form, field, marked.is_some()));
+        html! {
+            <div class="encoded-field steps" data-field={field.path.clone()}>
+                { for if decodes { [bytes, text] } else { [text, bytes] } }
+            </div>
+        }
+    });
+    html! { <>{ figure }{ shares(t, &codec.shares) }</> }
 }
 
-fn encoded_field(ui: &Ui, highlight: &FieldHighlight, form: Form, field: &EncodedField) -> Html {
-    let t = ui.t;
-    let (hue, _) = highlight.style(&field.path);
-    let hue = if hue == 0 { 4 } else { hue };
-    let cut = if field.value_bytes > field.value.len() { "…" } else { "" };
-    let value = Part::new(hex(&field.value, field.value_bytes), t.s(msg::CODEC_VALUE), hue).note(match field
-        .length
-        .len()
-    {
-        0 if form == Form::Protobuf => field.text.clone(),
-        _ => printable(&field.value) + cut,
-    });
-    let all = match form {
-        Form::Protobuf => vec![
-            Part::new(hex(&field.tag, 0), t.s(msg::CODEC_TAG), 0).note(say!(
-                t,
-                msg::CODEC_NUMBER,
-                n = field.number
-            )),
-            Part::new(hex(&field.length, 0), t.s(msg::CODEC_LENGTH), 0).note(size(t, field.value_bytes)),
-            value,
-        ],
-        Form::Json => vec![
-            Part::new(printable(&field.tag), t.s(msg::CODEC_NAME), 0).note(size(t, field.tag.len())),
-            Part::new(printable(&field.value) + cut, t.s(msg::CODEC_VALUE), hue)
-                .note(size(t, field.value_bytes)),
-        ],
-        _ => vec![
-            Part::new(hex(&field.tag, 0), t.s(msg::CODEC_NAME), 0).note(printable(&field.tag)),
-            Part::new(hex(&field.length, 0), t.s(msg::CODEC_LENGTH), 0).note(size(t, field.value_bytes)),
-            value,
-        ],
+fn encoded_field(t: T, form: Form, field: &EncodedField, is_marked: bool) -> Vec<Part> {
+    let whole = |bytes: &[u8]| hex(bytes, BYTES, bytes.len());
+    let value = match form {
+        Form::Json => text(&field.value, field.value_bytes),
+        _ => hex(&field.value, BYTES, field.value_bytes),
     };
-    let (link, path) = (ui.highlight.clone(), std::rc::Rc::<str>::from(field.path.as_str()));
-    html! {
-        <div class="encoded-field" data-field={field.path.clone()}>
-            <div>
-                <button
-                    class="mono"
-                    lang="en"
-                    title={field.path.clone()}
-                    onclick={move |_| link.dispatch(HighlightAction::Toggle(path.clone()))}
-                >
-                    { &field.name }
-                    { ": " }
-                    <span class="underlined" data-h={hue.to_string()}>{ &field.text }</span>
-                </button>
-                <p class="label">{ say!(t, msg::CODEC_OFFSET, n = num(field.offset as u64)) }</p>
-                <p class="label needs-dock">{ t.s(msg::CODEC_HINT) }</p>
-            </div>
-            { parts(all) }
-        </div>
-    }
+    let name = match form {
+        Form::Protobuf => Part::new(whole(&field.tag), t.s(msg::CODEC_TAG)).note(say!(
+            t,
+            msg::CODEC_NUMBER,
+            n = field.number
+        )),
+        Form::Json => Part::new(printable(&field.tag), t.s(msg::CODEC_NAME)).note(size(t, field.tag.len())),
+        _ => Part::new(hex(&field.tag, 3, field.tag.len()), t.s(msg::CODEC_NAME)).note(printable(&field.tag)),
+    };
+    let length = (!field.length.is_empty())
+        .then(|| Part::new(whole(&field.length), t.s(msg::CODEC_LENGTH)).note(size(t, field.value_bytes)));
+    let offset = field.offset + field.tag.len() + field.length.len();
+    let value = Part::new(value, t.s(msg::CODEC_VALUE))
+        .note(say!(t, msg::CODEC_OFFSET, n = num(offset as u64)))
+        .marked(is_marked);
+    [name].into_iter().chain(length).chain([value]).collect()
+}
+
+/// Formats the first bytes of a run of `total` as text.
+fn text(bytes: &[u8], total: usize) -> String {
+    printable(bytes) + if total > bytes.len() { "…" } else { "" }
 }
 
 pub fn cipher(
@@ -113,82 +71,84 @@ pub fn cipher(
     failure: Option<&str>,
 ) -> Html {
     let (t, decrypts) = (scene.ui.t, !cipher.attempts.is_empty());
-    let part = |part: &protocol::explanation::CipherPart| {
-        let (key, hue, shown) = match part.kind {
-            PartKind::Prefix => (msg::CIPHER_PREFIX, 1, 0),
-            PartKind::Iv => (msg::CIPHER_IV, 0, RANDOM_BYTES),
-            PartKind::Nonce => (msg::CIPHER_NONCE, 0, RANDOM_BYTES),
-            PartKind::Ciphertext => (msg::CIPHER_TEXT, 4, 2 * RANDOM_BYTES),
-            PartKind::Tag => (msg::CIPHER_TAG, 0, RANDOM_BYTES),
-            PartKind::Envelope => (msg::CIPHER_ENVELOPE, 6, RANDOM_BYTES),
-        };
-        // A KMS value has twice as many parts.
-        let shown = if cipher.parts.len() > 4 { shown / 2 } else { shown };
-        let text = match part.kind {
-            PartKind::Prefix => printable(&part.head),
-            _ => hex(&part.head[..shown.min(part.head.len())], part.bytes),
-        };
-        Part::new(text, format!("{} · {}", t.s(key), num(part.bytes as u64)), hue)
-    };
-    let field = cipher.fields.iter().find(|field| highlight.is(&field.path)).or(cipher.fields.first());
-    let field = field.map(|field| {
-        let form = |key, bytes: &[u8], readable: bool| {
-            html! {
-                <div class={readable.then_some("readable")}>
-                    <dt>{ t.s(key) }</dt>
-                    <dd lang="en">
-                        <code>{ printable(bytes) }{ (field.bytes > bytes.len()).then_some("…") }</code>
-                    </dd>
-                    <dd lang="en" class="label mono">
-                        { hex(&bytes[..bytes.len().min(FIELD_BYTES)], field.bytes) }
-                    </dd>
-                </div>
-            }
-        };
-        let plain = form(msg::CIPHER_PLAIN, &field.plain, true);
-        let stored = |key| form(key, &field.stored, cipher.provider.is_none());
-        let forms =
-            if decrypts { [stored(msg::CIPHER_STORED), plain] } else { [plain, stored(msg::CIPHER_SENT)] };
-        card(field.path.clone(), html! { <dl class="before-after">{ for forms }</dl> })
+    let marked = cipher.fields.iter().find(|field| highlight.is(&field.path));
+    let figure =
+        marked.or(cipher.fields.first()).map(|field| before_after(t, cipher, field, marked.is_some()));
+    let attempts = (cipher.attempts.len() > 1 || failure.is_some() && decrypts).then(|| {
+        let rows =
+            html! { <dl class="fields">{ for cipher.attempts.iter().map(|each| attempt(t, each)) }</dl> };
+        fact(t.s(msg::CIPHER_PROVIDERS), rows)
     });
-    let attempts =
-        (cipher.attempts.len() > 1 || failure.is_some() && !cipher.attempts.is_empty()).then(|| {
-            let attempt = |attempt: &trace::ProviderAttempt| {
-                let (class, key) = match attempt.result {
-                    ProviderResult::NoMatch => (None, msg::PROVIDERS_NO_MATCH),
-                    ProviderResult::Failed => (Some("bad"), msg::PROVIDERS_FAILED),
-                    ProviderResult::Succeeded => (Some("good"), msg::PROVIDERS_MATCH),
-                    ProviderResult::NotTried => (None, msg::PROVIDERS_NOT_TRIED),
-                };
-                let name = trace::provider_and_key(&attempt.prefix)
-                    .map_or("identity".into(), |(name, key)| format!("{name} {key}"));
-                html! { <div {class}><dt lang="en">{ name }</dt><dd>{ t.s(key) }</dd></div> }
-            };
-            card(
-                t.s(msg::CIPHER_PROVIDERS),
-                html! { <dl class="fields">{ for cipher.attempts.iter().map(attempt) }</dl> },
-            )
-        });
     let keys = cipher.keys.as_ref().filter(|_| failure.is_none());
     html! {
         <>
-            <div class="cipher-parts">{ parts(cipher.parts.iter().map(part)) }</div>
-            <div class="cards cipher">
-                { field }
-                { keys.map(|keys| card(t.s(msg::ENVELOPE_TITLE), envelope::key_list(t, keys))) }
-                { attempts }
+            <div class="cipher">
+                { figure }
                 { failure.map(error) }
+                { keys.map(|keys| fact(t.s(msg::ENVELOPE_TITLE), envelope::key_list(t, keys))) }
+                { attempts.filter(|_| keys.is_none()) }
+                if cipher.provider.is_none() && !decrypts {
+                    <section>
+                        <TurnOnEncryption
+                            ui={scene.ui.clone()}
+                            resource={cipher.resource.clone()}
+                            paused={scene.paused}
+                            done={t.s(msg::CIPHER_TURNED_ON)}
+                        />
+                    </section>
+                }
             </div>
-            if cipher.provider.is_none() && !decrypts {
-                <div>
-                    <TurnOnEncryption
-                        ui={scene.ui.clone()}
-                        resource={cipher.resource.clone()}
-                        paused={scene.paused}
-                        done={t.s(msg::CIPHER_TURNED_ON)}
-                    />
-                </div>
-            }
+            { size_bar(t, &cipher.parts.iter().map(|part| segment(t, part)).collect::<Vec<_>>()) }
         </>
     }
+}
+
+/// Renders a field on both sides of the provider, in the order of the request.
+fn before_after(t: T, cipher: &CipherSummary, field: &CipherField, is_marked: bool) -> Html {
+    let readable = |caption| {
+        Part::new(text(&field.plain, field.bytes), t.s(caption)).note(hex(&field.plain, BYTES, field.bytes))
+    };
+    let stored = |caption| match cipher.provider {
+        None => readable(caption),
+        Some(_) => {
+            let bytes = html! { <>{ icon(Icon::Lock) }{ hex(&field.stored, BYTES - 1, field.bytes) }</> };
+            Part::new(bytes, t.s(caption)).note(t.s(msg::CIPHER_IN_PLACE))
+        }
+    };
+    let plain = Part { caption: field.name.clone(), ..readable(msg::CODEC_VALUE) };
+    let both = match cipher.attempts.is_empty() {
+        true => [plain, stored(msg::CIPHER_SENT)],
+        false => [stored(msg::CIPHER_STORED), plain],
+    };
+    parts("steps", both.map(|part| part.marked(is_marked)))
+}
+
+fn segment(t: T, part: &CipherPart) -> Segment {
+    let (class, name) = match part.kind {
+        PartKind::Prefix => ("by-client", msg::CIPHER_PREFIX),
+        PartKind::Iv => ("by-server minor", msg::CIPHER_IV),
+        PartKind::Nonce => ("by-server minor", msg::CIPHER_NONCE),
+        PartKind::Ciphertext => ("by-server", msg::CIPHER_TEXT),
+        PartKind::Tag => ("by-client minor", msg::CIPHER_TAG),
+        PartKind::Envelope => ("", msg::CIPHER_ENVELOPE),
+    };
+    let name = html! {
+        <>
+            { t.s(name) }
+            if part.kind == PartKind::Prefix { { " " }<code lang="en">{ printable(&part.head) }</code> }
+        </>
+    };
+    Segment { class, name, bytes: part.bytes }
+}
+
+fn attempt(t: T, attempt: &ProviderAttempt) -> Html {
+    let (class, result) = match attempt.result {
+        ProviderResult::NoMatch => (None, msg::PROVIDERS_NO_MATCH),
+        ProviderResult::Failed => (Some("bad"), msg::PROVIDERS_FAILED),
+        ProviderResult::Succeeded => (Some("good"), msg::PROVIDERS_MATCH),
+        ProviderResult::NotTried => (None, msg::PROVIDERS_NOT_TRIED),
+    };
+    let name = trace::provider_and_key(&attempt.prefix)
+        .map_or("identity".into(), |(name, key)| format!("{name} {key}"));
+    html! { <div {class}><dt lang="en">{ name }</dt><dd>{ t.s(result) }</dd></div> }
 }

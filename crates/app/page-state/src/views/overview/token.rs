@@ -26,6 +26,8 @@ pub struct Token {
 pub enum TokenKind {
     /// The followed value, as text or as bytes.
     Value,
+    /// The followed value in base64.
+    Base64,
     /// The ciphertext at the followed value's position.
     Ciphertext,
     /// A request or a response without that value.
@@ -41,6 +43,12 @@ pub fn is_travelling(path: &Path, stepper: &Stepper, is_stopped: bool) -> bool {
     !path.steps.passed.is_empty() && (is_stepped || matches!(stepper.position(path), Position::Move(1.., _)))
 }
 
+/// Formats at most `limit` of `bytes` in hexadecimal. They are the start of a run of `total`.
+pub fn hex(bytes: &[u8], limit: usize, total: usize) -> String {
+    let digits: Vec<_> = bytes.iter().take(limit).map(|byte| format!("{byte:02x}")).collect();
+    digits.join(" ") + if total > digits.len() { "…" } else { "" }
+}
+
 fn message(text: impl Into<String>) -> Token {
     Token { text: text.into(), kind: TokenKind::Message }
 }
@@ -54,9 +62,21 @@ pub struct Tokens<'a> {
     pub field: Option<&'a str>,
 }
 
-impl Tokens<'_> {
+impl<'a> Tokens<'a> {
     /// Returns the followed value as a phase passes it on, if that phase has it.
     pub fn value(self, phase: Phase) -> Option<Token> {
+        self.head(phase, BYTES)
+    }
+
+    /// Returns the last part of the followed field's path, if the request has that field.
+    pub fn name(self) -> Option<&'a str> {
+        let (field, mut all) =
+            (self.field?, self.explanation.samples.iter().flat_map(|(_, samples)| samples));
+        all.find(|sample| related(field, &sample.path)).map(|sample| &*sample.name)
+    }
+
+    /// Like [`Self::value`], with up to `limit` bytes, or as much text as has their width.
+    pub fn head(self, phase: Phase, limit: usize) -> Option<Token> {
         use Phase::*;
         let report = self.explanation.phase(phase)?;
         if matches!(report.state, PhaseState::Unused | PhaseState::Undecided) {
@@ -64,11 +84,11 @@ impl Tokens<'_> {
         }
         match (phase, &report.summary) {
             (Request | Replicate | Store | Notify, _) if let Some(value) = self.put_value() => Some(value),
-            (Admission | Key, _) => self.sample(&[Admission, Request]),
+            (Admission | Key, _) => self.sample(&[Admission, Request], limit),
             (Encrypt, _) if report.failure.is_some() => None,
-            (Encrypt | Replicate | Store, _) => self.sample(&[Encrypt, Encode]),
-            (Notify, Some(Summary::Notify(notify))) if !notify.unreadable => self.sample(&[Admission]),
-            _ => self.sample(&[phase]),
+            (Encrypt | Replicate | Store, _) => self.sample(&[Encrypt, Encode], limit),
+            (Notify, Some(Summary::Notify(notify))) if !notify.unreadable => self.sample(&[Admission], limit),
+            _ => self.sample(&[phase], limit),
         }
     }
 
@@ -105,7 +125,7 @@ impl Tokens<'_> {
     }
 
     /// Returns the followed field in the first of `phases` that has the object.
-    fn sample(self, phases: &[Phase]) -> Option<Token> {
+    fn sample(self, phases: &[Phase], limit: usize) -> Option<Token> {
         // The body of these is not the object.
         if let Subject::Object(Action::Delete | Action::DeleteCollection | Action::Evict, _) =
             self.explanation.subject
@@ -114,12 +134,14 @@ impl Tokens<'_> {
         }
         let (all, field) = (&self.explanation.samples, self.field?);
         let (_, samples) = phases.iter().find_map(|wanted| all.iter().find(|(phase, _)| phase == wanted))?;
-        let hex = |bytes: &[u8]| {
-            let digits: Vec<_> = bytes.iter().take(BYTES).map(|byte| format!("{byte:02x}")).collect();
-            digits.join(" ") + if bytes.len() > BYTES { "…" } else { "" }
+        let hex = |bytes: &[u8]| hex(bytes, limit, bytes.len());
+        let cut = |text: &str| match text.char_indices().nth(3 * limit + 1) {
+            Some((end, _)) => format!("{}…", &text[..end]),
+            None => text.to_owned(),
         };
         let (text, kind) = match &samples.iter().find(|sample| related(field, &sample.path))?.value {
-            SampleValue::Text(text) => (text.clone(), TokenKind::Value),
+            SampleValue::Text(text) => (cut(text), TokenKind::Value),
+            SampleValue::Base64(text) => (cut(text), TokenKind::Base64),
             SampleValue::Encoded(bytes) => (hex(bytes), TokenKind::Value),
             SampleValue::Encrypted(bytes) => (hex(bytes), TokenKind::Ciphertext),
         };
