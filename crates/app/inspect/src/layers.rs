@@ -341,19 +341,15 @@ fn encrypted(
         l.block_start = (body.start + offset) as u32;
     }
     let Some(data) = &known.plain else { return };
-    let mut whole: BTreeMap<u32, Range<usize>> = BTreeMap::new();
     for p in field_ranges(data, fields, from) {
-        let r = whole.entry(p.field).or_insert(p.range.clone());
-        *r = r.start.min(p.range.start)..r.end.max(p.range.end);
-    }
-    for (field, range) in whole {
-        for a in layout.affected(range) {
-            let role = match a.dependence {
-                Dependence::SameOffset => Role::Value,
-                Dependence::Block => Role::Covers,
-                Dependence::LaterBlock | Dependence::Tag => Role::Chain,
+        for a in layout.affected(p.range) {
+            let role = match (a.dependence, p.role) {
+                (Dependence::LaterBlock | Dependence::Tag, Role::Tag) => continue,
+                (Dependence::LaterBlock | Dependence::Tag, _) => Role::Chain,
+                (Dependence::Block, Role::Value) => Role::Covers,
+                (Dependence::Block | Dependence::SameOffset, role) => role,
             };
-            mark(l, field, a.range.start + offset..a.range.end + offset, role);
+            mark(l, p.field, a.range.start + offset..a.range.end + offset, role);
         }
     }
 }

@@ -137,7 +137,7 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
     assert_eq!((ciphertext.block, ciphertext.block_start), (16, 23 + 16));
     let names: Vec<&str> = ciphertext.parts.iter().map(|p| p.name.as_str()).collect();
     assert_eq!(names, ["prefix", "key", "iv", "ciphertext"]);
-    // These blocks cover the field's protobuf bytes, including the tag.
+    // These blocks cover the field's value, without its tag and its key.
     let field = v.fields.iter().position(|f| f.path == "data.color").expect("the field") as u32;
     let mine = |l: &protocol::query::Layer, role| {
         l.marks
@@ -147,8 +147,7 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
             .collect::<Vec<_>>()
     };
     let plain = &v.layers[1];
-    let start = mine(plain, Role::Tag)[0].0;
-    let end = mine(plain, Role::Value)[0].1;
+    let (start, end) = mine(plain, Role::Value)[0];
     let block = |byte: u32| 39 + byte / 16 * 16;
     assert_eq!(mine(ciphertext, Role::Covers), [(block(start), block(end - 1) + 16)]);
 }
