@@ -110,6 +110,17 @@ test("the fields of a stored key and its bytes lead to each other", async ({ app
   await app.expectVisible('.byte.at-cursor:text-is("74")');
 });
 
+test("the mark starts on the user's value, and a field that the server dropped has no bytes", async ({ app }) => {
+  await app.writeFile("a.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {b: kept}\ndta: lost");
+  await app.run("kubectl apply --validate=warn -f a.yaml");
+  await app.showView("bytes");
+  await app.click(HEX);
+  expect((await highlighted(app, ".blocks")).text).toBe("kept");
+  await app.hover(app.locator(".cm-content [data-f]", "lost"));
+  await expect(app.locator(".highlighted")).toHaveText(["lost"]);
+  await app.expectText(".foot", "not in the object shown");
+});
+
 test("Bytes leaves a component's write for the user's first", async ({ app }) => {
   await app.showView("bytes");
   await app.run("kubectl apply -f db-password.yaml");

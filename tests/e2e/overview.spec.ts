@@ -77,7 +77,7 @@ test("a typed read of an encrypted Secret is replayed without pausing the cluste
   await app.expectText(".providers .used", "aescbc");
   // The plaintext opens on the password, which is highlighted together with its cipher blocks.
   expect((await highlighted(app, AFTER)).text).toBe("hunter2");
-  expect([16, 32, 48]).toContain((await highlighted(app, BEFORE)).count);
+  expect([16, 32]).toContain((await highlighted(app, BEFORE)).count);
   await app.expectAccessible();
   await stepBack(app);
   await expectStage(app, "range");

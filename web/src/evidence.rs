@@ -46,7 +46,7 @@ const HIGHLIGHTED: [&str; 5] = [
     ".main .byte-row.linked",
     ".main .yaml-diff .linked",
     ".main .blocks .hex-row:has(.highlighted)",
-    ".main .yaml-line.highlighted",
+    ".main .yaml-line.linked",
     ".main .highlighted",
 ];
 
@@ -76,7 +76,7 @@ pub fn use_outline(evidence: Option<Evidence>, view: &View, shown: u32) {
     let evidence = evidence.filter(|evidence| {
         let is_evidence =
             |pick: &Pick| matches!(pick, Pick::Item(item) if evidence.selections.contains(item));
-        highlight.state.picked.is_none() && view.cluster.picked.as_deref().is_none_or(is_evidence)
+        highlight.picked.is_none() && view.cluster.picked.as_deref().is_none_or(is_evidence)
     });
     use_effect_with((evidence, shown), |(evidence, _)| {
         match evidence.as_ref().map(|evidence| (evidence, &evidence.mark)) {

@@ -97,12 +97,11 @@ export async function follow(app: App, line: string, n = 1) {
   await step(app);
 }
 
-/** Returns the highlighted bytes under `selector`: their text without tag bytes, and their count with them. */
+/** Returns the highlighted bytes under `selector`: as text, and their count. */
 export async function highlighted(app: App, selector: string) {
-  const bytes = async (runs: string) =>
-    Buffer.from((await app.locator(`${selector} ${runs}`).allTextContents()).join("").replaceAll(" ", ""), "hex");
-  const text = (await bytes(".byte.highlighted:not(.tag-byte)")).toString("latin1");
-  return { text, count: (await bytes(".byte.highlighted")).length };
+  const runs = await app.locator(`${selector} .byte.highlighted`).allTextContents();
+  const bytes = Buffer.from(runs.join("").replaceAll(" ", ""), "hex");
+  return { text: bytes.toString("latin1"), count: bytes.length };
 }
 
 /** The hex grids of a stage's input and output. */

@@ -1,4 +1,4 @@
-//! The byte cells that all hex grids share: each byte's field and style, and hit testing.
+//! The byte cells that all hex grids share: the mark, and hit testing.
 //!
 //! A screen shows about a thousand bytes, so adjacent bytes of one style share an element, a row is rendered again only
 //! when its styles change, and the grid handles the events of all cells.
@@ -6,54 +6,34 @@
 use protocol::query::{Field, Layer};
 use yew::prelude::*;
 
-use super::origin::origin_class;
-use crate::state::components::cells::cells;
-use crate::state::highlight::FieldHighlight;
+use crate::state::components::cells::{Link, links};
+use crate::state::highlight::Highlight;
 
-/// A byte and its style.
+/// A byte, and what it has to do with the highlighted field.
 #[derive(Clone, Copy, PartialEq)]
 pub struct StyledByte {
     byte: u8,
-    /// Hue and pattern; 0 for fields that the user did not write.
-    slot: (u8, u8),
-    /// The CSS class of the field's origin otherwise. Ciphertext has none.
-    pub origin: Option<&'static str>,
-    kind: Option<&'static str>,
-    /// The CSS class that links it to the highlighted field.
-    pub link: Option<&'static str>,
+    pub link: Option<Link>,
 }
 
 /// Returns the styled bytes `from..to` of a layer, truncated to its data.
 pub fn styled_bytes(
     layer: &Layer,
     fields: &[Field],
-    highlight: &FieldHighlight,
+    highlight: &Highlight,
     from: usize,
     to: usize,
 ) -> Vec<StyledByte> {
-    let cells = cells(layer, fields, highlight, layer.at as usize + from, layer.at as usize + to);
-    let mut bytes = layer.data.iter().skip(from);
-    let mut styled = Vec::with_capacity(cells.len());
-    for run in cells.chunk_by(|a, b| a.field.map(core::ptr::from_ref) == b.field.map(core::ptr::from_ref)) {
-        let field = run[0].field;
-        let slot = field.map_or((0, 0), |f| highlight.style(&f.path));
-        let origin = field.filter(|f| f.leaf && slot.0 == 0).map(|f| origin_class(f.origin));
-        for (cell, &byte) in run.iter().zip(&mut bytes) {
-            let kind = cell.tag.then_some("tag-byte").or((byte == 0 && field.is_none()).then_some("zero"));
-            let link = cell
-                .highlight
-                .then_some("highlighted")
-                .or(cell.chain.then_some("chain"))
-                .or(cell.copy.then_some("copy"));
-            styled.push(StyledByte { byte, slot, origin, kind, link });
-        }
-    }
-    styled
+    let links = links(layer, fields, highlight, layer.at as usize + from, layer.at as usize + to);
+    layer.data.iter().skip(from).zip(links).map(|(&byte, link)| StyledByte { byte, link }).collect()
 }
 
-/// Formats a hue or a pattern as an attribute value.
-fn digit(n: u8) -> Option<&'static str> {
-    "012345678".get(usize::from(n)..=usize::from(n)).filter(|_| n > 0)
+fn link_class(link: Link) -> &'static str {
+    match link {
+        Link::Value => "highlighted",
+        Link::Related => "related",
+        Link::Copy => "copy",
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -76,17 +56,14 @@ pub struct Props {
 pub fn row_cells(props: &Props) -> Html {
     let cursor = |n: usize| props.cursor.as_ref().filter(|(at, _)| *at == props.from + n).map(|(_, id)| id);
     let numbered: Vec<(usize, &StyledByte)> = props.styled.iter().enumerate().collect();
-    let runs = numbered.chunk_by(|(m, a), (n, b)| {
-        StyledByte { byte: b.byte, ..**a } == **b && props.column + n != 8 && cursor(*m) == cursor(*n)
-    });
+    let runs = numbered
+        .chunk_by(|(m, a), (n, b)| a.link == b.link && props.column + n != 8 && cursor(*m) == cursor(*n));
     let one = |run: &[(usize, &StyledByte)]| {
         let (n, cell) = run[0];
         let class = classes!(
             "byte",
             (props.column + n == 8).then_some("mid"),
-            cell.kind,
-            cell.link,
-            cell.origin,
+            cell.link.map(link_class),
             cursor(n).map(|_| "at-cursor")
         );
         let digits =
@@ -99,8 +76,6 @@ pub fn row_cells(props: &Props) -> Html {
                 id={cursor(n).cloned()}
                 role={(!props.encrypted).then_some("gridcell")}
                 data-at={(props.from + n).to_string()}
-                data-h={digit(cell.slot.0)}
-                data-p={digit(cell.slot.1)}
             >
                 { text }
             </span>
@@ -115,16 +90,13 @@ pub fn row_cells(props: &Props) -> Html {
 
 /// Renders a row of bytes as ASCII. `from` is the offset of the first.
 pub fn letters(styled: &[StyledByte], from: usize) -> Html {
-    let active_hue = |cell: &StyledByte| (cell.link == Some("highlighted")).then_some(cell.slot.0);
+    let is_marked = |cell: &StyledByte| cell.link == Some(Link::Value);
     let letter =
         |cell: &StyledByte| if (0x20..0x7f).contains(&cell.byte) { char::from(cell.byte) } else { '·' };
     html! {
         <span class="ascii" role="gridcell" data-at={from.to_string()}>
-            for run in styled.chunk_by(|a, b| active_hue(a) == active_hue(b)) {
-                <i
-                    class={active_hue(&run[0]).map(|_| "highlighted")}
-                    data-h={active_hue(&run[0]).and_then(digit)}
-                >
+            for run in styled.chunk_by(|a, b| is_marked(a) == is_marked(b)) {
+                <i class={is_marked(&run[0]).then_some("highlighted")}>
                     { run.iter().map(letter).collect::<String>() }
                 </i>
             }

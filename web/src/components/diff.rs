@@ -5,6 +5,7 @@ use protocol::explanation::{Comparison, Diff, DiffLine, LineKind};
 use yew::prelude::*;
 
 use crate::highlight::use_highlight;
+use crate::state::components::diff::split_value;
 use crate::state::highlight::HighlightAction;
 use crate::ui::Ui;
 
@@ -37,7 +38,7 @@ pub fn diff_view(props: &Props) -> Html {
     let (t, highlight, expanded) = (props.ui.t, use_highlight(), use_state(|| false));
     let lines = &props.diff.lines;
     // The button takes the place of one line.
-    let pinned = |line: &DiffLine| highlight.state.pinned.is_some() && highlight.is(&line.path);
+    let pinned = |line: &DiffLine| highlight.pinned.is_some() && highlight.is(&line.path);
     let hides_pinned = lines.iter().position(pinned).is_some_and(|index| index >= props.rows);
     let first = lines.iter().position(|line| line.kind != LineKind::Context);
     let is_added = |line: &DiffLine| line.kind == LineKind::Added;
@@ -66,6 +67,10 @@ pub fn diff_view(props: &Props) -> Html {
         let is_field = line.kind != LineKind::Context && !line.path.is_empty();
         let onclick = is_field.then_some(move |_| pin.dispatch(HighlightAction::Toggle(pinned.clone())));
         let linked = line.kind != LineKind::Context && highlight.is(&line.path);
+        let text = match linked.then(|| split_value(line, lines)).flatten() {
+            Some((key, value)) => html! { <>{ key }<span class="highlighted">{ value }</span></> },
+            None => html! { { &line.text } },
+        };
         html! {
             <li
                 class={classes!(class, linked.then_some("linked"))}
@@ -80,10 +85,10 @@ pub fn diff_view(props: &Props) -> Html {
                         tabindex={if first == Some(index) { "0" } else { "-1" }}
                         {onclick}
                     >
-                        <code lang="en">{ &line.text }</code>
+                        <code lang="en">{ text }</code>
                     </button>
                 } else {
-                    <code lang="en">{ &line.text }</code>
+                    <code lang="en">{ text }</code>
                 }
             </li>
         }

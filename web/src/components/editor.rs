@@ -13,7 +13,7 @@ use crate::actions::edit;
 use crate::highlight::use_highlight;
 use crate::host::{self, Editor, Hooks};
 use crate::state::Ptr;
-use crate::state::highlight::{FieldHighlight, HighlightAction};
+use crate::state::highlight::{Highlight, HighlightAction};
 use crate::state::view::{Doc, DocumentAction, ViewAction};
 use crate::ui::Ui;
 
@@ -198,7 +198,7 @@ fn diagnostics(list: &[Diagnostic]) -> Array {
         .collect()
 }
 
-fn marks(value: &Value, highlight: &FieldHighlight) -> Array {
+fn marks(value: &Value, highlight: &Highlight) -> Array {
     let Some(layer) = value.layers.iter().find(|l| matches!(l.form, Form::Yaml | Form::Json)) else {
         return Array::new();
     };

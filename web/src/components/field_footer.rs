@@ -8,7 +8,7 @@ use super::origin::origin_key;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::components::field_footer::{neighbour, range};
-use crate::state::highlight::HighlightAction;
+use crate::state::highlight::{HighlightAction, related};
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
@@ -21,8 +21,7 @@ pub struct Props {
 pub fn field_footer(props: &Props) -> Html {
     let t = props.ui.t;
     let highlight = use_highlight();
-    let path = highlight.state.chosen().cloned();
-    let field = path.as_ref().and_then(|p| props.value.as_ref()?.fields.iter().position(|f| f.path == **p));
+    let path = highlight.chosen().cloned();
     let step = |by: i32| {
         let (link, value, path) = (props.ui.highlight.clone(), props.value.clone(), path.clone());
         Callback::from(move |_: MouseEvent| {
@@ -31,7 +30,15 @@ pub fn field_footer(props: &Props) -> Html {
             }
         })
     };
-    let description = field.and_then(|i| props.value.as_ref().map(|v| describe(props, v, i)));
+    // The fields of a very large value are not known.
+    let value = props.value.as_ref().filter(|value| !value.fields.is_empty());
+    let description = value.zip(path.as_ref()).and_then(|(value, path)| {
+        let mut inside = value.fields.iter().enumerate().filter(|(_, f)| related(path, &f.path)).peekable();
+        if inside.peek().is_none() {
+            return Some(t.s(msg::FOOTER_ABSENT).to_owned());
+        }
+        inside.find(|(_, f)| related(&f.path, path)).map(|(index, _)| describe(props, value, index))
+    });
     html! {
         <div class="foot" aria-live="polite">
             <div class="row">
@@ -42,7 +49,7 @@ pub fn field_footer(props: &Props) -> Html {
                     <span class="ink2 touch-hint">{ t.s(msg::FOOTER_TOUCH) }</span>
                 }
                 <span class="spacer" />
-                if path.is_some() && path == highlight.state.pinned {
+                if path.is_some() && path == highlight.pinned {
                     <span class="label key-hint">{ t.s(msg::FOOTER_PINNED) }</span>
                     <span class="label touch-hint">{ t.s(msg::FOOTER_PINNED_TOUCH) }</span>
                 }

@@ -86,7 +86,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
             element.set_scroll_top(row.saturating_sub(1) as i32 * high);
         }
     });
-    let field_row = layer.zip(highlight.state.scroll_target()).and_then(|(layer, path)| {
+    let field_row = layer.zip(highlight.scroll_target()).and_then(|(layer, path)| {
         let byte = first_byte(layer, fields, path)?.saturating_sub(layer.at as usize);
         Some((byte + shift(layer, wide)) / wide)
     });

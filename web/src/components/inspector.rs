@@ -54,7 +54,7 @@ pub fn absent(t: T, source: Option<&DataSource>, revision: Option<i64>) -> Strin
 #[component(Inspector)]
 pub fn inspector(props: &Props) -> Html {
     let Props { ui, value, .. } = props;
-    let (t, pinned) = (ui.t, use_highlight().state.pinned.clone());
+    let (t, pinned) = (ui.t, use_highlight().pinned.clone());
     let error =
         value.error.as_ref().map(|error| html! { <p class="err"><code lang="en">{ error }</code></p> });
     let Some(index) = readable(value) else {

@@ -18,7 +18,7 @@ where
     T: Copy + PartialEq + 'static,
     F: FnOnce(&Element, T) + 'static,
 {
-    let highlight = use_highlight().state;
+    let highlight = use_highlight();
     let pane = pane.clone();
     use_effect_with(
         (highlight.scroll_target().cloned(), highlight.pinned.is_some(), position),

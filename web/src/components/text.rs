@@ -1,4 +1,4 @@
-//! Shows a text layer (YAML, JSON or an HTTP message) line by line, with its fields underlined.
+//! Shows a text layer (YAML, JSON or an HTTP message) line by line, with its values linked to their fields.
 
 use std::rc::Rc;
 
@@ -11,11 +11,13 @@ use super::scroll_to_field::use_scroll_to_field;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::components::text::{LINES, Piece, lines, shown};
-use crate::state::highlight::{FieldHighlight, HighlightAction, related};
+use crate::state::highlight::{Highlight, HighlightAction, related};
 use crate::ui::Ui;
 
 /// The number of lines in the first render, and the delay in ms before the rest.
 const FIRST: (usize, u32) = (32, 200);
+/// The height of a line, in px. A pane scrolls by whole lines.
+const LINE_HEIGHT: f64 = 20.0;
 
 #[derive(Properties)]
 pub struct Props<W: 'static> {
@@ -24,6 +26,9 @@ pub struct Props<W: 'static> {
     pub label: AttrValue,
     /// Whether it is an object for reading: its lines are numbered, and kubectl's annotation is shortened to one.
     pub is_listing: bool,
+    /// Whether it starts at the value that has the mark, instead of at its first line.
+    #[prop_or_default]
+    pub opens_at_mark: bool,
 }
 
 impl<W> PartialEq for Props<W> {
@@ -32,15 +37,19 @@ impl<W> PartialEq for Props<W> {
             && self.at == other.at
             && self.label == other.label
             && self.is_listing == other.is_listing
+            && self.opens_at_mark == other.opens_at_mark
     }
 }
 
-/// Scrolls a pane to its first highlighted line, without scrolling its ancestors.
+/// Scrolls a pane until the marked value is in its middle, unless it is visible. Its ancestors stay where they are.
 fn reveal(pane: &web_sys::Element) {
-    let Some(element) = pane.query_selector(".yaml-line.highlighted").ok().flatten() else { return };
+    let Some(element) = pane.query_selector(".highlighted").ok().flatten() else { return };
     let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
-    let by = (inner.top() - outer.top()).min((inner.bottom() - outer.bottom()).max(0.0));
-    pane.set_scroll_top(pane.scroll_top() + by as i32);
+    if inner.top() < outer.top() || inner.bottom() > outer.bottom() {
+        let above = (outer.height() - inner.height()).max(0.0) / 2.0;
+        let top = f64::from(pane.scroll_top()) + inner.top() - outer.top() - above;
+        pane.set_scroll_top(((top / LINE_HEIGHT).round() * LINE_HEIGHT) as i32);
+    }
 }
 
 #[component(Text)]
@@ -48,10 +57,14 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     let highlight = use_highlight();
     // The text that contains the highlighted field may arrive after the highlight.
     let node = use_node_ref();
-    let (fields, target) = ((props.at.fields)(&props.at.result), highlight.state.scroll_target());
+    let (fields, target) = ((props.at.fields)(&props.at.result), highlight.scroll_target());
     let has = target.is_some_and(|target| fields.iter().any(|f| related(target, &f.path)));
     use_scroll_to_field(&node, has.then_some(()), |pane, ()| reveal(pane));
-    let all = use_state_eq(|| has);
+    let opens_at_mark = props.opens_at_mark && fields.iter().any(|f| highlight.is(&f.path));
+    use_effect_with((node.clone(), highlight.default.clone()), move |(node, _)| {
+        node.cast().filter(|_| opens_at_mark).iter().for_each(reveal);
+    });
+    let all = use_state_eq(|| has || opens_at_mark);
     let rest = all.setter();
     use_effect_with((), move |()| {
         let later = crate::host::timeout(FIRST.1, move || rest.set(true));
@@ -62,6 +75,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
         (at.layer)(&at.result, at.index).map_or_else(Vec::new, |layer| lines(layer, (at.fields)(&at.result)))
     });
     let Some(layer) = (props.at.layer)(result, props.at.index) else { return Html::default() };
+    let count = if *all || has || opens_at_mark { LINES } else { FIRST.0 };
     let more = layer.data.len() - shown(&layer.data);
     html! {
         <div
@@ -72,7 +86,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
             aria-label={props.label.clone()}
             lang="en"
         >
-            { for lines.iter().take(if *all || has { LINES } else { FIRST.0 }).enumerate().map(|(n, pieces)| {
+            { for lines.iter().take(count).enumerate().map(|(n, pieces)| {
                 let highlight = highlight.among(pieces.iter().flat_map(|p| &p.field).map(|(path, _)| &**path));
                 html! {
                     <Line
@@ -95,7 +109,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
 struct LineProps {
     ui: Ui,
     pieces: Ptr<Vec<Piece>>,
-    highlight: FieldHighlight,
+    highlight: Highlight,
     number: Option<usize>,
     only_line: bool,
 }
@@ -103,10 +117,9 @@ struct LineProps {
 #[component(Line)]
 fn line(props: &LineProps) -> Html {
     let LineProps { pieces, highlight, .. } = props;
-    // A text's only line contains every field, so it is not highlighted.
-    let highlighted =
-        pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.only_line && highlight.is(path));
-    let hue = highlighted.map_or(0, |(path, _)| highlight.style(path).0);
+    // A text's only line contains every field, so it is linked to none.
+    let is_linked =
+        pieces.iter().flat_map(|p| &p.field).any(|(path, _)| !props.only_line && highlight.is(path));
     let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
     // A token would take twenty lines, and hide the headers after it.
     let is_token = pieces
@@ -114,15 +127,14 @@ fn line(props: &LineProps) -> Html {
         .is_some_and(|piece| piece.text.to_ascii_lowercase().starts_with("authorization: bearer "));
     // Likewise the annotation, which repeats the manifest. Selecting it shows all of it.
     let is_copy = |(path, origin): &(Rc<str>, Origin)| {
-        *origin == Origin::Annotation && highlight.state.pinned.as_ref() != Some(path)
+        *origin == Origin::Annotation && highlight.pinned.as_ref() != Some(path)
     };
     let is_in_listing = props.number.is_some() && !props.only_line;
     let cut =
         is_token || is_in_listing && pieces.iter().filter(|p| !p.tag).flat_map(|p| &p.field).any(is_copy);
     html! {
         <div
-            class={classes!("yaml-line", highlighted.is_some().then_some("highlighted"), cut.then_some("cut"))}
-            data-h={(hue > 0).then(|| hue.to_string())}
+            class={classes!("yaml-line", is_linked.then_some("linked"), cut.then_some("cut"))}
             style={format!("--in:{indent}ch")}
         >
             if let Some(number) = props.number {
@@ -133,11 +145,10 @@ fn line(props: &LineProps) -> Html {
     }
 }
 
-fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
-    let Some((field, origin)) = piece.field.as_ref().filter(|_| !piece.tag) else {
+fn piece(props: &LineProps, highlight: &Highlight, piece: &Piece) -> Html {
+    let Some((field, _)) = piece.field.as_ref().filter(|_| !piece.tag) else {
         return html! { <span class="yaml-key">{ piece.text.clone() }</span> };
     };
-    let (hue, pattern) = highlight.style(field);
     let path = field.clone();
     let (link, over) = (props.ui.highlight.clone(), path.clone());
     let enter =
@@ -148,23 +159,9 @@ fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
     let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.clone())));
     // A certificate or a token is one very long word. It starts on the line of its name and wraps anywhere.
     let long = piece.text.len() > 64 && !piece.text.contains(' ');
-    let origin = (hue == 0).then(|| super::origin::origin_class(*origin));
-    let class = classes!(
-        if hue > 0 { "underlined" } else { "uncoloured" },
-        origin,
-        long.then_some("long"),
-        highlight.is(field).then_some("highlighted")
-    );
+    let class = classes!(long.then_some("long"), highlight.is(field).then_some("highlighted"));
     html! {
-        <span
-            {class}
-            data-f={field.clone()}
-            data-h={(hue > 0).then(|| hue.to_string())}
-            data-p={(hue > 0).then(|| pattern.to_string())}
-            onmouseenter={enter}
-            onmouseleave={leave}
-            onclick={click}
-        >
+        <span {class} data-f={field.clone()} onmouseenter={enter} onmouseleave={leave} onclick={click}>
             { piece.text.clone() }
         </span>
     }

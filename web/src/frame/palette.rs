@@ -343,7 +343,7 @@ pub fn palette(props: &Props) -> Html {
     }
     use_effect_with(*chosen, |at| reveal(&format!("#do-{at}")));
     let buttons = use_memo((), |()| buttons());
-    let mut all = actions(props, highlight.state.chosen().is_some());
+    let mut all = actions(props, highlight.chosen().is_some());
     let others = buttons.iter().filter(|b| !all.iter().any(|a| a.name == b.name)).map(|b| {
         let element = b.element.clone();
         let name = format!("{}: {}", b.place, b.name);

@@ -1,65 +1,12 @@
-//! The highlighted field, which every component that shows bytes, text or a tree marks. Fields are identified by path,
-//! and styled by their slot.
+//! The one field whose value has the mark, in every component that shows bytes, text or a tree. Fields are identified
+//! by path.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::lesson::Selection;
-use protocol::query::{Field, Origin, Value};
+use protocol::query::Value;
 
 use crate::{Ptr, inspected};
-
-/// A field's colour and underline.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Slot {
-    /// From 1 to 8.
-    pub hue: u8,
-    /// From 1 to 4: solid, dashed, dotted or double.
-    pub pattern: u8,
-}
-
-/// Returns slot `n`, from 1. The first twelve differ in hue or pattern.
-pub fn slot(n: usize) -> Slot {
-    let n = n.max(1) - 1;
-    Slot { hue: (n % 8) as u8 + 1, pattern: ((n % 4 + n / 8) % 4) as u8 + 1 }
-}
-
-/// The number of distinct slots.
-pub const SLOTS: usize = 12;
-/// Later fields get no slot. Grouping them takes quadratic time, and YAML aliases give a small file many.
-const MAX_LEAVES: usize = 1000;
-
-/// The slot of each field that the user wrote, by path.
-pub type Slots = BTreeMap<String, Slot>;
-
-/// Assigns slots to the user's leaf fields in document order. If there are more than [`SLOTS`], the fields under one
-/// ancestor share a slot, at the greatest depth at which the slots suffice.
-pub fn assign_slots(fields: &[Field]) -> Slots {
-    let leaves: Vec<&str> = fields
-        .iter()
-        .filter(|f| f.leaf && f.origin == Origin::User)
-        .map(|f| f.path.as_str())
-        .take(MAX_LEAVES)
-        .collect();
-    let mut depth = leaves.iter().map(|path| parts(path)).max().unwrap_or(0);
-    loop {
-        let mut groups: Vec<&str> = Vec::new();
-        for path in &leaves {
-            let group = ancestor(path, depth);
-            if !groups.contains(&group) {
-                groups.push(group);
-            }
-        }
-        if groups.len() <= SLOTS || depth <= 1 {
-            let number = |path: &str| groups.iter().position(|g| *g == ancestor(path, depth)).unwrap_or(0);
-            return leaves
-                .iter()
-                .map(|path| (path.to_string(), slot(number(path).min(SLOTS - 1) + 1)))
-                .collect();
-        }
-        depth -= 1;
-    }
-}
 
 /// Returns the offsets at which a path's parts end: `spec.containers[0].image` has four. Quoted keys in brackets are
 /// one part.
@@ -81,18 +28,6 @@ fn ends(path: &str) -> Vec<usize> {
     }
     ends.push(path.len());
     ends
-}
-
-fn parts(path: &str) -> usize {
-    ends(path).len()
-}
-
-/// Returns the first `depth` parts of a path.
-fn ancestor(path: &str, depth: usize) -> &str {
-    match ends(path).get(depth.max(1) - 1) {
-        Some(&end) => &path[..end],
-        None => path,
-    }
 }
 
 /// The paths of the highlighted fields.
@@ -126,6 +61,21 @@ impl Highlight {
     /// Returns the field that panes scroll to. They stay at a pinned one while the pointer moves.
     pub fn scroll_target(&self) -> Option<&Rc<str>> {
         self.pinned.as_ref().or(self.hover.as_ref())
+    }
+
+    /// Whether a field is the one that has the mark, or part of it.
+    pub fn is(&self, path: &str) -> bool {
+        self.active().is_some_and(|active| related(active, path))
+    }
+
+    /// Narrows the highlight to these fields, so that their component does not render when another is highlighted.
+    pub fn among<'a>(&self, mut paths: impl Iterator<Item = &'a str>) -> Highlight {
+        if paths.any(|path| self.is(path)) { self.clone() } else { Highlight::default() }
+    }
+
+    /// Drops the default, for a component that shows another object than the followed one.
+    pub fn only_chosen(self) -> Highlight {
+        Highlight { default: None, ..self }
     }
 }
 
@@ -186,40 +136,6 @@ impl Highlight {
     }
 }
 
-/// What a component needs to draw fields.
-#[derive(Clone, PartialEq)]
-pub struct FieldHighlight {
-    /// Which field is highlighted.
-    pub state: Highlight,
-    /// The style of each field.
-    pub slots: Ptr<Slots>,
-}
-
-impl FieldHighlight {
-    /// Whether a field is the highlighted one, or part of it.
-    pub fn is(&self, path: &str) -> bool {
-        self.state.active().is_some_and(|active| related(active, path))
-    }
-
-    /// Narrows the highlight to these fields, so that their component does not render when another is highlighted.
-    pub fn among<'a>(&self, mut paths: impl Iterator<Item = &'a str>) -> FieldHighlight {
-        let state = if paths.any(|path| self.is(path)) { self.state.clone() } else { Highlight::default() };
-        FieldHighlight { state, slots: self.slots.clone() }
-    }
-
-    /// Drops the default, for a component that shows another object than the followed one.
-    pub fn only_chosen(mut self) -> FieldHighlight {
-        self.state.default = None;
-        self
-    }
-
-    /// Returns a field's hue and pattern, or zeros if it has no slot.
-    pub fn style(&self, path: &str) -> (u8, u8) {
-        let as_stored = || self.slots.get(&format!("data{}", path.strip_prefix("stringData")?));
-        self.slots.get(path).or_else(as_stored).map_or((0, 0), |s| (s.hue, s.pattern))
-    }
-}
-
 /// Returns the path of the field that contains this one.
 pub fn parent(path: &str) -> Option<&str> {
     ends(path).iter().rev().nth(1).map(|end| &path[..*end])
@@ -235,22 +151,10 @@ pub fn related(active: &str, path: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn twelve_slots_differ_and_one_hue_never_shares_a_pattern() {
-        let all: Vec<Slot> = (1..=SLOTS).map(slot).collect();
-        for (i, a) in all.iter().enumerate() {
-            for b in &all[i + 1..] {
-                assert_ne!(a, b);
-            }
-        }
-        assert_eq!(slot(7), Slot { hue: 7, pattern: 3 });
-        assert_eq!(slot(9), Slot { hue: 1, pattern: 2 });
-        assert_eq!(slot(12), Slot { hue: 4, pattern: 1 });
-    }
+    use protocol::query::Field;
 
     fn leaf(path: String) -> Field {
-        Field { path, leaf: true, origin: Origin::User, ..Field::default() }
+        Field { path, leaf: true, ..Field::default() }
     }
 
     #[test]
@@ -283,34 +187,6 @@ mod tests {
     }
 
     #[test]
-    fn leaves_get_slots_in_document_order() {
-        let fields =
-            [leaf("kind".into()), leaf("metadata.name".into()), leaf("spec.containers[0].image".into())];
-        let slots = assign_slots(&fields);
-        assert_eq!(slots["kind"], slot(1));
-        assert_eq!(slots["spec.containers[0].image"], slot(3));
-    }
-
-    #[test]
-    fn only_the_first_thousand_leaves_get_a_slot() {
-        let slots = assign_slots(&Vec::from_iter((0..2000).map(|n| leaf(format!("k{n}")))));
-        assert_eq!((slots.len(), slots["k999"]), (1000, slot(12)));
-    }
-
-    #[test]
-    fn more_than_twelve_share_by_their_ancestors() {
-        let fields: Vec<Field> = (0..20)
-            .flat_map(|i| ["name", "image"].map(|f| leaf(format!("spec.containers[{i}].{f}"))))
-            .chain([leaf("kind".into())])
-            .collect();
-        let slots = assign_slots(&fields);
-        assert_eq!(slots.len(), 41);
-        // Twenty containers exceed the slots, so their list gets one.
-        assert_eq!(slots["spec.containers[0].name"], slots["spec.containers[19].image"]);
-        assert_ne!(slots["spec.containers[0].name"], slots["kind"]);
-    }
-
-    #[test]
     fn a_parent_highlights_its_parts() {
         assert!(related("spec.containers[0]", "spec.containers[0].image"));
         assert!(related("spec", "spec"));
@@ -325,9 +201,8 @@ mod tests {
 
     #[test]
     fn a_dot_inside_brackets_is_not_a_separator() {
-        assert_eq!(parts("metadata.annotations[kubectl.kubernetes.io/x]"), 3);
         assert_eq!(parent("spec.containers[0].image"), Some("spec.containers[0]"));
         assert_eq!(parent("spec"), None);
-        assert_eq!(ancestor("metadata.annotations[a.b]", 2), "metadata.annotations");
+        assert_eq!(parent("metadata.annotations[a.b]"), Some("metadata.annotations"));
     }
 }

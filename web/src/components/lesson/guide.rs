@@ -200,7 +200,7 @@ fn use_selections(props: &Props, step: Option<&Step>) {
     });
     // A byte is also in a field, so it is sent last.
     let (send_field, highlight) = (send.clone(), use_highlight());
-    use_effect_with(highlight.state.picked, move |path| {
+    use_effect_with(highlight.picked, move |path| {
         path.iter().for_each(|path| send_field(Selection::Field(path.to_string())));
     });
     use_effect_with((picked, selection), move |(_, selection)| selection.clone().into_iter().for_each(send));

@@ -26,7 +26,7 @@ pub struct ConfirmProps {
 /// Names what is selected, and sends it as the answer when the learner presses the button.
 #[component(Confirm)]
 pub fn confirm(ConfirmProps { t, step, kind, session, view }: &ConfirmProps) -> Html {
-    let (t, step, field) = (*t, *step, use_highlight().state.picked);
+    let (t, step, field) = (*t, *step, use_highlight().picked);
     let selection = view.selected(*kind, &session.path, field.as_deref().map(|path| &**path));
     let text = match selection.clone() {
         None => t.s(msg::LESSON_PENDING_NONE).to_owned(),

@@ -224,7 +224,9 @@ fn rows(props: &GroupProps, change: &Change, index: usize, opened: &UseStateHand
                 <tr>
                     <td />
                     <td colspan="3" class="fields">
-                        <DiffView ui={ui.clone()} diff={fields.diff.clone()} rows={DIFF_ROWS} />
+                        { crate::highlight::other_object(html! {
+                            <DiffView ui={ui.clone()} diff={fields.diff.clone()} rows={DIFF_ROWS} />
+                        }) }
                         if object.resource == "secrets" {
                             <label class="row">
                                 <input

@@ -10,7 +10,7 @@ use crate::components::cells::{Cells, StyledByte, byte_under_pointer, letters, s
 use crate::components::scroll_to_field::use_scroll_to_field;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::components::cells::{field_at, first_byte};
+use crate::state::components::cells::{Link, field_at, first_byte};
 use crate::state::highlight::HighlightAction;
 use crate::state::view::ViewAction;
 use crate::state::views::bytes::icicle::inner;
@@ -63,9 +63,13 @@ pub fn blocks(props: &Props) -> Html {
             }
         }
     };
-    let (field, show_field) = (v.layers.get(props.plain).zip(highlight.state.scroll_target()), show.clone());
+    let (field, show_field) = (v.layers.get(props.plain).zip(highlight.scroll_target()), show.clone());
     let field_start = field.and_then(|(layer, path)| first_byte(layer, &v.fields, path));
     use_scroll_to_field(&node, field_start, move |_, byte| show_field(byte));
+    let followed = v.layers.get(props.plain).zip(highlight.default.as_ref());
+    let followed = followed.and_then(|(layer, path)| first_byte(layer, &v.fields, path));
+    let (show_followed, is_followed) = (show.clone(), highlight.active() == highlight.default.as_ref());
+    use_effect_with(followed, move |byte| byte.filter(|_| is_followed).into_iter().for_each(show_followed));
     let shift = props.encrypted.and_then(|i| v.layers.get(i)).map_or(0, |l| inner(l) as usize);
     {
         let show = show.clone();
@@ -73,7 +77,7 @@ pub fn blocks(props: &Props) -> Html {
             flipped.iter().copied().for_each(show);
         });
     }
-    let (marked, reveal) = (highlight.state.bytes, show.clone());
+    let (marked, reveal) = (highlight.bytes, show.clone());
     use_effect_with(marked, move |marked| marked.iter().for_each(|(from, _)| reveal(*from as usize)));
     let Some(layer) = v.layers.get(props.plain) else { return Html::default() };
     let encrypted = props.encrypted.and_then(|i| v.layers.get(i));
@@ -88,18 +92,16 @@ pub fn blocks(props: &Props) -> Html {
         styled_bytes(layer, &v.fields, &highlight, (first * row_bytes).min(len), (last * row_bytes).min(len));
     for (offset, cell) in ((first * row_bytes) as u32..).zip(&mut plain_cells) {
         cell.link =
-            marked.filter(|(from, to)| (from..=to).contains(&&offset)).map(|_| "highlighted").or(cell.link);
+            marked.filter(|(from, to)| (from..=to).contains(&&offset)).map(|_| Link::Value).or(cell.link);
     }
     let hidden = encrypted.map(|l| {
-        let mut styled = styled_bytes(
+        styled_bytes(
             l,
             &v.fields,
             &highlight,
             shift + first * row_bytes,
             (shift + last * row_bytes).min(shift + cipher_len),
-        );
-        styled.iter_mut().for_each(|cell| cell.origin = None);
-        styled
+        )
     });
     let onscroll = {
         let top = top.clone();

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use i18n::{msg, num, outline as words, say};
 use protocol::lesson::Part;
 use protocol::query::outline::{Node, NodeKind};
-use protocol::query::{Form, Origin, Value};
+use protocol::query::{Form, Value};
 use yew::prelude::*;
 
 use super::node_panel::{node_panel, segment_hex};
@@ -57,8 +57,8 @@ pub fn explained(props: &Props) -> Html {
     let (nodes, highlight, folding) = (&layer.outline, use_highlight(), use_state_eq(Folding::default));
     // A lesson's offsets and the fields are those of the innermost layer.
     let is_innermost = props.value.layers[..props.layer].iter().all(|other| other.form == Form::Yaml);
-    let marked = highlight.state.bytes.filter(|_| is_innermost);
-    let pinned = highlight.state.pinned.as_ref().and_then(|path| node_of(nodes, path));
+    let marked = highlight.bytes.filter(|_| is_innermost);
+    let pinned = highlight.pinned.as_ref().and_then(|path| node_of(nodes, path));
     let wanted = pinned
         .or(marked.or(props.flipped.zip(props.flipped)).and_then(|(from, to)| node_at(nodes, from, to)));
     use_effect_with(wanted.map(|index| nodes[index].id.clone()), {
@@ -69,7 +69,9 @@ pub fn explained(props: &Props) -> Html {
 
     let rows = folding.rows(nodes);
     // In a lesson, finding the row can be the task.
-    let selected = folding.selected(nodes).or_else(|| featured(nodes, &rows).filter(|_| !ui.in_lesson()));
+    let selected = folding
+        .selected(nodes)
+        .or_else(|| featured(nodes, &rows, highlight.default.as_deref()).filter(|_| !ui.in_lesson()));
     let pane = use_node_ref();
     let size = use_size(&pane);
     use_effect_with((selected.map(|index| nodes[index].id.clone()), size), |_| {
@@ -99,6 +101,12 @@ pub fn explained(props: &Props) -> Html {
         }
         (None, _) if row.open == Some(true) => highlight.is(&nodes[row.index].path),
         (None, _) => subtree(nodes, row.index).iter().any(|node| highlight.is(&node.path)),
+    };
+    let is_marked = |node: &Node| match marked {
+        Some((from, to)) => {
+            node.value().is_some_and(|value| value.range.start <= to && from < value.range.end)
+        }
+        None => highlight.is(&node.path),
     };
     let link = ui.highlight.clone();
     let has_headers = nodes.iter().any(|node| !node.header().is_empty());
@@ -134,13 +142,13 @@ pub fn explained(props: &Props) -> Html {
                         selected={selected == Some(row.index)}
                         linked={is_linked(row)}
                         flipped={props.flipped.is_some_and(|at| row.bytes.contains(&at))}
-                        style={highlight.style(&nodes[row.index].path)}
+                        marked={row.open != Some(true) && is_marked(&nodes[row.index])}
                         act={act.clone()}
                     />
                 }
             </div>
             if let Some(node) = selected.map(|index| &nodes[index]) {
-                { node_panel(ui, node, highlight.style(&node.path).0, is_innermost, props.action.clone()) }
+                { node_panel(ui, node, is_marked(node), is_innermost, props.action.clone()) }
             } else {
                 <p class="node-hint label needs-toolbar">{ t.s(msg::BYTES_SELECT) }</p>
             }
@@ -178,17 +186,17 @@ struct RowProps {
     layer: usize,
     row: Row,
     selected: bool,
-    /// Whether it has the highlighted field.
+    /// Whether it has the highlighted field, if only folded or encrypted.
     linked: bool,
+    /// Whether its own value has the mark.
+    marked: bool,
     flipped: bool,
-    /// The field's hue and pattern.
-    style: (u8, u8),
     act: Callback<(usize, Gesture)>,
 }
 
 #[component(RowView)]
 fn row_view(props: &RowProps) -> Html {
-    let (t, row, (hue, pattern)) = (props.ui.t, &props.row, props.style);
+    let (t, row, mark) = (props.ui.t, &props.row, props.marked.then_some("highlighted"));
     let node = &props.value.layers[props.layer].outline[row.index];
     let (is_open, header, name) = (row.open == Some(true), node.header(), words::name(t, node));
     let after_header = row.bytes.start + header.len() as u32;
@@ -201,7 +209,6 @@ fn row_view(props: &RowProps) -> Html {
         format!("{skipped}{}", segment_hex(segment, row.bytes.end))
     });
     let following = node.declared_length().unwrap_or((node.range.end - row.bytes.end).into());
-    let is_added = !matches!(node.origin, Origin::User | Origin::Unknown | Origin::Envelope);
     let is_prefix = matches!(node.kind, NodeKind::Prefix(_) | NodeKind::Iv | NodeKind::Nonce);
     let (link, path) = (props.ui.highlight.clone(), field(node).filter(|_| !is_open));
     let is_damaged = node.is_damage() || props.flipped;
@@ -215,7 +222,6 @@ fn row_view(props: &RowProps) -> Html {
             aria-level={(node.depth + 1).to_string()}
             aria-expanded={row.open.map(|open| open.to_string())}
             data-f={field(node)}
-            data-h={(hue > 0).then(|| hue.to_string())}
             data-part={is_prefix.then(|| Part::Prefix.name())}
             onmouseenter={move |_| link.dispatch(HighlightAction::Hover(path.clone()))}
             onclick={props.act.reform(move |_| click)}
@@ -231,26 +237,20 @@ fn row_view(props: &RowProps) -> Html {
                     { row.open.map(|open| if open { "▾" } else { "▸" }) }
                 </span>
                 { name }
+                if props.linked && !props.marked && !is_open { <i class="holds-mark" /> }
             </span>
             <span role="gridcell" class="header">
                 if !header.is_empty() { <code>{ hex_text(&header) }</code> }
             </span>
             <span role="gridcell" class="content">
-                if let Some(content) = content { <code class={is_added.then_some("added")}>{ content }</code> }
+                if let Some(content) = content { <code class={mark}>{ content }</code> }
             </span>
             <span role="gridcell" class="meaning">
                 if props.flipped { <b class="tag bad">{ t.s(msg::NODE_FLIPPED) }</b>{ " " } }
                 if is_open {
                     { say!(t, msg::NODE_FOLLOW, n = num(following)) }
                 } else {
-                    <code
-                        class="underlined"
-                        lang="en"
-                        data-h={(hue > 0).then(|| hue.to_string())}
-                        data-p={pattern.to_string()}
-                    >
-                        { words::literal(node) }
-                    </code>
+                    <code class={mark} lang="en">{ words::literal(node) }</code>
                     { " " }
                     { words::meaning(t, node) }
                 }

@@ -3,11 +3,10 @@
 use protocol::query::Value;
 use yew::prelude::*;
 
-use crate::components::origin::origin_class;
 use crate::components::size::Size;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::highlight::{FieldHighlight, HighlightAction};
+use crate::state::highlight::{Highlight, HighlightAction};
 use crate::state::views::bytes::icicle::{Block, rows};
 use crate::ui::Ui;
 use i18n::num;
@@ -32,8 +31,13 @@ pub fn icicle(props: &Props) -> Html {
     let scale = f64::from(width) / f64::from(*total);
     // Blocks narrower than 1.5 px are too small to see or click.
     let visible = |b: &&Block| f64::from(b.end - b.start) * scale >= 1.5;
+    let link = ui.highlight.clone();
     html! {
-        <div class="icicle" aria-hidden="true">
+        <div
+            class="icicle"
+            aria-hidden="true"
+            onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}
+        >
             for row in rows.iter() {
                 <div class="icicle-row">
                     <span
@@ -68,7 +72,7 @@ pub fn icicle(props: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct BlockProps {
     ui: Ui,
-    highlight: FieldHighlight,
+    highlight: Highlight,
     value: Ptr<Value>,
     block: Block,
     /// Pixels per byte.
@@ -89,21 +93,17 @@ fn block_view(BlockProps { ui, highlight, value, block: b, scale, font }: &Block
     else {
         return html! { <i style={style} title={title}>{ label }</i> };
     };
-    let (hue, pattern) = highlight.style(&field.path);
     let path: std::rc::Rc<str> = field.path.as_str().into();
     let (link, over) = (ui.highlight.clone(), path.clone());
     let enter =
         Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Hover(Some(over.clone()))));
     let link = ui.highlight.clone();
     let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.clone())));
-    let origin = (hue == 0 && field.leaf).then(|| origin_class(field.origin));
     html! {
         <i
-            class={classes!("field-span", origin, highlight.is(&field.path).then_some("highlighted"))}
+            class={classes!("field-span", highlight.is(&field.path).then_some("highlighted"))}
             style={style}
             title={title}
-            data-h={(hue > 0).then(|| hue.to_string())}
-            data-p={(hue > 0).then(|| pattern.to_string())}
             onmouseenter={enter}
             onclick={click}
         >

@@ -1,9 +1,11 @@
 //! The panel for the selected row: its bytes, split into tag, length and content.
 
-use i18n::outline as words;
+use i18n::{msg, outline as words};
+use protocol::query::Origin;
 use protocol::query::outline::{Node, NodeKind, Segment, SegmentKind};
 use yew::prelude::*;
 
+use crate::components::origin::origin_key;
 use crate::state::view::ViewAction;
 use crate::ui::{Ui, hex_text};
 
@@ -14,7 +16,7 @@ pub fn segment_hex(segment: &Segment, end: u32) -> String {
 }
 
 /// Renders the panel. If `has_offsets`, the layer is the one whose bytes a lesson can ask for.
-pub fn node_panel(ui: &Ui, node: &Node, hue: u8, has_offsets: bool, action: Html) -> Html {
+pub fn node_panel(ui: &Ui, node: &Node, is_marked: bool, has_offsets: bool, action: Html) -> Html {
     let t = ui.t;
     let segment = |segment: &Segment| {
         let ((name, detail), view, offset) =
@@ -23,12 +25,13 @@ pub fn node_panel(ui: &Ui, node: &Node, hue: u8, has_offsets: bool, action: Html
             SegmentKind::Value => (Some("value"), u32::MAX),
             _ => (None, offset + 4),
         };
+        let mark = (is_marked && segment.kind == SegmentKind::Value).then_some("highlighted");
         let bytes = segment_hex(segment, end) + if end < segment.range.end { " …" } else { "" };
         html! {
             <li {class}>
                 if has_offsets && ui.in_lesson() {
                     <button
-                        class="mono digits"
+                        class={classes!("mono", "digits", mark)}
                         data-offset={offset.to_string()}
                         aria-label={format!("{name} {bytes}")}
                         onclick={move |_| view.dispatch(ViewAction::Byte(offset))}
@@ -36,7 +39,7 @@ pub fn node_panel(ui: &Ui, node: &Node, hue: u8, has_offsets: bool, action: Html
                         { bytes }
                     </button>
                 } else {
-                    <code class="digits">{ bytes }</code>
+                    <code class={classes!("digits", mark)}>{ bytes }</code>
                 }
                 { name }
                 <span class="label">{ detail }</span>
@@ -58,11 +61,16 @@ pub fn node_panel(ui: &Ui, node: &Node, hue: u8, has_offsets: bool, action: Html
                     { words::headline(t, node) }
                 </h2>
                 <span class="spacer" />
+                if has_path && !matches!(node.origin, Origin::Unknown | Origin::Envelope) {
+                    <span class="label nowrap" data-cell="origin">
+                        { t.s(msg::PAYLOAD_BY) }
+                        { ": " }
+                        { t.s(origin_key(node.origin)) }
+                    </span>
+                }
                 { action }
             </header>
-            <ol class="segments" data-h={(hue > 0).then(|| hue.to_string())}>
-                { for node.segments.iter().map(segment) }
-            </ol>
+            <ol class="segments">{ for node.segments.iter().map(segment) }</ol>
             <p class="ink2">{ words::note(t, node) }</p>
         </section>
     }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::actions::changes;
 use crate::components::diff::comparison;
 use crate::evidence::Item;
+use crate::highlight::other_object;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
@@ -48,6 +49,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
         let is_first = i == 0 || detail.causes[i - 1].origin != reason.origin;
         html! { <>if is_first { <p>{ words::because(t, reason.origin, true) }</p> }{ cause(ui, reason) }</> }
     });
+    let rows = if *tall { 14 } else { 7 };
     let effects = detail.effects.iter().map(|effect| link(ui, effect));
     html! {
         <section class="phase-panel write-panel" aria-labelledby="write-title">
@@ -62,7 +64,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
             </header>
             <div class="write-body" tabindex="0" role="group" aria-labelledby="write-title">
                 <div key={write.id}>
-                    { detail.comparison.as_ref().map(|c| comparison(ui, c, if *tall { 14 } else { 7 }, None)) }
+                    { detail.comparison.as_ref().map(|c| other_object(comparison(ui, c, rows, None))) }
                     <p class={detail.comparison.is_some().then_some("label")}>
                         { words::stored(t, detail) }
                         { " " }

@@ -38,6 +38,7 @@ pub fn stored_value(props: &Props) -> Html {
     let result = use_query(source.map(|source| query::value(source, query::WHOLE)));
     let suggestions = use_query(props.search.as_deref().map(|search| query::key_suggestions(search, None)));
     let value = result.found();
+    let followed = value.as_ref().and_then(|value| value.written.as_deref().or(value.followed.as_deref()));
     // The last layer is the backend row, which contains the one before it.
     let stored = value.as_ref().and_then(|value| Some((value, value.layers.iter().nth_back(1)?)));
     html! {
@@ -52,7 +53,7 @@ pub fn stored_value(props: &Props) -> Html {
             if let Some(((value, layer), key)) = stored.zip(key) {
                 { facts(t, value, layer, state(&props.encryption, key, layer), props.encryption.stopped) }
                 if let Some(error) = &value.error { <p class="bad"><code lang="en">{ error }</code></p> }
-                { dump(t, layer, &Excerpt::new(layer, &value.fields, props.rows)) }
+                { dump(t, layer, &Excerpt::new(layer, &value.fields, followed, props.rows)) }
             } else if key.is_none() {
                 <p class="ink2">
                     { t.s(if props.side == 0 { msg::ENCRYPTION_VALUE_NONE } else { msg::ENCRYPTION_VALUE_SECOND }) }
@@ -136,7 +137,7 @@ fn dump(t: T, layer: &Layer, excerpt: &Excerpt) -> Html {
     }
 }
 
-/// Formats the bytes of a row, marking the prefix and the user's data.
+/// Formats the bytes of a row, marking the prefix and the followed value.
 fn runs(
     layer: &Layer,
     excerpt: &Excerpt,
@@ -145,7 +146,11 @@ fn runs(
     separator: &'static str,
 ) -> Html {
     let class = |at: &usize| {
-        excerpt.prefix.contains(at).then_some("magic").or(excerpt.readable.contains(at).then_some("readable"))
+        excerpt
+            .prefix
+            .contains(at)
+            .then_some("magic")
+            .or(excerpt.marked.contains(at).then_some("highlighted"))
     };
     let offsets: Vec<usize> = bytes.clone().collect();
     let run = |(i, run): (usize, &[usize])| {

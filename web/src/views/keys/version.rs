@@ -189,19 +189,13 @@ struct BytesProps {
 fn stored_bytes(BytesProps { t, value, changed }: &BytesProps) -> Html {
     let highlight = use_highlight();
     let Some(layer) = layers::stored(value) else { return Html::default() };
-    let paths = [
-        highlight.state.active().map(|path| &**path),
-        changed.as_deref(),
-        Some("data"),
-        Some("metadata.name"),
-    ];
     let Excerpt { lines, marked } =
-        excerpt(layer, &value.fields, paths.into_iter().flatten().filter(|path| !path.is_empty()));
+        excerpt(layer, &value.fields, highlight.active().map(|path| &**path), changed.as_deref());
     let cells = |start: usize, text: fn(u8) -> String| {
         html! {
             <code>
                 for (at, byte) in layer.data.iter().enumerate().skip(start).take(LINE) {
-                    <span class={marked.contains(&at).then_some("marked")}>{ text(*byte) }</span>
+                    <span class={marked.contains(&at).then_some("highlighted")}>{ text(*byte) }</span>
                 }
             </code>
         }

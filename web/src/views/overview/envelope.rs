@@ -27,7 +27,7 @@ pub fn key_chain(t: T, stage: Stage, keys: &EnvelopeKeys) -> Html {
     };
     let derived = say!(t, msg::ENVELOPE_DERIVED, info = abbreviated(&keys.info));
     html! {
-        <ol class="full key-chain" aria-label={t.s(msg::ENVELOPE_TITLE)}>
+        <ol class="key-chain" aria-label={t.s(msg::ENVELOPE_TITLE)}>
             { link(msg::ENVELOPE_KEK, keys.key_id.clone(), t.s(msg::ENVELOPE_KEK_TEXT).into()) }
             if !keys.seed.is_empty() {
                 { link(msg::ENVELOPE_SEED, abbreviated(&keys.seed), source) }

@@ -24,7 +24,7 @@ pub struct Props {
 pub fn members(Props { scene, diagram, layout }: &Props) -> Html {
     let (t, highlight) = (scene.ui.t, use_highlight());
     let tokens =
-        Tokens { explanation: &scene.path.explanation, field: highlight.state.active().map(|path| &**path) };
+        Tokens { explanation: &scene.path.explanation, field: highlight.active().map(|path| &**path) };
     let current = diagram.stops.iter().find(|stop| stop.current).map(|stop| stop.report.phase);
     let holder = current.filter(|phase| tokens.value(*phase).is_some());
     let log = if diagram.pipeline.is_write() { "WAL" } else { "Raft" };

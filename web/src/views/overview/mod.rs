@@ -1,6 +1,5 @@
 //! Overview: a diagram of the followed request's path, and a panel for the current phase.
 
-pub mod changes;
 mod client;
 mod cluster_events;
 mod diagram;

@@ -22,8 +22,6 @@ use crate::state::views::changes::ChangesAction;
 
 /// The height of the header, in px.
 const HEADER: i32 = 40;
-/// Below this height most of a payload is out of view, in px.
-const CRAMPED_HEIGHT: i32 = 400;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -41,22 +39,6 @@ pub fn panel(props: &Props) -> Html {
     let stages = scene.stepper.shows_stages(path);
     let payloads = cursor.span.filter(|_| stages || cursor.screen == Screen::Disk);
     let detail = use_query(payloads.map(|span| query::stage(path.request.trace, span))).found();
-
-    // A lesson selects a stage and a field. In its small subject area they have to be scrolled into view.
-    // The vertical layout scrolls as a whole, which elsewhere would hide the stage's button and its result.
-    let cramped = if props.vertical { scene.ui.in_lesson() } else { props.size.height < CRAMPED_HEIGHT };
-    let cramped = cramped && scene.stepper.stage_selected(path);
-    let loaded = detail.as_ref().map(|detail| detail.span.span).filter(|_| cramped);
-    use_effect_with((loaded, props.vertical), |(loaded, vertical)| {
-        if loaded.is_some() {
-            if *vertical {
-                crate::dom::reveal(".phase-panel .panes");
-            }
-            crate::dom::reveal(
-                ".phase-panel .err, .phase-panel .yaml .highlighted, .phase-panel .diffs .selected-row",
-            );
-        }
-    });
 
     let (id, part, failed) = match cursor.screen {
         Screen::Phase(phase) => {

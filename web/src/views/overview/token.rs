@@ -26,8 +26,7 @@ pub struct Props {
 #[component(TokenLayer)]
 pub fn token_layer(Props { path, diagram, layout, hops }: &Props) -> Html {
     let highlight = use_highlight();
-    let tokens =
-        Tokens { explanation: &path.explanation, field: highlight.state.active().map(|path| &**path) };
+    let tokens = Tokens { explanation: &path.explanation, field: highlight.active().map(|path| &**path) };
     let current = diagram.stops.iter().find(|stop| stop.current && hops.is_empty());
     // In etcd, the members hold it.
     let current = current

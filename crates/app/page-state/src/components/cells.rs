@@ -1,70 +1,56 @@
-//! Finds the field of each byte in a hex grid.
+//! Links the bytes of a hex grid to fields.
 
 use std::rc::Rc;
 
-use protocol::query::{Field, Layer, Mark, Role};
+use protocol::query::{Field, Layer, Role};
 
-use crate::highlight::{FieldHighlight, related};
+use crate::highlight::{Highlight, related};
 
-/// The field and highlight state of one byte.
-#[derive(Clone, Copy, Default)]
-pub struct Cell<'a> {
-    /// The innermost field whose value or tag contains the byte.
-    pub field: Option<&'a Field>,
-    /// The byte is in the field's tag.
-    pub tag: bool,
-    /// The byte is in the highlighted field.
-    pub highlight: bool,
-    /// The byte is ciphertext that changes with the highlighted field.
-    pub chain: bool,
-    /// The byte is in another occurrence of the highlighted field's text.
-    pub copy: bool,
+/// What a byte has to do with the highlighted field, from least to most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Link {
+    /// It is in another occurrence of the value's text.
+    Copy,
+    /// It is in the field's tag, length or name, or is ciphertext that changes with the value.
+    Related,
+    /// It is in the value, or in a cipher block that holds it. Only these bytes have the mark.
+    Value,
 }
 
-/// Returns the cell of each byte in `from..to`.
-pub fn cells<'a>(
+/// Returns the link of each byte in `from..to`.
+pub fn links(
     layer: &Layer,
-    fields: &'a [Field],
-    highlight: &FieldHighlight,
+    fields: &[Field],
+    highlight: &Highlight,
     from: usize,
     to: usize,
-) -> Vec<Cell<'a>> {
-    let mut cells = vec![Cell::default(); to.saturating_sub(from)];
+) -> Vec<Option<Link>> {
+    let mut links = vec![None; to.saturating_sub(from)];
     for mark in &layer.marks {
-        let (start, end) = (mark.start as usize, mark.end as usize);
-        if end <= from || start >= to {
+        let (start, end) = ((mark.start as usize).max(from), (mark.end as usize).min(to));
+        if start >= end || !fields.get(mark.field as usize).is_some_and(|field| highlight.is(&field.path)) {
             continue;
         }
-        let Some(field) = fields.get(mark.field as usize) else { continue };
-        let highlighted = highlight.is(&field.path);
-        for cell in &mut cells[start.max(from) - from..end.min(to) - from] {
-            match mark.role {
-                Role::Value | Role::Tag | Role::Covers => {
-                    // Inner fields follow their parents. Among fields that share a cipher block, the highlighted wins.
-                    if (field.leaf && !cell.highlight) || cell.field.is_none() || (highlighted && field.leaf)
-                    {
-                        cell.field = Some(field);
-                        cell.tag = mark.role == Role::Tag;
-                    }
-                    cell.highlight |= highlighted;
-                }
-                Role::Chain => cell.chain |= highlighted,
-                Role::Copy => cell.copy |= highlighted,
-            }
-        }
+        let link = match mark.role {
+            Role::Value | Role::Covers => Link::Value,
+            Role::Tag | Role::Chain => Link::Related,
+            Role::Copy => Link::Copy,
+        };
+        links[start - from..end - from].iter_mut().for_each(|known| *known = Some(link).max(*known));
     }
-    cells
+    links
 }
 
-/// Returns the offset of a field in a layer. A protobuf map has no bytes of its own, so its entries count too.
+/// Returns the offset of a field's value in a layer, or that of its tag if it is empty. A protobuf map has no bytes of
+/// its own, so its entries count too.
 pub fn first_byte(layer: &Layer, fields: &[Field], path: &str) -> Option<usize> {
     layer
         .marks
         .iter()
         .filter(|m| matches!(m.role, Role::Value | Role::Tag | Role::Covers))
         .filter(|m| fields.get(m.field as usize).is_some_and(|f| related(path, &f.path)))
-        .map(|m: &Mark| m.start as usize)
-        .min()
+        .min_by_key(|m| (m.role == Role::Tag, m.start))
+        .map(|m| m.start as usize)
 }
 
 /// Returns the path of the innermost field that contains a byte.
@@ -82,8 +68,8 @@ pub fn field_at(layer: &Layer, fields: &[Field], byte: usize) -> Option<Rc<str>>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Ptr;
-    use protocol::query::Origin;
+    use crate::highlight::HighlightAction;
+    use protocol::query::{Mark, Origin};
 
     fn layer() -> (Vec<Field>, Layer) {
         let field = |path: &str, depth, leaf| Field {
@@ -110,17 +96,22 @@ mod tests {
         assert_eq!(field_at(&layer, &fields, 1).as_deref(), Some("spec"));
         assert_eq!(field_at(&layer, &fields, 5).as_deref(), Some("spec.image"));
         assert_eq!(field_at(&layer, &fields, 9), None);
-        assert_eq!(first_byte(&layer, &fields, "spec.image"), Some(2));
+        assert_eq!(first_byte(&layer, &fields, "spec.image"), Some(4));
         let entries = Layer { marks: layer.marks[2..].to_vec(), ..layer };
-        assert_eq!(["spec", "spe"].map(|path| first_byte(&entries, &fields, path)), [Some(2), None]);
+        assert_eq!(["spec", "spe"].map(|path| first_byte(&entries, &fields, path)), [Some(4), None]);
     }
 
     #[test]
-    fn tag_bytes_are_distinguished_from_the_value() {
+    fn only_the_value_has_the_mark() {
         let (fields, layer) = layer();
-        let highlight = FieldHighlight { state: Default::default(), slots: Ptr::default() };
-        let cells = cells(&layer, &fields, &highlight, 0, 10);
-        let tags: Vec<bool> = cells.iter().map(|c| c.tag).collect();
-        assert_eq!(tags, [true, true, true, true, false, false, false, false, false, false]);
+        let of = |path: &str| {
+            let highlight = Rc::new(Highlight::default()).reduce(HighlightAction::Pin(Some(path.into())));
+            links(&layer, &fields, &highlight, 1, 5)
+        };
+        let (tag, value) = (Some(Link::Related), Some(Link::Value));
+        assert_eq!(of("spec.image"), [None, tag, tag, value]);
+        // The tags of its fields are part of a message's value.
+        assert_eq!(of("spec"), [tag, value, value, value]);
+        assert_eq!(of("dropped"), [None; 4]);
     }
 }

@@ -4,6 +4,7 @@ pub mod api_server;
 pub mod cells;
 pub mod chart;
 pub mod connection;
+pub mod diff;
 pub mod documents;
 pub mod field_footer;
 pub mod files;

@@ -84,14 +84,6 @@ pub fn contrast(files: &[File], report: &mut Report) {
                 }
             }
         }
-        let tint = if theme == "light" { 0.24 } else { 0.32 };
-        for n in 1..=8 {
-            let (hue, ground) = (get(&format!("f{n}")), get("card"));
-            check(format!("f{n} on card"), hue, ground, 4.5);
-            let hot = hue.zip(ground).map(|(h, g)| [0, 1, 2].map(|i| h[i] * tint + g[i] * (1.0 - tint)));
-            check(format!("ink on hot f{n}"), get("ink"), hot, 4.5);
-            check(format!("ink-2 on hot f{n}"), get("ink-2"), hot, 4.5);
-        }
     }
 }
 

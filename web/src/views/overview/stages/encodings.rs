@@ -41,7 +41,7 @@ pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
     let sizes: Vec<String> = encodings.iter().filter_map(size).collect();
     html! {
         if !encodings.is_empty() {
-            <details class="full encodings">
+            <details class="encodings">
                 <summary>
                     <b>{ t.s(msg::ENCODINGS_COMPARE) }</b>
                     { " " }

@@ -1,21 +1,24 @@
 //! A stage's input and output, as text or as bytes.
 
-use protocol::query::{Field, Form, Layer, Origin, Role, StageDetail};
+use protocol::explanation::Share;
+use protocol::query::{Form, Layer, StageDetail};
 use trace::Stage;
 use yew::prelude::*;
 
-use super::ruler::ruler;
 use crate::components::hex::{Hex, LayerRef};
-use crate::components::origin::{origin_class, origin_key};
 use crate::components::size::Size;
+use crate::components::size_bar::shares;
 use crate::components::text::Text;
 use crate::state::Ptr;
-use crate::state::highlight::FieldHighlight;
+use crate::state::components::cells::first_byte;
+use crate::state::highlight::Highlight;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 
 /// The width of a pane with 16 bytes per row, in px.
-const WIDE_PANE: i32 = 660;
+const WIDE_PANE: i32 = 620;
+/// The height of a pane's title, in px.
+const TITLE: i32 = 26;
 
 fn side(detail: &StageDetail, index: usize) -> Option<&Layer> {
     [&detail.before, &detail.after, &detail.body][index].as_ref()
@@ -25,41 +28,22 @@ fn is_text(layer: &Layer) -> bool {
     matches!(layer.form, Form::Yaml | Form::Json | Form::Http | Form::Text)
 }
 
-/// Returns the offset of the bytes that a learner is likely to recognize: data, or else the object's name.
-fn recognizable(layer: &Layer, fields: &[Field]) -> Option<usize> {
-    let rank = |field: &Field| {
-        (
-            field.path.starts_with("data."),
-            field.path == "metadata.name",
-            field.origin == Origin::User,
-            field.value.len(),
-        )
-    };
-    let values = layer.marks.iter().filter(|mark| matches!(mark.role, Role::Value | Role::Covers));
-    let leaves =
-        values.filter_map(|mark| Some((mark, fields.get(mark.field as usize).filter(|field| field.leaf)?)));
-    let (mark, field) = leaves.max_by_key(|(_, field)| rank(field))?;
-    (rank(field) >= (false, false, true, 0)).then_some(mark.start as usize)
-}
-
-/// Returns the path of the first data field, if the stage encrypts or decrypts the object.
-pub fn encrypted_data(detail: &StageDetail) -> Option<String> {
-    let encrypted = detail.before.iter().chain(&detail.after).any(|layer| layer.form == Form::Stored);
-    let field = detail.fields.iter().find(|field| field.leaf && field.path.starts_with("data."))?;
-    (encrypted && matches!(detail.span.stage, Stage::Transformer | Stage::Decrypt))
-        .then(|| field.path.clone())
-}
-
-/// Renders the input and the output, or only one of them if they are equal. `size` is the space for both.
-pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, size: Size) -> Html {
-    let t = ui.t;
-    let same = detail
+fn is_unchanged(detail: &StageDetail) -> bool {
+    detail
         .before
         .as_ref()
         .zip(detail.after.as_ref())
-        .is_some_and(|(a, b)| a.data == b.data && a.total == b.total);
-    let shown: Vec<_> =
-        (usize::from(same)..3).filter_map(|index| Some((index, side(detail, index)?))).collect();
+        .is_some_and(|(a, b)| a.data == b.data && a.total == b.total)
+}
+
+/// Returns the input, the output and the body with their indexes, without an input that equals the output.
+pub fn shown(detail: &StageDetail) -> Vec<(usize, &Layer)> {
+    (usize::from(is_unchanged(detail))..3).filter_map(|index| Some((index, side(detail, index)?))).collect()
+}
+
+/// Renders a pane for each of the [`shown`] layers, which opens at the followed value. `size` is the space for all.
+pub fn layers(ui: &Ui, highlight: &Highlight, detail: &Ptr<StageDetail>, size: Size) -> Html {
+    let (t, same, shown) = (ui.t, is_unchanged(detail), shown(detail));
     let wide = if size.width / shown.len().max(1) as i32 >= WIDE_PANE { 16 } else { 8 };
     let pane = |&(index, layer): &(usize, &Layer)| {
         let title = t.s(if index == 2 {
@@ -73,9 +57,11 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
         });
         let at = LayerRef { result: detail.clone(), fields: |detail| &detail.fields, layer: side, index };
         let label = format!("{title}, {}", layer.name);
-        let rows = ((size.height - 24) / crate::components::hex::row_height(wide)).clamp(2, 40) as usize;
+        let rows = ((size.height - TITLE) / crate::components::hex::row_height(wide)).clamp(2, 40) as usize;
+        let followed = highlight.default.as_ref().and_then(|path| first_byte(layer, &detail.fields, path));
+        let end = layer.at as usize + layer.data.len();
         html! {
-            <section class="pane">
+            <section class="pane" style={format!("--height:{}px", (size.height - TITLE).max(60))}>
                 <div class="row">
                     <h3>{ title }</h3>
                     if layer.form == Form::Yaml && detail.span.stage != Stage::Kubectl {
@@ -86,7 +72,13 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
                     }
                 </div>
                 if is_text(layer) {
-                    <Text<StageDetail> ui={ui.clone()} {at} {label} is_listing=false />
+                    <Text<StageDetail>
+                        ui={ui.clone()}
+                        {at}
+                        {label}
+                        is_listing=false
+                        opens_at_mark={detail.span.stage != Stage::Http}
+                    />
                 } else {
                     <Hex<StageDetail>
                         ui={ui.clone()}
@@ -94,61 +86,27 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
                         {label}
                         {rows}
                         {wide}
-                        open_at={recognizable(layer, &detail.fields)}
+                        open_at={followed.filter(|byte| *byte < end)}
                     />
+                    if end < layer.total as usize {
+                        <p class="label">{ say!(t, msg::TEXT_MORE, n = num(layer.total - end as u32)) }</p>
+                    }
                 }
             </section>
         }
     };
-    let bytes = shown.len() == 2 && shown.iter().all(|(_, layer)| !is_text(layer));
-    let ruler_width = f64::from(size.width.clamp(200, 640) - 16);
-    html! {
-        <>
-            { for shown.iter().map(pane) }
-            if bytes {
-                <div class="full">
-                    { ruler(t, highlight, &detail.fields, detail.before.as_ref(), detail.after.as_ref(), ruler_width) }
-                </div>
-            }
-        </>
-    }
+    shown.iter().map(pane).collect()
 }
 
-/// Lists the fields of the etcd messages among the payloads.
-pub fn message_fields(detail: &StageDetail) -> Html {
-    let rows = detail.before.iter().chain(&detail.after).flat_map(|layer| &layer.rows);
-    html! {
-        <dl class="message" lang="en">
-            { for rows.map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }
-        </dl>
-    }
-}
-
-/// Renders the output's size by the origin of its bytes, as a bar and a list. An object in memory is measured as JSON.
+/// Renders the output's size by the origin of its bytes. An object in memory is measured as JSON.
 pub fn size_breakdown(t: T, detail: &StageDetail) -> Html {
-    let output = detail.after.as_ref();
-    let parts = || detail.size_breakdown.iter().filter(|(_, n)| *n > 0);
+    let is_in_memory = detail.after.as_ref().is_some_and(|layer| layer.form == Form::Yaml);
+    let totals = Share::totals(&detail.size_breakdown);
     html! {
-        if parts().next().is_some() {
+        if !totals.is_empty() {
             <div class="size-breakdown">
-                <div class="size-bar" aria-hidden="true">
-                    for (origin, n) in parts() {
-                        <i class={origin_class(*origin)} style={format!("flex-grow:{n}")} />
-                    }
-                </div>
-                <ul aria-label={t.s(msg::PAYLOAD_SIZES)}>
-                    for (origin, n) in parts() {
-                        <li>
-                            <span class={classes!("swatch", origin_class(*origin))} aria-hidden="true" />
-                            { t.s(origin_key(*origin)) }
-                            { " " }
-                            <span class="dim-text">{ say!(t, msg::BYTES, n = num(*n)) }</span>
-                        </li>
-                    }
-                </ul>
-                if output.is_some_and(|layer| layer.form == Form::Yaml) {
-                    <p class="label">{ t.s(msg::PAYLOAD_SIZES_JSON) }</p>
-                }
+                <h3>{ t.s(if is_in_memory { msg::PAYLOAD_SIZES_JSON } else { msg::PAYLOAD_SIZES }) }</h3>
+                { shares(t, &totals) }
             </div>
         }
     }

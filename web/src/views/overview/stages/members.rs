@@ -14,7 +14,7 @@ pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
         None => html! { <td class="numeric dim-text">{ t.s(msg::MEMBERS_NOT) }</td> },
     };
     html! {
-        <div class="section">
+        <div class="half-width">
             <table class="table">
                 <thead>
                     <tr>

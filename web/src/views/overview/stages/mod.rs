@@ -1,21 +1,21 @@
 //! The Stages tab: the stages of a phase, and one stage's result, attributes, input and output.
 
+mod changes;
 mod encodings;
 pub(super) mod layers;
 mod members;
 pub(super) mod read;
-mod ruler;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use protocol::explanation::PhaseState;
 use protocol::query::{Path, StageDetail, StageSpan};
 use trace::{Attribute, Phase, Stage, find};
 use yew::prelude::*;
 
+use self::changes::changes;
 use self::encodings::encodings;
 use self::members::members;
-use super::changes::changes;
 use super::cluster_events::cluster_events;
 use super::{Scene, envelope};
 use crate::actions::{hold, step};
@@ -25,14 +25,13 @@ use crate::components::size::Size;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::frame::transport;
-use crate::state::highlight::HighlightAction;
 use crate::state::stepper::{self, Position, Screen, StepperAction};
 use crate::ui::Seg;
 use i18n::{T, duration, explain, msg, say, terms};
 
-/// The height of the row of stages and the body's padding, and the width of the column of results, in px.
-const HEADER: i32 = 50;
-const ASIDE: i32 = 245;
+/// The height of the row of stages and a sentence of one line, and the body's horizontal padding, in px.
+const HEADER: i32 = 76;
+const PADDING: i32 = 32;
 /// The height of a KMS provider's keys, in px.
 const KEY_CHAIN: i32 = 68;
 /// The height of the collapsed comparison of formats, in px.
@@ -108,12 +107,12 @@ fn stage_buttons(scene: &Scene, phase: Phase, shown: Option<Stage>) -> Html {
 fn payload(props: &Props) -> Html {
     let scene = &props.scene;
     let (t, path, cursor, highlight) = (scene.ui.t, &scene.path, scene.cursor(), use_highlight());
-    // To show what the ciphertext hides, the object's data is highlighted unless the user has pinned a field.
-    let hidden = props.detail.as_ref().and_then(|detail| layers::encrypted_data(detail));
-    let (link, unpinned) = (scene.ui.highlight.clone(), highlight.state.pinned.is_none());
-    use_effect_with(hidden, move |field| {
-        if let Some(field) = field.as_deref().filter(|_| unpinned) {
-            link.dispatch(HighlightAction::Pin(Some(field.into())));
+    // A lesson selects a stage and a field, which in its small subject area has to be scrolled into view.
+    let loaded = props.detail.as_ref().map(|detail| detail.span.span);
+    let is_pinned = scene.ui.in_lesson() && highlight.pinned.is_some();
+    use_effect_with(loaded, move |loaded| {
+        if loaded.is_some() && is_pinned {
+            crate::dom::reveal(".payload-body :is(.err, .highlighted)");
         }
     });
     let Some((span, index)) = cursor.span.and_then(|span| path.span(span)).zip(cursor.step) else {
@@ -128,14 +127,14 @@ fn payload(props: &Props) -> Html {
         .as_ref()
         .filter(|outcome| outcome.failed && (failed || span.stage == Stage::Response));
     let error = response_error.map(|outcome| outcome.message.as_str()).or(span.attributes.error());
-    let key =
-        span.attributes.key().map(|key| html! { <p><code class="full-key" lang="en">{ key }</code></p> });
     let sentence = explain::sentence(t, path, span);
     let latest = scene.live && index + 1 == path.steps.passed.len();
     let key_chain = find!(span.attributes, Attribute::Envelope(_) => KEY_CHAIN).unwrap_or(0);
     let comparison = if detail.is_some_and(|detail| !detail.encodings.is_empty()) { ENCODINGS } else { 0 };
+    let panes = detail.map_or(0, |detail| layers::shown(detail).len());
     let size = Size {
-        width: (props.size.width - ASIDE).max(320),
+        // A single pane has the attributes beside it.
+        width: (props.size.width - PADDING) / if panes == 1 { 2 } else { 1 },
         height: (props.size.height - HEADER - key_chain - comparison).min(480),
         ..props.size
     };
@@ -156,42 +155,43 @@ fn payload(props: &Props) -> Html {
                 if error.is_none_or(|error| !sentence.ends_with(error)) {
                     <p class="result"><Prose ui={scene.ui.clone()} text={sentence} /></p>
                 }
-                { key }
                 if let Some(error) = error {
                     <div class="err" role="alert"><code lang="en">{ error }</code></div>
                 }
-                { find!(span.attributes,
-                        Attribute::Decrypt { providers, .. } => Some(read::providers(t, providers)),
-                        Attribute::Range(range) => range.index.as_ref().map(|index| read::key_index(t, index)),
-                    ).flatten() }
-                if span.stage == Stage::Response { { read::watch_events(&scene.ui, &path.watch_events) } }
-                if latest { { interventions(scene) } }
-                { detail.map(|detail| layers::size_breakdown(t, detail)) }
-                { detail.map(|detail| layers::message_fields(detail)) }
-                { attributes(scene, span) }
-            </div>
-            <div class="panes">
-                if events_first { { cluster_events(t, path) } }
-                { find!(span.attributes, Attribute::Envelope(keys) => envelope::key_chain(t, span.stage, keys)) }
-                if phase == Phase::Notify && span.stage != Stage::DbPage { { watchers(t, path) } }
-                if let Some(row) = find!(span.attributes, Attribute::DbRow(row) => row) {
-                    { placement(&scene.ui, &scene.cluster, Some(&span.process), row) }
-                }
-                if in_raft {
-                    { members(t, path, &scene.cluster) }
-                }
-                if let Some(detail) = detail {
-                    { encodings(t, &detail.encodings) }
-                    if !detail.changes.is_empty() { { changes(&scene.ui, &highlight, &detail.changes) } }
-                    { layers::layers(&scene.ui, &highlight, detail, size) }
-                }
                 if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage {
-                    <p class="full ink2">
-                        <Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} />
-                    </p>
+                    <p class="ink2"><Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} /></p>
                 }
-                if !events_first { { cluster_events(t, path) } }
+                if latest {
+                    { interventions(scene) }
+                }
             </div>
+            if events_first { { cluster_events(t, path) } }
+            { find!(span.attributes, Attribute::Envelope(keys) => envelope::key_chain(t, span.stage, keys)) }
+            if let Some(row) = find!(span.attributes, Attribute::DbRow(row) => row) {
+                { placement(&scene.ui, &scene.cluster, Some(&span.process), row) }
+            }
+            if span.stage == Stage::Response {
+                { read::watch_events(&scene.ui, &path.watch_events) }
+            }
+            if in_raft { { members(t, path, &scene.cluster) } }
+            { find!(span.attributes, Attribute::Range(range) => range.index.as_ref()).flatten()
+                .map(|index| read::key_index(t, index)) }
+            if let Some(detail) = detail {
+                { encodings(t, &detail.encodings) }
+                if !detail.changes.is_empty() { { changes(&scene.ui, &highlight, &detail.changes) } }
+                if panes > 0 {
+                    <div class={classes!("panes", (panes == 1).then_some("half-width"))}>
+                        { layers::layers(&scene.ui, &highlight, detail, size) }
+                    </div>
+                }
+            }
+            { find!(span.attributes, Attribute::Decrypt { providers, .. } => read::providers(t, providers)) }
+            { attributes(scene, span, detail.map(|detail| &**detail)) }
+            { detail.map(|detail| layers::size_breakdown(t, detail)) }
+            if phase == Phase::Notify && span.stage != Stage::DbPage {
+                { watchers(t, path) }
+            }
+            if !events_first { { cluster_events(t, path) } }
         </div>
     }
 }
@@ -210,7 +210,7 @@ fn watchers(t: T, path: &Path) -> Html {
     };
     html! {
         if !first.is_empty() {
-            <div class="full notified">
+            <div class="notified">
                 <h3>{ t.s(msg::OVERVIEW_WATCHERS) }</h3>
                 <ul>{ for first.iter().map(row) }</ul>
             </div>
@@ -242,27 +242,35 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
     }
 }
 
-fn attributes(scene: &Scene, span: &StageSpan) -> Html {
-    let source = &span.source_file;
-    let took = span.end.map(|end| duration(end.saturating_sub(span.start)));
+/// Lists the fields of the etcd messages among the payloads, and the span's attributes, each once.
+fn attributes(scene: &Scene, span: &StageSpan, detail: Option<&StageDetail>) -> Html {
+    let t = scene.ui.t;
+    let messages = detail.iter().flat_map(|detail| detail.before.iter().chain(&detail.after));
+    let fields = messages.flat_map(|layer| &layer.rows).map(|(name, value)| (name.as_str(), value.clone()));
+    let mut rows: Vec<_> = fields.chain(explain::details(span)).collect();
+    let mut seen = BTreeSet::new();
+    rows.retain(|row| seen.insert(row.clone()));
     html! {
-        <dl class="message">
-            for (name, value) in explain::details(span) {
-                <div lang="en"><dt>{ name }</dt><dd>{ value }</dd></div>
+        <dl class="attributes">
+            for (name, value) in rows {
+                <dt lang="en">{ breakable(name) }</dt>
+                <dd lang="en">{ breakable(&value) }</dd>
             }
-            if let Some(took) = took {
-                <div><dt>{ scene.ui.t.s(msg::PAYLOAD_DURATION) }</dt><dd>{ took }</dd></div>
+            if let Some(end) = span.end {
+                <dt>{ t.s(msg::PAYLOAD_DURATION) }</dt>
+                <dd>{ duration(end.saturating_sub(span.start)) }</dd>
             }
-            <div
-                class="source-file"
-            >
-                <dt>{ scene.ui.t.s(msg::PAYLOAD_SOURCE) }</dt>
-                <dd lang="en">
-                    { for source.split_inclusive('/').map(|part| html! { <>{ part }<wbr /></> }) }
-                </dd>
+            <div>
+                <dt>{ t.s(msg::PAYLOAD_SOURCE) }</dt>
+                <dd lang="en">{ breakable(&span.source_file) }</dd>
             </div>
         </dl>
     }
+}
+
+/// Lets a path or a list without spaces wrap between its parts.
+fn breakable(text: &str) -> Html {
+    text.split_inclusive(['/', '.', ',']).map(|part| html! { <>{ part }<wbr /></> }).collect()
 }
 
 /// Selects among the spans of one stage: attempts, members or watchers.

@@ -16,7 +16,7 @@ pub fn key_index(t: T, index: &KeyHistory) -> Html {
         (n > 0).then(|| html! { <p class="label">{ say!(t, msg::INDEX_OMITTED, n = num(n as u64)) }</p> })
     };
     html! {
-        <div class="key-index">
+        <div class="key-index half-width">
             <h3>{ t.s(msg::INDEX_TITLE) }</h3>
             <code lang="en">{ &index.key }</code>
             { omitted(index.omitted.0) }
@@ -67,8 +67,8 @@ pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
         }
     };
     html! {
-        <div class="providers">
-            <p class="label">{ t.s(msg::PROVIDERS_TITLE) }</p>
+        <div class="providers half-width">
+            <h3>{ t.s(msg::PROVIDERS_TITLE) }</h3>
             <ol>{ for attempts.iter().enumerate().map(row) }</ol>
         </div>
     }

@@ -5,10 +5,10 @@ use protocol::explanation::KeySummary;
 use yew::prelude::*;
 
 use super::parts::{Part, parts};
-use crate::state::highlight::FieldHighlight;
+use crate::state::highlight::Highlight;
 
 /// Renders each part above its source.
-pub fn key(t: T, highlight: &FieldHighlight, key: &KeySummary) -> Html {
+pub fn key(t: T, highlight: &Highlight, key: &KeySummary) -> Html {
     let path_prefix = key.path_prefix.strip_prefix('/');
     let all = [
         (msg::PARTS_ETCD, "--etcd-prefix", path_prefix),

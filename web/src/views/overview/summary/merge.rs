@@ -7,11 +7,11 @@ use protocol::explanation::merge::{
 use yew::prelude::*;
 
 use super::parts::head;
-use crate::state::highlight::{FieldHighlight, HighlightAction};
+use crate::state::highlight::{Highlight, HighlightAction};
 use crate::ui::Ui;
 
 /// Renders the three versions of each field, and what the patch does with it.
-pub fn three_way(ui: &Ui, highlight: &FieldHighlight, merge: &Merge) -> Html {
+pub fn three_way(ui: &Ui, highlight: &Highlight, merge: &Merge) -> Html {
     let t = ui.t;
     let row = |row: &&MergeRow| {
         let (action, reason) = i18n::merge::action(merge, row);
@@ -49,7 +49,7 @@ pub fn three_way(ui: &Ui, highlight: &FieldHighlight, merge: &Merge) -> Html {
 }
 
 /// Renders each field with its owners. `is_applied` is false if one of them conflicts.
-pub fn owners(ui: &Ui, highlight: &FieldHighlight, ownership: &Ownership, is_applied: bool) -> Html {
+pub fn owners(ui: &Ui, highlight: &Highlight, ownership: &Ownership, is_applied: bool) -> Html {
     let t = ui.t;
     let owner = |owner: &Owner| i18n::merge::owner(t, owner, &ownership.manager);
     let row = |row: &&OwnerRow| {
@@ -116,7 +116,7 @@ fn omitted(t: T, count: usize) -> Html {
 }
 
 /// Renders a field's path. If the manifest has the field, it is a button that highlights it there.
-fn name(ui: &Ui, highlight: &FieldHighlight, field: &FieldName) -> Html {
+fn name(ui: &Ui, highlight: &Highlight, field: &FieldName) -> Html {
     let parts = field.keyed.split_inclusive('.').map(|part| html! { <>{ part }<wbr /></> });
     let text = html! { <code lang="en">{ for parts }</code> };
     let Some(path) = field.in_file.as_deref().map(std::rc::Rc::<str>::from) else {

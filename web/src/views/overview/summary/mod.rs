@@ -27,7 +27,7 @@ use crate::components::size::Size;
 use crate::evidence::Item;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
-use crate::state::highlight::FieldHighlight;
+use crate::state::highlight::Highlight;
 use crate::state::stepper::Screen;
 use crate::state::views::overview::token::Tokens;
 use i18n::conclusion::{self, Conclusion};
@@ -101,9 +101,9 @@ pub fn body(t: T, phase: Option<Phase>, conclusion: Conclusion, figure: Html) ->
     }
 }
 
-fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> Html {
+fn picture(props: &Props, highlight: &Highlight, report: &PhaseReport) -> Html {
     let scene = &props.scene;
-    let (ui, t, field) = (&scene.ui, scene.ui.t, highlight.state.active().map(|path| &**path));
+    let (ui, t, field) = (&scene.ui, scene.ui.t, highlight.active().map(|path| &**path));
     let followed = Followed { t, tokens: Tokens { explanation: &scene.path.explanation, field } };
     let message = report.failure.as_ref().and_then(|failure| failure.message());
     let error = message.map(parts::error);

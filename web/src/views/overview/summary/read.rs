@@ -9,12 +9,12 @@ use super::followed::Followed;
 use super::key::key;
 use super::parts::{Part, fact, parts};
 use super::store::row;
-use crate::state::highlight::FieldHighlight;
+use crate::state::highlight::Highlight;
 
 /// The revisions of a key that are drawn.
 const MAX_REVISIONS: usize = 7;
 
-pub fn route(t: T, highlight: &FieldHighlight, route: &RouteSummary) -> Html {
+pub fn route(t: T, highlight: &Highlight, route: &RouteSummary) -> Html {
     let range = || route.key.as_ref().map(|parts| key(t, highlight, parts));
     routing_rules(t, route.reason).or_else(range).unwrap_or_default()
 }

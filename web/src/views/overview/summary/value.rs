@@ -11,11 +11,11 @@ use super::followed::BYTES;
 use super::parts::{Part, error, fact, parts, printable, size};
 use crate::components::size_bar::{Segment, shares, size_bar};
 use crate::components::turn_on_encryption::TurnOnEncryption;
-use crate::state::highlight::FieldHighlight;
+use crate::state::highlight::Highlight;
 use crate::state::views::overview::token::hex;
 use crate::ui::{Icon, icon};
 
-pub fn codec(t: T, highlight: &FieldHighlight, codec: &CodecSummary, decodes: bool) -> Html {
+pub fn codec(t: T, highlight: &Highlight, codec: &CodecSummary, decodes: bool) -> Html {
     let marked = codec.fields.iter().find(|field| highlight.is(&field.path));
     let figure = marked.or(codec.fields.first()).map(|field| {
         let text = html! {
@@ -64,12 +64,7 @@ fn text(bytes: &[u8], total: usize) -> String {
     printable(bytes) + if total > bytes.len() { "…" } else { "" }
 }
 
-pub fn cipher(
-    scene: &Scene,
-    highlight: &FieldHighlight,
-    cipher: &CipherSummary,
-    failure: Option<&str>,
-) -> Html {
+pub fn cipher(scene: &Scene, highlight: &Highlight, cipher: &CipherSummary, failure: Option<&str>) -> Html {
     let (t, decrypts) = (scene.ui.t, !cipher.attempts.is_empty());
     let marked = cipher.fields.iter().find(|field| highlight.is(&field.path));
     let figure =

@@ -80,14 +80,16 @@ impl Folding {
     }
 }
 
-/// Returns the node to explain until the user selects one: any damage, or else what the value is about.
-pub fn featured(nodes: &[Node], rows: &[Row]) -> Option<usize> {
-    let preferences: [fn(&Node) -> bool; 5] = [
-        Node::is_damage,
-        |node| matches!(node.kind, NodeKind::Ciphertext { .. }),
-        Node::is_data,
-        |node| node.path == "metadata.name",
-        |_| true,
+/// Returns the node to explain until the user selects one: any damage, or else the `followed` field, or else what the
+/// value is about.
+pub fn featured(nodes: &[Node], rows: &[Row], followed: Option<&str>) -> Option<usize> {
+    let preferences: [&dyn Fn(&Node) -> bool; 6] = [
+        &Node::is_damage,
+        &|node| followed.is_some_and(|path| related(path, &node.path)),
+        &|node| matches!(node.kind, NodeKind::Ciphertext { .. }),
+        &Node::is_data,
+        &|node| node.path == "metadata.name",
+        &|_| true,
     ];
     let leaves = || rows.iter().filter(|row| row.open.is_none()).map(|row| row.index);
     preferences.iter().find_map(|prefers| leaves().find(|index| prefers(&nodes[*index])))

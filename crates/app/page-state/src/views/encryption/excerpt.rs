@@ -1,8 +1,10 @@
-//! Chooses and labels the rows of a stored value that show whether it is encrypted: its start and the user's data.
+//! Chooses and labels the rows of a stored value that show whether it is encrypted: its start and the followed value.
 
 use std::ops::Range;
 
-use protocol::query::{Field, Form, Layer, Origin, Role};
+use protocol::query::{Field, Form, Layer, Role};
+
+use crate::highlight::related;
 
 /// Bytes per row.
 pub const WIDTH: usize = 8;
@@ -54,18 +56,18 @@ pub enum Line {
 pub struct Excerpt {
     /// The bytes that identify the encoding, or the provider and key.
     pub prefix: Range<usize>,
-    /// The user's data, if it is stored as plaintext.
-    pub readable: Range<usize>,
+    /// The followed value, or the ciphertext that holds it.
+    pub marked: Range<usize>,
     /// The rows and gaps, in order.
     pub lines: Vec<Line>,
 }
 
 impl Excerpt {
-    /// Selects the first `rows` rows of a stored value, and as many around the user's data or else at the end.
-    pub fn new(layer: &Layer, fields: &[Field], rows: usize) -> Excerpt {
+    /// Selects the first `rows` rows of a stored value, and as many around the `followed` field or else at the end.
+    pub fn new(layer: &Layer, fields: &[Field], followed: Option<&str>, rows: usize) -> Excerpt {
         let part =
             |name| layer.parts.iter().find(|p| p.name == name).map(|p| p.start as usize..p.end as usize);
-        let data = user_data(layer, fields);
+        let data = followed.and_then(|path| locate(layer, fields, path));
         let readable = data.clone().filter(|_| layer.form != Form::Stored);
         let (prefix_end, encoding) = match layer.form {
             Form::Stored => {
@@ -80,7 +82,7 @@ impl Excerpt {
         let count = layer.data.len().div_ceil(WIDTH);
         let head = rows.max(prefix_end.div_ceil(WIDTH)).min(count);
         // In a KMS v2 value, the key ID says more than the ciphertext.
-        let subject = part("keyID").or(data.map(|(_, bytes)| bytes));
+        let subject = part("keyID").or(data.clone().map(|(_, bytes)| bytes));
         let wanted = subject.map_or(count, |bytes| (bytes.start / WIDTH).saturating_sub(1));
         let second = wanted.min(count.saturating_sub(rows)).max(head);
         // A single last row takes no more space than the note that it is hidden.
@@ -114,30 +116,17 @@ impl Excerpt {
             lines.push(Line::Row { bytes: start..end, notes: notes.collect() });
         }
         lines.extend((layer.total as usize > end).then(|| Line::Hidden(layer.total as usize - end)));
-        Excerpt {
-            prefix: 0..prefix_end,
-            readable: readable.map(|(_, bytes)| bytes).unwrap_or_default(),
-            lines,
-        }
+        Excerpt { prefix: 0..prefix_end, marked: data.map(|(_, bytes)| bytes).unwrap_or_default(), lines }
     }
 }
 
-/// Returns the field that best represents the object's contents, and the bytes that hold it.
-fn user_data<'a>(layer: &Layer, fields: &'a [Field]) -> Option<(&'a Field, Range<usize>)> {
-    let marks = layer.marks.iter().filter(|mark| matches!(mark.role, Role::Value | Role::Covers));
-    let leaves = marks.filter_map(|mark| {
-        let field = fields.get(mark.field as usize).filter(|f| f.leaf && !f.value.is_empty())?;
-        let rank = match field.path.split(['.', '[']).next()? {
-            "data" | "binaryData" => 0,
-            // The origin is unknown once a controller has updated the object, but an image is the user's choice.
-            "spec" if field.origin == Origin::User || field.name == "image" => 1,
-            "spec" => 2,
-            _ if field.path == "metadata.name" => 3,
-            _ => return None,
-        };
-        Some((rank, field, mark.start as usize..mark.end as usize))
-    });
-    leaves.min_by_key(|(rank, ..)| *rank).map(|(_, field, bytes)| (field, bytes))
+/// Returns a field, and the bytes or cipher blocks that hold its value.
+fn locate<'a>(layer: &Layer, fields: &'a [Field], path: &str) -> Option<(&'a Field, Range<usize>)> {
+    layer.marks.iter().filter(|mark| matches!(mark.role, Role::Value | Role::Covers)).find_map(|mark| {
+        let field =
+            fields.get(mark.field as usize).filter(|field| field.leaf && related(path, &field.path))?;
+        Some((field, mark.start as usize..mark.end as usize))
+    })
 }
 
 #[cfg(test)]
@@ -159,8 +148,9 @@ mod tests {
             |path: &str| Field { path: path.into(), leaf: true, value: "x".into(), ..Field::default() };
         let mark = |field, start, end| Mark { field, start, end, role: Role::Value };
         let plain = Layer { marks: vec![mark(0, 30, 32), mark(1, 83, 87)], ..layer(Form::Protobuf, 100) };
-        let excerpt = Excerpt::new(&plain, &[field("metadata.name"), field("data.password")], 2);
-        assert_eq!((excerpt.prefix, excerpt.readable), (0..4, 83..87));
+        let excerpt =
+            Excerpt::new(&plain, &[field("metadata.name"), field("data.password")], Some("data.password"), 2);
+        assert_eq!((excerpt.prefix, excerpt.marked), (0..4, 83..87));
         let password = [Note::Field("data.password".into())];
         let expected = [
             row(0..8, &[Note::Protobuf]),
@@ -177,8 +167,8 @@ mod tests {
     fn ciphertext_shows_its_whole_prefix() {
         let parts = [("prefix", 0, 18), ("key", 18, 23), ("iv", 23, 39), ("ciphertext", 39, 71)];
         let parts = parts.map(|(name, start, end)| Part { name: name.into(), start, end }).into();
-        let excerpt = Excerpt::new(&Layer { parts, ..layer(Form::Stored, 71) }, &[], 1);
-        assert_eq!((excerpt.prefix, excerpt.readable), (0..23, 0..0));
+        let excerpt = Excerpt::new(&Layer { parts, ..layer(Form::Stored, 71) }, &[], None, 1);
+        assert_eq!((excerpt.prefix, excerpt.marked), (0..23, 0..0));
         let expected = [
             row(0..8, &[]),
             row(8..16, &[Note::Provider]),
@@ -191,7 +181,10 @@ mod tests {
 
     #[test]
     fn a_short_value_is_shown_whole() {
-        assert_eq!(Excerpt::new(&layer(Form::Message, 9), &[], 3).lines, [row(0..8, &[]), row(8..9, &[])]);
-        assert_eq!(Excerpt::new(&layer(Form::Message, 0), &[], 3).lines, []);
+        assert_eq!(
+            Excerpt::new(&layer(Form::Message, 9), &[], None, 3).lines,
+            [row(0..8, &[]), row(8..9, &[])]
+        );
+        assert_eq!(Excerpt::new(&layer(Form::Message, 0), &[], None, 3).lines, []);
     }
 }

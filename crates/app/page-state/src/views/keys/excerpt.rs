@@ -17,33 +17,37 @@ const LINES: usize = 4;
 pub struct Excerpt {
     /// The offset of each line.
     pub lines: Vec<usize>,
-    /// The bytes of the field that it is about.
+    /// The bytes of the followed value.
     pub marked: Range<usize>,
 }
 
-/// Returns the value's first line, and those of the first of `paths` that can be read in it.
-pub fn excerpt<'a>(layer: &Layer, fields: &[Field], mut paths: impl Iterator<Item = &'a str>) -> Excerpt {
-    let find = |path| {
-        layer.marks.iter().filter(|_| layer.form != Form::Stored).find(|mark| {
+/// Returns the value's first line, and those of the `followed` field. If that cannot be read in it, the lines are those
+/// of the `changed` field, the data or the name, and nothing is marked.
+pub fn excerpt(layer: &Layer, fields: &[Field], followed: Option<&str>, changed: Option<&str>) -> Excerpt {
+    let find = |path: &str| {
+        let mark = layer.marks.iter().filter(|_| layer.form != Form::Stored).find(|mark| {
             let field = &fields[mark.field as usize];
             mark.role == Role::Value
                 && field.leaf
                 && (mark.start as usize) < layer.data.len()
                 && related(path, &field.path)
-        })
+        })?;
+        Some(mark.start as usize..mark.end as usize)
     };
-    let marked = paths.find_map(find).map_or(0..0, |mark| mark.start as usize..mark.end as usize);
+    let marked = followed.and_then(find);
+    let mut others = changed.filter(|path| !path.is_empty()).into_iter().chain(["data", "metadata.name"]);
+    let shown = marked.clone().or_else(|| others.find_map(find)).unwrap_or_default();
     // A short value stays on one line, after what precedes it.
-    let start = marked.start.min(marked.end.saturating_sub(LINE));
+    let start = shown.start.min(shown.end.saturating_sub(LINE));
     let lines: Vec<_> = match start <= LINE {
         true => (0..layer.data.len()).step_by(LINE).take(LINES).collect(),
         false => [0]
             .into_iter()
-            .chain((start..marked.end.min(layer.data.len())).step_by(LINE))
+            .chain((start..shown.end.min(layer.data.len())).step_by(LINE))
             .take(LINES - 1)
             .collect(),
     };
-    Excerpt { lines, marked }
+    Excerpt { lines, marked: marked.unwrap_or_default() }
 }
 
 /// Returns the first `lines` of a value as YAML, or as it is if it is plain text.
@@ -75,17 +79,19 @@ mod tests {
     }
 
     #[test]
-    fn a_word_is_not_split_and_ciphertext_is_not_marked() {
+    fn a_word_is_not_split_and_only_the_followed_value_is_marked() {
         let fields = [Field { path: "data.color".into(), leaf: true, ..Field::default() }];
-        let of = |form| {
+        let of = |form, followed| {
             let marks = vec![Mark { field: 0, start: 62, end: 66, role: Role::Value }];
             excerpt(
                 &Layer { form, data: vec![0; 70], marks, ..Layer::default() },
                 &fields,
-                ["spec", "data"].into_iter(),
+                Some(followed),
+                None,
             )
         };
-        assert_eq!(of(Form::Protobuf), Excerpt { lines: vec![0, 58], marked: 62..66 });
-        assert_eq!(of(Form::Stored), Excerpt { lines: vec![0, 8, 16, 24], marked: 0..0 });
+        assert_eq!(of(Form::Protobuf, "data"), Excerpt { lines: vec![0, 58], marked: 62..66 });
+        assert_eq!(of(Form::Protobuf, "spec"), Excerpt { lines: vec![0, 58], marked: 0..0 });
+        assert_eq!(of(Form::Stored, "data"), Excerpt { lines: vec![0, 8, 16, 24], marked: 0..0 });
     }
 }

@@ -1,4 +1,3 @@
 //! What Overview's panel shows for a single stage.
 
 pub mod members;
-pub mod ruler;
