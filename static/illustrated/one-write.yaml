@@ -146,6 +146,10 @@ labels:
   cipher: {en: "The cipher, and the name of the encryption key", ko: "암호 방식과 암호화 키의 이름", ja: "暗号方式と暗号鍵の名前"}
   iv: {en: Random bytes (IV), ko: 난수(IV), ja: 乱数(IV)}
   ciphertext: {en: The encrypted object, ko: 암호화된 오브젝트, ja: 暗号化されたオブジェクト}
+  blocks:
+    en: The marked blocks hold the two copies of the password. Without the encryption key, they cannot be told from random bytes.
+    ko: 표시된 블록에 비밀번호 사본 2개가 들어 있습니다. 암호화 키가 없으면 난수와 구별할 수 없습니다.
+    ja: 印の付いたブロックに、パスワードの2つのコピーが入っています。暗号鍵がなければ、乱数と区別できません。
   leader: {en: leader, ko: 리더, ja: リーダー}
   wal: {en: "WAL, entry {n}", ko: "WAL, {n}번 항목", ja: "WAL、エントリ{n}"}
   safe: {en: "{n} of {all} have it: the write is safe (committed)", ko: "{all}개 중 {n}개가 기록: 쓰기 확정(커밋)", ja: "{all}台中{n}台が記録: 書き込みが確定(コミット)"}

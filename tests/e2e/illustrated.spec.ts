@@ -40,9 +40,9 @@ test("without JavaScript, the switch and the fold work, and paper has both runs"
   await page.goto("./");
   await page.getByRole("link", { name: TITLE }).click();
   const disk = page.locator(`${section("disk")} figure:visible`);
-  await expect(disk.locator("mark")).not.toHaveCount(0);
+  await expect(disk).toContainText("password");
   await page.getByRole("radio", { name: "On", exact: true }).check();
-  await expect(disk.locator("mark")).toHaveCount(0);
+  await expect(disk).not.toContainText("password");
   await expect(page.locator(link("disk"))).toHaveAttribute("href", /#answer=one-write.disk.encrypted&/);
   await page.click("summary:visible");
   await expect(page.locator(".illustrated-bytes:visible")).toContainText("data.password");

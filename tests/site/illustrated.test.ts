@@ -14,17 +14,19 @@ test("every copy of the password is marked", () => {
   for (const { html } of articles) assert.doesNotMatch(html.replace(/<mark.*?<\/mark>/g, ""), /hunter2|aHVudGVyMg/);
 });
 
-test("encryption removes the copies from the figures of etcd, and from no other", () => {
+test("every figure of the value marks it, and encryption leaves none of etcd's readable", () => {
   const sections = articles[0].html.split('data-section="').slice(1);
-  const marked = sections.map((html) => {
+  const form = (figure: string) =>
+    /<mark[^>]*>(hun|aHV)/.test(figure) ? "readable" : figure.includes("<mark") ? "ciphertext" : "absent";
+  const forms = sections.map((html) => {
     const figures = html.match(/<figure.*?<\/figure>/gs)!;
-    return [html.slice(0, html.indexOf('"')), [figures[0], figures.at(-1)!].map((figure) => figure.includes("<mark"))];
+    return [html.slice(0, html.indexOf('"')), [figures[0], figures.at(-1)!].map(form)];
   });
-  const [always, unlessEncrypted] = [true, false].map((ifEncrypted) => [true, ifEncrypted]);
-  assert.deepEqual(Object.fromEntries(marked), {
+  const [always, unlessEncrypted] = ["readable", "ciphertext"].map((ifEncrypted) => ["readable", ifEncrypted]);
+  assert.deepEqual(Object.fromEntries(forms), {
     request: always,
     admission: always,
-    key: [false, false],
+    key: ["absent", "absent"],
     encode: always,
     encrypt: unlessEncrypted,
     replicate: unlessEncrypted,
@@ -34,6 +36,12 @@ test("encryption removes the copies from the figures of etcd, and from no other"
     disk: unlessEncrypted,
     read: always,
   });
+});
+
+test("in ciphertext, the whole blocks of a copy are marked", () => {
+  const [a, b, c, d] = [..."ABCD"].map((letter) => letter.repeat(16));
+  const marker = new Marker("hunter2", String).through("hunter2".padStart(35).padEnd(60), a + b + c + d);
+  assert.equal(marker.ascii(a + b + c + d), `${a}<mark>${b + c}</mark>${d}`);
 });
 
 test("every section links to a scenario for each run", () => {

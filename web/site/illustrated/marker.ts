@@ -2,8 +2,11 @@
 
 import assert from "node:assert/strict";
 
-// The number of bytes in a line of a hex dump.
+// The number of bytes in a line of a hex dump, and in a block of AES.
 const LINE = 16;
+const BLOCK = 16;
+// The number of bytes that stand for a run of random ones.
+const START = 3;
 // The number of bytes that an excerpt shows before a copy, which is enough for the name of its field.
 const CONTEXT = { raw: 10, base64: 12 };
 // An object with one member is printed in one line if that has fewer characters.
@@ -32,19 +35,31 @@ function merge(ranges: Range[]): Range[] {
   return merged;
 }
 
+// Extends a range to whole units of `size` bytes.
+const align = ([start, end]: Range, size: number): Range => [start - (start % size), Math.ceil(end / size) * size];
+
 export class Marker {
   readonly base64: string;
 
   constructor(
     readonly value: string,
     private readonly escape: (text: string) => string,
+    // The runs of ciphertext that hold a copy.
+    private readonly blocks: string[] = [],
   ) {
     this.base64 = btoa(value);
   }
 
-  // Finds the value, as it is and as base64.
+  // Returns a marker that also marks the blocks of `ciphertext` to which the copies in `plaintext` were encrypted.
+  through(plaintext: string, ciphertext: string): Marker {
+    const ranges = merge(this.copies(plaintext).map((copy) => align(copy, BLOCK)));
+    const blocks = ranges.map((range) => ciphertext.slice(...range));
+    return new Marker(this.value, this.escape, blocks);
+  }
+
+  // Finds the value: as it is, as base64, and as ciphertext.
   copies(bytes: string): Range[] {
-    return merge([...find(bytes, this.value), ...find(bytes, this.base64)]);
+    return merge([this.value, this.base64, ...this.blocks].flatMap((form) => find(bytes, form)));
   }
 
   // Shows a range of the bytes in a `format`. A copy is marked even if the range has only a part of it.
@@ -61,10 +76,16 @@ export class Marker {
   ascii = (bytes: string, range: Range = [0, bytes.length]) => this.range(bytes, range, printable);
   hex = (bytes: string, range: Range = [0, bytes.length]) => this.range(bytes, range, toHex, " ");
 
+  // Shows random bytes by their start, and by the start of each copy.
+  starts(bytes: string): string {
+    const starts = new Set([0, ...this.copies(bytes).map(([start]) => start)]);
+    return [...starts].map((at) => `<span>${this.hex(bytes, [at, at + START])} …</span>`).join(" ");
+  }
+
   // Returns the ranges of every copy with the name before it, and of the `others`, which must be there.
   private around(bytes: string, others: string[]): Range[] {
-    const before = (length: number) => CONTEXT[length === this.value.length ? "raw" : "base64"];
-    const copies = this.copies(bytes).map(([start, end]): Range => [start - before(end - start), end]);
+    const before = (copy: string) => ({ [this.value]: CONTEXT.raw, [this.base64]: CONTEXT.base64 })[copy] ?? 0;
+    const copies = this.copies(bytes).map(([start, end]): Range => [start - before(bytes.slice(start, end)), end]);
     return [...copies, ...others.map((other) => find(bytes, other)[0] ?? assert.fail(`${other} is not in ${bytes}`))];
   }
 
@@ -75,13 +96,12 @@ export class Marker {
 
   // Returns the lines of a hex dump that have a copy or one of the `others`, in runs of adjacent lines.
   dump(bytes: string, others: string[]): { at: number; hex: string; ascii: string }[][] {
-    const align = ([start, end]: Range): Range => [start - (start % LINE), Math.ceil(end / LINE) * LINE];
     const line = (at: number) => ({
       at,
       hex: this.hex(bytes, [at, at + LINE]),
       ascii: this.ascii(bytes, [at, at + LINE]),
     });
-    return merge(this.around(bytes, others).map(align)).map(([start, end]) =>
+    return merge(this.around(bytes, others).map((range) => align(range, LINE))).map(([start, end]) =>
       Array.from({ length: (end - start) / LINE }, (_, index) => line(start + index * LINE)),
     );
   }

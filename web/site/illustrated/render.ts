@@ -7,9 +7,8 @@ import { Marker, fromHex, toHex } from "./marker";
 import { partName } from "./scenarios";
 import { RUNS, type Run, type Section } from "./sources";
 
-// How many bytes of each random part of an encrypted value are in an excerpt, and of all at least in a hex dump.
-const CIPHERTEXT_SHOWN = 3;
-const CIPHERTEXT_DUMPED = 48;
+// How many bytes at the start of an encrypted value are in a hex dump, after its prefix.
+const CIPHERTEXT_DUMPED = 16;
 
 const CLIENT = { id: "client", icon: "SquareTerminal" };
 const API = { id: "api", icon: "ShieldCheck" };
@@ -32,27 +31,24 @@ const PARTS: Record<Section["id"], typeof CLIENT> = {
 // The article's title is a heading of `level`.
 export function renderIllustrated(r: Renderer, level: number): string {
   const article = r.sources.illustrated;
-  const marker = new Marker(article.value, r.escape);
+  const plain = new Marker(article.value, r.escape);
   const label = (name: string, values: Record<string, string | number> = {}) => {
     const text = (article.labels[name] ?? assert.fail(`there is no label ${name}`))[r.lang];
     return text.replace(/\{(.+?)\}/g, (_, name) => String(values[name] ?? assert.fail(`${text} needs ${name}`)));
   };
   const figure = ({ id }: Section, run: Run) => {
-    const [stored, [prefix, ...rest]] = [fromHex(run.encrypt.stored), run.encrypt.parts];
-    const [name, random] = prefix ? [stored.slice(0, prefix[1]), stored.slice(prefix[1])] : ["", ""];
-    let offset = 0;
-    const starts = rest.map(([kind, length]) => {
-      const start = random.slice(offset, offset + CIPHERTEXT_SHOWN);
-      offset += length;
-      return ` <span data-holds="${kind.toLowerCase()}">${toHex(start)} …</span>`;
-    });
+    const stored = fromHex(run.encrypt.stored);
+    let end = 0;
+    const [name, iv, ciphertext] = run.encrypt.parts.map(([, length]) => stored.slice(end, (end += length)));
+    const marker = name ? plain.through(fromHex(run.encode.bytes), ciphertext) : plain;
     // Shows the `others` and the stored value among some bytes: its copies, or else the starts of its parts.
     const excerpt = (bytes: string, ...others: string[]) => {
       assert(bytes.includes(stored));
-      const pieces = marker.excerpts(bytes, name ? [...others, name] : others).map((html) => `<span>${html}</span>`);
-      return name ? pieces.join(" … ") + starts.join("") : `${others.length > 0 ? "" : "… "}${pieces.join(" … ")} …`;
+      const text = plain.excerpts(bytes, name ? [...others, name] : others).map((html) => `<span>${html}</span>`);
+      if (name) return `${text.join(" … ")} ${marker.starts(iv + ciphertext)}`;
+      return `${others.length > 0 ? "" : "… "}${text.join(" … ")} …`;
     };
-    const head = name ? [name + random.slice(0, CIPHERTEXT_DUMPED)] : [];
+    const head = name ? [stored.slice(0, name.length + CIPHERTEXT_DUMPED)] : [];
     return r.render(`figures/${id}`, { data: run[id], run, stored, head, excerpt, marker, label, fromHex, toHex });
   };
   const sections = article.sections.map((section) => ({
@@ -64,5 +60,5 @@ export function renderIllustrated(r: Renderer, level: number): string {
       link: r.link("answer", `${ILLUSTRATED}.${partName(section, name)}`),
     })),
   }));
-  return r.render("illustrated", { article, sections, level, marker, label });
+  return r.render("illustrated", { article, sections, level, marker: plain, label });
 }
