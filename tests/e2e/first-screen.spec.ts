@@ -28,7 +28,7 @@ for (const screen of SCREENS) {
   test(`the application takes over without a jump (${screen.width}, ${screen.locale})`, async ({ newTab }) => {
     const app = await newTab(screen);
     const layout = () =>
-      app.locator(".start :is(h2, p, button, a, .picture-box > b)").evaluateAll((all) =>
+      app.locator(".start :is(h2, p, .button, .tile, .process > b, .picture-title > b)").evaluateAll((all) =>
         all.map((element) => {
           const { x, y } = element.getBoundingClientRect();
           return { text: element.textContent, x, y };
@@ -38,7 +38,7 @@ for (const screen of SCREENS) {
     await expect(app.locator("html")).toHaveAttribute("data-theme", screen.dark ? "dark" : "light");
     await app.expectAccessible();
     const before = await layout();
-    expect(before).toHaveLength(16);
+    expect(before).toHaveLength(11);
     await finish();
     // Within a pixel.
     const near = (value: number) => expect.closeTo(value, -0.3);
@@ -52,12 +52,12 @@ for (const module of ["page", "engine"] as const) {
       const app = await newTab();
       const finish = await openWithout(app, module);
       for (const name of names) await app.locator(".start button", name).click();
-      await app.expectText(".start [role=status]", "Starts after loading");
+      await app.expectText(".start-status", "Starts after loading");
       await finish();
       return app;
     };
-    await expectStep(await choose("Conflict", "tour"), 1);
-    await (await choose("tour", "Conflict")).advanceTo(".outcome-line.failed");
+    await expectStep(await choose("Watch an example", "Conflict", "tour"), 1);
+    await (await choose("tour", "Watch an example", "Conflict")).advanceTo(".outcome-line.failed");
   });
 }
 

@@ -202,6 +202,7 @@ test("a failed request links to its answer, except in a challenge", async ({ ope
     await expect(app.locator(".outcome-line a")).toHaveCount(links);
   }
   const app = await open();
+  await app.do("start-examples");
   await app.click('[data-example="conflict"]');
   await app.advanceTo(".outcome-line a");
   await app.click(".outcome-line a");

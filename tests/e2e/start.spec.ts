@@ -5,10 +5,15 @@ import { LAPTOP, PHONE, expect, test } from "./support/fixtures";
 import { Learner, expectStep } from "./support/lessons";
 import { expectRequest, currentScreen } from "./support/stepping";
 
+async function chooseExample(app: App, name: string) {
+  await app.do("start-examples");
+  await app.click(`[data-example="${name}"]`);
+}
+
 /** Returns to the start screen and runs an example to its end. Returns the output of its last command. */
 async function runExample(app: App, name: string, terminal = 1) {
   await app.do("home");
-  await app.click(`[data-example="${name}"]`);
+  await chooseExample(app, name);
   await app.advanceUntil(async () => !(await app.has(".start")));
   return app.finish(terminal);
 }
@@ -48,7 +53,7 @@ test("an example runs in a paused cluster with a stopped host, a busy terminal a
   await app.enter("sleep 3600");
   await app.paste("echo unfinished", 2);
   await app.pause();
-  await app.click('[data-example="deployment"]');
+  await chooseExample(app, "deployment");
   await app.advanceUntil(async () => !(await app.has(".start")));
   expect(await app.terminal(2)).toMatch(/deployment.apps\/nginx created\n\S+ \$ echo unfinished$/);
 });
@@ -76,6 +81,7 @@ test("the buttons start a lesson, continue it, apply the manifest and open the d
   await app.reload();
   await app.expectText('[data-do="start-lesson"]', "Continue with lesson 1");
   await app.goto("");
+  await app.do("start-own");
   await app.do("start-value");
   await app.expectVisible('[data-do="paste"]');
   await app.showView("overview");
@@ -92,14 +98,20 @@ for (const locale of ["en-US", "ko-KR", "ja-JP"]) {
     const overflow = () => app.element(".start").evaluate((e) => e.scrollHeight - e.clientHeight);
     expect(await overflow()).toBe(0);
     await expect(app.locator(".button.primary")).toHaveCount(1);
-    await expect(app.locator(".start :is(button, a)")).toHaveCount(12);
+    await expect(app.locator(".start :is(button, a):not(.member *)")).toHaveCount(5);
     await app.expectAbsent('[data-do="back"], [data-do="play"]');
     await app.expectAccessible();
-    await app.click('[data-example="secret"]');
-    await app.expectText('.start [role="status"]', "kube-apiserver");
+    await chooseExample(app, "secret");
+    await app.expectText(".start-status", "kube-apiserver");
     expect(await overflow()).toBe(0);
   });
 }
+
+test("an embed's start screen offers only what the embed has", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#embed" });
+  await expect(app.locator(".start-buttons")).toHaveText("Apply and follow");
+  await app.expectAbsent(".start-tiles");
+});
 
 test("the start screen's picture follows the cluster", async ({ open }) => {
   const app = await open(LAPTOP);

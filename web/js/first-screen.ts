@@ -40,6 +40,21 @@ function rememberClicks(screen: HTMLElement) {
   }
 }
 
+// Opens the menu of examples with its tile. Any other click closes it, and so does Escape.
+function offerExamples(screen: HTMLElement) {
+  const tile = screen.querySelector<HTMLElement>("[data-do=start-examples]")!;
+  const menu = tile.nextElementSibling as HTMLElement;
+  const show = (isOpen: boolean) => {
+    if (menu.contains(document.activeElement)) tile.focus();
+    menu.hidden = !isOpen;
+    tile.ariaExpanded = String(isOpen);
+  };
+  screen.onclick = ({ target }) => show(tile.contains(target as Node) && tile.ariaExpanded === "false");
+  screen.onkeydown = ({ key }) => {
+    if (key === "Escape") show(false);
+  };
+}
+
 function start() {
   applyPreferences();
   const screen = root.querySelector<HTMLElement>(".first-screen")!;
@@ -49,6 +64,7 @@ function start() {
   addEventListener("popstate", followUrl);
   screen.classList.toggle("embed", has("embed"));
   rememberClicks(screen);
+  offerExamples(screen);
   const show = (state: "waiting" | "loading" | "failed") => {
     for (const part of screen.querySelectorAll<HTMLElement>("[data-when]")) part.hidden = part.dataset.when !== state;
   };

@@ -14,10 +14,10 @@ use crate::components::member::MemberRow;
 use crate::query::{QueryState, use_query};
 use crate::state::components::member::MemberLook;
 use crate::state::session::{Session, SessionAction};
-use crate::state::views::overview::picture::{self, PictureSelection};
+use crate::state::views::overview::picture::{self, Mark, PictureSelection};
 use crate::state::views::raft::faults::Action;
 use crate::store::Handle;
-use crate::ui::{Seg, Ui};
+use crate::ui::{Icon, Seg, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -80,28 +80,35 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
     let is_kubernetes = session.has_api_server();
     html! {
         <div class={classes!("picture", (!is_kubernetes).then_some("direct"))}>
-            <div class="picture-box picture-client part-client">
+            <div class="process client part-client">
+                { icon(Icon::SquareTerminal) }
                 <b lang="en">{ if is_kubernetes { "kubectl" } else { "etcdctl" } }</b>
                 { label(t.s(if is_kubernetes { msg::PICTURE_KUBECTL } else { msg::PICTURE_ETCDCTL })) }
             </div>
             if is_kubernetes {
                 <i class="picture-arrow part-api" />
-                <div class={classes!("picture-box", "picture-server", "part-api", down.map(|_| "down"))}>
+                <div
+                    class={classes!("process", "client", "picture-server", "part-api", down.map(|_| "down"))}
+                >
+                    { icon(if down.is_some() { Icon::CircleX } else { Icon::ShieldCheck }) }
                     <b>{ t.s(msg::PICTURE_SERVER) }</b>
                     { label(t.s(down.map_or(msg::PICTURE_SERVER_TEXT, |s| terms::process_state(s.process.state)))) }
                     if !selection.cache.is_empty() && lists { { watch_cache(t, session, listing.as_deref()) } }
                     if tab == OverviewTab::Writes {
-                        <b class="picture-box picture-controllers part-client">
-                            { t.s(msg::PICTURE_CONTROLLERS) }
-                        </b>
+                        <div class="process picture-controllers part-client">
+                            <i class="picture-arrow" />
+                            <i class="picture-arrow" />
+                            <b>{ t.s(msg::PICTURE_CONTROLLERS) }</b>
+                        </div>
                     }
                 </div>
             }
             <i
                 class="picture-arrow last part-etcd"
             />
-            <div class="picture-box picture-etcd part-etcd" data-part={Part::Picture.name()}>
+            <div class="process picture-etcd part-etcd" data-part={Part::Picture.name()}>
                 <div class="picture-title">
+                    { icon(Icon::Database) }
                     <b lang="en">{ "etcd" }</b>
                     <span class={classes!("label", is_stuck.then_some("stuck"))} role="status">{ note }</span>
                 </div>
@@ -134,7 +141,11 @@ fn members(ui: &Ui, session: &Handle<Session>, rest: &dyn Fn(&Member) -> Html) -
     };
     html! {
         if network.cluster.members.is_empty() {
-            for _ in 0..3 { <li class="picture-row"><span />{ label(t.s(msg::PICTURE_COPY)) }</li> }
+            for _ in 0..3 {
+                <li>
+                    <div class="member"><span class="member-name" />{ label(t.s(msg::PICTURE_COPY)) }</div>
+                </li>
+            }
         } else {
             { for network.cluster.members.iter().filter(|m| m.is_member()).map(row) }
         }
@@ -161,14 +172,12 @@ fn copy(
     html! {
         <>
             if own.is_some_and(|(_, found)| *found == FieldValue::NoKey) {
-                <span class="picture-copy">
-                    { label(&match m.has_pending(&selection.key) {
-                        true => say!(t, msg::PICTURE_PENDING, name),
-                        false => say!(t, msg::PICTURE_NO_FIELD, name),
-                    }) }
-                </span>
-            } else if let Some((_, found)) = own {
-                <span class="picture-copy">{ value(t, selection, found) }</span>
+                { label(&match m.has_pending(&selection.key) {
+                    true => say!(t, msg::PICTURE_PENDING, name),
+                    false => say!(t, msg::PICTURE_NO_FIELD, name),
+                }) }
+            } else if let Some((values, (_, found))) = values.zip(own) {
+                { value(t, selection, found, Mark::of_copy(values, m, found)) }
             } else {
                 { label(t.s(picture::copy(network, m))) }
             }
@@ -184,7 +193,15 @@ fn copy(
     }
 }
 
-fn value(t: T, selection: &PictureSelection, value: &FieldValue) -> Html {
+fn value(t: T, selection: &PictureSelection, value: &FieldValue, mark: Mark) -> Html {
+    let class = classes!(
+        "picture-value",
+        match mark {
+            Mark::Followed => Some("value-pill"),
+            Mark::Stale => Some("stale"),
+            Mark::Plain => None,
+        }
+    );
     let name = selection.field.rsplit('.').next().unwrap_or_default();
     match value {
         FieldValue::Entries(all) => {
@@ -193,9 +210,11 @@ fn value(t: T, selection: &PictureSelection, value: &FieldValue) -> Html {
                 _ => format!("{name}: {text}"),
             };
             let text = all.iter().map(entry).collect::<Vec<_>>().join(", ");
-            html! { <b class="mono cut" title={text.clone()}>{ text }</b> }
+            html! { <code {class} title={text.clone()}>{ text }</code> }
         }
-        FieldValue::Encrypted => html! { <b>{ t.s(msg::PICTURE_ENCRYPTED) }</b> },
+        FieldValue::Encrypted => {
+            html! { <span {class}>{ icon(Icon::Lock) }{ t.s(msg::PICTURE_ENCRYPTED) }</span> }
+        }
         FieldValue::NoField => label(&say!(t, msg::PICTURE_NO_FIELD, name)),
         FieldValue::NoKey => label(t.s(msg::PICTURE_NO_KEY)),
         FieldValue::Unreadable => label(t.s(msg::PICTURE_UNREADABLE)),
@@ -218,7 +237,7 @@ fn versions(t: T, selection: &PictureSelection, values: &Picture) -> Html {
         card(
             index == 0,
             &selection.key,
-            value(t, selection, found),
+            value(t, selection, found, if index == 0 { Mark::Followed } else { Mark::Stale }),
             say!(t, msg::PICTURE_REVISION, n = revision),
         )
     };
@@ -241,13 +260,15 @@ fn keys(t: T, selection: &PictureSelection, listing: &Listing, move_to: UseState
             Some(n) => say!(t, msg::PICTURE_DELETED, n),
             None => t.s(msg::PICTURE_LATER).into(),
         };
-        let is_newest = is_history && key.revision == Some(listing.at);
+        // The key that was written last is the followed one.
+        let mark = if key.revision == Some(listing.at) { Mark::Followed } else { Mark::Plain };
+        let is_newest = is_history && mark == Mark::Followed;
         (is_stored || is_history).then(|| html! {
             <li
                 class={classes!("picture-key", is_newest.then_some("newest"), (!is_stored).then_some("absent"))}
             >
                 <span class="mono cut" lang="en" title={key.name.clone()}>{ &key.name }</span>
-                if is_stored && !selection.field.is_empty() { { value(t, selection, &key.value) } }
+                if is_stored && !selection.field.is_empty() { { value(t, selection, &key.value, mark) } }
                 { label(&when) }
             </li>
         })

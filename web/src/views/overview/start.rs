@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::picture::SimplePicture;
 use crate::actions::{apply, upload};
 use crate::components::learn_link;
+use crate::components::popover::use_menu;
 use crate::host;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::NextLesson;
@@ -23,7 +24,7 @@ use crate::state::view::{Subject, View, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::overview::example;
 use crate::store::Handle;
-use crate::ui::Ui;
+use crate::ui::{Icon, Ui, icon};
 
 /// The command that the heading names.
 const APPLY: &str = "kubectl apply";
@@ -41,7 +42,7 @@ pub struct Props {
 
 #[component(Start)]
 pub fn start(props @ Props { ui, session, .. }: &Props) -> Html {
-    // The page that embeds the view has its own instructions.
+    // The page that embeds the view has its own instructions, and an embed has no terminal.
     let (t, embedded) = (ui.t, *use_memo((), |()| host::embedded()));
     if let Some(relay) = &session.relay {
         return connected(ui, &relay.setup, if session.has_api_server() { CREATE } else { PUT });
@@ -52,14 +53,21 @@ pub fn start(props @ Props { ui, session, .. }: &Props) -> Html {
                 <h2 id="start-title">
                     { marked(t.s(msg::START_TITLE), APPLY, html! { <code lang="en">{ APPLY }</code> }) }
                 </h2>
-                <p class="start-text">{ t.s(msg::START_TEXT) }</p>
+                <p class="start-text">
+                    { marked(t.s(msg::START_TEXT), "etcd", html! { <b class="part-etcd">{ "etcd" }</b> }) }
+                </p>
                 <SimplePicture ui={ui.clone()} session={session.clone()} />
-                <div class="start-buttons">
-                    if !embedded { { learn(props) } }
-                    { explore(props) }
-                    <span class="needs-dock">{ t.s(msg::START_TYPE) }</span>
-                </div>
-                if !embedded { { examples(props) }{ answers(ui) }{ own_data(ui) } }
+                if embedded {
+                    <div class="start-buttons">{ explore(props) }</div>
+                } else {
+                    <div class="start-buttons">
+                        { learn(props) }
+                        { explore(props) }
+                        <span class="needs-dock">{ t.s(msg::START_TYPE) }</span>
+                    </div>
+                    <div class="start-tiles">{ examples(props) }{ article(ui) }{ own_data(ui) }</div>
+                    <p class="start-status" role="status">{ status(props) }</p>
+                }
             </div>
         </div>
     }
@@ -107,6 +115,7 @@ fn learn(Props { ui, session, view }: &Props) -> Html {
     html! {
         <button class="button primary large" data-do="start-lesson" aria-current={current} {onclick}>
             { label }
+            { icon(Icon::ArrowRight) }
         </button>
     }
 }
@@ -123,79 +132,105 @@ fn explore(Props { ui, session, view }: &Props) -> Html {
         true => apply::run_and_follow(&ui, &session, &view, PUT),
         false => apply::apply_and_follow(&ui, &session, &view),
     };
-    html! { <button class="button large" {id} data-do="start-explore" {disabled} {onclick}>{ label }</button> }
+    html! {
+        <button class="button large" {id} data-do="start-explore" {disabled} {onclick}>
+            { icon(Icon::Play) }
+            { label }
+        </button>
+    }
 }
 
-/// Renders the links to the snapshot viewer and to the value decoder.
+/// Renders what is in a tile.
+fn tile(sign: Icon, title: &str, note: &str) -> Html {
+    html! {
+        <><span class="tile-icon">{ icon(sign) }</span><b>{ title }</b><span class="label">{ note }</span></>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct TileMenuProps {
+    /// The `data-do` of the tile.
+    name: &'static str,
+    /// The class of the part whose color the icon has.
+    part: &'static str,
+    tile: Html,
+    /// The menu's buttons.
+    children: Html,
+}
+
+/// A tile that opens a menu. Choosing from the menu closes it.
+#[component(TileMenu)]
+fn tile_menu(TileMenuProps { name, part, tile, children }: &TileMenuProps) -> Html {
+    let menu = use_menu(".start-tiles .menu-items button:enabled");
+    let onclick = menu.close.reform(|_| ());
+    html! {
+        <div class={*part} ref={menu.root} onkeydown={menu.onkeydown}>
+            { menu.button.render("tile", name, tile.clone()) }
+            if menu.open { <div class="menu-items" {onclick}>{ children.clone() }</div> }
+        </div>
+    }
+}
+
+/// Renders the tile of the examples that the cluster can run. Only one runs at a time.
+fn examples(Props { ui, session, view }: &Props) -> Html {
+    let (t, is_busy) = (ui.t, view.cluster.scenario.as_ref().is_some_and(|s| s.example().is_some()));
+    let button = |example: Example| {
+        let (view, (label, description)) = (ui.view.clone(), example::texts(example));
+        let onclick = move |_| view.dispatch(ViewAction::Launch(Some(Launch::Example(example))));
+        html! {
+            <button data-example={example.name()} disabled={is_busy} {onclick}>
+                { t.s(label) }
+                <span class="label">{ t.s(description) }</span>
+            </button>
+        }
+    };
+    let available = Example::ALL.into_iter().filter(|e| example::is_available(*e, session));
+    let buttons: Vec<Html> = available.map(button).collect();
+    let tile = tile(Icon::Clapperboard, t.s(msg::START_EXAMPLES), t.s(msg::START_EXAMPLES_TEXT));
+    html! {
+        if !buttons.is_empty() {
+            <TileMenu name="start-examples" part="part-api" {tile}>{ for buttons }</TileMenu>
+        }
+    }
+}
+
+/// Renders the tile that links to the illustrated article.
+fn article(ui: &Ui) -> Html {
+    let (t, view) = (ui.t, ui.view.clone());
+    let page = || LearnPage::Answer(ILLUSTRATED.to_owned());
+    let onclick = move |click| learn_link::follow(&view, &click, ViewAction::Learn(Some(page())));
+    html! {
+        <a class="tile part-client" href={format!("#learn={ILLUSTRATED}")} {onclick}>
+            { tile(Icon::BookOpen, t.s(msg::START_READ), t.s(msg::ILLUSTRATED_TITLE)) }
+        </a>
+    }
+}
+
+/// Renders the tile that leads to the snapshot viewer and to the value decoder.
 fn own_data(ui: &Ui) -> Html {
     let (t, view) = (ui.t, ui.view.clone());
-    let decode = move |_| {
+    let decode = move |click: MouseEvent| {
+        // Closing the menu would return the focus to the tile.
+        click.stop_propagation();
         view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Pasted)));
         view.dispatch(ViewAction::Show(ViewKind::Bytes));
         crate::dom::focus("#region-main");
     };
+    let tile = tile(Icon::Archive, t.s(msg::START_OWN), t.s(msg::START_OWN_TEXT));
     html! {
-        <div class="start-links">
-            <span>{ t.s(msg::START_OWN) }</span>
-            <button class="link" data-do="start-snapshot" onclick={upload::on_click(ui, Target::Snapshot)}>
+        <TileMenu name="start-own" part="part-etcd" {tile}>
+            <button data-do="start-snapshot" onclick={upload::on_click(ui, Target::Snapshot)}>
                 { t.s(msg::START_OWN_SNAPSHOT) }
             </button>
-            <button class="link" data-do="start-value" onclick={decode}>{ t.s(msg::START_OWN_VALUE) }</button>
-        </div>
+            <button data-do="start-value" onclick={decode}>{ t.s(msg::START_OWN_VALUE) }</button>
+        </TileMenu>
     }
 }
 
-/// Renders the examples that the cluster can run, and what the running one is waiting for.
-fn examples(Props { ui, session, view }: &Props) -> Html {
-    let (t, running) = (ui.t, view.cluster.scenario.as_ref().filter(|playing| playing.example().is_some()));
-    let available: Vec<Example> =
-        Example::ALL.into_iter().filter(|e| example::is_available(*e, session)).collect();
-    let button = |example: Example| {
-        let (ui, name) = (ui.clone(), example.name());
-        let is_chosen = running.is_some_and(|playing| playing.example() == Some(example))
-            || view.launch == Some(Launch::Example(example));
-        let idle = running.is_none();
-        let onclick = move |_| {
-            if idle {
-                ui.view.dispatch(ViewAction::Launch(Some(Launch::Example(example))));
-            }
-        };
-        let (label, description) = example::texts(example);
-        html! {
-            <button
-                class="link"
-                data-example={name}
-                title={t.s(description)}
-                aria-disabled={(!idle).then_some("true")}
-                aria-current={is_chosen.then_some("true")}
-                {onclick}
-            >
-                { t.s(label) }
-            </button>
-        }
-    };
-    let queued =
-        view.launch.as_ref().filter(|launch| launch.is_on_start_screen()).map(|_| t.s(msg::START_QUEUED));
-    let status = running.map(|playing| translate(t, &playing.now.caption.note)).or(queued);
-    html! {
-        if !available.is_empty() {
-            <div class="start-links" role="group" aria-labelledby="start-examples">
-                <span id="start-examples">{ t.s(msg::START_EXAMPLES) }</span>
-                { for available.into_iter().map(button) }
-                <span role="status">{ status.map(String::from) }</span>
-            </div>
-        }
-    }
-}
-
-/// Renders links to the illustrated article and to the answers.
-fn answers(ui: &Ui) -> Html {
-    let t = ui.t;
-    html! {
-        <div class="start-links">
-            <span>{ t.s(msg::START_ANSWERS) }</span>
-            { learn_link::to_answer(ui, ILLUSTRATED, t.s(msg::ILLUSTRATED_TITLE).into()) }
-            { learn_link::to_page(ui, LearnPage::Answers, t.s(msg::LEARN_ALL).into()) }
-        </div>
-    }
+/// Says what the chosen example or lesson is waiting for.
+fn status(Props { ui, view, .. }: &Props) -> Option<String> {
+    let running = view.cluster.scenario.as_ref().filter(|playing| playing.example().is_some());
+    let queued = view.launch.as_ref().filter(|launch| launch.is_on_start_screen());
+    let note = running.map(|playing| translate(ui.t, &playing.now.caption.note));
+    note.or(queued.map(|_| ui.t.s(msg::START_QUEUED))).map(String::from)
 }

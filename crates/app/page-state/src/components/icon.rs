@@ -13,6 +13,8 @@ macro_rules! icons {
 }
 
 icons! {
+    Archive
+    ArrowRight
     Bell
     Binary
     BookOpen
@@ -28,6 +30,7 @@ icons! {
     CirclePlay
     CircleQuestionMark
     CircleX
+    Clapperboard
     Copy
     CornerDownLeft
     Crown

@@ -4,6 +4,7 @@ use i18n::{Msg, T, msg, say};
 use protocol::ViewKind;
 use protocol::lesson::OverviewTab;
 use protocol::query::network::{Network, Outlook};
+use protocol::query::picture::{FieldValue, Picture};
 use protocol::query::{Member, RaftRole};
 
 use crate::session::Session;
@@ -40,6 +41,33 @@ pub fn copy(network: Network, m: &Member) -> Msg {
     }
 }
 
+/// How a stored value is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    /// It is the followed value.
+    Followed,
+    /// It is an older version of the followed value.
+    Stale,
+    /// It belongs to another object.
+    Plain,
+}
+
+impl Mark {
+    /// Returns the mark of what a member has, which is stale if another running member has a newer value.
+    pub fn of_copy(values: &Picture, m: &Member, copy: &FieldValue) -> Mark {
+        let is_newest = |(revision, newest): &(i64, FieldValue)| match copy {
+            // Ciphertexts are not compared.
+            FieldValue::Encrypted => m.revision >= revision.unsigned_abs(),
+            _ => copy == newest,
+        };
+        if values.versions.iter().flatten().next().is_some_and(is_newest) {
+            Mark::Followed
+        } else {
+            Mark::Stale
+        }
+    }
+}
+
 /// Says whether the members work together, beside the title of their box. The flag is set if they cannot.
 pub fn state(t: T, network: Network) -> (String, bool) {
     let (n, running) = (network.voters(), network.running_voters());
@@ -69,6 +97,19 @@ mod tests {
         let (t, network) = (T::default(), Network { cluster: &cluster, holds: &[] });
         let (text, is_stuck) = state(t, network);
         (text, is_stuck, t.s(copy(network, &cluster.members[2])))
+    }
+
+    #[test]
+    fn only_a_copy_of_the_newest_version_is_followed() {
+        let color = |name: &str| FieldValue::Entries(vec![("color".into(), name.into())]);
+        let mark = |newest, revision, copy| {
+            let values = Picture { versions: Some(vec![(9, newest)]), ..Picture::default() };
+            Mark::of_copy(&values, &Member { revision, ..Member::default() }, &copy)
+        };
+        assert_eq!(mark(color("blue"), 9, color("blue")), Mark::Followed);
+        assert_eq!(mark(color("blue"), 8, color("red")), Mark::Stale);
+        assert_eq!(mark(FieldValue::Encrypted, 9, FieldValue::Encrypted), Mark::Followed);
+        assert_eq!(mark(FieldValue::Encrypted, 8, FieldValue::Encrypted), Mark::Stale);
     }
 
     #[test]
