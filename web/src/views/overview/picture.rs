@@ -53,7 +53,7 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
         use_query((tab == OverviewTab::Writes).then(|| ChangesQuery { selection: Default::default() }))
             .found();
     let (note, content) = match tab {
-        OverviewTab::Phases => (state, members(ui, session, &|m| label(t.s(picture::copy(network, m))))),
+        OverviewTab::Phases => (state, members(ui, session, &|m| copy_note(t, network, m))),
         OverviewTab::Copies => {
             (state, members(ui, session, &|m| copy(ui, network, m, selection, values.as_deref())))
         }
@@ -122,6 +122,10 @@ fn label(text: &str) -> Html {
     html! { <span class="label">{ text }</span> }
 }
 
+fn copy_note(t: T, network: Network, m: &Member) -> Html {
+    picture::copy(network, m).map(|note| label(t.s(note))).unwrap_or_default()
+}
+
 /// Renders a row for each member. Until they are known, three rows without names keep their place.
 fn members(ui: &Ui, session: &Handle<Session>, rest: &dyn Fn(&Member) -> Html) -> Html {
     let (t, network) = (ui.t, session.network());
@@ -179,7 +183,7 @@ fn copy(
             } else if let Some((values, (_, found))) = values.zip(own) {
                 { value(t, selection, found, Mark::of_copy(values, m, found)) }
             } else {
-                { label(t.s(picture::copy(network, m))) }
+                { copy_note(t, network, m) }
             }
             <button
                 class="button"

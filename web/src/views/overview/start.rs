@@ -28,6 +28,8 @@ use crate::ui::{Icon, Ui, icon};
 
 /// The command that the heading names.
 const APPLY: &str = "kubectl apply";
+/// The part that the text introduces.
+const ETCD: &str = "etcd";
 /// The command that is followed in a cluster without an API server.
 const PUT: &str = "etcdctl put /demo/greeting hello";
 /// The command that a connected page suggests.
@@ -54,7 +56,7 @@ pub fn start(props @ Props { ui, session, .. }: &Props) -> Html {
                     { marked(t.s(msg::START_TITLE), APPLY, html! { <code lang="en">{ APPLY }</code> }) }
                 </h2>
                 <p class="start-text">
-                    { marked(t.s(msg::START_TEXT), "etcd", html! { <b class="part-etcd">{ "etcd" }</b> }) }
+                    { marked(t.s(msg::START_TEXT), ETCD, html! { <b class="part-etcd">{ ETCD }</b> }) }
                 </p>
                 <SimplePicture ui={ui.clone()} session={session.clone()} />
                 if embedded {

@@ -33,12 +33,14 @@ pub fn is_start_screen(session: &Session, view: &View) -> bool {
 }
 
 /// Says what a member has. Only one that is in contact with a working leader is known to have everything.
-pub fn copy(network: Network, m: &Member) -> Msg {
-    match network.leader_of(m) {
+///
+/// Nothing is known of one that was added, and has no process.
+pub fn copy(network: Network, m: &Member) -> Option<Msg> {
+    (!m.client_url.is_empty()).then(|| match network.leader_of(m) {
         Some(_) => msg::PICTURE_COPY,
         None if m.role == RaftRole::Stopped => msg::PICTURE_COPY_STOPPED,
         None => msg::PICTURE_COPY_BEHIND,
-    }
+    })
 }
 
 /// How a stored value is drawn.
@@ -92,11 +94,23 @@ mod tests {
 
     /// Returns the state of members with these roles, and what the last of them is said to have.
     fn said(roles: [RaftRole; 3]) -> (String, bool, &'static str) {
-        let member = |(n, role)| Member { name: format!("m{n}"), id: n, role, ..Member::default() };
+        let member = |(n, role)| Member {
+            name: format!("m{n}"),
+            id: n,
+            client_url: "url".into(),
+            role,
+            ..Member::default()
+        };
         let cluster = Cluster { members: (1..).zip(roles).map(member).collect(), ..Cluster::default() };
         let (t, network) = (T::default(), Network { cluster: &cluster, holds: &[] });
         let (text, is_stuck) = state(t, network);
-        (text, is_stuck, t.s(copy(network, &cluster.members[2])))
+        (text, is_stuck, t.s(copy(network, &cluster.members[2]).unwrap()))
+    }
+
+    #[test]
+    fn a_member_without_a_process_is_not_said_to_have_a_copy() {
+        let added = Member { role: RaftRole::Stopped, ..Member::default() };
+        assert_eq!(copy(Network { cluster: &Cluster::default(), holds: &[] }, &added), None);
     }
 
     #[test]
