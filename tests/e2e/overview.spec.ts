@@ -46,7 +46,9 @@ test("a first visit reaches the stored bytes and reads them back", JOURNEY, asyn
   await app.expectVisible('.phase-panel[data-screen="disk"] .hex-box');
   await app.expectText(CONCLUSION, /page \d+/);
   const revision = `rev ${/revision (\d+)/.exec(await app.text(OUTCOME))![1]}`;
-  await expect(app.locator(".member .database.value-pill")).toHaveText([revision, revision, revision]);
+  await expect(app.locator(".member .database")).toHaveText([revision, revision, revision]);
+  // The mark is in the file that the panel shows.
+  await app.expectText(CONCLUSION, await app.attribute(".member:has(.value-pill)", "data-member"));
   expect(await app.text(PRIMARY)).toBe("Read it back");
   await stepTo(app, "range");
   const rangeResult = '.phase.done[data-phase="range"]';
