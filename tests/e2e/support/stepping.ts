@@ -16,9 +16,13 @@ export const expectRequest = (app: App, name: RegExp) =>
 /** The button that switches Overview's panel between a phase's summary and its stages. */
 export const STAGES = '[data-do="stages"]';
 
-export const showStages = (app: App) => app.click(`${STAGES}[aria-pressed="false"]`);
+async function setStages(app: App, isShown: boolean) {
+  if ((await app.attribute(STAGES, "aria-pressed")) !== `${isShown}`) await app.click(STAGES);
+}
 
-export const showSummary = (app: App) => app.click(`${STAGES}[aria-pressed="true"]`);
+export const showStages = (app: App) => setStages(app, true);
+
+export const showSummary = (app: App) => setStages(app, false);
 
 export const selectPhase = (app: App, phase: string) => app.click(`.phase[data-phase="${phase}"]`);
 
