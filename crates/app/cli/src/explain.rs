@@ -33,7 +33,7 @@ struct Run {
 struct Phase {
     name: String,
     state: &'static str,
-    /// The words in the phase's box.
+    /// The words at the phase's stop in the diagram.
     label: String,
     summary: String,
     /// The message with which the request failed here.

@@ -59,7 +59,7 @@ pub fn phase(phase: Phase) -> Msg {
     }
 }
 
-/// Returns what a phase's box says before it has a result.
+/// Returns what a phase's stop says before it has a result.
 pub fn phase_purpose(phase: Phase) -> Msg {
     match phase {
         Phase::Request => msg::PURPOSE_REQUEST,

@@ -150,11 +150,13 @@ impl Layout {
         }
     }
 
-    /// Returns where the value rests in a phase.
-    pub fn rest(self, phase: Phase) -> Point {
+    /// Returns where a value of this many characters rests in a phase.
+    pub fn rest(self, phase: Phase, characters: usize) -> Point {
+        // It stays within the API server's box.
+        let margin = 22.0 + 3.6 * characters.min(20) as f64;
         let ((x, y), (back, watch), cache) = (self.stop(phase), self.lines(), self.watch_cache());
         match phase {
-            _ if y == OUT => (x.clamp(174.0, 410.0), BELOW + 12.0),
+            _ if y == OUT => (x.clamp(CLIENT + margin, ETCD - margin - 8.0), BELOW + 12.0),
             Phase::Notify if self.has_cache => (cache.0 + cache.2 / 2.0, watch - 26.0),
             Phase::Notify => (150.0, watch),
             Phase::Cache => (x + 170.0, watch),

@@ -32,7 +32,11 @@ pub fn token_layer(Props { path, diagram, layout, hops }: &Props) -> Html {
     let current = current
         .map(|stop| stop.report.phase)
         .filter(|phase| part_of(diagram.pipeline, *phase) != "part-etcd");
-    let resting = current.and_then(|phase| Some(token(tokens.value(phase)?, travel(&[layout.rest(phase)]))));
+    let resting = current.and_then(|phase| {
+        let value = tokens.value(phase)?;
+        let place = layout.rest(phase, value.text.chars().count());
+        Some(token(value, travel(&[place])))
+    });
     hops.iter().map(|hop| token(tokens.on(*hop), travel(&layout.hop(*hop)))).chain(resting).collect()
 }
 

@@ -1,4 +1,4 @@
-//! The few words in a phase's box.
+//! The few words at a phase's stop.
 
 use protocol::explanation::{
     Effect, Failure, Found, PhaseReport, PhaseState, ReadIndexResult, ReadIndexSummary, Summary, Verdict,

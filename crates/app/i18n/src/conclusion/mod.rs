@@ -1,4 +1,4 @@
-//! Words each phase of a request: its conclusion, and the few words in its box. Both come from the same
+//! Words each phase of a request: its conclusion, and the few words at its stop. Both come from the same
 //! summary, so they agree.
 
 mod etcd;

@@ -8,11 +8,11 @@ use super::super::geometry;
 use i18n::{Msg, T, msg, say, vars};
 
 const WIDTH: f64 = 712.0;
-/// The width of the lanes' names, and the height of a node, in px.
+/// The width of the lanes' names, and the greatest height of a node, in px.
 const NAMES: f64 = 84.0;
 const NODE: f64 = 26.0;
 /// The least and the greatest distance between two lanes, in px.
-const PITCH: (f64, f64) = (28.0, 72.0);
+const PITCH: (f64, f64) = (22.0, 72.0);
 
 fn text(t: T, kind: &NodeKind) -> (String, Option<&'static str>) {
     let number = |key: Msg<vars::N>, n: &u64| say!(t, key, n);
@@ -61,7 +61,7 @@ pub fn sequence(t: T, sequence: &Sequence, height: Option<f64>, has_value: bool)
     let columns = sequence.nodes.iter().map(|node| node.column + 1).max().unwrap_or(1).max(4) as f64;
     let pitch = (height.unwrap_or(0.0) / sequence.lanes.len().max(1) as f64).clamp(PITCH.0, PITCH.1);
     let step = (WIDTH - NAMES) / columns;
-    let width = step - 10.0;
+    let (width, high) = (step - 10.0, NODE.min(pitch - 2.0));
     let middle = |lane: usize| pitch * (lane as f64 + 0.5);
     let centre = |node: &Node| (NAMES + step * (node.column as f64 + 0.5), middle(node.lane));
     let is_stacked =
@@ -71,7 +71,7 @@ pub fn sequence(t: T, sequence: &Sequence, height: Option<f64>, has_value: bool)
         let (source, target) = (&sequence.nodes[exchange.from], &sequence.nodes[exchange.to]);
         let (from, to) = (centre(source), centre(target));
         let (side, inset, down) =
-            (width / 2.0 + 1.0, width * 0.2, (NODE / 2.0 + 1.0).copysign(to.1 - from.1));
+            (width / 2.0 + 1.0, width * 0.2, (high / 2.0 + 1.0).copysign(to.1 - from.1));
         let [a, turn, b] = match is_stacked(source) {
             true => [(from.0 + side, from.1), (to.0 - inset, from.1), (to.0 - inset, to.1 - down)],
             false => [(from.0 + inset, from.1 + down), (from.0 + inset, to.1), (to.0 - side, to.1)],
@@ -108,7 +108,7 @@ pub fn sequence(t: T, sequence: &Sequence, height: Option<f64>, has_value: bool)
     };
     let node = |node: &Node| {
         let ((x, y), (text, class)) = (centre(node), text(&node.kind));
-        let style = format!("left:{x:.0}px;top:{y:.0}px;width:{width:.0}px");
+        let style = format!("left:{x:.0}px;top:{y:.0}px;width:{width:.0}px;min-height:{high:.0}px");
         html! { <span class={classes!("node", class)} {style}>{ text }</span> }
     };
     let lane = |index: usize, name: &str| {
