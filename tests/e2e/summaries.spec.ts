@@ -205,7 +205,7 @@ test("each summary marks the password in the form that it has there", async ({ o
   const hex = "68 75 6e 74 65 72 32";
   const forms = {
     request: ["hunter2"],
-    key: [],
+    key: ["hunter2"],
     encode: ["hunter2", hex],
     encrypt: ["hunter2", "hunter2"],
     store: [hex],

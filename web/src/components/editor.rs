@@ -40,8 +40,8 @@ pub struct Props {
     /// The line to move the cursor to.
     pub line: Option<u32>,
     pub text: Option<Ptr<Value>>,
-    /// Whether the followed value belongs to another object than the text.
-    pub is_other_object: bool,
+    /// Whether the followed value is not in the text, which has another object or an older value.
+    pub lacks_followed: bool,
     pub diagnostics: Ptr<Vec<Diagnostic>>,
     pub label: AttrValue,
     /// Whether the editor is visible. Highlights are updated only then.
@@ -173,7 +173,7 @@ pub fn manifest_editor(props: &Props) -> Html {
     });
     let highlight = use_highlight();
     let highlight =
-        props.seen.then(|| if props.is_other_object { highlight.only_chosen() } else { highlight });
+        props.seen.then(|| if props.lacks_followed { highlight.only_chosen() } else { highlight });
     use_effect_with((props.text.clone(), highlight.clone(), (*editor).is_some()), {
         let (editor, text) = (editor.clone(), props.text.clone());
         move |_| {

@@ -26,8 +26,8 @@ pub struct Props {
     pub text: Option<Ptr<Value>>,
     /// The same object as it is sent or stored, or else the parsed text.
     pub value: Option<Ptr<Value>>,
-    /// Whether the followed value belongs to another object than the text.
-    pub is_other_object: bool,
+    /// Whether the followed value is not in the text, which has another object or an older value.
+    pub lacks_followed: bool,
     pub diagnostics: Ptr<Vec<Diagnostic>>,
     /// The file buttons, unless they are in the tab bar.
     pub buttons: Option<Html>,
@@ -57,7 +57,7 @@ pub fn editor_pane(props: &Props) -> Html {
                 ui={ui.clone()}
                 doc={doc.clone()}
                 text={props.text.clone()}
-                is_other_object={props.is_other_object}
+                lacks_followed={props.lacks_followed}
                 diagnostics={props.diagnostics.clone()}
                 label={name}
                 seen={props.visible}

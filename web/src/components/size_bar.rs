@@ -44,7 +44,7 @@ pub fn shares(t: T, shares: &[(Share, usize)]) -> Html {
             Share::Annotation => ("by-client minor", msg::ORIGIN_ANNOTATION),
             Share::ManagedFields => ("by-server", msg::ORIGIN_MANAGED),
             Share::Added => ("by-server minor", msg::SHARE_ADDED),
-            Share::Other => ("", msg::SHARE_OTHER),
+            Share::Other => ("other", msg::SHARE_OTHER),
         };
         Segment { class, name: t.s(name).into(), bytes: *bytes }
     };

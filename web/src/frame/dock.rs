@@ -14,7 +14,7 @@ use crate::components::terminal_pane::TerminalPane;
 use crate::state::components::notice::Topic;
 use crate::state::frame::layout::{self, Layout, Mode};
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
-use crate::state::inspected::Inspected;
+use crate::state::inspected::{Inspected, is_outdated};
 use crate::state::session::SessionAction;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
@@ -113,6 +113,9 @@ pub fn dock(props: &Props) -> Html {
             />
         }
     });
+    // A value that the user is changing keeps its mark.
+    let unedited = inspected.text.as_ref().filter(|_| !view.editor.doc.edited);
+    let is_outdated = unedited.is_some_and(|text| is_outdated(text, &session.path.explanation));
     let editor_value =
         inspected.value.found().filter(|_| !inspected.is_other_object()).or_else(|| inspected.text.clone());
     let covers_view = layout.expanded || layout.dock == layout::Dock::Pages && !is_closed;
@@ -148,7 +151,7 @@ pub fn dock(props: &Props) -> Html {
                     line={view.editor.line_to_show()}
                     text={inspected.text.clone()}
                     value={editor_value}
-                    is_other_object={inspected.is_other_object()}
+                    lacks_followed={inspected.is_other_object() || is_outdated}
                     diagnostics={session.diagnostics.clone()}
                     buttons={file_buttons.filter(|_| shares_tabs)}
                     visible={visible(Tab::Editor)}

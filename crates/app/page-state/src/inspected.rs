@@ -1,11 +1,13 @@
 //! The value that the editor, *Details* and the field shortcuts refer to.
 
-use protocol::query::{Source, Value};
+use protocol::explanation::{Explanation, SampleValue};
+use protocol::query::{Field, Source, Value};
 use protocol::{TraceId, ViewKind};
 
 use crate::Ptr;
 use crate::components::api_server;
 use crate::following::command::Followed;
+use crate::highlight::related;
 use crate::query::QueryState;
 use crate::session::Session;
 use crate::view::{Subject, View};
@@ -33,6 +35,27 @@ impl Inspected {
         let is_in_text = identity(&value).is_some_and(|object| text.objects.contains(&object));
         !is_in_text && (differs("kind") || differs("metadata.name"))
     }
+}
+
+/// Whether a text has another value in the followed field than the request has, as after a patch.
+pub fn is_outdated(text: &Value, e: &Explanation) -> bool {
+    let Some(path) = &e.followed else { return false };
+    let samples =
+        e.samples.iter().flat_map(|(_, samples)| samples).filter(|sample| related(path, &sample.path));
+    // A sample is the start of a value, with JSON's escapes.
+    let starts: Vec<_> = samples
+        .filter_map(|sample| match &sample.value {
+            SampleValue::Text(text) | SampleValue::Base64(text) => Some(text.as_str()),
+            SampleValue::Encoded(_) | SampleValue::Encrypted(_) => None,
+        })
+        .collect();
+    let agrees = |own: &Field| {
+        starts.iter().any(|sample| match sample.split_once(['\\', '…']) {
+            Some((start, _)) => own.value.starts_with(start),
+            None => own.value == *sample,
+        })
+    };
+    !starts.is_empty() && !text.fields.iter().filter(|own| related(path, &own.path)).any(agrees)
 }
 
 /// Returns the value of a field, without quotes.
@@ -90,4 +113,20 @@ pub fn followed(session: &Session, view: &View, inspected: &Inspected) -> Option
         }
         Some(_) => inspected.value.found().and_then(|value| value.written.clone().or(value.followed.clone())),
     }
+}
+
+#[test]
+fn a_text_is_outdated_if_no_form_of_the_followed_value_is_in_it() {
+    use protocol::explanation::Sample;
+
+    let outdated = |own: &str, sample: &str| {
+        let field = Field { path: "stringData.a".into(), value: own.into(), ..Field::default() };
+        let sample =
+            Sample { path: "data.a".into(), name: "a".into(), value: SampleValue::Text(sample.into()) };
+        let samples = vec![(trace::Phase::Admission, vec![sample])];
+        let e = Explanation { followed: Some("data.a".into()), samples, ..Explanation::default() };
+        is_outdated(&Value { fields: vec![field], ..Value::default() }, &e)
+    };
+    assert!(outdated("hunter2", "newpass") && outdated("10", "1"));
+    assert!(!outdated("hunter2", "hunter2") && !outdated("hunter2", "hun…") && !outdated("a\nb", r"a\nb"));
 }

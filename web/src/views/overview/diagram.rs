@@ -134,7 +134,7 @@ fn wire(diagram: &Diagram, layout: Layout, wire: Wire, travelled: bool) -> Html 
         Wire::ToWatchers => (Some("watch"), true),
         Wire::Fetching => (Some("unanswered"), true),
         Wire::Retry => (Some("retry"), true),
-        Wire::FromCache | Wire::Fetched => (Some("side"), true),
+        Wire::FromCache | Wire::Fetched | Wire::FromEtcd(Phase::Cache) => (Some("side"), true),
         Wire::Return(_) => (Some("side"), false),
         Wire::Leave => (None, true),
         Wire::Enter | Wire::Next(..) | Wire::ToEtcd(..) | Wire::FromEtcd(_) => (None, false),

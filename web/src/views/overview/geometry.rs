@@ -159,7 +159,8 @@ impl Layout {
             _ if y == OUT => (x.clamp(CLIENT + margin, ETCD - margin - 8.0), BELOW + 12.0),
             Phase::Notify if self.has_cache => (cache.0 + cache.2 / 2.0, watch - 26.0),
             Phase::Notify => (150.0, watch),
-            Phase::Cache => (x + 170.0, watch),
+            // It leaves for Respond. Only a revision comes from etcd.
+            Phase::Cache => (x - margin, watch),
             _ => ((x - 42.0).max(174.0), back - 29.0),
         }
     }
@@ -185,6 +186,8 @@ impl Layout {
             Wire::Next(Phase::Route, to @ Phase::Cache) => vec![(self.stop(to).0, BELOW), self.stop(to)],
             Wire::Next(from @ Phase::Cache, _) => vec![self.stop(from), (respond.0, watch), respond],
             Wire::Next(from, to) | Wire::ToEtcd(from, to) => vec![self.stop(from), self.stop(to)],
+            // It ends beside the stop's name.
+            Wire::FromEtcd(to @ Phase::Cache) => vec![(ETCD, watch), (self.stop(to).0 + 100.0, watch)],
             Wire::FromEtcd(to) => vec![(ETCD, self.stop(to).1), self.stop(to)],
             Wire::Return(from) => {
                 let (x, y) = (self.stop(from).0, back - 23.0);

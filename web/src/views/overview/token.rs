@@ -1,5 +1,6 @@
 //! Draws the followed value in the current phase, or the tokens on their way to it.
 
+use protocol::explanation::PhaseState;
 use protocol::query::Path;
 use yew::prelude::*;
 
@@ -27,7 +28,9 @@ pub struct Props {
 pub fn token_layer(Props { path, diagram, layout, hops }: &Props) -> Html {
     let highlight = use_highlight();
     let tokens = Tokens { explanation: &path.explanation, field: highlight.active().map(|path| &**path) };
-    let current = diagram.stops.iter().find(|stop| stop.current && hops.is_empty());
+    // Below an error, it would look like the cause.
+    let current =
+        diagram.stops.iter().find(|stop| stop.current && stop.state != PhaseState::Failed && hops.is_empty());
     // In etcd, the members hold it.
     let current = current
         .map(|stop| stop.report.phase)

@@ -121,7 +121,11 @@ pub(super) fn replicate(walk: &Walk) -> Option<ReplicateSummary> {
                 let late = quorum.is_some() && span.start_event > wait.end_event;
                 let counts =
                     quorum.is_none_or(|(members, _)| members.iter().any(|member| *member == *span.process));
-                let kind = if counts { NodeKind::Appends } else { NodeKind::AppendsUncounted };
+                let kind = match (counts, late) {
+                    (true, _) => NodeKind::Appends,
+                    (false, false) => NodeKind::AppendsUncounted,
+                    (false, true) => NodeKind::AppendsLater,
+                };
                 let node = b.node(&span.process, column + 1 + usize::from(late), kind);
                 b.send(MessageKind::Append { term }, source, node);
             }

@@ -210,7 +210,10 @@ fn replicate(post: &Request, password: &Password) -> Value {
     let sequence = &summary.sequence;
     let member = |span: &SpanRecord| {
         let lane = sequence.lanes.iter().position(|lane| *lane.member == *span.process).expect("its lane");
-        let is_late = sequence.nodes.iter().any(|n| n.lane == lane && n.kind == NodeKind::AppendsUncounted);
+        let is_late = sequence
+            .nodes
+            .iter()
+            .any(|n| n.lane == lane && matches!(n.kind, NodeKind::AppendsUncounted | NodeKind::AppendsLater));
         let (disk, record) = (post.world.sim().disk(&span.process), span.output().expect("a WAL record"));
         let files = disk.list().into_iter().filter(|name| name.starts_with("member/wal/"));
         let wal: Vec<u8> = files.flat_map(|name| disk.read(&name)).collect();

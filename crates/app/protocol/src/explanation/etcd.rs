@@ -100,6 +100,8 @@ pub enum NodeKind {
     Appends,
     /// It did so too, but the leader had a quorum without it.
     AppendsUncounted,
+    /// It did so after the commit, because it was slow or had to catch up.
+    AppendsLater,
     /// It won the election for this term, with the entry in its log.
     Elected(u64),
     /// It counted this many acknowledgements of this many voters, and committed the entry.

@@ -32,9 +32,9 @@ impl Followed<'_> {
     /// Returns a box with the value among the bytes of its object. The value that etcdctl puts fills it.
     pub fn within(self, phase: Phase, caption: &str) -> Option<Part> {
         let token = self.at(phase)?;
-        let (value, after) = (content(&token), (!token.text.ends_with('…')).then_some(" …"));
+        let (value, after) = (content(&token), (!token.text.ends_with('…')).then_some("\u{a0}…"));
         Some(match self.tokens.name() {
-            Some(_) => Part::new(html! { <>{ "… " }<mark>{ value }</mark>{ after }</> }, caption),
+            Some(_) => Part::new(html! { <>{ "…\u{a0}" }<mark>{ value }</mark>{ after }</> }, caption),
             None => Part::new(value, caption).marked(true),
         })
     }

@@ -135,7 +135,9 @@ fn picture(props: &Props, highlight: &Highlight, report: &PhaseReport) -> Html {
                 />
             },
         },
-        Summary::Key(key) => html! { <>{ key::key(t, highlight, key) }{ error }</> },
+        Summary::Key(key) => {
+            html! { <>{ key::key(t, highlight, key) }{ key::elsewhere(followed, highlight) }{ error }</> }
+        }
         Summary::Decode(_) if error.is_some() => error.unwrap_or_default(),
         Summary::Encode(codec) | Summary::Decode(codec) => {
             html! { <>{ value::codec(t, highlight, codec, report.phase == Phase::Decode) }{ error }</> }

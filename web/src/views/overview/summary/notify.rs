@@ -28,7 +28,8 @@ pub fn notify(ui: &Ui, followed: Followed, notify: &NotifySummary, cluster: &Clu
         .at(Phase::Notify)
         .map(|value| html! { <mark>{ content(&value) }</mark> })
         .unwrap_or_else(|| say!(t, msg::LABEL_REVISION, n = notify.revision).into());
-    let cache = (notify.caches > 0).then(|| Part::new(held, caches));
+    let cache = (notify.caches > 0)
+        .then(|| Part::new(held, caches).note(if notify.deleted { "" } else { t.s(msg::CACHED_DECODED) }));
     html! {
         <div class="fan-out steps">
             { parts("steps", [Part::new(event, "etcd")].into_iter().chain(cache)) }

@@ -74,10 +74,16 @@ pub fn size(t: T, bytes: usize) -> String {
     say!(t, msg::BYTES, n = num(bytes as u64))
 }
 
-/// Formats bytes as hexdump's right column does.
+/// Formats the start of a text. Like hexdump, it has a dot for a control character, and for binary data.
 pub fn printable(bytes: &[u8]) -> String {
-    bytes
-        .iter()
-        .map(|byte| if byte.is_ascii_graphic() || *byte == b' ' { *byte as char } else { '.' })
-        .collect()
+    match str::from_utf8(bytes) {
+        Ok(text) => text.replace(char::is_control, "."),
+        // The last character is cut off.
+        Err(error) if error.error_len().is_none() && error.valid_up_to() > 0 => {
+            printable(&bytes[..error.valid_up_to()])
+        }
+        Err(_) => {
+            bytes.iter().map(|byte| if matches!(byte, b' '..=b'~') { *byte as char } else { '.' }).collect()
+        }
+    }
 }

@@ -126,5 +126,5 @@ pub fn cache(followed: Followed, cache: &CacheSummary) -> Html {
         Part::new(counts, t.s(msg::CACHED_ITEMS)).note(t.s(msg::CACHED_MATCHED))
     });
     let value = followed.within(Phase::Cache, t.s(msg::CACHED_DECODED));
-    parts("", [wait, matches, value].into_iter().flatten())
+    parts("cached", [wait, matches, value].into_iter().flatten())
 }

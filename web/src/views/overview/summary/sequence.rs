@@ -1,6 +1,6 @@
 //! Replicate and ReadIndex: a sequence diagram with one lane for each member.
 
-use protocol::explanation::NodeKind::{Appends, AppendsUncounted, Orders};
+use protocol::explanation::NodeKind::{Appends, AppendsLater, AppendsUncounted, Orders};
 use protocol::explanation::{Exchange, LaneRole, MessageKind, Node, NodeKind, Sequence};
 use yew::prelude::*;
 
@@ -23,6 +23,7 @@ fn text(t: T, kind: &NodeKind) -> (String, Option<&'static str>) {
         NodeKind::Orders(index) => (number(msg::NODE_ORDERS, index), Some("leads")),
         NodeKind::Appends => (t.s(msg::NODE_APPENDS).into(), Some("leads")),
         NodeKind::AppendsUncounted => (t.s(msg::NODE_APPENDS_UNCOUNTED).into(), Some("leads")),
+        NodeKind::AppendsLater => (t.s(msg::NODE_APPENDS_LATER).into(), Some("leads")),
         NodeKind::Elected(term) => (number(msg::NODE_ELECTED, term), Some("leads")),
         NodeKind::Commits(n, all) => (share(msg::NODE_COMMITS, n, all), Some("decided")),
         NodeKind::NoQuorum => (t.s(msg::NODE_NO_QUORUM).into(), Some("failed")),
@@ -86,7 +87,7 @@ pub fn sequence(t: T, sequence: &Sequence, height: Option<f64>, has_value: bool)
         }
     };
     let text = |kind: &NodeKind| match text(t, kind) {
-        (text, _) if has_value && matches!(kind, Orders(_) | Appends | AppendsUncounted) => {
+        (text, _) if has_value && matches!(kind, Orders(_) | Appends | AppendsLater | AppendsUncounted) => {
             (text, Some("value-pill"))
         }
         other => other,

@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::parts::{Part, head, parts, path};
 use crate::components::diff::comparison;
+use crate::highlight::other_object;
 use crate::query::use_query;
 use crate::ui::Ui;
 
@@ -83,7 +84,7 @@ struct DifferenceProps {
 fn difference(props: &DifferenceProps) -> Html {
     let query = CompareQuery { key: props.name.clone().into_bytes(), from: None, to: props.revision };
     let found = use_query(Some(query)).found();
-    found.map(|found| comparison(&props.ui, &found, MISSED_ROWS, None)).unwrap_or_default()
+    found.map(|found| other_object(comparison(&props.ui, &found, MISSED_ROWS, None))).unwrap_or_default()
 }
 
 fn who_wrote(t: T, winner: &Winner) -> String {

@@ -16,23 +16,44 @@ use crate::state::views::overview::token::hex;
 use crate::ui::{Icon, icon};
 
 pub fn codec(t: T, highlight: &Highlight, codec: &CodecSummary, decodes: bool) -> Html {
-    let marked = codec.fields.iter().find(|field| highlight.is(&field.path));
-    let figure = marked.or(codec.fields.first()).map(|field| {
-        let text = html! {
-            <code class="field" lang="en" title={field.path.clone()}>
-                { &field.name }
-                { ": " }
-                if marked.is_some() { <mark>{ &field.text }</mark> } else { { &field.text } }
-            </code>
-        };
-        let bytes = parts("", encoded_field(t, codec.form, field, marked.is_some()));
-        html! {
-            <div class="encoded-field steps" data-field={field.path.clone()}>
-                { for if decodes { [bytes, text] } else { [text, bytes] } }
-            </div>
-        }
-    });
+    let figure = one_field(
+        t,
+        highlight,
+        &codec.fields,
+        |field| &field.path,
+        |field, is_marked| {
+            let text = html! {
+                <code class="field" lang="en" title={field.path.clone()}>
+                    { &field.name }
+                    { ": " }
+                    if is_marked { <mark>{ &field.text }</mark> } else { { &field.text } }
+                </code>
+            };
+            let bytes = parts("", encoded_field(t, codec.form, field, is_marked));
+            html! {
+                <div class="encoded-field steps" data-field={field.path.clone()}>
+                    { for if decodes { [bytes, text] } else { [text, bytes] } }
+                </div>
+            }
+        },
+    );
     html! { <>{ figure }{ shares(t, &codec.shares) }</> }
+}
+
+/// Draws the field that has the mark, or without any the first. One that the user has chosen has no substitute.
+fn one_field<F>(
+    t: T,
+    highlight: &Highlight,
+    fields: &[F],
+    path: fn(&F) -> &String,
+    draw: impl Fn(&F, bool) -> Html,
+) -> Option<Html> {
+    let first = fields.first()?;
+    Some(match (fields.iter().find(|field| highlight.is(path(field))), highlight.chosen()) {
+        (Some(field), _) => draw(field, true),
+        (None, Some(path)) => html! { <p class="no-field">{ say!(t, msg::FOLLOWED_ABSENT, path) }</p> },
+        (None, None) => draw(first, false),
+    })
 }
 
 fn encoded_field(t: T, form: Form, field: &EncodedField, is_marked: bool) -> Vec<Part> {
@@ -66,9 +87,8 @@ fn text(bytes: &[u8], total: usize) -> String {
 
 pub fn cipher(scene: &Scene, highlight: &Highlight, cipher: &CipherSummary, failure: Option<&str>) -> Html {
     let (t, decrypts) = (scene.ui.t, !cipher.attempts.is_empty());
-    let marked = cipher.fields.iter().find(|field| highlight.is(&field.path));
-    let figure =
-        marked.or(cipher.fields.first()).map(|field| before_after(t, cipher, field, marked.is_some()));
+    let draw = |field: &CipherField, is_marked| before_after(t, cipher, field, is_marked);
+    let figure = one_field(t, highlight, &cipher.fields, |field| &field.path, draw);
     let attempts = (cipher.attempts.len() > 1 || failure.is_some() && decrypts).then(|| {
         let rows =
             html! { <dl class="fields">{ for cipher.attempts.iter().map(|each| attempt(t, each)) }</dl> };
@@ -125,7 +145,7 @@ fn segment(t: T, part: &CipherPart) -> Segment {
         PartKind::Nonce => ("by-server minor", msg::CIPHER_NONCE),
         PartKind::Ciphertext => ("by-server", msg::CIPHER_TEXT),
         PartKind::Tag => ("by-client minor", msg::CIPHER_TAG),
-        PartKind::Envelope => ("", msg::CIPHER_ENVELOPE),
+        PartKind::Envelope => ("other", msg::CIPHER_ENVELOPE),
     };
     let name = html! {
         <>

@@ -135,7 +135,7 @@ impl<'a> Tokens<'a> {
         let (all, field) = (&self.explanation.samples, self.field?);
         let (_, samples) = phases.iter().find_map(|wanted| all.iter().find(|(phase, _)| phase == wanted))?;
         let hex = |bytes: &[u8]| hex(bytes, limit, bytes.len());
-        let cut = |text: &str| match text.char_indices().nth(3 * limit + 1) {
+        let cut = |text: &str| match text.char_indices().nth(3 * limit - 1) {
             Some((end, _)) => format!("{}…", &text[..end]),
             None => text.to_owned(),
         };

@@ -75,7 +75,7 @@ fn no_other_field_stands_in_for_the_followed_one() {
     let binary = "echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: b}, binaryData: {x: AP8=}}'";
     assert_eq!(forms(binary, "binaryData.x"), ["AP8=", "00 ff", "00 ff", "AP8="]);
     let large = r"printf '{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {x: x%01000000d}}' 0";
-    let text = format!("x{}…", "0".repeat(39));
+    let text = format!("x{}…", "0".repeat(13));
     assert_eq!(forms(large, "data.x"), [&text, &text, "78 30 30 30 30…", &text]);
 }
 
