@@ -92,10 +92,10 @@ fn removed_members_and_learners_have_no_vote() {
     page.pass(5);
     assert_eq!(
         raft_answer(page),
-        "3 members; a quorum is 2. 2 are running, so the next failure stops writes."
+        "3 voters; a quorum is 2. 2 are running, so the next failure stops writes."
     );
     crash(page, &["m1", "m2"]);
-    assert_eq!(raft_answer(page), "3 members; a quorum is 2. 0 are running, so no write can be committed.");
+    assert_eq!(raft_answer(page), "3 voters; a quorum is 2. 0 are running, so no write can be committed.");
     let standings: Vec<_> = page.query(ClusterQuery {}).members.iter().map(|m| m.standing).collect();
     assert_eq!(standings[2..], [Standing::Voter, Standing::Removed, Standing::Removed, Standing::Learner]);
 }
