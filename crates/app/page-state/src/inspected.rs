@@ -121,8 +121,7 @@ fn a_text_is_outdated_if_no_form_of_the_followed_value_is_in_it() {
 
     let outdated = |own: &str, sample: &str| {
         let field = Field { path: "stringData.a".into(), value: own.into(), ..Field::default() };
-        let sample =
-            Sample { path: "data.a".into(), name: "a".into(), value: SampleValue::Text(sample.into()) };
+        let sample = Sample { path: "data.a".into(), value: SampleValue::Text(sample.into()) };
         let samples = vec![(trace::Phase::Admission, vec![sample])];
         let e = Explanation { followed: Some("data.a".into()), samples, ..Explanation::default() };
         is_outdated(&Value { fields: vec![field], ..Value::default() }, &e)

@@ -1,6 +1,6 @@
 //! The forms that the fields of a request's object take on their way.
 
-use super::value::{head, last_part, leaf_spans};
+use super::value::{head, leaf_spans};
 use crate::diff::shorten;
 use crate::walk::Walk;
 use apimachinery::codec::spans::FieldSpan;
@@ -21,11 +21,10 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
     let in_memory = |phase, stage| fields(output(phase, stage)?, walk.followed(), bytes_in, true);
     let ciphertext = |phase| match e.summary(phase)? {
         Summary::Encrypt(cipher) | Summary::Decrypt(cipher) if cipher.provider.is_some() => {
-            let all = cipher.fields.iter().map(|f| Sample {
-                path: f.path.clone(),
-                name: f.name.clone(),
-                value: SampleValue::Encrypted(f.stored.clone()),
-            });
+            let all = cipher
+                .fields
+                .iter()
+                .map(|f| Sample { path: f.path.clone(), value: SampleValue::Encrypted(f.stored.clone()) });
             Some(all.collect())
         }
         _ => None,
@@ -75,7 +74,6 @@ fn fields(
         }
     };
     let spans = leaf_spans(encoded, &object, followed);
-    let sample =
-        |span: FieldSpan| Sample { value: value(&span), name: last_part(&span.path).into(), path: span.path };
+    let sample = |span: FieldSpan| Sample { value: value(&span), path: span.path };
     Some(spans.into_iter().map(sample).collect())
 }

@@ -63,7 +63,6 @@ fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
     let json = object.to_vec();
     let texts = leaves(&json);
     let field = |span: FieldSpan| EncodedField {
-        name: last_part(&span.path).to_owned(),
         text: match texts.get(&span.path) {
             // Only JSON has these as base64.
             _ if span.content == spans::Content::Bytes => {
@@ -90,14 +89,6 @@ fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
         fields: leaf_spans(encoded, &object, walk.followed()).into_iter().map(field).collect(),
         values: 1,
         ..CodecSummary::default()
-    }
-}
-
-/// Returns the name of a field: the last part of its path, or its key in a map.
-pub(super) fn last_part(path: &str) -> &str {
-    match path.strip_suffix("\"]").and_then(|path| path.rsplit_once("[\"")) {
-        Some((_, key)) => key,
-        None => path.rsplit('.').next().unwrap_or(path),
     }
 }
 
@@ -188,7 +179,6 @@ fn cipher(
     // Every provider keeps the position of the bytes within its ciphertext.
     let body = layout.range_of(encryption::PartKind::Ciphertext).map_or(0, |body| body.start);
     let field = |span: FieldSpan| CipherField {
-        name: last_part(&span.path).to_owned(),
         bytes: span.value.len(),
         plain: head(&plain[span.value.clone()]),
         stored: stored.get(body + span.value.start..body + span.value.end).map(head).unwrap_or_default(),

@@ -28,6 +28,7 @@ pub use update::{
 };
 pub use value::{
     CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind, Sample, SampleValue, Share,
+    field_name,
 };
 
 use serde::{Deserialize, Serialize};

@@ -63,13 +63,19 @@ impl Share {
     }
 }
 
+/// Returns the name of a field: the last part of its path, or its key in a map.
+pub fn field_name(path: &str) -> &str {
+    match path.strip_suffix("\"]").and_then(|path| path.rsplit_once("[\"")) {
+        Some((_, key)) => key,
+        None => path.rsplit('.').next().unwrap_or(path),
+    }
+}
+
 /// The bytes of one leaf field.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EncodedField {
     /// As in [`crate::query::Field::path`].
     pub path: String,
-    /// The last part of the path.
-    pub name: String,
     /// The value as text, shortened if it is long.
     pub text: String,
     /// The offset of the tag in the encoded object.
@@ -140,8 +146,6 @@ pub enum PartKind {
 pub struct CipherField {
     /// As in [`crate::query::Field::path`].
     pub path: String,
-    /// The last part of the path.
-    pub name: String,
     /// The length of its encoded value.
     pub bytes: usize,
     /// The first bytes of that value.
@@ -155,8 +159,6 @@ pub struct CipherField {
 pub struct Sample {
     /// As in [`crate::query::Field::path`].
     pub path: String,
-    /// The last part of the path.
-    pub name: String,
     /// The start of its value.
     pub value: SampleValue,
 }

@@ -1,7 +1,9 @@
 //! Encode, Decode, Encrypt and Decrypt: one field's bytes, above what the whole value consists of.
 
 use i18n::{T, msg, num, say};
-use protocol::explanation::{CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind};
+use protocol::explanation::{
+    CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind, field_name,
+};
 use protocol::query::Form;
 use trace::{ProviderAttempt, ProviderResult};
 use yew::prelude::*;
@@ -24,7 +26,7 @@ pub fn codec(t: T, highlight: &Highlight, codec: &CodecSummary, decodes: bool) -
         |field, is_marked| {
             let text = html! {
                 <code class="field" lang="en" title={field.path.clone()}>
-                    { &field.name }
+                    { field_name(&field.path) }
                     { ": " }
                     if is_marked { <mark>{ &field.text }</mark> } else { { &field.text } }
                 </code>
@@ -130,7 +132,7 @@ fn before_after(t: T, cipher: &CipherSummary, field: &CipherField, is_marked: bo
             Part::new(bytes, t.s(caption)).note(t.s(msg::CIPHER_IN_PLACE))
         }
     };
-    let plain = Part { caption: field.name.clone(), ..readable(msg::CODEC_VALUE) };
+    let plain = Part { caption: field_name(&field.path).into(), ..readable(msg::CODEC_VALUE) };
     let both = match cipher.attempts.is_empty() {
         true => [plain, stored(msg::CIPHER_SENT)],
         false => [stored(msg::CIPHER_STORED), plain],

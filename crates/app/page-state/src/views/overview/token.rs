@@ -1,6 +1,8 @@
 //! What the token in Overview says: the followed value in the form that it has there, or else the message that it is.
 
-use protocol::explanation::{Action, Effect, Explanation, PhaseState, SampleValue, Subject, Summary};
+use protocol::explanation::{
+    Action, Effect, Explanation, PhaseState, SampleValue, Subject, Summary, field_name,
+};
 use protocol::query::Path;
 use trace::Phase;
 
@@ -72,7 +74,7 @@ impl<'a> Tokens<'a> {
     pub fn name(self) -> Option<&'a str> {
         let (field, mut all) =
             (self.field?, self.explanation.samples.iter().flat_map(|(_, samples)| samples));
-        all.find(|sample| related(field, &sample.path)).map(|sample| &*sample.name)
+        all.find(|sample| related(field, &sample.path)).map(|sample| field_name(&sample.path))
     }
 
     /// Like [`Self::value`], with up to `limit` bytes, or as much text as has their width.
