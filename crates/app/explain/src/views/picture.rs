@@ -17,19 +17,31 @@ const VERSIONS: usize = 3;
 const KEYS: usize = 8;
 const STOPS: usize = 40;
 
-/// Reads `field`, such as `data.color`, from the latest versions of `key`, and from each running member.
+/// Reads `field`, such as `data.color`, from the latest versions of `key`, and from each member.
+///
+/// A stopped member's store cannot be read. It has the version at its last revision, if a running one still has that.
 pub fn picture(world: &World, key: &[u8], field: &str) -> Picture {
     let read = |stored: Option<Bytes>| field_value(stored.as_ref(), field);
-    let copy = |slot: &cluster::Slot| {
-        let newest = slot.with_store(|store| history(store, key))?.into_iter().next();
-        Some((slot.name(), read(newest.and_then(|(_, stored)| stored))))
-    };
     let all = world.with_store(|store| history(store, key));
+    let when_stopped = |slot: &cluster::Slot| {
+        let (own, source) = (slot.position(), world.newest_member()?);
+        let is_known = own.revision > 1
+            && !world.is_wal_removed(slot.index)
+            && own.revision >= source.with_store(Store::compact_revision)?
+            && world.sim().histories().includes(source.position(), own.history, own.revision);
+        let versions = all.iter().flatten().filter(|(revision, _)| *revision <= own.revision);
+        is_known.then(|| versions.cloned().collect())
+    };
+    let copy = |slot: &cluster::Slot| {
+        let versions = slot.with_store(|store| history(store, key)).or_else(|| when_stopped(slot))?;
+        Some((slot.name(), read(versions.into_iter().next().and_then(|(_, stored)| stored))))
+    };
+    let copies = world.slots().iter().filter_map(copy).collect();
     Picture {
         older: all.as_ref().map_or(0, |all| all.len().saturating_sub(VERSIONS)),
         versions: all
             .map(|all| all.into_iter().take(VERSIONS).map(|(at, stored)| (at, read(stored))).collect()),
-        copies: world.slots().iter().filter_map(copy).collect(),
+        copies,
     }
 }
 

@@ -9,7 +9,7 @@ pub struct Picture {
     pub versions: Option<Vec<(i64, FieldValue)>>,
     /// The number of older versions.
     pub older: usize,
-    /// The name of each running member, and what its own store has now.
+    /// The name of each member, and what its own store has now or had when it stopped, if that is known.
     pub copies: Vec<(String, FieldValue)>,
 }
 

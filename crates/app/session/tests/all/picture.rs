@@ -35,7 +35,7 @@ fn a_listing_has_what_etcd_had_at_a_revision() {
 }
 
 #[test]
-fn each_running_member_has_its_own_copy() {
+fn each_member_has_its_own_copy() {
     let page =
         &mut Page::new(Config { kube: false, members: 3, profile: Profile::Kubeadm, ..Config::default() }, 1);
     let put = |color| {
@@ -50,9 +50,13 @@ fn each_running_member_has_its_own_copy() {
         || PictureQuery { key: "/registry/configmaps/default/shop".into(), field: "data.color".into() };
     let [red, blue] = ["red", "blue"].map(|color| Entries(vec![("color".into(), color.into())]));
     let picture = page.query(query());
-    let versions: Vec<_> = picture.versions.unwrap().into_iter().map(|(_, value)| value).collect();
+    let versions: Vec<_> = picture.versions.clone().unwrap().into_iter().map(|(_, value)| value).collect();
     assert_eq!(versions, [blue.clone(), red.clone()]);
     assert_eq!(picture.copies, [("m1".into(), blue.clone()), ("m2".into(), blue), ("m3".into(), red)]);
-    ["m1", "m2", "m3"].into_iter().for_each(|name| page.fault(Fault::Crash { process: name.into() }));
+    page.fault(Fault::Crash { process: "m3".into() });
+    assert_eq!(page.query(query()).copies, picture.copies, "a crashed member keeps its old value");
+    page.enter(1, "etcdctl compact $(etcdctl get a -w json | jq .header.revision); sleep 1");
+    assert_eq!(page.query(query()).copies, picture.copies[..2], "a compaction has removed that value");
+    ["m1", "m2"].into_iter().for_each(|name| page.fault(Fault::Crash { process: name.into() }));
     assert_eq!(page.query(query()), Default::default(), "unknown is not an empty history");
 }
