@@ -1,6 +1,7 @@
 //! The value that the editor, *Details* and the field shortcuts refer to.
 
 use protocol::explanation::{Explanation, SampleValue};
+use protocol::lesson::OverviewTab;
 use protocol::query::{Field, Source, Value};
 use protocol::{TraceId, ViewKind};
 
@@ -102,11 +103,15 @@ pub fn source(session: &Session, view: &View) -> Option<Source> {
     }
 }
 
-/// Returns the field that has the mark until the user points at another: that of the request or the value on screen,
-/// or else of the editor's text. There is none while a lesson asks the learner to find one.
+/// Returns the field that has the mark until the user points at another: that of the picture, request or value on
+/// screen, or else of the editor's text. There is none while a lesson asks the learner to find one.
 pub fn followed(session: &Session, view: &View, inspected: &Inspected) -> Option<String> {
+    let picture = &view.cluster.picture;
     match source(session, view) {
         _ if view.frame.lesson.needs.finds_field => None,
+        _ if view.view_kind == ViewKind::Overview && picture.tab != OverviewTab::Phases => {
+            matches!(picture.tab, OverviewTab::Versions | OverviewTab::Copies).then(|| picture.field.clone())
+        }
         None => inspected.text.as_ref()?.followed.clone(),
         Some(Source::Request { trace, .. }) if trace == Some(session.path.request.trace) => {
             session.path.explanation.followed.clone()

@@ -264,15 +264,15 @@ fn keys(t: T, selection: &PictureSelection, listing: &Listing, move_to: UseState
             Some(n) => say!(t, msg::PICTURE_DELETED, n),
             None => t.s(msg::PICTURE_LATER).into(),
         };
-        // The key that was written last is the followed one.
-        let mark = if key.revision == Some(listing.at) { Mark::Followed } else { Mark::Plain };
-        let is_newest = is_history && mark == Mark::Followed;
+        let is_newest = is_history && key.revision == Some(listing.at);
         (is_stored || is_history).then(|| html! {
             <li
                 class={classes!("picture-key", is_newest.then_some("newest"), (!is_stored).then_some("absent"))}
             >
                 <span class="mono cut" lang="en" title={key.name.clone()}>{ &key.name }</span>
-                if is_stored && !selection.field.is_empty() { { value(t, selection, &key.value, mark) } }
+                if is_stored && !selection.field.is_empty() {
+                    { value(t, selection, &key.value, Mark::Plain) }
+                }
                 { label(&when) }
             </li>
         })

@@ -50,7 +50,7 @@ pub enum Mark {
     Followed,
     /// It is an older version of the followed value.
     Stale,
-    /// It belongs to another object.
+    /// It is in a list of objects, none of which is followed.
     Plain,
 }
 
