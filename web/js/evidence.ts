@@ -50,6 +50,8 @@ function follow(find: Finder, margin = MARGIN): () => void {
     const elements = find(scrolls).filter((element) => element.getClientRects().length > 0);
     box.hidden = elements.length === 0;
     if (box.hidden) return;
+    // The terminal is dark in a light page too.
+    box.dataset.theme = elements[0].closest("[data-theme]")?.getAttribute("data-theme") ?? "";
     const measure = () => {
       const whole = union(elements.map((element) => element.getBoundingClientRect()));
       const part = visiblePart(whole, elements[0]);
