@@ -97,10 +97,10 @@ pub fn overview(props: &Props) -> Html {
     let spare =
         ((f64::from(size.height) / scale - unscaled - PANEL_HEIGHT) / 2.0).clamp(0.0, MAX_SPARE).floor();
     let top_height = ((unscaled + spare) * scale) as i32;
-    let compact = !vertical && size.height - top_height < MIN_PANEL_HEIGHT;
+    let has_panel = cursor.screen != Screen::Start || cursor.missing.is_some();
+    let compact = has_panel && !vertical && size.height - top_height < MIN_PANEL_HEIGHT;
     // With space for only one of them, selecting a stage or a phase shows the panel. Stepping keeps what is shown.
     let position = Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, Position::Move(..)));
-    let has_panel = cursor.screen != Screen::Start || cursor.missing.is_some();
     let selected =
         has_panel && position.is_some_and(|at| !matches!(at, Position::Latest | Position::Opening));
     let (show_panel, shown) = (use_state_eq(|| selected), use_mut_ref(|| 0));
@@ -153,7 +153,7 @@ pub fn overview(props: &Props) -> Html {
     };
     let diagram = moving.map_or(diagram, |moving| moving.frame().diagram.clone());
     let height = if vertical || compact { size.height } else { size.height - top_height };
-    let panel = if cursor.screen == Screen::Start && cursor.missing.is_none() {
+    let panel = if !has_panel {
         Html::default()
     } else if cursor.screen == Screen::Client {
         html! { <ClientPanel scene={scene.clone()} /> }
