@@ -52,7 +52,7 @@ test("on a phone, an error message leads to its answer, its cluster and its less
 test("without JavaScript, an answer is readable, dark on screen and light on paper", async ({ browser, baseURL }) => {
   const page = await browser.newPage({ baseURL, javaScriptEnabled: false, colorScheme: "dark" });
   await page.goto(SITE);
-  await page.getByRole("link", { name: "All questions" }).click();
+  await page.getByRole("link", { name: "Learn", exact: true }).click();
   await page.getByRole("link", { name: "Are Secrets encrypted in etcd" }).click();
   await expect(page.locator("mark")).toHaveText("hunter2");
   await expect(page.locator(".search-field")).toBeHidden();
