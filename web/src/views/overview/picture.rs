@@ -54,9 +54,7 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
             .found();
     let (note, content) = match tab {
         OverviewTab::Phases => (state, members(ui, session, &|m| copy_note(t, network, m))),
-        OverviewTab::Copies => {
-            (state, members(ui, session, &|m| copy(ui, network, m, selection, values.as_deref())))
-        }
+        OverviewTab::Copies => (state, members(ui, session, &|m| copy(ui, m, selection, values.as_deref()))),
         OverviewTab::Versions => {
             let content = values.map(|values| versions(t, selection, &values));
             (t.s(msg::PICTURE_DATABASE).into(), content.unwrap_or_default())
@@ -157,13 +155,7 @@ fn members(ui: &Ui, session: &Handle<Session>, rest: &dyn Fn(&Member) -> Html) -
 }
 
 /// Renders a member's copy of the field, and the button that crashes or restarts it.
-fn copy(
-    ui: &Ui,
-    network: Network,
-    m: &Member,
-    selection: &PictureSelection,
-    values: Option<&Picture>,
-) -> Html {
+fn copy(ui: &Ui, m: &Member, selection: &PictureSelection, values: Option<&Picture>) -> Html {
     let (t, session, process) = (ui.t, ui.session.clone(), m.name.clone());
     let action = if m.role == RaftRole::Stopped && m.startup != Startup::Underway {
         Action::Restart
@@ -182,8 +174,8 @@ fn copy(
                 }) }
             } else if let Some((values, (_, found))) = values.zip(own) {
                 { value(t, selection, found, Mark::of_copy(values, m, found)) }
-            } else {
-                { copy_note(t, network, m) }
+            } else if values.is_some() {
+                { label(t.s(msg::STATE_UNDECIDED)) }
             }
             <button
                 class="button"
