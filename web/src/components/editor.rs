@@ -173,7 +173,7 @@ pub fn manifest_editor(props: &Props) -> Html {
     });
     let highlight = use_highlight();
     let highlight =
-        props.seen.then(|| if props.lacks_followed { highlight.only_chosen() } else { highlight });
+        props.seen.then(|| if props.lacks_followed { highlight.only_pointer() } else { highlight });
     use_effect_with((props.text.clone(), highlight.clone(), (*editor).is_some()), {
         let (editor, text) = (editor.clone(), props.text.clone());
         move |_| {

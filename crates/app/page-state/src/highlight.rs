@@ -73,9 +73,9 @@ impl Highlight {
         if paths.any(|path| self.is(path)) { self.clone() } else { Highlight::default() }
     }
 
-    /// Drops the default, for a component that shows another object than the followed one.
-    pub fn only_chosen(self) -> Highlight {
-        Highlight { default: None, ..self }
+    /// Keeps only the field under the pointer, for a component whose values are not the followed object's.
+    pub fn only_pointer(self) -> Highlight {
+        Highlight { default: None, pinned: None, ..self }
     }
 }
 
