@@ -36,7 +36,7 @@ fn rank(path: &str) -> Option<Rank> {
 /// Returns the path of the leaf to follow, or `None` if no value is worth marking. `old` is the object that an update
 /// replaces.
 ///
-/// A changed field comes first, then one that the user wrote, then the best [`Rank`]. Among equals the first path in
+/// A changed field comes first, then one that the user wrote, then the best `Rank`. Among equals the first path in
 /// alphabetical order wins, so that a manifest and its stored value agree.
 pub fn field(object: &Json, old: Option<&Json>, from: &Provenance) -> Option<String> {
     let (json, old) = (object.to_vec(), old.map(Json::to_vec));
