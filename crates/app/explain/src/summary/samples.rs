@@ -7,7 +7,7 @@ use apimachinery::codec::spans::FieldSpan;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
 use inspect::layers::find_head;
-use protocol::explanation::{Explanation, Sample, SampleValue, Subject, Summary};
+use protocol::explanation::{Explanation, ResponseBody, Sample, SampleValue, Subject, Summary};
 use trace::{Phase, Stage};
 
 const MAX_CHARS: usize = 40;
@@ -40,7 +40,11 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
         Phase::Decrypt => encoded(output(phase, Stage::Decrypt)?),
         Phase::Decode => in_memory(phase, Stage::Deserialize),
         Phase::Cache => in_memory(phase, Stage::CacheRead),
-        Phase::Respond if !e.outcome.is_failure() => {
+        // A list or a table has other paths, and can be very large.
+        Phase::Respond
+            if let Some(Summary::Respond(respond)) = e.summary(phase)
+                && matches!(respond.body, ResponseBody::Object { .. }) =>
+        {
             let message = output(phase, Stage::Response)?;
             encoded(&message.slice(find_head(message).map_or(0, |head| head.1)..))
         }
