@@ -136,7 +136,8 @@ test("interaction", async ({ app, page }) => {
   await page.click('.by .segmented button:text("Hex")');
   await page.click("[data-tab=detail]");
   await page.waitForSelector('.inspector [data-f$="containerPort"]');
-  await point("Bytes", ".inspector .yaml-line [data-f]", [".yaml-line.highlighted", ".byte.highlighted"]);
+  const ports = '.inspector .yaml-line [data-f^="spec.containers[0].ports"]';
+  await point("Bytes", ports, [".yaml-line .highlighted", ".byte.highlighted"]);
   await page.click('.by .segmented button:text("Explained")');
 
   await page.click("[data-view=overview]");
