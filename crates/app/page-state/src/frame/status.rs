@@ -80,6 +80,13 @@ fn problem(t: T, cluster: &Cluster) -> Option<(Health, String)> {
         (Works::Uncertain, ..) => (Health::Attention, msg::STATUS_WRITES_MAY_FAIL),
         _ if cluster.availability.is_degraded() => (Health::Attention, msg::WORKS_DEGRADED),
         _ if cluster.links.iter().any(|link| link.cut) => (Health::Attention, msg::STATUS_LINK_CUT),
+        _ if cluster
+            .availability
+            .of(Capability::CachedReads)
+            .is_some_and(|v| v.reason == Reason::StaleCache) =>
+        {
+            (Health::Attention, msg::STATUS_STALE_CACHE)
+        }
         _ => return None,
     };
     Some((health, t.s(text).into()))
@@ -145,6 +152,11 @@ mod tests {
     #[test]
     fn what_is_not_known_is_no_all_clear() {
         let mut s = session(RUNNING, Works::Yes, QUORUM, &[]);
+        let mut cluster = (*s.cluster).clone();
+        let stale = Verdict { works: Works::Yes, reason: Reason::StaleCache, wait: None };
+        cluster.availability.rows.push((Capability::CachedReads, stale));
+        s.cluster = Ptr::new(cluster);
+        assert_eq!(status(T::default(), &s), (Health::Attention, "Cache may be stale".into()));
         s.cluster = Ptr::default();
         assert_eq!(status(T::default(), &s), (Health::Unknown, "Running".into()));
         s.notices.unresponsive = Some(Unresponsive { kind: s.kind, has_unstored_work: false });
