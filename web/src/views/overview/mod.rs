@@ -167,7 +167,7 @@ pub fn overview(props: &Props) -> Html {
     html! {
         <div
             class={classes!("overview", vertical.then_some("vertical"), compact.then_some("compact"))}
-            style={format!("--zoom:{:.3}", scale.max(1.0))}
+            style={format!("--scale:{:.3}", scale.max(1.0))}
             data-step={step.map(|step| step.span.to_string())}
             data-stage={step.map(|step| step.stage.id())}
             data-phase={step.map(|step| step.phase.id())}
