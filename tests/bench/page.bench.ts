@@ -105,7 +105,7 @@ test("interaction", async ({ app, page }) => {
     const place = await middle(page.locator("#primary"));
     await page.waitForTimeout(300);
     steps.push(
-      await shown(page, "click", [`.phase-panel[data-screen=${phase}] ${picture}`], () => page.mouse.click(...place)),
+      await shown(page, "click", [`.detail-panel[data-screen=${phase}] ${picture}`], () => page.mouse.click(...place)),
     );
   }
   row("Overview: one phase forward, median, ms", median(steps), 100);

@@ -19,7 +19,7 @@ async function stepThrough(tab: Tab, line: string, last: string) {
   for (let steps = 0, phase = ""; phase !== last; steps++) {
     expect(steps, `steps to ${last}`).toBeLessThan(12);
     await tab.click(PRIMARY);
-    phase = await tab.read(".phase-panel", "attribute", "data-screen");
+    phase = await tab.read(".detail-panel", "attribute", "data-screen");
     await tab.screenshot(`${line.split(" ")[1]}-${steps}-${phase}`);
   }
   for (const control of [".status", '.sheet [data-do="run"]', '[data-do="close-panel"]']) await tab.click(control);

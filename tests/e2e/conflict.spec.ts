@@ -72,7 +72,7 @@ test("a replace conflicts and a patch is retried", async ({ app }) => {
   await selectPhase(app, "encode");
   await app.click('.stages [data-stage="storage"]');
   await app.expectText(".payload-body .result", "Attempt 2: GuaranteedUpdate retries");
-  await app.click(app.locator(".phase-panel button", "Attempt 1"));
+  await app.click(app.locator(".detail-panel button", "Attempt 1"));
   await app.expectText(".payload-body .result", "Attempt 1 failed");
   await app.resume();
   expect(await app.finish()).toBe("configmap/cm annotated");

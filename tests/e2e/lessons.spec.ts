@@ -80,6 +80,17 @@ test("on a phone, the tour takes taps, explains two crashes, and undoes them", a
   await app.expectAccessible();
 });
 
+test("a later lesson hides the tools that its step does not use, until the learner asks for them", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=linearizable-reads" });
+  await app.showView("overview");
+  await app.run("etcdctl put a b");
+  await app.click('button[data-phase="replicate"]');
+  const tools = () => app.locator('[data-do="commands"], [data-do="stages"]').count();
+  expect(await tools()).toBe(0);
+  await app.showAllControls();
+  expect(await tools()).toBe(2);
+});
+
 test("the first hour hides other controls and later goals, and advises only after a slip", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=tour" });
   await app.expectAbsent('[data-do="views"]');

@@ -23,7 +23,7 @@ async function walk(app: App) {
   for (let label = await app.text(PRIMARY); lead.test(label); label = await app.text(PRIMARY)) {
     names.push(label.replace(lead, ""));
     await step(app);
-    await app.expectText(".phase-name", new RegExp(`${names.at(-1)}$`));
+    await app.expectText(".detail-name", new RegExp(`${names.at(-1)}$`));
   }
   return names;
 }
@@ -43,7 +43,7 @@ test("a first visit reaches the stored bytes and reads them back", JOURNEY, asyn
   expect(await app.state("event")).toBe(atKey);
 
   expect(await walk(app)).toEqual(["Encode", "Encrypt", "Replicate", "Store", "Respond", "Notify", "Disk"]);
-  await app.expectVisible('.phase-panel[data-screen="disk"] .hex-box');
+  await app.expectVisible('.detail-panel[data-screen="disk"] .hex-box');
   await app.expectText(CONCLUSION, /page \d+/);
   const revision = `rev ${/revision (\d+)/.exec(await app.text(OUTCOME))![1]}`;
   await expect(app.locator(".member .database")).toHaveText([revision, revision, revision]);

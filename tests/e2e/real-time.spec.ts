@@ -41,7 +41,7 @@ test("Play stops at the stage that fails, and in the Raft view moves on from an 
   await app.click(".phase[data-phase=request]");
   await app.expectText(PRIMARY, "Next: ReadIndex");
   await app.do("play");
-  await app.expectText('.phase-panel.failed[data-screen="range"] .err', "future revision");
+  await app.expectText('.detail-panel.failed[data-screen="range"] .err', "future revision");
   await app.expectText('[data-do="play"]', "Play");
 
   await app.showView("raft");

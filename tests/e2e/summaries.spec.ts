@@ -114,14 +114,14 @@ function misfits(app: App) {
     // A member's caption drops its icon, and its word is checked.
     const abbreviated = ".outcome-line code, .body-text, .member-caption, .hex-box, .hex-box *";
     const boxes =
-      ".phase, .member, .member .wal, .member .database, .process, .cache-box, .part, .node, .phase-panel > header";
+      ".phase, .member, .member .wal, .member .database, .process, .cache-box, .part, .node, .detail-panel > header";
     const frame = overview.getBoundingClientRect();
     return Array.from(overview.querySelectorAll<HTMLElement>("*")).flatMap((e) => {
       if (!e.offsetParent || e.matches(`${abbreviated}, select, select *`) || e.closest(".visually-hidden")) return [];
       const { right, bottom } = e.getBoundingClientRect();
       const bounded = e.matches(boxes) || getComputedStyle(e).overflow !== "visible";
       const excess = bounded ? [e.scrollWidth - e.clientWidth, e.scrollHeight - e.clientHeight] : [0, 0];
-      if (e.matches(".diagram, .phase-panel")) excess.push(right - frame.right, bottom - frame.bottom);
+      if (e.matches(".diagram, .detail-panel")) excess.push(right - frame.right, bottom - frame.bottom);
       // Sizes are rounded to whole pixels.
       if (excess.every((px) => px <= 1)) return [];
       return `${e.localName}.${e.className} by ${excess.map(Math.round).join(", ")} px: ${e.textContent.slice(0, 60)}`;

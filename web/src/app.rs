@@ -40,6 +40,7 @@ use crate::state::highlight::Highlight;
 use crate::state::page::Page;
 use crate::state::teach::TeachTab;
 use crate::state::view::View;
+use crate::state::views::parts::ViewParts;
 use crate::store::{HighlightDispatcher, Store, use_page};
 use crate::teach::editor::{Cluster, ExerciseEditor};
 use crate::teach::slide::{self, SlidePanels};
@@ -87,6 +88,7 @@ fn frame(props: &Props) -> Html {
         t,
         server,
         guidance: session.guidance(),
+        parts: ViewParts::of(&session, &view),
         view: channels.view.clone(),
         highlight: props.highlight.clone(),
         session: channels.session.clone(),
@@ -150,6 +152,7 @@ fn frame(props: &Props) -> Html {
         && !is_replay
         && session.lesson.as_ref().is_some_and(|l| step::is_focused(l, &view));
     let is_focused = can_focus && !view.frame.lesson.all_controls;
+    let can_hide = can_focus || view.shows_view() && ViewParts::of_lesson(&session, &view).is_some();
     let has_menu = view.shows_view() && !(layout.has_rail() || layout.presenting || embedded || is_focused);
     // Under a lesson, a phone has no height to spare for it.
     let menu_in_top_bar = layout.narrow && mode == Mode::Lesson;
@@ -215,7 +218,7 @@ fn frame(props: &Props) -> Html {
                             saved={session.saved_revision()}
                             focus={crate::state::share::focus(&session, &view.stepper)}
                             narrow={layout.narrow}
-                            is_focused={can_focus.then_some(is_focused)}
+                            is_focused={can_hide.then_some(!view.frame.lesson.all_controls)}
                         >
                             if has_menu && menu_in_top_bar {
                                 <ViewMenu ui={ui.clone()} current={view.view_kind} />

@@ -8,15 +8,18 @@ use crate::state::frame::FrameAction;
 use crate::state::session::{Guidance, SessionAction};
 use crate::state::stepper::StepperAction;
 use crate::state::view::ViewAction;
+use crate::state::views::parts::ViewParts;
 use crate::store::{Dispatcher, HighlightDispatcher};
 use i18n::{T, msg};
 
-/// The translations and the dispatchers. It changes only with the language, the selected API server and the lesson.
+/// The translations and the dispatchers. It changes only with the language, the API server and who uses the view.
 #[derive(Clone, PartialEq)]
 pub struct Ui {
     pub t: T,
     pub server: SelectedServer,
     pub guidance: Guidance,
+    /// What is asked of the current view.
+    pub parts: ViewParts,
     pub view: Dispatcher<ViewAction>,
     pub highlight: HighlightDispatcher,
     pub session: Dispatcher<SessionAction>,

@@ -27,7 +27,7 @@ export const showSummary = (app: App) => setStages(app, false);
 export const selectPhase = (app: App, phase: string) => app.click(`.phase[data-phase="${phase}"]`);
 
 /** Returns what the panel is about: a phase, or "disk". */
-export const currentScreen = (app: App) => app.attribute(".phase-panel", "data-screen");
+export const currentScreen = (app: App) => app.attribute(".detail-panel", "data-screen");
 
 export const currentStage = (app: App) => app.locator(".overview").getAttribute("data-stage");
 
@@ -88,7 +88,7 @@ export function stepTo(app: App, stage: string, action?: Action) {
 /** Steps until the panel is about a phase, or about "disk". */
 export function stepToScreen(app: App, screen: string) {
   return repeatUntil(
-    () => app.has(`.phase-panel[data-screen="${screen}"]`),
+    () => app.has(`.detail-panel[data-screen="${screen}"]`),
     () => step(app),
   );
 }

@@ -6,6 +6,7 @@ use protocol::ViewKind;
 use super::step;
 use crate::host::{self, messages::Request};
 use crate::state::components::notice::Topic;
+use crate::state::frame::FrameAction;
 use crate::state::session::SessionAction;
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::ViewAction;
@@ -30,10 +31,12 @@ pub fn retry_download() {
 
 /// Downloads the view that is on screen as a picture.
 pub fn save_picture(ui: &Ui, view: ViewKind) {
-    let session = ui.session.clone();
+    let ui = ui.clone();
+    ui.frame(FrameAction::Picture(true));
     host::then(host::save_picture(&format!("etcdscope-{}.png", view.id())), move |failure| {
+        ui.frame(FrameAction::Picture(false));
         if let Some(reason) = failure.as_string() {
-            session.dispatch(SessionAction::Notify(Topic::PictureFailed, reason));
+            ui.session.dispatch(SessionAction::Notify(Topic::PictureFailed, reason));
         }
     });
 }

@@ -109,7 +109,7 @@ fn faults(
                     { format!(" · {} {}", t.s(msg::HOST_ONE), host.name) }
                 }
             </p>
-            if let Some(obstacle) = consequences::obstacle(t, network.cluster, m, ui.in_incident()) {
+            if let Some(obstacle) = consequences::obstacle(t, network.cluster, m, !ui.parts.headline) {
                 <p class="err">{ obstacle }</p>
             }
             <>

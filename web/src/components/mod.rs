@@ -36,3 +36,4 @@ pub mod terminal_pane;
 pub mod text;
 pub mod text_field;
 pub mod turn_on_encryption;
+pub mod view_layout;

@@ -19,6 +19,7 @@ use crate::state::session::Session;
 use crate::state::stepper::Screen;
 use crate::state::view::View;
 use crate::state::views::overview::following::title;
+use crate::state::views::parts::Tool;
 use crate::store::Handle;
 use crate::ui::{Icon, Ui, icon};
 
@@ -143,7 +144,9 @@ fn line_of_view(props @ Props { ui, session, view }: &Props) -> Html {
                     </button>
                 }
             </div>
-            <Commands ui={ui.clone()} {run} trace={if is_followed { request.trace } else { 0 }} />
+            if ui.parts.offers(Tool::Commands) {
+                <Commands ui={ui.clone()} {run} trace={if is_followed { request.trace } else { 0 }} />
+            }
         </>
     }
 }

@@ -41,7 +41,7 @@ pub fn main_area(Props { ui, session, view, inspected, has_menu, has_footer }: &
     let target = Target::of_view(view);
     html! {
         <main
-            class="card main"
+            class={classes!("card", "main", view.frame.in_picture.then_some("in-picture"))}
             data-shows={kind.id()}
             inert={session.lifecycle == Lifecycle::Reopening}
             data-drop={target.as_ref().map(|target| upload::hint(ui, target))}

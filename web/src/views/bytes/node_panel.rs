@@ -49,12 +49,12 @@ pub fn node_panel(ui: &Ui, node: &Node, is_marked: bool, has_offsets: bool, acti
     let has_path = !node.path.is_empty() && node.kind != NodeKind::LastApplied;
     html! {
         <section
-            class={classes!("phase-panel", "node-panel", node.is_damage().then_some("failed"))}
+            class={classes!("detail-panel", "node-panel", node.is_damage().then_some("failed"))}
             aria-labelledby="node-title"
         >
             <header>
                 <h2 id="node-title">
-                    <span class="phase-name">
+                    <span class="detail-name">
                         { if has_path { node.path.clone() } else { words::name(t, node) } }
                     </span>
                     { " " }

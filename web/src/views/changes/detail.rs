@@ -52,10 +52,10 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
     let rows = if *tall { 14 } else { 7 };
     let effects = detail.effects.iter().map(|effect| link(ui, effect));
     html! {
-        <section class="phase-panel write-panel" aria-labelledby="write-title">
+        <section class="detail-panel write-panel" aria-labelledby="write-title">
             <header>
                 <h2 id="write-title" data-part={Item::Write(write.id).name()} aria-live="polite">
-                    <span class="phase-name">{ words::label(t, write) }</span>
+                    <span class="detail-name">{ words::label(t, write) }</span>
                     { " " }
                     { words::headline(t, detail) }
                 </h2>

@@ -47,7 +47,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
         use_query(pair.map(|(from, to)| CompareQuery { key: key.key.clone(), from, to })).found();
     let Some((row, write)) = entry else {
         return html! {
-            <section class="phase-panel version-panel">
+            <section class="detail-panel version-panel">
                 if selection.is_compacted(key) {
                     <p class="err"><code lang="en">{ COMPACTED }</code></p>
                 } else {
@@ -79,10 +79,10 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
     let stored = value.as_ref().and_then(|value| headline::bytes(t, None, value, None)).map(|line| line.lead);
     let name = key_text(last_segment(&key.key));
     html! {
-        <section class="phase-panel version-panel" aria-labelledby="version-title">
+        <section class="detail-panel version-panel" aria-labelledby="version-title">
             <header>
                 <h2 id="version-title">
-                    <span class="phase-name">{ i18n::changes::revision(t, revision) }</span>
+                    <span class="detail-name">{ i18n::changes::revision(t, revision) }</span>
                     { " " }
                     { i18n::versions::write(t, &name, row, writer.map(|(name, _)| &**name)) }
                 </h2>

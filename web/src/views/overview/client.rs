@@ -17,6 +17,7 @@ use crate::actions::{changes, files, step};
 use crate::highlight::use_highlight;
 use crate::query::{COMMAND_ROWS, use_query};
 use crate::state::views::changes::ChangesAction;
+use crate::state::views::parts::Tool;
 use crate::ui::{Seg, Ui};
 
 /// The number of rows that the button below the table adds.
@@ -40,7 +41,7 @@ pub fn client_panel(props: &Props) -> Html {
     let of_merge = e.as_ref().and_then(|e| e.row_of(scene.path.request.trace)?.merge);
     let (merge, highlight) = (use_query(of_merge.map(|trace| MergeQuery { trace })).found(), use_highlight());
     let Some(e) = e else {
-        return html! { <section class="phase-panel" /> };
+        return html! { <section class="detail-panel" /> };
     };
     let (ui, selected) = (&scene.ui, scene.path.request.trace);
     // The merge is the point of an apply that changes one object.
@@ -61,19 +62,19 @@ pub fn client_panel(props: &Props) -> Html {
     };
     html! {
         <section
-            class={classes!("phase-panel", (e.mark == Mark::Failure).then_some("failed"))}
+            class={classes!("detail-panel", (e.mark == Mark::Failure).then_some("failed"))}
             aria-labelledby="panel-title"
             data-screen={Phase::Client.id()}
         >
             <header>
                 <h2 id="panel-title">
-                    <span class="phase-name part-client" lang="en">{ &e.program }</span>
+                    <span class="detail-name part-client" lang="en">{ &e.program }</span>
                     { " " }
                     { t.s(question) }
                     if let Some(row) = named { { " " }<span class="label" lang="en">{ &row.title }</span> }
                 </h2>
                 <span class="spacer" />
-                if merge.is_some() {
+                if merge.is_some() && ui.parts.offers(Tool::Stages) {
                     <Seg
                         label={t.s(msg::PANEL_LABEL)}
                         options={vec![AttrValue::from(t.s(msg::MERGE_TAB)), t.s(msg::CLIENT_TAB_REQUESTS).into()]}

@@ -1,4 +1,6 @@
 //! Overview: a diagram of the followed request's path, and a panel for the current phase.
+//!
+//! Its headline is the command's outcome, which the frame shows above every view.
 
 mod client;
 mod cluster_events;
@@ -27,14 +29,13 @@ use self::token::TokenLayer;
 use crate::actions::hold;
 use crate::components::motion::use_motion;
 use crate::components::size::Size;
+use crate::components::view_layout::{MIN_DETAIL_HEIGHT, ViewLayout};
 use crate::state::Ptr;
 use crate::state::stepper::{Cursor, Position, Screen, Stepper, StepperAction};
 use crate::state::views::overview::diagram::Diagram;
 use crate::state::views::overview::{motion, token::is_travelling};
 use crate::ui::{Seg, Ui};
 
-/// The panel needs this height to be shown together with the diagram, in px.
-const MIN_PANEL_HEIGHT: i32 = 128;
 /// The height that a summary is made for, in px before scaling.
 const PANEL_HEIGHT: f64 = 280.0;
 const MAX_SCALE: f64 = 2.0;
@@ -97,8 +98,8 @@ pub fn overview(props: &Props) -> Html {
     let spare =
         ((f64::from(size.height) / scale - unscaled - PANEL_HEIGHT) / 2.0).clamp(0.0, MAX_SPARE).floor();
     let top_height = ((unscaled + spare) * scale) as i32;
-    let has_panel = cursor.screen != Screen::Start || cursor.missing.is_some();
-    let compact = has_panel && !vertical && size.height - top_height < MIN_PANEL_HEIGHT;
+    let has_panel = scene.ui.parts.detail && (cursor.screen != Screen::Start || cursor.missing.is_some());
+    let compact = has_panel && !vertical && size.height - top_height < MIN_DETAIL_HEIGHT;
     // With space for only one of them, selecting a stage or a phase shows the panel. Stepping keeps what is shown.
     let position = Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, Position::Move(..)));
     let selected =
@@ -153,14 +154,22 @@ pub fn overview(props: &Props) -> Html {
     };
     let diagram = moving.map_or(diagram, |moving| moving.frame().diagram.clone());
     let height = if vertical || compact { size.height } else { size.height - top_height };
-    let panel = if !has_panel {
-        Html::default()
-    } else if cursor.screen == Screen::Client {
-        html! { <ClientPanel scene={scene.clone()} /> }
-    } else {
-        html! { <Panel scene={scene.clone()} size={Size { height, ..size }} {vertical} {scale} /> }
-    };
+    let detail = (has_panel && (!compact || *show_panel)).then(|| match cursor.screen {
+        Screen::Client => html! { <ClientPanel scene={scene.clone()} /> },
+        _ => html! { <Panel scene={scene.clone()} size={Size { height, ..size }} {vertical} {scale} /> },
+    });
     let holds = props.holds.iter().map(|held| hold_bar(&scene.ui, held));
+    let figure = html! {
+        if vertical {
+            { for holds }
+            <StopList scene={scene.clone()} {diagram} {tokens} />
+        } else {
+            if !compact || !*show_panel {
+                <DiagramView scene={scene.clone()} {diagram} {scale} {spare} {tokens} />
+            }
+            { for holds }
+        }
+    };
     let step =
         cursor.step.filter(|_| cursor.screen != Screen::Client).map(|step| scene.path.steps.passed[step]);
     let switch = show_panel.setter();
@@ -172,28 +181,14 @@ pub fn overview(props: &Props) -> Html {
             data-stage={step.map(|step| step.stage.id())}
             data-phase={step.map(|step| step.phase.id())}
         >
-            if vertical {
-                <div class="scroll fill">
-                    { for holds }
-                    <StopList scene={scene.clone()} {diagram} {tokens} />
-                    { panel }
-                </div>
-            } else {
-                if !compact || !*show_panel {
-                    <DiagramView scene={scene.clone()} {diagram} {scale} {spare} {tokens} />
-                }
-                { for holds }
-                if !compact || *show_panel {
-                    { panel }
-                }
-                if compact {
-                    <Seg
-                        label={t.s(msg::VIEW_OVERVIEW)}
-                        options={vec![AttrValue::from(t.s(msg::OVERVIEW_DIAGRAM)), t.s(msg::OVERVIEW_PAYLOAD).into()]}
-                        chosen={usize::from(*show_panel)}
-                        choose={move |i| switch.set(i == 1)}
-                    />
-                }
+            <ViewLayout ui={scene.ui.clone()} figure={move |_| figure.clone()} {detail} />
+            if compact {
+                <Seg
+                    label={t.s(msg::VIEW_OVERVIEW)}
+                    options={vec![AttrValue::from(t.s(msg::OVERVIEW_DIAGRAM)), t.s(msg::OVERVIEW_PAYLOAD).into()]}
+                    chosen={usize::from(*show_panel)}
+                    choose={move |i| switch.set(i == 1)}
+                />
             }
         </div>
     }

@@ -19,6 +19,7 @@ use crate::state::stepper::{Position, Screen, StepperAction};
 use crate::state::view::{KeysAction, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::changes::ChangesAction;
+use crate::state::views::parts::Tool;
 
 /// The height of the header, in px.
 const HEADER: i32 = 40;
@@ -71,14 +72,14 @@ pub fn panel(props: &Props) -> Html {
     let size = Size { height: props.size.height - HEADER, ..props.size };
     html! {
         <section
-            class={classes!("phase-panel", failed.then_some("failed"))}
+            class={classes!("detail-panel", failed.then_some("failed"))}
             aria-labelledby="panel-title"
             data-screen={id}
         >
             <header>
                 <h2 id="panel-title">
                     if let Some((name, question)) = heading {
-                        <span class={classes!("phase-name", part)}>
+                        <span class={classes!("detail-name", part)}>
                             { failed.then_some("✕ ") }
                             { t.s(name) }
                         </span>
@@ -89,24 +90,28 @@ pub fn panel(props: &Props) -> Html {
                     }
                 </h2>
                 <span class="spacer" />
-                <button
-                    class="button small quiet"
-                    data-do="stages"
-                    aria-pressed={stages.to_string()}
-                    onclick={toggle}
-                >
-                    { t.s(msg::PANEL_STAGES) }
-                </button>
-                if let Some(id) = path.explanation.change.filter(|_| ends_write && !stages) {
+                if scene.ui.parts.offers(Tool::Stages) {
                     <button
-                        class="button small"
-                        data-do="open-changes"
-                        onclick={changes::open(&scene.ui, ChangesAction::Reveal(id))}
+                        class="button small quiet"
+                        data-do="stages"
+                        aria-pressed={stages.to_string()}
+                        onclick={toggle}
                     >
-                        { t.s(msg::CHANGES_CAUSED) }
+                        { t.s(msg::PANEL_STAGES) }
                     </button>
                 }
-                { open_button(scene, stages) }
+                if scene.ui.parts.offers(Tool::Suggestions) {
+                    if let Some(id) = path.explanation.change.filter(|_| ends_write && !stages) {
+                        <button
+                            class="button small"
+                            data-do="open-changes"
+                            onclick={changes::open(&scene.ui, ChangesAction::Reveal(id))}
+                        >
+                            { t.s(msg::CHANGES_CAUSED) }
+                        </button>
+                    }
+                    { open_button(scene, stages) }
+                }
             </header>
             if stages {
                 <Stages scene={scene.clone()} {detail} {size} />

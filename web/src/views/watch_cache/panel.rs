@@ -35,9 +35,9 @@ pub fn panel(props: &Props, c: &Cache) -> Html {
         (tabs.iter().position(|(tab, _)| *tab == selected).unwrap_or(0), props.ui.view.clone());
     let choose = move |i: usize| view.dispatch(ViewAction::Cache(CacheAction::Panel(tabs[i].0)));
     html! {
-        <section class="phase-panel cache-panel" aria-labelledby="cache-title">
+        <section class="detail-panel cache-panel" aria-labelledby="cache-title">
             <header>
-                <h2 id="cache-title"><span class="phase-name">{ name }</span>{ " " }{ headline }</h2>
+                <h2 id="cache-title"><span class="detail-name">{ name }</span>{ " " }{ headline }</h2>
                 <span class="spacer" />
                 <Seg label={t.s(msg::VIEW_SECTION)} {options} {chosen} {choose} />
             </header>

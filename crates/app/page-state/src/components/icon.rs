@@ -36,6 +36,7 @@ icons! {
     Crown
     Database
     Download
+    Ellipsis
     Eye
     FileCode
     GitBranch

@@ -79,7 +79,7 @@ pub struct LessonDock {
     pub rows: [u16; 2],
     /// The height that the learner has chosen, in px.
     pub height: Option<i32>,
-    /// The learner has asked for the controls that an essential lesson hides.
+    /// The learner has asked for the controls that the step does not use.
     pub all_controls: bool,
 }
 
@@ -106,6 +106,8 @@ pub struct Frame {
     pub palette: bool,
     /// Presenter mode is on.
     pub presenting: bool,
+    /// The view is being saved as a picture.
+    pub in_picture: bool,
     /// How many steps larger or smaller than usual it shows everything.
     pub size: i8,
     /// The dock under a lesson.
@@ -125,6 +127,7 @@ impl Default for Frame {
             expanded: false,
             palette: false,
             presenting: false,
+            in_picture: false,
             size: 0,
             lesson: LessonDock::default(),
         }
@@ -154,6 +157,8 @@ pub enum FrameAction {
     Palette(bool),
     /// Starts or ends presenter mode.
     Present(bool),
+    /// Sets [`Frame::in_picture`].
+    Picture(bool),
     /// Changes [`Frame::size`] by this many steps.
     Resize(i8),
     /// Toggles [`LessonDock::all_controls`].
@@ -204,6 +209,7 @@ impl Frame {
             FrameAction::LessonHeight(height) => self.lesson.height = Some(height),
             FrameAction::Palette(open) => self.palette = open,
             FrameAction::Present(on) => (self.presenting, self.drawer_open) = (on, !on),
+            FrameAction::Picture(on) => self.in_picture = on,
             FrameAction::Resize(steps) => self.size = (self.size + steps).clamp(-4, 3),
         }
     }

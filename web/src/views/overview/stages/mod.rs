@@ -107,9 +107,9 @@ fn stage_buttons(scene: &Scene, phase: Phase, shown: Option<Stage>) -> Html {
 fn payload(props: &Props) -> Html {
     let scene = &props.scene;
     let (t, path, cursor, highlight) = (scene.ui.t, &scene.path, scene.cursor(), use_highlight());
-    // A lesson selects a stage and a field, which in its small subject area has to be scrolled into view.
+    // A selected field can be below what a low panel shows.
     let loaded = props.detail.as_ref().map(|detail| detail.span.span);
-    let is_pinned = scene.ui.in_lesson() && highlight.pinned.is_some();
+    let is_pinned = highlight.pinned.is_some();
     use_effect_with(loaded, move |loaded| {
         if loaded.is_some() && is_pinned {
             crate::dom::reveal(".payload-body :is(.err, .highlighted)");
