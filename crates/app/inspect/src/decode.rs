@@ -352,7 +352,8 @@ pub fn decode_manifest(text: &str, object: Option<&(String, String)>) -> Value {
         match apimachinery::yaml::to_json(&bytes) {
             Ok(json) => {
                 from.mark_sent(&json, true);
-                followed = followed::field(&json, None, &from);
+                // The first line of a log is JSON too.
+                followed = json.get("kind").and_then(|_| followed::field(&json, None, &from));
             }
             Err(e) => return Value { error: Some(e.converting()), ..Value::default() },
         }

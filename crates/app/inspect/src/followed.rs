@@ -80,6 +80,7 @@ mod tests {
             let value = decode_manifest(&format!("apiVersion: v1\nkind: Thing\n{manifest}"), None);
             assert_eq!(value.followed.as_deref(), expected, "{manifest}");
         }
+        assert_eq!(decode_manifest(r#"{"level":"info","msg":"starting"}"#, None).followed, None);
     }
 
     #[test]
