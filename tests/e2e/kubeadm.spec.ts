@@ -22,6 +22,24 @@ test("a broken manifest is reported, and a host stops its processes together", a
   await app.advanceUntil(async () => !(await app.has(OUTAGES)));
 });
 
+test("a restart that fails says why at its button, each time", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.run(`etcdctl put a b; sed -i s/snapshot-count/oops/ ${MANIFEST}; sleep 20`);
+  for (const close of [() => app.press("Escape"), () => app.click(".fault-failure button")]) {
+    await app.click('[data-member="m2"] [data-do="member"]');
+    const button = await app.box('[data-fault="restart"]');
+    await app.click('[data-fault="restart"]');
+    await app.expectText(".fault-failure", /m2 has failed to start\.\s+flag provided but not defined: -oops/);
+    const message = await app.box(".fault-failure");
+    const gap = Math.max(message.y - button.y - button.height, button.y - message.y - message.height);
+    expect([Math.round(message.x - button.x), Math.round(gap)]).toEqual([0, 4]);
+    await app.expectAccessible(".fault-failure");
+    await close();
+    await app.expectAbsent(".fault-failure");
+  }
+  await app.expectText('[data-tab="editor"]', "etcd-2.log");
+});
+
 test("a single control plane starts with one click, and explains a missing mount", async ({ open }) => {
   const app = await open(LAPTOP);
   await app.clusterPanel("new");

@@ -8,6 +8,7 @@ pub mod diff;
 pub mod editor;
 pub mod editor_bar;
 pub mod editor_pane;
+pub mod fault_failure;
 pub mod field_footer;
 pub mod files;
 pub mod glossary;

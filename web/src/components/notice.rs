@@ -6,6 +6,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::actions::{cluster, files, lesson, page};
+use crate::components::fault_failure::FailureMessage;
 use crate::components::text_field::TextField;
 use crate::state::components::notice::{Remedy, Topic, unresponsive_text};
 use crate::state::frame::rewind::action_name;
@@ -31,6 +32,7 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
             { fork(ui, session) }
             { share(ui, session) }
             { extra }
+            <FailureMessage ui={ui.clone()} failure={session.notices.fault_failure.clone()} />
         </div>
     }
 }

@@ -3,7 +3,7 @@
 use gloo::events::EventListener;
 use gloo::utils::{body, document_element};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, Node};
+use web_sys::{DomRect, Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use crate::dom::{focus, move_focus};
@@ -94,18 +94,22 @@ pub fn use_floating_menu() -> FloatingMenu {
     FloatingMenu(menu)
 }
 
+/// Returns the style that puts a `floating-menu` above or below a button, wherever there is more room.
+pub fn beside(button: &DomRect) -> String {
+    let (above, below) = (button.top(), f64::from(document_element().client_height()) - button.bottom());
+    let side = if below >= above { "top" } else { "bottom" };
+    format!("--left:{}px;--room:{}px;{side}:var(--offset)", button.left(), above.max(below))
+}
+
 /// See [`use_floating_menu`].
 pub struct FloatingMenu(pub MenuHandle);
 
 impl FloatingMenu {
-    /// Renders the menu if it is open, on the side of its button that has more room.
+    /// Renders the menu if it is open.
     pub fn render(&self, label: &str, content: impl FnOnce() -> Html) -> Html {
         let MenuHandle { root, button, open, close, onkeydown } = &self.0;
         let Some(button) = button.node.cast::<Element>().filter(|_| *open) else { return Html::default() };
-        let (at, height) = (button.get_bounding_client_rect(), document_element().client_height());
-        let (above, below) = (at.top(), f64::from(height) - at.bottom());
-        let side = if below >= above { "top" } else { "bottom" };
-        let style = format!("--left:{}px;--room:{}px;{side}:var(--offset)", at.left(), above.max(below));
+        let style = beside(&button.get_bounding_client_rect());
         let (close, onkeydown) = (close.clone(), onkeydown.clone());
         let onkeydown = move |e: KeyboardEvent| match e.key().as_str() {
             "Tab" => close.emit(()),

@@ -21,6 +21,7 @@ pub mod cluster_events;
 pub mod command;
 pub mod conclusion;
 pub mod explain;
+pub mod faults;
 pub mod headline;
 mod key;
 pub mod lesson;

@@ -10,7 +10,7 @@ use crate::progress;
 use crate::variables::Variant;
 use indexmap::IndexSet;
 use protocol::lesson::{LessonAction, Selection};
-use protocol::{Command, Event, Input};
+use protocol::{Command, Event, FaultFailure, Input};
 use session::input_log::LoggedInput;
 use std::collections::BTreeSet;
 
@@ -132,9 +132,17 @@ impl Player {
 
     fn collect_rejections(&mut self) {
         for e in self.engine.take_events() {
-            if let Event::Rejected { subject, reason } = e {
-                self.rejections.push(format!("{subject}: {reason}"));
-            }
+            self.rejections.push(match e {
+                Event::Rejected { subject, reason } => format!("{subject}: {reason}"),
+                Event::FaultFailed { process, reason: FaultFailure::ShuttingDown } => {
+                    format!("{process}: it is still shutting down")
+                }
+                Event::FaultFailed { process, reason: FaultFailure::NoLeader } => {
+                    format!("{process}: etcdserver: no leader")
+                }
+                // A start or a transfer that fails later can be the point of a lesson.
+                _ => continue,
+            });
         }
     }
 

@@ -222,7 +222,6 @@ impl Page {
         let Some(member) = self.session.cluster.members.iter().find(|m| m.name == name) else { return };
         let faults = action.faults(self.session.network(), member);
         self.effects.extend(faults.into_iter().map(|fault| Effect::Input(Input::Fault(fault))));
-        self.change_session(SessionAction::Member(name, action));
     }
 
     fn open_playground(&mut self) {

@@ -264,6 +264,8 @@ pub enum SessionAction {
     DismissNotModelled,
     /// Closes the warning about static Pods that are down.
     DismissOutages,
+    /// Closes the message about a fault that has failed.
+    DismissFailure,
     /// Changes the course.
     Course(CourseAction),
     /// Changes the presentation.
@@ -541,9 +543,7 @@ impl Session {
                 };
                 self.notices.push(Topic::Upgraded, changes.iter().map(line).collect::<Vec<_>>().join("\n"))
             }
-            Event::LeaderTransferFailed { process } => {
-                self.notices.push(Topic::LeaderTransferFailed, process)
-            }
+            Event::FaultFailed { process, reason } => self.notices.fault_failure = Some((process, reason)),
             // These go directly to the registry, the terminals, the editor and the recorder.
             Event::QueryResult { .. }
             | Event::Term { .. }
@@ -567,6 +567,7 @@ impl Session {
             SessionAction::Reopening => s.lifecycle = Lifecycle::Reopening,
             SessionAction::Switching => {
                 s.notices.dismiss(Topic::Worker(NoticeKind::Rejected));
+                s.notices.fault_failure = None;
                 if s.has_cluster() {
                     s.lifecycle = Lifecycle::Switching;
                 }
@@ -577,8 +578,6 @@ impl Session {
             }
             SessionAction::Unresponsive(cluster) => s.notices.unresponsive = cluster,
             SessionAction::Rewinding(to) if s.is_usable() => s.lifecycle = Lifecycle::Rewinding { to },
-            // If the member stays down, that warning says why.
-            SessionAction::Member(_, Action::Restart) => s.notices.outages_dismissed = false,
             SessionAction::Member(..)
             | SessionAction::Rewinding(_)
             | SessionAction::Rewind(_)
@@ -621,6 +620,7 @@ impl Session {
             }
             SessionAction::Dismiss(topic) => s.notices.dismiss(topic),
             SessionAction::DismissNotModelled => s.notices.not_modelled_dismissed = true,
+            SessionAction::DismissFailure => s.notices.fault_failure = None,
             SessionAction::DismissOutages => s.notices.outages_dismissed = true,
             SessionAction::Course(action) => s.course.apply(action),
             SessionAction::Slides(action) => s.slides.apply(action, &s.progress),

@@ -313,6 +313,21 @@ pub enum Fault {
     SlowDisk { process: String, fsync: u64 },
 }
 
+/// Why a process has not started, or has not become the leader.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FaultFailure {
+    /// It has yet to finish a graceful shutdown.
+    ShuttingDown,
+    /// Its static Pod has no manifest.
+    NoManifest,
+    /// It has exited with `error`, which is also in the file at the path `log`.
+    Exited { error: String, log: Option<String> },
+    /// No member has the leadership to transfer.
+    NoLeader,
+    /// Raft has aborted the transfer, after an election timeout.
+    TransferAborted,
+}
+
 /// Controls virtual time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -370,8 +385,8 @@ pub enum Event {
     Edit { effect: u64, term: TermId, name: String, text: String },
     /// A command about `subject`, such as a process or path, failed. `reason` is for display.
     Rejected { subject: String, reason: String },
-    /// A [`Fault::Lead`] did not make this member the leader.
-    LeaderTransferFailed { process: String },
+    /// A [`Fault`] has not had its effect on this process, at once or within a few seconds.
+    FaultFailed { process: String, reason: FaultFailure },
     /// The response to a [`lesson::LessonAction::Select`].
     Selected(lesson::Selected),
     /// A command has ended in a lesson's cluster with this exit status. `requests` are its writes, or else its reads.

@@ -5,11 +5,14 @@ use cluster::{Slot, World};
 use etcd_server::ShutdownSignal;
 use explain::views::raft::state::{self, EntryId, StoppedMembers};
 use indexmap::IndexMap;
-use protocol::{Event, Fault};
+use protocol::{Event, Fault, FaultFailure};
 use trace::ClusterEventKind;
 
 /// The longest delay that can be added to a link or a disk, in nanoseconds.
 pub const MAX_DELAY: u64 = 60_000_000_000;
+
+/// A process that exits within this time of a restart has failed to start.
+const STARTUP: sim::Duration = sim::Duration::from_secs(10);
 
 #[derive(Default)]
 pub struct FaultInjector {
@@ -18,6 +21,8 @@ pub struct FaultInjector {
     changes_read: IndexMap<usize, u64>,
     /// The target of the leadership transfer in progress.
     transferee: Option<usize>,
+    /// The processes that have been restarted, each with the end of its [`STARTUP`].
+    starting: IndexMap<String, sim::Time>,
 }
 
 enum ProcessAction {
@@ -30,6 +35,20 @@ enum ProcessAction {
 
 fn slot(world: &World, process: &str) -> Option<Slot> {
     world.slots().into_iter().find(|slot| slot.name() == process)
+}
+
+fn fail(outbox: &Outbox, process: &str, reason: FaultFailure) {
+    outbox.push(Event::FaultFailed { process: process.to_owned(), reason });
+}
+
+/// Returns why a process is down, unless it runs or a fault has stopped it.
+fn start_failure(world: &World, process: &str) -> Option<FaultFailure> {
+    if let Some(pod) = world.static_pod(process) {
+        let exit = pod.error().map(|error| FaultFailure::Exited { error, log: Some(pod.log_path().into()) });
+        return exit.or((!pod.has_manifest() && !pod.process().alive()).then_some(FaultFailure::NoManifest));
+    }
+    let Slot { etcd, index } = slot(world, process)?;
+    Some(FaultFailure::Exited { error: etcd.exit_reason(index)?.to_string(), log: None })
 }
 
 /// Returns the affected process and the cluster event that a fault is recorded as, if any.
@@ -64,7 +83,7 @@ impl FaultInjector {
                 etcd.process(index).alive() && etcd.shutdown(index).is_some()
             })
         {
-            return outbox.reject(process, "it is still shutting down");
+            return fail(outbox, process, FaultFailure::ShuttingDown);
         }
         if matches!(fault, Fault::Crash { .. } | Fault::StopHost { .. }) {
             self.record_commits(world.etcd());
@@ -101,7 +120,7 @@ impl FaultInjector {
                 // The leader or the target may run in a terminal.
                 _ => match slot(world, &process).map(|slot| slot.ids().1) {
                     Some(id) if world.slots().iter().any(|slot| slot.etcd.transfer_leader_to_id(id)) => {}
-                    Some(_) => outbox.reject(&process, "etcdserver: no leader"),
+                    Some(_) => fail(outbox, &process, FaultFailure::NoLeader),
                     None => outbox.reject(&process, "no such process"),
                 },
             },
@@ -140,7 +159,7 @@ impl FaultInjector {
         }
     }
 
-    fn set_host_running(&self, host: &str, running: bool, world: &World, outbox: &Outbox) {
+    fn set_host_running(&mut self, host: &str, running: bool, world: &World, outbox: &Outbox) {
         let processes = match world.set_host_running(host, running) {
             Ok(processes) => processes,
             Err(error) => return outbox.reject(host, &error.to_string()),
@@ -148,6 +167,15 @@ impl FaultInjector {
         for process in processes {
             let kind = if running { ClusterEventKind::Restarted } else { ClusterEventKind::Stopped };
             world.sim().trace().record_cluster_event(&process, kind, "");
+            self.watch_start(&process, running, world);
+        }
+    }
+
+    /// Begins or ends to wait for a process to fail, after it was started or stopped.
+    fn watch_start(&mut self, process: &str, is_started: bool, world: &World) {
+        self.starting.shift_remove(process);
+        if is_started {
+            self.starting.insert(process.to_owned(), world.sim().now() + STARTUP);
         }
     }
 
@@ -170,8 +198,9 @@ impl FaultInjector {
         }
     }
 
-    fn control(&self, name: &str, action: ProcessAction, world: &World, outbox: &Outbox) {
+    fn control(&mut self, name: &str, action: ProcessAction, world: &World, outbox: &Outbox) {
         use ProcessAction::{Crash, Pause, Restart, Resume, Stop};
+        self.watch_start(name, matches!(action, Restart), world);
         let record = |process: &sim::Process| {
             if matches!(action, Crash) {
                 process.record_crash();
@@ -182,7 +211,7 @@ impl FaultInjector {
             match action {
                 Crash => pod.crash(),
                 Stop => pod.stop(),
-                Restart => drop(pod.start()), // A failure is written to its log.
+                Restart => drop(pod.start()), // `report_failures` finds the error.
                 Pause => pod.process().pause(),
                 Resume => pod.process().resume(),
             }
@@ -218,15 +247,24 @@ impl FaultInjector {
         }
     }
 
-    /// Reports a leadership transfer that Raft has aborted, which it does silently after an election timeout.
-    pub fn check_leader_transfer(&mut self, world: &World, outbox: &Outbox) {
+    /// Reports the restarts and the leadership transfer that have failed since the last call.
+    pub fn report_failures(&mut self, world: &World, outbox: &Outbox) {
+        self.starting.retain(|_, end| world.sim().now() <= *end);
+        self.starting.retain(|process, _| {
+            start_failure(world, process).map(|reason| fail(outbox, process, reason)).is_none()
+        });
+        self.check_leader_transfer(world, outbox);
+    }
+
+    /// Raft aborts a transfer silently.
+    fn check_leader_transfer(&mut self, world: &World, outbox: &Outbox) {
         let etcd = world.etcd();
         let (Some(target), Some(leader)) = (self.transferee, etcd.leader()) else { return };
         if leader == target {
             self.transferee = None;
         } else if etcd.status(leader, 0).is_none_or(|s| s.lead_transferee != etcd.member_id(target)) {
             self.transferee = None;
-            outbox.push(Event::LeaderTransferFailed { process: etcd.process(target).name().to_owned() });
+            fail(outbox, etcd.process(target).name(), FaultFailure::TransferAborted);
         }
     }
 }

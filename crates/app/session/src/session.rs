@@ -365,7 +365,7 @@ impl Session {
         render: &dyn Fn(&Session, Lang) -> Option<Lesson>,
         turn: fn(&Session, &Position) -> Option<Turn>,
     ) -> Vec<Event> {
-        self.faults.check_leader_transfer(&self.world, &self.outbox);
+        self.faults.report_failures(&self.world, &self.outbox);
         self.faults.read_stopped_members(&self.world);
         self.terminals.report_running(&self.outbox);
         if !self.subscriptions.has_database() {

@@ -426,6 +426,11 @@ impl StaticPod {
         &self.spec.process
     }
 
+    /// Returns the path of the program's log.
+    pub fn log_path(&self) -> &str {
+        &self.spec.log
+    }
+
     /// Returns the name of the host.
     pub fn host(&self) -> String {
         self.host.borrow().clone()

@@ -1,6 +1,7 @@
 //! The notices above the view.
 
 use i18n::{Msg, T, msg, say};
+use protocol::FaultFailure;
 use protocol::query::{Cluster, Outage};
 use protocol::worker::{NoticeKind, Ownership, Saving, Unresponsive};
 
@@ -13,8 +14,6 @@ pub enum Topic {
     OtherTab,
     /// That tab has closed, and this one's copy has changes that are not saved.
     UnsavedCopy,
-    /// A member did not become the leader.
-    LeaderTransferFailed,
     /// The saved cluster has been upgraded to the releases that are modelled.
     Upgraded,
     /// The file to open does not exist.
@@ -84,7 +83,6 @@ impl Topic {
             Topic::Worker(NoticeKind::ClusterPrivate) => msg::NOTICE_CLUSTER_PRIVATE,
             Topic::OtherTab => msg::NOTICE_OTHER_TAB,
             Topic::UnsavedCopy => msg::NOTICE_UNSAVED_COPY,
-            Topic::LeaderTransferFailed => msg::NOTICE_LEADER_TRANSFER_FAILED,
             Topic::Upgraded => msg::NOTICE_UPGRADED,
             Topic::FileNotFound => msg::NOTICE_FILE_NOT_FOUND,
             Topic::LessonNotFound => msg::NOTICE_LESSON_NOT_FOUND,
@@ -249,6 +247,8 @@ pub struct Notices {
     pub list: Vec<(Topic, String)>,
     /// The cluster that does not respond, until it does or the user has chosen to wait.
     pub unresponsive: Option<Unresponsive>,
+    /// The process for which a fault has just failed, and why.
+    pub fault_failure: Option<(String, FaultFailure)>,
     /// The warning about settings that are not modelled is closed.
     pub not_modelled_dismissed: bool,
     /// The warning about static Pods that are down is closed.

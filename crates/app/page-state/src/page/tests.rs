@@ -427,12 +427,10 @@ fn an_action_on_a_member_becomes_its_faults() {
     let member = |id| Member { name: format!("m{id}"), id, ..Member::default() };
     let cluster = Cluster { members: (1..=3).map(member).collect(), ..Cluster::default() };
     page.report(SessionAction::Cluster(Some(Ptr::new(cluster))));
-    page.report(SessionAction::DismissOutages);
     let mut act = |name: &str, action| page.report(SessionAction::Member(name.into(), action));
     let input = |fault| Effect::Input(Input::Fault(fault));
     let cut = |to: &str| input(Fault::Cut { from: "m2".into(), to: to.into(), both: true });
     assert_eq!(act("m2", Action::Isolate), [cut("m1"), cut("m3")]);
     assert_eq!(act("default", Action::Crash), []);
     assert_eq!(act("m1", Action::Restart), [input(Fault::Restart { process: "m1".into() })]);
-    assert!(!page.session.notices.outages_dismissed);
 }

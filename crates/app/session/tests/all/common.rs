@@ -11,6 +11,8 @@ use std::collections::BTreeMap;
 
 pub struct Page {
     pub session: Session,
+    /// The faults that have failed, oldest first.
+    pub failures: Vec<(String, protocol::FaultFailure)>,
     out: BTreeMap<TermId, String>,
 }
 
@@ -22,7 +24,7 @@ impl Page {
 
     pub fn new(config: Config, terminals: u32) -> Page {
         let session = Session::boot(Boot { config, ..Boot::default() }).expect("a plain configuration");
-        let mut page = Page { session, out: BTreeMap::new() };
+        let mut page = Page { session, failures: Vec::new(), out: BTreeMap::new() };
         for term in 1..=terminals {
             page.input(Input::TermOpen { term, cols: 80, rows: 24 });
         }
@@ -78,6 +80,7 @@ impl Page {
                 }
                 Event::QueryResult { result, .. } => results.push(result),
                 Event::Rejected { subject: what, reason: why } => panic!("refused: {what}: {why}"),
+                Event::FaultFailed { process, reason } => self.failures.push((process, reason)),
                 _ => {}
             }
         }

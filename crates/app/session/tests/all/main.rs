@@ -6,6 +6,7 @@ mod changes;
 mod common;
 mod database;
 mod explanations;
+mod fault_failures;
 mod gateway;
 mod guarantees;
 mod guests;

@@ -6,7 +6,7 @@ use protocol::query::{
     CacheQuery, EncryptionQuery, Form, KeyQuery, KeysQuery, Origin, Role, Source, StageDetail, StageQuery,
     Value, ValueQuery,
 };
-use protocol::{Command, Config, Event, Fault, Input, Mode, Run, View};
+use protocol::{Command, Config, Event, Fault, Input, View};
 use trace::Stage;
 
 const COLOR: &str = "apiVersion: v1
@@ -368,36 +368,6 @@ fn revisions_list_changed_fields() {
         reported,
         [("etcdctl", ""), ("kubectl", "metadata.labels"), ("kubectl", "data.color"), ("kubectl", "")]
     );
-}
-
-#[test]
-fn a_member_that_cannot_be_reached_does_not_lead() {
-    let mut page = Page::bare(1, 1);
-    page.enter(1, "sleep 3");
-    let named = |role| {
-        page.session.probe().members().into_iter().find(|m| m.role == role).expect("three members").name
-    };
-    let (from, process) = (named("leader"), named("follower"));
-    let cut = Fault::Cut { from, to: process.clone(), both: true };
-    for input in [
-        Input::Fault(cut),
-        Input::Fault(Fault::Lead { process: process.clone() }),
-        Input::TermLine { term: 1, line: "sleep 3".to_owned() },
-    ] {
-        page.input(input);
-    }
-    page.session.handle(Command::Run(Run::UntilIdle { limit: 60_000_000_000 }));
-    let mut reported = Vec::new();
-    while page.session.progress().mode != Mode::Paused {
-        page.session.run(1000, u64::MAX, false);
-        reported.extend(
-            page.session
-                .take_events()
-                .into_iter()
-                .filter(|e| matches!(e, Event::LeaderTransferFailed { .. })),
-        );
-    }
-    assert_eq!(reported, [Event::LeaderTransferFailed { process }]);
 }
 
 #[test]
