@@ -62,7 +62,7 @@ test("the keyboard moves through the writes, and a rewind leaves only the past",
   await app.press("End");
   await expect(app.locator(".lanes .write").last()).toBeFocused();
   while ((await app.locator(".lanes .write").count()) > 1) await app.press(",");
-  await app.expectText(".changes .totals", /^1 write,/);
+  await app.expectText(".changes .view-headline", /^The command made 1 write\./);
 });
 
 test("Keys compares any two revisions", async ({ open }) => {
@@ -77,12 +77,40 @@ test("Keys compares any two revisions", async ({ open }) => {
   await expect(app.locator(".key-diff code")).toHaveText(["one", "three"]);
 });
 
-test("a phone has the table", async ({ open }) => {
+test("a manifest fits a laptop, and its folded writes can be selected", async ({ open }) => {
+  const app = await open(LAPTOP);
+  const objects = "kubectl create service clusterip $n --tcp=80; kubectl create deployment $n --image=nginx";
+  await app.run(`for n in a b c; do ${objects} --replicas=2; done`);
+  await app.advance(15_000);
+  await app.do("show-changes");
+  await app.expectText(".changes .view-headline", /^Controllers wrote \d+ times in response\. 6 Pods are ready\.$/);
+  await app.expectText(TITLE, /kubectl created Deployment a$/);
+  await app.expectText(app.locator(".lane", "3 Services"), "with endpoints");
+  const overflow = (e: Element) => [e.scrollWidth - e.clientWidth, e.scrollHeight - e.clientHeight];
+  expect(await app.element(".view-body").evaluate(overflow)).toEqual([0, 0]);
+
+  const merged = app.locator(".lane", "Deployment c").locator('.write[aria-label*="Select again"]').last();
+  await app.click(merged);
+  const first = await app.text(TITLE);
+  await app.click(merged);
+  expect(await app.text(TITLE)).not.toBe(first);
+  await app.click(app.locator(".lane-name", "Deployment c"));
+  await app.expectText('.lane-name[aria-expanded="true"] >> nth=0', "Deployment c");
+  await app.expectAccessible();
+
+  await app.do("tools");
+  await app.click('[data-menu="table"]');
+  await app.click(app.locator(".writes tr", "kube-scheduler assigned").last());
+  await app.expectText(TITLE, /to node-1$/);
+  await app.expectAccessible();
+});
+
+test("a phone has the figure", async ({ open }) => {
   const app = await open(PHONE);
   await app.showView("changes");
   await app.do("changes-example");
   await app.advance(3000);
-  await app.click(app.locator(".writes tr", "kube-scheduler assigned").first());
+  await app.click(binding(app));
   await app.expectText(TITLE, /to node-1$/);
   await app.expectAccessible();
 });
@@ -92,7 +120,7 @@ test("on a phone, a stage keeps its button in view, and a token takes one line",
   await app.showView("changes");
   await app.do("changes-example");
   await app.advance(3000);
-  await app.click(app.locator(".writes tr", "replicaset-controller created").first());
+  await app.click(app.locator('.write[aria-label*="replicaset-controller created"]').first());
   await app.do("step-write");
   await selectPhase(app, "request");
   await showStages(app);

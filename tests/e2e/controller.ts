@@ -37,7 +37,10 @@ test("the controller's write appears, and delaying its watches produces a 409", 
     await app.click(app.locator(".command-list button", "greeting-controller #1"));
     await app.expectVisible('.changes [aria-label*="greeting-controller created ConfigMap hello"]');
 
-    await app.do("all-writes");
+    for (const tool of ["all-writes", "table"]) {
+      await app.do("tools");
+      await app.click(`[data-menu="${tool}"]`);
+    }
     await app.click(app.locator(".delays label", "greeting-controller"));
     await setMessage("Hi");
     // The watch delivers the second edit after the controller has handled the first.
@@ -46,7 +49,7 @@ test("the controller's write appears, and delaying its watches produces a 409", 
     await setMessage("Hey");
     // Without the delay, the first attempt would succeed.
     expect(await untilLogged(/generation=2/)).toContain("409 Conflict");
-    await app.expectVisible('.changes [aria-label*="greeting-controller lost a conflict on Greeting hello"]');
+    await app.expectText(".writes", "greeting-controller lost a conflict on Greeting hello");
     await untilLogged(/Updated the status.*generation=3/);
   } finally {
     controller.kill();

@@ -19,7 +19,11 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
   if ("Phase" in selection) {
     await activate(`.phase[data-phase="${selection.Phase.replace(/\B[A-Z]/g, "-$&").toLowerCase()}"]`);
   } else if ("Write" in selection) {
-    await activate(`button[data-write="${selection.Write}"]`);
+    const [mark, title] = [`button[data-write="${selection.Write}"]`, `[data-part="write-${selection.Write}"]`];
+    await activate((await app.has(mark)) ? mark : ".lanes .write >> nth=0");
+    // It shares its mark with other writes.
+    if (!(await app.has(title))) await app.press("Home");
+    for (let moves = 0; moves < 400 && !(await app.has(title)); moves++) await app.press("ArrowRight");
   } else if ("Key" in selection) {
     await selectKey(app, selection.Key, byKeyboard);
   } else if ("Revision" in selection) {

@@ -38,7 +38,7 @@ pub fn use_play(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) {
     // After the last write, Play waits for one interval: the selection may be on its way to the first.
     let done = done && write.is_none();
     let state =
-        (view.stepper.playing, session.stepping(), (at, message, write.map(|write| write.number)), done);
+        (view.stepper.playing, session.stepping(), (at, message, write.map(|write| write.selected)), done);
     let latest = use_mut_ref(|| None);
     latest.replace(Some((session.clone(), view.clone())));
     let (ui, stride) = (ui.clone(), view.stepper.stride);

@@ -1,11 +1,14 @@
 //! Words the Changes view: what a write did, why, and how much a command caused.
 
 use protocol::explanation::Comparison;
-use protocol::explanation::changes::{Changes, Detail, Fold, Gap, Scope, Target, Totals, Verb, Write};
+use protocol::explanation::changes::{
+    Changes, Detail, Gap, Health, Mark, Outcome, Row, Scope, State, Target, Totals, Verb, Write,
+};
 use trace::Origin;
 
+use crate::headline::{Headline, Tone};
 use crate::outcome::shorten;
-use crate::{Msg, T, duration, msg, num, say, vars};
+use crate::{Lang, Msg, T, msg, num, say, vars};
 
 fn count(t: T, key: Msg<vars::N>, n: usize) -> String {
     say!(t, key, n = num(n as u64))
@@ -123,37 +126,101 @@ pub fn origin(t: T, origin: Origin) -> &'static str {
     })
 }
 
-/// Returns the size of a scope: the main statement, and what qualifies it.
-pub fn totals(t: T, totals: &Totals) -> (String, String) {
-    let (own, caused) = (num(totals.own as u64), num(totals.caused as u64));
-    let main = match (totals.scope, totals.own, totals.caused) {
-        (Scope::Everything, _, n) | (_, 0, n @ 1..) => count(t, msg::CHANGES_TOTAL_WRITES, n),
+/// Gives the one count of a scope's writes: of those in response to a command, or else of its own.
+fn total(t: T, totals: &Totals) -> String {
+    match (totals.scope, totals.own, totals.caused) {
+        (Scope::Everything, _, n) => count(t, msg::CHANGES_TOTAL_ALL, n),
         (_, 0, 0) => t.s(msg::CHANGES_TOTAL_NONE).into(),
         (_, n, 0) => count(t, msg::CHANGES_TOTAL_OWN, n),
-        _ => say!(t, msg::CHANGES_TOTAL_LED, n = own, more = caused),
-    };
-    let took = (totals.duration > 0 && totals.scope != Scope::Everything)
-        .then(|| say!(t, msg::CHANGES_TOTAL_TIME, time = duration(totals.duration)));
-    let notes = [
-        (msg::CHANGES_TOTAL_SHARED, totals.shared),
-        (msg::CHANGES_TOTAL_MULTIPLE, totals.with_several_keys),
-        (msg::CHANGES_TOTAL_CONFLICTS, totals.conflicts),
-    ];
-    let notes = notes.into_iter().filter(|(_, n)| *n > 0).map(|(key, n)| format!("· {}", count(t, key, n)));
-    (main, took.into_iter().chain(notes).collect::<Vec<_>>().join(" "))
-}
-
-/// Returns the line that follows a command in its terminal.
-pub fn after_command(t: T, totals: &Totals) -> String {
-    match (totals.own + totals.caused).saturating_sub(1) {
-        0 => say!(t, msg::CHANGES_LINE_ONE, revision = totals.first),
-        n => say!(t, msg::CHANGES_LINE_MORE, revision = totals.first, n = num(n as u64)),
+        (_, _, n) if totals.has_expiry => count(t, msg::CHANGES_TOTAL_FOLLOWED, n),
+        (_, _, n) => count(t, msg::CHANGES_TOTAL_CAUSED, n),
     }
 }
 
-/// Counts the writes of a fold.
-pub fn fold(t: T, fold: Fold, n: usize) -> String {
-    count(t, if fold == Fold::Events { msg::CHANGES_FOLD_EVENTS } else { msg::CHANGES_FOLD_PERIODIC }, n)
+/// Says how much a command caused, and what has come of it.
+pub fn summary(t: T, changes: &Changes) -> Option<Headline> {
+    let totals = changes.totals.as_ref()?;
+    let rest = match &changes.outcome {
+        Some(Outcome::Ready(n)) => say!(t, msg::CHANGES_OUTCOME_READY, n = num(*n)),
+        Some(Outcome::Deleted(n)) => count(t, msg::CHANGES_OUTCOME_DELETED, *n),
+        Some(Outcome::Object(target, now)) => {
+            say!(
+                t,
+                msg::CHANGES_OUTCOME_OBJECT,
+                object = title(target, &target.short_name),
+                state = state(t, now)
+            )
+        }
+        None if totals.own > 0 && totals.caused == 0 => t.s(msg::CHANGES_OUTCOME_NOTHING).into(),
+        None => String::new(),
+    };
+    Some(Headline { tone: Tone::Plain, lead: total(t, totals), rest, source: String::new() })
+}
+
+/// Returns the line that follows a command in its terminal. It has the same count as the [`summary`].
+pub fn after_command(t: T, totals: &Totals) -> String {
+    let revision = say!(t, msg::CHANGES_LINE_ONE, revision = totals.first);
+    match (totals.own, totals.caused) {
+        (1, 0) => revision,
+        (1, _) => format!("{revision} {}", total(t, totals)),
+        _ => total(t, totals),
+    }
+}
+
+fn state(t: T, state: &State) -> String {
+    let key = match state {
+        State::Ready(0, 0) => msg::CHANGES_STATE_EMPTY,
+        State::Ready(n, of) => return say!(t, msg::CHANGES_STATE_READY, n = num(*n), of = num(*of)),
+        State::Updated(n, of) => return say!(t, msg::CHANGES_STATE_UPDATED, n = num(*n), of = num(*of)),
+        State::Phase(word, _) => return word.clone(),
+        State::Unknown => msg::CHANGES_STATE_UNKNOWN,
+        State::Deleted => msg::CHANGES_STATE_DELETED,
+        State::Stored => msg::CHANGES_STATE_STORED,
+        State::Terminating => return "Terminating".into(),
+        State::Unobserved => msg::CHANGES_STATE_UNOBSERVED,
+        State::Endpoints(true) => msg::CHANGES_STATE_ENDPOINTS,
+        State::Endpoints(false) => msg::CHANGES_STATE_NO_ENDPOINTS,
+    };
+    t.s(key).into()
+}
+
+/// Gives the state of a row's objects.
+pub fn now(t: T, row: &Row) -> String {
+    match (row.in_state, &row.state) {
+        // Two numbers of Pods do not follow a number of objects.
+        (Some(n), State::Ready(..) | State::Updated(..)) if row.state.health() >= Health::Pending => {
+            count(t, msg::CHANGES_STATE_UNREADY, n)
+        }
+        (Some(n), _) => say!(t, msg::CHANGES_STATE_SOME, n = num(n as u64), state = state(t, &row.state)),
+        (None, _) => state(t, &row.state),
+    }
+}
+
+/// Counts objects by kind, as in "3 Services, 1 key".
+pub fn kinds(t: T, kinds: &[(String, usize)]) -> String {
+    let counted = |(kind, n): &(String, usize)| match &**kind {
+        "" => count(t, msg::CHANGES_KEYS, *n),
+        _ if t.0 == Lang::En && *n != 1 => {
+            say!(t, msg::CHANGES_KIND, n = num(*n as u64), kind = plural(kind))
+        }
+        _ => say!(t, msg::CHANGES_KIND, n = num(*n as u64), kind),
+    };
+    t.list(&kinds.iter().map(counted).collect::<Vec<_>>())
+}
+
+fn plural(kind: &str) -> String {
+    match kind.strip_suffix('y').filter(|stem| !stem.ends_with(['a', 'e', 'o'])) {
+        Some(stem) => format!("{stem}ies"),
+        None if kind.ends_with("ss") => format!("{kind}es"),
+        None if kind.ends_with('s') => kind.to_owned(),
+        None => format!("{kind}s"),
+    }
+}
+
+/// Says what a mark holds.
+pub fn mark(t: T, mark: &Mark) -> String {
+    let first = format!("{}: {}", label(t, &mark.write), write(t, &mark.write));
+    if mark.count > 1 { say!(t, msg::CHANGES_MERGED, n = num(mark.count as u64), first) } else { first }
 }
 
 /// Says where the records begin, and why.

@@ -123,6 +123,8 @@ queries! {
     Listing(ListingQuery { prefix: String, field: String, at: Option<i64>, cache: String }) -> picture::Listing;
     /// The writes that a command caused, or all writes.
     Changes(ChangesQuery { selection: changes::Selection }) -> changes::Changes;
+    /// The same, as rows and marks that fit a space.
+    ChangesFigure(ChangesFigureQuery { selection: changes::Selection, space: changes::Space }) -> changes::Figure;
     /// What the last command of a terminal has written. It is not found if that is nothing.
     CommandWrites(CommandWritesQuery { term: TermId }) -> changes::Totals;
     /// A value in all its representations, with the first `len` bytes of each, and optionally their outlines.

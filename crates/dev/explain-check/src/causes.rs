@@ -4,11 +4,11 @@ use crate::Verdict;
 use crate::history::History;
 use crate::outcome::is_marked;
 use explain::Context;
+use i18n::headline::Headline;
 use i18n::{Lang, T, changes as words};
-use protocol::explanation::changes::{Changes, Scope, Selection, Verb};
+use protocol::explanation::changes::{Changes, Focus, Scope, Selection, Space, Verb};
 use sim::Origin;
 use sim::journal::{Change, Effect, Records};
-use std::collections::BTreeSet;
 use trace::{Attribute, Stage, find};
 
 /// The number of revisions and of watch events that were checked, and the violations.
@@ -33,13 +33,18 @@ pub fn check(context: Context, history: &History) -> Checked {
     }
     let commands = journal.commands().iter().map(|command| Scope::Command(command.id));
     for scope in commands.chain([Scope::Everything]) {
-        let select = |write| Selection { scope: Some(scope), write, unfolded: Vec::new() };
-        let show =
-            |write| explain::views::changes::view(world, &|_, value| Ok(value.clone()), &select(write));
-        let first = show(None);
-        let last = first.marks.last().filter(|_| first.marks.len() > 1).map(|mark| show(Some(mark.write.id)));
-        let verdicts =
-            [Some(first), last].into_iter().flatten().map(|changes| view(journal, scope, &changes));
+        let (decrypt, selection) = (|_: &[u8], value: &_| Ok(Clone::clone(value)), Selection::default());
+        let show = |selection: &Selection, space| {
+            let changes = explain::views::changes::view(world, &decrypt, selection);
+            let figure = explain::views::changes::figure(world, &decrypt, selection, space);
+            let verdict =
+                view(journal, &changes).and_then(|()| crate::changes::check(world, &changes, &figure, space));
+            (verdict, changes.cursor.last)
+        };
+        let selection = Selection { scope: Some(scope), ..selection };
+        let (first, write) = show(&selection, Space { rows: 8, width: 400 });
+        let last = Selection { write, focus: write.map(Focus::Reveal), ..selection };
+        let verdicts = [first, show(&last, Space { rows: 3, width: 200 }).0].into_iter();
         checked.violations.extend(verdicts.filter_map(Result::err).map(|e| format!("{e} | {scope:?}")));
     }
     checked
@@ -121,43 +126,7 @@ fn causes(
     Ok(())
 }
 
-/// Returns the IDs of the changes that lead back to a command, from their causes alone.
-fn effects_of(journal: &Records, command: u64) -> BTreeSet<u64> {
-    let (mut revisions, mut ids) = (BTreeSet::new(), BTreeSet::new());
-    for change in journal.changes() {
-        if change.cause.command().is_some_and(|own| own.id == command)
-            || change.cause.triggers().iter().any(|trigger| revisions.contains(&trigger.revision))
-        {
-            ids.insert(change.id);
-            revisions.extend(change.is_write().then_some(change.revision));
-        }
-    }
-    ids
-}
-
-fn view(journal: &Records, scope: Scope, changes: &Changes) -> Verdict {
-    let totals = changes.totals.ok_or("no totals")?;
-    if let Scope::Command(command) = scope {
-        let ids = effects_of(journal, command);
-        let (writes, lost): (Vec<_>, Vec<_>) =
-            ids.iter().filter_map(|id| journal.get(*id)).partition(|change| change.is_write());
-        let counts = (BTreeSet::from_iter(writes.iter().map(|write| write.revision)).len(), lost.len());
-        ensure!((totals.own + totals.caused, totals.conflicts) == counts, "{totals:?}, not {counts:?}");
-        ensure!(changes.marks.iter().all(|mark| ids.contains(&mark.write.id)), "a mark of another command");
-    }
-    for mark in &changes.marks {
-        let (write, lane) = (&mark.write, &changes.lanes[mark.lane]);
-        let revision = (!write.verb.is_conflict()).then_some(write.revision);
-        ensure!(changes.columns[mark.column] == revision, "{write:?} is in another column");
-        ensure!(changes.legend[mark.legend].writer == write.writer, "{write:?} has another's letter");
-        let is_named = lane.count > 1 || write.target == lane.target;
-        ensure!(lane.target.kind == write.target.kind && is_named, "{write:?} is in the row {lane:?}");
-    }
-    for arrow in &changes.arrows {
-        let (from, to) = (&changes.marks[arrow.from].write, &changes.marks[arrow.to].write);
-        let is_cause = journal.get(to.id).is_some_and(|effect| effect.cause.trigger(from.revision).is_some());
-        ensure!(is_cause && !from.verb.is_conflict(), "{from:?} is not a cause of {to:?}");
-    }
+fn view(journal: &Records, changes: &Changes) -> Verdict {
     let Some(detail) = &changes.detail else { return Ok(()) };
     let is_readable = detail.stored.is_some_and(|(version, _)| version > 1) && !detail.fields.is_empty();
     // A repeated deletion can leave the marks as they are, and only convert the object.
@@ -174,9 +143,9 @@ fn view(journal: &Records, scope: Scope, changes: &Changes) -> Verdict {
     let has_field = |field| detail.fields.iter().any(|changed| changed.starts_with(field));
     ensure!(!is_readable || expected.is_none_or(has_field), "{:?} changed {:?}", detail.write, detail.fields);
     for t in Lang::ALL.map(T) {
-        let (main, rest) = words::totals(t, &totals);
+        let Headline { lead, rest, .. } = words::summary(t, changes).ok_or("no headline")?;
         let name = &detail.write.target.name;
-        for text in [main, rest, words::stored(t, detail), words::headline(t, detail).replace(name, "")] {
+        for text in [lead, rest, words::stored(t, detail), words::headline(t, detail).replace(name, "")] {
             ensure!(
                 !text.contains("changes.") && (!text.contains('{') || name.contains('{')),
                 "incomplete: {text}"

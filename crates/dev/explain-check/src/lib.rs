@@ -24,6 +24,7 @@ macro_rules! ensure {
 
 mod case;
 mod causes;
+mod changes;
 mod commands;
 mod history;
 mod outcome;

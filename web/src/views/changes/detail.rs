@@ -1,16 +1,18 @@
 //! The selected write: what it changed, why, and what it led to.
 
 use protocol::ViewKind;
-use protocol::explanation::changes::{Detail, Fold, Reason, Write};
+use protocol::explanation::changes::{Detail, Reason, Write};
 use protocol::lesson::Part;
 use yew::prelude::*;
 
+use super::figure::sign;
 use crate::actions::changes;
 use crate::components::diff::comparison;
 use crate::evidence::Item;
 use crate::highlight::other_object;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
+use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 use i18n::{T, changes as words, msg, say};
 
@@ -25,7 +27,8 @@ pub struct Props {
 #[component(DetailPanel)]
 pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
     let (t, write) = (ui.t, &detail.write);
-    let step = detail.trace.map(|trace| {
+    let suggests = ui.parts.offers(Tool::Suggestions);
+    let step = detail.trace.filter(|_| suggests).map(|trace| {
         let ui = ui.clone();
         let key = if write.verb.is_conflict() { msg::CHANGES_STEP_ATTEMPT } else { msg::CHANGES_STEP };
         html! {
@@ -54,6 +57,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
     html! {
         <section class="detail-panel write-panel" aria-labelledby="write-title">
             <header>
+                { sign(&write.writer, None, None) }
                 <h2 id="write-title" data-part={Item::Write(write.id).name()} aria-live="polite">
                     <span class="detail-name">{ words::label(t, write) }</span>
                     { " " }
@@ -68,9 +72,11 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                     <p class={detail.comparison.is_some().then_some("label")}>
                         { words::stored(t, detail) }
                         { " " }
-                        <button class="link" data-do="open-history" onclick={history}>
-                            { t.s(msg::CHANGES_HISTORY) }
-                        </button>
+                        if suggests {
+                            <button class="link" data-do="open-history" onclick={history}>
+                                { t.s(msg::CHANGES_HISTORY) }
+                            </button>
+                        }
                     </p>
                 </div>
                 <dl key={format!("facts-{}", write.id)} data-part={Part::Causes.name()} data-part-rows="2">
@@ -84,15 +90,6 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                         if let Some(line) = &detail.command { { " " }<code lang="en">{ line }</code> }
                         { first_few(t, causes.collect(), detail.more_causes) }
                     </dd>
-                    <dt>{ t.s(msg::CHANGES_REQUEST) }</dt>
-                    <dd>
-                        if let Some(request) = &detail.request {
-                            <code lang="en">{ request }</code>
-                            if detail.trace.is_none() { <p class="label">{ t.s(msg::CHANGES_TRACE_GONE) }</p> }
-                        } else {
-                            { words::no_request(t, detail) }
-                        }
-                    </dd>
                     if !write.verb.is_conflict() {
                         <dt>{ t.s(msg::CHANGES_LED) }</dt>
                         <dd>
@@ -104,7 +101,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                             { first_few(t, effects.collect(), detail.more_effects) }
                             if detail.events > 0 {
                                 <p>
-                                    { words::fold(t, Fold::Events, detail.events) }
+                                    { words::kinds(t, &[("Event".into(), detail.events)]) }
                                     if !detail.event_reasons.is_empty() {
                                         <span lang="en">{ ": " }{ detail.event_reasons.join(", ") }</span>
                                     }
@@ -117,6 +114,17 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                             }
                         </dd>
                     }
+                    <dt>
+                        { t.s(msg::CHANGES_REQUEST) }
+                    </dt>
+                    <dd>
+                        if let Some(request) = &detail.request {
+                            <code lang="en">{ request }</code>
+                            if detail.trace.is_none() { <p class="label">{ t.s(msg::CHANGES_TRACE_GONE) }</p> }
+                        } else {
+                            { words::no_request(t, detail) }
+                        }
+                    </dd>
                 </dl>
             </div>
         </section>

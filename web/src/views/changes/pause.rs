@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::actions::cluster;
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::Ptr;
+use crate::state::views::parts::Tool;
 use crate::state::views::raft::consequences::of_process;
 use crate::ui::{Icon, Ui, icon};
 use i18n::{T, msg, say};
@@ -61,7 +62,8 @@ pub fn pause_menu(Props { ui, cluster, names }: &Props) -> Html {
 }
 
 /// Renders a bar while processes are paused or stopped. It names the events that they have not received.
-pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
+pub fn stopped(ui: &Ui, cluster: &Cluster, changes: &Changes) -> Html {
+    let t = ui.t;
     let is_waiting = |p: &Process| changes.waiting.iter().any(|waiting| waiting.process == p.name);
     let is_idle =
         |p: &&Process| is_waiting(p) || (p.paused || !p.alive) && changes.components.contains(&p.name);
@@ -78,7 +80,7 @@ pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
         html! {
             <p>
                 <b>{ i18n::changes::idle(t, changes, &process.name, process.alive) }</b>
-                if !cluster.lacks_manifest(&process.name) {
+                if ui.parts.offers(Tool::Faults) && !cluster.lacks_manifest(&process.name) {
                     <button class="link" data-do="resume-process" {onclick}>{ label }</button>
                 }
             </p>

@@ -1,7 +1,7 @@
-//! The writes as a table, for screen readers and phones.
+//! The writes as a table, for screen readers.
 
 use i18n::msg;
-use protocol::explanation::changes::{Changes, Mark};
+use protocol::explanation::changes::{Changes, Listed};
 use yew::prelude::*;
 
 use crate::actions::changes;
@@ -13,16 +13,18 @@ use crate::ui::Ui;
 pub struct Props {
     pub ui: Ui,
     pub changes: Ptr<Changes>,
+    /// The most that it may take, in px.
+    pub height: i32,
 }
 
 #[component(Table)]
-pub fn table(Props { ui, changes }: &Props) -> Html {
+pub fn table(Props { ui, changes, height }: &Props) -> Html {
     let (t, selected) = (ui.t, changes.detail.as_ref().map(|detail| detail.write.id));
     use_effect_with(selected, |_| {
         crate::dom::follow_selection(".writes button");
         crate::dom::reveal(".writes .selected-row");
     });
-    let row = |Mark { write, origin, causes, more_causes, is_waiting, .. }: &Mark| {
+    let row = |Listed { write, origin, causes, more_causes, is_waiting, .. }: &Listed| {
         let on = Some(write.id) == selected;
         let older = (*more_causes > 0).then(|| "…".to_owned());
         let causes: Vec<_> = older.into_iter().chain(causes.iter().map(i64::to_string)).collect();
@@ -47,8 +49,13 @@ pub fn table(Props { ui, changes }: &Props) -> Html {
             </tr>
         }
     };
+    let page = |id: Option<u64>, key| {
+        let onclick = changes::on_click(ui, ChangesAction::Select(id?));
+        Some(html! { <button class="link" {onclick}>{ t.s(key) }</button> })
+    };
     html! {
-        <div class="writes">
+        <div class="writes" style={format!("max-height:{}px", height * 4 / 5)}>
+            { page(changes.earlier, msg::CHANGES_EARLIER) }
             <table class="table">
                 <thead>
                     <tr>
@@ -57,8 +64,9 @@ pub fn table(Props { ui, changes }: &Props) -> Html {
                         <th class="origin-cell">{ t.s(msg::CHANGES_BECAUSE) }</th>
                     </tr>
                 </thead>
-                <tbody>{ for changes.marks.iter().map(row) }</tbody>
+                <tbody>{ for changes.listed.iter().map(row) }</tbody>
             </table>
+            { page(changes.later, msg::CHANGES_LATER) }
         </div>
     }
 }

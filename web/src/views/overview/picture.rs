@@ -316,8 +316,12 @@ fn writes(t: T, changes: &Changes) -> Html {
     let Some((totals, first)) = changes.totals.zip(changes.detail.as_ref()) else {
         return html! { <li>{ label(t.s(msg::PICTURE_NOT_YET)) }</li> };
     };
-    let mut kinds: Vec<&str> = changes.lanes.iter().map(|lane| lane.target.kind.as_str()).collect();
-    kinds.dedup();
+    let mut kinds: Vec<&str> = Vec::new();
+    for listed in changes.listed.iter().filter(|listed| !listed.is_background) {
+        if !kinds.contains(&&*listed.write.target.kind) {
+            kinds.push(&listed.write.target.kind);
+        }
+    }
     let bold = |text: String| html! { <b>{ text }</b> };
     html! {
         <>

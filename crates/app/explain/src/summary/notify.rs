@@ -49,7 +49,7 @@ pub(super) fn of(walk: &Walk) -> Option<NotifySummary> {
     let responds = |change: &&sim::journal::Change| {
         change.is_write()
             && change.cause.trigger(notify.revision) == Some(sim::Origin::Watch)
-            && crate::views::changes::fold_of(change).is_none()
+            && !crate::views::changes::is_background(change)
     };
     for change in journal.effects_of(notify.revision).filter(responds) {
         let receiver =

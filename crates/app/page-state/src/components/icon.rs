@@ -18,7 +18,9 @@ icons! {
     Bell
     Binary
     BookOpen
+    Boxes
     Braces
+    Briefcase
     ChartLine
     Check
     ChevronDown
@@ -31,6 +33,7 @@ icons! {
     CircleQuestionMark
     CircleX
     Clapperboard
+    Cog
     Copy
     CornerDownLeft
     Crown
@@ -39,15 +42,19 @@ icons! {
     Ellipsis
     Eye
     FileCode
+    Folder
     GitBranch
     Globe
     GraduationCap
+    Grid2x2
     Inbox
     KeyRound
     Layers
     Lightbulb
+    ListOrdered
     Lock
     LockOpen
+    MapPin
     Maximize2
     Menu
     Minimize2
@@ -60,6 +67,7 @@ icons! {
     Route
     Ruler
     Search
+    Server
     Share2
     ShieldCheck
     Signpost
@@ -69,6 +77,7 @@ icons! {
     Trash
     TriangleAlert
     Undo2
+    Waypoints
     X
 }
 

@@ -132,6 +132,7 @@ impl QueryContext<'_> {
             }
             AnyQuery::Command(_)
             | AnyQuery::Changes(_)
+            | AnyQuery::ChangesFigure(_)
             | AnyQuery::Compare(_)
             | AnyQuery::CommandWrites(_) => Some(Fingerprint::Journal {
                 version: world.sim().journal().records().version(),
@@ -140,7 +141,11 @@ impl QueryContext<'_> {
                 } else {
                     None
                 },
-                unread: if let AnyQuery::Changes(_) = query { world.sim().net().unread().len() } else { 0 },
+                unread: if let AnyQuery::Changes(_) | AnyQuery::ChangesFigure(_) = query {
+                    world.sim().net().unread().len()
+                } else {
+                    0
+                },
                 store: store::Version::of(world),
                 second: world.sim().now().0 / 1_000_000_000,
             }),
@@ -179,6 +184,7 @@ impl QueryContext<'_> {
             AnyQuery::Picture(q) => q.found(views::picture::picture(world, &q.key, &q.field)),
             AnyQuery::Listing(q) => q.found_if_available(views::picture::listing(world, server, q)),
             AnyQuery::Changes(q) => q.found(changes::view(world, &decrypt, &q.selection)),
+            AnyQuery::ChangesFigure(q) => q.found(changes::figure(world, &decrypt, &q.selection, q.space)),
             AnyQuery::CommandWrites(q) => {
                 let totals = |id| changes::totals(&world.sim().journal().records(), Scope::Command(id));
                 let totals = self.terminals.last_command(q.term).map(|command| command.id).map(totals);

@@ -7,7 +7,7 @@ use super::{File, Report};
 const TOKENS: &str = "static/styles/10-tokens.css";
 
 /// Text colours with their backgrounds. The minimum ratio is 4.5.
-const TEXT: [(&str, &[&str]); 20] = [
+const TEXT: [(&str, &[&str]); 22] = [
     ("ink", SURFACES),
     ("ink-2", SURFACES),
     ("ink-3", SURFACES),
@@ -24,6 +24,8 @@ const TEXT: [(&str, &[&str]); 20] = [
     ("series-2", &["card"]),
     ("series-3", &["card"]),
     ("series-4", &["card"]),
+    ("series-5", &["card"]),
+    ("series-6", &["card"]),
     ("key", &["card", "sunken"]),
     ("string", &["card", "sunken"]),
     ("terminal-ink", &["terminal", "terminal-line"]),

@@ -1,10 +1,10 @@
 //! The selected write: its difference, its request, its causes and its effects.
 
-use super::{by_directness, describe, effects, fold_of, unread_by};
+use super::{by_directness, describe, effects, is_event, unread_by};
 use crate::compare::{Decrypt, Values};
 use crate::diff::shorten;
 use cluster::World;
-use protocol::explanation::changes::{Detail, Fold, Reason, Verb, Waiting};
+use protocol::explanation::changes::{Detail, Reason, Verb, Waiting};
 use sim::journal::{Change, Effect, Records};
 use trace::Request;
 
@@ -35,7 +35,7 @@ pub(super) fn of(
     });
     let effects = effects(journal, change).into_iter();
     let (events, effects): (Vec<_>, Vec<_>) =
-        effects.partition(|effect| fold_of(effect) == Some(Fold::Events) && effect.effect != Effect::Delete);
+        effects.partition(|effect| is_event(effect) && effect.effect != Effect::Delete);
     let mut event_reasons: Vec<_> =
         events.iter().take(NAMED_EVENTS).filter_map(|event| text(&read(event).ok()?, "reason")).collect();
     event_reasons.dedup();

@@ -1,8 +1,8 @@
 //! Derives the Changes view from the journal.
 //!
 //! ```text
-//!   journal ─▶ the scope's changes ─▶ without the folded ones ─┬─▶ a page ─▶ lanes, marks, arrows
-//!                                                              └─▶ the selected write, and its values ─▶ detail
+//!   journal ─▶ the scope's changes ─▶ a tree of objects ─┬─▶ rows that fit, and their states ─▶ marks that fit ─▶ figure
+//!                                                        └─▶ the selected write, and its values ─▶ detail
 //! ```
 //!
 //! The journal has no values, so a diff reads them from the store. After a compaction the view can still say who wrote
@@ -10,27 +10,31 @@
 
 mod describe;
 mod detail;
-mod lanes;
-mod legend;
+mod figure;
+mod marks;
+mod rows;
+mod state;
+mod tree;
 
 pub use describe::{describe, effect_name};
+pub use figure::figure;
 
+use self::state::States;
+use self::tree::Tree;
 use crate::compare::Decrypt;
 use cluster::World;
 use collect::CollectTree;
 use indexmap::IndexMap;
 use protocol::explanation::changes::{
-    Arrow, Changes, Cursor, Fold, Folded, Gap, Mark, Scope, ScopeLine, Selection, Totals, Waiting,
+    Changes, Cursor, Gap, Listed, Outcome, Scope, ScopeLine, Selection, Totals, Waiting,
 };
 use sim::journal::{self, Change, Records};
 use sim::{Command, Origin, Trigger};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The number of writes that are laid out at once.
+/// The number of writes that the table lists at once.
 const PAGE: usize = 100;
-/// The number of arrows that end at the selected write, and of those that start there.
-const MAX_ARROWS: usize = 12;
 /// The number of causes that the table lists for a write.
 const LISTED_CAUSES: usize = 3;
 /// The number of processes that the view offers to pause.
@@ -43,14 +47,15 @@ fn is_in(scope: Scope, change: &Change) -> bool {
     }
 }
 
-/// Returns the fold that a change belongs to.
-pub(crate) fn fold_of(change: &Change) -> Option<Fold> {
-    match change.cause.origin() {
-        Origin::Command => None,
-        _ if change.subject.object.borrow().as_ref().is_some_and(|o| o.kind == "Event") => Some(Fold::Events),
-        Origin::Periodic => Some(Fold::Periodic),
-        _ => None,
-    }
+/// Reports whether a change is of an Event, unless a command made it itself.
+fn is_event(change: &Change) -> bool {
+    change.cause.origin() != Origin::Command
+        && change.subject.object.borrow().as_ref().is_some_and(|object| object.kind == "Event")
+}
+
+/// Reports whether a change is of an Event, or is made at intervals, as the renewal of a lease is.
+pub(crate) fn is_background(change: &Change) -> bool {
+    is_event(change) || change.cause.origin() == Origin::Periodic
 }
 
 /// Returns the causes of a change, the most direct first: a watch event before a timer, and then the newest.
@@ -69,58 +74,86 @@ fn effects<'a>(journal: &'a Records, change: &Change) -> Vec<&'a Change> {
     effects
 }
 
-/// Counts the changes of a scope.
+/// Counts the writes of a scope.
 pub fn totals(journal: &Records, scope: Scope) -> Totals {
-    let mut totals = Totals {
-        scope,
-        own: 0,
-        caused: 0,
-        shared: 0,
-        with_several_keys: 0,
-        conflicts: 0,
-        first: 0,
-        duration: 0,
-    };
-    let (mut start, mut previous, mut keys) = (None, 0, 0);
-    for change in journal.changes().iter().filter(|change| is_in(scope, change)) {
-        if !change.is_write() {
-            totals.conflicts += 1;
-            continue;
-        }
-        keys =
-            if core::mem::replace(&mut previous, change.revision) == change.revision { keys + 1 } else { 1 };
-        totals.with_several_keys += usize::from(keys == 2);
-        if keys > 1 {
-            continue;
-        }
-        totals.shared += usize::from(scope != Scope::Everything && change.commands.len() > 1);
+    let mut totals = Totals { scope, own: 0, caused: 0, has_expiry: false, is_shared: false, first: 0 };
+    let mut writes: Vec<_> = journal.changes().iter().filter(|c| c.is_write() && is_in(scope, c)).collect();
+    writes.dedup_by_key(|change| change.revision);
+    totals.first = writes.first().map_or(0, |change| change.revision);
+    for change in writes {
         let is_own = change.cause.command().is_some_and(|command| scope == Scope::Command(command.id));
         *(if is_own { &mut totals.own } else { &mut totals.caused }) += 1;
-        let (revision, time) = *start.get_or_insert((change.revision, change.time));
-        totals.first = revision;
-        if change.cause.origin() != Origin::Lease || fold_of(change).is_none() {
-            totals.duration = change.time.0 - time.0;
-        }
+        totals.has_expiry |= change.cause.origin() == Origin::Lease;
+        totals.is_shared |= scope != Scope::Everything && change.commands.len() > 1;
     }
     totals
 }
 
-/// Returns the view of a selection. Whatever that names and the journal lacks is replaced by its default.
-pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
-    let journal = &*world.sim().journal().records();
-    let listed = |id: u64| journal.commands().iter().find(|command| command.id == id);
-    let is_listed = |id: &u64| listed(*id).is_some();
-    let chosen = selection.write.and_then(|id| journal.get(id));
+/// Returns the scope of a selection. Whatever that names and the journal lacks is replaced by its default.
+fn scope_of(journal: &Records, selection: &Selection) -> Option<Scope> {
+    let is_listed = |id: &u64| journal.commands().iter().any(|command| command.id == *id);
     let scope = selection.scope.filter(|scope| !matches!(scope, Scope::Command(id) if !is_listed(id)));
-    // A link can lead from one command's writes to another's.
-    let scope = match chosen {
+    match selection.write.and_then(|id| journal.get(id)) {
+        // A link can lead from one command's writes to another's.
         Some(change) if scope.is_none_or(|scope| !is_in(scope, change)) => {
             Some(change.commands.iter().copied().rfind(is_listed).map_or(Scope::Everything, Scope::Command))
         }
         _ => scope.or_else(|| latest_command(journal).map(|command| Scope::Command(command.id))),
-    };
+    }
+}
+
+/// The writes of a scope that concern the selection's subject.
+struct Shown<'a> {
+    tree: Tree<'a>,
+    /// Oldest first, and never empty.
+    changes: Vec<&'a Change>,
+    /// A link in the detail can select one that does not concern the subject.
+    selected: &'a Change,
+    /// The object that is unfolded by default.
+    open: usize,
+    outcome: Option<Outcome>,
+}
+
+impl<'a> Shown<'a> {
+    /// Returns `None` if there are none.
+    fn new(journal: &'a Records, states: &States, scope: Scope, selection: &Selection) -> Option<Shown<'a>> {
+        let all: Vec<_> = journal.changes().iter().filter(|change| is_in(scope, change)).collect();
+        let tree = Tree::new(journal, &all, selection.subject.as_deref());
+        let changes = tree.changes(&tree.roots);
+        let (open, outcome, default) = if scope == Scope::Everything {
+            let newest = *changes.iter().rfind(|change| !is_background(change)).or(changes.last())?;
+            (tree.node_of(newest)?, None, newest)
+        } else {
+            let (open, outcome) = states.outcome(&tree)?;
+            let is_own = |change: &Change| change.cause.origin() == Origin::Command && change.is_write();
+            let is_added = |change: &Change| change.request.as_ref().is_some_and(|traced| !traced.is_writers);
+            (open, outcome, tree.changes(&[open]).into_iter().min_by_key(|c| (!is_own(c), is_added(c)))?)
+        };
+        let selected = selection.write.and_then(|id| journal.get(id)).unwrap_or(default);
+        Some(Shown { tree, changes, selected, open, outcome })
+    }
+
+    /// Returns the neighbours of the selected write. Periodic writes are passed over, unless it is one.
+    fn cursor(&self) -> Cursor {
+        let is_periodic = |change: &Change| change.cause.origin() == Origin::Periodic;
+        let stops = self.changes.iter().filter(|change| is_periodic(self.selected) || !is_periodic(change));
+        let (ids, selected) = (stops.map(|change| change.id), self.selected.id);
+        Cursor {
+            selected: Some(selected),
+            first: ids.clone().next(),
+            previous: ids.clone().rfind(|id| *id < selected),
+            next: ids.clone().find(|id| *id > selected),
+            last: ids.clone().next_back(),
+        }
+    }
+}
+
+/// Returns the view of a selection, apart from its [`figure()`].
+pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
+    let journal = &*world.sim().journal().records();
+    let scope = scope_of(journal, selection);
     let totals = scope.map(|scope| totals(journal, scope));
-    let command = if let Some(Scope::Command(id)) = scope { listed(id) } else { None };
+    let command = journal.commands().iter().find(|command| scope == Some(Scope::Command(command.id)));
     let line = command.map(|command| ScopeLine {
         text: command.line.clone(),
         count: command.run_count.get(),
@@ -131,30 +164,21 @@ pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
         world.controllers().iter().flat_map(|all| all.names()).take(MAX_COMPONENTS).collect();
     let is_kubelet = |name: &&String| world.controllers().is_some_and(|all| all.is_kubelet(name));
     changes.kubelets = changes.components.iter().filter(is_kubelet).cloned().collect();
-    let Some(scope) = scope else { return changes };
-
-    let all: Vec<_> = journal.changes().iter().filter(|change| is_in(scope, change)).collect();
-    let is_shown = |change: &&Change| {
-        selection.write == Some(change.id)
-            || fold_of(change).is_none_or(|fold| selection.unfolded.contains(&fold))
+    let states = States::new(world, decrypt);
+    let Some(shown) = scope.and_then(|scope| Shown::new(journal, &states, scope, selection)) else {
+        return changes;
     };
-    let shown: Vec<_> = all.iter().copied().filter(is_shown).collect();
-    let default = if scope == Scope::Everything { shown.len().saturating_sub(1) } else { 0 };
-    let index = shown.iter().position(|change| selection.write == Some(change.id)).unwrap_or(default);
+
+    let all = &shown.changes;
+    let index = all.partition_point(|change| change.id < shown.selected.id).min(all.len() - 1);
     let start = index - index % PAGE;
-    let page = &shown[start..shown.len().min(start + PAGE)];
-    let id = |index: Option<usize>| Some(shown.get(index?)?.id);
-    changes.waiting = waiting(world, &all);
-    lay_out(&mut changes, &shown, page);
+    let id = |index: Option<usize>| Some(all.get(index?)?.id);
+    changes.waiting = waiting(world, all);
+    changes.listed = all[start..].iter().take(PAGE).map(|change| listed(change, &changes.waiting)).collect();
     (changes.earlier, changes.later) = (id(start.checked_sub(1)), id(Some(start + PAGE)));
-    changes.folds = folds(&changes, &all, selection);
-    if let Some(selected) = shown.get(index) {
-        let (first, previous, next) = (id(Some(0)), id(index.checked_sub(1)), id(Some(index + 1)));
-        let last = id(Some(shown.len() - 1));
-        changes.cursor = Cursor { number: index + 1, count: shown.len(), first, previous, next, last };
-        changes.arrows = arrows(journal, page, index - start);
-        changes.detail = Some(detail::of(world, decrypt, journal, selected, &changes.waiting));
-    }
+    changes.cursor = shown.cursor();
+    changes.detail = Some(detail::of(world, decrypt, journal, shown.selected, &changes.waiting));
+    changes.outcome = shown.outcome;
     changes
 }
 
@@ -184,65 +208,17 @@ fn gap(world: &World, journal: &Records, totals: Option<Totals>) -> Option<(Gap,
     (!totals.is_some_and(is_whole)).then_some((reason, revision))
 }
 
-/// Gives each write of the page its lane, its column and its entry in the legend.
-fn lay_out(changes: &mut Changes, shown: &[&Change], page: &[&Change]) {
-    let (lanes, lane_of) = lanes::arrange(shown, page);
-    changes.lanes = lanes;
-    changes.legend = legend::of(page);
-    for (change, lane) in page.iter().zip(lane_of) {
-        let revision = change.is_write().then_some(change.revision);
-        if revision.is_none() || changes.columns.last() != Some(&revision) {
-            changes.columns.push(revision);
-        }
-        let triggers = change.cause.triggers();
-        let more_causes = triggers.len().saturating_sub(LISTED_CAUSES);
-        changes.marks.push(Mark {
-            write: describe(change),
-            lane,
-            column: changes.columns.len() - 1,
-            legend: changes.legend.iter().position(|entry| *entry.writer == *change.writer.name).unwrap_or(0),
-            origin: change.cause.origin(),
-            causes: triggers[more_causes..].iter().map(|t| t.revision).collect(),
-            more_causes,
-            is_waiting: unread_by(&changes.waiting, change).next().is_some(),
-        });
+fn listed(change: &Change, waiting: &[Waiting]) -> Listed {
+    let triggers = change.cause.triggers();
+    let more_causes = triggers.len().saturating_sub(LISTED_CAUSES);
+    Listed {
+        write: describe(change),
+        is_background: is_background(change),
+        origin: change.cause.origin(),
+        causes: triggers[more_causes..].iter().map(|t| t.revision).collect(),
+        more_causes,
+        is_waiting: unread_by(waiting, change).next().is_some(),
     }
-}
-
-fn folds(changes: &Changes, all: &[&Change], selection: &Selection) -> Vec<Folded> {
-    let folded = |fold| {
-        let writes = all.iter().filter(|change| change.is_write() && fold_of(change) == Some(fold));
-        let is_open = selection.unfolded.contains(&fold);
-        let column = |change: &&Change| {
-            let is_on_page = changes.later.is_none_or(|later| change.id < later);
-            let before = changes.marks.partition_point(|mark| mark.write.id <= change.id).checked_sub(1)?;
-            (is_on_page && !is_open).then(|| changes.marks[before].column)
-        };
-        let mut ticks: Vec<_> = writes.clone().filter_map(column).collect();
-        ticks.dedup();
-        Some(Folded { fold, count: writes.count(), is_open, ticks }).filter(|folded| folded.count > 0)
-    };
-    [Fold::Events, Fold::Periodic].into_iter().filter_map(folded).collect()
-}
-
-/// Returns the arrows from the causes of the selected write and to its effects. Further back,
-/// each write has only one, from its most direct cause.
-fn arrows(journal: &Records, page: &[&Change], selected: usize) -> Vec<Arrow> {
-    let causes = |index: usize| {
-        let at = |trigger: Trigger| page.iter().position(|c| c.is_write() && c.revision == trigger.revision);
-        by_directness(page[index]).into_iter().filter_map(at)
-    };
-    let arrow = |from, to| Arrow { from, to, is_effect: from == selected };
-    let mut arrows: Vec<_> = causes(selected).take(MAX_ARROWS).map(|from| arrow(from, selected)).collect();
-    let mut to = arrows.first().map(|arrow| arrow.from);
-    while let Some((effect, cause)) = to.and_then(|to| Some((to, causes(to).next()?))) {
-        arrows.push(arrow(cause, effect));
-        to = Some(cause);
-    }
-    let on_page = |effect: &Change| page.binary_search_by_key(&effect.id, |change| change.id).ok();
-    let effects = effects(journal, page[selected]).into_iter().filter_map(on_page);
-    arrows.extend(effects.take(MAX_ARROWS).map(|to| arrow(selected, to)));
-    arrows
 }
 
 /// Returns the paused processes whose connections hold an event of one of these writes.

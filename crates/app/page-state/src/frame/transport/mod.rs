@@ -45,7 +45,8 @@ pub fn start_screen_has_primary(session: &Session, view: &View) -> bool {
 
 /// Returns the position that the transport moves, if Changes is shown and has a write.
 pub fn write_cursor(view: &View) -> Option<Cursor> {
-    Some(view.cluster.changes.cursor).filter(|cursor| view.view_kind == ViewKind::Changes && cursor.count > 0)
+    Some(view.cluster.changes.cursor)
+        .filter(|cursor| view.view_kind == ViewKind::Changes && cursor.selected.is_some())
 }
 
 /// Whether the Raft view is shown for a cluster that can send messages.

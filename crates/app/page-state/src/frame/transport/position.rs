@@ -4,7 +4,7 @@ use crate::frame::transport;
 use crate::session::{Session, cluster_changes};
 use crate::stepper::Screen;
 use crate::view::View;
-use i18n::{T, cluster_events, explain, msg, num, raft_messages, say};
+use i18n::{T, cluster_events, explain, msg, raft_messages, say};
 use protocol::ViewKind;
 
 /// The current step.
@@ -52,9 +52,9 @@ pub fn position(t: T, s: &Session, v: &View) -> Option<Position> {
 
 /// Gives the position in the followed request. Overview's panel says the rest; other views get the stage's sentence.
 fn step(t: T, s: &Session, v: &View) -> Option<Position> {
-    if let Some(cursor) = transport::write_cursor(v) {
-        let label = say!(t, msg::NOW_PLACE, n = num(cursor.number as u64), of = num(cursor.count as u64));
-        return Some(Position { label, ..Position::default() });
+    // In Changes, the detail names the selected write.
+    if transport::write_cursor(v).is_some() {
+        return Some(Position::default());
     }
     let (path, cursor) = (&s.path, v.stepper.cursor(&s.path));
     let (label, failed) = match cursor.screen {

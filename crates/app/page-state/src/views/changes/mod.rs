@@ -1,9 +1,10 @@
 //! What is selected in Changes.
 
 pub mod arrow;
-pub mod diagram;
+pub mod grid;
+pub mod writer;
 
-use protocol::explanation::changes::{Cursor, Fold, Scope, Selection};
+use protocol::explanation::changes::{Cursor, Focus, Scope, Selection};
 
 /// The selection, and what the transport needs of its result.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,10 +24,10 @@ pub enum ChangesAction {
     Scope(Option<Scope>),
     /// Selects a write, in the scope that is shown if that has it.
     Select(u64),
-    /// Selects a write in the scope of its own command, for a link from another view.
+    /// Selects a write in the scope of its own command, and unfolds its object, for a link from another view.
     Reveal(u64),
-    /// Shows the writes of a fold one by one, or folds them again.
-    Toggle(Fold),
+    /// Folds or unfolds a row.
+    Focus(Focus),
     /// A result has arrived.
     Loaded {
         /// Its position.
@@ -46,13 +47,13 @@ impl ChangesSelection {
     pub fn apply(&mut self, action: ChangesAction) {
         let selection = &mut self.selection;
         match action {
-            ChangesAction::Scope(scope) => (selection.scope, selection.write) = (scope, None),
+            ChangesAction::Scope(scope) => *selection = Selection { scope, ..Selection::default() },
             ChangesAction::Select(id) => (selection.scope, selection.write) = (self.shown, Some(id)),
-            ChangesAction::Reveal(id) => (selection.scope, selection.write) = (None, Some(id)),
-            ChangesAction::Toggle(fold) => match selection.unfolded.iter().position(|open| *open == fold) {
-                Some(at) => _ = selection.unfolded.remove(at),
-                None => selection.unfolded.push(fold),
-            },
+            ChangesAction::Reveal(id) => {
+                *selection =
+                    Selection { write: Some(id), focus: Some(Focus::Reveal(id)), ..Selection::default() }
+            }
+            ChangesAction::Focus(focus) => selection.focus = Some(focus),
             ChangesAction::Loaded { cursor, scope } => (self.cursor, self.shown) = (cursor, scope),
         }
     }

@@ -35,7 +35,7 @@ fn a_deployment_leads_to_running_pods() {
     assert_eq!(lines(binding.comparison.as_ref().unwrap())[0], "+nodeName: node-1");
     assert_eq!(binding.effects[0], details[4].write);
     assert_eq!(binding.event_reasons, ["Pulling", "Pulled", "Created"]);
-    let arrows = page.changes(Some(scope), Some(binding.write.id)).arrows;
+    let arrows = page.figure(Selection { write: Some(binding.write.id), ..Selection::default() }, 7).arrows;
     assert_eq!(arrows.iter().filter(|arrow| !arrow.is_effect).count(), 3);
 
     let journal = page.session.world().sim().journal().records().changes().clone();
@@ -124,7 +124,7 @@ fn the_chain_ends_at_a_paused_scheduler_and_continues_when_it_resumes() {
     let scope = page.cause(APPLY);
     let pod = page.select(scope, Verb::Created, "Pod").write;
     let changes = page.changes(Some(scope), Some(pod.id));
-    let marked = changes.marks.iter().filter(|mark| mark.is_waiting).map(|mark| &mark.write);
+    let marked = changes.listed.iter().filter(|listed| listed.is_waiting).map(|listed| &listed.write);
     let (kinds, pods): (Vec<_>, Vec<_>) = marked.map(|w| (&*w.target.kind, w.revision.to_string())).unzip();
     assert_eq!(kinds, ["Pod"; 3]);
     let expected =
@@ -207,12 +207,12 @@ fn a_revision_with_several_keys_is_one_write() {
     let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
     page.cause("etcdctl put /a 1; etcdctl put /b 1; etcdctl put /c 1");
     let scope = page.cause("etcdctl del --prefix /");
-    let expected = "1 write, and none in response · 1 write changed several keys";
+    let expected = "The command made 1 write. 3 keys are gone.";
     assert_eq!((page.describe(scope).lines().next(), page.writes_of(scope).len()), (Some(expected), 3));
 }
 
 #[test]
-fn the_writes_that_follow_from_two_commands_are_counted_as_shared() {
+fn the_writes_that_follow_from_two_commands_are_said_to_be_shared() {
     let mut page = cluster();
     page.fault(Fault::Pause { process: "kube-controller-manager".into() });
     page.cause("kubectl create deployment web --image=nginx");
@@ -220,7 +220,7 @@ fn the_writes_that_follow_from_two_commands_are_counted_as_shared() {
     page.fault(Fault::Resume { process: "kube-controller-manager".into() });
     page.pass(5);
     let totals = page.changes(Some(scope), None).totals.unwrap();
-    assert!(totals.caused > 10 && totals.shared == totals.caused, "{totals:?}");
+    assert!(totals.caused > 10 && totals.is_shared, "{totals:?}");
 }
 
 #[test]

@@ -86,13 +86,13 @@ fn many_siblings_are_folded_and_many_writes_are_paged() {
     let mut page = Page::new(Config { nodes: 0, ..Config::default() }, 1);
     let scope = page.cause("kubectl create deployment web --image=nginx --replicas=150");
     let first = page.changes(Some(scope), None);
-    let rows: Vec<_> =
-        first.lanes.iter().map(|lane| (lane.target.kind.as_str(), lane.depth, lane.count)).collect();
-    let pod = ("Pod", 2, 1);
-    assert_eq!(rows, [("Deployment", 0, 1), ("ReplicaSet", 1, 1), pod, pod, pod, ("Pod", 2, 147)]);
-    assert_eq!((first.marks.len(), first.earlier), (100, None));
-    let second = page.changes(Some(scope), first.later);
-    assert_eq!((second.cursor.number, second.earlier), (101, Some(first.marks[99].write.id)));
+    let rows = rows(&page.figure(Selection::default(), 7));
+    assert_eq!(
+        (rows.len(), &*rows[0], &*rows[5]),
+        (7, "Deployment web: 0 of 150 ready", "    147 Pods: stored")
+    );
+    assert_eq!((first.listed.len(), first.earlier), (100, None));
+    assert_eq!(page.changes(Some(scope), first.later).earlier, Some(first.listed[99].write.id));
 }
 
 #[test]
@@ -104,8 +104,8 @@ fn an_ownership_cycle_has_rows() {
             "kubectl create cm {name}; kubectl patch cm {name} -p 'metadata: {{ownerReferences: [{reference}]}}'"
         )
     };
-    let scope = page.cause(&format!("{}; {}", own("a", "b"), own("b", "a")));
-    assert_eq!(page.changes(Some(scope), None).lanes.len(), 2);
+    page.cause(&format!("{}; {}", own("a", "b"), own("b", "a")));
+    assert_eq!(page.figure(Selection::default(), 7).rows.len(), 2);
 }
 
 #[test]
@@ -131,5 +131,5 @@ fn a_restore_ends_the_records_before_anything_is_written() {
     page.enter(1, "sed -i 's#/var/lib/etcd$#/srv/new#' /etc/kubernetes/manifests/etcd.yaml");
     page.pass(5);
     let changes = page.changes(Some(Scope::Everything), None);
-    assert_eq!((changes.gap, changes.marks), (Some((Gap::Restore, 3)), Vec::new()));
+    assert_eq!((changes.gap, changes.listed), (Some((Gap::Restore, 3)), Vec::new()));
 }

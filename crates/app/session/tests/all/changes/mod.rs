@@ -3,15 +3,18 @@
 //! After an intended change, run with `INSTA_UPDATE=always` and read the difference in `snapshots`.
 
 mod chains;
+mod figure;
 mod limits;
 mod migration;
 
 use crate::common::Page;
 use i18n::{T, changes as words};
 use protocol::Config;
-use protocol::explanation::changes::{Changes, Detail, Scope, Selection, Verb, Write};
+use protocol::explanation::changes::{
+    Changes, Detail, Figure, Focus, Objects, Scope, Selection, Space, Verb, Write,
+};
 use protocol::explanation::{Comparison, LineKind};
-use protocol::query::ChangesQuery;
+use protocol::query::{ChangesFigureQuery, ChangesQuery};
 use std::fmt::Write as _;
 
 const APPLY: &str = "kubectl apply -f web.yaml";
@@ -30,11 +33,21 @@ impl Page {
     }
 
     fn changes(&mut self, scope: Option<Scope>, write: Option<u64>) -> Changes {
-        self.query(ChangesQuery { selection: Selection { scope, write, unfolded: Vec::new() } })
+        self.query(ChangesQuery { selection: Selection { scope, write, ..Selection::default() } })
+    }
+
+    /// Returns a figure that is as wide as on a laptop.
+    fn figure(&mut self, selection: Selection, rows: usize) -> Figure {
+        self.query(ChangesFigureQuery { selection, space: Space { rows, width: 400 } })
     }
 
     fn writes_of(&mut self, scope: Scope) -> Vec<Write> {
-        self.changes(Some(scope), None).marks.into_iter().map(|mark| mark.write).collect()
+        self.changes(Some(scope), None)
+            .listed
+            .into_iter()
+            .filter(|w| !w.is_background)
+            .map(|w| w.write)
+            .collect()
     }
 
     /// Selects the first write of a scope that does this to an object of a kind.
@@ -47,24 +60,33 @@ impl Page {
     /// Describes a scope as its totals, its rows and its table.
     fn describe(&mut self, scope: Scope) -> String {
         let (t, changes) = (T::default(), self.changes(Some(scope), None));
-        let (main, rest) = words::totals(t, &changes.totals.expect("there is a scope"));
-        let mut out = format!("{main} {rest}\n\n");
-        for lane in &changes.lanes {
-            let name =
-                if lane.count > 1 { format!("× {}", lane.count) } else { lane.target.short_name.clone() };
-            writeln!(out, "{}{} {name}", "  ".repeat(lane.depth), lane.target.kind).unwrap();
-        }
-        changes
-            .folds
-            .iter()
-            .for_each(|folded| writeln!(out, "{}", words::fold(t, folded.fold, folded.count)).unwrap());
-        for mark in &changes.marks {
-            let revision = changes.columns[mark.column].map_or("  -".into(), |revision| revision.to_string());
-            let (write, origin) = (words::write(t, &mark.write), words::origin(t, mark.origin));
-            write!(out, "\n{revision} {write}  <- {origin} {:?}", mark.causes).unwrap();
+        let headline = words::summary(t, &changes).expect("there is a scope");
+        let mut out = format!("{} {}\n\n", headline.lead, headline.rest);
+        let figure = self.figure(Selection { scope: Some(scope), ..Selection::default() }, 10);
+        rows(&figure).iter().for_each(|row| writeln!(out, "{row}").unwrap());
+        for listed in changes.listed.iter().filter(|listed| !listed.is_background) {
+            let revision = if listed.write.verb.is_conflict() {
+                "  -".into()
+            } else {
+                listed.write.revision.to_string()
+            };
+            let (write, origin) = (words::write(t, &listed.write), words::origin(t, listed.origin));
+            write!(out, "\n{revision} {write}  <- {origin} {:?}", listed.causes).unwrap();
         }
         out.replace('\u{a0}', " ")
     }
+}
+
+/// Returns the rows of a figure, each with its state.
+fn rows(figure: &Figure) -> Vec<String> {
+    let row = |row: &protocol::explanation::changes::Row| {
+        let name = match &row.objects {
+            Objects::One(target, _) => format!("{} {}", target.kind, target.short_name),
+            Objects::Several(kinds) => words::kinds(T::default(), kinds),
+        };
+        format!("{}{}: {}", "  ".repeat(row.depth), name.trim(), words::now(T::default(), row))
+    };
+    figure.rows.iter().map(row).collect()
 }
 
 /// Returns the added and removed lines of a comparison.

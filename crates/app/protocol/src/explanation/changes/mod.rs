@@ -1,5 +1,9 @@
 //! What a command caused: its writes, the writes that followed from them, and the chain of one.
 
+mod figure;
+
+pub use figure::{Arrow, Figure, Focus, Health, Mark, Objects, Row, Shape, Space, State};
+
 use super::Comparison;
 use crate::{RunId, TraceId};
 use serde::{Deserialize, Serialize};
@@ -14,48 +18,33 @@ pub enum Scope {
     Everything,
 }
 
-/// Writes that are too many to show one by one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Fold {
-    /// Events, unless a command wrote them itself.
-    Events,
-    /// Lease renewals, and whatever else a process writes at intervals.
-    Periodic,
-}
-
 /// What the user has chosen to see.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Selection {
     /// By default, the newest command of `write`, or else the newest that wrote or tried to.
     pub scope: Option<Scope>,
-    /// The ID of the selected write. By default, a command's first, or the newest of all.
+    /// The ID of the selected write. By default, the command's own in the open row, or the newest of all.
     pub write: Option<u64>,
-    /// The folds that are shown one by one.
-    pub unfolded: Vec<Fold>,
+    /// The object that is unfolded. By default, the first with a problem, or else the first workload.
+    pub focus: Option<Focus>,
+    /// The key, or the prefix that ends in `/`, to whose objects and what they own the view is limited.
+    pub subject: Option<String>,
 }
 
-/// The writes of a scope, of which a page around the selected one is laid out.
+/// The writes of a scope, apart from their [`Figure`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Changes {
     /// The line that the scope is, if it is one.
     pub line: Option<ScopeLine>,
     /// `None` if there is no scope and no command has written.
     pub totals: Option<Totals>,
+    /// What has come of the command, if there is more to say than that it is stored.
+    pub outcome: Option<Outcome>,
     /// Why earlier revisions are missing, and the first that is not. Only if this can concern the scope.
     pub gap: Option<(Gap, i64)>,
-    /// The rows, each object below its owner.
-    pub lanes: Vec<Lane>,
-    /// The revision of each column; `None` for an attempt that lost a conflict.
-    pub columns: Vec<Option<i64>>,
-    /// The page of writes, oldest first.
-    pub marks: Vec<Mark>,
-    /// Causes and effects of the selected write.
-    pub arrows: Vec<Arrow>,
-    /// The writers on this page.
-    pub legend: Vec<Legend>,
-    /// The folds that the scope has writes of.
-    pub folds: Vec<Folded>,
-    /// Where the selected write is among those that are not folded.
+    /// The page of the table that has the selected write, oldest first.
+    pub listed: Vec<Listed>,
+    /// The writes around the selected one.
     pub cursor: Cursor,
     /// The last write of the page before this one.
     pub earlier: Option<u64>,
@@ -69,6 +58,17 @@ pub struct Changes {
     pub kubelets: Vec<String>,
     /// The paused processes that have been sent events of this scope and have not read them.
     pub waiting: Vec<Waiting>,
+}
+
+/// What has come of a command.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Outcome {
+    /// Its workloads have all their Pods ready, which are this many.
+    Ready(u64),
+    /// This many of the keys no longer exist.
+    Deleted(usize),
+    /// The state of its first object with a problem, or else of its first.
+    Object(Target, State),
 }
 
 /// The line whose writes are shown.
@@ -100,16 +100,12 @@ pub struct Totals {
     pub own: usize,
     /// The number of other writes.
     pub caused: usize,
-    /// How many of those also lead back to another command; 0 for [`Scope::Everything`].
-    pub shared: usize,
-    /// The number of writes that changed several keys.
-    pub with_several_keys: usize,
-    /// The number of attempts that lost a conflict.
-    pub conflicts: usize,
+    /// Whether some of those are deletions by etcd, after a lease expired.
+    pub has_expiry: bool,
+    /// Whether some of those also lead back to another command; never for [`Scope::Everything`].
+    pub is_shared: bool,
     /// The revision of the first write; 0 if there is none.
     pub first: i64,
-    /// Nanoseconds from the first write to the last, other than the expiry of an Event.
-    pub duration: u64,
 }
 
 /// Why the records lack earlier revisions.
@@ -126,10 +122,8 @@ pub enum Gap {
 /// The position of the selected write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cursor {
-    /// Its number, from 1; 0 if there is no write.
-    pub number: usize,
-    /// The number of writes and attempts.
-    pub count: usize,
+    /// Its ID; `None` if there is no write.
+    pub selected: Option<u64>,
     /// The ID of the first write.
     pub first: Option<u64>,
     /// The ID of the write before it.
@@ -149,19 +143,6 @@ pub struct Target {
     pub name: String,
     /// The same, with `…` for the name of its owner if that is long and it starts with it.
     pub short_name: String,
-}
-
-/// A row of the diagram.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Lane {
-    /// The first of its objects.
-    pub target: Target,
-    /// The etcd key of that object.
-    pub key: String,
-    /// The number of objects in the row.
-    pub count: usize,
-    /// The number of owners above it.
-    pub depth: usize,
 }
 
 /// What a write did, from its effect on the key and from its request.
@@ -225,17 +206,13 @@ pub struct Write {
     pub target: Target,
 }
 
-/// A write in the diagram.
+/// A write in the table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Mark {
+pub struct Listed {
     /// The write.
     pub write: Write,
-    /// An index into [`Changes::lanes`].
-    pub lane: usize,
-    /// An index into [`Changes::columns`].
-    pub column: usize,
-    /// An index into [`Changes::legend`].
-    pub legend: usize,
+    /// Whether it is of an Event, or is made at intervals.
+    pub is_background: bool,
     /// What started it.
     pub origin: Origin,
     /// The revisions of its newest few causes.
@@ -244,41 +221,6 @@ pub struct Mark {
     pub more_causes: usize,
     /// Whether a paused process has yet to receive it.
     pub is_waiting: bool,
-}
-
-/// A cause and its effect, as indexes into [`Changes::marks`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Arrow {
-    /// The cause.
-    pub from: usize,
-    /// The effect.
-    pub to: usize,
-    /// Whether it starts at the selected write. The others lead to that.
-    pub is_effect: bool,
-}
-
-/// How a writer's marks look.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Legend {
-    /// Its name.
-    pub writer: String,
-    /// A capital letter, which no other writer on the page has.
-    pub letter: char,
-    /// From 0 to 7. A command has 0.
-    pub colour: u8,
-}
-
-/// The writes of one [`Fold`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Folded {
-    /// Which they are.
-    pub fold: Fold,
-    /// Their number in the scope.
-    pub count: usize,
-    /// Whether they are shown one by one.
-    pub is_open: bool,
-    /// The columns that some of them follow; empty if they are shown one by one.
-    pub ticks: Vec<usize>,
 }
 
 /// The selected write.

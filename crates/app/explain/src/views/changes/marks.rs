@@ -1,0 +1,153 @@
+//! Fits the writes to the width of the time axis.
+//!
+//! The axis gives the order of writes, not their distance: a mark follows the one before it by a step, and its neighbour
+//! in the same row by its width. If that is too long, writes of a row that are close merge. Those of folded rows merge
+//! first, then those that look alike, and last any.
+
+use super::describe;
+use protocol::explanation::changes::{Mark, Shape};
+use sim::Origin;
+use sim::journal::{Change, Effect};
+
+/// The width of a mark, and what each digit of its count adds, in px.
+const MARK: u32 = 24;
+const DIGIT: u32 = 8;
+/// The least and the greatest step, in px.
+const STEPS: (u32, u32) = (3, 96);
+/// Before writes that look different merge, those that look alike span at most this share of the axis.
+const MAX_SHARE: f64 = 0.125;
+
+/// A write, and its row.
+pub(super) struct Placed<'a> {
+    pub change: &'a Change,
+    pub row: usize,
+    /// Whether the row folds other objects at the top level, so that only a command's own writes have an icon.
+    pub is_folded: bool,
+}
+
+impl Placed<'_> {
+    /// Returns its writer and its shape; `None` for a dot.
+    fn look(&self) -> Option<(&str, Shape)> {
+        let has_icon = !self.is_folded || self.change.cause.origin() == Origin::Command;
+        has_icon.then(|| (&*self.change.writer.name, shape(self.change)))
+    }
+}
+
+fn shape(change: &Change) -> Shape {
+    match change.effect {
+        Effect::Put { version: 1, .. } => Shape::Created,
+        Effect::Put { .. } => Shape::Updated,
+        Effect::Delete => Shape::Deleted,
+        Effect::Conflict { .. } => Shape::Lost,
+    }
+}
+
+/// The writes of a mark, as indexes.
+struct Cluster {
+    writes: Vec<usize>,
+    count: usize,
+    has_icon: bool,
+    /// The revision that was counted last.
+    revision: i64,
+}
+
+impl Cluster {
+    fn width(&self) -> u32 {
+        let digits = if self.count > 1 { self.count.ilog10() + 1 } else { 0 };
+        MARK + DIGIT * if self.has_icon { digits } else { digits.saturating_sub(2) }
+            + u32::from(self.has_icon && digits > 0) * 4
+    }
+}
+
+/// Returns the marks of `writes`, which are in order. `is_waiting` tells whether a paused process lacks one.
+pub(super) fn fit(
+    writes: &[Placed],
+    rows: usize,
+    width: u32,
+    is_waiting: impl Fn(&Change) -> bool,
+) -> Vec<Mark> {
+    let mut reach = writes.len() as f64 / f64::from(width.max(1)) / 4.0;
+    let mut clusters = merge(writes, rows, 0.0);
+    while place(writes, &clusters, rows, STEPS.0).1 > width && reach <= 2.0 * writes.len() as f64 {
+        reach *= 1.25;
+        clusters = merge(writes, rows, reach);
+    }
+    let steps: Vec<_> = (STEPS.0..=STEPS.1).collect();
+    let step = steps
+        [steps.partition_point(|step| place(writes, &clusters, rows, *step).1 <= width).saturating_sub(1)];
+    let (centres, extent) = place(writes, &clusters, rows, step);
+    // What a whole step would not fill is shared out, so that the last mark ends the axis.
+    let (spare, first) =
+        (if step < STEPS.1 { width.saturating_sub(extent) } else { 0 }, centres.first().copied());
+    let span = centres.last().zip(first).map_or(1, |(last, first)| (last - first).max(1));
+    let mark = |(cluster, x): (&Cluster, &u32)| {
+        let changes = || cluster.writes.iter().map(|write| writes[*write].change);
+        let Placed { change, row, .. } = writes[cluster.writes[0]];
+        Mark {
+            write: describe(change),
+            ids: changes().map(|change| change.id).collect(),
+            count: cluster.count,
+            row,
+            x: x + spare * (x - first.unwrap_or(0)) / span,
+            width: cluster.width(),
+            has_icon: cluster.has_icon,
+            shape: if changes().all(|other| shape(other) == shape(change)) {
+                shape(change)
+            } else {
+                Shape::Updated
+            },
+            is_waiting: changes().any(&is_waiting),
+        }
+    };
+    clusters.iter().zip(&centres).map(mark).collect()
+}
+
+/// Merges the writes of each row that are within `reach` writes of each other, or further if they look alike. The keys
+/// of one revision always merge.
+fn merge(writes: &[Placed], rows: usize, reach: f64) -> Vec<Cluster> {
+    let (mut clusters, mut newest) = (Vec::<Cluster>::new(), vec![None::<usize>; rows]);
+    let further = |factor: f64| (reach * factor).min(writes.len() as f64 * MAX_SHARE).max(reach);
+    for (index, write) in writes.iter().enumerate() {
+        let joins = |cluster: &usize| {
+            let Cluster { writes: held, revision, .. } = &clusters[*cluster];
+            let reach = match (writes[held[0]].look(), write.look()) {
+                (None, None) => further(32.0),
+                (first, look) if first == look => further(8.0),
+                _ => reach,
+            };
+            (index - held[0]) as f64 <= reach || write.change.is_write() && *revision == write.change.revision
+        };
+        let at = newest[write.row].filter(joins).unwrap_or_else(|| {
+            clusters.push(Cluster { writes: Vec::new(), count: 0, has_icon: true, revision: 0 });
+            clusters.len() - 1
+        });
+        newest[write.row] = Some(at);
+        let cluster = &mut clusters[at];
+        cluster.writes.push(index);
+        cluster.has_icon &= write.look().is_some()
+            && write.change.writer.name == writes[cluster.writes[0]].change.writer.name;
+        if write.change.is_write() && cluster.revision != write.change.revision {
+            (cluster.count, cluster.revision) = (cluster.count + 1, write.change.revision);
+        }
+    }
+    clusters
+}
+
+/// Returns the centre of each mark and the length of the axis, in px. The keys of one revision are one above the other.
+fn place(writes: &[Placed], clusters: &[Cluster], rows: usize, step: u32) -> (Vec<u32>, u32) {
+    let (mut centres, mut ends) = (Vec::new(), vec![0; rows]);
+    let (mut x, mut previous) = (0, None::<&Change>);
+    for cluster in clusters {
+        let (Placed { change, row, .. }, half) = (&writes[cluster.writes[0]], cluster.width() / 2);
+        if previous
+            .replace(change)
+            .is_some_and(|before| !change.is_write() || before.revision != change.revision)
+        {
+            x += step;
+        }
+        x = x.max(ends[*row] + half);
+        ends[*row] = x + half;
+        centres.push(x);
+    }
+    (centres, ends.into_iter().max().unwrap_or(0))
+}

@@ -1,0 +1,98 @@
+//! The figure of Changes agrees with the journal and with the store.
+
+use crate::Verdict;
+use cluster::World;
+use protocol::explanation::changes::{Changes, Figure, Objects, Row, Scope, Space, State};
+use sim::journal::{Change, Records};
+use std::collections::BTreeSet;
+
+/// Returns the changes of a scope. Those of a command are found from their causes alone.
+fn changes_of(journal: &Records, scope: Scope) -> Vec<&Change> {
+    let mut revisions = BTreeSet::new();
+    let leads_back = |change: &&Change| {
+        let leads_back = scope == Scope::Everything
+            || change.cause.command().is_some_and(|own| scope == Scope::Command(own.id))
+            || change.cause.triggers().iter().any(|trigger| revisions.contains(&trigger.revision));
+        revisions.extend((leads_back && change.is_write()).then_some(change.revision));
+        leads_back
+    };
+    journal.changes().iter().filter(leads_back).collect()
+}
+
+fn count_revisions<'a>(changes: impl Iterator<Item = &'a Change>) -> usize {
+    BTreeSet::from_iter(changes.filter(|change| change.is_write()).map(|change| change.revision)).len()
+}
+
+pub fn check(world: &World, changes: &Changes, figure: &Figure, space: Space) -> Verdict {
+    let (journal, totals) = (&*world.sim().journal().records(), changes.totals.ok_or("no totals")?);
+    let all = changes_of(journal, totals.scope);
+    let count = count_revisions(all.iter().copied());
+    ensure!(totals.own + totals.caused == count, "{totals:?}, not {count} writes");
+    let mut ids: Vec<_> = figure.marks.iter().flat_map(|mark| &mark.ids).collect();
+    ids.sort();
+    ensure!(ids.into_iter().eq(all.iter().map(|change| &change.id)), "a write is not in exactly one mark");
+    ensure!(figure.selected == changes.cursor.selected, "the detail is of another write");
+    ensure!(figure.rows.len() <= space.rows, "{} rows do not fit", figure.rows.len());
+    let held = |mark: usize| figure.marks[mark].ids.iter().filter_map(|id| journal.get(*id));
+    let mut ends = vec![0; figure.rows.len()];
+    for (index, mark) in figure.marks.iter().enumerate() {
+        let (write, row) = (&mark.write, &figure.rows[mark.row]);
+        ensure!(mark.count == count_revisions(held(index)), "the mark of {write:?} has another count");
+        ensure!(
+            !mark.has_icon || held(index).all(|c| *c.writer.name == write.writer),
+            "{write:?}: another's icon"
+        );
+        ensure!(mark.x >= ends[mark.row] + mark.width / 2, "the mark of {write:?} overlaps another");
+        ends[mark.row] = mark.x + mark.width / 2;
+        ensure!(ends[mark.row] <= space.width, "the mark of {write:?} is clipped");
+        let Objects::One(target, _) = &row.objects else { continue };
+        let is_own = |change: &Change| explain::views::changes::describe(change).target == *target;
+        let folds = !row.is_open && row.toggle.is_some();
+        ensure!(folds || held(index).all(is_own), "{write:?} is in the row of {target:?}");
+        if let Some(change) = held(index).next().filter(|change| !folds || is_own(change)) {
+            state(world, &change.subject.key, row)?;
+        }
+    }
+    for arrow in &figure.arrows {
+        let is_cause =
+            |cause: &Change| held(arrow.to).any(|effect| effect.cause.trigger(cause.revision).is_some());
+        let (from, to) = (&figure.marks[arrow.from].write, &figure.marks[arrow.to].write);
+        ensure!(held(arrow.from).filter(|c| c.is_write()).any(is_cause), "{from:?} is not a cause of {to:?}");
+    }
+    Ok(())
+}
+
+/// Checks the state of a row against the value at its key.
+fn state(world: &World, key: &[u8], Row { state, objects, .. }: &Row) -> Verdict {
+    let value = world.with_store(|store| {
+        let row = store.row(store.key_index(key)?.modified())?;
+        (!row.tombstone).then(|| row.kv.value.clone())
+    });
+    let object = value.iter().flatten().find_map(|value| inspect::decode::object_json(value).ok()?);
+    let agrees = match (state, &value, &object) {
+        (State::Unknown, ..) => true,
+        (State::Deleted, value, _) => *value == Some(None),
+        (_, None | Some(None), _) => false,
+        (state, _, None) => *state == State::Stored,
+        (State::Terminating, _, Some(object)) => crate::outcome::is_marked(object),
+        (State::Ready(ready, wanted), _, Some(object)) => {
+            let has = |paths: [&str; 2], n: &u64| {
+                paths.iter().find_map(|p| object.int_at(p)).unwrap_or(0) == *n as i64
+            };
+            has(["status.readyReplicas", "status.numberReady"], ready)
+                && has(["spec.replicas", "status.desiredNumberScheduled"], wanted)
+        }
+        (State::Updated(n, _), _, Some(object)) => {
+            object.int_at("status.updatedReplicas").unwrap_or(0) == *n as i64
+        }
+        (State::Unobserved, _, Some(o)) => {
+            o.int_at("status.observedGeneration") < o.int_at("metadata.generation")
+        }
+        (State::Phase(word, _), _, Some(object)) => {
+            word == "NotReady" || object.at("status").is_some_and(|status| status.to_text().contains(word))
+        }
+        (State::Stored | State::Endpoints(_), _, Some(_)) => true,
+    };
+    ensure!(agrees, "{objects:?} is not {state:?}");
+    Ok(())
+}
