@@ -109,7 +109,6 @@ pub fn main(
                 has_api_server={session.has_api_server()}
                 {table}
                 {paused}
-                {size}
             />
         },
         ViewKind::Bytes => html! {

@@ -56,7 +56,7 @@ pub fn headline(t: T, detail: &Detail) -> String {
         t,
         key,
         writer = detail.write.writer,
-        object = title(&detail.write.target, &detail.write.target.name),
+        object = title(&detail.write.target, &detail.write.target.short_name),
         names
     )
 }

@@ -69,29 +69,26 @@ fn state(world: &World, key: &[u8], Row { state, objects, .. }: &Row) -> Verdict
         (!row.tombstone).then(|| row.kv.value.clone())
     });
     let object = value.iter().flatten().find_map(|value| inspect::decode::object_json(value).ok()?);
-    let agrees = match (state, &value, &object) {
-        (State::Unknown, ..) => true,
-        (State::Deleted, value, _) => *value == Some(None),
-        (_, None | Some(None), _) => false,
-        (state, _, None) => *state == State::Stored,
-        (State::Terminating, _, Some(object)) => crate::outcome::is_marked(object),
-        (State::Ready(ready, wanted), _, Some(object)) => {
-            let has = |paths: [&str; 2], n: &u64| {
-                paths.iter().find_map(|p| object.int_at(p)).unwrap_or(0) == *n as i64
-            };
-            has(["status.readyReplicas", "status.numberReady"], ready)
-                && has(["spec.replicas", "status.desiredNumberScheduled"], wanted)
+    let field = |path| object.as_ref().and_then(|object| object.at(path));
+    let count =
+        |paths: &[&'static str]| paths.iter().find_map(|path| field(*path)?.as_int()).unwrap_or(0) as u64;
+    let agrees = match (state, &value) {
+        (State::Unknown, _) => true,
+        (State::Deleted, value) => *value == Some(None),
+        (_, None | Some(None)) => false,
+        (State::Stored | State::Endpoints(_), _) => true,
+        // It is encrypted.
+        _ if object.is_none() => true,
+        (State::Terminating, _) => field("metadata.deletionTimestamp").is_some(),
+        (State::Ready(ready, wanted), _) => {
+            count(&["status.readyReplicas", "status.numberReady"]) == *ready
+                && count(&["spec.replicas", "status.desiredNumberScheduled"]) == *wanted
         }
-        (State::Updated(n, _), _, Some(object)) => {
-            object.int_at("status.updatedReplicas").unwrap_or(0) == *n as i64
+        (State::Updated(updated, _), _) => count(&["status.updatedReplicas"]) == *updated,
+        (State::Unobserved, _) => count(&["status.observedGeneration"]) < count(&["metadata.generation"]),
+        (State::Phase(word, _), _) => {
+            word == "NotReady" || field("status").is_some_and(|s| s.to_text().contains(word))
         }
-        (State::Unobserved, _, Some(o)) => {
-            o.int_at("status.observedGeneration") < o.int_at("metadata.generation")
-        }
-        (State::Phase(word, _), _, Some(object)) => {
-            word == "NotReady" || object.at("status").is_some_and(|status| status.to_text().contains(word))
-        }
-        (State::Stored | State::Endpoints(_), _, Some(_)) => true,
     };
     ensure!(agrees, "{objects:?} is not {state:?}");
     Ok(())

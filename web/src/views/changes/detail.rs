@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::figure::sign;
 use crate::actions::changes;
 use crate::components::diff::comparison;
+use crate::components::size::use_size;
 use crate::evidence::Item;
 use crate::highlight::other_object;
 use crate::state::view::{KeysAction, ViewAction};
@@ -16,16 +17,17 @@ use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 use i18n::{T, changes as words, msg, say};
 
+/// The height of a line of the diff, in px.
+const DIFF_LINE: i32 = 19;
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub detail: Detail,
-    /// Whether the view has space for more of the diff.
-    pub tall: bool,
 }
 
 #[component(DetailPanel)]
-pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
+pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
     let (t, write) = (ui.t, &detail.write);
     let suggests = ui.parts.offers(Tool::Suggestions);
     let step = detail.trace.filter(|_| suggests).map(|trace| {
@@ -52,7 +54,9 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
         let is_first = i == 0 || detail.causes[i - 1].origin != reason.origin;
         html! { <>if is_first { <p>{ words::because(t, reason.origin, true) }</p> }{ cause(ui, reason) }</> }
     });
-    let rows = if *tall { 14 } else { 7 };
+    let body = use_node_ref();
+    let rows = use_size(&body).filter(|size| size.width >= 600).map_or(0, |size| size.height / DIFF_LINE - 3);
+    let rows = rows.clamp(5, 14) as usize;
     let effects = detail.effects.iter().map(|effect| link(ui, effect));
     html! {
         <section class="detail-panel write-panel" aria-labelledby="write-title">
@@ -61,24 +65,12 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                 <h2 id="write-title" data-part={Item::Write(write.id).name()} aria-live="polite">
                     <span class="detail-name">{ words::label(t, write) }</span>
                     { " " }
-                    { words::headline(t, detail) }
+                    { joined(&words::headline(t, detail)) }
                 </h2>
                 <span class="spacer" />
                 { step }
             </header>
-            <div class="write-body" tabindex="0" role="group" aria-labelledby="write-title">
-                <div key={write.id}>
-                    { detail.comparison.as_ref().map(|c| other_object(comparison(ui, c, rows, None))) }
-                    <p class={detail.comparison.is_some().then_some("label")}>
-                        { words::stored(t, detail) }
-                        { " " }
-                        if suggests {
-                            <button class="link" data-do="open-history" onclick={history}>
-                                { t.s(msg::CHANGES_HISTORY) }
-                            </button>
-                        }
-                    </p>
-                </div>
+            <div class="write-body" ref={body} tabindex="0" role="group" aria-labelledby="write-title">
                 <dl key={format!("facts-{}", write.id)} data-part={Part::Causes.name()} data-part-rows="2">
                     <dt>{ t.s(msg::CHANGES_BECAUSE) }</dt>
                     <dd>
@@ -126,6 +118,18 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                         }
                     </dd>
                 </dl>
+                <div key={write.id}>
+                    { detail.comparison.as_ref().map(|c| other_object(comparison(ui, c, rows, None))) }
+                    <p class={detail.comparison.is_some().then_some("label")}>
+                        { words::stored(t, detail) }
+                        { " " }
+                        if suggests {
+                            <button class="link" data-do="open-history" onclick={history}>
+                                { t.s(msg::CHANGES_HISTORY) }
+                            </button>
+                        }
+                    </p>
+                </div>
             </div>
         </section>
     }
@@ -149,6 +153,11 @@ fn first_few(t: T, mut entries: Vec<Html>, unnamed: usize) -> Html {
     }
 }
 
+/// Keeps a line from breaking after the `…` of a short name.
+fn joined(text: &str) -> String {
+    text.replace('…', "…\u{2060}")
+}
+
 fn link(ui: &Ui, write: &Write) -> Html {
     let (select, text) = (changes::on_click(ui, ChangesAction::Select(write.id)), words::brief(ui.t, write));
     // The link is about to be replaced.
@@ -156,7 +165,9 @@ fn link(ui: &Ui, write: &Write) -> Html {
         crate::dom::focus(".write-body");
         e
     });
-    html! { <p><button class="link" {onclick}>{ words::label(ui.t, write) }</button>{ ": " }{ text }</p> }
+    html! {
+        <p><button class="link" {onclick}>{ words::label(ui.t, write) }</button>{ ": " }{ joined(&text) }</p>
+    }
 }
 
 fn cause(ui: &Ui, reason: &Reason) -> Html {

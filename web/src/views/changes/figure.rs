@@ -9,7 +9,7 @@ use crate::actions::changes;
 use crate::components::size::Size;
 use crate::query::use_query;
 use crate::state::views::changes::arrow::{Curve, Point};
-use crate::state::views::changes::grid::{Grid, HEAD, MARGIN};
+use crate::state::views::changes::grid::{Form, Grid, HEAD, MARGIN};
 use crate::state::views::changes::{ChangesAction, writer};
 use crate::ui::{Icon, Ui, icon};
 
@@ -41,7 +41,11 @@ pub fn write_figure(Props { ui, selection, is_shared, size }: &Props) -> Html {
     );
     let limit =
         selection.subject.as_ref().map(|_| msg::CHANGES_SUBJECT).or(is_shared.then_some(msg::CHANGES_SHARED));
-    let class = classes!("lanes", (grid.names == 0).then_some("two-lines"));
+    let class = match grid.form {
+        Form::Wide => "lanes",
+        Form::TwoLines => "lanes slim two-lines",
+        Form::Compact => "lanes slim compact",
+    };
     html! {
         <div {class} {style} role="group" aria-label={t.s(msg::CHANGES_DIAGRAM)}>
             <div class="lane-head">
@@ -111,8 +115,13 @@ fn name(ui: &Ui, Row { objects, depth, is_open, toggle, .. }: &Row) -> Html {
             key.clone(),
             html! {
                 <span class="object" lang="en">
-                    if !target.kind.is_empty() { <b>{ &target.kind }</b>{ " " } }
-                    <span>{ &target.short_name }</span>
+                    if target.kind.is_empty() {
+                        <span dir="rtl"><bdi dir="ltr">{ &target.name }</bdi></span>
+                    } else {
+                        <b>{ &target.kind }</b>
+                        { " " }
+                        <span>{ &target.short_name }</span>
+                    }
                 </span>
             },
         ),

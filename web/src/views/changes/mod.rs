@@ -39,7 +39,6 @@ pub struct Props {
     pub connected: bool,
     pub table: bool,
     pub paused: bool,
-    pub size: Size,
 }
 
 #[component(ChangesView)]
@@ -61,7 +60,7 @@ pub fn changes_view(props: &Props) -> Html {
         <PauseMenu ui={ui.clone()} cluster={props.cluster.clone()} names={changes.components.clone()} />
     };
     let detail = changes.detail.clone().map(|detail| {
-        html! { <DetailPanel ui={ui.clone()} {detail} tall={props.size.height > 800} /> }
+        html! { <DetailPanel ui={ui.clone()} {detail} /> }
     });
     html! {
         <div class="changes">

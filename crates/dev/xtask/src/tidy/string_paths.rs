@@ -15,7 +15,7 @@ const LIMITS: &[(&str, usize)] = &[
     ("app/inspect", 18),
     ("app/lesson", 8),
     ("app/session", 6),
-    ("dev/explain-check", 24),
+    ("dev/explain-check", 25),
     ("dev/fuzz", 3),
     ("dev/golden", 1),
     ("kubernetes/api", 1459),

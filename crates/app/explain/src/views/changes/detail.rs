@@ -1,6 +1,6 @@
 //! The selected write: its difference, its request, its causes and its effects.
 
-use super::{by_directness, describe, effects, is_event, unread_by};
+use super::{by_directness, cause, describe, effects, is_event, unread_by};
 use crate::compare::{Decrypt, Values};
 use crate::diff::shorten;
 use cluster::World;
@@ -28,9 +28,7 @@ pub(super) fn of(
     let readable = values.as_ref().and_then(|values| values.as_ref().ok());
     let triggers = by_directness(change);
     let causes = triggers.iter().take(NAMED).map(|trigger| {
-        // A lease can expire with several keys, each of which an earlier revision wrote.
-        let own_key_first = |cause: &&Change| cause.subject.key != change.subject.key;
-        let write = journal.at(trigger.revision).min_by_key(own_key_first).map(describe);
+        let write = cause(journal, change, trigger).map(describe);
         Reason { origin: trigger.origin, revision: trigger.revision, write }
     });
     let effects = effects(journal, change).into_iter();

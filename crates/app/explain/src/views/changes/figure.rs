@@ -5,16 +5,19 @@ use super::marks::{self, Placed};
 use super::rows::{self, Folded};
 use super::state::States;
 use super::tree::Tree;
-use super::{Shown, by_directness, effects, is_background, scope_of, unread_by, waiting};
+use super::{Shown, by_directness, cause, effects, is_background, scope_of, unread_by, waiting};
 use crate::compare::{Decrypt, printable};
 use cluster::World;
 use indexmap::IndexMap;
 use protocol::explanation::changes::{Arrow, Figure, Focus, Mark, Objects, Row, Selection, Space};
 use sim::Trigger;
 use sim::journal::{Change, Records};
+use std::collections::BTreeSet;
 
-/// The number of arrows that end at the selected write, of those that start there, and of those further back.
+/// The number of arrows that end at the selected write, and of those further back.
 const MAX_ARROWS: usize = 8;
+/// The number of its effects that are looked at.
+const MAX_EFFECTS: usize = 100;
 /// The number of characters of a key in a tooltip.
 const MAX_KEY: usize = 400;
 
@@ -79,21 +82,25 @@ fn row(tree: &Tree, states: &States, Folded { nodes, depth, is_open }: &Folded) 
     Row { objects, depth: *depth, is_open: *is_open, toggle, state, in_state }
 }
 
-/// Returns the arrows from the causes of the selected write and to its effects, other than Events. Further back, each
-/// write has only one, from its most direct cause.
+/// Returns the arrows from the causes of the selected write, and to its most direct effect in each row, other than
+/// Events. Further back, each write has only one, from its most direct cause.
 fn arrows(journal: &Records, marks: &[Mark], selected: &Change) -> Vec<Arrow> {
     let mark_of = |change: &Change| marks.iter().position(|mark| mark.ids.binary_search(&change.id).is_ok());
     let causes = |change: &Change| {
-        let at = |trigger: Trigger| journal.at(trigger.revision).find(|cause| mark_of(cause).is_some());
+        let at = |trigger: Trigger| cause(journal, change, &trigger).filter(|cause| mark_of(cause).is_some());
         by_directness(change).into_iter().filter_map(at).take(MAX_ARROWS).collect::<Vec<_>>()
     };
     let direct = causes(selected);
     let chain = core::iter::successors(direct.first().copied(), |effect| causes(effect).first().copied());
     let chain: Vec<_> = chain.take(MAX_ARROWS).collect();
+    let mut rows = BTreeSet::new();
     let effects = effects(journal, selected).into_iter().filter(|effect| !is_background(effect));
+    let effects = effects
+        .take(MAX_EFFECTS)
+        .filter(|effect| mark_of(effect).is_some_and(|at| rows.insert(marks[at].row)));
     let pairs = (direct.iter().map(|cause| (*cause, selected)))
         .chain(chain.windows(2).map(|pair| (pair[1], pair[0])))
-        .chain(effects.take(MAX_ARROWS).map(|effect| (selected, effect)));
+        .chain(effects.map(|effect| (selected, effect)));
     let mut arrows: Vec<Arrow> = Vec::new();
     for (cause, effect) in pairs {
         if let Some((from, to)) = mark_of(cause).zip(mark_of(effect))

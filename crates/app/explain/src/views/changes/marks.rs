@@ -1,21 +1,22 @@
 //! Fits the writes to the width of the time axis.
 //!
-//! The axis gives the order of writes, not their distance: a mark follows the one before it by a step, and its neighbour
-//! in the same row by its width. If that is too long, writes of a row that are close merge. Those of folded rows merge
-//! first, then those that look alike, and last any.
+//! The axis gives the order of writes, not their distance: a mark follows the one before it by a step, and its
+//! neighbour in the same row by its width. If that is too long, writes of a row that are close merge. Those of folded
+//! rows merge first, then those that look alike, and last any.
 
-use super::describe;
+use super::{describe, is_requested};
+use indexmap::IndexMap;
 use protocol::explanation::changes::{Mark, Shape};
-use sim::Origin;
 use sim::journal::{Change, Effect};
 
 /// The width of a mark, and what each digit of its count adds, in px.
 const MARK: u32 = 24;
 const DIGIT: u32 = 8;
-/// The least and the greatest step, in px.
+/// The least and the greatest step, in px. A dot takes a third of it.
 const STEPS: (u32, u32) = (3, 96);
-/// Before writes that look different merge, those that look alike span at most this share of the axis.
-const MAX_SHARE: f64 = 0.125;
+/// For dots, and for writes that look alike: how much further than others they merge, up to which share of the writes.
+const DOTS: (f64, f64) = (128.0, 0.2);
+const ALIKE: (f64, f64) = (16.0, 0.5);
 
 /// A write, and its row.
 pub(super) struct Placed<'a> {
@@ -28,7 +29,7 @@ pub(super) struct Placed<'a> {
 impl Placed<'_> {
     /// Returns its writer and its shape; `None` for a dot.
     fn look(&self) -> Option<(&str, Shape)> {
-        let has_icon = !self.is_folded || self.change.cause.origin() == Origin::Command;
+        let has_icon = !self.is_folded || is_requested(self.change);
         has_icon.then(|| (&*self.change.writer.name, shape(self.change)))
     }
 }
@@ -53,9 +54,11 @@ struct Cluster {
 
 impl Cluster {
     fn width(&self) -> u32 {
-        let digits = if self.count > 1 { self.count.ilog10() + 1 } else { 0 };
-        MARK + DIGIT * if self.has_icon { digits } else { digits.saturating_sub(2) }
-            + u32::from(self.has_icon && digits > 0) * 4
+        match (self.count, self.has_icon) {
+            (0 | 1, _) => MARK,
+            (count, true) => MARK + DIGIT / 2 + DIGIT * (count.ilog10() + 1),
+            (count, false) => MARK + DIGIT * count.ilog10().saturating_sub(1),
+        }
     }
 }
 
@@ -66,7 +69,7 @@ pub(super) fn fit(
     width: u32,
     is_waiting: impl Fn(&Change) -> bool,
 ) -> Vec<Mark> {
-    let mut reach = writes.len() as f64 / f64::from(width.max(1)) / 4.0;
+    let mut reach = writes.len() as f64 / f64::from(width.max(1)) / 16.0;
     let mut clusters = merge(writes, rows, 0.0);
     while place(writes, &clusters, rows, STEPS.0).1 > width && reach <= 2.0 * writes.len() as f64 {
         reach *= 1.25;
@@ -102,26 +105,29 @@ pub(super) fn fit(
     clusters.iter().zip(&centres).map(mark).collect()
 }
 
-/// Merges the writes of each row that are within `reach` writes of each other, or further if they look alike. The keys
-/// of one revision always merge.
+/// Merges the writes of each row that are within `reach` writes of each other. Those that look alike merge from further
+/// away, and across others. The keys of one revision always merge.
 fn merge(writes: &[Placed], rows: usize, reach: f64) -> Vec<Cluster> {
     let (mut clusters, mut newest) = (Vec::<Cluster>::new(), vec![None::<usize>; rows]);
-    let further = |factor: f64| (reach * factor).min(writes.len() as f64 * MAX_SHARE).max(reach);
+    let mut newest_alike = IndexMap::new();
+    let further = |(factor, share): (f64, f64)| (reach * factor).min(writes.len() as f64 * share).max(reach);
+    // Different writes merge only once those that look alike can merge no further.
+    let mixed_reach = (reach - writes.len() as f64 * ALIKE.1 / ALIKE.0).max(0.0);
     for (index, write) in writes.iter().enumerate() {
-        let joins = |cluster: &usize| {
-            let Cluster { writes: held, revision, .. } = &clusters[*cluster];
-            let reach = match (writes[held[0]].look(), write.look()) {
-                (None, None) => further(32.0),
-                (first, look) if first == look => further(8.0),
-                _ => reach,
-            };
+        let joins = |cluster: usize, reach: f64| {
+            let Cluster { writes: held, revision, .. } = &clusters[cluster];
             (index - held[0]) as f64 <= reach || write.change.is_write() && *revision == write.change.revision
         };
-        let at = newest[write.row].filter(joins).unwrap_or_else(|| {
-            clusters.push(Cluster { writes: Vec::new(), count: 0, has_icon: true, revision: 0 });
-            clusters.len() - 1
-        });
-        newest[write.row] = Some(at);
+        let look = (write.row, write.look());
+        let alike_reach = further(if look.1.is_some() { ALIKE } else { DOTS });
+        let alike = newest_alike.get(&look).copied().filter(|cluster| joins(*cluster, alike_reach));
+        let at =
+            alike.or(newest[write.row].filter(|cluster| joins(*cluster, mixed_reach))).unwrap_or_else(|| {
+                newest[write.row] = Some(clusters.len());
+                newest_alike.insert(look, clusters.len());
+                clusters.push(Cluster { writes: Vec::new(), count: 0, has_icon: true, revision: 0 });
+                clusters.len() - 1
+            });
         let cluster = &mut clusters[at];
         cluster.writes.push(index);
         cluster.has_icon &= write.look().is_some()
@@ -143,7 +149,7 @@ fn place(writes: &[Placed], clusters: &[Cluster], rows: usize, step: u32) -> (Ve
             .replace(change)
             .is_some_and(|before| !change.is_write() || before.revision != change.revision)
         {
-            x += step;
+            x += if cluster.has_icon { step } else { step / 3 };
         }
         x = x.max(ends[*row] + half);
         ends[*row] = x + half;

@@ -1,8 +1,8 @@
 //! Derives the Changes view from the journal.
 //!
 //! ```text
-//!   journal ─▶ the scope's changes ─▶ a tree of objects ─┬─▶ rows that fit, and their states ─▶ marks that fit ─▶ figure
-//!                                                        └─▶ the selected write, and its values ─▶ detail
+//!   the scope's changes ─▶ a tree of objects ─┬─▶ rows that fit, and their states ─▶ marks that fit ─▶ figure
+//!                                             └─▶ the selected write, and its values ─▶ detail
 //! ```
 //!
 //! The journal has no values, so a diff reads them from the store. After a compaction the view can still say who wrote
@@ -58,11 +58,22 @@ pub(crate) fn is_background(change: &Change) -> bool {
     is_event(change) || change.cause.origin() == Origin::Periodic
 }
 
+/// Reports whether a command asked for a change. The API server adds others to it, such as that of an address.
+fn is_requested(change: &Change) -> bool {
+    change.cause.origin() == Origin::Command && change.request.as_ref().is_none_or(|traced| traced.is_writers)
+}
+
 /// Returns the causes of a change, the most direct first: a watch event before a timer, and then the newest.
 fn by_directness(change: &Change) -> Vec<Trigger> {
     let mut triggers = change.cause.triggers().to_vec();
     triggers.sort_by_key(|trigger| (trigger.origin, -trigger.revision));
     triggers
+}
+
+/// Returns the write behind a trigger of a change. A lease can expire with several keys, each of which an earlier
+/// revision wrote, so that of the change's own key is preferred.
+fn cause<'a>(journal: &'a Records, change: &Change, trigger: &Trigger) -> Option<&'a Change> {
+    journal.at(trigger.revision).min_by_key(|cause| cause.subject.key != change.subject.key)
 }
 
 /// Returns the writes that a change led to, the most direct first: those that a watch event started before those of a
@@ -125,9 +136,11 @@ impl<'a> Shown<'a> {
             (tree.node_of(newest)?, None, newest)
         } else {
             let (open, outcome) = states.outcome(&tree)?;
-            let is_own = |change: &Change| change.cause.origin() == Origin::Command && change.is_write();
-            let is_added = |change: &Change| change.request.as_ref().is_some_and(|traced| !traced.is_writers);
-            (open, outcome, tree.changes(&[open]).into_iter().min_by_key(|c| (!is_own(c), is_added(c)))?)
+            (
+                open,
+                outcome,
+                tree.changes(&[open]).into_iter().min_by_key(|c| (!is_requested(c), !c.is_write()))?,
+            )
         };
         let selected = selection.write.and_then(|id| journal.get(id)).unwrap_or(default);
         Some(Shown { tree, changes, selected, open, outcome })

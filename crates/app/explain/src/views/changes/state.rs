@@ -4,6 +4,11 @@ use super::describe::target;
 use super::tree::{Node, Role, Tree};
 use crate::compare::Decrypt;
 use apimachinery::json::Json;
+use apimachinery::types::appsv1::{DaemonSet, Deployment};
+use apimachinery::types::batchv1::Job;
+use apimachinery::types::corev1::{Endpoints, PersistentVolumeClaim, Pod, Service};
+use apimachinery::types::metav1::PartialObjectMetadata;
+use apimachinery::types::{Marker, Typed};
 use bytes::Bytes;
 use cluster::World;
 use protocol::explanation::changes::{Health, Outcome, State};
@@ -52,38 +57,73 @@ impl<'a> States<'a> {
         if node.object.kind.is_empty() {
             return self.existence(node);
         }
-        let object = match self.object(&node.subject.key, last_revision(node)) {
-            Ok(object) => object,
-            Err(state) => return state,
-        };
-        // A custom resource can have any kind.
-        let is_built_in = matches!(object.str_at("apiVersion"), "v1" | "apps/v1" | "batch/v1");
-        match &*node.object.kind {
-            _ if !object.str_at("metadata.deletionTimestamp").is_empty() => State::Terminating,
-            _ if !is_built_in => State::Stored,
-            "Deployment" | "ReplicaSet" | "StatefulSet" | "ReplicationController" => {
-                workload(&object, "status.readyReplicas", "spec.replicas")
-            }
-            "DaemonSet" => workload(&object, "status.numberReady", "status.desiredNumberScheduled"),
-            "Pod" => pod(&object),
-            "PersistentVolumeClaim" => phase(object.str_at("status.phase")),
-            "Job" => ["Complete", "Failed"]
-                .into_iter()
-                .find(|end| holds(&object, end))
-                .map_or(State::Stored, phase),
-            "Service" if object.at("spec.selector").is_some() => self.endpoints(node),
-            _ => State::Stored,
-        }
+        let state =
+            self.object(&node.subject.key, last_revision(node)).and_then(|json| self.of_object(node, &json));
+        state.unwrap_or_else(|state| state)
     }
 
-    fn endpoints(&self, service: &Node) -> State {
-        let key = String::from_utf8_lossy(&service.subject.key).replacen("/specs/", "/endpoints/", 1);
-        let is_ready = |subset: &Json| !subset.items_at("addresses").is_empty();
-        match self.object(key.as_bytes(), 0) {
-            Ok(endpoints) => State::Endpoints(endpoints.items_at("subsets").iter().any(is_ready)),
-            Err(State::Deleted) => State::Endpoints(false),
-            Err(state) => state,
+    fn of_object(&self, node: &Node, json: &Json) -> Result<State, State> {
+        let head: PartialObjectMetadata = typed(json)?;
+        if head.metadata().deletion_timestamp().is_some() {
+            return Ok(State::Terminating);
         }
+        let workload = |observed: i64, ready: i64, wanted: i64| {
+            if observed < head.metadata().generation() {
+                return State::Unobserved;
+            }
+            State::Ready(ready.unsigned_abs(), wanted.unsigned_abs())
+        };
+        // A ReplicaSet and a StatefulSet have these fields of a Deployment too.
+        let replicated = |object: &Deployment| {
+            let status = object.status();
+            workload(
+                status.observed_generation(),
+                status.ready_replicas(),
+                object.spec().replicas().unwrap_or(0),
+            )
+        };
+        Ok(match (json.get("apiVersion").and_then(Json::as_str).unwrap_or(""), &*node.object.kind) {
+            ("apps/v1", "Deployment") => {
+                let deployment: Deployment = typed(json)?;
+                let updated = deployment.status().updated_replicas().unsigned_abs();
+                match replicated(&deployment) {
+                    State::Ready(ready, wanted) if ready >= wanted && updated < wanted => {
+                        State::Updated(updated, wanted)
+                    }
+                    state => state,
+                }
+            }
+            ("apps/v1", "ReplicaSet" | "StatefulSet") => replicated(&typed(json)?),
+            ("apps/v1", "DaemonSet") => {
+                let set: DaemonSet = typed(json)?;
+                let status = set.status();
+                workload(
+                    status.observed_generation(),
+                    status.number_ready(),
+                    status.desired_number_scheduled(),
+                )
+            }
+            ("batch/v1", "Job") => job(&typed(json)?),
+            ("v1", "Pod") => pod(&typed(json)?),
+            ("v1", "PersistentVolumeClaim") => {
+                phase(PersistentVolumeClaim::from_json(json).or(Err(State::Unknown))?.status().phase())
+            }
+            ("v1", "Service")
+                if !Service::from_json(json).or(Err(State::Unknown))?.spec().selector().is_empty() =>
+            {
+                self.endpoints(node)?
+            }
+            _ => State::Stored,
+        })
+    }
+
+    fn endpoints(&self, service: &Node) -> Result<State, State> {
+        let key = String::from_utf8_lossy(&service.subject.key).replacen("/specs/", "/endpoints/", 1);
+        let endpoints: Endpoints = match self.object(key.as_bytes(), 0) {
+            Err(State::Deleted) => Endpoints::new(),
+            json => typed(&json?)?,
+        };
+        Ok(State::Endpoints(endpoints.subsets().iter().any(|subset| !subset.addresses().is_empty())))
     }
 
     /// Returns the state of a row, and how many of its objects are in it unless all are.
@@ -147,24 +187,21 @@ fn ready_pods(states: &[State]) -> Option<(u64, u64)> {
     })
 }
 
-fn workload(object: &Json, ready: &str, wanted: &str) -> State {
-    let count = |path| object.int_at(path).unwrap_or(0).unsigned_abs();
-    let (ready, wanted, updated) = (count(ready), count(wanted), count("status.updatedReplicas"));
-    if count("status.observedGeneration") < count("metadata.generation") {
-        State::Unobserved
-    } else if object.str_at("kind") == "Deployment" && ready >= wanted && updated < wanted {
-        State::Updated(updated, wanted)
-    } else {
-        State::Ready(ready, wanted)
-    }
+fn typed<M: Marker>(json: &Json) -> Result<Typed<M>, State> {
+    Typed::from_json(json).or(Err(State::Unknown))
 }
 
-fn pod(object: &Json) -> State {
-    let containers = object.items_at("status.containerStatuses").iter();
-    let waiting =
-        containers.map(|status| status.str_at("state.waiting.reason")).find(|reason| !reason.is_empty());
-    match waiting.unwrap_or(object.str_at("status.phase")) {
-        "Running" if !holds(object, "Ready") => phase("NotReady"),
+fn job(job: &Job) -> State {
+    let mut conditions =
+        job.status().conditions().iter().filter(|c| c.status() == "True").map(|c| c.r#type());
+    conditions.find(|name| matches!(*name, "Complete" | "Failed")).map_or(State::Stored, phase)
+}
+
+fn pod(pod: &Pod) -> State {
+    let waiting = pod.status().container_statuses().iter().find_map(|status| status.state().waiting());
+    let is_ready = pod.status().conditions().iter().any(|c| c.r#type() == "Ready" && c.status() == "True");
+    match waiting.map_or(pod.status().phase(), |waiting| waiting.reason()) {
+        "Running" if !is_ready => phase("NotReady"),
         word => phase(word),
     }
 }
@@ -177,10 +214,4 @@ fn phase(word: &str) -> State {
         _ => Health::Failed,
     };
     State::Phase(crate::diff::shorten(word, 40), health)
-}
-
-/// Reports whether a condition of an object is true.
-fn holds(object: &Json, condition: &str) -> bool {
-    let is_true = |c: &Json| c.str_at("type") == condition && c.str_at("status") == "True";
-    object.items_at("status.conditions").iter().any(is_true)
 }

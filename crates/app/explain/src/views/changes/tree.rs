@@ -1,6 +1,6 @@
 //! The objects that a scope wrote, each below the one that it belongs to.
 
-use super::{by_directness, describe, is_background};
+use super::{by_directness, cause, describe, is_background};
 use indexmap::IndexMap;
 use protocol::explanation::changes::Verb;
 use sim::Origin;
@@ -107,12 +107,12 @@ impl<'a> Tree<'a> {
     fn parents(&self, journal: &Records, changes: &[&Change]) -> Vec<Option<usize>> {
         let names = self.nodes.iter().map(|Node { object: o, .. }| (&*o.name, &*o.kind, &*o.namespace));
         let names: IndexMap<_, _> = names.zip(0..).collect();
-        let is_requested = |change: &Change| change.request.as_ref().is_some_and(|traced| traced.is_writers);
-        let requested = changes.iter().filter(|change| is_requested(change));
+        let is_writers = |change: &Change| change.request.as_ref().is_some_and(|traced| traced.is_writers);
+        let requested = changes.iter().filter(|change| is_writers(change));
         let by_trace: IndexMap<_, _> =
             requested.filter_map(|c| Some((c.ctx()?.trace, self.node_of(c)?))).collect();
         let beside =
-            |change: &Change| by_trace.get(&change.ctx()?.trace).copied().filter(|_| !is_requested(change));
+            |change: &Change| by_trace.get(&change.ctx()?.trace).copied().filter(|_| !is_writers(change));
         let parent = |Node { object, changes, role, .. }: &Node| {
             if let Some((kind, name)) = &object.owner {
                 let find = |namespace| names.get(&(&**name, &**kind, namespace)).copied();
@@ -127,7 +127,7 @@ impl<'a> Tree<'a> {
                 Role::Affected
                     if matches!(describe(first).verb, Verb::Created | Verb::Marked | Verb::Deleted) =>
                 {
-                    self.node_of(journal.at(by_directness(first).first()?.revision).next()?)
+                    self.node_of(cause(journal, first, by_directness(first).first()?)?)
                 }
                 _ => None,
             }

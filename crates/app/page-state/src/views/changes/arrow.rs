@@ -35,8 +35,8 @@ impl Curve {
     pub fn between(from: Point, to: Point, marks: &[Point], top: f64) -> Curve {
         let is_near = |mark: &&Point| (from.0..=to.0).contains(&mark.0) && **mark != from && **mark != to;
         let others: Vec<_> = marks.iter().filter(is_near).copied().collect();
-        // A straight arrow between neighbours would be only its head.
-        let bends = &BENDS[usize::from(distance(from, to) < 3.0 * CLEARANCE)..];
+        // Between neighbours in a row, a straight arrow would have no space at all.
+        let bends = &BENDS[usize::from(from.1 == to.1 && distance(from, to) < 3.0 * CLEARANCE)..];
         let curves = bends.iter().map(|bend| Curve::bent(from, to, *bend));
         let rated = curves.map(|curve| (curve.clearance(&others, top), curve));
         rated.reduce(|best, next| if next.0 > best.0 { next } else { best }).expect("there are bends").1

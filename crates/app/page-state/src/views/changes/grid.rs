@@ -12,16 +12,33 @@ pub const MARGIN: i32 = 16;
 const LEGEND: i32 = 28;
 /// The width of the column *Now*.
 const NOW: i32 = 124;
+/// The number of rows that show a Deployment down to its Pods. There are never fewer.
+const MIN_ROWS: i32 = 4;
 /// The least and the greatest height of a row.
 const ROW: (i32, i32) = (24, 32);
-/// Below this width, a row's name and state are a line above its marks. That line has this height.
-const STACKED: (i32, i32) = (600, 18);
+/// Below this width, the names and the states do not both fit beside the marks.
+const NARROW: i32 = 600;
+/// The height of a line above the marks.
+const LINE: i32 = 18;
 /// Up to this many rows may be as low as they can. Further ones leave this much more to the detail.
-const DETAIL: (i32, i32) = (6, 48);
+const DETAIL: (i32, i32) = (7, 48);
+
+/// Where a row has its name and its state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// On each side of its marks.
+    Wide,
+    /// On a line above them, on a phone.
+    TwoLines,
+    /// On each side, with only a sign for the state, on a phone that has no height to spare.
+    Compact,
+}
 
 /// The columns and the rows of the figure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Grid {
+    /// The form of the rows.
+    pub form: Form,
     /// The width of the names; 0 if they are above the marks.
     pub names: i32,
     /// What the engine is to fill.
@@ -35,14 +52,18 @@ pub struct Grid {
 impl Grid {
     /// Fits the figure to a width and a height.
     pub fn new(width: i32, height: i32) -> Grid {
-        let is_stacked = width < STACKED.0;
-        let (names, now, above) =
-            if is_stacked { (0, 0, STACKED.1) } else { ((width / 4).clamp(204, 340), NOW, 0) };
-        let height = height - HEAD - if is_stacked { 2 * LEGEND - 8 } else { LEGEND };
+        let height = height - HEAD - if width < NARROW { 2 * LEGEND } else { LEGEND };
+        let (form, names, now, above) = if width >= NARROW {
+            (Form::Wide, (width * 3 / 10 - 20).clamp(204, 360), NOW, 0)
+        } else if height > MIN_ROWS * (ROW.0 + LINE) {
+            (Form::TwoLines, 0, 0, LINE)
+        } else {
+            (Form::Compact, 128, 16, 0)
+        };
         let roomy = (height - DETAIL.1) / (ROW.1 + above);
-        let rows = (height / (ROW.0 + above)).min(DETAIL.0).max(roomy).max(2);
+        let rows = (height / (ROW.0 + above)).min(DETAIL.0).max(roomy).max(MIN_ROWS);
         let space = Space { rows: rows as usize, width: (width - 2 * MARGIN - names - now).max(100) as u32 };
-        Grid { names, space, height, above }
+        Grid { form, names, space, height, above }
     }
 
     /// Returns the height of each of this many rows.
@@ -59,7 +80,8 @@ impl Grid {
 
 #[test]
 fn a_low_view_has_low_rows_and_a_phone_gives_the_axis_its_whole_width() {
-    let sizes = [(752, 340), (940, 170), (390, 300)].map(|(width, height)| Grid::new(width, height));
+    let sizes =
+        [(752, 340), (940, 170), (390, 300), (390, 60)].map(|(width, height)| Grid::new(width, height));
     let fitted = sizes.map(|grid| (grid.space.rows, grid.row(grid.space.rows), grid.space.width));
-    assert_eq!(fitted, [(7, 32, 392), (5, 24, 549), (5, 46, 358)]);
+    assert_eq!(fitted, [(7, 32, 391), (5, 24, 522), (5, 44, 358), (4, 24, 214)]);
 }

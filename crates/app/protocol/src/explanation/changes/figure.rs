@@ -137,7 +137,7 @@ pub struct Mark {
 }
 
 /// What the writes of a mark did to their keys.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Shape {
     /// They stored the first version.
     Created,

@@ -82,3 +82,32 @@ fn many_keys_are_folded_and_their_state_is_unknown_without_a_store() {
     page.fault(Fault::Crash { process: "m1".into() });
     assert_eq!(rows(&page.figure(Selection::default(), 1)), ["100 keys: unknown"]);
 }
+
+#[test]
+fn each_kind_has_its_own_state() {
+    let mut page = cluster();
+    let now = |page: &mut Page, line: &str| {
+        page.cause(line);
+        rows(&page.figure(Selection::default(), 7)).remove(0)
+    };
+    let template = "template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: nginx}]}}";
+    for (kind, more, state) in
+        [("StatefulSet", "replicas: 2", "2 of 2 ready"), ("DaemonSet", "", "1 of 1 ready")]
+    {
+        let spec = format!("{{selector: {{matchLabels: {{a: b}}}}, {template}, {more}}}");
+        let object = format!("apiVersion: apps/v1\\nkind: {kind}\\nmetadata: {{name: a}}\\nspec: {spec}");
+        assert_eq!(
+            now(&mut page, &format!("printf '{object}' | kubectl apply -f -")),
+            format!("{kind} a: {state}")
+        );
+    }
+    let finalizer = "kubectl create cm a; kubectl patch cm a -p 'metadata: {finalizers: [a.b/c]}'";
+    assert_eq!(
+        now(&mut page, &format!("{finalizer}; kubectl delete cm a --wait=false")),
+        "ConfigMap a: Terminating"
+    );
+    page.fault(Fault::Pause { process: "kube-scheduler".into() });
+    assert_eq!(now(&mut page, "kubectl run p --image=nginx"), "Pod p: Pending");
+    page.fault(Fault::Pause { process: "kube-controller-manager".into() });
+    assert_eq!(now(&mut page, "kubectl scale statefulset a --replicas=3"), "StatefulSet a: not processed");
+}

@@ -86,7 +86,12 @@ fn many_siblings_are_folded_and_many_writes_are_paged() {
     let mut page = Page::new(Config { nodes: 0, ..Config::default() }, 1);
     let scope = page.cause("kubectl create deployment web --image=nginx --replicas=150");
     let first = page.changes(Some(scope), None);
-    let rows = rows(&page.figure(Selection::default(), 7));
+    let figure = page.figure(Selection::default(), 7);
+    assert!(
+        figure.marks.iter().filter(|mark| mark.row < 6).all(|mark| mark.has_icon),
+        "writers are not merged"
+    );
+    let rows = rows(&figure);
     assert_eq!(
         (rows.len(), &*rows[0], &*rows[5]),
         (7, "Deployment web: 0 of 150 ready", "    147 Pods: stored")
