@@ -47,9 +47,9 @@ scenario:
   evidence: {view: raft, member: m3}
 recording: etcd/answer_members_across_regions
 limit:
-  en: This run has the latency of a local network. To try a longer one, set *Added delay* under *Links* in the playground's Raft view.
-  ko: 이 실행의 지연은 로컬 네트워크 수준입니다. 더 긴 지연은 플레이그라운드의 Raft 뷰에서 ‘링크’의 ‘추가 지연’으로 시험할 수 있습니다.
-  ja: この実行の遅延は、ローカルネットワーク相当です。より長い遅延は、プレイグラウンドのRaftビューにある「リンク」の「追加の遅延」で試せます。
+  en: This run has the latency of a local network. To try a longer one, select a member in the playground's Raft view, open one of its *Links*, and set *Added delay*.
+  ko: 이 실행의 지연은 로컬 네트워크 수준입니다. 더 긴 지연은 플레이그라운드의 Raft 뷰에서 멤버를 선택하고 ‘링크’ 하나를 열어 ‘추가 지연’으로 시험할 수 있습니다.
+  ja: この実行の遅延は、ローカルネットワーク相当です。より長い遅延は、プレイグラウンドのRaftビューでメンバーを選び、「リンク」の1つを開いて「追加の遅延」で試せます。
 advice:
   en: |
     Prefer three zones of one region, where the defaults normally work. Otherwise, measure the slowest round trip with `ping`. If it exceeds 100 ms, raise these settings, to the same values on all members:

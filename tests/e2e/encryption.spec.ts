@@ -72,7 +72,6 @@ test("encryption is enabled, all objects are rewritten, and the key is rotated",
   // While etcd is down that is unknown, so no step is offered.
   await app.showView("raft");
   for (const member of ["m1", "m2", "m3"]) {
-    await app.click(`.member-card[data-member="${member}"] .disc`);
     await app.do(`crash-${member}`);
   }
   await app.showView("encryption");

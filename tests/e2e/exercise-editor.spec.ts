@@ -4,6 +4,7 @@ import { parse, parseAllDocuments } from "yaml";
 import type { App } from "./support/app";
 import { LAPTOP, expect, test } from "./support/fixtures";
 import { SMALL_EXERCISE, handoutLink, openEditor, unpack, writeAndHandOut, writeYaml } from "./support/teaching";
+import { memberFault } from "./support/raft";
 
 const field = (app: App, path: string) => app.locator(`[data-field="${path}"]`);
 const exercises = (link: string) => parseAllDocuments(unpack(link)).map((document) => document.toJS());
@@ -112,8 +113,8 @@ test("commands, controls and selections are recorded as actions", async ({ open 
   await app.expectVisible("[data-recording]");
   await app.run("etcdctl put /a 1");
   await app.showView("raft");
-  await app.do("isolate-m1");
-  for (const member of ["m3", "m2"]) await app.click(`.member-card[data-member="${member}"] .disc`);
+  await memberFault(app, "m1", "isolate");
+  for (const member of ["m3", "m2"]) await app.click(`.raft .member[data-member="${member}"] .member-name`);
   await app.do("back-to-editor");
   await app.do("stop-recording");
   const cut = (to: string) => ({ fault: "cut", from: "m1", to, both: true });

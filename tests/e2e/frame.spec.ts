@@ -70,7 +70,6 @@ test("the status says what is wrong, and its panel rewinds and undoes a crash", 
   await app.expectText(STATUS, "Everything works");
   await app.advance(1000);
   await app.run("kubectl create cm kept");
-  await app.click('[data-member="m3"] .disc');
   await app.do("crash-m3");
   await app.advance(2000);
   await app.expectText(STATUS, "m3 is down");

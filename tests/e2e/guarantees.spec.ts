@@ -3,6 +3,7 @@
 import { PRIMARY } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
 import { CONCLUSION, stepTo } from "./support/stepping";
+import { memberFault, openTool } from "./support/raft";
 
 test("a stale read is drawn and links to its request, and every view names the cause", JOURNEY, async ({ open }) => {
   // The lesson opens the panel on a cluster without an API server, so the read is that of an etcd client.
@@ -13,8 +14,11 @@ test("a stale read is drawn and links to its request, and every view names the c
   await app.click('[data-workload="start"]');
   // A rewind to the start of the run undoes only the last input at that event.
   await app.advance(100);
-  await app.do("isolate-m3");
-  await app.expectVisible('[data-do="reconnect-m3"]');
+  // The lesson's step offers no faults.
+  await app.do("all-controls");
+  await app.do("members");
+  await memberFault(app, "m3", "isolate");
+  await openTool(app, "guarantees");
   await app.advance(10_000);
   await app.click('[data-workload="stop"]');
 

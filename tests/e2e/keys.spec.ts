@@ -52,8 +52,7 @@ test("every view shows the past, and an abandoned timeline can be reopened", JOU
   expect(await app.state("revision")).toBe(before);
   await app.expectText(STATUS, "Rewound");
   await app.showView("raft");
-  await app.click('.member-card[data-role="leader"] .disc');
-  await app.showTab("detail");
+  await app.click('.raft .member[data-role="leader"] .member-name');
   await app.expectText('[data-cell="member-revision"]', new RegExp(`\\b${before}\\b`));
   await app.click(PRIMARY);
   expect(await app.state("revision")).toBe(now);

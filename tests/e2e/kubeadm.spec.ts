@@ -77,7 +77,7 @@ test("the Raft view makes no claims across separate clusters", async ({ app }) =
   await app.run("sed -i 's#path: /var/lib/etcd$#path: /srv/new#' /etc/kubernetes/manifests/etcd.yaml; sleep 15");
   await app.run("etcdctl put a b");
   await app.showView("raft");
-  await app.expectText(".headline-bar", "2 separate clusters");
-  await app.expectText(".write-outcome", "only in the cluster that received it");
-  await expect(app.locator(".topology")).not.toContainText(/steps down|stale/i);
+  await app.expectText(".view-headline", "2 separate clusters");
+  await app.expectText(".raft-detail", "only in the cluster that received it");
+  await expect(app.locator(".raft-figure")).not.toContainText(/steps down|stale/i);
 });

@@ -86,8 +86,8 @@ test("a Raft log changes only when the message arrives", async ({ app }) => {
   await app.advance(500);
   await app.pause();
   await app.enter("etcdctl put /a hello");
-  const copies = () => app.locator(".raft-logs .log-entry", "hello").count();
-  for (let steps = 0; steps < 20 && !(await app.has(`${MOVING}:text-matches("^MsgApp ")`)); steps++)
+  const copies = () => app.locator(".raft .log-entry", "hello").count();
+  for (let steps = 0; steps < 20 && !(await app.has(`${MOVING}:text-matches("^Append ")`)); steps++)
     await app.click(PRIMARY);
   expect(await copies()).toBe(1);
   await arrive(app);

@@ -213,7 +213,7 @@ impl Keys {
             "d" | "D" => return message("deliver"),
             "x" | "X" => return message("drop"),
             "u" | "U" => return message("duplicate"),
-            "k" | "K" => return press(".raft tr:focus-within [data-do=link]"),
+            "k" | "K" => return press(".raft [data-do=link]"),
             "f" | "F" => self.field(if shift { -1 } else { 1 }),
             "c" | "C" => {
                 if let Some(path) = &self.chosen() {

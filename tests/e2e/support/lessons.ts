@@ -244,9 +244,10 @@ export class Learner {
     }
     await this.app.showView("raft");
     const name =
-      member === "leader" ? await this.app.attribute('.member-card[data-role="leader"]', "data-member") : member;
-    await this.activate(`.member-card[data-member="${name}"] .disc`);
-    await this.activate(`[data-do="${fault}-${name}"]`);
+      member === "leader" ? await this.app.attribute('.raft .member[data-role="leader"]', "data-member") : member;
+    if (fault === "crash" || fault === "restart") return this.activate(`[data-do="${fault}-${name}"]`);
+    await this.activate(`.raft .member[data-member="${name}"] .member-name`);
+    await this.activate(`.raft [data-fault="${fault}"]`);
   }
 
   private async configureEncryption(configuration: string) {

@@ -43,7 +43,7 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
     const keys = [...Array(Math.floor(from / columns)).fill("ArrowDown"), ...Array(from % columns).fill("ArrowRight")];
     for (const key of ["Home", ...keys, "Enter"]) await app.press(key, '.blocks [role="grid"]');
   } else if ("Member" in selection) {
-    await activate(`.member-card[data-member="${selection.Member}"] .disc`);
+    await activate(`.raft .member[data-member="${selection.Member}"] .member-name`);
   } else if ("Page" in selection) {
     await selectPage(app, selection.Page.Id);
   } else {

@@ -27,16 +27,21 @@ pub struct Props {
     pub children: Html,
 }
 
+/// Returns the class of a row, and the icon beside its caption.
+pub fn state_class(state: MemberState) -> (Option<&'static str>, Option<Icon>) {
+    match state {
+        MemberState::Leader => (Some("leads"), Some(Icon::Crown)),
+        MemberState::Down => (Some("down"), Some(Icon::X)),
+        MemberState::Plain | MemberState::Other => (None, None),
+    }
+}
+
 /// Fills the width and the height of its parent.
 #[component(MemberRow)]
 pub fn member_row(Props { ui, cluster, holds, member, children }: &Props) -> Html {
     let (menu, pointed) = (use_floating_menu(), use_state_eq(|| None));
     let (name, caption) = (&member.name, ui.t.s(member.caption));
-    let (state, sign) = match member.state {
-        MemberState::Leader => (Some("leads"), Some(Icon::Crown)),
-        MemberState::Down => (Some("down"), Some(Icon::X)),
-        MemberState::Plain | MemberState::Other => (None, None),
-    };
+    let (state, sign) = state_class(member.state);
     let class = if member.state == MemberState::Plain { "visually-hidden" } else { "member-caption" };
     let title = html! {
         <>
@@ -66,39 +71,7 @@ fn faults(
     pointed: &UseStateHandle<Option<Action>>,
     close: &Callback<()>,
 ) -> Html {
-    let t = ui.t;
-    let actions = Action::available(network, m);
-    let button = |&action: &Action| {
-        let (hover, focus) = (pointed.setter(), pointed.setter());
-        let (session, name, close) = (ui.session.clone(), m.name.clone(), close.clone());
-        let onclick = move |_| {
-            close.emit(());
-            session.dispatch(SessionAction::Member(name.clone(), action));
-        };
-        html! {
-            <button
-                key={action.name()}
-                data-fault={action.name()}
-                disabled={!action.is_enabled(network, m)}
-                aria-describedby={format!("if-{}", action.name())}
-                {onclick}
-                onpointerenter={move |_| hover.set(Some(action))}
-                onfocus={move |_| focus.set(Some(action))}
-            >
-                { t.s(action.label_key()) }
-            </button>
-        }
-    };
-    let preview = |&action: &Action| {
-        let (condition, consequence) = consequences::of_action(t, network, m, action);
-        html! {
-            <p id={format!("if-{}", action.name())} class={(**pointed == Some(action)).then_some("current")}>
-                <b>{ condition }</b>
-                { " " }
-                { consequence }
-            </p>
-        }
-    };
+    let (t, faults) = (ui.t, Faults { ui, network, member: m, pointed });
     html! {
         <>
             <p class="label">
@@ -112,10 +85,68 @@ fn faults(
             if let Some(obstacle) = consequences::obstacle(t, network.cluster, m, !ui.parts.headline) {
                 <p class="err">{ obstacle }</p>
             }
-            <>
-                { for actions.iter().map(button) }
-            </>
-            <div class="label member-previews">{ for actions.iter().map(preview) }</div>
+            { faults.buttons(&Action::available(network, m), "", close) }
+            { faults.previews(None) }
         </>
+    }
+}
+
+/// A member's faults, and what each would do.
+pub struct Faults<'a> {
+    pub ui: &'a Ui,
+    pub network: Network<'a>,
+    pub member: &'a Member,
+    /// The one that was last under the pointer, or had the focus.
+    pub pointed: &'a UseStateHandle<Option<Action>>,
+}
+
+impl Faults<'_> {
+    /// Renders a button for each of `actions`, which also calls `pressed`.
+    pub fn buttons(&self, actions: &[Action], class: &'static str, pressed: &Callback<()>) -> Html {
+        let button = |&action: &Action| {
+            let (hover, focus) = (self.pointed.setter(), self.pointed.setter());
+            let (session, name, pressed) =
+                (self.ui.session.clone(), self.member.name.clone(), pressed.clone());
+            let onclick = move |_| {
+                pressed.emit(());
+                session.dispatch(SessionAction::Member(name.clone(), action));
+            };
+            html! {
+                <button
+                    key={action.slot()}
+                    {class}
+                    data-fault={action.name()}
+                    disabled={!action.is_enabled(self.network, self.member)}
+                    aria-describedby={format!("if-{}", action.name())}
+                    {onclick}
+                    onpointerenter={move |_| hover.set(Some(action))}
+                    onfocus={move |_| focus.set(Some(action))}
+                >
+                    { self.ui.t.s(action.label_key()) }
+                </button>
+            }
+        };
+        actions.iter().map(button).collect()
+    }
+
+    /// Renders the previews, of which that of the pointed fault is visible, or else that of `default`.
+    pub fn previews(&self, default: Option<Action>) -> Html {
+        let actions = Action::available(self.network, self.member);
+        let current = self.pointed.filter(|action| actions.contains(action)).or(default);
+        let preview = |&action: &Action| {
+            let (condition, consequence) =
+                consequences::of_action(self.ui.t, self.network, self.member, action);
+            html! {
+                <p
+                    id={format!("if-{}", action.name())}
+                    class={(current == Some(action)).then_some("current")}
+                >
+                    <b>{ condition }</b>
+                    { " " }
+                    { consequence }
+                </p>
+            }
+        };
+        html! { <div class="label member-previews">{ for actions.iter().map(preview) }</div> }
     }
 }

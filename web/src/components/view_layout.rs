@@ -33,6 +33,9 @@ pub struct Props {
     /// The `data-part` of the headline.
     #[prop_or_default]
     pub headline_part: Option<&'static str>,
+    /// What is in the headline's place while a tool replaces the figure: its name, and the way back.
+    #[prop_or_default]
+    pub title: Html,
     /// The controls beside the headline.
     #[prop_or_default]
     pub tools: Vec<(Tool, Html)>,
@@ -61,6 +64,7 @@ pub fn view_layout(props: &Props) -> Html {
         <div class="view-layout">
             <div class="view-top">
                 { headline.map(|line| heading(line, props.headline_part)) }
+                { props.title.clone() }
                 <div class="view-tools">
                     { for tools }
                     if !items.is_empty() { <ToolMenu ui={props.ui.clone()} {items} /> }

@@ -26,7 +26,7 @@ use self::metrics::{Definition, MetricsView};
 use self::overview::picture::SimplePicture;
 use self::overview::start::Start;
 use self::overview::{Overview, Scene};
-use self::raft::{Raft, RaftDetails};
+use self::raft::Raft;
 use self::sizing::SizingView;
 use self::storage::StorageView;
 use self::watch_cache::CacheView;
@@ -148,7 +148,7 @@ pub fn main(
             />
         },
         ViewKind::Raft => {
-            html! { <Raft key={cluster} {ui} session={session.clone()} view={view.clone()} {size} /> }
+            html! { <Raft key={cluster} {ui} session={session.clone()} view={view.clone()} /> }
         }
         ViewKind::Cache => html! {
             <CacheView
@@ -201,7 +201,7 @@ pub fn detail(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, inspected
     let empty = || message(t.s(msg::INSPECTOR_EMPTY));
     match view.view_kind {
         ViewKind::Encryption if source.is_none() => message(t.s(msg::SNAPSHOT_CONFIG_DETAIL)),
-        ViewKind::Overview | ViewKind::Changes | ViewKind::Cache => {
+        ViewKind::Overview | ViewKind::Changes | ViewKind::Cache | ViewKind::Raft => {
             let followed = inspected.value.found().filter(|_| session.trace().is_some());
             let text = || inspector(inspected.text.clone(), None);
             inspector(followed, Some(Subject::Request)).or_else(text).unwrap_or_else(empty)
@@ -220,7 +220,6 @@ pub fn detail(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, inspected
                 _ => Html::default(),
             }
         }),
-        ViewKind::Raft => html! { <RaftDetails {ui} session={session.clone()} view={view.clone()} /> },
         ViewKind::Encryption => html! { <ConfigurationInForce {ui} /> },
         ViewKind::Sizing => sizing::detail(t),
         ViewKind::Storage => storage::page_uses(t),

@@ -5,10 +5,11 @@
 use protocol::explanation::{Explanation, Outcome};
 use protocol::query::encryption::{Encryption, StoredState, count};
 use protocol::query::network::{Network, Outlook};
+use protocol::query::raft::{Ahead, Refusal, Replication, Situation, UserWrite};
 use protocol::query::storage::{AlarmKind, Database};
 use protocol::query::versions::Versions;
 use protocol::query::watch_cache::Cache;
-use protocol::query::{DataSource, Form, Keys, Staleness, StoreCopy, StoredRow, Value};
+use protocol::query::{DataSource, Form, Keys, Member, Staleness, StoreCopy, StoredRow, Value};
 
 use crate::{T, msg, num, say, size};
 
@@ -238,35 +239,86 @@ pub fn is_protobuf_secret(value: &Value) -> bool {
     is_secret && value.layers.iter().any(|layer| layer.form == Form::Protobuf)
 }
 
-/// Says who votes, and whether they can commit.
-pub fn raft(t: T, network: Network) -> Headline {
-    let (cluster, n) = (network.cluster, network.running_voters());
-    let (tone, rest) = match network.outlook() {
-        Outlook::Split => (Tone::Failure, t.s(msg::LINE_RAFT_SEPARATE).into()),
-        Outlook::NoQuorum if n < cluster.quorum() => (Tone::Failure, say!(t, msg::LINE_RAFT_TOO_FEW, n)),
-        Outlook::NoQuorum => (Tone::Failure, t.s(msg::LINE_RAFT_DISCONNECTED).into()),
-        Outlook::Starting => (Tone::Warning, t.s(msg::LINE_RAFT_STARTING).into()),
-        Outlook::Election if let Some(text) = crate::raft::handing_over(t, cluster) => (Tone::Warning, text),
-        Outlook::Election => (Tone::Warning, t.s(msg::LINE_RAFT_ELECTION).into()),
-        Outlook::Held { leader } => (Tone::Warning, say!(t, msg::RAFT_THEN_HELD, leader)),
-        _ if let Some(text) = crate::raft::shutdown(t, network) => (Tone::Warning, text),
-        _ if network.depends_on_degraded_links(&[]) => (Tone::Warning, t.s(msg::LINE_RAFT_DEGRADED).into()),
-        _ if n == cluster.quorum() => (Tone::Plain, say!(t, msg::LINE_RAFT_NO_SPARE, n)),
-        Outlook::Commits { leader, reached } => {
-            (Tone::Plain, say!(t, msg::LINE_RAFT_COMMITS, leader, n = reached))
+/// Says who leads or may be elected, and what has become of the user's write.
+pub fn raft(t: T, network: Network, replication: &Replication) -> Headline {
+    let can_win = |winners: &[&Member]| match winners {
+        [only] => say!(t, msg::LINE_RAFT_ONLY_WINNER, name = only.name),
+        _ => say!(
+            t,
+            msg::LINE_RAFT_WINNERS,
+            names = t.list(&winners.iter().map(|m| &m.name).collect::<Vec<_>>())
+        ),
+    };
+    let (lead, rest) = match Situation::of(network, replication) {
+        Situation::Outlook(outlook) => return raft_outlook(t, network, outlook, replication.write.as_ref()),
+        Situation::Stranded { holder, is_doomed } => {
+            let rest = if is_doomed { msg::LINE_RAFT_STRANDED_DOOMED } else { msg::LINE_RAFT_STRANDED_REST };
+            (say!(t, msg::LINE_RAFT_STRANDED, name = holder.name), t.s(rest).into())
+        }
+        Situation::Refused { response, lacks_write, winners } => {
+            let candidate = &response.to;
+            let reason = match response.refusal {
+                Some(Refusal::LogBehind { .. }) if lacks_write => {
+                    say!(t, msg::LINE_RAFT_LACKS_WRITE, candidate)
+                }
+                Some(Refusal::LogBehind { .. }) => say!(t, msg::LINE_RAFT_BEHIND, candidate),
+                _ => String::new(),
+            };
+            let lead = say!(t, msg::LINE_RAFT_REFUSES, voter = response.from, candidate);
+            (lead, t.join(&[&reason, &can_win(&winners)]))
+        }
+        Situation::Election { winners, ahead } => {
+            let lead = match ahead {
+                Some(Ahead::Campaigns(m)) => say!(t, msg::LINE_RAFT_CAMPAIGNS, name = m.name),
+                _ => t.s(msg::LINE_RAFT_ELECTION).into(),
+            };
+            let rest = match ahead {
+                _ if let Some(text) = crate::raft::handing_over(t, network.cluster) => text,
+                Some(Ahead::TimesOutFirst(m)) if winners.len() > 1 => {
+                    say!(t, msg::LINE_RAFT_FIRST, name = m.name)
+                }
+                Some(Ahead::Campaigns(_)) => t.s(msg::LINE_RAFT_CAN_WIN).into(),
+                _ => can_win(&winners),
+            };
+            (lead, rest)
         }
     };
-    let rest = match crate::raft::handed_over(t, cluster) {
-        Some(handover) => format!("{rest} {handover}"),
-        None => rest,
+    Headline::new(Tone::Warning, lead, rest)
+}
+
+fn raft_outlook(t: T, network: Network, outlook: Outlook, write: Option<&UserWrite>) -> Headline {
+    let (cluster, n) = (network.cluster, network.running_voters());
+    let sentence = |text: String| say!(t, msg::SENTENCE, text);
+    let no_quorum = |tone, rest: &str| Headline::new(tone, t.s(msg::LINE_RAFT_NO_QUORUM), rest);
+    let (leader, reached) = match outlook {
+        Outlook::Split => {
+            return Headline::new(
+                Tone::Failure,
+                sentence(crate::raft::quorum(t, cluster)),
+                t.s(msg::LINE_RAFT_SEPARATE),
+            );
+        }
+        Outlook::NoQuorum if n < cluster.quorum() => {
+            return no_quorum(Tone::Failure, &say!(t, msg::LINE_RAFT_TOO_FEW, n));
+        }
+        Outlook::NoQuorum => return no_quorum(Tone::Failure, t.s(msg::LINE_RAFT_DISCONNECTED)),
+        Outlook::Starting => return no_quorum(Tone::Warning, t.s(msg::LINE_RAFT_STARTING)),
+        Outlook::Election => return Headline::new(Tone::Warning, t.s(msg::LINE_RAFT_ELECTION), ""),
+        Outlook::Held { leader } => {
+            return Headline::new(Tone::Warning, say!(t, msg::RAFT_THEN_HELD, leader), "");
+        }
+        Outlook::Commits { leader, reached } => (leader, reached),
     };
-    let member = cluster.configuration_of.as_ref().filter(|_| cluster.separate_clusters().is_empty());
-    Headline {
-        tone,
-        lead: say!(t, msg::SENTENCE, text = crate::raft::quorum(t, cluster)),
-        rest,
-        source: member.map(|member| say!(t, msg::LINE_SOURCE_CONFIGURATION, member)).unwrap_or_default(),
-    }
+    let leads = say!(t, msg::LINE_RAFT_LEADS, leader);
+    let (tone, rest) = match write.map(|write| crate::raft_write::state(t, cluster, write)) {
+        Some((Tone::Failure, lost)) => return Headline::new(Tone::Failure, sentence(lost), leads),
+        _ if let Some(text) = crate::raft::shutdown(t, network) => (Tone::Warning, text),
+        _ if network.depends_on_degraded_links(&[]) => (Tone::Warning, t.s(msg::LINE_RAFT_DEGRADED).into()),
+        Some((_, state)) => (Tone::Plain, sentence(state)),
+        None if n == cluster.quorum() => (Tone::Plain, say!(t, msg::LINE_RAFT_NO_SPARE, n)),
+        None => (Tone::Plain, say!(t, msg::LINE_RAFT_COMMITS, n = reached, all = network.voters())),
+    };
+    Headline::new(tone, leads, t.join(&[&rest, &crate::raft::handed_over(t, cluster).unwrap_or_default()]))
 }
 
 /// Says what the watch cache in `server` holds, and whether etcd agrees.

@@ -151,7 +151,7 @@ fn fault(t: T, fault: &Fault) -> Option<Control> {
         };
         at([t.s(place), name], t.s(key))
     };
-    let link = |from, to, key| at([t.s(msg::VIEW_RAFT), &format!("{from} → {to}")], t.s(key));
+    let link = |from: &str, to, key| at([t.s(msg::VIEW_RAFT), from, &format!("{from} → {to}")], t.s(key));
     Some(match fault {
         Fault::Crash { process: name } => process(name, msg::FAULT_CRASH),
         Fault::Stop { process: name } => process(name, msg::FAULT_STOP),

@@ -32,6 +32,7 @@ pub mod outcome;
 pub mod outline;
 pub mod raft;
 pub mod raft_messages;
+pub mod raft_write;
 pub mod read;
 pub mod sizing;
 pub mod terms;

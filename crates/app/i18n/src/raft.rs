@@ -1,6 +1,7 @@
 //! Words the membership and the leadership of the cluster.
 
 use protocol::query::network::Network;
+use protocol::query::raft::Replica;
 use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing, Startup};
 use trace::Shutdown;
 
@@ -61,6 +62,38 @@ pub fn role_in(cluster: &Cluster, m: &Member) -> Msg {
         _ if cluster.is_stale_leader(m) => msg::RAFT_ROLE_STALE,
         _ => role(m.role),
     }
+}
+
+/// Returns the role in a member's row, which tells a pre-candidate from a candidate.
+pub fn exact_role(cluster: &Cluster, m: &Member) -> Msg {
+    match caption(cluster, m) {
+        msg::ROLE_CANDIDATE if m.role == RaftRole::PreCandidate => msg::RAFT_ROLE_PRE_CANDIDATE,
+        caption => caption,
+    }
+}
+
+/// Returns what a member's row says beside its role: its term, and its votes or a timer that is about to matter.
+pub fn progress(t: T, network: Network, m: &Member, replica: &Replica) -> (String, Option<String>) {
+    let seconds = |ns: u64| format!("{:.1}", ns as f64 / 1e9);
+    // The quorums of separate clusters are unrelated.
+    let acts = network.is_running(m) && m.is_member() && network.cluster.separate_clusters().is_empty();
+    let pending = match m.role {
+        _ if !acts => None,
+        RaftRole::Candidate | RaftRole::PreCandidate => {
+            Some(say!(t, msg::RAFT_VOTES, n = replica.votes, quorum = network.quorum()))
+        }
+        RaftRole::Leader if !network.reaches_quorum(m) && !network.reaches_higher_term(m) => {
+            replica.steps_down_in.map(|left| say!(t, msg::RAFT_STEPS_DOWN, seconds = seconds(left)))
+        }
+        RaftRole::Follower
+            if !network.others(m).any(|peer| peer.role == RaftRole::Leader && network.reaches(peer, m)) =>
+        {
+            replica.election_timer.map(|timer| say!(t, msg::RAFT_TIMEOUT, seconds = seconds(timer.left)))
+        }
+        RaftRole::Learner => Some(t.s(msg::RAFT_NO_VOTE).into()),
+        _ => None,
+    };
+    (say!(t, msg::RAFT_TERM, n = m.term), pending)
 }
 
 /// Gives the number of voters and their quorum, without a full stop.
@@ -132,7 +165,12 @@ mod tests {
             let mut cluster =
                 Cluster { members: (1..).zip(members).map(member).collect(), ..Cluster::default() };
             cluster.members[0].shutdown = Some(shutdown);
-            crate::headline::raft(T::default(), Network { cluster: &cluster, holds: &[] }).rest
+            crate::headline::raft(
+                T::default(),
+                Network { cluster: &cluster, holds: &[] },
+                &Default::default(),
+            )
+            .rest
         };
         let draining = |members| headline(Shutdown::Draining, members);
         assert!(draining([(Leader, 2), (Follower, 2), (Follower, 2)]).ends_with("and then hands over."));

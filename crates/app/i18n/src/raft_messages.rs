@@ -1,23 +1,44 @@
 //! Describes Raft messages in words.
 
-use protocol::query::raft::{Delivery, Message};
+use protocol::query::raft::{Delivery, Meaning, Message, Refusal};
 
 use crate::{T, duration, msg, num, say};
 
-/// Describes a message's type, term and entries.
+/// Returns what a message says, in a word or two. An append names the entry at `followed`, if it carries that.
+pub fn label(t: T, m: &Message, followed: Option<u64>) -> String {
+    let key = match m.meaning() {
+        Meaning::Append => {
+            let carried = followed.filter(|index| (m.index + 1..=m.last_index()).contains(index));
+            return say!(t, msg::RAFT_SAYS_APPEND, n = num(carried.unwrap_or(m.last_index())));
+        }
+        Meaning::Commit => return say!(t, msg::RAFT_SAYS_COMMIT, n = num(m.commit)),
+        Meaning::Acknowledge | Meaning::HeartbeatResponse | Meaning::ReadIndexResponse => msg::RAFT_SAYS_OK,
+        Meaning::Mismatch | Meaning::NewerTerm | Meaning::Refuse { .. } => msg::RAFT_SAYS_NO,
+        Meaning::Grant { .. } => msg::RAFT_SAYS_YES,
+        Meaning::Campaign { .. } => msg::RAFT_SAYS_ELECT,
+        Meaning::Heartbeat => msg::RAFT_SAYS_HEARTBEAT,
+        Meaning::Proposal => msg::RAFT_SAYS_PROPOSAL,
+        Meaning::ReadIndex => msg::RAFT_SAYS_READ,
+        Meaning::Snapshot => msg::RAFT_SAYS_SNAPSHOT,
+        Meaning::TimeoutNow => msg::RAFT_SAYS_TAKE_OVER,
+        Meaning::Other => return m.kind.clone(),
+    };
+    t.s(key).into()
+}
+
+/// Describes a message in upstream's terms: its type, term and entries.
 pub fn describe(t: T, m: &Message) -> String {
-    let mut words = vec![m.kind.clone(), say!(t, msg::START_TERM_PLAIN, n = num(m.term))];
-    if m.entries > 0 && m.kind == "MsgApp" {
-        let last = m.index + u64::from(m.entries);
-        words.push(if m.entries == 1 {
-            say!(t, msg::NET_ENTRY, n = num(last))
-        } else {
-            say!(t, msg::NET_ENTRIES, from = num(m.index + 1), to = num(last))
-        });
-    } else if m.kind == "MsgAppResp" {
-        words.push(say!(t, if m.reject { msg::NET_REJECTS } else { msg::NET_HAS }, n = num(m.index)));
-    }
-    words.join(" · ")
+    let detail = match m.meaning() {
+        Meaning::Append if m.entries == 1 => Some(say!(t, msg::NET_ENTRY, n = num(m.last_index()))),
+        Meaning::Append => Some(say!(t, msg::NET_ENTRIES, from = num(m.index + 1), to = num(m.last_index()))),
+        Meaning::Acknowledge => Some(say!(t, msg::NET_HAS, n = num(m.index))),
+        Meaning::Mismatch => Some(say!(t, msg::NET_REJECTS, n = num(m.index))),
+        Meaning::Refuse { .. } => Some("reject".into()),
+        _ => None,
+    };
+    // Forwarded requests have no term.
+    let term = (m.term > 0).then(|| say!(t, msg::START_TERM_PLAIN, n = num(m.term)));
+    [Some(m.kind.clone()), term, detail].into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
 /// Describes whether a message has arrived by `now`.
@@ -32,35 +53,72 @@ pub fn delivery_text(t: T, m: &Message, now: u64) -> String {
 }
 
 /// Describes what a message does. `to` names its receivers.
-pub fn sentence(t: T, m: &Message, to: String) -> String {
-    let (from, index, last) = (&m.from, num(m.index), num(m.index + u64::from(m.entries)));
-    match (m.kind.as_str(), m.reject) {
-        ("MsgApp", _) if m.entries == 0 => say!(t, msg::RAFT_MSG_COMMIT, commit = num(m.commit), from, to),
-        ("MsgApp", _) if m.entries == 1 => say!(t, msg::RAFT_MSG_ENTRY, from, last, to),
-        ("MsgApp", _) => say!(t, msg::RAFT_MSG_ENTRIES, first = num(m.index + 1), from, last, to),
-        // A member responds like this, without an index, to a leader of an earlier term.
-        ("MsgAppResp", false) if m.index == 0 => say!(t, msg::RAFT_MSG_NEWER_TERM, from, to),
-        ("MsgAppResp", false) => say!(t, msg::RAFT_MSG_ACKNOWLEDGE, from, index, to),
-        ("MsgAppResp", true) => say!(t, msg::RAFT_MSG_REJECT, from, index, to),
-        ("MsgHeartbeat", _) => say!(t, msg::RAFT_MSG_HEARTBEAT, from, to),
-        ("MsgHeartbeatResp", _) => say!(t, msg::RAFT_MSG_HEARTBEAT_RESPONSE, from, to),
-        ("MsgPreVote", _) => say!(t, msg::RAFT_MSG_PRE_VOTE, from, to),
-        ("MsgPreVoteResp", false) => say!(t, msg::RAFT_MSG_PRE_VOTE_GRANTED, from, to),
-        ("MsgPreVoteResp", true) => say!(t, msg::RAFT_MSG_PRE_VOTE_REJECTED, from, to),
-        ("MsgVote", _) => say!(t, msg::RAFT_MSG_VOTE, from, to),
-        ("MsgVoteResp", false) => say!(t, msg::RAFT_MSG_VOTE_GRANTED, from, to),
-        ("MsgVoteResp", true) => say!(t, msg::RAFT_MSG_VOTE_REJECTED, from, to),
-        ("MsgProp", _) => say!(t, msg::RAFT_MSG_PROPOSAL, from, to),
-        ("MsgReadIndex", _) => say!(t, msg::RAFT_MSG_READ_INDEX, from, to),
-        ("MsgReadIndexResp", _) => say!(t, msg::RAFT_MSG_READ_INDEX_RESPONSE, from, index, to),
-        ("MsgSnap", _) => say!(t, msg::RAFT_MSG_SNAPSHOT, from, to),
-        ("MsgTimeoutNow", _) => say!(t, msg::RAFT_MSG_TIMEOUT_NOW, from, to),
-        _ => say!(t, msg::RAFT_MSG_OTHER, from, kind = m.kind, to),
-    }
+fn sentence(t: T, m: &Message, to: &str) -> String {
+    let (from, index, last) = (&m.from, num(m.index), num(m.last_index()));
+    let key = match m.meaning() {
+        Meaning::Commit => return say!(t, msg::RAFT_MSG_COMMIT, commit = num(m.commit), from, to),
+        Meaning::Append if m.entries == 1 => return say!(t, msg::RAFT_MSG_ENTRY, from, last, to),
+        Meaning::Append => return say!(t, msg::RAFT_MSG_ENTRIES, first = num(m.index + 1), from, last, to),
+        Meaning::Acknowledge => return say!(t, msg::RAFT_MSG_ACKNOWLEDGE, from, index, to),
+        Meaning::Mismatch => return say!(t, msg::RAFT_MSG_REJECT, from, index, to),
+        Meaning::ReadIndexResponse => return say!(t, msg::RAFT_MSG_READ_INDEX_RESPONSE, from, index, to),
+        Meaning::Other => return say!(t, msg::RAFT_MSG_OTHER, from, kind = m.kind, to),
+        Meaning::NewerTerm => msg::RAFT_MSG_NEWER_TERM,
+        Meaning::Heartbeat => msg::RAFT_MSG_HEARTBEAT,
+        Meaning::HeartbeatResponse => msg::RAFT_MSG_HEARTBEAT_RESPONSE,
+        Meaning::Campaign { is_pre_vote: true } => msg::RAFT_MSG_PRE_VOTE,
+        Meaning::Grant { is_pre_vote: true } => msg::RAFT_MSG_PRE_VOTE_GRANTED,
+        Meaning::Refuse { is_pre_vote: true } => msg::RAFT_MSG_PRE_VOTE_REJECTED,
+        Meaning::Campaign { .. } => msg::RAFT_MSG_VOTE,
+        Meaning::Grant { .. } => msg::RAFT_MSG_VOTE_GRANTED,
+        Meaning::Refuse { .. } => msg::RAFT_MSG_VOTE_REJECTED,
+        Meaning::Proposal => msg::RAFT_MSG_PROPOSAL,
+        Meaning::ReadIndex => msg::RAFT_MSG_READ_INDEX,
+        Meaning::Snapshot => msg::RAFT_MSG_SNAPSHOT,
+        Meaning::TimeoutNow => msg::RAFT_MSG_TIMEOUT_NOW,
+    };
+    say!(t, key, from, to)
+}
+
+/// Says why a message was sent, or what it is for.
+pub fn reason(t: T, m: &Message) -> &'static str {
+    t.s(match m.meaning() {
+        Meaning::Append | Meaning::Acknowledge => msg::RAFT_WHY_APPEND,
+        Meaning::Commit => msg::RAFT_WHY_COMMIT,
+        Meaning::Mismatch => msg::RAFT_WHY_MISMATCH,
+        Meaning::NewerTerm => msg::RAFT_WHY_NEWER_TERM,
+        Meaning::Heartbeat | Meaning::HeartbeatResponse => msg::RAFT_WHY_HEARTBEAT,
+        Meaning::Campaign { is_pre_vote: true } | Meaning::Grant { is_pre_vote: true } => {
+            msg::RAFT_WHY_PRE_VOTE
+        }
+        Meaning::Campaign { .. } | Meaning::Grant { .. } => msg::RAFT_WHY_VOTE,
+        Meaning::Refuse { .. } if m.refusal.is_none() => msg::RAFT_WHY_FORGOTTEN,
+        Meaning::Proposal => msg::RAFT_WHY_PROPOSAL,
+        Meaning::ReadIndex | Meaning::ReadIndexResponse => msg::RAFT_WHY_READ,
+        Meaning::Snapshot => msg::RAFT_WHY_SNAPSHOT,
+        Meaning::Refuse { .. } | Meaning::TimeoutNow | Meaning::Other => return "",
+    })
+}
+
+/// Says why a vote was not granted, if that is recorded.
+pub fn refusal(t: T, m: &Message) -> Option<String> {
+    let (voter, candidate) = if m.is_response() { (&m.from, &m.to) } else { (&m.to, &m.from) };
+    Some(match m.refusal.as_ref()? {
+        Refusal::Ignored(leader) => say!(t, msg::RAFT_REFUSAL_IGNORED, voter, leader),
+        Refusal::OldTerm(term) => say!(t, msg::RAFT_REFUSAL_OLD_TERM, voter, term),
+        Refusal::Voted(other) => say!(t, msg::RAFT_REFUSAL_VOTED, voter, other),
+        Refusal::HasLeader(leader) => say!(t, msg::RAFT_REFUSAL_HAS_LEADER, voter, leader),
+        Refusal::LogBehind { candidate: theirs, voter: own } if theirs.1 == own.1 => {
+            say!(t, msg::RAFT_REFUSAL_SHORTER, voter, candidate, theirs = num(theirs.0), own = num(own.0))
+        }
+        Refusal::LogBehind { candidate: theirs, voter: own } => {
+            say!(t, msg::RAFT_REFUSAL_OLDER, voter, candidate, theirs = theirs.1, own = own.1)
+        }
+    })
 }
 
 /// Returns the newest message of `log` if it was sent at `now`, with its copies to other members.
-pub fn just_sent(log: &[Message], now: u64) -> Vec<&Message> {
+fn just_sent(log: &[Message], now: u64) -> Vec<&Message> {
     let Some(newest) = log.last().filter(|m| m.sent == now) else { return Vec::new() };
     let content = |m: &Message| (m.sent, m.index, m.entries, m.reject);
     let is_copy =
@@ -68,36 +126,39 @@ pub fn just_sent(log: &[Message], now: u64) -> Vec<&Message> {
     log.iter().filter(is_copy).collect()
 }
 
-/// Returns the label and the text of the status line, if the cluster is paused where a message is sent.
-pub fn status(t: T, log: &[Message], now: u64) -> Option<(String, String)> {
-    let copies = just_sent(log, now);
-    let receivers = |matches: fn(Delivery) -> bool| {
-        let mut names: Vec<&str> =
-            copies.iter().filter(|m| matches(m.delivery)).map(|m| m.to.as_str()).collect();
+/// Describes the copies of a message in one sentence, and names the receivers that it has not reached.
+pub fn broadcast(t: T, copies: &[&Message]) -> String {
+    let receivers = |matches: fn(&Message) -> bool| {
+        let mut names: Vec<&str> = copies.iter().filter(|m| matches(m)).map(|m| m.to.as_str()).collect();
         names.sort_unstable();
         names.join(", ")
     };
-    let message = copies.last()?;
-    let mut text = sentence(t, message, receivers(|_| true));
-    let lost = receivers(|d| matches!(d, Delivery::Lost | Delivery::Dropped));
-    let held = receivers(|d| d == Delivery::Held);
-    for (some, all, to) in [
-        (msg::RAFT_MSG_LOST, msg::RAFT_MSG_LOST_ALL, lost),
-        (msg::RAFT_MSG_HELD, msg::RAFT_MSG_HELD_ALL, held),
+    let all = receivers(|_| true);
+    let mut text = copies.last().map(|message| sentence(t, message, &all)).unwrap_or_default();
+    for (some, every, to) in [
+        (msg::RAFT_MSG_LOST, msg::RAFT_MSG_LOST_ALL, receivers(Message::is_lost)),
+        (msg::RAFT_MSG_HELD, msg::RAFT_MSG_HELD_ALL, receivers(|m| m.delivery == Delivery::Held)),
     ] {
-        if to == receivers(|_| true) {
-            text = format!("{text} {}", t.s(all));
+        if to == all {
+            text = t.join(&[&text, t.s(every)]);
         } else if !to.is_empty() {
-            text = format!("{text} {}", say!(t, some, to));
+            text = t.join(&[&text, &say!(t, some, to)]);
         }
     }
+    text
+}
+
+/// Returns the label and the text of the status line, if the cluster is paused where a message is sent.
+pub fn status(t: T, log: &[Message], now: u64) -> Option<(String, String)> {
+    let copies = just_sent(log, now);
+    let message = copies.last()?;
     // Forwarded requests have no term.
     let label = if message.term > 0 {
         say!(t, msg::RAFT_MSG_TERM, n = num(message.term))
     } else {
         message.kind.clone()
     };
-    Some((label, text))
+    Some((label, broadcast(t, &copies)))
 }
 
 #[cfg(test)]

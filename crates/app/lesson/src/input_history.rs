@@ -54,7 +54,7 @@ impl InputHistory {
             // The command that opened the editor applies the text.
             Input::Edited { .. } => self.entered.iter_mut().for_each(|entered| entered.since = since),
             other => match &mut self.last_change {
-                // The faults of one control, such as Heal partition, enter together, between the same two events.
+                // The faults of one control, such as Isolate, enter together, between the same two events.
                 Some((inputs, first))
                     if first.event == before.event
                         && matches!((&inputs[0], other), (Input::Fault(_), Input::Fault(_))) =>

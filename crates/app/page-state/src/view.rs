@@ -30,7 +30,7 @@ pub use crate::views::keys::KeysAction;
 use crate::views::metrics::{MetricsAction, MetricsSelection};
 use crate::views::overview::picture::PictureSelection;
 use crate::views::presentation::Presentation;
-use crate::views::raft::{RaftAction, RaftState};
+use crate::views::raft::{RaftAction, RaftState, Selected};
 use crate::views::sizing::{Sizing, SizingAction};
 use crate::views::storage::{StorageAction, StorageSelection};
 use crate::views::watch_cache::{CacheAction, CacheSelection};
@@ -418,6 +418,7 @@ impl View {
             }
             ViewAction::Byte(_) => {}
             ViewAction::FollowNew => {
+                v.cluster.raft.selected = Selected::Write;
                 v.bytes.span = None;
                 v.cluster.picture = PictureSelection::default();
                 v.stepper.apply(StepperAction::Go(None, Position::Move(0, v.stepper.stride)));

@@ -159,6 +159,8 @@ mod tests {
             revision: 1,
             compact_revision: -1,
             election_timer: (0, 10),
+            votes: 0,
+            refusals: Default::default(),
             elected_in: 0,
             lead_transferee: 0,
             progress: vec![],

@@ -86,7 +86,7 @@ pub use config::{Config, Logger, ReadOnlyOption, RoleObserver};
 pub use node::{RawNode, Ready, Status};
 pub use progress::{Inflights, Progress, ProgressState};
 pub use quorum::{VoteResult, committed_index, vote_result};
-pub use raft::{ReadQuorum, ReadState, SoftState, StateRole};
+pub use raft::{ReadQuorum, ReadState, Refusal, SoftState, StateRole};
 pub use storage::{MemoryStorage, StorageError};
 
 /// The placeholder for "no node", such as an unknown leader. Node IDs are never 0.

@@ -6,7 +6,8 @@
 use crate::raft::Raft;
 use crate::storage::payload_size;
 use crate::{
-    ConfChangeV2, Config, ENTRY_CONF_CHANGE_V2, Error, NONE, Progress, ReadQuorum, ReadState, SoftState,
+    ConfChangeV2, Config, ENTRY_CONF_CHANGE_V2, Error, NONE, Progress, ReadQuorum, ReadState, Refusal,
+    SoftState,
 };
 use bytes::Bytes;
 use prost::Message as _;
@@ -343,6 +344,16 @@ impl RawNode {
     /// Returns the elapsed ticks of the election timer, and its timeout.
     pub fn election_timer(&self) -> (u32, u32) {
         (self.raft.election_elapsed, self.raft.randomized_election_timeout)
+    }
+
+    /// Counts the votes or pre-votes that this node has in its current campaign.
+    pub fn votes(&self) -> usize {
+        self.raft.tracker.tally().0
+    }
+
+    /// Returns, by candidate, why its latest request did not get this node's vote.
+    pub fn refusals(&self) -> &BTreeMap<u64, Refusal> {
+        &self.raft.refusals
     }
 
     /// Returns the index of the last entry, stable or not.

@@ -1,4 +1,4 @@
-//! The table of links. Each direction can be delayed, made lossy or cut, or hold messages of one type.
+//! A member's links. Each direction can be delayed, made lossy or cut, or hold messages of one type.
 
 use protocol::Fault;
 use protocol::query::network::Network;
@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::faults;
 use crate::actions::cluster;
-use crate::components::glossary::Prose;
+use crate::state::Ptr;
 use crate::state::views::raft::consequences;
 use crate::ui::Ui;
 use i18n::{Msg, T, duration, msg, say, vars};
@@ -31,71 +31,94 @@ const KINDS: [(&str, Msg); 10] = [
     ("", msg::HOLD_ALL),
 ];
 
-/// Renders one row for each direction of a link, or nothing if there are no links.
-pub fn links(ui: &Ui, c: &Cluster, messages: &Messages) -> Html {
-    let t = ui.t;
-    if c.links.is_empty() {
-        return Html::default();
-    }
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub cluster: Ptr<Cluster>,
+    pub messages: Ptr<Messages>,
+    /// The member's name.
+    pub member: String,
+}
+
+/// Lists each direction of the member's links with its faults, and has the controls of the one that is open.
+#[component(Links)]
+pub fn links(Props { ui, cluster, messages, member }: &Props) -> Html {
+    let (t, network, open) = (ui.t, Network { cluster, holds: &messages.rules }, use_state_eq(|| None));
+    let mut links: Vec<_> = cluster.links.iter().filter(|l| l.from == *member || l.to == *member).collect();
+    links.sort_by_key(|l| (l.to == *member, &l.from, &l.to));
+    let ends = |l: &Link| Some((l.from.clone(), l.to.clone()));
+    let button = |l: &&Link| {
+        let (is_open, setter) = (*open == ends(l), open.setter());
+        let next = ends(l).filter(|_| !is_open);
+        let faults = [
+            l.cut.then(|| format!("✕ {}", t.s(msg::LINKS_CUT))),
+            (l.delay > 0).then(|| delay(l.delay)),
+            (l.loss > 0).then(|| format!("{} {}", t.s(msg::LINKS_LOSS), loss(l.loss.into()))),
+            (!rules(network, l).is_empty()).then(|| t.s(msg::NET_HELD).into()),
+        ];
+        html! {
+            <button
+                class="button small"
+                data-link={format!("{}-{}", l.from, l.to)}
+                aria-pressed={is_open.to_string()}
+                onclick={move |_| setter.set(next.clone())}
+            >
+                <span class="cut" lang="en">{ format!("{} → {}", l.from, l.to) }</span>
+                for fault in faults.into_iter().flatten() {
+                    <b class={if l.cut { "bad" } else { "warn" }}>{ fault }</b>
+                }
+            </button>
+        }
+    };
     html! {
-        <section class="section wide" aria-label={t.s(msg::LINKS_TITLE)}>
-            <h3>{ t.s(msg::LINKS_TITLE) }</h3>
-            <table class="table links">
-                <thead>
-                    <tr>
-                        <th>{ t.s(msg::LINKS_ENDS) }</th>
-                        <th class="numeric">{ t.s(msg::LINKS_LATENCY) }</th>
-                        <th>{ t.s(msg::LINKS_SLOWER) }</th>
-                        <th>{ t.s(msg::LINKS_LOSS) }</th>
-                        <th>{ t.s(msg::LINKS_HOLDS) }</th>
-                        <th>{ t.s(msg::LINKS_FOLLOWS) }</th>
-                        <th><span class="visually-hidden">{ t.s(msg::TABLE_ACTIONS) }</span></th>
-                    </tr>
-                </thead>
-                <tbody>{ for c.links.iter().map(|l| row(t, c, l, messages)) }</tbody>
-            </table>
-            <p class="label"><Prose ui={ui.clone()} text={t.s(msg::LINKS_HINT)} /></p>
-        </section>
+        if !links.is_empty() {
+            <div class="raft-links" role="group" aria-label={t.s(msg::LINKS_TITLE)}>
+                <span class="label">{ t.s(msg::LINKS_TITLE) }</span>
+                <>{ for links.iter().map(button) }</>
+            </div>
+            <>{ for links.iter().filter(|l| *open == ends(l)).map(|l| controls(t, network, l)) }</>
+        }
     }
 }
 
-fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
-    let (from, to, both) = (l.from.clone(), l.to.clone(), false);
+fn rules(network: Network, l: &Link) -> Vec<HoldRule> {
+    network.holds.iter().filter(|rule| rule.from == l.from && rule.to == l.to).cloned().collect()
+}
+
+fn loss(per_thousand: u64) -> String {
+    format!("{}%", per_thousand / 10)
+}
+
+fn delay(ns: u64) -> String {
+    if ns == 0 { "0 ms".into() } else { format!("+{}", duration(ns)) }
+}
+
+fn controls(t: T, network: Network, l: &Link) -> Html {
+    let (from, to, both, rules) = (l.from.clone(), l.to.clone(), false, rules(network, l));
     let turn = if l.cut { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
-    let rules: Vec<HoldRule> =
-        messages.rules.iter().filter(|r| r.from == l.from && r.to == l.to).cloned().collect();
-    let held = rules.first().map(|r| r.kind.as_str());
-    let share = |n: u64| if n == 0 { "–".to_string() } else { format!("{}%", n / 10) };
-    let more = |n: u64| if n == 0 { "–".to_string() } else { format!("+{}", duration(n)) };
     let set_delay = change(l, |delay, l| (delay, l.loss));
     let set_loss = change(l, |loss, l| (l.delay, loss as u16));
-    let consequence = match held.filter(|_| !l.cut) {
-        Some(kind) => consequences::of_hold(t, l, kind),
-        None => consequences::of_link(t, Network { cluster: c, holds: &messages.rules }, &turn),
+    let consequence = match rules.first().filter(|_| !l.cut) {
+        Some(rule) => consequences::of_hold(t, l, &rule.kind),
+        None => consequences::of_link(t, network, &turn),
     };
     html! {
-        <tr>
-            <td lang="en" class="nowrap">{ format!("{} → {}", l.from, l.to) }</td>
-            <td class="numeric">{ duration(l.latency) }</td>
-            <td>{ choice(label(t, msg::LINKS_SLOWER_LABEL, l), &SLOWER, l.delay, more, set_delay) }</td>
-            <td>{ choice(label(t, msg::LINKS_LOSS_LABEL, l), &LOSS, u64::from(l.loss), share, set_loss) }</td>
-            <td>{ hold(t, l, &rules) }</td>
-            <td class="wrap label">
-                if l.cut {
-                    <span class="tag bad">{ "✕ " }{ t.s(msg::LINKS_CUT) }</span>
-                    { " " }
-                } else if held.is_some() {
-                    <span class="tag">{ "❙❙ " }{ t.s(msg::NET_HELD) }</span>
-                    { " " }
-                }
-                { consequence }
-            </td>
-            <td class="numeric">
-                <button class="button small" onclick={faults::on_click([turn.clone()])} data-do="link">
-                    { if l.cut { t.s(msg::FAULT_HEAL) } else { t.s(msg::FAULT_CUT) } }
-                </button>
-            </td>
-        </tr>
+        <div key={format!("{}-{}", l.from, l.to)} class="raft-link">
+            <button class="button small" onclick={faults::on_click([turn])} data-do="link">
+                { t.s(if l.cut { msg::FAULT_HEAL } else { msg::FAULT_CUT }) }
+            </button>
+            <label>
+                { t.s(msg::LINKS_SLOWER) }
+                { choice(label(t, msg::LINKS_SLOWER_LABEL, l), &SLOWER, l.delay, delay, set_delay) }
+            </label>
+            <label>
+                { t.s(msg::LINKS_LOSS) }
+                { choice(label(t, msg::LINKS_LOSS_LABEL, l), &LOSS, u64::from(l.loss), loss, set_loss) }
+            </label>
+            <label>{ t.s(msg::LINKS_HOLDS) }{ hold(t, l, &rules) }</label>
+            <span class="label">{ t.s(msg::LINKS_LATENCY) }{ " " }{ duration(l.latency) }</span>
+            <p>{ consequence }</p>
+        </div>
     }
 }
 
@@ -150,10 +173,9 @@ fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
             autocomplete="off"
             class="small holds"
             aria-label={label(t, msg::LINKS_HOLDS_LABEL, l)}
-            data-hold={format!("{}-{}", l.from, l.to)}
             {onchange}
         >
-            <option value="-" selected={rules.is_empty()}>{ "–" }</option>
+            <option value="-" selected={rules.is_empty()}>{ t.s(msg::HOLD_NONE) }</option>
             for (kind, description_key) in KINDS.iter() {
                 <option value={if kind.is_empty() { "*" } else { *kind }} selected={held(kind)}>
                     { [*kind, t.s(*description_key)].join(" ").trim().to_string() }

@@ -1,139 +1,157 @@
-//! The members' logs, aligned by index and labelled by term. The column of the user's write stays in view.
+//! The members' logs, aligned by index. The user's write has a column of its own.
 
+use i18n::{T, msg, num, say};
 use protocol::lesson::Part;
-use protocol::query::network::Network;
-use protocol::query::raft::{Replica, Replication};
-use protocol::query::{Entry, EntryState, Member};
+use protocol::query::{EntryState, Member};
 use yew::prelude::*;
 
-use super::term_color;
-use crate::state::view::ViewAction;
-use crate::state::views::raft::RaftAction;
-use crate::state::views::raft::logs::{Column, columns, label};
-use crate::ui::Ui;
-use i18n::{T, msg, num, say};
+use super::Props;
+use crate::state::views::raft::Selected;
+use crate::state::views::raft::layout::{Layout, Shape};
+use crate::state::views::raft::logs::{Cell, Column, Entries, cell, columns, label, written_value};
 
-fn entry_class(state: EntryState) -> &'static str {
-    match state {
-        EntryState::Committed => "log-entry",
-        EntryState::CommitPending => "log-entry commit-pending",
-        EntryState::Uncommitted => "log-entry uncommitted",
-    }
+/// From this width, in px, a column says that its entries are background activity.
+const WIDE: f64 = 112.0;
+
+/// The columns that all rows share.
+pub struct Logs<'a> {
+    props: &'a Props,
+    columns: Vec<Column>,
+    is_wide: bool,
+    is_one_line: bool,
 }
 
-fn cell(
-    t: T,
-    replication: &Replication,
-    m: &Member,
-    replica: &Replica,
-    column: Column,
-    class: Classes,
-) -> Html {
-    let (first, last) = column;
-    let overlapping: Vec<_> = replica.terms.iter().filter(|r| r.first <= last && r.last >= first).collect();
-    let Some((oldest, newest)) = overlapping.first().zip(overlapping.last()) else {
-        let compacted = replica.terms.first().is_some_and(|range| range.first > last);
-        return html! {
-            <td {class}>
-                <span class="label">
-                    { if compacted { t.s(msg::RAFT_LOG_COMPACTED) } else { t.s(msg::CLUSTER_ABSENT) } }
-                </span>
-            </td>
+impl<'a> Logs<'a> {
+    pub fn new(props: &'a Props, layout: &Layout) -> Logs<'a> {
+        let columns = columns(props.network(), &props.replication, layout.columns());
+        let (width, is_one_line) = (layout.log / columns.len() as f64, layout.shape == Shape::Line);
+        Logs { props, columns, is_wide: width >= if is_one_line { 1.5 * WIDE } else { WIDE }, is_one_line }
+    }
+
+    /// Returns the style that gives the columns their widths.
+    pub fn style(&self) -> String {
+        let share = |column: &Column| match self.props.write_index() {
+            _ if self.is_background(*column) => "minmax(0,10fr) ",
+            Some(index) if index == column.0 => "minmax(0,9fr) ",
+            _ => "minmax(0,7.5fr) ",
         };
-    };
-    let (from, to) = (oldest.first.max(first), newest.last.min(last));
-    let write = replication.write.as_ref().map(|write| &write.entry);
-    let is_this = |entry: &&Entry| first == last && (entry.index, entry.term) == (first, newest.term);
-    let user_entry = write.filter(is_this);
-    let entry = user_entry.or_else(|| m.log.iter().chain(&replica.entry_at_write).find(is_this));
-    let text = match entry {
-        Some(Entry { value: Some(value), .. }) => value.clone(),
-        _ if user_entry.is_some() => t.s(msg::RAFT_LOG_YOURS).to_string(),
-        Some(entry) if entry.size == 0 => t.s(msg::RAFT_LOG_NO_OP).to_string(),
-        Some(entry) => label(entry).to_string(),
-        None => say!(t, msg::RAFT_LOG_ENTRIES, n = num(to - from + 1)),
-    };
-    let terms = if oldest.term == newest.term {
-        num(newest.term)
-    } else {
-        format!("{}–{}", oldest.term, newest.term)
-    };
-    let state = EntryState::of(replication, m, to, newest.term);
-    html! {
-        <td {class}>
-            <div
-                class={entry_class(state)}
-                style={(oldest.term == newest.term).then(|| term_color(newest.term))}
-                title={entry.map(|entry| entry.summary.clone())}
-            >
-                <b>{ say!(t, msg::RAFT_TERM, n = terms) }</b>
-                <span class="cut">{ text }</span>
-                if state != EntryState::Committed {
-                    <span class="visually-hidden">{ t.s(i18n::raft::entry_state(state)) }</span>
-                }
+        format!("--columns:{}", self.columns.iter().map(share).collect::<String>())
+    }
+
+    fn is_background(&self, (first, _): Column) -> bool {
+        let write = self.props.replication.write.as_ref();
+        self.is_wide && write.is_some_and(|write| write.is_last && (1..first).contains(&write.entry.index))
+    }
+
+    fn heading(&self, (first, last): Column) -> String {
+        let t = self.props.ui.t;
+        if self.props.write_index() == Some(first) {
+            say!(t, msg::RAFT_LOG_YOUR_WRITE, n = num(first))
+        } else if first == 1 {
+            t.s(msg::RAFT_LOG_HEADING).into()
+        } else if first == last {
+            num(first)
+        } else {
+            format!("{}–{}", num(first), num(last))
+        }
+    }
+
+    pub fn headings(&self) -> Html {
+        html! {
+            <div class="raft-log" aria-hidden="true">
+                for column in &self.columns { <span><span>{ self.heading(*column) }</span></span> }
             </div>
-        </td>
+        }
+    }
+
+    /// Renders a member's log.
+    pub fn of(&self, m: &Member) -> Html {
+        html! {
+            <div class="raft-log" data-part={Part::Logs.name()}>
+                { for self.columns.iter().map(|column| self.cell(m, *column)) }
+            </div>
+        }
+    }
+
+    fn cell(&self, m: &Member, column: Column) -> Html {
+        let (props, t) = (self.props, self.props.ui.t);
+        let heading = html! { <span class="visually-hidden">{ self.heading(column) }{ ": " }</span> };
+        let note = |class, text: &str| {
+            html! { <div class={classes!("log-entry", class)}>{ heading.clone() }<span>{ text }</span></div> }
+        };
+        let entries = match cell(props.network(), &props.replication, m, column) {
+            Cell::Missing => return note("missing", t.s(msg::RAFT_LOG_MISSING)),
+            Cell::Snapshot(last) if last < column.1 => {
+                return note("snapshot", &say!(t, msg::RAFT_LOG_UP_TO, n = num(last)));
+            }
+            Cell::Snapshot(_) => return note("snapshot", t.s(msg::RAFT_LOG_SNAPSHOT)),
+            Cell::Entries(entries) => entries,
+        };
+        let class = classes!(
+            "log-entry",
+            entries.is_write.then_some("yours"),
+            entries.conflicts.then_some("conflict"),
+            (entries.state == EntryState::Uncommitted).then_some("uncommitted"),
+            (entries.range.0 > column.0).then_some("snapshot"),
+        );
+        let state = t.s(if entries.conflicts {
+            msg::RAFT_LOG_CONFLICTS
+        } else {
+            i18n::raft::entry_state(entries.state)
+        });
+        let title = entries.entry.map_or(state.into(), |entry| format!("{} · {state}", entry.summary));
+        let content = html! {
+            <>
+                { heading.clone() }
+                <span class="log-text">
+                    if let Some(write) = entries.replaced { <s lang="en">{ label(&write.entry) }</s>{ " " } }
+                    { self.text(&entries, column) }
+                </span>
+                { " " }
+                <span class="log-term">{ terms(t, &entries) }</span>
+                <span class="visually-hidden">{ " " }{ state }</span>
+            </>
+        };
+        html! {
+            if entries.is_write {
+                <button {class} {title} onclick={props.select(Selected::Write)}>{ content }</button>
+            } else {
+                <div {class} {title}>{ content }</div>
+            }
+        }
+    }
+
+    /// Says what the entries are, or how much of the column they fill.
+    fn text(&self, entries: &Entries, column: Column) -> String {
+        let (t, (first, last)) = (self.props.ui.t, entries.range);
+        let (n, request) = (num(last - first + 1), self.props.request.as_ref().filter(|_| entries.is_write));
+        match entries.entry {
+            _ if let Some(value) = request.and_then(|path| written_value(&path.explanation)) => value,
+            Some(entry) if entry.size == 0 => t.s(msg::RAFT_LOG_NO_OP).into(),
+            Some(entry) if !self.is_background(column) => label(entry).into(),
+            _ if last < column.1 => say!(t, msg::RAFT_LOG_UP_TO, n = num(last)),
+            _ if first > column.0 => say!(t, msg::RAFT_LOG_AFTER_SNAPSHOT, n),
+            _ if self.is_background(column) => say!(t, msg::RAFT_LOG_BACKGROUND, n),
+            // The heading has their range.
+            _ if self.is_one_line && !self.is_wide => String::new(),
+            _ => say!(t, msg::RAFT_LOG_ENTRIES, n),
+        }
     }
 }
 
-/// Renders the logs in at most `limit` columns, with the rows grouped by partition. Clicking a row selects its
-/// member, like its button in the topology.
-pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) -> Html {
-    let t = ui.t;
-    let pinned = replication.write.as_ref().map(|write| write.entry.index).filter(|index| *index > 0);
-    let columns = columns(&network.cluster.members, pinned, limit);
-    // Entries have the colour of their term, so the legend takes that of the newest.
-    let newest_term = replication.members.iter().filter_map(|replica| Some(replica.terms.last()?.term)).max();
-    let is_pinned = |column: &Column| Some(column.0) == pinned;
-    let class = |column: &Column| classes!(is_pinned(column).then_some("pinned"));
-    let heading = |column: &Column| {
-        let range =
-            if column.0 == column.1 { column.0.to_string() } else { format!("{}–{}", column.0, column.1) };
-        html! {
-            <th scope="col" class={class(column)}>
-                if is_pinned(column) { <span class="pin">{ t.s(msg::RAFT_LOG_PINNED) }</span> }
-                { range }
-            </th>
-        }
+/// Gives the terms of entries, and marks how far they are committed.
+fn terms(t: T, entries: &Entries) -> String {
+    let (first, last) = entries.terms;
+    let terms = if first == last {
+        say!(t, msg::RAFT_TERM, n = last)
+    } else {
+        say!(t, msg::RAFT_LOG_TERMS, first, last)
     };
-    let row = |m: &&Member| {
-        let replica = replication.members.iter().find(|replica| replica.name == m.name)?;
-        let cells = columns.iter().map(|column| cell(t, replication, m, replica, *column, class(column)));
-        let (view, name) = (ui.view.clone(), m.name.clone());
-        let onclick = move |_| view.dispatch(ViewAction::Raft(RaftAction::Member(name.clone())));
-        Some(html! {
-            <tr data-log={m.name.clone()} {onclick}>
-                <th scope="row" lang="en">{ &m.name }</th>
-                { for cells }
-            </tr>
-        })
-    };
-    html! {
-        <section class="raft-logs">
-            <h3 data-part={Part::Logs.name()}>{ t.s(msg::RAFT_LOGS) }</h3>
-            <table data-part={Part::Logs.name()} aria-label={t.s(msg::RAFT_LOGS)}>
-                <thead>
-                    <tr>
-                        <th scope="col" class="label">{ t.s(msg::RAFT_LOG_INDEX) }</th>
-                        { for columns.iter().map(heading) }
-                    </tr>
-                </thead>
-                for group in network.groups().iter() { <tbody>{ for group.iter().filter_map(row) }</tbody> }
-            </table>
-            for write in &replication.overwritten {
-                <p class="overwritten" data-part={Part::Logs.name()}>
-                    <s lang="en">{ label(&write.entry) }{ " " }{ write.entry.value.clone() }</s>
-                    { " " }
-                    { say!(t, msg::RAFT_LOG_OVERWRITTEN, index = write.entry.index, term = write.entry.term,
-                        leader = write.leader.as_deref().unwrap_or_default()) }
-                </p>
-            }
-            <p class="raft-legend label" aria-hidden="true" style={newest_term.map(term_color)}>
-                for state in [EntryState::Committed, EntryState::Uncommitted, EntryState::CommitPending] {
-                    <span><i class={entry_class(state)} />{ t.s(i18n::raft::entry_state(state)) }</span>
-                }
-                <span>{ t.s(msg::RAFT_LOG_COLOR) }</span>
-            </p>
-        </section>
+    match (entries.state, entries.committed_to) {
+        (EntryState::Committed, _) => format!("{terms} ✓"),
+        (EntryState::CommitPending, _) => format!("{terms} (✓)"),
+        (EntryState::Uncommitted, Some(index)) => say!(t, msg::RAFT_LOG_COMMITTED_TO, n = num(index)),
+        (EntryState::Uncommitted, None) if entries.conflicts => format!("{terms} ✕"),
+        (EntryState::Uncommitted, None) => terms,
     }
 }

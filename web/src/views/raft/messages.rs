@@ -1,78 +1,81 @@
-//! The messages that are in flight or held, and the details of the selected one.
+//! The detail of a message, and of those that are held, which can be delivered, dropped or duplicated.
 
-use protocol::query::MessagesQuery;
-use protocol::query::raft::{Delivery, Message, Messages};
+use i18n::raft_messages::{broadcast, describe, reason, refusal};
+use i18n::{Msg, T, msg, say};
+use protocol::Fault;
+use protocol::query::raft::{Meaning, Message};
 use yew::prelude::*;
 
-use crate::query::use_query;
-use crate::state::Ptr;
-use crate::state::session::Session;
-use crate::state::view::ViewAction;
-use crate::state::views::raft::RaftAction;
-use crate::state::views::raft::messages::{SEARCHED, pending, title};
-use crate::ui::Ui;
-use i18n::raft_messages::{describe, sentence};
-use i18n::{T, duration, msg, num, say};
+use super::{Props, detail_panel, faults};
+use crate::state::views::parts::Tool;
 
-/// The maximum number of messages listed.
-const LISTED: usize = 50;
+/// The maximum number of held messages listed.
+const HELD: usize = 6;
 
-/// Returns the latest messages including heartbeats, while time is not running.
-#[hook]
-pub fn use_recent(session: &Session) -> Ptr<Messages> {
-    use_query((!session.in_real_time()).then_some(MessagesQuery { count: SEARCHED, heartbeats: true }))
-        .found()
-        .unwrap_or_default()
+/// Explains a message. There is at least one copy.
+pub fn detail(props: &Props, copies: &[&Message]) -> Html {
+    let (t, message) = (props.ui.t, copies[copies.len() - 1]);
+    let refusals: Vec<_> = copies.iter().filter_map(|copy| refusal(t, copy)).collect();
+    let sentences: Vec<_> = refusals.iter().map(String::as_str).chain([reason(t, message)]).collect();
+    let is_held =
+        |held: &&Message| props.ui.parts.offers(Tool::Faults) && copies.iter().any(|copy| copy.id == held.id);
+    let body = html! {
+        <>
+            <p>{ t.join(&sentences) }</p>
+            <>{ for props.messages.held.iter().filter(is_held).map(|held| held_message(t, held)) }</>
+        </>
+    };
+    let upstream = html! { <code class="label cut">{ describe(t, message) }</code> };
+    let name = i18n::raft_messages::label(t, message, props.write_index());
+    detail_panel("message", &name, broadcast(t, copies).into(), upstream, body)
 }
 
-/// Renders the list. The newest message is expanded unless the selected one is still pending.
-pub fn list(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u64>) -> Html {
-    let (t, list) = (ui.t, pending(session, recent));
-    let expanded = list.iter().find(|m| Some(m.id) == selected).or(list.first()).map(|m| m.id);
-    let item = |m: &&Message| {
-        let (view, id, open) = (ui.view.clone(), m.id, expanded == Some(m.id));
-        let state = match m.delivery {
-            Delivery::Arrives(at) => {
-                say!(t, msg::RAFT_MESSAGES_ARRIVES, time = duration(at - session.progress.now))
-            }
-            _ => t.s(msg::NET_HELD).into(),
-        };
+/// Lists the oldest of the held messages.
+pub fn held(props: &Props) -> Html {
+    let (t, held) = (props.ui.t, &props.messages.held);
+    let body = html! {
+        <>
+            <>{ for held.iter().take(HELD).map(|message| held_message(t, message)) }</>
+            if held.len() > HELD { <p class="label">{ say!(t, msg::CACHE_MORE, n = held.len() - HELD) }</p> }
+            <p class="label">{ t.s(msg::NET_DUPLICATE_HINT) }</p>
+        </>
+    };
+    detail_panel("held", t.s(msg::RAFT_HELD_TITLE), Html::default(), Html::default(), body)
+}
+
+/// Renders a held message with its actions.
+fn held_message(t: T, m: &Message) -> Html {
+    let (from, to) = (&m.from, &m.to);
+    let then = match m.meaning() {
+        Meaning::Append => say!(t, msg::THEN_APPEND, from, to),
+        Meaning::Commit => say!(t, msg::THEN_COMMIT, to),
+        Meaning::Heartbeat => say!(t, msg::THEN_HEARTBEAT, to),
+        Meaning::Acknowledge => say!(t, msg::RAFT_HELD_APPEND_RESPONSE, from, to),
+        Meaning::HeartbeatResponse => say!(t, msg::RAFT_HELD_HEARTBEAT_RESPONSE, from, to),
+        Meaning::Campaign { .. } | Meaning::Grant { .. } | Meaning::Refuse { .. } => {
+            t.s(msg::THEN_VOTE).into()
+        }
+        _ => say!(t, msg::THEN_OTHER, from),
+    };
+    let button = |name: &'static str, label: Msg, fault: Fault| {
         html! {
-            <li key={id}>
-                <button
-                    aria-expanded={open.to_string()}
-                    onclick={move |_| view.dispatch(ViewAction::Raft(RaftAction::Message(id)))}
-                >
-                    <b lang="en">{ format!("{} → {}", m.from, m.to) }</b>
-                    { " " }
-                    <span lang="en">{ &m.kind }</span>
-                    { " " }
-                    <span class="label">{ state }</span>
-                </button>
-                if open { { details(t, m) } }
-            </li>
+            <button class="button small" data-do={name} onclick={faults::on_click([fault])}>
+                { t.s(label) }
+            </button>
         }
     };
-    let hint = match list.len() {
-        _ if session.cluster.members.len() == 1 => Some(t.s(msg::RAFT_MESSAGES_SINGLE).into()),
-        _ if session.in_real_time() => Some(t.s(msg::RAFT_MESSAGES_RUNNING).into()),
-        0 => Some(t.s(msg::RAFT_MESSAGES_NONE).into()),
-        n => (n > LISTED).then(|| say!(t, msg::CACHE_MORE, n = num((n - LISTED) as u64))),
-    };
     html! {
-        <div class="message-list">
-            <h3>{ title(t, session, recent) }</h3>
-            if !list.is_empty() { <ul class="plain">{ for list.iter().take(LISTED).map(item) }</ul> }
-            if let Some(hint) = hint { <p class="ink2">{ hint }</p> }
-        </div>
-    }
-}
-
-fn details(t: T, m: &Message) -> Html {
-    html! {
-        <div class="message-details">
-            <p>{ sentence(t, m, m.to.clone()) }</p>
-            <p class="label">{ describe(t, m) }{ " · " }{ say!(t, msg::BYTES, n = num(m.size)) }</p>
+        <div class="held-message">
+            <span>
+                <b class="mono" lang="en">{ format!("{} → {}", m.from, m.to) }</b>
+                { " " }
+                { describe(t, m) }
+                <br />
+                <span class="label">{ then }</span>
+            </span>
+            { button("deliver", msg::NET_DELIVER, Fault::Deliver { message: m.id }) }
+            { button("drop", msg::NET_DROP, Fault::Drop { message: m.id }) }
+            { button("duplicate", msg::NET_DUPLICATE, Fault::Duplicate { message: m.id }) }
         </div>
     }
 }

@@ -1,54 +1,52 @@
-//! The Raft view: the topology and the members' logs, with tabs for the sequence diagram, tables and guarantees.
+//! The Raft view: a row for each member with its log, and the messages between them. Its tools are a sequence
+//! diagram, tables and the guarantees.
 
+mod arrows;
 mod faults;
 mod guarantees;
 mod links;
 mod logs;
 mod member;
 mod messages;
-mod node;
+mod rows;
 mod scenario_controls;
 mod sequence;
 mod tables;
-mod topology;
-mod traffic;
 mod write_outcome;
 
-use i18n::{headline, msg};
+use i18n::{Msg, headline, msg, say};
 use protocol::TermId;
 use protocol::lesson::RaftTab;
 use protocol::query::guarantees::WorkloadRun;
 use protocol::query::network::Network;
-use protocol::query::raft::{Message, Messages, Replication};
-use protocol::query::{Cluster, GuaranteesQuery};
+use protocol::query::raft::{Exchange, Message, Messages, Replication};
+use protocol::query::{Cluster, GuaranteesQuery, Path, PathQuery};
 use protocol::scenario::State;
 use yew::prelude::*;
 
-use self::member::MemberFaults;
+use self::member::MemberDetail;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
-use self::sequence::SequenceDiagram;
 use crate::actions;
-use crate::components::headline_bar::headline_bar;
 use crate::components::motion::{Moving, use_motion};
-use crate::components::size::{Size, use_size};
+use crate::components::size::Size;
+use crate::components::view_layout::{MenuItem, ViewLayout};
 use crate::query::use_query;
 use crate::state::Ptr;
+use crate::state::frame::transport::at_message;
 use crate::state::scenario::Moment;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
-use crate::state::views::raft::RaftAction;
-use crate::state::views::raft::messages::pending;
+use crate::state::views::parts::Tool;
+use crate::state::views::raft::{RaftAction, Selected};
 use crate::store::Handle;
-use crate::ui::{Seg, Ui};
+use crate::ui::{Icon, Ui, icon};
 
-/// Below this width, in px, the logs are placed under the topology.
-const STACKED_BELOW: i32 = 720;
-/// From this width, a short view shows the outcome of the write beside the logs.
-const THREE_PANES_FROM: i32 = 900;
-/// It does so if it has less than this height for them, in px.
-const THREE_PANES_BELOW: i32 = 340;
-/// What a stacked topology leaves for the first row of fault buttons, in px.
-const FAULT_BUTTONS: i32 = 48;
+/// The tools that take the place of the rows, each with its `data-menu` and its label.
+const PANELS: [(Tool, &str, Msg); 3] = [
+    (Tool::Sequence, "sequence", msg::RAFT_TAB_SEQUENCE),
+    (Tool::Guarantees, "guarantees", msg::RAFT_TAB_GUARANTEES),
+    (Tool::Table, "table", msg::TWIN_TABLE),
+];
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
@@ -56,16 +54,16 @@ pub struct Props {
     pub cluster: Ptr<Cluster>,
     pub messages: Ptr<Messages>,
     pub replication: Ptr<Replication>,
-    /// The member that the user has selected.
-    pub selected: Option<String>,
-    /// The message that is selected in Details, until it arrives.
-    pub message: Option<Message>,
+    /// The request of the write that `replication` follows.
+    pub request: Option<Ptr<Path>>,
+    pub selected: Selected,
+    /// Whether the user is stepping by message, and has stopped at one.
+    pub is_stepping: bool,
     /// The event at which the last leader was elected.
     pub election: Option<u64>,
     pub heartbeats: bool,
-    pub tab: RaftTab,
-    /// Shows tables in place of the topology or the sequence diagram.
-    pub table: bool,
+    /// The one of [`PANELS`] that is open.
+    pub panel: Option<Tool>,
     /// The latest run of the Guarantees panel.
     pub workload: Option<Ptr<WorkloadRun>>,
     /// The speed at which a paused cluster resumes, in thousandths of real time.
@@ -77,7 +75,6 @@ pub struct Props {
     pub scenario: Option<Moment>,
     pub event: u64,
     pub is_rewound: bool,
-    pub size: Size,
     /// While messages travel to their receivers, the rest is as it was before their arrival.
     pub arriving: Option<Moving<Arrival>>,
 }
@@ -92,6 +89,47 @@ pub struct Arrival {
 impl Props {
     fn network(&self) -> Network<'_> {
         Network { cluster: &self.cluster, holds: &self.messages.rules }
+    }
+
+    /// Returns the messages that are drawn. Heartbeats and background entries are among them only while stepping.
+    fn exchange(&self) -> Option<&Exchange> {
+        if self.is_stepping {
+            Some(&self.replication.newest)
+        } else {
+            self.replication.exchange(self.network())
+        }
+    }
+
+    /// Returns the log index of the user's write.
+    fn write_index(&self) -> Option<u64> {
+        self.replication.write.as_ref().map(|write| write.entry.index)
+    }
+
+    /// Returns the copies of the message that the detail is about.
+    fn selected_messages(&self) -> Vec<&Message> {
+        let Exchange { requests, responses } = &self.replication.newest;
+        let known = || self.exchange().into_iter().flat_map(Exchange::messages).chain(&self.messages.list);
+        match &self.selected {
+            Selected::Message(copies) => {
+                let sent = copies.iter().filter(|copy| copy.sent <= self.messages.now);
+                sent.map(|copy| known().find(|m| m.id == copy.id).unwrap_or(copy)).collect()
+            }
+            Selected::Step if self.is_stepping => match self.replication.messages.last() {
+                Some(last) if responses.contains(last) => vec![last],
+                _ => requests.iter().collect(),
+            },
+            _ => Vec::new(),
+        }
+    }
+
+    fn is_selected(&self, member: &str) -> bool {
+        matches!(&self.selected, Selected::Member(name) if name == member)
+    }
+
+    /// Returns a click handler that selects something.
+    fn select(&self, selected: Selected) -> Callback<MouseEvent> {
+        let view = self.ui.view.clone();
+        Callback::from(move |_| view.dispatch(ViewAction::Raft(RaftAction::Select(selected.clone()))))
     }
 }
 
@@ -108,57 +146,35 @@ fn heal(props: &Props) {
     }
 }
 
-/// Returns a style that sets `--term` to the hue of a term. Consecutive terms differ, and a new cluster's, which
-/// is 2, has etcd's own.
-fn term_color(term: u64) -> String {
-    format!("--term:var(--{});", ["series-3", "series-4", "etcd", "series-1"][(term % 4) as usize])
-}
-
-#[derive(Properties, PartialEq)]
-pub struct DetailsProps {
-    pub ui: Ui,
-    pub session: Handle<Session>,
-    pub view: Handle<View>,
-}
-
-/// Shows the state of the selected member, and the messages that have not arrived.
-#[component(RaftDetails)]
-pub fn raft_details(DetailsProps { ui, session, view }: &DetailsProps) -> Html {
-    let (recent, selection) = (messages::use_recent(session), &view.cluster.raft);
-    let member = member::shown(&session.cluster, selection.member.as_deref());
-    html! {
-        <div class="scroll pad raft-details" tabindex="0" role="group" aria-label={ui.t.s(msg::VIEW_RAFT)}>
-            { member.map(|m| member::facts(ui.t, session.network(), m)) }
-            { messages::list(ui, session, &recent.list, selection.message) }
-        </div>
-    }
-}
-
 #[derive(Properties, PartialEq)]
 pub struct RaftProps {
     pub ui: Ui,
     pub session: Handle<Session>,
     pub view: Handle<View>,
-    pub size: Size,
 }
 
-/// Gathers what the view's panels draw.
+/// Gathers what the view's parts draw.
 #[component(Raft)]
-pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
-    let recent = messages::use_recent(session);
-    let pending = pending(session, &recent.list);
+pub fn raft(RaftProps { ui, session, view }: &RaftProps) -> Html {
+    let (state, trace) = (&view.cluster.raft, session.replication.write.as_ref().map(|write| write.trace));
     let scenario = view.cluster.scenario.as_ref().filter(|playing| playing.example().is_none());
+    let request = use_query(trace.map(|_| PathQuery { trace })).found();
     let props = Props {
         ui: ui.clone(),
         cluster: session.cluster.clone(),
         messages: session.messages.clone(),
         replication: session.replication.clone(),
-        selected: view.cluster.raft.member.clone(),
-        message: pending.into_iter().find(|m| Some(m.id) == view.cluster.raft.message).cloned(),
+        request: request.filter(|path| Some(path.request.trace) == trace),
+        selected: state.selected.clone(),
+        is_stepping: state.has_stepped && (at_message(session) || session.stepping()),
         election: session.election(),
-        heartbeats: view.cluster.raft.heartbeats,
-        tab: view.cluster.raft.tab,
-        table: view.presentation().table,
+        heartbeats: state.heartbeats,
+        panel: match state.tab {
+            RaftTab::Guarantees => Some(Tool::Guarantees),
+            _ if view.presentation().table => Some(Tool::Table),
+            RaftTab::Sequence => Some(Tool::Sequence),
+            RaftTab::Topology => None,
+        },
         workload: use_query(Some(GuaranteesQuery {})).found(),
         speed: view.cluster.speed,
         paused: !session.in_real_time(),
@@ -166,10 +182,9 @@ pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
         scenario: scenario.and_then(|playing| playing.at(session.progress.event)).cloned(),
         event: session.progress.event,
         is_rewound: session.is_rewound(),
-        size: *size,
         arriving: None,
     };
-    let (now, is_drawn) = (props.messages.now, props.tab == RaftTab::Topology && !props.table);
+    let (now, is_drawn) = (props.messages.now, props.panel.is_none());
     let moving = use_motion((now, props.event, props.paused, is_drawn), props.clone(), |before, _| {
         let mut messages = before.replication.arrivals(before.messages.now, now);
         let is_member = |name: &String| before.cluster.members.iter().any(|m| m.name == *name);
@@ -184,138 +199,133 @@ pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
 
 #[component(RaftView)]
 fn raft_view(props: &Props) -> Html {
-    let (t, network) = (props.ui.t, props.network());
-    let body = use_node_ref();
-    let size = use_size(&body);
-    let names = [
-        t.s(msg::RAFT_TAB_TOPOLOGY),
-        t.s(msg::RAFT_TAB_SEQUENCE),
-        t.s(msg::TWIN_TABLE),
-        t.s(msg::RAFT_TAB_GUARANTEES),
-    ];
-    let options: Vec<AttrValue> = names.map(Into::into).into();
-    let chosen = match props.tab {
-        RaftTab::Guarantees => 3,
-        _ if props.table => 2,
-        RaftTab::Sequence => 1,
-        RaftTab::Topology => 0,
+    let (ui, t) = (&props.ui, props.ui.t);
+    let open = |panel: Option<Tool>| {
+        let view = ui.view.clone();
+        Callback::from(move |()| {
+            let tab = match panel {
+                Some(Tool::Sequence) => RaftTab::Sequence,
+                Some(Tool::Guarantees) => RaftTab::Guarantees,
+                _ => RaftTab::Topology,
+            };
+            view.dispatch(ViewAction::Raft(RaftAction::Tab(tab)));
+            view.dispatch(ViewAction::Table(panel == Some(Tool::Table)));
+        })
     };
-    let view = props.ui.view.clone();
-    let choose = move |index: usize| {
-        let tab = [RaftTab::Topology, RaftTab::Sequence, RaftTab::Topology, RaftTab::Guarantees][index];
-        view.dispatch(ViewAction::Raft(RaftAction::Tab(tab)));
-        view.dispatch(ViewAction::Table(index == 2));
-    };
-    let heal = {
+    let menu = PANELS.map(|(tool, name, label)| {
+        let is_on = props.panel == Some(tool);
+        MenuItem { tool, name, label, is_on, toggle: open((!is_on).then_some(tool)) }
+    });
+    let way_back = menu.iter().find(|item| item.is_on).map(|item| {
+        let close = open(None).reform(|_| _ = crate::dom::focus(".raft .tool-menu > button"));
+        html! {
+            <div class="raft-way-back">
+                <button class="button small" data-do="members" onclick={close}>
+                    { icon(Icon::ChevronLeft) }
+                    { t.s(msg::CLUSTER_MEMBERS) }
+                </button>
+                <h2>{ t.s(item.label) }</h2>
+            </div>
+        }
+    });
+    let has_headline = props.panel.is_none() && !props.cluster.members.is_empty();
+    let headline = has_headline.then(|| headline::raft(t, props.network(), &props.replication));
+    let caption = props.scenario.as_ref().and_then(|now| now.describe(t));
+    let figure = {
         let props = props.clone();
-        move |_| heal(&props)
+        move |size| figure(&props, size)
     };
-    let content = |size: Size| match chosen {
-        0 => topology_and_logs(props, size),
-        3 => guarantees::panel(props),
-        _ => html! {
-            <>
-                if props.table {
-                    { tables::members(props) }
-                    { tables::entries(props) }
-                    { write_outcome::summary(t, network, &props.replication) }
-                }
-                <SequenceDiagram
-                    ui={props.ui.clone()}
-                    cluster={props.cluster.clone()}
-                    messages={props.messages.clone()}
-                    election={props.election}
-                    heartbeats={props.heartbeats}
-                    table={props.table}
-                    width={f64::from((size.width - 32).max(300))}
-                />
-                if props.table {
-                    { tables::processes(props) }
-                } else {
-                    { links::links(&props.ui, &props.cluster, &props.messages) }
-                }
-            </>
-        },
-    };
-    let heal_label = if network.groups().len() > 1 { msg::RAFT_HEAL_PARTITION } else { msg::RAFT_HEAL_LINKS };
     html! {
         <div class="raft">
-            <div class="panel-head">
-                if props.ui.in_lesson() { <h2>{ i18n::raft::quorum(t, &props.cluster) }</h2> }
-                <span class="spacer" />
-                if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) {
-                    <span class="tag">{ t.s(msg::WORKLOAD_ACTIVE) }</span>
-                }
-                if props.cluster.links.iter().any(|link| link.cut) {
-                    <button class="button small" data-do="heal" onclick={heal}>{ t.s(heal_label) }</button>
-                }
-                <ScenarioMenu ..props.clone() />
-                <Seg label={t.s(msg::RAFT_TABS)} {options} {chosen} {choose} />
-            </div>
-            if let Some((title, text)) = props.scenario.as_ref().and_then(|now| now.describe(props.ui.t)) {
-                { scenario_bar(&props.ui, title, text) }
-            } else {
-                { headline_bar(&props.ui, &props.cluster, headline::raft(t, network)) }
-            }
-            <div
-                class="raft-body scroll"
-                ref={body}
-                tabindex="0"
-                role="group"
-                aria-label={t.s(msg::VIEW_RAFT)}
-            >
-                { size.map(content) }
-            </div>
-            if chosen == 0 && !is_stacked(props) { <MemberFaults ..props.clone() /> }
+            <ViewLayout
+                ui={ui.clone()}
+                {headline}
+                title={way_back.unwrap_or_default()}
+                tools={tools(props)}
+                menu={Vec::from(menu)}
+                notes={caption.map(|(title, text)| scenario_bar(ui, title, text)).unwrap_or_default()}
+                {figure}
+                detail={detail(props)}
+            />
         </div>
     }
 }
 
-fn is_stacked(props: &Props) -> bool {
-    props.size.width < STACKED_BELOW
+fn tools(props: &Props) -> Vec<(Tool, Html)> {
+    let (t, mut tools) = (props.ui.t, Vec::new());
+    if props.panel != Some(Tool::Guarantees)
+        && props.workload.as_ref().is_some_and(|run| run.phase.is_active())
+    {
+        tools.push((Tool::Guarantees, html! { <span class="tag">{ t.s(msg::WORKLOAD_ACTIVE) }</span> }));
+    }
+    if !props.messages.held.is_empty() {
+        let (label, onclick) =
+            (say!(t, msg::RAFT_HELD_COUNT, n = props.messages.held.len()), props.select(Selected::Held));
+        tools.push((
+            Tool::Faults,
+            html! { <button class="button small" data-do="held" {onclick}>{ label }</button> },
+        ));
+    }
+    if props.cluster.links.iter().any(|link| link.cut) {
+        let (label, props) = (t.s(msg::FAULT_HEAL), props.clone());
+        let onclick = move |_| heal(&props);
+        tools.push((
+            Tool::Faults,
+            html! { <button class="button small" data-do="heal" {onclick}>{ label }</button> },
+        ));
+    }
+    tools.push((Tool::Scenarios, html! { <ScenarioMenu ..props.clone() /> }));
+    tools
 }
 
-fn topology_and_logs(props: &Props, size: Size) -> Html {
-    let (t, network) = (props.ui.t, props.network());
-    let members = props.cluster.members.len() as i32;
-    let stacked = is_stacked(props);
-    let three_panes = size.width >= THREE_PANES_FROM && size.height < THREE_PANES_BELOW;
-    let (width, logs_width) = match (stacked, three_panes) {
-        (true, _) => (size.width, size.width),
-        (_, true) => (size.width * 38 / 100, size.width * 36 / 100),
-        _ => (size.width / 2, size.width / 2),
-    };
-    // The view scrolls if it is lower than the topology needs.
-    let least = match (members > 3, network.groups().len() > 1) {
-        (true, _) => 340,
-        (_, true) => 240,
-        _ => 200,
-    };
-    let height = if stacked {
-        (size.height - FAULT_BUTTONS).clamp(least, least.max(300))
-    } else {
-        size.height.max(least)
-    };
-    let dense = !stacked && size.height < 300 + 48 * members;
-    let columns = (logs_width - 72) / (size.font * 5 + 2);
-    let class = classes!(
-        "raft-panes",
-        stacked.then_some("stacked"),
-        three_panes.then_some("three"),
-        dense.then_some("dense")
-    );
+fn figure(props: &Props, size: Size) -> Html {
+    match props.panel {
+        None => rows::figure(props, size),
+        Some(Tool::Guarantees) => guarantees::panel(props),
+        Some(Tool::Sequence) => sequence::diagram(props, f64::from((size.width - 32).max(300))),
+        Some(_) => html! {
+            <div
+                class="raft-tables scroll"
+                style={format!("max-height:{}px", size.height)}
+                tabindex="0"
+                role="group"
+                aria-label={props.ui.t.s(msg::TWIN_TABLE)}
+            >
+                { tables::members(props) }
+                { tables::entries(props) }
+                { tables::messages(props) }
+                { tables::processes(props) }
+            </div>
+        },
+    }
+}
+
+fn detail(props: &Props) -> Option<Html> {
+    let member = props.cluster.members.iter().find(|m| props.is_selected(&m.name));
+    Some(match (member, &props.selected_messages()[..]) {
+        _ if props.panel == Some(Tool::Guarantees) => return None,
+        (Some(m), _) => html! { <><MemberDetail key={m.name.clone()} ..props.clone() /></> },
+        (None, []) if props.selected == Selected::Held && !props.messages.held.is_empty() => {
+            messages::held(props)
+        }
+        (None, []) => write_outcome::detail(props),
+        (None, copies) => messages::detail(props, copies),
+    })
+}
+
+/// Renders the detail, with a name and a question as its heading, and `aside` at the end of that line.
+fn detail_panel(kind: &'static str, name: &str, heading: Html, aside: Html, body: Html) -> Html {
     html! {
-        <div {class} style={format!("--logs:{logs_width}px")}>
-            <div style={format!("width:{width}px")}>
-                { topology::topology(props, width.into(), height.into()) }
-                if stacked { <MemberFaults ..props.clone() /> }
-            </div>
-            <div>
-                if props.cluster.separate_clusters().is_empty() {
-                    { logs::logs(&props.ui, network, &props.replication, columns.max(0) as usize) }
-                }
-                { write_outcome::summary(t, network, &props.replication) }
-            </div>
-        </div>
+        <section class="detail-panel raft-detail" aria-labelledby="raft-detail" data-detail={kind}>
+            <header>
+                <h2 id="raft-detail">
+                    <span class="detail-name part-etcd cut">{ name }</span>
+                    { " " }
+                    { heading }
+                </h2>
+                { aside }
+            </header>
+            <div class="scroll" tabindex="0" role="group" aria-labelledby="raft-detail">{ body }</div>
+        </section>
     }
 }

@@ -8,6 +8,7 @@ use super::{Props, faults};
 use crate::actions::scenario::{exit, start};
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::scenario::title;
+use crate::state::views::raft::Selected;
 use crate::ui::{Icon, Ui, icon};
 use i18n::msg;
 
@@ -27,7 +28,9 @@ pub fn scenario_menu(props: &Props) -> Html {
     };
     let item = |scenario: RaftScenario| {
         let (ui, close) = (props.ui.clone(), close.clone());
-        let onclick = move |_| {
+        let select = props.select(Selected::Write);
+        let onclick = move |e| {
+            select.emit(e);
             terminal.into_iter().for_each(|terminal| start(&ui, ScenarioId::Raft(scenario), terminal));
             close.emit(());
         };

@@ -1,4 +1,4 @@
-//! The Table tab: members, log entries and the other processes.
+//! The Table tool: members, log entries, messages and the other processes.
 
 use std::collections::BTreeMap;
 
@@ -6,11 +6,9 @@ use protocol::Fault;
 use protocol::query::{Entry, EntryState, Member, RaftRole};
 use yew::prelude::*;
 
-use super::faults;
-use super::member::MemberFaults;
-use super::{Props, node};
-use crate::state::view::ViewAction;
-use crate::state::views::raft::{RaftAction, consequences};
+use super::{Props, faults};
+use crate::state::views::raft::{Selected, consequences};
+use i18n::raft_messages::{delivery_text, describe};
 use i18n::{msg, num, terms};
 
 /// The number of log entries listed.
@@ -20,12 +18,11 @@ const ENTRIES: usize = 8;
 pub fn members(props: &Props) -> Html {
     let t = props.ui.t;
     let row = |m: &Member| {
-        let (role, detail) = node::caption(props, m);
+        let role = t.s(i18n::raft::exact_role(&props.cluster, m));
         let vote =
             props.cluster.members.iter().find(|peer| peer.id == m.vote).map_or("–", |peer| &peer.name);
-        let (view, name) = (props.ui.view.clone(), m.name.clone());
-        let select = move |_| view.dispatch(ViewAction::Raft(RaftAction::Member(name.clone())));
-        let is_selected = props.selected.as_ref() == Some(&m.name);
+        let (select, is_selected) =
+            (props.select(Selected::Member(m.name.clone())), props.is_selected(&m.name));
         html! {
             <tr data-member={m.name.clone()} class={is_selected.then_some("selected-row")}>
                 <td lang="en">
@@ -33,7 +30,7 @@ pub fn members(props: &Props) -> Html {
                         { &m.name }
                     </button>
                 </td>
-                <td>{ role }<br /><span class="label">{ detail }</span></td>
+                <td>{ role }</td>
                 <td class="numeric">{ m.term }</td>
                 <td lang="en">{ vote }</td>
                 <td class="numeric">{ num(m.last_index) }</td>
@@ -61,7 +58,6 @@ pub fn members(props: &Props) -> Html {
                 </thead>
                 <tbody>{ for props.cluster.members.iter().map(row) }</tbody>
             </table>
-            <MemberFaults ..props.clone() />
         </section>
     }
 }
@@ -72,7 +68,7 @@ pub fn entries(props: &Props) -> Html {
     let entries: BTreeMap<_, _> =
         members.iter().flat_map(|m| &m.log).map(|e| ((e.index, e.term), e)).collect();
     let state = |m: &Member, entry: &Entry| {
-        let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
+        let replica = props.replication.replica(&m.name);
         match replica.and_then(|replica| replica.term_at(entry.index)) {
             term if term != Some(entry.term) => t.s(msg::CLUSTER_ABSENT),
             _ => t.s(i18n::raft::entry_state(EntryState::of(&props.replication, m, entry.index, entry.term))),
@@ -97,6 +93,40 @@ pub fn entries(props: &Props) -> Html {
                             <td class="numeric">{ entry.term }</td>
                             <td class="wrap" lang="en">{ &entry.summary }</td>
                             for m in members.iter() { <td>{ state(m, entry) }</td> }
+                        </tr>
+                    }
+                </tbody>
+            </table>
+        </section>
+    }
+}
+
+/// Lists the latest messages, newest first.
+pub fn messages(props: &Props) -> Html {
+    let (t, m) = (props.ui.t, &props.messages);
+    html! {
+        <section class="section wide">
+            <h3>{ t.s(msg::NET_TITLE) }</h3>
+            <table class="table">
+                <thead>
+                    <tr>
+                        <th>{ t.s(msg::NET_SENT) }</th>
+                        <th>{ t.s(msg::LINKS_FROM) }</th>
+                        <th>{ t.s(msg::LINKS_TO) }</th>
+                        <th>{ t.s(msg::NET_MESSAGE) }</th>
+                        <th class="numeric">{ t.s(msg::TREE_BYTES) }</th>
+                        <th>{ t.s(msg::NET_DELIVERY) }</th>
+                    </tr>
+                </thead>
+                <tbody>
+                    for x in m.list.iter().rev() {
+                        <tr>
+                            <td class="mono">{ format!("{:.6}", x.sent as f64 / 1e9) }</td>
+                            <td lang="en">{ &x.from }</td>
+                            <td lang="en">{ &x.to }</td>
+                            <td>{ describe(t, x) }</td>
+                            <td class="numeric">{ num(x.size) }</td>
+                            <td>{ delivery_text(t, x, m.now) }</td>
                         </tr>
                     }
                 </tbody>

@@ -403,7 +403,7 @@ pub enum BytesTab {
 /// A tab of the Raft view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RaftTab {
-    /// The members, their links and their logs.
+    /// The members, each beside its log.
     #[default]
     Topology,
     /// The sequence diagram of messages.

@@ -111,8 +111,13 @@ impl<'a> Network<'a> {
         m.role == RaftRole::Leader
             && m.is_voter()
             && self.is_running(m)
-            && self.support(m, |peer| self.reaches(m, peer)) >= self.quorum()
+            && self.reaches_quorum(m)
             && !self.reaches_higher_term(m)
+    }
+
+    /// Reports whether a voter and the voters that it reaches are a quorum.
+    pub fn reaches_quorum(self, m: &'a Member) -> bool {
+        self.support(m, |peer| self.reaches(m, peer)) >= self.quorum()
     }
 
     /// Reports whether a member is about to learn of a higher term, which ends its leadership at once.
@@ -121,7 +126,7 @@ impl<'a> Network<'a> {
     }
 
     /// Reports whether a quorum would vote for the member. A member rejects a candidate whose log is behind its own.
-    fn can_win(self, m: &'a Member) -> bool {
+    pub fn can_win(self, m: &'a Member) -> bool {
         let position = |m: &Member| (m.log.last().map(|entry| entry.term), m.last_index);
         let votes = |peer: &Member| {
             position(m) >= position(peer)

@@ -32,7 +32,9 @@ fn doubt(page: &mut Page) -> Option<String> {
 }
 
 fn raft_answer(page: &mut Page) -> String {
-    text(headline::raft(EN, Network { cluster: &page.query(ClusterQuery {}), holds: &[] }))
+    let cluster = &page.query(ClusterQuery {});
+    let line = headline::raft(EN, Network { cluster, holds: &[] }, &Default::default());
+    format!("{}. {}", i18n::raft::quorum(EN, cluster), line.rest)
 }
 
 /// Runs a command, and returns its main request.
@@ -92,10 +94,13 @@ fn removed_members_and_learners_have_no_vote() {
     page.pass(5);
     assert_eq!(
         raft_answer(page),
-        "3 voters; a quorum is 2. 2 are running, so the next failure stops writes."
+        "3 voters; a quorum is 2. 2 voters are running, so the next failure stops writes."
     );
     crash(page, &["m1", "m2"]);
-    assert_eq!(raft_answer(page), "3 voters; a quorum is 2. 0 are running, so no write can be committed.");
+    assert_eq!(
+        raft_answer(page),
+        "3 voters; a quorum is 2. 0 voters are running, so no write can be committed."
+    );
     let standings: Vec<_> = page.query(ClusterQuery {}).members.iter().map(|m| m.standing).collect();
     assert_eq!(standings[2..], [Standing::Voter, Standing::Removed, Standing::Removed, Standing::Learner]);
 }
@@ -228,7 +233,7 @@ fn a_member_that_is_started_by_hand_takes_its_own_place() {
     assert_eq!(page.enter(1, "sleep 5; etcdctl put a 1"), "OK\n");
     assert_eq!(
         raft_answer(page),
-        "3 members; a quorum is 2. 2 are running, so the next failure stops writes."
+        "3 members; a quorum is 2. 2 voters are running, so the next failure stops writes."
     );
     assert_eq!(page.query(ReplicationQuery { selected: None }).write.unwrap().holders, ["m1", "m3@1"]);
     assert_eq!((doubt(page), page.query(ClusterQuery {}).outages), (None, vec![]));
@@ -263,7 +268,7 @@ fn a_member_that_waits_for_its_corruption_check_is_starting() {
     page.pass(3);
     let cluster = page.query(ClusterQuery {});
     assert_eq!(EN.s(i18n::raft::caption(&cluster, &cluster.members[1])), "starting");
-    assert!(raft_answer(page).ends_with("until more of them have finished starting."));
+    assert!(raft_answer(page).ends_with("until more members have finished starting."));
     assert_eq!(page.enter(1, "sleep 10; etcdctl put a 1 --endpoints https://etcd2:2379"), "OK\n");
 }
 

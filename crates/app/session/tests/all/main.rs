@@ -20,6 +20,7 @@ mod outage;
 mod picture;
 mod protobuf_clients;
 mod queries;
+mod raft_view;
 mod script;
 mod senders;
 mod share_link;

@@ -1,11 +1,14 @@
 //! The members and the quorum are those of the named member's Raft node, and the pinned write agrees with its outcome.
+//! Each cell of the figure, and the headline, agree with the members' logs.
 
 use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
 use i18n::headline;
+use page_state::views::raft::logs::{self, Cell, Column, Entries};
 use protocol::explanation::Outcome;
-use protocol::query::raft::{UserWrite, WriteState};
-use protocol::query::{Cluster, RaftRole, Standing};
+use protocol::query::network::Outlook;
+use protocol::query::raft::{Situation, UserWrite, WriteState};
+use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing};
 use std::collections::BTreeSet;
 
 pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
@@ -19,7 +22,115 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         "an earlier write than the user's last is shown"
     );
     write.map_or(Ok(()), |write| pinned(evidence, screens, write))?;
-    check_headline(None, |t| Some(headline::raft(t, screens.network())))
+    for limit in [3, 5] {
+        figure(evidence, screens, limit)?;
+    }
+    situation(evidence, screens)?;
+    check_headline(None, |t| Some(headline::raft(t, screens.network(), &screens.replication)))
+}
+
+/// Returns the term of an entry in a member's log, or in its WAL if it is stopped.
+fn term_at(evidence: &Evidence, name: &str, index: u64) -> Option<u64> {
+    let slot = super::slot(evidence.world, name)?;
+    if slot.status().is_some() {
+        return slot.etcd.log_entry(slot.index, index).map(|entry| entry.term);
+    }
+    let is_removed = evidence.world.member_index(name).is_some_and(|i| evidence.world.is_wal_removed(i));
+    let (_, log) = slot.etcd.read_wal(slot.index, usize::MAX).filter(|_| !is_removed)?;
+    log.iter().find(|entry| entry.index == index).map(|entry| entry.term)
+}
+
+fn figure(evidence: &Evidence, screens: &Screens, limit: usize) -> Verdict {
+    let columns = logs::columns(screens.network(), &screens.replication, limit);
+    let end = columns
+        .iter()
+        .try_fold(0, |end, (first, last)| (*first == end + 1 && first <= last).then_some(*last));
+    let longest = screens.cluster.members.iter().map(|m| m.last_index).max();
+    ensure!(
+        columns.len() <= limit && end.is_some() && end >= longest,
+        "{columns:?} for logs up to {longest:?}"
+    );
+    for m in &screens.cluster.members {
+        for &column in &columns {
+            let cell = logs::cell(screens.network(), &screens.replication, m, column);
+            let has = |index| term_at(evidence, &m.name, index).is_some();
+            let is_true = match &cell {
+                Cell::Missing => !has(column.0) && !has(column.1),
+                Cell::Snapshot(last) => !has(column.0) && !has(*last) && *last <= m.commit,
+                Cell::Entries(entries) => {
+                    are_in_log(evidence, m, column, entries) && is_marked(evidence, screens, m, entries)
+                }
+            };
+            ensure!(is_true, "{} is shown with {cell:?} in {column:?}", m.name);
+        }
+    }
+    Ok(())
+}
+
+fn are_in_log(evidence: &Evidence, m: &Member, column: Column, entries: &Entries) -> bool {
+    let (term, (first, last)) = (|index| term_at(evidence, &m.name, index), entries.range);
+    (term(first), term(last)) == (Some(entries.terms.0), Some(entries.terms.1))
+        && (first == column.0 || term(first - 1).is_none())
+        && (last == column.1 || term(last + 1).is_none())
+}
+
+/// An entry has the mark if its member has committed it, and then no other member has committed a different one. One
+/// that is said to conflict is not in the log of a leader that can commit.
+fn is_marked(evidence: &Evidence, screens: &Screens, m: &Member, entries: &Entries) -> bool {
+    let same = |peer: &str, index| {
+        term_at(evidence, peer, index).map(|term| Some(term) == term_at(evidence, &m.name, index))
+    };
+    let (first, last) = entries.range;
+    let marked = entries.committed_to.unwrap_or(first - 1);
+    let are_peers = m.is_member() && screens.cluster.separate_clusters().is_empty();
+    let mut peers = screens
+        .cluster
+        .members
+        .iter()
+        .filter(|peer| are_peers && peer.is_member() && peer.role != RaftRole::Stopped);
+    let leader_has_last = matches!(screens.network().outlook(), Outlook::Commits { leader, .. } if same(&leader, last) == Some(true));
+    marked >= m.commit.min(last)
+        && (marked == last) == (entries.state != EntryState::Uncommitted)
+        && !(entries.conflicts && leader_has_last)
+        && peers.all(|peer| {
+            let contradicts =
+                marked >= first && peer.commit >= marked && same(&peer.name, marked) == Some(false);
+            let is_missed =
+                marked < last && peer.commit > marked && same(&peer.name, marked + 1) == Some(true);
+            !contradicts && !is_missed
+        })
+}
+
+fn situation(evidence: &Evidence, screens: &Screens) -> Verdict {
+    let write = screens.replication.write.as_ref().map(|write| &write.entry);
+    let has_write =
+        |name: &str| write.is_some_and(|entry| term_at(evidence, name, entry.index) == Some(entry.term));
+    let status = |name: &str| super::slot(evidence.world, name)?.status();
+    let position = |m: &Member| (term_at(evidence, &m.name, m.last_index), m.last_index);
+    // Each of the winners has a log that is as new as those of a quorum.
+    let can_win = |m: &&Member| {
+        let is_behind = |peer: &&Member| position(m).0.is_none() || position(peer) <= position(m);
+        screens.cluster.voters().filter(is_behind).count() >= screens.cluster.quorum()
+    };
+    let situation = Situation::of(screens.network(), &screens.replication);
+    let is_true = match &situation {
+        Situation::Stranded { holder, .. } => {
+            has_write(&holder.name)
+                && status(&holder.name).zip(write).is_some_and(|(s, entry)| s.commit < entry.index)
+        }
+        Situation::Refused { response, lacks_write, winners } => {
+            response.reject && !(*lacks_write && has_write(&response.to)) && winners.iter().all(can_win)
+        }
+        Situation::Election { winners, .. } => !winners.is_empty() && winners.iter().all(can_win),
+        Situation::Outlook(Outlook::Commits { leader, .. }) => status(leader).is_some_and(|s| s.lead == s.id),
+        Situation::Outlook(_) => true,
+    };
+    ensure!(
+        is_true,
+        "the headline is {:?}",
+        headline::raft(i18n::T::default(), screens.network(), &screens.replication)
+    );
+    Ok(())
 }
 
 fn membership(evidence: &Evidence, cluster: &Cluster) -> Verdict {

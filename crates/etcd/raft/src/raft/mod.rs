@@ -25,8 +25,9 @@ use crate::tracker::Tracker;
 use crate::{Config, Error, Logger, NONE, ReadOnlyOption};
 use bytes::Bytes;
 use read_index::ReadOnly;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
+pub use step::Refusal;
 use wire::raftpb::{
     CONF_CHANGE_ADD_LEARNER_NODE, CONF_CHANGE_ADD_NODE, CONF_CHANGE_REMOVE_NODE, ConfChange, ConfState,
     Entry, HardState, Message, MessageType,
@@ -120,6 +121,8 @@ pub(crate) struct Raft {
     pub(crate) randomized_election_timeout: u32,
     /// Whether a vote requires an up-to-date log. Raft is unsafe without it.
     pub(crate) compare_logs: bool,
+    /// By candidate, why its latest request did not get this node's vote. Raft does not read it.
+    pub(crate) refusals: BTreeMap<u64, Refusal>,
     /// The leader accepts no configuration change until it has applied this index.
     pending_conf_index: u64,
     /// Payload bytes that this leader has appended but not applied. Without a quorum, it only grows.
@@ -172,6 +175,7 @@ impl Raft {
             heartbeat_elapsed: 0,
             randomized_election_timeout: 0,
             compare_logs: true,
+            refusals: BTreeMap::new(),
             pending_conf_index: 0,
             uncommitted_size: 0,
             read_only: ReadOnly::default(),

@@ -13,6 +13,26 @@ use super::{CAMPAIGN_TRANSFER, Campaign, Raft, ReadState, StateRole, read_index,
 use crate::{Error, NONE, ReadOnlyOption, quorum::VoteResult};
 use wire::raftpb::{Message, MessageType, Snapshot};
 
+/// Why a node has not granted a vote or a pre-vote. Upstream only logs this.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// It has heard from this leader within an election timeout, so it sent no response.
+    Ignored(u64),
+    /// The request is for a term before its own, which is this.
+    OldTerm(u64),
+    /// It has voted for this node in the term.
+    Voted(u64),
+    /// The term already has this leader.
+    HasLeader(u64),
+    /// The candidate's log is behind its own.
+    LogBehind {
+        /// The index and the term of the candidate's last entry.
+        candidate: (u64, u64),
+        /// Those of its own.
+        voter: (u64, u64),
+    },
+}
+
 impl Raft {
     pub(crate) fn step(&mut self, m: Message) -> Result<(), Error> {
         if m.term > self.term {
@@ -58,6 +78,7 @@ impl Raft {
                         self.election_timeout - self.election_elapsed
                     ),
                 );
+                self.refusals.insert(m.from, Refusal::Ignored(self.lead));
                 return false;
             }
         }
@@ -95,6 +116,7 @@ impl Raft {
             // The rejection carries the current term. The sender may have the only log that can win, and would
             // otherwise keep campaigning for a term that is over.
             self.log_vote("rejected", m, "");
+            self.refusals.insert(m.from, Refusal::OldTerm(self.term));
             self.send(Message {
                 term: self.term,
                 reject: true,
@@ -139,6 +161,7 @@ impl Raft {
         // entry, so a candidate that lacks one cannot win and then overwrite it.
         if can_vote && (!self.compare_logs || self.log.is_up_to_date(m.index, m.log_term)) {
             self.log_vote("cast", m, "");
+            self.refusals.remove(&m.from);
             // A pre-vote leaves this node's term unchanged, and the candidate would discard a term below its own.
             self.send(Message { term: m.term, ..Message::new(vote_response(kind), m.from) });
             if kind == MessageType::MsgVote {
@@ -148,6 +171,14 @@ impl Raft {
             }
         } else {
             self.log_vote("rejected", m, "");
+            let refusal = if can_vote {
+                Refusal::LogBehind { candidate: (m.index, m.log_term), voter: self.log.last_id() }
+            } else if self.vote == NONE {
+                Refusal::HasLeader(self.lead)
+            } else {
+                Refusal::Voted(self.vote)
+            };
+            self.refusals.insert(m.from, refusal);
             self.send(Message { term: self.term, reject: true, ..Message::new(vote_response(kind), m.from) });
         }
     }

@@ -2,7 +2,8 @@
 
 use super::Member;
 use prost::Message as _;
-use raft::{ProgressState, StateRole};
+use raft::{ProgressState, Refusal, StateRole};
+use std::collections::BTreeMap;
 use wire::etcdserverpb::{InternalRaftRequest, RequestOp, TxnRequest, request_op};
 use wire::raftpb::{ConfChange, ENTRY_CONF_CHANGE, Entry};
 
@@ -43,6 +44,10 @@ pub struct MemberStatus {
     pub compact_revision: i64,
     /// Ticks since the last contact with a leader, and the randomized election timeout in ticks.
     pub election_timer: (u32, u32),
+    /// The votes or pre-votes that it has in its current campaign.
+    pub votes: usize,
+    /// By candidate's ID, why its latest request did not get this member's vote.
+    pub refusals: BTreeMap<u64, Refusal>,
     /// The simulation event in which the member last became leader, or 0.
     pub elected_in: u64,
     /// The target of an ongoing leadership transfer, or 0.
@@ -125,6 +130,8 @@ impl Member {
             revision: store.revision(),
             compact_revision: store.compact_revision(),
             election_timer: node.election_timer(),
+            votes: node.votes(),
+            refusals: node.refusals().clone(),
             elected_in: self.raft.elected_in.get(),
             lead_transferee: s.lead_transferee,
             progress: s

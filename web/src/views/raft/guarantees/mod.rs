@@ -12,10 +12,8 @@ use yew::prelude::*;
 
 use self::timeline::Violation;
 use super::Props;
-use super::faults;
 use crate::actions::{cluster, step};
 use crate::dom;
-use crate::state::views::raft::faults::Action;
 use crate::ui::{Icon, Ui, icon};
 use i18n::{T, msg, num, say, terms};
 
@@ -60,7 +58,7 @@ pub fn panel(props: &Props) -> Html {
                         <p class="label">
                             { say!(t, msg::WORKLOAD_COUNTS, succeeded = num(run.succeeded), failed = num(run.failed)) }
                         </p>
-                        { for props.cluster.members.iter().map(|member| member_row(props, run, member)) }
+                        { for props.cluster.members.iter().map(|member| member_row(t, run, member)) }
                         { fault_strip::legend(t, run) }
                     }
                 </section>
@@ -165,39 +163,12 @@ fn status(t: T, run: Option<&WorkloadRun>) -> Html {
     }
 }
 
-/// Renders a member's faults over time and, while the clients run, the faults on offer.
-fn member_row(props: &Props, run: &WorkloadRun, member: &Member) -> Html {
-    let (t, network) = (props.ui.t, props.network());
-    let button = |action: Action| {
-        let label = t.s(action.label_key());
-        html! {
-            <button
-                class="button small"
-                data-do={format!("{}-{}", action.name(), member.name)}
-                aria-label={format!("{label}: {}", member.name)}
-                onclick={faults::on_click(action.faults(network, member))}
-            >
-                { label }
-            </button>
-        }
-    };
-    let mut actions = Action::available(network, member);
-    actions.retain(|action| {
-        run.phase == RunPhase::Running && !run.random_faults && !matches!(action, Action::Stop | Action::Lead)
-    });
-    // Each button keeps its place when it turns into its opposite.
-    actions.sort_by_key(|action| match action {
-        Action::Isolate | Action::Reconnect => 0,
-        Action::Crash | Action::Restart => 1,
-        _ => 2,
-    });
+/// Renders a member's faults over time.
+fn member_row(t: T, run: &WorkloadRun, member: &Member) -> Html {
     html! {
         <div class="guarantees-member">
             <b>{ &member.name }</b>
             { fault_strip::strip(t, run, &member.name) }
-            if !actions.is_empty() {
-                <span class="guarantees-actions">{ for actions.into_iter().map(button) }</span>
-            }
         </div>
     }
 }

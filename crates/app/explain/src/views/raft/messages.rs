@@ -1,8 +1,8 @@
 //! Lists Raft messages from the network log.
 
 use bytes::Bytes;
-use cluster::{Slot, World};
-use protocol::query::raft::{Delivery, HoldRule, Message, Messages, Timer};
+use cluster::World;
+use protocol::query::raft::{Delivery, HoldRule, Meaning, Message, Messages, Refusal};
 use sim::{DeliveryStatus, Time, TraceRecord};
 use trace::Stage;
 use wire::Message as _;
@@ -30,30 +30,66 @@ fn message(
             DeliveryStatus::Dropped => Delivery::Dropped,
         },
         term: m.term,
-        index: m.index,
+        index: m.snapshot.as_ref().map_or(m.index, |snapshot| snapshot.metadata.index),
         entries: m.entries.len() as u32,
         commit: m.commit,
         reject: m.reject,
         size: body.len() as u32,
+        refusal: None,
     }
 }
 
 /// Returns the latest messages between the cluster's members. Terminals can run other clusters on the same network.
-fn message_log(world: &World, count: usize, heartbeats: bool) -> Vec<sim::MessageRecord> {
+pub(super) fn message_log(world: &World, count: usize, heartbeats: bool) -> Vec<Message> {
     let processes: Vec<_> = world.slots().iter().map(|slot| slot.etcd.process(slot.index)).collect();
     let is_member = |name: &str| processes.iter().any(|process| process.name() == name);
-    world.sim().net().message_log(count, |m| {
+    let log = world.sim().net().message_log(count, |m| {
         (heartbeats || !m.kind.starts_with("MsgHeartbeat")) && is_member(&m.from) && is_member(&m.to)
-    })
+    });
+    let mut log: Vec<_> =
+        log.iter().map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.status, &m.body)).collect();
+    add_refusals(world, &mut log);
+    log
+}
+
+/// Adds each reason that a voter remembers to the latest message between it and that candidate.
+fn add_refusals(world: &World, log: &mut [Message]) {
+    let (slots, now) = (world.slots(), world.sim().now().0);
+    let name = |id: u64| {
+        let slot = slots.iter().find(|slot| slot.etcd.member_id(slot.index) == id);
+        slot.map_or_else(|| format!("{id:x}"), |slot| slot.name())
+    };
+    for voter in slots.iter().filter_map(|slot| slot.etcd.status(slot.index, 0)) {
+        for (candidate, refusal) in &voter.refusals {
+            let candidate = name(*candidate);
+            let latest = log.iter_mut().rev().find(|m| match m.meaning() {
+                Meaning::Campaign { .. } => m.from == candidate && m.to == voter.name && m.has_arrived(now),
+                Meaning::Grant { .. } | Meaning::Refuse { .. } => m.from == voter.name && m.to == candidate,
+                _ => false,
+            });
+            let Some(m) = latest else { continue };
+            m.refusal = match *refusal {
+                // A suspended member has not read the request.
+                raft::Refusal::Ignored(_) if m.is_response() || voter.paused => None,
+                raft::Refusal::Ignored(leader) => Some(Refusal::Ignored(name(leader))),
+                _ if !m.reject => None,
+                raft::Refusal::OldTerm(term) => Some(Refusal::OldTerm(term)),
+                raft::Refusal::Voted(other) => Some(Refusal::Voted(name(other))),
+                raft::Refusal::HasLeader(leader) => Some(Refusal::HasLeader(name(leader))),
+                raft::Refusal::LogBehind { candidate, voter } => {
+                    Some(Refusal::LogBehind { candidate, voter })
+                }
+            };
+        }
+    }
 }
 
 /// Returns the latest `count` messages.
 pub fn messages(world: &World, count: u16, heartbeats: bool) -> Messages {
     let net = world.sim().net();
-    let log = message_log(world, usize::from(count), heartbeats);
     Messages {
         now: world.sim().now().0,
-        list: log.iter().map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.status, &m.body)).collect(),
+        list: message_log(world, usize::from(count), heartbeats),
         held: net
             .held()
             .iter()
@@ -63,7 +99,6 @@ pub fn messages(world: &World, count: u16, heartbeats: bool) -> Messages {
             })
             .collect(),
         rules: hold_rules(world),
-        timers: timers(world),
     }
 }
 
@@ -73,12 +108,10 @@ pub fn hold_rules(world: &World) -> Vec<HoldRule> {
     world.sim().net().hold_rules().into_iter().map(rule).collect()
 }
 
-/// Returns the newest message in each direction of each link, among the latest 64.
-pub(super) fn newest_per_link(world: &World) -> Vec<Message> {
-    let log = message_log(world, 64, true);
+/// Returns the newest message of `log` in each direction of each link.
+pub(super) fn newest_per_link(log: &[Message]) -> Vec<Message> {
     let superseded = |i: usize| log[i + 1..].iter().any(|m| m.from == log[i].from && m.to == log[i].to);
-    let newest = (0..log.len()).filter(|i| !superseded(*i)).map(|i| &log[i]);
-    newest.map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.status, &m.body)).collect()
+    (0..log.len()).filter(|i| !superseded(*i)).map(|i| log[i].clone()).collect()
 }
 
 /// Returns the links on which a message with a request's last proposal, or a heartbeat for its read, was lost.
@@ -108,16 +141,4 @@ pub(crate) fn lost(world: &World, t: &TraceRecord) -> Vec<(String, String)> {
     links.sort();
     links.dedup();
     links
-}
-
-fn timers(world: &World) -> Vec<Timer> {
-    let timer = |Slot { etcd: cluster, index }| {
-        let (s, tick) = (cluster.status(index, 0).filter(|s| s.alive)?, cluster.config(index)?.heartbeat);
-        let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
-        // A leader sends a heartbeat with every tick.
-        let leads = s.role == raft::StateRole::Leader;
-        let (elapsed, timeout) = if leads { (0, 1) } else { s.election_timer };
-        Some(Timer { member: s.name, elapsed: time(elapsed), timeout: time(timeout) })
-    };
-    world.slots().into_iter().filter_map(timer).collect()
 }

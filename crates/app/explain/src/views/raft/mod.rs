@@ -1,5 +1,6 @@
 //! The members' logs, and the messages between them.
 
+mod exchanges;
 mod messages;
 mod replication;
 pub mod state;

@@ -1,13 +1,13 @@
 //! The terms in each member's log, and the log entry of the user's write.
 
-use super::messages;
 use super::state::{self, StoppedMembers, term_ranges};
+use super::{exchanges, messages};
 use crate::fate::{Fate, Write};
 use crate::request_trace::outcome;
 use cluster::{RosterEntry, Slot, World};
 use etcd_server::{Cluster, EntryView, MemberStatus};
 use protocol::query::Standing;
-use protocol::query::raft::{Replica, Replication, UserWrite, WriteState};
+use protocol::query::raft::{Replica, Replication, Timer, UserWrite, WriteState};
 use sim::history::{Position, Relation};
 use sim::{TraceId, TraceRecord};
 use trace::Stage;
@@ -17,6 +17,10 @@ use wire::raftpb::{ENTRY_CONF_CHANGE, ENTRY_NORMAL};
 
 /// The number of the user's writes that are checked for having been overwritten.
 const RECENT_WRITES: usize = 4;
+/// The number of messages in which the newest on each link are sought.
+const RECENT_MESSAGES: usize = 64;
+/// The number of messages, apart from heartbeats, in which notable exchanges are sought.
+const SEARCHED_MESSAGES: usize = 512;
 
 /// Returns the terms in each member's log, and where the entry of one of the user's writes is: the `selected` request,
 /// if that is one, or else the latest.
@@ -42,6 +46,8 @@ pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64
             highest_commit: status.commit,
             entry_at_write: entry.map(|entry| state::entry(&EntryView::new(&entry))),
             steps_down_in: steps_down_in(etcd, i, &status),
+            election_timer: election_timer(etcd, i, &status),
+            votes: status.votes,
         }
     };
     let own = |i| {
@@ -65,6 +71,7 @@ pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64
     let members: Vec<Replica> = roster.iter().map(describe).collect();
     if let Some(write) = &mut write {
         locate(world, &roster, &members, write, &positions.unwrap_or_default());
+        write.is_last = last_proposal(world) == Some(TraceId(write.trace));
     }
     let mut overwritten: Vec<_> = world.sim().trace().scan(TraceId(0), |all| {
         let recent = all.rev().filter(|t| t.client.is_user() && t.spans_of(Stage::Propose).next().is_some());
@@ -73,7 +80,31 @@ pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64
     });
     overwritten.retain(|write| matches!(write.state, WriteState::Overwritten(_)));
     overwritten.reverse();
-    Replication { members, write, overwritten, messages: messages::newest_per_link(world) }
+    let recent = messages::message_log(world, RECENT_MESSAGES, true);
+    let index = write.as_ref().map(|write| write.entry.index);
+    Replication {
+        members,
+        write,
+        overwritten,
+        messages: messages::newest_per_link(&recent),
+        newest: exchanges::newest(&recent),
+        notable: exchanges::notable(&messages::message_log(world, SEARCHED_MESSAGES, false), index),
+    }
+}
+
+/// Returns the request of the user's that was proposed last.
+fn last_proposal(world: &World) -> Option<TraceId> {
+    world.sim().trace().scan(TraceId(0), |all| {
+        let proposed = |t: &TraceRecord| Some((t.spans_of(Stage::Propose).next_back()?.start, t.id.0));
+        all.filter(|t| t.client.is_user()).filter_map(proposed).max().map(|(_, id)| TraceId(id))
+    })
+}
+
+fn election_timer(etcd: &Cluster, member: usize, status: &MemberStatus) -> Option<Timer> {
+    let (tick, (elapsed, timeout)) = (etcd.config(member)?.heartbeat, status.election_timer);
+    let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
+    let campaigns = status.alive && !status.is_learner && status.role != raft::StateRole::Leader;
+    campaigns.then(|| Timer { left: time(timeout.saturating_sub(elapsed)), timeout: time(timeout) })
 }
 
 /// A leader checks once per election timeout whether a majority has responded since the previous check.

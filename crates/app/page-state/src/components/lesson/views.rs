@@ -16,7 +16,7 @@ use crate::views::encryption::EncryptionAction;
 use crate::views::keys::KeysAction;
 use crate::views::metrics::MetricsAction;
 use crate::views::overview::picture::PictureSelection;
-use crate::views::raft::RaftAction;
+use crate::views::raft::{RaftAction, Selected};
 use crate::views::sizing::{Form, SizingAction};
 use crate::views::storage::StorageAction;
 use crate::views::watch_cache::{CacheAction, CachePanel};
@@ -63,7 +63,7 @@ impl View {
             ViewAction::Keys(KeysAction::Revision(Some(revision))) => {
                 Selection::Revision { key: text(self.cluster.keys.key.as_ref()?), revision: *revision }
             }
-            ViewAction::Raft(RaftAction::Member(name)) => Selection::Member(name.clone()),
+            ViewAction::Raft(RaftAction::Select(Selected::Member(name))) => Selection::Member(name.clone()),
             ViewAction::Metrics(MetricsAction::Metric(index)) => {
                 Selection::Metric(METRICS[*index].name.to_owned())
             }
@@ -119,6 +119,8 @@ impl View {
         if let Some(kind) = selection.view {
             self.show(kind);
         }
+        // A member that was selected for a fault would hide the state of the write.
+        self.cluster.raft.selected = Selected::Write;
         if let Some(ViewTab::Raft(_)) = selection.tab {
             self.presentation_mut().table = false;
         }
@@ -140,7 +142,7 @@ impl View {
             Selection::Write(id) => self.cluster.changes.apply(ChangesAction::Reveal(*id)),
             Selection::Key(key) => self.select_key(key, None),
             Selection::Revision { key, revision } => self.select_key(key, Some(*revision)),
-            Selection::Member(name) => self.cluster.raft.apply(RaftAction::Member(name.clone())),
+            Selection::Member(name) => self.cluster.raft.selected = Selected::Member(name.clone()),
             Selection::Page(page) => {
                 self.cluster.storage.apply(StorageAction::Member(0));
                 self.cluster.storage.apply(StorageAction::Page(Some(page.clone())));
@@ -196,7 +198,7 @@ mod tests {
 
     #[test]
     fn selecting_the_same_item_again_is_a_new_pick() {
-        let click = || ViewAction::Raft(RaftAction::Member("m1".into()));
+        let click = || ViewAction::Raft(RaftAction::Select(Selected::Member("m1".into())));
         let first = Rc::new(View::new("", "")).reduce(click());
         assert!(first.clone().reduce(click()).cluster.picked != first.cluster.picked);
     }

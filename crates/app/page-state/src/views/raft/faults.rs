@@ -73,6 +73,23 @@ impl Action {
         actions
     }
 
+    /// Returns the action that a member's row has a button for.
+    pub fn quick(network: Network, m: &Member) -> Option<Action> {
+        Action::available(network, m)
+            .into_iter()
+            .find(|action| matches!(action, Action::Crash | Action::Restart))
+    }
+
+    /// Identifies its button, which keeps the focus when it turns into the opposite action.
+    pub fn slot(self) -> &'static str {
+        match self {
+            Action::Reconnect => Action::Isolate.name(),
+            Action::Restart => Action::Crash.name(),
+            Action::Resume => Action::Pause.name(),
+            _ => self.name(),
+        }
+    }
+
     /// Reports whether an available action can do anything. Without a leader, there is no leadership to transfer.
     pub fn is_enabled(self, network: Network, m: &Member) -> bool {
         self != Action::Lead || network.transfer_to(m).is_some()

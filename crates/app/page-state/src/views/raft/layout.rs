@@ -1,168 +1,208 @@
-//! Places the members of the Raft view's topology. Each side of a partition gets its own column.
+//! Places the rows of the Raft view, and the arrows beside them. Lengths are in px, for text of 14 px.
+//!
+//! ```text
+//!   ╭─(Elect me?)── m1   ─╮
+//!   │    ╭────────▶       ✕     On the left, each row has what its member says. A request and its
+//!   ├────│────────▶ m2   ◀╯     responses have a lane each, so any number of members fit.
+//!   │    ╰───(Yes)─             On the right are the cuts that are not part of a partition.
+//! ```
 
-use std::f64::consts::TAU;
+use protocol::query::Member;
+use protocol::query::network::Network;
+use protocol::query::raft::Message;
 
-/// A position in px.
-pub type Point = (f64, f64);
+use crate::components::motion::Point;
 
-/// The positions of the members and their columns, in px.
-pub struct Layout {
-    /// The radius of a member.
-    pub radius: f64,
-    /// The left and right edge of each group.
-    pub columns: Vec<(f64, f64)>,
-    /// The centre of each member, in group order, and whether its caption is above it.
-    pub members: Vec<(Point, bool)>,
+/// The height of the columns' headings.
+pub const HEADER: f64 = 20.0;
+/// The height of a wall between rows.
+pub const WALL: f64 = 20.0;
+/// The distance between the lanes of two cuts.
+const CUT_LANE: f64 = 14.0;
+/// The number of cuts that are drawn.
+const CUTS: usize = 4;
+/// Below this width, a member's log is under its name.
+const NARROW: f64 = 600.0;
+/// The width of a row's button, with its gaps.
+const BUTTON: f64 = 80.0;
+
+/// How a row is arranged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shape {
+    /// The member and each entry have two lines.
+    Tall,
+    /// Everything is on one line.
+    Line,
+    /// The log is under the member.
+    Stacked,
 }
 
-/// Returns positions in the unit square for a group. `column` is its index among the `sides` of a partition.
-fn shape(size: usize, column: Option<usize>, sides: &[usize]) -> Vec<Point> {
-    match (size, column) {
-        // Captions are wider than these columns, so neighbours alternate, and avoid both ends of a pair.
-        (1, Some(column)) if sides.len() > 2 && sides.get(column + 1) != Some(&2) => {
-            vec![(0.5, (column % 2) as f64)]
-        }
-        (1, _) => vec![(0.5, 0.5)],
-        (2, _) => vec![(0.5, 0.0), (0.5, 1.0)],
-        (3, None) => vec![(0.5, 0.0), (0.0, 1.0), (1.0, 1.0)],
-        (3, Some(_)) => vec![(0.0, 0.0), (1.0, 0.5), (0.0, 1.0)],
-        (4, _) => vec![(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0)],
-        _ => {
-            let corner = |i| (TAU * i as f64 / size as f64).sin_cos();
-            let lowest = (0..size).map(|i| corner(i).1).fold(0.0, f64::min);
-            (0..size).map(corner).map(|(sin, cos)| (0.5 + sin / 2.0, (1.0 - cos) / (1.0 - lowest))).collect()
-        }
-    }
-}
-
-/// Lays out groups of the given sizes. `caption` is the height of two lines of text.
-pub fn layout(sizes: &[usize], width: f64, height: f64, caption: f64) -> Layout {
-    let partitioned = sizes.len() > 1;
-    let radius = (width / 14.0).min(height / 11.0).clamp(26.0, 52.0).round();
-    let top = if partitioned { 2.0 * caption + 8.0 } else { caption + 8.0 } + radius;
-    let bottom = height - caption - 4.0 - radius;
-    let slack = ((bottom - top) - 0.8 * width).max(0.0) / 2.0;
-    let (top, bottom) = (top + slack, bottom - slack);
-    let weight = |size: &usize| match (*size, sizes.len()) {
-        (..=2, _) => 1.0,
-        (_, ..=2) => 1.8,
-        _ => 3.0,
-    };
-    let unit = width / sizes.iter().map(weight).sum::<f64>();
-    let mut layout = Layout { radius, columns: Vec::new(), members: Vec::new() };
-    for (i, size) in sizes.iter().enumerate() {
-        let left = layout.columns.last().map_or(0.0, |column| column.1);
-        let right = left + unit * weight(size);
-        let spread = (right - left - 3.8 * caption).clamp(0.0, (1.3 * (bottom - top)).max(260.0));
-        let place = |(x, y): Point| {
-            let centre = ((left + right) / 2.0 + (x - 0.5) * spread, top + y * (bottom - top));
-            ((centre.0.round(), centre.1.round()), y == 0.0)
-        };
-        layout.members.extend(shape(*size, partitioned.then_some(i), sizes).into_iter().map(place));
-        layout.columns.push((left, right));
-    }
-    layout
-}
-
-/// Returns the point at `fraction` of the way from `a` to `b`.
-pub fn between(a: Point, b: Point, fraction: f64) -> Point {
-    (a.0 + (b.0 - a.0) * fraction, a.1 + (b.1 - a.1) * fraction)
-}
-
-/// An axis-aligned rectangle, in px.
+/// A link that is cut between members on the same side of any partition.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Rect {
-    /// Its centre.
-    pub centre: Point,
-    /// In px.
-    pub width: f64,
-    /// In px.
+pub struct Cut<'a> {
+    /// The member whose messages do not arrive.
+    pub from: &'a Member,
+    /// Their receiver.
+    pub to: &'a Member,
+    /// Whether the other direction is cut too.
+    pub both: bool,
+}
+
+/// The figure's geometry.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Layout<'a> {
+    /// How a row is arranged.
+    pub shape: Shape,
+    /// The sides of a partition, or the separate clusters. There is a wall between each two.
+    pub groups: Vec<Vec<&'a Member>>,
+    /// Each member, with the top of its row.
+    pub rows: Vec<(&'a Member, f64)>,
+    /// The top of each wall.
+    pub walls: Vec<f64>,
+    /// The cuts that are drawn.
+    pub cuts: Vec<Cut<'a>>,
+    /// The number of further cuts.
+    pub folded_cuts: usize,
+    /// The left edge of the rows.
+    pub left: f64,
+    /// Their right edge.
+    pub right: f64,
+    /// The height of a row.
+    pub row: f64,
+    /// The width of a member's name and role.
+    pub name: f64,
+    /// The width of a log.
+    pub log: f64,
+    /// The height of the figure, which exceeds what was offered if the rows cannot be lower.
     pub height: f64,
 }
 
-impl Rect {
-    /// Reports whether the rectangles overlap. Touching edges do not count.
-    pub fn intersects(&self, other: &Rect) -> bool {
-        2.0 * (self.centre.0 - other.centre.0).abs() < self.width + other.width
-            && 2.0 * (self.centre.1 - other.centre.1).abs() < self.height + other.height
-    }
-}
-
-/// The area of the topology, and the parts of it that are occupied.
-pub struct Space {
-    /// In px.
-    pub width: f64,
-    /// In px.
-    pub height: f64,
-    /// What has been placed.
-    pub occupied: Vec<Rect>,
-}
-
-impl Space {
-    /// Occupies the first candidate that is inside the area and intersects nothing, and returns it.
-    pub fn take(&mut self, candidates: impl IntoIterator<Item = Rect>) -> Option<Rect> {
-        let inside = |centre: f64, size: f64, limit: f64| (size / 2.0..=limit - size / 2.0).contains(&centre);
-        let free = candidates.into_iter().find(|rect| {
-            inside(rect.centre.0, rect.width, self.width)
-                && inside(rect.centre.1, rect.height, self.height)
-                && !self.occupied.iter().any(|other| rect.intersects(other))
-        });
-        self.occupied.extend(free);
-        free
-    }
-}
-
-/// Returns the positions in which a label touches a line, best first: centred on it, then shifted sideways.
-pub fn along(a: Point, b: Point, width: f64, height: f64) -> impl Iterator<Item = Rect> {
-    let fractions = (0..=20).map(|i| 0.5 + f64::from((i + 1) / 2) * if i % 2 == 0 { -0.03 } else { 0.03 });
-    [0.0, 0.2, -0.2, 0.45, -0.45].into_iter().flat_map(move |shift| {
-        fractions.clone().map(move |fraction| {
-            let (x, y) = between(a, b, fraction);
-            Rect { centre: ((x + shift * width).round(), y.round()), width, height }
-        })
-    })
-}
-
-/// Estimates the width of a text at a font size, erring on the wide side. Korean and Japanese characters are square.
-pub fn text_width(text: &str, font: f64) -> f64 {
-    let em = |c: char| match c {
-        ' ' | '.' | ':' | 'f' | 'i' | 'l' | 'r' | 't' => 0.38,
-        'M' | 'm' | 'w' => 0.92,
-        'A'..='Z' => 0.74,
-        c if c.is_ascii() => 0.62,
-        _ => 1.0,
-    };
-    (text.chars().map(em).sum::<f64>() * font).ceil()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_label_gives_way_or_is_omitted() {
-        let caption = Rect { centre: (100.0, 100.0), width: 100.0, height: 20.0 };
-        let place = |x, length: f64| {
-            let mut space = Space { width: 200.0, height: 200.0, occupied: vec![caption] };
-            space.take(along((x, 100.0 - length), (x, 100.0 + length), 80.0, 20.0)).map(|rect| rect.centre)
+impl<'a> Layout<'a> {
+    /// Fits the members into an area.
+    pub fn new(network: Network<'a>, width: f64, height: f64, has_buttons: bool) -> Layout<'a> {
+        let groups = groups(network);
+        let count = groups.iter().map(Vec::len).sum::<usize>();
+        let fixed = HEADER + WALL * groups.len().saturating_sub(1) as f64 + 4.0;
+        let (shape, least, most, name) = match count {
+            _ if width < NARROW => (Shape::Stacked, 80.0, 80.0, 0.0),
+            ..4 => (Shape::Tall, 48.0, 76.0, 180.0),
+            _ => (Shape::Line, 29.0, 46.0, 244.0),
         };
-        assert_eq!(place(100.0, 100.0), Some((100.0, 124.0)));
-        assert_eq!(place(100.0, 20.0), None);
-        // At the edge, it also moves sideways.
-        assert_eq!(place(30.0, 100.0), Some((46.0, 124.0)));
-    }
-
-    #[test]
-    fn members_stay_inside_and_apart() {
-        for sizes in [&[1][..], &[3], &[5], &[1, 2], &[2, 3], &[1, 4], &[1, 1, 3], &[1, 1, 1, 1, 1]] {
-            for (width, height) in [(390.0, 340.0), (504.0, 474.0), (720.0, 880.0)] {
-                let Layout { radius, members, .. } = layout(sizes, width, height, 36.0);
-                for (i, ((x, y), _)) in members.iter().enumerate() {
-                    assert!((radius..=width - radius).contains(x) && (radius..=height - radius).contains(y));
-                    let apart = members[..i].iter().all(|((a, b), _)| (x - a).hypot(y - b) > 2.0 * radius);
-                    assert!(apart, "{sizes:?} in {width}×{height}");
-                }
+        let pitch = ((height - fixed) / count.max(1) as f64).floor().clamp(least, most);
+        let gap = (pitch / 7.0).floor() - 1.0;
+        let (mut rows, mut walls, mut top) = (Vec::new(), Vec::new(), HEADER);
+        for (index, group) in groups.iter().enumerate() {
+            if index > 0 {
+                walls.push(top - gap / 2.0);
+                top += WALL;
+            }
+            for m in group {
+                rows.push((*m, top));
+                top += pitch;
             }
         }
+        let mut cuts: Vec<_> = groups.iter().flat_map(|group| cuts(network, group)).collect();
+        let folded_cuts = cuts.len().saturating_sub(CUTS);
+        cuts.truncate(CUTS);
+        let left = if shape == Shape::Stacked { 104.0 } else { 120.0 };
+        let right = width - 12.0 - if cuts.is_empty() { 0.0 } else { CUT_LANE * (cuts.len() + 1) as f64 };
+        let button = if has_buttons && shape != Shape::Stacked { BUTTON } else { 12.0 };
+        let (row, log) = (pitch - gap, right - left - name - button);
+        Layout {
+            shape,
+            groups,
+            rows,
+            walls,
+            cuts,
+            folded_cuts,
+            left,
+            right,
+            row,
+            name,
+            log,
+            height: top + 4.0,
+        }
     }
+
+    /// Returns how many columns a log has room for.
+    pub fn columns(&self) -> usize {
+        let narrowest = if self.shape == Shape::Line { 112.0 } else { 82.0 };
+        ((self.log / narrowest) as usize).min(5)
+    }
+
+    fn middle(&self, name: &str) -> Option<f64> {
+        self.rows.iter().find(|(m, _)| m.name == name).map(|(_, top)| top + self.row / 2.0)
+    }
+
+    /// Returns the height at which a member's messages leave its row, and where their label is.
+    pub fn exit(&self, name: &str) -> Option<f64> {
+        Some(self.middle(name)? + (self.row / 5.0).round())
+    }
+
+    /// Returns the corners of a message's arrow. One that is lost or held stops short of its receiver.
+    pub fn route(&self, message: &Message, stops_short: bool) -> Option<Vec<Point>> {
+        let (from, to) =
+            (self.exit(&message.from)?, self.middle(&message.to)? - (self.row / 5.0).round().max(9.0));
+        let lane = if message.is_response() { self.left - 66.0 } else { 12.0 };
+        let mut points = vec![(self.left, from), (lane, from)];
+        match (stops_short, message.is_response()) {
+            (true, true) => points.push((lane, from + 14.0_f64.copysign(to - from))),
+            (true, false) => points.extend([(lane, to), (self.left - 24.0, to)]),
+            (false, _) => points.extend([(lane, to), (self.left - 2.0, to)]),
+        }
+        Some(points)
+    }
+
+    /// Returns the corners of the arrow of the cut with this position in [`Layout::cuts`].
+    pub fn cut_route(&self, index: usize) -> Option<[Point; 4]> {
+        let Cut { from, to, .. } = self.cuts.get(index)?;
+        let offset = 6.0 * (index as f64 - (self.cuts.len() - 1) as f64 / 2.0);
+        let (from, to) = (self.middle(&from.name)? + offset, self.middle(&to.name)? + offset);
+        let (edge, lane) = (self.right + 2.0, self.right + 8.0 + CUT_LANE * (index + 1) as f64);
+        Some([(edge, from), (lane, from), (lane, to), (edge, to)])
+    }
+}
+
+/// Returns the members that belong together, in an order that moves as few rows as possible.
+fn groups(network: Network<'_>) -> Vec<Vec<&Member>> {
+    let (members, clusters) = (&network.cluster.members, network.cluster.separate_clusters());
+    let cluster_of = |m: &Member| clusters.iter().position(|(_, names)| names.contains(&m.name));
+    let mut groups = network.groups();
+    if !clusters.is_empty() {
+        let with = |cluster| members.iter().filter(|m| cluster_of(m) == cluster).collect();
+        groups = (0..clusters.len()).map(Some).chain([None]).map(with).collect();
+        groups.retain(|group| !group.is_empty());
+    }
+    groups.sort_by_key(|group| &group[0].name);
+    groups
+}
+
+fn cuts<'a>(network: Network, group: &[&'a Member]) -> Vec<Cut<'a>> {
+    let pairs = group.iter().enumerate().flat_map(|(i, a)| group[i + 1..].iter().map(move |b| (*a, *b)));
+    let cut = |(a, b)| match (network.is_cut(a, b), network.is_cut(b, a)) {
+        (true, both) => Some(Cut { from: a, to: b, both }),
+        (false, true) => Some(Cut { from: b, to: a, both: false }),
+        (false, false) => None,
+    };
+    pairs.filter_map(cut).collect()
+}
+
+/// Returns the SVG path through the corners of an arrow, which it rounds.
+pub fn path(points: &[Point]) -> String {
+    let towards = |from: Point, to: Point| {
+        let length = (to.0 - from.0).hypot(to.1 - from.1).max(1.0);
+        let part = (8.0 / length).min(0.5);
+        format!("{:.1} {:.1}", from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part)
+    };
+    let corner =
+        |w: &[Point]| format!("L{}Q{} {} {}", towards(w[1], w[0]), w[1].0, w[1].1, towards(w[1], w[2]));
+    let (first, last) = (points[0], points[points.len() - 1]);
+    format!(
+        "M{} {}{}L{} {}",
+        first.0,
+        first.1,
+        points.windows(3).map(corner).collect::<String>(),
+        last.0,
+        last.1
+    )
 }

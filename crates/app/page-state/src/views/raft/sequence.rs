@@ -10,7 +10,7 @@ const SHORT: f64 = 0.45;
 /// differ from those of delivered messages, so that the lines do not overlap.
 const FLAT: f64 = 1.6;
 const STEEP: f64 = 0.3;
-/// The width of a character, in px.
+/// The width of a Latin character, in px.
 const LETTER: f64 = 6.8;
 /// The left end of the lifelines, in px.
 pub const LEFT: f64 = 28.0;
@@ -49,7 +49,7 @@ pub type Names = Vec<(f64, f64, String)>;
 
 /// Places a label beside `x` and returns its left edge, unless it would overlap or repeat another.
 pub fn place(names: &mut Names, x: f64, text: &str, width: f64) -> Option<f64> {
-    let wide = text.len() as f64 * LETTER;
+    let wide = text.chars().map(|c| if c.is_ascii() { LETTER } else { 2.0 * LETTER }).sum::<f64>();
     let sides = [(x + 4.0, x + 4.0 + wide), (x - 4.0 - wide, x - 4.0)];
     if names.iter().any(|(a, b, description)| description == text && sides.contains(&(*a, *b))) {
         return None;

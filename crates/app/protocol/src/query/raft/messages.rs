@@ -13,19 +13,6 @@ pub struct Messages {
     pub held: Vec<Message>,
     /// Oldest first.
     pub rules: Vec<HoldRule>,
-    /// One per running member.
-    pub timers: Vec<Timer>,
-}
-
-/// A leader's heartbeat timer or another member's election timer. Times are whole ticks, in nanoseconds.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Timer {
-    /// The member's name.
-    pub member: String,
-    /// Time since the timer was reset.
-    pub elapsed: u64,
-    /// The election timeout is randomized for each term.
-    pub timeout: u64,
 }
 
 /// Holds the messages of a type on a link. An empty type matches all.
@@ -56,7 +43,7 @@ pub struct Message {
     pub delivery: Delivery,
     /// The sender's term.
     pub term: u64,
-    /// For `MsgApp`, the index that precedes the entries.
+    /// For `MsgApp`, the index that precedes the entries. For `MsgSnap`, the last that it includes.
     pub index: u64,
     /// Number of entries.
     pub entries: u32,
@@ -66,6 +53,131 @@ pub struct Message {
     pub reject: bool,
     /// Bytes on the wire.
     pub size: u32,
+    /// Why it rejects a vote, or why this request for one was ignored. A voter remembers only its latest reason for
+    /// each candidate, and only while it runs.
+    pub refusal: Option<Refusal>,
+}
+
+impl Message {
+    /// Returns the index of the last entry that it carries, or else [`Message::index`].
+    pub fn last_index(&self) -> u64 {
+        self.index + u64::from(self.entries)
+    }
+
+    /// Reports whether it has reached its receiver by `now`, in virtual nanoseconds.
+    pub fn has_arrived(&self, now: u64) -> bool {
+        matches!(self.delivery, Delivery::Arrives(at) if at <= now)
+    }
+
+    /// Reports whether it will never arrive.
+    pub fn is_lost(&self) -> bool {
+        matches!(self.delivery, Delivery::Lost | Delivery::Dropped)
+    }
+
+    /// Reports whether it responds to another message.
+    pub fn is_response(&self) -> bool {
+        self.kind.ends_with("Resp")
+    }
+
+    /// Returns what it says.
+    pub fn meaning(&self) -> Meaning {
+        let is_pre_vote = self.kind.starts_with("MsgPreVote");
+        match self.kind.as_str() {
+            "MsgApp" if self.entries == 0 => Meaning::Commit,
+            "MsgApp" => Meaning::Append,
+            "MsgAppResp" if self.reject => Meaning::Mismatch,
+            // A member responds like this, without an index, to a leader of an earlier term.
+            "MsgAppResp" if self.index == 0 => Meaning::NewerTerm,
+            "MsgAppResp" => Meaning::Acknowledge,
+            "MsgHeartbeat" => Meaning::Heartbeat,
+            "MsgHeartbeatResp" => Meaning::HeartbeatResponse,
+            "MsgPreVote" | "MsgVote" => Meaning::Campaign { is_pre_vote },
+            "MsgPreVoteResp" | "MsgVoteResp" if self.reject => Meaning::Refuse { is_pre_vote },
+            "MsgPreVoteResp" | "MsgVoteResp" => Meaning::Grant { is_pre_vote },
+            "MsgProp" => Meaning::Proposal,
+            "MsgReadIndex" => Meaning::ReadIndex,
+            "MsgReadIndexResp" => Meaning::ReadIndexResponse,
+            "MsgSnap" => Meaning::Snapshot,
+            "MsgTimeoutNow" => Meaning::TimeoutNow,
+            _ => Meaning::Other,
+        }
+    }
+}
+
+/// What a [`Message`] says, which depends on its type and its fields.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "each variant documents its fields")]
+pub enum Meaning {
+    /// Carries entries.
+    Append,
+    /// Carries only the commit index.
+    Commit,
+    /// The sender has the entries.
+    Acknowledge,
+    /// The sender lacks the entry that precedes them.
+    Mismatch,
+    /// The receiver is the leader of an earlier term.
+    NewerTerm,
+    /// The sender still leads.
+    Heartbeat,
+    /// The sender still follows.
+    HeartbeatResponse,
+    /// Requests a vote or a pre-vote.
+    Campaign { is_pre_vote: bool },
+    /// Grants one.
+    Grant { is_pre_vote: bool },
+    /// Rejects one.
+    Refuse { is_pre_vote: bool },
+    /// Forwards a write to the leader.
+    Proposal,
+    /// Requests the commit index for a read.
+    ReadIndex,
+    /// Returns it.
+    ReadIndexResponse,
+    /// Carries the whole state.
+    Snapshot,
+    /// Hands the leadership over.
+    TimeoutNow,
+    /// Anything else.
+    Other,
+}
+
+/// Why a voter has not granted a vote or a pre-vote.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "each variant documents its fields")]
+pub enum Refusal {
+    /// It has heard from this leader within an election timeout, so it sent no response.
+    Ignored(String),
+    /// The request is for a term before its own, which is this.
+    OldTerm(u64),
+    /// It has voted for this member in the term.
+    Voted(String),
+    /// The term already has this leader.
+    HasLeader(String),
+    /// The candidate's log is behind. Each has the index and the term of that member's last entry.
+    LogBehind { candidate: (u64, u64), voter: (u64, u64) },
+}
+
+/// What one member has sent to the others, with their responses so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Exchange {
+    /// Copies of one request, at most one for each receiver, oldest first. Empty if it is no longer known.
+    pub requests: Vec<Message>,
+    /// At most one from each receiver.
+    pub responses: Vec<Message>,
+}
+
+impl Exchange {
+    /// Returns the requests, and then the responses.
+    pub fn messages(&self) -> impl Iterator<Item = &Message> {
+        self.requests.iter().chain(&self.responses)
+    }
+
+    /// Returns the member that requests votes, if this is a round of an election.
+    pub fn candidate(&self) -> Option<&str> {
+        let request = self.requests.first()?;
+        matches!(request.meaning(), Meaning::Campaign { .. }).then_some(&request.from)
+    }
 }
 
 /// The delivery status of a message.

@@ -2,6 +2,8 @@
 
 mod messages;
 mod replication;
+mod situation;
 
 pub use messages::*;
 pub use replication::*;
+pub use situation::*;

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use trace::Client;
 
-use super::{Delivery, Message};
+use super::{Delivery, Exchange, Message};
 use crate::TraceId;
 use crate::query::{Entry, ResponseStatus};
 
@@ -18,9 +18,18 @@ pub struct Replication {
     pub overwritten: Vec<UserWrite>,
     /// The newest message in each direction of each link, including heartbeats, oldest first.
     pub messages: Vec<Message>,
+    /// The exchange that the newest message belongs to.
+    pub newest: Exchange,
+    /// Each member's latest campaign, the latest snapshot, and the appends at the index of `write`, oldest first.
+    pub notable: Vec<Exchange>,
 }
 
 impl Replication {
+    /// Returns the log of the member with this name.
+    pub fn replica(&self, name: &str) -> Option<&Replica> {
+        self.members.iter().find(|replica| replica.name == name)
+    }
+
     /// Returns the messages that are in flight at `now` and arrive by `later`, both in virtual nanoseconds.
     pub fn arrivals(&self, now: u64, later: u64) -> Vec<Message> {
         let arrives = |m: &&Message| matches!(m.delivery, Delivery::Arrives(at) if now < at && at <= later);
@@ -42,6 +51,19 @@ pub struct Replica {
     pub entry_at_write: Option<Entry>,
     /// For a leader, the nanoseconds until CheckQuorum makes it step down if no majority responds from now on.
     pub steps_down_in: Option<u64>,
+    /// `None` unless it is running, and would campaign.
+    pub election_timer: Option<Timer>,
+    /// For a candidate or a pre-candidate, the votes that it has so far, with its own.
+    pub votes: usize,
+}
+
+/// An election timer. Times are whole ticks, in nanoseconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Timer {
+    /// The time until it runs out.
+    pub left: u64,
+    /// The election timeout, which is randomized for each term.
+    pub timeout: u64,
 }
 
 impl Replica {
@@ -75,6 +97,8 @@ pub struct UserWrite {
     pub rejected: bool,
     /// Whether it is the user's own transaction, and its comparison failed.
     pub took_failure_branch: bool,
+    /// Whether the user has proposed nothing since, so that all later entries are background activity.
+    pub is_last: bool,
     /// The voters and learners that have the entry, or have compacted their log after applying it.
     pub holders: Vec<String>,
     /// The response, or the error with which the client gave up.

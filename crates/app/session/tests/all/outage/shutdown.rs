@@ -13,7 +13,8 @@ use protocol::query::{ProcessState, RaftRole};
 use protocol::{Config, Fault};
 
 fn headline(page: &mut Page) -> String {
-    i18n::headline::raft(T::default(), Network { cluster: &cluster(page), holds: &[] }).rest
+    i18n::headline::raft(T::default(), Network { cluster: &cluster(page), holds: &[] }, &Default::default())
+        .rest
 }
 
 /// Returns the state of each of etcd's containers, newest first.

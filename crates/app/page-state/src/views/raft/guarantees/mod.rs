@@ -1,3 +1,3 @@
-//! The Raft view's Guarantees tab.
+//! The Raft view's Guarantees tool.
 
 pub mod timeline;

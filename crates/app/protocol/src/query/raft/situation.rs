@@ -1,0 +1,100 @@
+//! Decides what the Raft view is about now: which messages it draws, and what its headline says.
+
+use super::{Exchange, Message, Replication, UserWrite, WriteState};
+use crate::query::network::{Network, Outlook};
+use crate::query::{Member, RaftRole};
+
+impl Replication {
+    /// Returns the latest notable exchange that is still true of the cluster.
+    pub fn exchange(&self, network: Network) -> Option<&Exchange> {
+        let member = |name: &str| network.cluster.members.iter().find(|m| m.name == name);
+        // An arrow through a wall, or from a member that has crashed since, would be a false picture.
+        let is_possible = |message: &Message| {
+            member(&message.from).zip(member(&message.to)).is_some_and(|(from, to)| {
+                let passes = to.role != RaftRole::Stopped && !network.is_cut(from, to);
+                from.role != RaftRole::Stopped && (passes || message.is_lost())
+            })
+        };
+        // A member that is cut off campaigns for ever, which must not hide what the majority does.
+        let outlook = network.outlook();
+        let matters = |candidate: &str| match &outlook {
+            Outlook::Commits { leader, .. } | Outlook::Held { leader } => candidate == leader,
+            Outlook::Election => member(candidate).is_some_and(|m| network.reaches_quorum(m)),
+            Outlook::Starting | Outlook::NoQuorum | Outlook::Split => true,
+        };
+        let mut newest_first = self.notable.iter().rev();
+        newest_first
+            .find(|exchange| exchange.messages().all(is_possible) && exchange.candidate().is_none_or(matters))
+    }
+}
+
+/// The most important thing that is going on.
+#[derive(Clone, Debug, PartialEq)]
+#[allow(missing_docs, reason = "each variant documents its fields")]
+pub enum Situation<'a> {
+    /// `holder` has appended the user's write, and reaches no quorum. It `is_doomed` if others can win an election,
+    /// and none of them has it.
+    Stranded { holder: &'a Member, is_doomed: bool },
+    /// `response` rejects a candidate while no leader can commit. `lacks_write` if only the voter has the user's write.
+    Refused { response: &'a Message, lacks_write: bool, winners: Vec<&'a Member> },
+    /// No leader can commit, and each of `winners` would get a quorum of votes.
+    Election { winners: Vec<&'a Member>, ahead: Option<Ahead<'a>> },
+    /// The outlook says it all.
+    Outlook(Outlook),
+}
+
+/// The member that is closest to being elected.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Ahead<'a> {
+    /// It is the only one that requests votes.
+    Campaigns(&'a Member),
+    /// None does, and its election timer runs out first.
+    TimesOutFirst(&'a Member),
+}
+
+impl<'a> Situation<'a> {
+    /// Returns the situation of a cluster, for the write that `replication` follows.
+    pub fn of(network: Network<'a>, replication: &'a Replication) -> Situation<'a> {
+        let (outlook, write) = (network.outlook(), replication.write.as_ref());
+        let has_write = |name: &String| write.is_some_and(|write| write.holders.contains(name));
+        let can_win = |m: &&Member| outlook == Outlook::Election && network.can_win(m);
+        let winners: Vec<_> = network.cluster.members.iter().filter(can_win).collect();
+        if let Some(holder) = write.and_then(|write| stranded(network, write)) {
+            let is_doomed = !winners.is_empty() && !winners.iter().any(|m| has_write(&m.name));
+            return Situation::Stranded { holder, is_doomed };
+        }
+        if outlook != Outlook::Election {
+            return Situation::Outlook(outlook);
+        }
+        let campaign = replication.exchange(network).filter(|exchange| exchange.candidate().is_some());
+        let is_decisive =
+            |response: &&Message| response.reject && winners.iter().all(|m| m.name != response.to);
+        match campaign.and_then(|campaign| campaign.responses.iter().find(is_decisive)) {
+            Some(response) => {
+                let lacks_write = has_write(&response.from) && !has_write(&response.to);
+                Situation::Refused { response, lacks_write, winners }
+            }
+            None => Situation::Election { ahead: ahead(replication, &winners), winners },
+        }
+    }
+}
+
+fn stranded<'a>(network: Network<'a>, write: &UserWrite) -> Option<&'a Member> {
+    let m = network.cluster.members.iter().find(|m| Some(&m.name) == write.leader.as_ref())?;
+    let is_waiting = write.state == WriteState::Uncommitted && write.holders.contains(&m.name);
+    (is_waiting && network.is_running(m) && !network.reaches_quorum(m)).then_some(m)
+}
+
+fn ahead<'a>(replication: &Replication, winners: &[&'a Member]) -> Option<Ahead<'a>> {
+    let campaigns = |m: &&Member| matches!(m.role, RaftRole::Candidate | RaftRole::PreCandidate);
+    match winners.iter().copied().filter(campaigns).collect::<Vec<_>>()[..] {
+        [] => {}
+        [only] => return Some(Ahead::Campaigns(only)),
+        _ => return None,
+    }
+    let left = |m: &Member| Some(replication.replica(&m.name)?.election_timer?.left);
+    let is_first = |m: &&Member| {
+        left(m).is_some() && winners.iter().all(|peer| peer.name == m.name || left(m) < left(peer))
+    };
+    winners.iter().copied().find(is_first).map(Ahead::TimesOutFirst)
+}

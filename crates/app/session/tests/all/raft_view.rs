@@ -1,0 +1,180 @@
+//! What the Raft view draws and says: its headline, its arrows and its logs.
+
+use crate::common::Page;
+use i18n::{T, headline, raft_messages};
+use page_state::views::raft::layout::Layout;
+use page_state::views::raft::logs::{Cell, cell, columns, label};
+use protocol::query::network::Network;
+use protocol::query::raft::{Message, Replication};
+use protocol::query::{Cluster, ClusterQuery, ReplicationQuery};
+use protocol::{Config, Fault, Run};
+
+struct Screen {
+    cluster: Cluster,
+    replication: Replication,
+}
+
+impl Screen {
+    fn of(page: &mut Page) -> Screen {
+        Screen {
+            cluster: page.query(ClusterQuery {}),
+            replication: page.query(ReplicationQuery { selected: None }),
+        }
+    }
+
+    fn network(&self) -> Network<'_> {
+        Network { cluster: &self.cluster, holds: &[] }
+    }
+
+    fn headline(&self) -> String {
+        let line = headline::raft(T::default(), self.network(), &self.replication);
+        format!("{} {}", line.lead, line.rest)
+    }
+
+    fn messages(&self) -> Vec<&Message> {
+        self.replication
+            .exchange(self.network())
+            .into_iter()
+            .flat_map(|exchange| exchange.messages())
+            .collect()
+    }
+
+    fn arrows(&self) -> Vec<String> {
+        let arrow = |m: &Message| {
+            let lost = if m.is_lost() { " (lost)" } else { "" };
+            format!("{}>{} {}{lost}", m.from, m.to, raft_messages::label(T::default(), m, None))
+        };
+        let mut arrows: Vec<_> = self.messages().into_iter().map(arrow).collect();
+        arrows.sort();
+        arrows
+    }
+
+    /// Returns what each member has at the index of the user's write.
+    fn at_write(&self) -> Vec<String> {
+        let index = self.replication.write.as_ref().unwrap().entry.index;
+        assert!(columns(self.network(), &self.replication, 3).contains(&(index, index)));
+        let text = |m| match cell(self.network(), &self.replication, m, (index, index)) {
+            Cell::Entries(e) if e.conflicts => format!("{} conflicts", label(e.entry.unwrap())),
+            Cell::Entries(e) => format!("{} {:?}", label(e.entry.unwrap()), e.state),
+            other => format!("{other:?}"),
+        };
+        self.cluster.members.iter().map(text).collect()
+    }
+}
+
+/// Returns a cluster without Kubernetes that m1 leads.
+fn etcd(members: u8, etcd_flags: &str) -> Page {
+    let mut page =
+        Page::new(Config { kube: false, members, etcd_flags: etcd_flags.into(), ..Config::default() }, 1);
+    page.pass(1);
+    assert_eq!(page.leader().as_deref(), Some("m1"));
+    page
+}
+
+fn set_isolated(page: &mut Page, name: &str, is_cut: bool) {
+    for peer in ["m1", "m2", "m3"].into_iter().filter(|peer| *peer != name) {
+        let (from, to, both) = (name.into(), peer.into(), true);
+        page.fault(if is_cut { Fault::Cut { from, to, both } } else { Fault::Heal { from, to, both } });
+    }
+}
+
+/// Steps by message until the headline has `text`.
+fn step_to(page: &mut Page, text: &str) -> Screen {
+    let step = |_| {
+        page.run(Run::StepMessage);
+        Screen::of(page)
+    };
+    (0..2000)
+        .map(step)
+        .find(|screen| screen.headline().contains(text))
+        .unwrap_or_else(|| panic!("never says {text}"))
+}
+
+#[test]
+fn a_write_shows_its_appends_long_after_them() {
+    let page = &mut etcd(3, "");
+    page.enter(1, "etcdctl put /color purple; sleep 5");
+    let screen = Screen::of(page);
+    let n = screen.replication.write.as_ref().unwrap().entry.index;
+    assert_eq!(screen.headline(), "m1 leads. Your write is on 3 of 3 members, and committed.");
+    assert_eq!(
+        screen.arrows(),
+        [&format!("m1>m2 Append {n}"), &format!("m1>m3 Append {n}"), "m2>m1 OK", "m3>m1 OK"]
+    );
+    assert_eq!(screen.at_write(), ["purple Committed"; 3]);
+}
+
+#[test]
+fn a_member_that_lacks_the_write_is_refused() {
+    let page = &mut etcd(3, "");
+    set_isolated(page, "m3", true);
+    page.enter(1, "etcdctl put /color purple");
+    page.fault(Fault::Crash { process: "m1".into() });
+    // Until m2 campaigns too, it ignores m3. It must not be elected before m3 has asked again.
+    page.pass(3);
+    page.fault(Fault::Link { from: "m2".into(), to: "m3".into(), delay: 2_000_000_000, loss: 0 });
+    set_isolated(page, "m3", false);
+    let screen = step_to(page, "refuses");
+    assert_eq!(screen.headline(), "m2 refuses to elect m3. m3 lacks your write. Only m2 can win.");
+    assert_eq!(screen.arrows(), ["m2>m3 No", "m3>m1 Elect me? (lost)", "m3>m2 Elect me?"]);
+    assert_eq!(screen.at_write(), ["purple Committed", "purple Committed", "Missing"]);
+    let n = screen.cluster.members[1].last_index;
+    let reason = raft_messages::refusal(T::default(), screen.messages()[2]).unwrap();
+    assert!(reason.starts_with(&format!("m3's log ends at entry {}, and m2's at {n}.", n - 1)), "{reason}");
+}
+
+#[test]
+fn a_write_to_an_isolated_leader_is_stranded_and_then_overwritten() {
+    let page = &mut etcd(3, "");
+    set_isolated(page, "m1", true);
+    page.type_line(1, "etcdctl put /owner bob");
+    let screen = step_to(page, "m1 has your write, but cannot commit it.");
+    assert!(screen.headline().ends_with("no member that can be elected has the write."));
+    assert_eq!(screen.at_write(), ["bob Uncommitted", "Missing", "Missing"]);
+    page.pass(10);
+    let screen = Screen::of(page);
+    assert!(screen.headline().starts_with("Your write is on 1 of 3 members and will be lost."));
+    assert_eq!(screen.at_write(), ["bob conflicts", "empty Committed", "empty Committed"]);
+    // m1 has been campaigning since, which is not drawn.
+    assert!(screen.arrows().iter().all(|arrow| !arrow.starts_with("m1")));
+    set_isolated(page, "m1", false);
+    page.pass(5);
+    assert!(Screen::of(page).headline().starts_with("Your write was overwritten."));
+}
+
+#[test]
+fn a_member_behind_the_compacted_log_gets_a_snapshot() {
+    let page = &mut etcd(3, "--snapshot-count=10 --snapshot-catchup-entries=2");
+    page.fault(Fault::Crash { process: "m3".into() });
+    page.enter(1, "for i in $(seq 30); do etcdctl put /n $i; done");
+    page.fault(Fault::Restart { process: "m3".into() });
+    page.pass(5);
+    let screen = Screen::of(page);
+    assert_eq!(screen.arrows(), ["m1>m3 Snapshot", "m3>m1 OK"]);
+    assert_eq!(
+        screen.at_write(),
+        [
+            "30 Committed",
+            "30 Committed",
+            &format!("Snapshot({})", screen.replication.write.as_ref().unwrap().entry.index)
+        ]
+    );
+}
+
+#[test]
+fn a_partition_is_a_wall_and_another_cut_an_arrow() {
+    let page = &mut etcd(5, "");
+    let cut = |from: &str, to: &str, both| Fault::Cut { from: from.into(), to: to.into(), both };
+    ["m1", "m3", "m4", "m5"].into_iter().for_each(|peer| page.fault(cut("m2", peer, true)));
+    page.fault(cut("m4", "m1", false));
+    let screen = Screen::of(page);
+    // What a lesson leaves for the figure at 1366×650.
+    let layout = Layout::new(screen.network(), 940.0, 200.0, true);
+    let rows: Vec<_> = layout.rows.iter().map(|(m, _)| m.name.as_str()).collect();
+    let cuts: Vec<_> = layout.cuts.iter().map(|cut| (&*cut.from.name, &*cut.to.name, cut.both)).collect();
+    assert_eq!(
+        (rows, layout.walls.len(), cuts),
+        (vec!["m1", "m3", "m4", "m5", "m2"], 1, vec![("m4", "m1", false)])
+    );
+    assert!(layout.height <= 204.0);
+}
