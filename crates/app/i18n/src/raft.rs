@@ -82,6 +82,8 @@ pub fn progress(t: T, network: Network, m: &Member, replica: &Replica) -> (Strin
         RaftRole::Candidate | RaftRole::PreCandidate => {
             Some(say!(t, msg::RAFT_VOTES, n = replica.votes, quorum = network.quorum()))
         }
+        // Its term says why another member leads.
+        RaftRole::Leader if network.cluster.is_stale_leader(m) => None,
         RaftRole::Leader if !network.reaches_quorum(m) && !network.reaches_higher_term(m) => {
             replica.steps_down_in.map(|left| say!(t, msg::RAFT_STEPS_DOWN, seconds = seconds(left)))
         }

@@ -26,13 +26,12 @@ pub fn arrows(props: &Props, layout: &Layout) -> Html {
         let style = travel(&layout.route(message, false)?);
         Some(html! { <b class="token" {style}>{ label(t, message, props.write_index()) }</b> })
     };
+    let cut = |(index, cut)| Some(broken(props, cut, layout.cut_route(index)?));
     html! {
         <>
             <svg class="raft-arrows" aria-hidden="true">
                 <g>{ for drawn.into_iter().filter_map(|message| arrow(props, layout, message)) }</g>
-                <g>
-                    { for layout.cuts.iter().enumerate().filter_map(|(index, cut)| Some(broken(props, cut, layout.cut_route(index)?))) }
-                </g>
+                <g>{ for layout.cuts.iter().enumerate().filter_map(cut) }</g>
             </svg>
             <div role="group" aria-label={t.s(msg::NET_TITLE)}>
                 if let Some(n) = age {
@@ -52,7 +51,9 @@ pub fn arrows(props: &Props, layout: &Layout) -> Html {
                     { say!(t, msg::CACHE_MORE, n = layout.folded_cuts) }
                 </span>
             }
-            { props.arriving.as_ref().map(|moving| moving.stage(moving.frame().messages.iter().filter_map(token).collect())) }
+            if let Some(moving) = &props.arriving {
+                { moving.stage(moving.frame().messages.iter().filter_map(token).collect()) }
+            }
         </>
     }
 }

@@ -32,6 +32,7 @@ impl<'a> Logs<'a> {
     pub fn style(&self) -> String {
         let share = |column: &Column| match self.props.write_index() {
             _ if self.is_background(*column) => "minmax(0,10fr) ",
+            _ if self.is_one_line && column.0 == column.1 => "minmax(0,12fr) ",
             Some(index) if index == column.0 => "minmax(0,9fr) ",
             _ => "minmax(0,7.5fr) ",
         };
@@ -58,7 +59,7 @@ impl<'a> Logs<'a> {
 
     pub fn headings(&self) -> Html {
         html! {
-            <div class="raft-log" aria-hidden="true">
+            <div class="raft-log" data-part={Part::Logs.name()} aria-hidden="true">
                 for column in &self.columns { <span><span>{ self.heading(*column) }</span></span> }
             </div>
         }
@@ -128,7 +129,7 @@ impl<'a> Logs<'a> {
         match entries.entry {
             _ if let Some(value) = request.and_then(|path| written_value(&path.explanation)) => value,
             Some(entry) if entry.size == 0 => t.s(msg::RAFT_LOG_NO_OP).into(),
-            Some(entry) if !self.is_background(column) => label(entry).into(),
+            Some(entry) if !entry.is_lease && !self.is_background(column) => label(entry).into(),
             _ if last < column.1 => say!(t, msg::RAFT_LOG_UP_TO, n = num(last)),
             _ if first > column.0 => say!(t, msg::RAFT_LOG_AFTER_SNAPSHOT, n),
             _ if self.is_background(column) => say!(t, msg::RAFT_LOG_BACKGROUND, n),

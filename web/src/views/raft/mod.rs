@@ -220,7 +220,7 @@ fn raft_view(props: &Props) -> Html {
         let close = open(None).reform(|_| _ = crate::dom::focus(".raft .tool-menu > button"));
         html! {
             <div class="raft-way-back">
-                <button class="button small" data-do="members" onclick={close}>
+                <button class="button small" data-do="rows" onclick={close}>
                     { icon(Icon::ChevronLeft) }
                     { t.s(msg::CLUSTER_MEMBERS) }
                 </button>

@@ -1,7 +1,6 @@
 //! The figure: a row for each member with its log, and a wall between the sides of a partition.
 
 use i18n::{msg, say};
-use protocol::lesson::Part;
 use protocol::query::raft::Timer;
 use protocol::query::{Member, RaftRole};
 use yew::prelude::*;
@@ -42,7 +41,7 @@ pub fn figure(props: &Props, size: Size) -> Html {
     };
     html! {
         <div class={classes!("raft-figure", shape)} {style}>
-            <div class="raft-headings" data-part={Part::Logs.name()}>
+            <div class="raft-headings">
                 <span class="cut" data-cell="quorum">{ i18n::raft::quorum(t, &props.cluster) }</span>
                 { logs.headings() }
             </div>
@@ -63,6 +62,7 @@ fn row(props: &Props, logs: &Logs, m: &Member, top: f64) -> Html {
     let replica = props.replication.replica(&m.name);
     let (term, pending) =
         replica.map(|replica| i18n::raft::progress(t, network, m, replica)).unwrap_or_default();
+    let quick = Action::quick(network, m).filter(|_| props.ui.parts.offers(Tool::Faults));
     let role = t.s(i18n::raft::exact_role(&props.cluster, m));
     html! {
         <li
@@ -87,12 +87,17 @@ fn row(props: &Props, logs: &Logs, m: &Member, top: f64) -> Html {
                 </span>
                 { " " }
                 <span class="raft-progress">
-                    if m.term > 0 { <span>{ term }</span> }
-                    if let Some(pending) = pending { { " " }<b>{ pending }</b> }
+                    if m.term > 0 {
+                        <span class={pending.is_some().then_some("visually-hidden")}>{ term }</span>
+                    }
+                    if let Some(pending) = pending {
+                        { " " }
+                        <b>{ pending }</b>
+                    }
                 </span>
             </button>
             { logs.of(m) }
-            { Action::quick(network, m).filter(|_| props.ui.parts.offers(Tool::Faults)).map(|action| button(props, m, action)) }
+            { quick.map(|action| button(props, m, action)) }
         </li>
     }
 }

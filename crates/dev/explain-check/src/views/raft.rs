@@ -88,7 +88,10 @@ fn is_marked(evidence: &Evidence, screens: &Screens, m: &Member, entries: &Entri
         .members
         .iter()
         .filter(|peer| are_peers && peer.is_member() && peer.role != RaftRole::Stopped);
-    let leader_has_last = matches!(screens.network().outlook(), Outlook::Commits { leader, .. } if same(&leader, last) == Some(true));
+    let leader_has_last = match screens.network().outlook() {
+        Outlook::Commits { leader, .. } => same(&leader, last) == Some(true),
+        _ => false,
+    };
     marked >= m.commit.min(last)
         && (marked == last) == (entries.state != EntryState::Uncommitted)
         && !(entries.conflicts && leader_has_last)

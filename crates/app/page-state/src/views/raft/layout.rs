@@ -86,7 +86,7 @@ impl<'a> Layout<'a> {
         let (shape, least, most, name) = match count {
             _ if width < NARROW => (Shape::Stacked, 80.0, 80.0, 0.0),
             ..4 => (Shape::Tall, 48.0, 76.0, 180.0),
-            _ => (Shape::Line, 29.0, 46.0, 244.0),
+            _ => (Shape::Line, 29.0, 46.0, 262.0),
         };
         let pitch = ((height - fixed) / count.max(1) as f64).floor().clamp(least, most);
         let gap = (pitch / 7.0).floor() - 1.0;
@@ -126,7 +126,7 @@ impl<'a> Layout<'a> {
 
     /// Returns how many columns a log has room for.
     pub fn columns(&self) -> usize {
-        let narrowest = if self.shape == Shape::Line { 112.0 } else { 82.0 };
+        let narrowest = if self.shape == Shape::Line { 116.0 } else { 86.0 };
         ((self.log / narrowest) as usize).min(5)
     }
 

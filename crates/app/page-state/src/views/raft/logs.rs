@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use protocol::explanation::Explanation;
 use protocol::query::network::Network;
 use protocol::query::raft::{Replica, Replication, UserWrite};
-use protocol::query::{Entry, EntryState, Member};
+use protocol::query::{Entry, EntryState, Member, Standing};
 use trace::Phase;
 
 use crate::views::overview::token::{TokenKind, Tokens};
@@ -125,7 +125,7 @@ pub fn cell<'a>(
         return if discarded >= first { Cell::Snapshot(discarded.min(last)) } else { Cell::Missing };
     };
     let range = (oldest.first.max(first), newest.last.min(last));
-    let is_shared = network.cluster.separate_clusters().is_empty() && m.is_member();
+    let is_shared = network.cluster.separate_clusters().is_empty() && m.standing != Standing::Outsider;
     let state = |index| match replica.term_at(index) {
         Some(term) if is_shared => EntryState::of(replication, m, index, term),
         _ if index <= m.commit => EntryState::Committed,
