@@ -178,7 +178,7 @@ mod tests {
         let paths =
             |inputs: &[Input]| controls(T(Lang::En), inputs).iter().map(Control::path).collect::<Vec<_>>();
         assert_eq!(paths(&[cut("m2"), cut("m3")]), ["Raft › m1 › Isolate"]);
-        assert_eq!(paths(&[cut("m2")]), ["Raft › m1 → m2 › Cut"]);
+        assert_eq!(paths(&[cut("m2")]), ["Raft › m1 › m1 → m2 › Cut"]);
     }
 
     #[test]
