@@ -76,7 +76,7 @@ pub fn violation(props: &Props) -> Html {
 /// Centres the marked operation in its timeline, and scrolls the panel to the first violation.
 fn reveal(root: &NodeRef, first: bool) -> Option<()> {
     let root = root.cast::<Element>()?;
-    let panel = root.closest(".raft-body").ok()??;
+    let panel = root.closest(".view-body").ok()??;
     let (own, view) = (root.get_bounding_client_rect(), panel.get_bounding_client_rect());
     if first {
         panel.set_scroll_top(
