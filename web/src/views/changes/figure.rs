@@ -163,7 +163,7 @@ fn write(ui: &Ui, mark: &Mark, selected: Option<usize>) -> Html {
             if mark.has_icon {
                 { sign(&mark.write.writer, shape, count) }
             } else {
-                <span class={classes!("writer", "plain", shape)}>{ count }</span>
+                <span class={classes!("writer", "plain", shape, count.is_some().then_some("several"))} />
             }
         </button>
     }

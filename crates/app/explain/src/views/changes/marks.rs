@@ -55,9 +55,8 @@ struct Cluster {
 impl Cluster {
     fn width(&self) -> u32 {
         match (self.count, self.has_icon) {
-            (0 | 1, _) => MARK,
+            (0 | 1, _) | (_, false) => MARK,
             (count, true) => MARK + DIGIT / 2 + DIGIT * (count.ilog10() + 1),
-            (count, false) => MARK + DIGIT * count.ilog10().saturating_sub(1),
         }
     }
 }
