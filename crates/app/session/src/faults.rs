@@ -18,7 +18,7 @@ const STARTUP: sim::Duration = sim::Duration::from_secs(10);
 pub struct FaultInjector {
     pub stopped: StoppedMembers,
     /// How often each member's disk had changed when it was last read.
-    changes_read: IndexMap<usize, u64>,
+    changes_read: IndexMap<String, u64>,
     /// The target of the leadership transfer in progress.
     transferee: Option<usize>,
     /// The processes that have been restarted, each with the end of its [`STARTUP`].
@@ -86,7 +86,7 @@ impl FaultInjector {
             return fail(outbox, process, FaultFailure::ShuttingDown);
         }
         if matches!(fault, Fault::Crash { .. } | Fault::StopHost { .. }) {
-            self.record_commits(world.etcd());
+            self.record_commits(world);
         }
         if let Some((process, kind)) = cluster_event(&fault) {
             world.sim().trace().record_cluster_event(process, kind, "");
@@ -147,15 +147,17 @@ impl FaultInjector {
     }
 
     /// Records the commit index of each running member, which a crash can lose.
-    fn record_commits(&mut self, etcd: &etcd_server::Cluster) {
-        for i in 0..etcd.len() {
-            let Some(status) = etcd.status(i, 0) else { continue };
-            let entry = |index| etcd.log_entry(i, index).map(|entry| EntryId { index, term: entry.term });
+    fn record_commits(&mut self, world: &World) {
+        for slot in world.slots() {
+            let Some(status) = slot.status() else { continue };
+            let entry = |index| {
+                slot.etcd.log_entry(slot.index, index).map(|entry| EntryId { index, term: entry.term })
+            };
             // A member that has restarted may not have caught up with its earlier commit index.
-            let earlier =
-                self.stopped.committed.get(&i).filter(|earlier| entry(earlier.index) == Some(**earlier));
+            let earlier = self.stopped.committed.get(&slot.name());
+            let earlier = earlier.filter(|earlier| entry(earlier.index) == Some(**earlier));
             let index = earlier.map_or(0, |earlier| earlier.index).max(status.commit);
-            self.stopped.committed.extend(entry(index).map(|entry| (i, entry)));
+            self.stopped.committed.extend(entry(index).map(|entry| (slot.name(), entry)));
         }
     }
 
@@ -179,21 +181,16 @@ impl FaultInjector {
         }
     }
 
-    /// Records the persisted Raft state of each stopped member whose files have changed since the last call.
+    /// Reads the WAL of each member that is stopped or still starting, if its files have changed since the last call.
     pub fn read_stopped_members(&mut self, world: &World) {
-        for i in 0..world.etcd().len() {
-            let process = world.etcd().process(i);
-            if process.alive() {
-                continue;
-            }
-            let disk = world.sim().disk(process.name());
-            if world.is_wal_removed(i) {
-                self.stopped.members.swap_remove(&i);
-                self.stopped.terms.swap_remove(&i);
-                self.changes_read.swap_remove(&i);
-            } else if self.changes_read.insert(i, disk.changes()) != Some(disk.changes()) {
-                self.stopped.members.insert(i, state::member_on_disk(world, i).unwrap_or_default());
-                self.stopped.terms.insert(i, state::terms_on_disk(world, i).unwrap_or_default());
+        for slot in world.slots().iter().filter(|slot| !slot.is_running()) {
+            let name = slot.name();
+            let changes = world.sim().disk(&name).changes();
+            if world.member_index(&name).is_some_and(|i| world.is_wal_removed(i)) {
+                self.stopped.wals.swap_remove(&name);
+                self.changes_read.swap_remove(&name);
+            } else if self.changes_read.insert(name.clone(), changes) != Some(changes) {
+                self.stopped.wals.insert(name, state::read_wal(slot).unwrap_or_default());
             }
         }
     }

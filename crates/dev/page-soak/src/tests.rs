@@ -117,3 +117,14 @@ fn the_stopped_members_of_another_cluster_do_not_hold_a_write() {
     let config = Config { seed: 900_151, kube: false, profile: Profile::Kubeadm, ..Config::default() };
     assert_eq!(run(&Plan { config, steps }).unwrap().violation, None);
 }
+
+#[test]
+fn the_log_of_a_stopped_member_of_another_cluster_is_not_compared() {
+    let steps = vec![
+        Step::Command(scripts::BACK_UP.into(), 12),
+        Step::Restore(scripts::restore(1, "restored2", true)),
+        Step::Fault(Fault::Crash { process: "m1".into() }),
+    ];
+    let config = Config { members: 4, kube: false, profile: Profile::Kubeadm, ..Config::default() };
+    assert_eq!(run(&Plan { config, steps }).unwrap().violation, None);
+}

@@ -46,7 +46,8 @@ impl<'a> Logs<'a> {
 
     fn heading(&self, (first, last): Column) -> String {
         let t = self.props.ui.t;
-        if self.props.write_index() == Some(first) {
+        let write = self.props.replication.write.as_ref();
+        if write.is_some_and(|write| write.entry.index == first && !write.holders.is_empty()) {
             say!(t, msg::RAFT_LOG_YOUR_WRITE, n = num(first))
         } else if first == 1 {
             t.s(msg::RAFT_LOG_HEADING).into()
@@ -82,6 +83,7 @@ impl<'a> Logs<'a> {
         };
         let entries = match cell(props.network(), &props.replication, m, column) {
             Cell::Missing => return note("missing", t.s(msg::RAFT_LOG_MISSING)),
+            Cell::Foreign => return note("missing", t.s(msg::RAFT_LOG_FOREIGN)),
             Cell::Snapshot(last) if last < column.1 => {
                 return note("snapshot", &say!(t, msg::RAFT_LOG_UP_TO, n = num(last)));
             }
@@ -132,7 +134,7 @@ impl<'a> Logs<'a> {
             Some(entry) if !entry.is_lease && !self.is_background(column) => label(entry).into(),
             _ if last < column.1 => say!(t, msg::RAFT_LOG_UP_TO, n = num(last)),
             _ if first > column.0 => say!(t, msg::RAFT_LOG_AFTER_SNAPSHOT, n),
-            _ if self.is_background(column) => say!(t, msg::RAFT_LOG_BACKGROUND, n),
+            _ if self.is_background(column) => t.s(msg::RAFT_LOG_BACKGROUND).into(),
             // The heading has their range.
             _ if self.is_one_line && !self.is_wide => String::new(),
             _ => say!(t, msg::RAFT_LOG_ENTRIES, n),

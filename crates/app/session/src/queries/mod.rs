@@ -193,7 +193,7 @@ impl QueryContext<'_> {
             AnyQuery::Value(q) => self.value(q),
             AnyQuery::Cluster(q) => q.found(Cluster {
                 programs: self.gateway.watching_programs(),
-                ..views::cluster::cluster(world, server, &self.faults.stopped.members)
+                ..views::cluster::cluster(world, server, &self.faults.stopped)
             }),
             AnyQuery::Replication(q) => q.found(raft::replication(world, &self.faults.stopped, q.selected)),
             AnyQuery::Cache(_) if server.is_some_and(|server| server.with_server(|_| ()).is_none()) => {

@@ -56,6 +56,11 @@ fn figure(evidence: &Evidence, screens: &Screens, limit: usize) -> Verdict {
             let has = |index| term_at(evidence, &m.name, index).is_some();
             let is_true = match &cell {
                 Cell::Missing => !has(column.0) && !has(column.1),
+                Cell::Foreign => {
+                    let id = |name: &String| super::slot(evidence.world, name).map(|slot| slot.ids().0);
+                    m.role == RaftRole::Stopped
+                        && id(&m.name) != screens.cluster.configuration_of.as_ref().and_then(id)
+                }
                 Cell::Snapshot(last) => !has(column.0) && !has(*last) && *last <= m.commit,
                 Cell::Entries(entries) => {
                     are_in_log(evidence, m, column, entries) && is_marked(evidence, screens, m, entries)

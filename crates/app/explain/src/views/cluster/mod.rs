@@ -6,9 +6,8 @@ mod availability;
 pub(crate) use apiservers::cache_replicas;
 
 use self::availability::seconds;
-use crate::views::raft::state::{MAX_LOG_ENTRIES, entry};
+use crate::views::raft::state::{MAX_LOG_ENTRIES, StoppedMembers, entry};
 use cluster::{ApiServerSupervisor, RosterEntry, Slot, World};
-use indexmap::IndexMap;
 use protocol::query::{
     Cluster, Link, Member, Outage, OutageCause, Process, ProcessState, RaftRole, Setting, Standing, Startup,
 };
@@ -115,12 +114,8 @@ fn cluster_id_mismatch(world: &World) -> Option<Outage> {
     })
 }
 
-/// Describes the cluster. `crashed` has the persisted state of each stopped member, by member index.
-pub fn cluster(
-    world: &World,
-    selected: Option<&ApiServerSupervisor>,
-    crashed: &IndexMap<usize, Member>,
-) -> Cluster {
+/// Describes the cluster.
+pub fn cluster(world: &World, selected: Option<&ApiServerSupervisor>, stopped: &StoppedMembers) -> Cluster {
     let (sim, roster) = (world.sim(), world.roster());
     let mut out = Cluster {
         configuration_of: roster.according_to,
@@ -131,7 +126,8 @@ pub fn cluster(
         ..Cluster::default()
     };
     for entry in &roster.entries {
-        add_member(&mut out, world, entry, world.member_index(&entry.name).and_then(|i| crashed.get(&i)));
+        let wal = entry.slot.as_ref().and_then(|slot| stopped.wals.get(&slot.name()));
+        add_member(&mut out, world, entry, wal.map(|wal| &wal.member));
     }
     out.apiservers = apiservers::apiservers(world);
     out.processes.extend(out.apiservers.iter().map(|server| server.process.clone()));

@@ -33,41 +33,44 @@ pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64
     });
     let (mut write, positions) =
         latest.filter(|_| crate::source::separate_clusters(world).is_empty()).unzip();
-    let replica = |etcd: &Cluster, i: usize| {
-        let name = etcd.process(i).name().to_owned();
-        let Some(status) = etcd.status(i, 0) else {
-            return Replica { name, ..Replica::default() };
+    let roster = world.roster();
+    let source = roster.entries.iter().find(|entry| Some(&entry.name) == roster.according_to.as_ref());
+    let cluster_id = source.and_then(|entry| Some(entry.slot.as_ref()?.ids().0));
+    let replica = |slot @ Slot { etcd, index: i }: &Slot| {
+        let name = slot.name();
+        let Some(status) = slot.status() else {
+            let wal = stopped.wals.get(&name).filter(|wal| !wal.terms.is_empty());
+            if wal.is_some() && cluster_id.is_some_and(|id| id != slot.ids().0) {
+                return Replica { name, is_foreign: true, ..Replica::default() };
+            }
+            let (terms, highest_commit) =
+                wal.map(|wal| (wal.terms.clone(), wal.member.commit)).unwrap_or_default();
+            return Replica { name, terms, highest_commit, ..Replica::default() };
         };
-        let term_at = |index| etcd.log_entry(i, index).map_or(0, |entry| entry.term);
-        let entry = write.as_ref().and_then(|write| etcd.log_entry(i, write.entry.index));
+        let term_at = |index| etcd.log_entry(*i, index).map_or(0, |entry| entry.term);
+        let entry = write.as_ref().and_then(|write| etcd.log_entry(*i, write.entry.index));
         Replica {
             name,
+            is_foreign: false,
             terms: term_ranges(status.first_index, status.last_index, term_at),
             highest_commit: status.commit,
             entry_at_write: entry.map(|entry| state::entry(&EntryView::new(&entry))),
-            steps_down_in: steps_down_in(etcd, i, &status),
-            election_timer: election_timer(etcd, i, &status),
+            steps_down_in: steps_down_in(etcd, *i, &status),
+            election_timer: election_timer(etcd, *i, &status),
             votes: status.votes,
         }
     };
-    let own = |i| {
-        let mut replica = replica(world.etcd(), i);
-        if world.etcd().status(i, 0).is_none() {
-            replica.terms = stopped.terms.get(&i).cloned().unwrap_or_default();
-            replica.highest_commit = stopped.members.get(&i).map_or(0, |member| member.commit);
-        }
+    let describe = |entry: &RosterEntry| {
+        let Some(mut replica) = entry.slot.as_ref().map(replica) else {
+            return Replica { name: entry.name.clone(), ..Replica::default() };
+        };
         // The data directory may have been replaced since.
-        let earlier =
-            stopped.committed.get(&i).filter(|entry| replica.term_at(entry.index) == Some(entry.term));
+        let earlier = stopped.committed.get(&replica.name);
+        let earlier = earlier.filter(|entry| replica.term_at(entry.index) == Some(entry.term));
         replica.highest_commit = earlier.map_or(0, |entry| entry.index).max(replica.highest_commit);
         replica
     };
-    let describe = |entry: &RosterEntry| match (&entry.slot, world.member_index(&entry.name)) {
-        (Some(_), Some(index)) => own(index),
-        (Some(slot), None) => replica(&slot.etcd, slot.index),
-        (None, _) => Replica { name: entry.name.clone(), ..Replica::default() },
-    };
-    let roster = world.roster().entries;
+    let roster = roster.entries;
     let members: Vec<Replica> = roster.iter().map(describe).collect();
     if let Some(write) = &mut write {
         locate(world, &roster, &members, write, &positions.unwrap_or_default());

@@ -1,6 +1,6 @@
 //! Reads the members' Raft state, for both fault injection and queries.
 
-use cluster::World;
+use cluster::Slot;
 use indexmap::IndexMap;
 use protocol::query::raft::TermRange;
 use protocol::query::{Entry, Member};
@@ -20,15 +20,23 @@ pub struct EntryId {
     pub term: u64,
 }
 
-/// What is known of members that may be stopped, by member index. The session updates it as they stop and start.
+/// What is known of members that may be stopped, by the name of their slot. The session updates it as they stop and
+/// start.
 #[derive(Default)]
 pub struct StoppedMembers {
-    /// The persisted Raft state of each stopped member.
-    pub members: IndexMap<usize, Member>,
-    /// The terms in each stopped member's WAL.
-    pub terms: IndexMap<usize, Vec<TermRange>>,
+    /// What the WAL of each member held when it last was not running.
+    pub wals: IndexMap<String, Persisted>,
     /// The last entry that each member had committed before a fault.
-    pub committed: IndexMap<usize, EntryId>,
+    pub committed: IndexMap<String, EntryId>,
+}
+
+/// The Raft state in a member's WAL.
+#[derive(Default)]
+pub struct Persisted {
+    /// Its hard state, and the end of its log.
+    pub member: Member,
+    /// The terms in its log.
+    pub terms: Vec<TermRange>,
 }
 
 /// Converts a log entry for the page.
@@ -45,25 +53,22 @@ pub fn entry(e: &etcd_server::EntryView) -> Entry {
     }
 }
 
-/// Reads the persisted Raft state of a stopped member.
-pub fn member_on_disk(world: &World, index: usize) -> Option<Member> {
-    let (state, log) = world.etcd().read_wal(index, MAX_LOG_ENTRIES as usize)?;
-    Some(Member {
+/// Reads the WAL of a member that is not running.
+pub fn read_wal(slot: &Slot) -> Option<Persisted> {
+    let (state, log) = slot.etcd.read_wal(slot.index, usize::MAX)?;
+    let latest = &log[log.len().saturating_sub(MAX_LOG_ENTRIES as usize)..];
+    let member = Member {
         term: state.term,
         vote: state.vote,
         commit: state.commit,
-        first_index: log.first().map_or(0, |e| e.index),
-        last_index: log.last().map_or(0, |e| e.index),
-        log: log.iter().map(entry).collect(),
+        first_index: latest.first().map_or(0, |e| e.index),
+        last_index: latest.last().map_or(0, |e| e.index),
+        log: latest.iter().map(entry).collect(),
         ..Member::default()
-    })
-}
-
-/// Reads the terms in the WAL of a stopped member.
-pub fn terms_on_disk(world: &World, member: usize) -> Option<Vec<TermRange>> {
-    let (_, log) = world.etcd().read_wal(member, usize::MAX)?;
-    let first = log.first()?.index;
-    Some(term_ranges(first, log.last()?.index, |index| log[(index - first) as usize].term))
+    };
+    let first = log.first().map_or(1, |e| e.index);
+    let terms = term_ranges(first, member.last_index, |index| log[(index - first) as usize].term);
+    Some(Persisted { member, terms })
 }
 
 /// Splits a log by term. Terms never decrease along a log, so each boundary is found by binary search.

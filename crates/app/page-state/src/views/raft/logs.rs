@@ -84,6 +84,8 @@ fn first_conflict(replication: &Replication, replica: &Replica) -> Option<u64> {
 pub enum Cell<'a> {
     /// Nothing.
     Missing,
+    /// Its log is that of another cluster.
+    Foreign,
     /// It has applied the entries up to this index, and discarded them.
     Snapshot(u64),
     /// Entries in its log.
@@ -119,6 +121,9 @@ pub fn cell<'a>(
     (first, last): Column,
 ) -> Cell<'a> {
     let Some(replica) = replication.replica(&m.name) else { return Cell::Missing };
+    if replica.is_foreign {
+        return Cell::Foreign;
+    }
     let overlapping = || replica.terms.iter().filter(|range| range.first <= last && range.last >= first);
     let Some((oldest, newest)) = overlapping().next().zip(overlapping().next_back()) else {
         let discarded = replica.terms.first().map_or(m.commit, |range| range.first - 1);
