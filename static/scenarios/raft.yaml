@@ -11,7 +11,7 @@ minority:
   slow: true
   moves:
   - {fault: isolate-minority, member: <<leader>>}
-  - {line: etcdctl --endpoints=<<url>> put /demo/minority 1, wait: false}
+  - {line: etcdctl --endpoints=<<url>> put /demo/minority hello, wait: false}
   - wait: size(pending("/demo/minority")) + raft.quorum >= size(raft.voters) || !running_commands.exists(c, c.line.contains("/demo/minority"))
 - note:
     en: Let time run until the majority elects a new leader.
@@ -45,7 +45,7 @@ crash:
   remember: *leader
   slow: true
   moves:
-  - etcdctl --endpoints=<<url>> put /demo/crash 1
+  - etcdctl --endpoints=<<url>> put /demo/crash hello
 - note:
     en: Crash <<leader>> and watch the election timers run out.
     ko: <<leader>> 멤버를 강제 종료하고 선출 타이머를 지켜보세요.
@@ -79,7 +79,7 @@ quorum:
   slow: true
   moves:
   - {fault: crash-majority, member: <<leader>>}
-  - {line: etcdctl --endpoints=<<url>> put /demo/quorum 1, wait: false}
+  - {line: etcdctl --endpoints=<<url>> put /demo/quorum hello, wait: false}
   - wait: size(pending("/demo/quorum")) + raft.quorum >= size(raft.voters) || !running_commands.exists(c, c.line.contains("/demo/quorum"))
 - note:
     en: Let time run until etcdctl gives up.

@@ -39,7 +39,7 @@ test("a committed write survives a leader crash, and a write without quorum time
     /on 3 of 3 members, and committed/,
   ]);
   await playScenario(app, "quorum", [
-    /cannot commit it. It reaches no majority/,
+    /cannot commit it. It cannot reach a majority/,
     /not decided yet.*received an error/,
     /still received an error|was overwritten/,
   ]);

@@ -91,7 +91,7 @@ fn heading(Headline { tone, lead, rest, .. }: &Headline, part: Option<&'static s
         <p class="view-headline" data-cell="headline" data-part={part}>
             <b {class}>{ lead }</b>
             { " " }
-            { rest }
+            <span>{ rest }</span>
         </p>
     }
 }

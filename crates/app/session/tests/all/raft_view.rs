@@ -6,7 +6,7 @@ use page_state::views::raft::layout::Layout;
 use page_state::views::raft::logs::{Cell, cell, columns, label};
 use protocol::query::network::Network;
 use protocol::query::raft::{Message, Replication};
-use protocol::query::{Cluster, ClusterQuery, ReplicationQuery};
+use protocol::query::{Cluster, ClusterQuery, RaftRole, ReplicationQuery};
 use protocol::{Config, Fault, Run};
 
 struct Screen {
@@ -78,16 +78,17 @@ fn set_isolated(page: &mut Page, name: &str, is_cut: bool) {
     }
 }
 
-/// Steps by message until the headline has `text`.
-fn step_to(page: &mut Page, text: &str) -> Screen {
+/// Steps by message until the screen satisfies a condition.
+fn step_until(page: &mut Page, holds: impl Fn(&Screen) -> bool) -> Screen {
     let step = |_| {
         page.run(Run::StepMessage);
         Screen::of(page)
     };
-    (0..2000)
-        .map(step)
-        .find(|screen| screen.headline().contains(text))
-        .unwrap_or_else(|| panic!("never says {text}"))
+    (0..2000).map(step).find(holds).expect("the condition never holds")
+}
+
+fn step_to(page: &mut Page, text: &str) -> Screen {
+    step_until(page, |screen| screen.headline().contains(text))
 }
 
 #[test]
@@ -121,6 +122,15 @@ fn a_member_that_lacks_the_write_is_refused() {
     let n = screen.cluster.members[1].last_index;
     let reason = raft_messages::refusal(T::default(), screen.messages()[2]).unwrap();
     assert!(reason.starts_with(&format!("m3's log ends at entry {}, and m2's at {n}.", n - 1)), "{reason}");
+    // The refusal is over as soon as the winner campaigns, while its request to m1 is still on its way.
+    page.fault(Fault::Link { from: "m2".into(), to: "m3".into(), delay: 0, loss: 0 });
+    let screen = step_until(page, |screen| screen.cluster.members[1].role == RaftRole::Candidate);
+    assert!(!screen.headline().contains("refuses"), "{}", screen.headline());
+}
+
+#[test]
+fn the_election_with_which_a_cluster_starts_is_not_drawn() {
+    assert_eq!(Screen::of(&mut etcd(3, "")).arrows(), [""; 0]);
 }
 
 #[test]
@@ -129,7 +139,7 @@ fn a_write_to_an_isolated_leader_is_stranded_and_then_overwritten() {
     set_isolated(page, "m1", true);
     page.type_line(1, "etcdctl put /owner bob");
     let screen = step_to(page, "m1 has your write, but cannot commit it.");
-    assert!(screen.headline().ends_with("no member that can be elected has the write."));
+    assert!(screen.headline().ends_with("No member that can be elected has it."));
     assert_eq!(screen.at_write(), ["bob Uncommitted", "Missing", "Missing"]);
     page.pass(10);
     let screen = Screen::of(page);

@@ -84,12 +84,12 @@ impl<'a> Layout<'a> {
         let count = groups.iter().map(Vec::len).sum::<usize>();
         let fixed = HEADER + WALL * groups.len().saturating_sub(1) as f64 + 4.0;
         let (shape, least, most, name) = match count {
-            _ if width < NARROW => (Shape::Stacked, 80.0, 80.0, 0.0),
+            _ if width < NARROW => (Shape::Stacked, 84.0, 96.0, 0.0),
             ..4 => (Shape::Tall, 48.0, 76.0, 180.0),
             _ => (Shape::Line, 29.0, 46.0, 262.0),
         };
         let pitch = ((height - fixed) / count.max(1) as f64).floor().clamp(least, most);
-        let gap = (pitch / 7.0).floor() - 1.0;
+        let gap = if shape == Shape::Stacked { 6.0 } else { (pitch / 7.0).floor() - 1.0 };
         let (mut rows, mut walls, mut top) = (Vec::new(), Vec::new(), HEADER);
         for (index, group) in groups.iter().enumerate() {
             if index > 0 {

@@ -4,8 +4,11 @@ use super::{Exchange, Message, Replication, UserWrite, WriteState};
 use crate::query::network::{Network, Outlook};
 use crate::query::{Member, RaftRole};
 
+/// A new cluster starts in term 1, so this is the term of the election that is part of its start.
+const FIRST_ELECTION: u64 = 2;
+
 impl Replication {
-    /// Returns the latest notable exchange that is still true of the cluster.
+    /// Returns the latest notable exchange, if it is still true of the cluster.
     pub fn exchange(&self, network: Network) -> Option<&Exchange> {
         let member = |name: &str| network.cluster.members.iter().find(|m| m.name == name);
         // An arrow through a wall, or from a member that has crashed since, would be a false picture.
@@ -17,14 +20,21 @@ impl Replication {
         };
         // A member that is cut off campaigns for ever, which must not hide what the majority does.
         let outlook = network.outlook();
-        let matters = |candidate: &str| match &outlook {
-            Outlook::Commits { leader, .. } | Outlook::Held { leader } => candidate == leader,
-            Outlook::Election => member(candidate).is_some_and(|m| network.reaches_quorum(m)),
-            Outlook::Starting | Outlook::NoQuorum | Outlook::Split => true,
+        let matters = |request: &Message, m: &Member| {
+            let is_open = is_campaigning(m) || request.term > m.term;
+            match &outlook {
+                Outlook::Commits { leader, .. } | Outlook::Held { leader } => {
+                    m.name == *leader && m.term > FIRST_ELECTION
+                }
+                Outlook::Election => is_open && network.reaches_quorum(m),
+                Outlook::Starting | Outlook::NoQuorum | Outlook::Split => is_open,
+            }
         };
-        let mut newest_first = self.notable.iter().rev();
-        newest_first
-            .find(|exchange| exchange.messages().all(is_possible) && exchange.candidate().is_none_or(matters))
+        let is_shown = |exchange: &&Exchange| match exchange.candidate() {
+            Some(name) => member(name).is_some_and(|m| matters(&exchange.requests[0], m)),
+            None => true,
+        };
+        self.notable.iter().rfind(is_shown).filter(|exchange| exchange.messages().all(is_possible))
     }
 }
 
@@ -79,6 +89,10 @@ impl<'a> Situation<'a> {
     }
 }
 
+fn is_campaigning(m: &Member) -> bool {
+    matches!(m.role, RaftRole::Candidate | RaftRole::PreCandidate)
+}
+
 fn stranded<'a>(network: Network<'a>, write: &UserWrite) -> Option<&'a Member> {
     let m = network.cluster.members.iter().find(|m| Some(&m.name) == write.leader.as_ref())?;
     let is_waiting = write.state == WriteState::Uncommitted && write.holders.contains(&m.name);
@@ -86,8 +100,7 @@ fn stranded<'a>(network: Network<'a>, write: &UserWrite) -> Option<&'a Member> {
 }
 
 fn ahead<'a>(replication: &Replication, winners: &[&'a Member]) -> Option<Ahead<'a>> {
-    let campaigns = |m: &&Member| matches!(m.role, RaftRole::Candidate | RaftRole::PreCandidate);
-    match winners.iter().copied().filter(campaigns).collect::<Vec<_>>()[..] {
+    match winners.iter().copied().filter(|m| is_campaigning(m)).collect::<Vec<_>>()[..] {
         [] => {}
         [only] => return Some(Ahead::Campaigns(only)),
         _ => return None,
