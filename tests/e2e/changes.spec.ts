@@ -85,7 +85,7 @@ test("a manifest fits a laptop, and its folded writes can be selected", async ({
   await app.do("show-changes");
   await app.expectText(".changes .view-headline", /^Controllers wrote \d+ times in response\. 6 Pods are ready\.$/);
   await app.expectText(TITLE, /kubectl created Deployment a$/);
-  await app.expectText(app.locator(".lane", "3 Services"), "with endpoints");
+  await expect(app.locator(".lane", "3 Services")).toContainText("with endpoints");
   const overflow = (e: Element) => [e.scrollWidth - e.clientWidth, e.scrollHeight - e.clientHeight];
   expect(await app.element(".view-body").evaluate(overflow)).toEqual([0, 0]);
 
