@@ -71,6 +71,13 @@ pub(crate) fn has_dropped_a_running_member(world: &World, slot: &Slot) -> bool {
     !dropped(world, slot, &running(world)).is_empty()
 }
 
+/// Reports whether two members last ran in different clusters: with different IDs, or split by `--force-new-cluster`.
+pub fn are_apart(world: &World, a: &Slot, b: &Slot) -> bool {
+    let has_dropped =
+        |a: &Slot, b: &Slot| world.sim().histories().dropped_members(a.position()).contains(&b.ids().1);
+    a.ids().0 != b.ids().0 || has_dropped(a, b) || has_dropped(b, a)
+}
+
 /// Returns those of `running` that `--force-new-cluster` has dropped from the log of `slot`.
 fn dropped<'a>(world: &World, slot: &Slot, running: &'a [Slot]) -> Vec<&'a Slot> {
     let dropped = world.sim().histories().dropped_members(slot.position());

@@ -56,11 +56,7 @@ fn figure(evidence: &Evidence, screens: &Screens, limit: usize) -> Verdict {
             let has = |index| term_at(evidence, &m.name, index).is_some();
             let is_true = match &cell {
                 Cell::Missing => !has(column.0) && !has(column.1),
-                Cell::Foreign => {
-                    let id = |name: &String| super::slot(evidence.world, name).map(|slot| slot.ids().0);
-                    m.role == RaftRole::Stopped
-                        && id(&m.name) != screens.cluster.configuration_of.as_ref().and_then(id)
-                }
+                Cell::Foreign => m.role == RaftRole::Stopped && has_left(evidence, screens, m),
                 Cell::Snapshot(last) => !has(column.0) && !has(*last) && *last <= m.commit,
                 Cell::Entries(entries) => {
                     are_in_log(evidence, m, column, entries) && is_marked(evidence, screens, m, entries)
@@ -70,6 +66,20 @@ fn figure(evidence: &Evidence, screens: &Screens, limit: usize) -> Verdict {
         }
     }
     Ok(())
+}
+
+/// A member leaves the cluster with its log only through a restore or `--force-new-cluster`.
+fn has_left(evidence: &Evidence, screens: &Screens, m: &Member) -> bool {
+    let slot = |m: &Member| super::slot(evidence.world, &m.name);
+    let is_forced = |m| {
+        slot(m)
+            .is_some_and(|slot| !evidence.world.sim().histories().dropped_members(slot.position()).is_empty())
+    };
+    screens.cluster.members.iter().any(|peer| {
+        let terms = [m, peer].map(|member| term_at(evidence, &member.name, m.commit.min(peer.commit)));
+        let ids = [m, peer].map(|member| slot(member).map(|slot| slot.ids().0));
+        is_forced(peer) || [terms, ids].iter().any(|pair| matches!(pair, [Some(a), Some(b)] if a != b))
+    })
 }
 
 fn are_in_log(evidence: &Evidence, m: &Member, column: Column, entries: &Entries) -> bool {

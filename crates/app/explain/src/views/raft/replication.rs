@@ -35,17 +35,19 @@ pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64
         latest.filter(|_| crate::source::separate_clusters(world).is_empty()).unzip();
     let roster = world.roster();
     let source = roster.entries.iter().find(|entry| Some(&entry.name) == roster.according_to.as_ref());
-    let cluster_id = source.and_then(|entry| Some(entry.slot.as_ref()?.ids().0));
+    let source = source.and_then(|entry| entry.slot.clone());
     let replica = |slot @ Slot { etcd, index: i }: &Slot| {
         let name = slot.name();
         let Some(status) = slot.status() else {
-            let wal = stopped.wals.get(&name).filter(|wal| !wal.terms.is_empty());
-            if wal.is_some() && cluster_id.is_some_and(|id| id != slot.ids().0) {
-                return Replica { name, is_foreign: true, ..Replica::default() };
-            }
-            let (terms, highest_commit) =
-                wal.map(|wal| (wal.terms.clone(), wal.member.commit)).unwrap_or_default();
-            return Replica { name, terms, highest_commit, ..Replica::default() };
+            let Some(wal) = stopped.wals.get(&name).filter(|wal| !wal.terms.is_empty()) else {
+                return Replica { name, ..Replica::default() };
+            };
+            let (terms, highest_commit) = (wal.terms.clone(), wal.member.commit);
+            let replica = Replica { name: name.clone(), terms, highest_commit, ..Replica::default() };
+            let is_foreign = source.as_ref().is_some_and(|source| {
+                crate::source::are_apart(world, slot, source) || contradicts(&replica, source)
+            });
+            return if is_foreign { Replica { name, is_foreign, ..Replica::default() } } else { replica };
         };
         let term_at = |index| etcd.log_entry(*i, index).map_or(0, |entry| entry.term);
         let entry = write.as_ref().and_then(|write| etcd.log_entry(*i, write.entry.index));
@@ -93,6 +95,14 @@ pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64
         newest: exchanges::newest(&recent),
         notable: exchanges::notable(&messages::message_log(world, SEARCHED_MESSAGES, false), index),
     }
+}
+
+/// Reports whether a log has committed a different entry than a running member. `--force-new-cluster` does that to the
+/// WAL before the store knows of it. Logs that agree in one entry agree in all earlier ones, so one is compared.
+fn contradicts(replica: &Replica, other: &Slot) -> bool {
+    let index = other.status().map_or(0, |status| status.commit.min(replica.highest_commit));
+    let theirs = other.etcd.log_entry(other.index, index);
+    replica.term_at(index).zip(theirs).is_some_and(|(term, theirs)| term != theirs.term)
 }
 
 /// Returns the request of the user's that was proposed last.

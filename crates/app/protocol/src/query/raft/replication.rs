@@ -42,8 +42,8 @@ impl Replication {
 pub struct Replica {
     /// The member's name.
     pub name: String,
-    /// Whether it is stopped, and its log is that of another cluster, as after a restore of this member alone. Such a
-    /// log cannot be compared with the others, so the other fields are empty.
+    /// Whether it is stopped, and its log is that of another cluster, after a restore or `--force-new-cluster`.
+    /// Such a log cannot be compared with the others, so the other fields are empty.
     pub is_foreign: bool,
     /// The whole log except compacted entries, oldest first.
     pub terms: Vec<TermRange>,
