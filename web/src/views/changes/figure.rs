@@ -120,7 +120,9 @@ fn name(ui: &Ui, Row { objects, depth, is_open, toggle, .. }: &Row) -> Html {
                     } else {
                         <b>{ &target.kind }</b>
                         { " " }
-                        <span>{ &target.short_name }</span>
+                        <span dir={(*depth > 0).then_some("rtl")}>
+                            <bdi dir="ltr">{ &target.short_name }</bdi>
+                        </span>
                     }
                 </span>
             },

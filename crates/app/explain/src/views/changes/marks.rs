@@ -16,7 +16,7 @@ const DIGIT: u32 = 8;
 const STEPS: (u32, u32) = (3, 96);
 /// For dots, and for writes that look alike: how much further than others they merge, up to which share of the writes.
 const DOTS: (f64, f64) = (128.0, 0.2);
-const ALIKE: (f64, f64) = (16.0, 0.5);
+const ALIKE: (f64, f64) = (16.0, 1.0);
 
 /// A write, and its row.
 pub(super) struct Placed<'a> {

@@ -13,7 +13,7 @@ use bytes::Bytes;
 use cluster::World;
 use protocol::explanation::changes::{Health, Outcome, State};
 
-/// Of more objects than this in one row, only the existence is looked up.
+/// Of more objects than this in one row, only the existence is looked up, unless they are Pods.
 const MAX_DECODED: usize = 30;
 
 /// Reads the newest member's store.
@@ -46,6 +46,15 @@ impl<'a> States<'a> {
     fn object(&self, key: &[u8], revision: i64) -> Result<Json, State> {
         let plain = (self.decrypt)(key, &self.value(key, revision)?).or(Err(State::Unknown))?;
         inspect::decode::object_json(&plain).ok().flatten().ok_or(State::Unknown)
+    }
+
+    /// Returns the state of a Pod that is stored as protobuf. A row can have thousands, so this avoids JSON.
+    fn of_pod(&self, node: &Node) -> Option<State> {
+        let key = Some(&node.subject.key).filter(|_| node.object.kind == "Pod")?;
+        let plain = (self.decrypt)(key, &self.value(key, last_revision(node)).ok()?).ok()?;
+        let (_, object) = apimachinery::codec::proto::decode(&plain).ok()?;
+        let stored: &Pod = object.downcast()?;
+        Some(if stored.metadata().deletion_timestamp().is_some() { State::Terminating } else { pod(stored) })
     }
 
     fn existence(&self, node: &Node) -> State {
@@ -131,8 +140,13 @@ impl<'a> States<'a> {
         let is_background = |node: &&Node| node.role == Role::Background;
         let (background, others): (Vec<_>, Vec<_>) =
             nodes.iter().map(|i| &tree.nodes[*i]).partition(is_background);
-        let decodes = others.len() <= MAX_DECODED;
-        let states = others.iter().map(|node| if decodes { self.of(node) } else { self.existence(node) });
+        let has_state = others.first().is_some_and(|first| self.of(first) != State::Stored);
+        let states = others.iter().map(|node| match self.existence(node) {
+            _ if let Some(state) = self.of_pod(node) => state,
+            _ if others.len() <= MAX_DECODED => self.of(node),
+            State::Stored if has_state => State::Unknown,
+            state => state,
+        });
         let states: Vec<_> = states.chain(background.iter().map(|node| self.existence(node))).collect();
         let is_urgent = |state: &&State| state.health() >= Health::Pending;
         let common = Some(states[0].clone()).filter(|first| states.iter().all(|state| state == first));

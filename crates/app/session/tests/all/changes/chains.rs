@@ -184,7 +184,7 @@ fn a_terminal_reports_the_writes_of_its_last_command_only() {
     assert_eq!((line(&mut page, 1), line(&mut page, 2)), (Some(1), None));
     let read = page.cause("kubectl get configmap a");
     assert_eq!(line(&mut page, 1), None);
-    assert_eq!(page.describe(read).trim(), "So far, this command has changed no key in this cluster.");
+    assert_eq!(page.describe(read).trim(), "This command has changed no key in this cluster.");
     assert_eq!(page.changes(None, None).totals.unwrap().scope, created);
     let writer = page.query(protocol::query::NowQuery {}).writer.unwrap();
     assert_eq!(Scope::Command(writer.command.line), created);

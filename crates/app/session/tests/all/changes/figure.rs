@@ -111,3 +111,14 @@ fn each_kind_has_its_own_state() {
     page.fault(Fault::Pause { process: "kube-controller-manager".into() });
     assert_eq!(now(&mut page, "kubectl scale statefulset a --replicas=3"), "StatefulSet a: not processed");
 }
+
+#[test]
+fn a_large_rollout_keeps_its_writers_apart_and_counts_the_pods_that_wait() {
+    let mut page = cluster();
+    page.cause("kubectl create deployment big --image=nginx --replicas=130");
+    page.pass(40);
+    let figure = page.figure(Selection::default(), 7);
+    // A node has room for 110 Pods.
+    assert_eq!(rows(&figure)[5].trim(), "127 Pods: 20 Pending");
+    assert!(figure.marks.iter().filter(|mark| mark.row <= 5).all(|mark| mark.has_icon));
+}
