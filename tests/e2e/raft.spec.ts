@@ -114,7 +114,7 @@ test("Next message steps through a write, and the detail explains each message",
   const [, index] = await stepToStatus(new RegExp(`^Term 2 ${from} sends entry (\\d+) to m\\d, m\\d\\.$`));
   await expect(app.locator('.raft-speech[aria-pressed="true"]')).toHaveText([`Append ${index}`]);
   await expect(app.locator(".raft-arrow.in-flight")).toHaveCount(2);
-  await app.expectText(DETAIL, /MsgApp · term 2.*once a majority has it on disk/);
+  await app.expectText(DETAIL, /MsgApp · term 2.*once a majority has it on disk/s);
   await stepToStatus(new RegExp(`acknowledges entry ${index} to ${from}`));
   // Back returns to the previous message.
   const acknowledged = await app.state("event");
@@ -155,7 +155,7 @@ test("writes succeed over a lossy link", async ({ app }) => {
 test("network links and the terminals can be reached by keyboard", async ({ app }) => {
   await openLink(app, "m1", "m2");
   await app.press("k", '[data-link="m1-m2"]');
-  await app.expectText(".raft-arrow.broken", "m1 cannot send to m2.");
+  await expect(app.locator(".raft-arrow.broken")).toHaveText("m1 cannot send to m2.");
   await app.expectAccessible();
   for (const n of [1, 2]) {
     await app.press("Control+`");

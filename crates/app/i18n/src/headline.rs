@@ -267,6 +267,9 @@ pub fn raft(t: T, network: Network, replication: &Replication) -> Headline {
             let lead = say!(t, msg::LINE_RAFT_REFUSES, voter = response.from, candidate);
             (lead, t.join(&[&reason, &can_win(&winners)]))
         }
+        Situation::Ignored { request, winners } => {
+            (say!(t, msg::LINE_RAFT_IGNORES, voter = request.to, candidate = request.from), can_win(&winners))
+        }
         Situation::Election { winners, ahead } => {
             let lead = match ahead {
                 Some(Ahead::Campaigns(m)) => say!(t, msg::LINE_RAFT_CAMPAIGNS, name = m.name),

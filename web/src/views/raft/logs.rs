@@ -132,7 +132,9 @@ impl<'a> Logs<'a> {
             _ if let Some(value) = request.and_then(|path| written_value(&path.explanation)) => value,
             Some(entry) if entry.size == 0 => t.s(msg::RAFT_LOG_NO_OP).into(),
             Some(entry) if !entry.is_lease && !self.is_background(column) => label(entry).into(),
-            _ if last < column.1 => say!(t, msg::RAFT_LOG_UP_TO, n = num(last)),
+            _ if last < column.1 && self.props.cluster.separate_clusters().is_empty() => {
+                say!(t, msg::RAFT_LOG_UP_TO, n = num(last))
+            }
             _ if first > column.0 => say!(t, msg::RAFT_LOG_AFTER_SNAPSHOT, n),
             _ if self.is_background(column) => t.s(msg::RAFT_LOG_BACKGROUND).into(),
             // The heading has their range.

@@ -186,7 +186,7 @@ pub fn raft(RaftProps { ui, session, view }: &RaftProps) -> Html {
     };
     let (now, is_drawn) = (props.messages.now, props.panel.is_none());
     let moving = use_motion((now, props.event, props.paused, is_drawn), props.clone(), |before, _| {
-        let mut messages = before.replication.arrivals(before.messages.now, now);
+        let mut messages = before.replication.arrivals(now);
         let is_member = |name: &String| before.cluster.members.iter().any(|m| m.name == *name);
         messages.retain(|message| is_member(&message.from) && is_member(&message.to));
         let is_step = is_drawn && before.paused && props.paused && !messages.is_empty();

@@ -104,7 +104,7 @@ fn row(props: &Props, logs: &Logs, m: &Member, top: f64) -> Html {
 
 /// Renders the election timer, which empties as it runs out.
 fn ring(timer: Option<Timer>) -> Html {
-    let left = timer.map(|Timer { left, timeout }| format!("{} 100", 100 * left / timeout.max(1)));
+    let left = timer.map(|Timer { left, timeout, .. }| format!("{} 100", 100 * left / timeout.max(1)));
     html! {
         <svg class="raft-ring" viewBox="0 0 40 40" aria-hidden="true">
             <circle cx="20" cy="20" r="18" />
@@ -141,7 +141,7 @@ fn button(props: &Props, m: &Member, action: Action) -> Html {
 fn wall(props: &Props, top: f64, sides: &[Vec<&Member>]) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let side = |arrow: &'static str, group: &[&Member]| {
-        let n = group.iter().filter(|m| m.is_voter()).count();
+        let n = group.iter().filter(|m| m.is_voter() && network.is_running(m)).count();
         let key = if n >= network.quorum() { msg::RAFT_SIDE_MAJORITY } else { msg::RAFT_SIDE_MINORITY };
         html! { <span>{ arrow }{ say!(t, key, n, all = network.voters()) }</span> }
     };

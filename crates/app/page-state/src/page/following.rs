@@ -18,6 +18,7 @@ use crate::view::{DocumentAction, KeysAction, ViewAction};
 use crate::views::changes::ChangesAction;
 use crate::views::encryption::EncryptionAction;
 use crate::views::keys::list::KeyListAction;
+use crate::views::raft::{RaftAction, Selected};
 use crate::views::watch_cache::CacheAction;
 
 /// What has been acted on in this cluster. Acting on it again would undo what the user has selected since.
@@ -95,12 +96,15 @@ impl Page {
         }
     }
 
-    /// Lets Keys and Bytes open on the followed write. A chosen one replaces the selected key, in Encryption too.
+    /// Lets Keys, Bytes and Raft open on the followed write. A chosen one replaces the selected key, in Encryption too.
     fn report_written_key(&mut self, session: &Session) {
         let Followed { run, trace, written, .. } = Followed::for_writes(session);
         let written = written.filter(|_| run.is_some());
         if !self.seen.written.set(&(trace, written.clone())) {
             return;
+        }
+        if trace.is_some() && matches!(self.view.cluster.raft.selected, Selected::Member(_)) {
+            self.change_view(ViewAction::Raft(RaftAction::Select(Selected::Write)));
         }
         let is_chosen = session.following.is_chosen && self.view.cluster.snapshot.file().is_none();
         let compared = written.as_ref().filter(|_| is_chosen).map(|written| written.key.as_slice().into());

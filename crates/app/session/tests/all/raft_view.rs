@@ -117,7 +117,7 @@ fn a_member_that_lacks_the_write_is_refused() {
     set_isolated(page, "m3", false);
     let screen = step_to(page, "refuses");
     assert_eq!(screen.headline(), "m2 refuses to elect m3. m3 lacks your write. Only m2 can win.");
-    assert_eq!(screen.arrows(), ["m2>m3 No", "m3>m1 Elect me? (lost)", "m3>m2 Elect me?"]);
+    assert_eq!(screen.arrows(), ["m2>m3 No", "m3>m1 Elect me?", "m3>m2 Elect me?"]);
     assert_eq!(screen.at_write(), ["purple Committed", "purple Committed", "Missing"]);
     let n = screen.cluster.members[1].last_index;
     let reason = raft_messages::refusal(T::default(), screen.messages()[2]).unwrap();
@@ -126,6 +126,31 @@ fn a_member_that_lacks_the_write_is_refused() {
     page.fault(Fault::Link { from: "m2".into(), to: "m3".into(), delay: 0, loss: 0 });
     let screen = step_until(page, |screen| screen.cluster.members[1].role == RaftRole::Candidate);
     assert!(!screen.headline().contains("refuses"), "{}", screen.headline());
+}
+
+#[test]
+fn the_member_that_is_said_to_time_out_first_is_elected() {
+    let page = &mut etcd(3, "");
+    let (mut forecasts, mut ignored) = (0, 0);
+    for round in 0..60 {
+        let old = page.leader().unwrap();
+        page.fault(Fault::Crash { process: old.clone() });
+        let said = Screen::of(page).headline();
+        step_until(page, |screen| !screen.messages().is_empty());
+        page.enter(1, "sleep 0.001");
+        ignored +=
+            usize::from(Screen::of(page).headline().contains("because it had only just heard from a leader"));
+        page.pass(5);
+        if said.contains("times out first") {
+            forecasts += 1;
+            assert!(said.contains(&format!("{} can win", page.leader().unwrap())), "round {round}: {said}");
+        }
+        // Members that have started at different times tick at different times.
+        page.enter(1, "sleep 0.037");
+        page.fault(Fault::Restart { process: old });
+        page.pass(3);
+    }
+    assert!(forecasts > 30 && ignored > 0, "{forecasts} forecasts, {ignored} ignored");
 }
 
 #[test]

@@ -139,7 +139,9 @@ fn situation(evidence: &Evidence, screens: &Screens) -> Verdict {
         Situation::Refused { response, lacks_write, winners } => {
             response.reject && !(*lacks_write && has_write(&response.to)) && winners.iter().all(can_win)
         }
-        Situation::Election { winners, .. } => !winners.is_empty() && winners.iter().all(can_win),
+        Situation::Ignored { winners, .. } | Situation::Election { winners, .. } => {
+            !winners.is_empty() && winners.iter().all(can_win)
+        }
         Situation::Outlook(Outlook::Commits { leader, .. }) => status(leader).is_some_and(|s| s.lead == s.id),
         Situation::Outlook(_) => true,
     };

@@ -88,6 +88,7 @@ pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64
     let recent = messages::message_log(world, RECENT_MESSAGES, true);
     let index = write.as_ref().map(|write| write.entry.index);
     Replication {
+        now: world.sim().now().0,
         members,
         write,
         overwritten,
@@ -114,10 +115,12 @@ fn last_proposal(world: &World) -> Option<TraceId> {
 }
 
 fn election_timer(etcd: &Cluster, member: usize, status: &MemberStatus) -> Option<Timer> {
-    let (tick, (elapsed, timeout)) = (etcd.config(member)?.heartbeat, status.election_timer);
-    let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
+    let (config, (elapsed, timeout)) = (etcd.config(member)?, status.election_timer);
+    let time = |ticks: u32| (config.heartbeat * ticks).as_nanos() as u64;
+    let lease =
+        if status.lead == 0 { 0 } else { (config.election.as_nanos() as u64).saturating_sub(time(elapsed)) };
     let campaigns = status.alive && !status.is_learner && status.role != raft::StateRole::Leader;
-    campaigns.then(|| Timer { left: time(timeout.saturating_sub(elapsed)), timeout: time(timeout) })
+    campaigns.then(|| Timer { left: time(timeout.saturating_sub(elapsed)), timeout: time(timeout), lease })
 }
 
 /// A leader checks once per election timeout whether a majority has responded since the previous check.

@@ -1,10 +1,10 @@
 //! Places the rows of the Raft view, and the arrows beside them. Lengths are in px, for text of 14 px.
 //!
 //! ```text
-//!   ╭─(Elect me?)── m1   ─╮
-//!   │    ╭────────▶       ✕     On the left, each row has what its member says. A request and its
-//!   ├────│────────▶ m2   ◀╯     responses have a lane each, so any number of members fit.
-//!   │    ╰───(Yes)─             On the right are the cuts that are not part of a partition.
+//!   ╭─(Elect me?)──── m1   ─╮
+//!   │             ╭─▶       ✕     On the left, each row has what its member says. A request and its
+//!   ╰─────────────│─▶ m2   ◀╯     responses have a lane each, so any number of members fit.
+//!           (Yes)─┴──             On the right are the cuts that are not part of a partition.
 //! ```
 
 use protocol::query::Member;
@@ -104,7 +104,7 @@ impl<'a> Layout<'a> {
         let mut cuts: Vec<_> = groups.iter().flat_map(|group| cuts(network, group)).collect();
         let folded_cuts = cuts.len().saturating_sub(CUTS);
         cuts.truncate(CUTS);
-        let left = if shape == Shape::Stacked { 104.0 } else { 120.0 };
+        let left = if shape == Shape::Stacked { 108.0 } else { 124.0 };
         let right = width - 12.0 - if cuts.is_empty() { 0.0 } else { CUT_LANE * (cuts.len() + 1) as f64 };
         let button = if has_buttons && shape != Shape::Stacked { BUTTON } else { 12.0 };
         let (row, log) = (pitch - gap, right - left - name - button);
@@ -143,11 +143,11 @@ impl<'a> Layout<'a> {
     pub fn route(&self, message: &Message, stops_short: bool) -> Option<Vec<Point>> {
         let (from, to) =
             (self.exit(&message.from)?, self.middle(&message.to)? - (self.row / 5.0).round().max(9.0));
-        let lane = if message.is_response() { self.left - 66.0 } else { 12.0 };
+        let lane = if message.is_response() { self.left - 16.0 } else { 12.0 };
         let mut points = vec![(self.left, from), (lane, from)];
         match (stops_short, message.is_response()) {
             (true, true) => points.push((lane, from + 14.0_f64.copysign(to - from))),
-            (true, false) => points.extend([(lane, to), (self.left - 24.0, to)]),
+            (true, false) => points.extend([(lane, to), (self.left - 32.0, to)]),
             (false, _) => points.extend([(lane, to), (self.left - 2.0, to)]),
         }
         Some(points)
@@ -166,7 +166,10 @@ impl<'a> Layout<'a> {
 /// Returns the members that belong together, in an order that moves as few rows as possible.
 fn groups(network: Network<'_>) -> Vec<Vec<&Member>> {
     let (members, clusters) = (&network.cluster.members, network.cluster.separate_clusters());
-    let cluster_of = |m: &Member| clusters.iter().position(|(_, names)| names.contains(&m.name));
+    let running_in = |name: &String| clusters.iter().position(|(_, names)| names.contains(name));
+    // One that is not running is listed by the configuration of one of the clusters.
+    let listed_in = network.cluster.configuration_of.as_ref().and_then(running_in);
+    let cluster_of = |m: &Member| running_in(&m.name).or(listed_in.filter(|_| m.is_member()));
     let mut groups = network.groups();
     if !clusters.is_empty() {
         let with = |cluster| members.iter().filter(|m| cluster_of(m) == cluster).collect();

@@ -10,6 +10,8 @@ use crate::query::{Entry, ResponseStatus};
 /// What the Raft view needs in addition to [`crate::query::Cluster`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Replication {
+    /// Virtual time, ns.
+    pub now: u64,
     /// In the order of [`crate::query::Cluster::members`].
     pub members: Vec<Replica>,
     /// The latest write from a terminal; `None` while the members form separate clusters.
@@ -30,9 +32,10 @@ impl Replication {
         self.members.iter().find(|replica| replica.name == name)
     }
 
-    /// Returns the messages that are in flight at `now` and arrive by `later`, both in virtual nanoseconds.
-    pub fn arrivals(&self, now: u64, later: u64) -> Vec<Message> {
-        let arrives = |m: &&Message| matches!(m.delivery, Delivery::Arrives(at) if now < at && at <= later);
+    /// Returns the messages that are in flight and arrive by `later`, in virtual nanoseconds.
+    pub fn arrivals(&self, later: u64) -> Vec<Message> {
+        let arrives =
+            |m: &&Message| matches!(m.delivery, Delivery::Arrives(at) if self.now < at && at <= later);
         self.messages.iter().filter(arrives).cloned().collect()
     }
 }
@@ -67,6 +70,8 @@ pub struct Timer {
     pub left: u64,
     /// The election timeout, which is randomized for each term.
     pub timeout: u64,
+    /// The time for which the member still ignores candidates, because it has heard from a leader.
+    pub lease: u64,
 }
 
 impl Replica {

@@ -1,6 +1,6 @@
 //! Decides what the Raft view is about now: which messages it draws, and what its headline says.
 
-use super::{Exchange, Message, Replication, UserWrite, WriteState};
+use super::{Exchange, Message, Refusal, Replication, UserWrite, WriteState};
 use crate::query::network::{Network, Outlook};
 use crate::query::{Member, RaftRole};
 
@@ -15,7 +15,8 @@ impl Replication {
         let is_possible = |message: &Message| {
             member(&message.from).zip(member(&message.to)).is_some_and(|(from, to)| {
                 let passes = to.role != RaftRole::Stopped && !network.is_cut(from, to);
-                from.role != RaftRole::Stopped && (passes || message.is_lost())
+                // One that is due at this instant may still be lost.
+                from.role != RaftRole::Stopped && (passes || !message.has_arrived(self.now.saturating_sub(1)))
             })
         };
         // A member that is cut off campaigns for ever, which must not hide what the majority does.
@@ -47,6 +48,8 @@ pub enum Situation<'a> {
     Stranded { holder: &'a Member, is_doomed: bool },
     /// `response` rejects a candidate while no leader can commit. `lacks_write` if only the voter has the user's write.
     Refused { response: &'a Message, lacks_write: bool, winners: Vec<&'a Member> },
+    /// A voter has ignored this `request` for its vote, because it has only just heard from a leader.
+    Ignored { request: &'a Message, winners: Vec<&'a Member> },
     /// No leader can commit, and each of `winners` would get a quorum of votes.
     Election { winners: Vec<&'a Member>, ahead: Option<Ahead<'a>> },
     /// The outlook says it all.
@@ -58,7 +61,7 @@ pub enum Situation<'a> {
 pub enum Ahead<'a> {
     /// It is the only one that requests votes.
     Campaigns(&'a Member),
-    /// None does, and its election timer runs out first.
+    /// None does, its election timer runs out first, and the others will listen by then.
     TimesOutFirst(&'a Member),
 }
 
@@ -77,6 +80,11 @@ impl<'a> Situation<'a> {
             return Situation::Outlook(outlook);
         }
         let campaign = replication.exchange(network).filter(|exchange| exchange.candidate().is_some());
+        let is_ignored = |request: &&Message| matches!(request.refusal, Some(Refusal::Ignored(_)));
+        let unanswered = campaign.filter(|campaign| campaign.responses.is_empty());
+        if let Some(request) = unanswered.and_then(|campaign| campaign.requests.iter().find(is_ignored)) {
+            return Situation::Ignored { request, winners };
+        }
         let is_decisive =
             |response: &&Message| response.reject && winners.iter().all(|m| m.name != response.to);
         match campaign.and_then(|campaign| campaign.responses.iter().find(is_decisive)) {
@@ -105,9 +113,12 @@ fn ahead<'a>(replication: &Replication, winners: &[&'a Member]) -> Option<Ahead<
         [only] => return Some(Ahead::Campaigns(only)),
         _ => return None,
     }
-    let left = |m: &Member| Some(replication.replica(&m.name)?.election_timer?.left);
-    let is_first = |m: &&Member| {
-        left(m).is_some() && winners.iter().all(|peer| peer.name == m.name || left(m) < left(peer))
+    let timer = |m: &Member| replication.replica(&m.name)?.election_timer;
+    let is_before = |m: &Member, peer: &Member| {
+        timer(m)
+            .zip(timer(peer))
+            .is_some_and(|(own, theirs)| theirs.lease < own.left && own.left < theirs.left)
     };
+    let is_first = |m: &&Member| winners.iter().all(|peer| peer.name == m.name || is_before(m, peer));
     winners.iter().copied().find(is_first).map(Ahead::TimesOutFirst)
 }
