@@ -154,6 +154,15 @@ fn the_member_that_is_said_to_time_out_first_is_elected() {
 }
 
 #[test]
+fn no_winner_is_forecast_over_a_slow_link() {
+    let page = &mut etcd(3, "");
+    page.fault(Fault::Crash { process: "m1".into() });
+    assert!(Screen::of(page).headline().ends_with("times out first."));
+    page.fault(Fault::Link { from: "m2".into(), to: "m3".into(), delay: 500_000_000, loss: 0 });
+    assert_eq!(Screen::of(page).headline(), "Writes wait for an election. Any of m2, m3 can win.");
+}
+
+#[test]
 fn the_election_with_which_a_cluster_starts_is_not_drawn() {
     assert_eq!(Screen::of(&mut etcd(3, "")).arrows(), [""; 0]);
 }

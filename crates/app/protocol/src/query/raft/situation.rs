@@ -92,7 +92,7 @@ impl<'a> Situation<'a> {
                 let lacks_write = has_write(&response.from) && !has_write(&response.to);
                 Situation::Refused { response, lacks_write, winners }
             }
-            None => Situation::Election { ahead: ahead(replication, &winners), winners },
+            None => Situation::Election { ahead: ahead(network, replication, &winners), winners },
         }
     }
 }
@@ -107,11 +107,16 @@ fn stranded<'a>(network: Network<'a>, write: &UserWrite) -> Option<&'a Member> {
     (is_waiting && network.is_running(m) && !network.reaches_quorum(m)).then_some(m)
 }
 
-fn ahead<'a>(replication: &Replication, winners: &[&'a Member]) -> Option<Ahead<'a>> {
+fn ahead<'a>(network: Network, replication: &Replication, winners: &[&'a Member]) -> Option<Ahead<'a>> {
     match winners.iter().copied().filter(|m| is_campaigning(m)).collect::<Vec<_>>()[..] {
         [] => {}
         [only] => return Some(Ahead::Campaigns(only)),
         _ => return None,
+    }
+    // Over a slow or lossy link, the first request need not be the first to arrive.
+    let mut links = network.cluster.links.iter();
+    if links.any(|link| link.delay > 0 || link.loss > 0) {
+        return None;
     }
     let timer = |m: &Member| replication.replica(&m.name)?.election_timer;
     let is_before = |m: &Member, peer: &Member| {
