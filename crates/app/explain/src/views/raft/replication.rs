@@ -43,11 +43,11 @@ pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64
                 return Replica { name, ..Replica::default() };
             };
             let (terms, highest_commit) = (wal.terms.clone(), wal.member.commit);
-            let replica = Replica { name: name.clone(), terms, highest_commit, ..Replica::default() };
+            let replica = Replica { name, terms, highest_commit, ..Replica::default() };
             let is_foreign = source.as_ref().is_some_and(|source| {
                 crate::source::are_apart(world, slot, source) || contradicts(&replica, source)
             });
-            return if is_foreign { Replica { name, is_foreign, ..Replica::default() } } else { replica };
+            return Replica { is_foreign, ..replica };
         };
         let term_at = |index| etcd.log_entry(*i, index).map_or(0, |entry| entry.term);
         let entry = write.as_ref().and_then(|write| etcd.log_entry(*i, write.entry.index));
@@ -73,10 +73,13 @@ pub fn replication(world: &World, stopped: &StoppedMembers, selected: Option<u64
         replica
     };
     let roster = roster.entries;
-    let members: Vec<Replica> = roster.iter().map(describe).collect();
+    let mut members: Vec<Replica> = roster.iter().map(describe).collect();
     if let Some(write) = &mut write {
         locate(world, &roster, &members, write, &positions.unwrap_or_default());
         write.is_last = last_proposal(world) == Some(TraceId(write.trace));
+    }
+    for foreign in members.iter_mut().filter(|replica| replica.is_foreign) {
+        (foreign.terms, foreign.highest_commit) = (Vec::new(), 0);
     }
     let mut overwritten: Vec<_> = world.sim().trace().scan(TraceId(0), |all| {
         let recent = all.rev().filter(|t| t.client.is_user() && t.spans_of(Stage::Propose).next().is_some());
