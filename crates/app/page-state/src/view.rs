@@ -107,6 +107,8 @@ pub struct ClusterView {
     pub picked: Option<Ptr<Pick>>,
     /// Whether the exercise editor is recording a demonstration, for which the page looks as without a lesson.
     pub records_steps: bool,
+    /// Whether it is recording anything, for which the author needs every tool.
+    pub is_recording: bool,
 }
 
 impl Default for ClusterView {
@@ -128,6 +130,7 @@ impl Default for ClusterView {
             breakpoints: Vec::new(),
             picked: None,
             records_steps: false,
+            is_recording: false,
         }
     }
 }
@@ -194,6 +197,8 @@ pub enum ViewAction {
     Teach(Option<TeachTab>),
     /// Leaves the exercise editor for Overview, to record a demonstration until the editor is opened again.
     RecordSteps,
+    /// The exercise editor has started or stopped recording.
+    Recording(bool),
     /// Opens a page of Learn, or leaves it.
     Learn(Option<LearnPage>),
     /// Opens Learn with the results for this text.
@@ -339,6 +344,7 @@ impl View {
                 (v.teach, v.panel) = (tab, None);
                 v.cluster.records_steps &= tab != Some(TeachTab::Editor);
             }
+            ViewAction::Recording(is_recording) => v.cluster.is_recording = is_recording,
             ViewAction::RecordSteps => {
                 (v.teach, v.cluster.records_steps) = (None, true);
                 v.cluster.picture = PictureSelection::default();

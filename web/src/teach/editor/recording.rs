@@ -52,6 +52,7 @@ pub fn use_recorder(
     });
     let (view, records_steps) = (ui.view.clone(), matches!(*state, State::Recording(Part::Steps(_))));
     use_effect_with(matches!(*state, State::Recording(_)) && preview.running, move |started| {
+        view.dispatch(ViewAction::Recording(*started));
         if *started {
             if records_steps {
                 view.dispatch(ViewAction::RecordSteps);

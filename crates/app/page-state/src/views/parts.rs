@@ -108,7 +108,7 @@ impl ViewParts {
 
     /// Returns what the step being read asks for, if that is less than everything.
     pub fn of_lesson(session: &Session, view: &View) -> Option<ViewParts> {
-        let has_panel = session.slides.show.is_none() && !view.cluster.records_steps;
+        let has_panel = session.slides.show.is_none() && !view.cluster.is_recording;
         let lesson = session.lesson.as_ref().filter(|_| has_panel && session.kind != ClusterKind::Replay)?;
         let step = lesson.steps.get(step::reading(lesson, view))?;
         Some(ViewParts::of_step(step, lesson.about.is_essential, view.view_kind))
