@@ -12,7 +12,7 @@ for (const { id, output, failure } of ANSWERS.filter(({ scenario }) => scenario)
   test(`answer ${id} opens at its evidence, with the output of its page`, async ({ open }) => {
     const app = await open({ ...LAPTOP, path: `#answer=${id}` });
     await app.expectVisible(".scenario-bar");
-    await app.expectAbsent(".notice.err");
+    await app.expectAbsent(".notice.err, .fault-failure");
     if (process.env.ANSWER_SHOTS) await app.page.screenshot({ path: `${process.env.ANSWER_SHOTS}/${id}.png` });
     await app.expectVisible(".evidence");
     if (failure) {

@@ -49,9 +49,9 @@ pub fn failure_message(Props { ui, failure }: &Props) -> Html {
             move || drop(listeners)
         }
     });
-    let Some((process, reason)) = failure else { return Html::default() };
-    let top_bar = || Some(document().get_element_by_id("region-top")?.get_bounding_client_rect());
-    let style = pressed.borrow().clone().or_else(top_bar).map(|at| beside(&at));
+    let (Some((process, reason)), Some(style)) = (failure, pressed.borrow().as_ref().map(beside)) else {
+        return Html::default();
+    };
     let (error, log) = match reason {
         FaultFailure::Exited { error, log } => (Some(error), log.clone()),
         _ => (None, None),

@@ -543,6 +543,8 @@ impl Session {
                 };
                 self.notices.push(Topic::Upgraded, changes.iter().map(line).collect::<Vec<_>>().join("\n"))
             }
+            // Nobody is waiting for the result of a fault that is being replayed.
+            Event::FaultFailed { .. } if self.lifecycle != Lifecycle::Ready => {}
             Event::FaultFailed { process, reason } => self.notices.fault_failure = Some((process, reason)),
             // These go directly to the registry, the terminals, the editor and the recorder.
             Event::QueryResult { .. }
