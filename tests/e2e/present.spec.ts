@@ -157,6 +157,6 @@ for (const singleFile of [false, true]) {
     // Light text and lines on a dark ground.
     const light = data.filter((value: number, i: number) => i % 4 === 1 && value > 128).length / (width * height);
     expect([light > 0.005, light < 0.2]).toEqual([true, true]);
-    await app.expectVisible(".view .panel-head");
+    await app.expectVisible('.view-tools [data-do="scenarios"]');
   });
 }

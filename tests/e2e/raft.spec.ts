@@ -68,6 +68,12 @@ test("a scenario continues in another view, follows a rewind, and ends with its 
   await app.expectAbsent(".scenario-bar");
 });
 
+test("a new write takes the detail from a selected member", async ({ app }) => {
+  await selectMember(app, "m1");
+  await app.run("etcdctl put /a b");
+  await app.expectText(DETAIL, "Does it survive?");
+});
+
 test("previews count only reachable members", async ({ app }) => {
   const preview = ".member-previews .current";
   const old = await leaderOf(app);

@@ -203,6 +203,7 @@ impl Page {
         let chosen = if let SessionAction::ChooseCommand(command, _) = action { Some(command) } else { None };
         self.session = before.clone().reduce(action);
         self.follow_line(&before, chosen);
+        self.follow_replication(&before);
         match cause {
             Some(cause) => self.responded(cause),
             None if before.lesson.is_none() && self.session.lesson.is_some() => self.lesson_arrived(),

@@ -94,7 +94,7 @@ fn speech(props: &Props, layout: &Layout, copies: &[Message]) -> Option<Html> {
     let is_selected = props.selected_messages().iter().any(|selected| selected.id == message.id);
     Some(html! {
         <button
-            class={classes!("raft-speech", (!message.is_response()).then_some("request"), is_refusal(message).then_some("refusal"))}
+            class={classes!("raft-speech", (!message.is_response()).then_some("broadcast"), is_refusal(message).then_some("refusal"))}
             style={format!("top:{}px", layout.exit(&message.from)?)}
             title={broadcast(t, &copies.iter().collect::<Vec<_>>())}
             aria-pressed={is_selected.to_string()}

@@ -81,6 +81,18 @@ impl Page {
         }
     }
 
+    /// Gives Raft's detail to a write that the user makes while a member is selected.
+    pub(super) fn follow_replication(&mut self, before: &Session) {
+        let trace = |session: &Session| session.replication.write.as_ref().map(|write| write.trace);
+        // A slide selects for itself, and a view that has just opened has no earlier write.
+        let is_new = trace(&self.session) > trace(before)
+            && !before.replication.members.is_empty()
+            && self.session.on_script().is_none();
+        if is_new && matches!(self.view.cluster.raft.selected, Selected::Member(_)) {
+            self.change_view(ViewAction::Raft(RaftAction::Select(Selected::Write)));
+        }
+    }
+
     /// Moves Changes to a chosen command, and back to the newest that wrote once there is a later one.
     pub(super) fn follow_line(&mut self, before: &Session, chosen: Option<ShownCommand>) {
         let writer = |session: &Session| session.now.writer.as_ref().map(|writer| writer.command.line);
@@ -96,15 +108,12 @@ impl Page {
         }
     }
 
-    /// Lets Keys, Bytes and Raft open on the followed write. A chosen one replaces the selected key, in Encryption too.
+    /// Lets Keys and Bytes open on the followed write. A chosen one replaces the selected key, in Encryption too.
     fn report_written_key(&mut self, session: &Session) {
         let Followed { run, trace, written, .. } = Followed::for_writes(session);
         let written = written.filter(|_| run.is_some());
         if !self.seen.written.set(&(trace, written.clone())) {
             return;
-        }
-        if trace.is_some() && matches!(self.view.cluster.raft.selected, Selected::Member(_)) {
-            self.change_view(ViewAction::Raft(RaftAction::Select(Selected::Write)));
         }
         let is_chosen = session.following.is_chosen && self.view.cluster.snapshot.file().is_none();
         let compared = written.as_ref().filter(|_| is_chosen).map(|written| written.key.as_slice().into());
