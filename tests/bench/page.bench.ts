@@ -236,7 +236,7 @@ test("idle", async ({ app, page, browser }) => {
   await page.waitForTimeout(5000);
   const before = await cpuSeconds();
   await page.waitForTimeout(20_000);
-  row("an idle Overview, % of a core", (((await cpuSeconds()) - before) / 20) * 100, 7);
+  row("an idle Overview, % of a core", (((await cpuSeconds()) - before) / 20) * 100, 5);
 });
 
 // Counts frames for five seconds, during Play and in the Raft view.
