@@ -92,9 +92,14 @@ fn arrow(props: &Props, layout: &Layout, message: &Message) -> Option<Html> {
 fn speech(props: &Props, layout: &Layout, copies: &[Message]) -> Option<Html> {
     let (t, message) = (props.ui.t, copies.last()?);
     let is_selected = props.selected_messages().iter().any(|selected| selected.id == message.id);
+    let class = classes!(
+        "raft-speech",
+        (!message.is_response()).then_some("broadcast"),
+        is_refusal(message).then_some("refusal")
+    );
     Some(html! {
         <button
-            class={classes!("raft-speech", (!message.is_response()).then_some("broadcast"), is_refusal(message).then_some("refusal"))}
+            {class}
             style={format!("top:{}px", layout.exit(&message.from)?)}
             title={broadcast(t, &copies.iter().collect::<Vec<_>>())}
             aria-pressed={is_selected.to_string()}
