@@ -40,6 +40,9 @@ fn a_member_in_a_terminal_is_listed_and_takes_faults() {
 
     page.fault(Fault::Crash { process: "n@1".into() });
     assert_eq!(rows(&mut page)[1], ("n@1".to_owned(), RaftRole::Stopped));
+    let logs = page.query(ReplicationQuery { selected: None });
+    let entry = logs.write.unwrap().entry;
+    assert_eq!(logs.members[1].term_at(entry.index), Some(entry.term), "its log is read from its WAL");
     page.fault(Fault::Restart { process: "n@1".into() });
     page.pass(5);
     assert_eq!(page.enter(1, "etcdctl put a 2").trim(), "OK");
