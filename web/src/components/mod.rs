@@ -1,6 +1,7 @@
 //! The components that the views and the frame are built from.
 
 pub mod api_servers;
+pub mod arrow;
 pub mod cells;
 pub mod chart;
 pub mod connection;

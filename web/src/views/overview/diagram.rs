@@ -12,6 +12,7 @@ use super::Scene;
 use super::geometry::{self, Layout, WIDTH};
 use super::members::Members;
 use super::stop::{self, part_of};
+use crate::components::arrow;
 use crate::state::stepper::{Position, Screen};
 use crate::state::views::overview::diagram::{Diagram, Stop, Wire};
 use crate::ui::{Icon, icon};
@@ -144,8 +145,8 @@ fn wire(diagram: &Diagram, layout: Layout, wire: Wire, travelled: bool) -> Html 
             <g
                 class={classes!("wire", part_of(diagram.pipeline, phase), class, travelled.then_some("travelled"))}
             >
-                <path d={geometry::line(points, 7.0)} />
-                if has_head { <path class="wire-head" d={geometry::head(points)} /> }
+                <path d={arrow::line(points, 7.0)} />
+                if has_head { <path class="wire-head" d={arrow::head(points)} /> }
             </g>
         }
     };

@@ -6,10 +6,11 @@ use protocol::query::raft::{Delivery, Exchange, Meaning, Message};
 use yew::prelude::*;
 
 use super::Props;
+use crate::components::arrow::line;
 use crate::components::motion::travel;
 use crate::state::components::motion::Point;
 use crate::state::views::raft::Selected;
-use crate::state::views::raft::layout::{Cut, Layout, path};
+use crate::state::views::raft::layout::{Cut, Layout};
 
 /// In ns. An exchange that is older says when it was.
 const SECOND: u64 = 1_000_000_000;
@@ -82,7 +83,7 @@ fn arrow(props: &Props, layout: &Layout, message: &Message) -> Option<Html> {
     };
     Some(html! {
         <g class={classes!("raft-arrow", state, is_refusal(message).then_some("refusal"))}>
-            <path d={path(&points)} />
+            <path d={line(&points, 8.0)} />
             <path class="end" d={mark} />
         </g>
     })
@@ -123,7 +124,7 @@ fn broken(props: &Props, cut: &Cut, points: [Point; 4]) -> Html {
     html! {
         <g class="raft-arrow broken" onclick={props.select(Selected::Member(cut.from.name.clone()))}>
             <title>{ describe(props, cut) }</title>
-            <path d={path(&points)} />
+            <path d={line(&points, 8.0)} />
             <circle cx={middle.0.to_string()} cy={middle.1.to_string()} r="8" />
             <path class="end" d={heads + &cross(middle)} />
         </g>

@@ -4,7 +4,7 @@ use protocol::explanation::NodeKind::{Appends, AppendsLater, AppendsUncounted, O
 use protocol::explanation::{Exchange, LaneRole, MessageKind, Node, NodeKind, Sequence};
 use yew::prelude::*;
 
-use super::super::geometry;
+use crate::components::arrow;
 use i18n::{Msg, T, msg, say, vars};
 
 const WIDTH: f64 = 712.0;
@@ -81,8 +81,8 @@ pub fn sequence(t: T, sequence: &Sequence, height: Option<f64>, has_value: bool)
             <g
                 class={classes!("wire", if sequence.has_arrived(exchange) { "travelled side" } else { "watch" })}
             >
-                <path d={geometry::line(&[a, turn, b], 22.0)} />
-                <path class="wire-head" d={geometry::head(&[turn, b])} />
+                <path d={arrow::line(&[a, turn, b], 22.0)} />
+                <path class="wire-head" d={arrow::head(&[turn, b])} />
             </g>
         }
     };

@@ -189,23 +189,3 @@ fn cuts<'a>(network: Network, group: &[&'a Member]) -> Vec<Cut<'a>> {
     };
     pairs.filter_map(cut).collect()
 }
-
-/// Returns the SVG path through the corners of an arrow, which it rounds.
-pub fn path(points: &[Point]) -> String {
-    let towards = |from: Point, to: Point| {
-        let length = (to.0 - from.0).hypot(to.1 - from.1).max(1.0);
-        let part = (8.0 / length).min(0.5);
-        format!("{:.1} {:.1}", from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part)
-    };
-    let corner =
-        |w: &[Point]| format!("L{}Q{} {} {}", towards(w[1], w[0]), w[1].0, w[1].1, towards(w[1], w[2]));
-    let (first, last) = (points[0], points[points.len() - 1]);
-    format!(
-        "M{} {}{}L{} {}",
-        first.0,
-        first.1,
-        points.windows(3).map(corner).collect::<String>(),
-        last.0,
-        last.1
-    )
-}
