@@ -16,7 +16,7 @@ test("a stale read is drawn and links to its request, and every view names the c
   await app.advance(100);
   // The lesson's step offers no faults.
   await app.do("all-controls");
-  await app.do("rows");
+  await app.do("close-tool");
   await memberFault(app, "m3", "isolate");
   await openTool(app, "guarantees");
   await app.advance(10_000);

@@ -63,7 +63,7 @@ test("a scenario continues in another view, follows a rewind, and ends with its 
   await app.advanceTo(".scenario-bar", /Finished/, 500);
   await app.do("election");
   await app.expectText(PRIMARY, "Return to now");
-  await app.do("rows");
+  await app.do("close-tool");
   await app.do("crash-m2");
   await app.expectAbsent(".scenario-bar");
 });

@@ -36,7 +36,7 @@ pub fn headline_bar(ui: &Ui, cluster: &Cluster, line: impl Into<Option<Headline>
     }
 }
 
-fn way_back(ui: &Ui, cluster: &Cluster, tone: Tone) -> Html {
+pub fn way_back(ui: &Ui, cluster: &Cluster, tone: Tone) -> Html {
     let (t, ui, restarts) = (ui.t, ui.clone(), restart_members(cluster));
     if tone == Tone::Stale || restarts.is_empty() {
         let onclick = move |_| ui.view.dispatch(ViewAction::Open(ViewKind::Raft));

@@ -3,26 +3,48 @@
 //! A view passes all that it has, and this shows the [parts](crate::state::views::parts) that were asked for.
 
 use i18n::headline::{Headline, Tone};
-use i18n::{Msg, msg};
+use i18n::{Msg, T, msg};
+use protocol::query::Cluster;
 use yew::prelude::*;
 
 use super::popover::{MenuHandle, use_menu};
 use super::size::{Size, use_size};
+use crate::state::Ptr;
+use crate::state::view::ViewAction;
 use crate::state::views::parts::Tool;
 use crate::ui::{Icon, Ui, icon};
 
 /// The height that the figure leaves for the detail, in px.
 pub const MIN_DETAIL_HEIGHT: i32 = 128;
 
-/// A tool in the view's menu, which turns something on or off.
+/// A tool in the view's menu.
 #[derive(Clone, PartialEq)]
 pub struct MenuItem {
     pub tool: Tool,
     /// Its `data-menu`.
     pub name: &'static str,
     pub label: Msg,
-    pub is_on: bool,
-    pub toggle: Callback<()>,
+    /// Its state, if it turns something on and off.
+    pub is_on: Option<bool>,
+    pub choose: Callback<()>,
+}
+
+impl MenuItem {
+    /// Returns the item that shows the figure as a table.
+    pub fn table(ui: &Ui, is_on: bool) -> MenuItem {
+        let view = ui.view.clone();
+        let choose = Callback::from(move |()| view.dispatch(ViewAction::Table(!is_on)));
+        MenuItem { tool: Tool::Table, name: "table", label: msg::TWIN_TABLE, is_on: Some(is_on), choose }
+    }
+}
+
+/// A tool that has taken the figure's place. Its name and the way back replace the headline.
+#[derive(Clone, PartialEq)]
+pub struct OpenTool {
+    pub name: Msg,
+    /// The name of the figure.
+    pub back: Msg,
+    pub close: Callback<()>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -33,9 +55,11 @@ pub struct Props {
     /// The `data-part` of the headline.
     #[prop_or_default]
     pub headline_part: Option<&'static str>,
-    /// What is in the headline's place while a tool replaces the figure: its name, and the way back.
+    /// The cluster to repair, if the headline says that the data is stale or unavailable.
     #[prop_or_default]
-    pub title: Html,
+    pub cluster: Option<Ptr<Cluster>>,
+    #[prop_or_default]
+    pub open_tool: Option<OpenTool>,
     /// The controls beside the headline.
     #[prop_or_default]
     pub tools: Vec<(Tool, Html)>,
@@ -54,7 +78,13 @@ pub struct Props {
 pub fn view_layout(props: &Props) -> Html {
     let (parts, body) = (&props.ui.parts, use_node_ref());
     let size = use_size(&body);
-    let headline = props.headline.as_ref().filter(|_| parts.headline);
+    // Even an incident says that the data is in doubt.
+    let is_shown = |line: &&Headline| line.is_doubt() || parts.headline && props.open_tool.is_none();
+    let headline = props.headline.as_ref().filter(is_shown);
+    let repair = headline
+        .filter(|line| line.is_doubt() && !props.ui.in_lesson() && parts.offers(Tool::Faults))
+        .zip(props.cluster.as_ref())
+        .map(|(line, cluster)| super::headline_bar::way_back(&props.ui, cluster, line.tone));
     let tools =
         props.tools.iter().filter(|(tool, _)| parts.offers(*tool)).map(|(_, control)| control.clone());
     let items: Vec<_> = props.menu.iter().filter(|item| parts.offers(item.tool)).cloned().collect();
@@ -63,9 +93,10 @@ pub fn view_layout(props: &Props) -> Html {
     html! {
         <div class="view-layout">
             <div class="view-top">
+                { props.open_tool.as_ref().map(|tool| tool_title(props.ui.t, tool)) }
                 { headline.map(|line| heading(line, props.headline_part)) }
-                { props.title.clone() }
                 <div class="view-tools">
+                    { repair }
                     { for tools }
                     if !items.is_empty() { <ToolMenu ui={props.ui.clone()} {items} /> }
                 </div>
@@ -81,17 +112,37 @@ pub fn view_layout(props: &Props) -> Html {
     }
 }
 
-fn heading(Headline { tone, lead, rest, .. }: &Headline, part: Option<&'static str>) -> Html {
+fn tool_title(t: T, OpenTool { name, back, close }: &OpenTool) -> Html {
+    let onclick = close.reform(|_| _ = crate::dom::focus(".tool-menu > button"));
+    html! {
+        <div class="open-tool">
+            <button class="button small" data-do="close-tool" {onclick}>
+                { icon(Icon::ChevronLeft) }
+                { t.s(*back) }
+            </button>
+            <h2>{ t.s(*name) }</h2>
+        </div>
+    }
+}
+
+fn heading(line: &Headline, part: Option<&'static str>) -> Html {
+    let Headline { tone, lead, rest, source } = line;
     let class = match tone {
         Tone::Plain => None,
         Tone::Warning | Tone::Stale | Tone::Unknown => Some("warn"),
         Tone::Failure => Some("bad"),
     };
     html! {
-        <p class="view-headline" data-cell="headline" data-part={part}>
+        <p
+            class="view-headline"
+            data-cell="headline"
+            data-part={part}
+            role={line.is_doubt().then_some("status")}
+        >
             <b {class}>{ lead }</b>
             { " " }
             <span>{ rest }</span>
+            if !source.is_empty() { { " " }<small class="label">{ source }</small> }
         </p>
     }
 }
@@ -106,16 +157,16 @@ struct MenuProps {
 fn tool_menu(MenuProps { ui, items }: &MenuProps) -> Html {
     let MenuHandle { root, button, open, close, onkeydown } = use_menu(".tool-menu button");
     let entry = |item: &MenuItem| {
-        let (close, toggle) = (close.clone(), item.toggle.clone());
+        let (close, choose) = (close.clone(), item.choose.clone());
         let onclick = move |_| {
             close.emit(());
-            toggle.emit(());
+            choose.emit(());
         };
         html! {
             <li>
-                <button data-menu={item.name} aria-pressed={item.is_on.to_string()} {onclick}>
+                <button data-menu={item.name} aria-pressed={item.is_on.map(|on| on.to_string())} {onclick}>
                     { ui.t.s(item.label) }
-                    { item.is_on.then(|| icon(Icon::Check)) }
+                    if item.is_on == Some(true) { { icon(Icon::Check) } }
                 </button>
             </li>
         }

@@ -46,6 +46,11 @@ impl Headline {
         Headline { tone, lead: lead.into(), rest: rest.into(), source: String::new() }
     }
 
+    /// Reports whether it says that the view's data is stale or unavailable.
+    pub fn is_doubt(&self) -> bool {
+        matches!(self.tone, Tone::Stale | Tone::Unknown)
+    }
+
     /// Names the member that a line is about, or replaces the line if its data is in doubt. A file has no `source`.
     fn according_to(self, t: T, source: Option<&DataSource>) -> Headline {
         match source {

@@ -123,28 +123,15 @@ fn nothing(props: &Props, changes: &Changes) -> Html {
 
 fn menu(Props { ui, table, .. }: &Props, changes: &Changes) -> Vec<MenuItem> {
     let has_all = changes.totals.is_some_and(|totals| totals.scope == Scope::Everything);
-    let (scope, table) = (ChangesAction::Scope((!has_all).then_some(Scope::Everything)), *table);
-    let dispatch = Callback::from({
-        let view = ui.view.clone();
-        move |action| view.dispatch(action)
-    });
-    let item = |tool, name, label, is_on, toggle| MenuItem { tool, name, label, is_on, toggle };
-    vec![
-        item(
-            Tool::AllWrites,
-            "all-writes",
-            msg::CHANGES_EVERYTHING,
-            has_all,
-            dispatch.reform(move |()| ViewAction::Changes(scope)),
-        ),
-        item(
-            Tool::Table,
-            "table",
-            msg::TWIN_TABLE,
-            table,
-            dispatch.reform(move |()| ViewAction::Table(!table)),
-        ),
-    ]
+    let (view, scope) = (ui.view.clone(), ChangesAction::Scope((!has_all).then_some(Scope::Everything)));
+    let all_writes = MenuItem {
+        tool: Tool::AllWrites,
+        name: "all-writes",
+        label: msg::CHANGES_EVERYTHING,
+        is_on: Some(has_all),
+        choose: Callback::from(move |()| view.dispatch(ViewAction::Changes(scope))),
+    };
+    vec![all_writes, MenuItem::table(ui, *table)]
 }
 
 /// Says who is not acting, and which writes are missing.

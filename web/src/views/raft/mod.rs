@@ -29,7 +29,7 @@ use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use crate::actions;
 use crate::components::motion::{Moving, use_motion};
 use crate::components::size::Size;
-use crate::components::view_layout::{MenuItem, ViewLayout};
+use crate::components::view_layout::{MenuItem, OpenTool, ViewLayout};
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::frame::transport::at_message;
@@ -39,7 +39,7 @@ use crate::state::view::{View, ViewAction};
 use crate::state::views::parts::Tool;
 use crate::state::views::raft::{RaftAction, Selected};
 use crate::store::Handle;
-use crate::ui::{Icon, Ui, icon};
+use crate::ui::Ui;
 
 /// The tools that take the place of the rows, each with its `data-menu` and its label.
 const PANELS: [(Tool, &str, Msg); 3] = [
@@ -214,21 +214,12 @@ fn raft_view(props: &Props) -> Html {
     };
     let menu = PANELS.map(|(tool, name, label)| {
         let is_on = props.panel == Some(tool);
-        MenuItem { tool, name, label, is_on, toggle: open((!is_on).then_some(tool)) }
+        MenuItem { tool, name, label, is_on: Some(is_on), choose: open((!is_on).then_some(tool)) }
     });
-    let way_back = menu.iter().find(|item| item.is_on).map(|item| {
-        let close = open(None).reform(|_| _ = crate::dom::focus(".raft .tool-menu > button"));
-        html! {
-            <div class="raft-way-back">
-                <button class="button small" data-do="rows" onclick={close}>
-                    { icon(Icon::ChevronLeft) }
-                    { t.s(msg::CLUSTER_MEMBERS) }
-                </button>
-                <h2>{ t.s(item.label) }</h2>
-            </div>
-        }
-    });
-    let has_headline = props.panel.is_none() && !props.cluster.members.is_empty();
+    let open_tool = menu.iter().find(|item| item.is_on == Some(true));
+    let open_tool =
+        open_tool.map(|item| OpenTool { name: item.label, back: msg::CLUSTER_MEMBERS, close: open(None) });
+    let has_headline = !props.cluster.members.is_empty();
     let headline = has_headline.then(|| headline::raft(t, props.network(), &props.replication));
     let caption = props.scenario.as_ref().and_then(|now| now.describe(t));
     let figure = {
@@ -240,7 +231,7 @@ fn raft_view(props: &Props) -> Html {
             <ViewLayout
                 ui={ui.clone()}
                 {headline}
-                title={way_back.unwrap_or_default()}
+                {open_tool}
                 tools={tools(props)}
                 menu={Vec::from(menu)}
                 notes={caption.map(|(title, text)| scenario_bar(ui, title, text)).unwrap_or_default()}

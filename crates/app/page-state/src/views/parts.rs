@@ -31,6 +31,12 @@ pub enum Tool {
     Faults,
     /// The figure as a table.
     Table,
+    /// What chooses the subject of the figure: a tree of keys, or a list of keys, resources or members.
+    Chooser,
+    /// The view's other figures and panels.
+    Tabs,
+    /// What changes the cluster or its settings from the view, such as *Compact* and *Turn on*.
+    Operations,
     /// Overview: the stages of a phase, and the client's requests behind a merge.
     Stages,
     /// Changes: the writes that no command has caused.
