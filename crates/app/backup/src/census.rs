@@ -3,6 +3,7 @@
 //! Removing a key loses every value that needs it. So the encrypted values under every etcd prefix are counted, and no
 //! key is reported as unneeded while it is unknown which key some value needs.
 
+use crate::export::Past;
 use crate::{Backup, Selection, State};
 use apimachinery::catalog;
 use indexmap::IndexMap;
@@ -38,7 +39,7 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
     let state = backup.state(None, decrypter).expect("the latest revision is readable");
     let index = backup.snapshot.model.index();
     let key_of = |row: &Row| index.history_of(row).map(|history| history.key);
-    let is_object = |key| state.is_object(&state.group(key));
+    let is_object = |key| state.group(key).is_object();
     let is_counted = |row: &&Row| key_of(row).is_some_and(|key| is_object(key) || !row.is_plaintext());
     let rows: Vec<&Row> = index.rows().iter().filter(|row| !row.is_tombstone()).filter(is_counted).collect();
     let everything = Selection::default();

@@ -3,6 +3,7 @@
 //! Equal revision numbers do not prove equal values, because a restored cluster uses them again. So the first pass
 //! hashes every value, and the second decodes only those that differ.
 
+use crate::export::Past;
 use crate::file::batches;
 use crate::{Entry, Selection, State};
 use apimachinery::json::Json;

@@ -3,6 +3,7 @@
 //! The copy has no old revisions, so it takes memory for the live data only. Keys keep their revisions, versions and
 //! leases. Members, alarms and etcd's users belong to the cluster that the file came from, and are left behind.
 
+use crate::export::Past;
 use crate::startup::Settings;
 use crate::{Selection, State};
 use apimachinery::json::Json;
@@ -90,7 +91,7 @@ impl State<'_> {
             database.commit(writes);
         }
         database.commit(self.bookkeeping(options.is_rehearsal));
-        let objects = || database.rows().map(|(_, kv)| kv).filter(|kv| self.is_object(&self.group(&kv.key)));
+        let objects = || database.rows().map(|(_, kv)| kv).filter(|kv| self.group(&kv.key).is_object());
         let recent = objects().skip(objects().count().saturating_sub(RECENT));
         let newest = recent.filter_map(|kv| newest_time(&self.decrypter.object(kv).ok()?)).max();
         let (resources, gaps) = self.check(&Vec::from_iter(objects())).await;

@@ -23,7 +23,7 @@ mod state;
 pub use census::census;
 pub use compare::{Secrets, compare};
 pub use copy::{ClusterCopy, CopyOptions};
-pub use export::{Form, Manifest, Objects, export};
+pub use export::{Form, Manifest, Objects, export, old_object};
 pub use file::{Backup, OpenError, Source};
 pub use startup::Settings;
 pub use state::{Entry, Selection, State};

@@ -1,16 +1,13 @@
 //! The keys of a backup at one revision, and how the user selects some of them.
 
 use crate::Backup;
-use apimachinery::catalog::{self, Gvk};
-use apimachinery::json::Json;
+use crate::export::Past;
+use apimachinery::catalog;
 use apimachinery::types::OrZero;
-use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 use indexmap::IndexMap;
 use inspect::database::{Classifier, Group, History, Row};
 use inspect::snapshot::{Decrypter, LookupError};
-use protocol::backup::{Identity, ValueError};
-use storage::{Codec, MediaType};
-use wire::mvccpb::KeyValue;
+use protocol::backup::Identity;
 
 /// A key with its last value at or before a revision.
 #[derive(Clone, Copy)]
@@ -60,7 +57,7 @@ pub struct State<'a> {
     pub decrypter: &'a Decrypter,
     /// The revision that is read.
     pub revision: i64,
-    classifier: Classifier<'a>,
+    pub(crate) classifier: Classifier<'a>,
 }
 
 impl Backup {
@@ -141,11 +138,6 @@ impl<'a> State<'a> {
         self.classifier.group(key)
     }
 
-    /// Reports whether a key holds an object that has an API, unlike another application's key or a master lease.
-    pub(crate) fn is_object(&self, group: &Group) -> bool {
-        group.root.is_some() && !matches!(&*group.resource, b"masterleases" | b"peerserverleases" | b"ranges")
-    }
-
     /// Reports whether a key is outside every cluster's `--etcd-prefix`, except for that of the compactor.
     pub(crate) fn is_foreign(&self, key: &[u8]) -> bool {
         self.group(key).root.is_none() && key != b"compact_rev_key"
@@ -155,34 +147,5 @@ impl<'a> State<'a> {
     pub(crate) fn root(&self) -> Option<&'a [u8]> {
         let keys = self.backup.snapshot.model.index().histories(b"").map(|history| history.key);
         keys.filter(|key| key.ends_with(b"/namespaces/kube-system")).find_map(|key| self.group(key).root)
-    }
-
-    /// Decodes the last value of the key `path` below `root`, even if it has been deleted since.
-    pub(crate) async fn last_object(&self, root: &[u8], path: &str) -> Option<Json> {
-        let row = self.find(&[root, path.as_bytes()].concat())?.put?;
-        self.served_object(&self.backup.read(row).await.ok()?).ok()
-    }
-
-    /// Decodes an object, and converts it if the API does not serve its stored version. A CustomResourceDefinition is
-    /// still stored as `v1beta1`.
-    pub(crate) fn served_object(&self, kv: &KeyValue) -> Result<Json, ValueError> {
-        let object = self.decrypter.object(kv)?;
-        let stored = Gvk::of_json(&object);
-        let served =
-            catalog::enabled().filter(|known| known.group == stored.group && known.kind == stored.kind);
-        let Some(preferred) = served.clone().next() else { return Ok(object) };
-        if served.clone().any(|known| known.version == stored.version) {
-            return Ok(object);
-        }
-        let codec = Codec::Typed { hub: preferred.gvk(), stored, media: MediaType::Protobuf };
-        Ok(codec.decode(&self.decrypter.decrypt(kv)?).map_err(ValueError::Invalid)?.to_json())
-    }
-
-    /// Returns the definition of a key's custom resource, if it has a readable one.
-    pub(crate) async fn definition(&self, key: &[u8]) -> Option<CustomResourceDefinition> {
-        let group = self.group(key);
-        let name = str::from_utf8(&group.resource).ok().filter(|name| name.contains('.'))?;
-        let path = format!("apiextensions.k8s.io/customresourcedefinitions/{name}");
-        CustomResourceDefinition::from_json(&self.last_object(group.root?, &path).await?).ok()
     }
 }

@@ -102,6 +102,19 @@ pub struct ExportReport {
     pub foreign_keys: u64,
 }
 
+/// One version of an object, as a manifest that brings it back.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OldObject {
+    pub object: Identity,
+    /// The revision that wrote this version.
+    pub revision: i64,
+    /// Comments at its start name the fields that were removed.
+    pub yaml: String,
+    /// Why an export of many objects would leave it out.
+    pub omission: Option<Omission>,
+    pub notes: Vec<Note>,
+}
+
 /// Why an object is not exported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]

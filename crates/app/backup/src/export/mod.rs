@@ -6,7 +6,10 @@
 mod clean;
 mod omit;
 mod order;
+mod past;
 mod undelete;
+
+pub(crate) use past::Past;
 
 use crate::file::batches;
 use crate::{Entry, Selection, State};
@@ -17,9 +20,12 @@ use apimachinery::object::Struct;
 use apimachinery::types::OrZero;
 use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 use apimachinery::types::corev1::Service;
+use explain::compare::Decrypt;
+use futures::FutureExt;
 use indexmap::{IndexMap, IndexSet};
 use inspect::database::{History, Row};
-use protocol::backup::{ExportReport, Failure, Identity, Note, Omission, ValueError};
+use mvcc::Store;
+use protocol::backup::{ExportReport, Failure, Identity, Note, OldObject, Omission, ValueError};
 use std::collections::BTreeMap;
 use wire::mvccpb::KeyValue;
 
@@ -116,8 +122,8 @@ pub struct Manifest {
 }
 
 /// The state of an export.
-struct Exporter<'a> {
-    state: &'a State<'a>,
+struct Exporter<'a, P> {
+    past: &'a P,
     form: Form,
     /// The definitions of the selected custom resources, by name.
     definitions: IndexMap<String, Option<CustomResourceDefinition>>,
@@ -139,31 +145,21 @@ pub async fn export<'a>(
     form: Form,
     write: &mut dyn FnMut(Manifest) -> Result<(), String>,
 ) -> Result<ExportReport, String> {
-    let mut exporter = Exporter {
-        state,
-        form,
-        definitions: IndexMap::new(),
-        written_definitions: IndexSet::new(),
-        selecting_services: IndexSet::new(),
-        left_out: BTreeMap::new(),
-        notes: BTreeMap::new(),
-    };
+    let mut exporter = Exporter::new(state, form);
     let (mut report, mut wanted) = (ExportReport::default(), Vec::<(&[u8], &Row)>::new());
-    for key in existing_again.iter().filter(|key| omit::by_key(state, key).is_none()) {
+    for key in existing_again.iter().filter(|key| omit::by_key(&state.group(key)).is_none()) {
         exporter.left_out.entry(Omission::ExistsAgain).or_default().push(state.identity(key));
     }
     for Entry { history, put, deleted } in entries {
         let object = || state.identity(history.key);
-        match (omit::by_key(state, history.key).filter(|_| form == Form::Applicable), put) {
+        match (omit::by_key(&state.group(history.key)).filter(|_| form == Form::Applicable), put) {
             (Some(reason), _) => exporter.left_out.entry(reason).or_default().push(object()),
             (None, Some(row)) if let (Some(deleted), Form::Applicable) = (deleted, form) => {
-                wanted.push((history.key, undelete::last_intact(state, *history, row, *deleted).await));
+                let intact = undelete::last_intact(state, history.key, row.revision, *deleted).await;
+                wanted.push((history.key, history.put_at(Some(intact)).unwrap_or(row)));
             }
             (None, Some(row)) => wanted.push((history.key, row)),
-            (None, None) => {
-                let error = ValueError::Invalid("its last value has been compacted".to_owned());
-                report.failures.push(Failure { object: object(), error });
-            }
+            (None, None) => report.failures.push(Failure { object: object(), error: past::compacted() }),
         }
     }
     wanted.sort_by_cached_key(|(key, _)| order::rank(&state.group(key).resource));
@@ -190,26 +186,84 @@ pub async fn export<'a>(
     Ok(ExportReport { left_out, notes, foreign_keys: *foreign_keys, ..report })
 }
 
-impl Exporter<'_> {
+/// Returns what the revision `at` wrote to a key of a running member's store, as [`export`] would write it. For a
+/// deletion, that is the object from before its deletion began.
+///
+/// # Errors
+/// Why the value cannot be read, or is not an object.
+pub fn old_object(store: &Store, decrypt: Decrypt, key: &[u8], at: i64) -> Result<OldObject, ValueError> {
+    object_at(&past::Running::new(store, decrypt), key, at).now_or_never().expect("a store is in memory")
+}
+
+impl State<'_> {
+    /// Does what [`old_object`] does, for a file.
+    ///
+    /// # Errors
+    /// The same.
+    pub async fn old_object(&self, key: &[u8], at: i64) -> Result<OldObject, ValueError> {
+        object_at(self, key, at).await
+    }
+}
+
+async fn object_at(past: &impl Past, key: &[u8], at: i64) -> Result<OldObject, ValueError> {
+    let (group, identity) = (past.classifier().group(key), past.classifier().identity(key));
+    if !group.is_object() {
+        return Err(ValueError::Invalid("the key does not hold an object of Kubernetes' API".into()));
+    }
+    let revision = match (past.put_at(key, at), past.put_at(key, at.saturating_sub(1))) {
+        (Some(put), _) => put,
+        (None, Some(last)) => undelete::last_intact(past, key, last, at).await,
+        (None, None) => return Err(past::compacted()),
+    };
+    let (kv, mut exporter) = (past.read(key, revision).await?, Exporter::new(past, Form::Applicable));
+    exporter.definitions.insert(identity.resource.clone(), past.definition(key).await);
+    let object = exporter.decode(&kv)?;
+    let omission = omit::by_key(&group).or_else(|| omit::by_content(&identity, &object));
+    let yaml = exporter.document(&identity, &kv, object);
+    Ok(OldObject { object: identity, revision, yaml, omission, notes: exporter.notes.into_keys().collect() })
+}
+
+impl<'a, P: Past> Exporter<'a, P> {
+    fn new(past: &'a P, form: Form) -> Self {
+        Exporter {
+            past,
+            form,
+            definitions: IndexMap::new(),
+            written_definitions: IndexSet::new(),
+            selecting_services: IndexSet::new(),
+            left_out: BTreeMap::new(),
+            notes: BTreeMap::new(),
+        }
+    }
+
     /// Returns the document of an object, unless it is left out.
     fn yaml(&mut self, identity: &Identity, kv: &KeyValue) -> Result<Option<String>, ValueError> {
-        let decrypter = self.state.decrypter;
-        if self.state.is_object(&self.state.group(&kv.key)) {
+        let object = self.decode(kv)?;
+        if self.form == Form::Applicable
+            && let Some(reason) = self.omission(identity, &object)
+        {
+            self.left_out.entry(reason).or_default().push(identity.clone());
+            return Ok(None);
+        }
+        Ok(Some(self.document(identity, kv, object)))
+    }
+
+    fn decode(&self, kv: &KeyValue) -> Result<Json, ValueError> {
+        let decrypter = self.past.decrypter();
+        if self.past.classifier().group(&kv.key).is_object() {
             decrypter.check(kv)?;
         }
-        let mut object =
-            if self.form == Form::AsStored { decrypter.object(kv) } else { self.state.served_object(kv) }?;
+        if self.form == Form::AsStored { decrypter.object(kv) } else { self.past.served_object(kv) }
+    }
+
+    fn document(&mut self, identity: &Identity, kv: &KeyValue, mut object: Json) -> String {
         let (mut comments, mut notes) = (Vec::new(), Vec::new());
         if self.form == Form::Applicable {
-            if let Some(reason) = self.omission(identity, &object) {
-                self.left_out.entry(reason).or_default().push(identity.clone());
-                return Ok(None);
-            }
             let (removed, mut changes) = self.clean(identity, &mut object);
             comments.push(format!("removed {}", removed.join(", ")));
             notes.append(&mut changes);
         }
-        if let Some(warning) = decrypter.warning(kv) {
+        if let Some(warning) = self.past.decrypter().warning(kv) {
             comments.push(warning);
             notes.push(Note::UnknownFields);
         }
@@ -217,7 +271,7 @@ impl Exporter<'_> {
         // A path can have a map's key, and a line break in that would end the comment.
         let comment =
             |text: &String| format!("# etcdscope {}\n", text.replace(|c: char| !c.is_ascii_graphic(), " "));
-        Ok(Some(comments.iter().map(comment).chain([apimachinery::yaml::from_json(&object)]).collect()))
+        comments.iter().map(comment).chain([apimachinery::yaml::from_json(&object)]).collect()
     }
 
     fn omission(&mut self, identity: &Identity, object: &Json) -> Option<Omission> {

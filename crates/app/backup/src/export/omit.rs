@@ -3,11 +3,11 @@
 //! Having a controller is not enough. An operator's Secret can hold the only copy of a generated password, so only
 //! what Kubernetes' own components derive from other objects is left out.
 
-use crate::State;
 use apimachinery::json::Json;
 use apimachinery::types::batchv1::Job;
 use apimachinery::types::corev1::{Pod, ServiceAccount};
 use apimachinery::types::metav1::ObjectMeta;
+use inspect::database::Group;
 use protocol::backup::{Identity, Omission};
 
 /// The resources that a built-in controller creates, with the kind of their owner.
@@ -37,12 +37,11 @@ const USER_MARKS: [(&str, &str); 2] = [
 ];
 
 /// Judges an object by its key, so that its value need not be readable.
-pub(super) fn by_key(state: &State, key: &[u8]) -> Option<Omission> {
-    let group = state.group(key);
+pub(super) fn by_key(group: &Group) -> Option<Omission> {
     let [resource, namespace, name] =
         [&*group.resource, group.namespace, group.name].map(String::from_utf8_lossy);
     match (&*resource, &*namespace, &*name) {
-        _ if !state.is_object(&group) => Some(Omission::NotAnObject),
+        _ if !group.is_object() => Some(Omission::NotAnObject),
         (
             "events" | "leases" | "leasecandidates" | "certificatesigningrequests" | "podcertificaterequests",
             ..,

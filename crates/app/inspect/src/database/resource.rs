@@ -33,6 +33,13 @@ pub struct Group<'a> {
     pub is_secret: bool,
 }
 
+impl Group<'_> {
+    /// Reports whether the key holds an object that has an API, unlike another application's key or a master lease.
+    pub fn is_object(&self) -> bool {
+        self.root.is_some() && !matches!(&*self.resource, b"masterleases" | b"peerserverleases" | b"ranges")
+    }
+}
+
 /// Finds the [`Group`] of each key of a database.
 pub struct Classifier<'a> {
     /// The prefixes of the Kubernetes clusters in the database, sorted. One can be below another.

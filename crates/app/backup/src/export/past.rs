@@ -1,0 +1,135 @@
+//! Reads the earlier values of keys, from a file or from a running member's store.
+
+use crate::State;
+use apimachinery::catalog::{self, Gvk};
+use apimachinery::json::Json;
+use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
+use explain::compare::Decrypt;
+use inspect::database::Classifier;
+use inspect::snapshot::Decrypter;
+use mvcc::Store;
+use protocol::backup::ValueError;
+use storage::{Codec, MediaType};
+use wire::mvccpb::KeyValue;
+
+/// The values that keys have had, as far as no compaction has dropped them.
+pub(crate) trait Past {
+    /// Returns what says which object a key stands for.
+    fn classifier(&self) -> &Classifier<'_>;
+
+    /// Returns the keys to the values that [`Past::read`] returns.
+    fn decrypter(&self) -> &Decrypter;
+
+    /// Returns the revision of the put that is visible at `at`, unless the key did not exist then.
+    fn put_at(&self, key: &[u8], at: i64) -> Option<i64>;
+
+    /// Returns the revision of the key's last put, even if it has been deleted since.
+    fn last_put(&self, key: &[u8]) -> Option<i64>;
+
+    /// Reads the put that is visible at `at`.
+    async fn read(&self, key: &[u8], at: i64) -> Result<KeyValue, ValueError>;
+
+    /// Decodes an object, and converts it if the API does not serve its stored version. A CustomResourceDefinition is
+    /// still stored as `v1beta1`.
+    fn served_object(&self, kv: &KeyValue) -> Result<Json, ValueError> {
+        let object = self.decrypter().object(kv)?;
+        let stored = Gvk::of_json(&object);
+        let served =
+            catalog::enabled().filter(|known| known.group == stored.group && known.kind == stored.kind);
+        let Some(preferred) = served.clone().next() else { return Ok(object) };
+        if served.clone().any(|known| known.version == stored.version) {
+            return Ok(object);
+        }
+        let codec = Codec::Typed { hub: preferred.gvk(), stored, media: MediaType::Protobuf };
+        Ok(codec.decode(&self.decrypter().decrypt(kv)?).map_err(ValueError::Invalid)?.to_json())
+    }
+
+    /// Decodes the last value of the key `path` below `root`, even if it has been deleted since.
+    async fn last_object(&self, root: &[u8], path: &str) -> Option<Json> {
+        let key = [root, path.as_bytes()].concat();
+        self.served_object(&self.read(&key, self.last_put(&key)?).await.ok()?).ok()
+    }
+
+    /// Returns the definition of a key's custom resource, if it has a readable one.
+    async fn definition(&self, key: &[u8]) -> Option<CustomResourceDefinition> {
+        let group = self.classifier().group(key);
+        let name = str::from_utf8(&group.resource).ok().filter(|name| name.contains('.'))?;
+        let path = format!("apiextensions.k8s.io/customresourcedefinitions/{name}");
+        CustomResourceDefinition::from_json(&self.last_object(group.root?, &path).await?).ok()
+    }
+}
+
+/// The error for a value that a compaction has dropped.
+pub(super) fn compacted() -> ValueError {
+    ValueError::Invalid("its last value has been compacted".to_owned())
+}
+
+impl Past for State<'_> {
+    fn classifier(&self) -> &Classifier<'_> {
+        &self.classifier
+    }
+
+    fn decrypter(&self) -> &Decrypter {
+        self.decrypter
+    }
+
+    fn put_at(&self, key: &[u8], at: i64) -> Option<i64> {
+        Some(self.find(key)?.history.put_at(Some(at))?.revision)
+    }
+
+    fn last_put(&self, key: &[u8]) -> Option<i64> {
+        Some(self.find(key)?.put?.revision)
+    }
+
+    async fn read(&self, key: &[u8], at: i64) -> Result<KeyValue, ValueError> {
+        let row = self.find(key).and_then(|entry| entry.history.put_at(Some(at)));
+        self.backup.read(row.ok_or_else(compacted)?).await
+    }
+}
+
+/// A member's store, with the keys of an API server.
+pub(super) struct Running<'a> {
+    store: &'a Store,
+    decrypt: Decrypt<'a>,
+    classifier: Classifier<'a>,
+    /// It needs no keys, because [`Past::read`] has decrypted.
+    decrypter: Decrypter,
+}
+
+impl<'a> Running<'a> {
+    pub(super) fn new(store: &'a Store, decrypt: Decrypt<'a>) -> Running<'a> {
+        let all = explain::store::prefix_range("");
+        let roots = store.key_indexes(&all).filter_map(|(key, _)| {
+            key.strip_suffix(b"namespaces/kube-system").filter(|root| root.ends_with(b"/"))
+        });
+        Running { store, decrypt, classifier: Classifier::with_roots(roots), decrypter: Decrypter::default() }
+    }
+}
+
+impl Past for Running<'_> {
+    fn classifier(&self) -> &Classifier<'_> {
+        &self.classifier
+    }
+
+    fn decrypter(&self) -> &Decrypter {
+        &self.decrypter
+    }
+
+    fn put_at(&self, key: &[u8], at: i64) -> Option<i64> {
+        Some(self.store.key_index(key)?.put_at(at)?.main)
+    }
+
+    fn last_put(&self, key: &[u8]) -> Option<i64> {
+        let revisions = self.store.key_index(key)?.generations().iter().flat_map(|life| &life.revs);
+        revisions.rev().find_map(|revision| self.put_at(key, revision.main))
+    }
+
+    async fn read(&self, key: &[u8], at: i64) -> Result<KeyValue, ValueError> {
+        let row = self.store.key_index(key).and_then(|index| self.store.row(index.put_at(at)?));
+        let kv = &row.ok_or_else(compacted)?.kv;
+        Ok(KeyValue {
+            value: (self.decrypt)(key, &kv.value).map_err(ValueError::Invalid)?,
+            ..KeyValue::clone(kv)
+        })
+    }
+}
