@@ -43,6 +43,8 @@ recording: kube/answer_deleted_by_accident
 marks: [blue-shirt]
 advice:
   en: |
+    In the playground, search Keys for the name, select the deleted key, and press *Restore in the editor*. Then press Apply. In a real cluster:
+
     1. Run `etcdctl snapshot save now.db` at once. The API server's next compaction can remove the old values. If it is too late, use your last backup.
     2. In the playground, open the file in Storage, search Keys for the name, and export the objects. The file stays on your computer. Or use the command:
 
@@ -53,6 +55,8 @@ advice:
 
     This brings back objects, not the data in their volumes. A volume with the reclaim policy `Delete` needs its own backup.
   ko: |
+    플레이그라운드에서는 키에서 이름을 검색하고 삭제된 키를 선택한 뒤, *편집기에서 복원하기*와 적용을 차례로 누르세요. 실제 클러스터에서는 다음과 같이 합니다.
+
     1. 즉시 `etcdctl snapshot save now.db`를 실행하세요. API 서버의 다음 컴팩션에서 이전 값이 사라질 수 있습니다. 이미 늦었다면 마지막 백업을 사용하세요.
     2. 플레이그라운드의 스토리지에서 파일을 열고, 키에서 이름을 검색해 오브젝트를 내보내세요. 파일은 내 컴퓨터를 벗어나지 않습니다. 명령을 써도 됩니다.
 
@@ -63,6 +67,8 @@ advice:
 
     되살아나는 것은 오브젝트이며 볼륨의 데이터는 아닙니다. 반환 정책이 `Delete`인 볼륨은 별도의 백업이 필요합니다.
   ja: |
+    プレイグラウンドでは、キーで名前を検索して削除されたキーを選択し、「エディターで復元する」、「適用」の順に押します。実際のクラスターでは、次のようにします。
+
     1. すぐに`etcdctl snapshot save now.db`を実行してください。APIサーバーの次のコンパクションで古い値が消えることがあります。間に合わなかった場合は、直近のバックアップを使います。
     2. プレイグラウンドのストレージでファイルを開き、キーで名前を検索して、オブジェクトをエクスポートします。ファイルは手元のコンピューターから出ません。コマンドも使えます。
 

@@ -181,11 +181,11 @@ test("large subjects", async ({ open }) => {
   row("Keys: the cursor moves over a Pod, median, ms", await moveCursor(), 50);
   await app.do("latest");
   await app.run("for i in $(seq 5000); do etcdctl put /v/a $i; done >/dev/null");
-  row("Keys opens on a key with 5,000 versions, ms", await reopen(page, "keys", ".stored-bytes"), 300);
+  row("Keys opens on a key with 5,000 versions, ms", await reopen(page, "keys", ".key-diff li"), 300);
   row("  the cursor moves over it, median, ms", await moveCursor(), 50);
   await app.do("latest");
   await app.run("yes etcdscope | head -c 1000000 >big; kubectl create configmap big --from-file=big");
-  row("Keys opens on a 1 MB value, ms", await reopen(page, "keys", ".stored-bytes"), 300);
+  row("Keys opens on a 1 MB value, ms", await reopen(page, "keys", ".key-diff li"), 300);
   row("Bytes opens on a 1 MB value, ms", await reopen(page, "bytes", '.byte-row[data-f="data.big"]'), 300);
   await app.run("for i in $(seq 1000); do kubectl get --raw '/api/v1/pods?watch=1' >/dev/null & done; sleep 5");
   row("Watch cache opens on 1,000 watchers, ms", await reopen(page, "cache", ".watcher"), 300);
@@ -312,7 +312,7 @@ test("scrolling", async ({ app, page }) => {
   );
   await setSpeed(app, 1000);
   await page.click("[data-view=keys]");
-  await page.fill("input.prefix", "/k/");
+  await page.fill('[data-do="search-keys"]', "/k/");
   const grid = await page.waitForSelector('.key-tree [role=grid][aria-rowcount="50048"]');
   const scroll = async (grid: Element) => {
     for (let top = 0, high = grid.clientHeight; top < 200 * high; top += high) {
@@ -321,7 +321,7 @@ test("scrolling", async ({ app, page }) => {
     }
   };
   await tasks(page, "while 50,000 keys scroll", () => grid.evaluate(scroll));
-  await page.fill("input.prefix", "");
+  await page.fill('[data-do="search-keys"]', "");
   row("Keys opens on a folder of 50,000 keys, ms", await reopen(page, "keys", ".version-row"), 300);
 });
 

@@ -23,7 +23,7 @@ for (const dark of [false, true]) {
     await app.showView("keys");
     await app.expectText(".key-row.on", "dnsutils");
     await scan("key tree", ".main");
-    await app.fill(".prefix", "/registry/pods/default/");
+    await app.fill('[data-do="search-keys"]', "/registry/pods/default/");
     await app.click(".key-row[role=row]");
     await app.expectVisible(".versions");
     await scan("keys");

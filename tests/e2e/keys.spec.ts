@@ -1,11 +1,11 @@
-// The Keys view and its cursor, which reads the past and can rewind the whole cluster.
+// The Keys view: a key's history, the cursor that reads the past, and bringing an object back.
 
 import { type App, PRIMARY, STATUS } from "./support/app";
 import { JOURNEY, test as base, expect } from "./support/fixtures";
 
 const test = base.extend({ app: async ({ open }, use) => use(await open({ view: "keys" })) });
 
-const RESULT = "[data-part=history] .result";
+const HEADLINE = ".keys-view .view-headline";
 const ROW = ".key-row[role=row]";
 
 async function readAt(app: App, revision: number) {
@@ -15,33 +15,50 @@ async function readAt(app: App, revision: number) {
 
 async function rewind(app: App, revision: number) {
   await readAt(app, revision);
-  await app.do("rewind");
+  await app.tool("rewind");
 }
 
 test("the cursor reads the past, and a compaction drops what it marks", JOURNEY, async ({ app }) => {
   await app.run("etcdctl put /demo one; etcdctl put /demo two; etcdctl del /demo");
-  await app.expectText(RESULT, "nothing: deleted");
+  await app.expectText(HEADLINE, "deleted /demo. Its last version stays until a compaction.");
   await app.expectAbsent(PRIMARY);
   await app.press("ArrowLeft", '[data-do="cursor-left"]');
-  await app.expectText(RESULT, "version 2");
+  await app.expectText(HEADLINE, "stored version 2 of /demo.");
   await app.expectText(ROW, "demo");
-  await app.expectText(".stored-bytes", /74\s*77\s*6f\s+two/);
-  await app.do("read-version");
+  await expect(app.locator(".key-diff li code")).toHaveText(["one", "two"]);
+  await app.tool("read-version");
   expect(await app.finish()).toBe("/demo\ntwo");
 
-  await app.hover('[data-do="compact"]');
+  await app.tool("preview-compaction");
   await expect(app.locator(".droppable code")).toHaveText(["one"]);
   await app.expectAccessible(".main");
   await app.do("compact");
   await app.advance(1000);
-  await expect(app.locator(".version code")).toHaveText(["two"]);
+  await expect(app.locator(".version code:not(:empty)")).toHaveText(["two"]);
   await app.expectText(".whole-value", "two");
   await readAt(app, 99999);
   await app.expectText(".revision-error", "required revision is a future revision");
   await readAt(app, 2);
-  await app.expectText(".version-panel", "etcdserver: mvcc: required revision has been compacted");
+  await app.expectText(".view-figure", "etcdserver: mvcc: required revision has been compacted");
   await app.press("Escape");
-  await app.expectText(RESULT, "nothing: deleted");
+  await app.expectText(HEADLINE, "deleted /demo.");
+});
+
+test("a deleted Deployment is found, and restored without replacing unapplied text", async ({ app }) => {
+  await app.run("kubectl create deployment shop --image=nginx --replicas=2; sleep 5");
+  await app.run("kubectl delete deployment shop --cascade=foreground; kubectl create configmap later");
+  await app.fill('[data-do="search-keys"]', "deployments/default/shop");
+  await app.click(".deleted-keys button");
+  await app.do("open-old");
+  await app.expectText(".old-object", "Press Apply in the editor");
+  await app.type("# mine\n");
+  await app.do("open-old");
+  await app.expectText("dialog", /exists/);
+  await app.press("Escape");
+  await app.expectText(".cm-content", "# mine");
+  await app.do("apply");
+  expect(await app.finish()).toBe("deployment.apps/shop created");
+  expect(await app.run("sleep 5; kubectl get deployment shop -o jsonpath={.status.readyReplicas}; echo")).toBe("2");
 });
 
 test("every view shows the past, and an abandoned timeline can be reopened", JOURNEY, async ({ app }) => {
@@ -71,10 +88,10 @@ test("every view shows the past, and an abandoned timeline can be reopened", JOU
 });
 
 test("changing the search resets the scroll position", async ({ app }) => {
-  await app.fill("input.prefix", "/");
+  await app.fill('[data-do="search-keys"]', "/");
   await app.expectAbsent(".key-row.group");
   await app.press("End", ".key-tree [role=grid]");
   await app.expectText(".key-row", "/services/specs/");
-  await app.fill("input.prefix", "clusterroles");
+  await app.fill('[data-do="search-keys"]', "clusterroles");
   await app.expectText(".key-row", "/clusterroles/admin");
 });

@@ -153,7 +153,7 @@ test("a step says what is missing, survives a reload, and restarts", async ({ op
   await app.run("kubectl aply -f hello.yaml");
   await app.expectText(`${CURRENT} .miss`, "Your last command was: kubectl aply -f hello.yaml");
   await app.click('[data-offer="run"]');
-  await app.fill(".keys-view .prefix", "/registry/namespaces/default");
+  await app.fill('[data-do="search-keys"]', "/registry/namespaces/default");
   await app.press("Home", '.key-tree [role="grid"]');
   await app.expectText('[data-cell="pending"]', "Selected: the key /registry/namespaces/default");
   await app.expectAbsent(`${CURRENT} .miss`);
@@ -308,9 +308,9 @@ test("the evidence returns into view when a search is cleared", async ({ open })
   async function observe(_: string, isComplete: boolean) {
     if (!isComplete) return;
     // The matches push the history down, and the pane scrolls to it.
-    await app.fill("input.prefix", "node-1");
+    await app.fill('[data-do="search-keys"]', "node-1");
     await app.act(app.element(".key-tree").evaluate((pane) => pane.scrollTo(0, 20)));
-    await app.fill("input.prefix", "");
+    await app.fill('[data-do="search-keys"]', "");
     expect(await obstacles(app, ".evidence", ".main")).toEqual([]);
   }
   await new Learner(app, "sizing", { observe }).solve(1);

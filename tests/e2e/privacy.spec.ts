@@ -157,7 +157,7 @@ async function decrypt(app: App, way: Way) {
   await app.showView("storage");
   await way.snapshot(app);
   await app.showView("keys");
-  await app.fill(".keys-view .prefix", PRIVATE.secretKey);
+  await app.fill('[data-do="search-keys"]', PRIVATE.secretKey);
   await app.click(app.locator(".key-row", PRIVATE.secretKey));
   await app.do("snapshot-decrypt");
   await way.snapshotConfig(app);
@@ -201,7 +201,7 @@ test("a cluster on a snapshot leaves nothing in storage, links, files or request
   const password = "kubectl get secret db -n shop -o jsonpath={.data.password} | base64 -d | tee password; echo";
   expect(await app.run(password)).toBe(PRIVATE.password);
   expect(await app.run(`kubectl get ${PRIVATE.resource} -n shop -o name`)).toBe("widget.example.com/blue");
-  await app.fill(".keys-view .prefix", PRIVATE.objectName);
+  await app.fill('[data-do="search-keys"]', PRIVATE.objectName);
   await app.click(app.locator(".key-row", PRIVATE.objectName));
   await expectNoTrace();
   await app.enter(`kubectl edit configmap ${PRIVATE.objectName} -n shop`);
@@ -247,7 +247,7 @@ test("undo does not bring back what was typed into the editor of a cluster on a 
 /** Opens each place in which a cluster on a snapshot has text fields. */
 const PLACES: Record<string, (app: App) => Promise<void>> = {
   "bytes, with tampering": async (app) => {
-    await app.fill(".keys-view .prefix", PRIVATE.objectName);
+    await app.fill('[data-do="search-keys"]', PRIVATE.objectName);
     await app.click(app.locator(".key-row", PRIVATE.objectName));
     await app.showView("bytes");
     await app.do("tamper");

@@ -45,9 +45,10 @@ const EXAMPLES = Object.entries<(app: App) => Promise<void>>({
   },
   keys: async (app) => {
     await app.showView("keys");
-    await app.run("etcdctl put /demo/a one; etcdctl put /demo/b red");
-    await app.run("etcdctl put /demo/a two; etcdctl del /demo/a");
-    await app.do("cursor-left");
+    await app.run("kubectl create configmap shop --from-literal=color=red");
+    await app.run("kubectl patch configmap shop -p 'data: {color: blue}'");
+    await app.run("kubectl delete configmap shop");
+    await app.click(".version >> nth=1");
   },
   bytes: async (app) => {
     await app.run("kubectl apply -f db-password.yaml");

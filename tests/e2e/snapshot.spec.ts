@@ -18,7 +18,7 @@ test("a snapshot is shown read-only, and its values can be decrypted and exporte
   await app.expectText(".snapshot-bar", "Read-only");
 
   await app.showView("keys");
-  await app.fill(".keys-view .prefix", SECRET);
+  await app.fill('[data-do="search-keys"]', SECRET);
   await app.click(app.locator(".key-row", SECRET));
   await app.expectText('[data-cell="snapshot-encrypted"]', "This value is encrypted");
   await app.do("snapshot-decrypt");
@@ -35,7 +35,7 @@ test("a snapshot is shown read-only, and its values can be decrypted and exporte
   await app.expectText(".snapshot-bar", "shows the simulated cluster, not backup.db");
   await app.do("snapshot-close");
   await app.showView("keys");
-  await app.fill(".keys-view .prefix", "/shop/");
+  await app.fill('[data-do="search-keys"]', "/shop/");
   await app.expectText(".headline-bar", /(?<!\d)0 keys match, at revision [1-9]/);
 });
 
@@ -132,7 +132,7 @@ test("a search finds deleted keys, and Encryption says which keys are in use", a
   const app = await open({ view: "storage" });
   await openTuesday(app);
   await app.showView("keys");
-  await app.fill(".keys-view .prefix", "secrets/shop");
+  await app.fill('[data-do="search-keys"]', "secrets/shop");
   await app.expectText('[data-cell="deleted-keys"]', "3 deleted keys match");
   await app.click(app.locator(".deleted-keys button", "shop/db"));
   expect((await app.download('[data-do="snapshot-export"]')).text).toContain("resourceVersion");
@@ -168,7 +168,7 @@ test("keys under a second etcd prefix are counted, and make an export incomplete
   await app.expectText('[data-cell="census"]', "2 etcd keys are outside Kubernetes' prefix");
 
   await app.showView("keys");
-  await app.fill(".keys-view .prefix", "shop");
+  await app.fill('[data-do="search-keys"]', "shop");
   await app.download(app.locator('[data-do="export-objects"]', "Export the namespace shop"));
   await app.expectText(OUTCOME, /The export is incomplete: 2 values.*\/openshift\.io\/routes\/shop\//s);
 });

@@ -211,6 +211,12 @@ export class App {
     await this.click(`[data-menu="${item}"]`);
   }
 
+  /** Chooses an item of the view's menu. */
+  async tool(item: string) {
+    await this.do("tools");
+    await this.click(`.tool-menu [data-menu="${item}"]`);
+  }
+
   /** Opens a file of the cluster in the editor. */
   async openFile(name: string) {
     await this.menu("files");

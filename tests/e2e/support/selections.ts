@@ -28,9 +28,9 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
     await selectKey(app, selection.Key, byKeyboard);
   } else if ("Revision" in selection) {
     const { revision } = selection.Revision;
-    await activate(
-      `.history td:first-child button:text-is("${revision}"), [data-part=history] [data-revision="${revision}"]`,
-    );
+    const version = `.history td:first-child button:text-is("${revision}"), .one-key [data-revision="${revision}"]`;
+    while (!(await app.has(version)) && (await app.has('[data-do="earlier"]'))) await activate('[data-do="earlier"]');
+    await activate(version);
   } else if ("Field" in selection) {
     await selectField(app, selection.Field, byKeyboard);
   } else if ("Bytes" in selection && (await app.has(".byte-rows"))) {
@@ -55,9 +55,9 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
 async function selectKey(app: App, key: string, byKeyboard: boolean) {
   const row = `.key-row:not(.group):has([title="${key}"])`;
   if (!byKeyboard && (await app.has(row))) return app.click(row);
-  await app.fill(".keys-view .prefix", key);
+  await app.fill('[data-do="search-keys"]', key);
   await app.press("Home", '.key-tree [role="grid"]');
-  await app.fill(".keys-view .prefix", "");
+  await app.fill('[data-do="search-keys"]', "");
 }
 
 /** Moves down the rows of Bytes, and opens each, until an element matches. */

@@ -19,8 +19,8 @@ pub fn on_click(ui: &Ui, action: ChangesAction) -> Callback<MouseEvent> {
     Callback::from(move |_| view.dispatch(ViewAction::Changes(action)))
 }
 
-/// Returns a click handler for a link from another view.
-pub fn open(ui: &Ui, action: ChangesAction) -> Callback<MouseEvent> {
+/// Returns an event handler for a link from another view.
+pub fn open<E>(ui: &Ui, action: ChangesAction) -> Callback<E> {
     let view = ui.view.clone();
     Callback::from(move |_| {
         // The link is about to disappear.

@@ -39,3 +39,4 @@ pub mod text;
 pub mod text_field;
 pub mod turn_on_encryption;
 pub mod view_layout;
+pub mod writer;

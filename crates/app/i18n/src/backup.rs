@@ -3,7 +3,7 @@
 use crate::{Msg, T, msg, num, say};
 use protocol::backup::{
     Census, Change, ChangeKind, ComparisonSummary, ExportReport, Gap, Identity, KeyUse, KeyVerdict, Note,
-    Omission, ResourceVersions, Startup, Totals, ValueError, WriteKind,
+    OldObject, Omission, ResourceVersions, Startup, Totals, ValueError, WriteKind,
 };
 
 /// Above this many startup writes of one kind to one resource, they are counted instead of named.
@@ -41,6 +41,21 @@ pub fn note(note: Note) -> Msg {
         Note::VersionNotServed => msg::BACKUP_NOTE_VERSION,
         Note::UnknownFields => msg::BACKUP_NOTE_FIELDS,
     }
+}
+
+/// Says what to know before applying an old version of an object; can be empty.
+pub fn cautions(t: T, old: &OldObject) -> String {
+    let omission = old.omission.and_then(|reason| match reason {
+        Omission::Recreated => Some(msg::VERSIONS_OLD_RECREATED),
+        Omission::Finished => Some(msg::VERSIONS_OLD_FINISHED),
+        Omission::Record | Omission::ExistsAgain | Omission::NotAnObject => None,
+    });
+    let notes = old
+        .notes
+        .iter()
+        .map(|kind| say!(t, msg::SENTENCE, text = format!("{} {}", t.s(note(*kind)), old.object)));
+    let all: Vec<String> = omission.map(|text| t.s(text).into()).into_iter().chain(notes).collect();
+    t.join(&all.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 /// Says why a value cannot be read. A decoder's message is not translated.

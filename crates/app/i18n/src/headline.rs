@@ -42,7 +42,7 @@ pub enum Tone {
 }
 
 impl Headline {
-    fn new(tone: Tone, lead: impl Into<String>, rest: impl Into<String>) -> Headline {
+    pub(crate) fn new(tone: Tone, lead: impl Into<String>, rest: impl Into<String>) -> Headline {
         Headline { tone, lead: lead.into(), rest: rest.into(), source: String::new() }
     }
 
@@ -118,9 +118,7 @@ pub fn folder(t: T, source: Option<&DataSource>, versions: &Versions, previews_c
         Some(n) => {
             let lead =
                 if versions.cursor < versions.latest { msg::LINE_FOLDER_PAST } else { msg::LINE_FOLDER };
-            let rest =
-                if versions.has_subfolders { msg::LINE_FOLDER_SUBFOLDERS } else { msg::LINE_FOLDER_REST };
-            Headline::new(Tone::Plain, say!(t, lead, revision, n = num(n)), t.s(rest))
+            Headline::new(Tone::Plain, say!(t, lead, revision, n = num(n)), t.s(msg::LINE_FOLDER_REST))
         }
     };
     line.according_to(t, source)

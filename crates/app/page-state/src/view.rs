@@ -297,8 +297,9 @@ impl View {
         let shows_cluster = follows && self.cluster.snapshot.file().is_none();
         // Finding the key can be the task of a lesson.
         self.cluster.keys.list.latest.take_if(|_| self.frame.lesson.needs.finds_key);
-        if let Some(key) = self.cluster.keys.list.latest.take_if(|_| shows_cluster) {
-            self.cluster.keys.apply(KeysAction::Select(Some(key.into())));
+        if let Some(written) = self.cluster.keys.list.latest.take_if(|_| shows_cluster) {
+            self.cluster.keys.apply(KeysAction::Select(Some(written.key.into())));
+            self.cluster.keys.revision = self.cluster.keys.at.or(written.revision);
             // The user did not choose this key, so the next write replaces it.
             self.cluster.keys.follows_writes = true;
         }

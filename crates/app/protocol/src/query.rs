@@ -144,8 +144,8 @@ queries! {
         at: Option<i64>,
         /// A revision that the window includes; by default `at`.
         around: Option<i64>,
-        /// The first row; by default, the window includes the key of [`versions::Folder::Of`].
-        first: Option<u32>,
+        /// The first row.
+        first: u32,
         rows: u16,
         columns: u16,
     }) -> versions::Versions;
@@ -172,12 +172,14 @@ queries! {
     SnapshotFile(SnapshotFileQuery { member: usize }) -> File;
     /// The latest run of the workload. It is not found before the first.
     Guarantees(GuaranteesQuery {}) -> guarantees::WorkloadRun;
-    /// How the values of the open file are stored. Only a file has this and the next two.
+    /// How the values of the open file are stored. Only a file has this and the next.
     Census(CensusQuery {}) -> crate::backup::Census;
     /// The objects that differ between the open file and a baseline. It is not found if that cannot be read.
     Differences(DifferencesQuery { baseline: snapshot::Baseline, shows_secrets: bool }) -> snapshot::Differences;
     /// The keys that contain `search`, and were deleted by a revision, by default the latest.
     DeletedKeys(DeletedKeysQuery { search: String, at: Option<i64> }) -> snapshot::DeletedKeys;
+    /// The object that a revision wrote or deleted, ready to be applied again.
+    OldObject(OldObjectQuery { key: Vec<u8>, revision: i64 }) -> Result<crate::backup::OldObject, crate::backup::ValueError>;
 }
 
 /// Filters requests by client.

@@ -205,6 +205,7 @@ pub fn supports(query: &AnyQuery) -> bool {
             | AnyQuery::Census(_)
             | AnyQuery::Differences(_)
             | AnyQuery::DeletedKeys(_)
+            | AnyQuery::OldObject(_)
             | AnyQuery::Value(ValueQuery { source: Source::Stored { .. }, .. })
     )
 }

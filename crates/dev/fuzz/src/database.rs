@@ -119,7 +119,7 @@ fn browse(file: &Bytes, serves: bool) -> Result<(), String> {
             folder: Folder::Prefix(Vec::new()),
             at: None,
             around: None,
-            first: None,
+            first: 0,
             rows: 8,
             columns: 8,
         }

@@ -166,11 +166,11 @@ impl Page {
         let revision = cluster.source.copy().map_or(1, |copy| copy.revision as i64);
         let at = Some((revision - turn as i64 % 7).max(1));
         let folders = [
-            Folder::Of(KEYS[0].into()),
-            Folder::Of(KEYS[1].into()),
+            Folder::Key(KEYS[0].into()),
+            Folder::Key(KEYS[1].into()),
             Folder::Prefix("/registry/secrets/".into()),
         ];
-        let versions = |folder| VersionsQuery { folder, at, around: None, first: None, rows: 4, columns: 6 };
+        let versions = |folder| VersionsQuery { folder, at, around: None, first: 0, rows: 4, columns: 6 };
         let screens = Screens {
             requests: requests.collect(),
             cluster,

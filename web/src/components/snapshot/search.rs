@@ -1,4 +1,4 @@
-//! What a search in an opened file finds beyond the live keys, and the buttons that export the results.
+//! The deleted keys that a search finds, and for an opened file the buttons that export the results.
 
 use i18n::{key_text, msg, num, say};
 use protocol::query::DeletedKeysQuery;
@@ -14,7 +14,7 @@ use crate::ui::Ui;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub state: Snapshot,
+    pub file: Option<Snapshot>,
     pub search: String,
     /// The revision at which the keys are listed.
     pub at: Option<i64>,
@@ -23,12 +23,12 @@ pub struct Props {
 }
 
 #[component(SearchResults)]
-pub fn search_results(Props { ui, state, search, at, live }: &Props) -> Html {
+pub fn search_results(Props { ui, file, search, at, live }: &Props) -> Html {
     let t = ui.t;
     let Some(deleted) = use_query(Some(DeletedKeysQuery { search: search.clone(), at: *at })).found() else {
         return Html::default();
     };
-    let button = |label, count, deleted| {
+    let button = |state, label, count, deleted| {
         export::button(ui, state, label, count, Chosen::Matching { search: search.clone(), at: *at, deleted })
     };
     let [live_count, deleted_count] = deleted.namespace.unwrap_or([*live, deleted.count]);
@@ -51,7 +51,7 @@ pub fn search_results(Props { ui, state, search, at, live }: &Props) -> Html {
                 <section class="deleted-keys" data-cell="deleted-keys" aria-labelledby="deleted-keys">
                     <h3 id="deleted-keys">{ say!(t, msg::SNAPSHOT_DELETED, n = num(deleted.count)) }</h3>
                     <ul class="scroll">
-                        { for deleted.keys.iter().map(|key| row(ui, key)) }
+                        { for deleted.keys.iter().map(|key| row(ui, key, file.is_some())) }
                         if more > 0 { <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(more)) }</li> }
                     </ul>
                 </section>
@@ -59,25 +59,34 @@ pub fn search_results(Props { ui, state, search, at, live }: &Props) -> Html {
                 <p class="pad ink2" role="status">{ t.s(msg::KEYS_UNMATCHED) }</p>
             }
             <div class="export-bar">
-                if live_count > 0 { { button(live_label, live_count, false) } }
-                if deleted_count > 0 { { button(deleted_label, deleted_count, true) } }
-                if live_count + deleted_count > 0 { { export::option(ui, state) } }
-                <span class="label">{ horizon }</span>
+                if let Some(state) = file {
+                    if live_count > 0 { { button(state, live_label, live_count, false) } }
+                    if deleted_count > 0 { { button(state, deleted_label, deleted_count, true) } }
+                    if live_count + deleted_count > 0 { { export::option(ui, state) } }
+                }
+                <span
+                    class="label"
+                >
+                    { horizon }
+                </span>
             </div>
         </>
     }
 }
 
-/// Renders a key that opens at its last value.
-fn row(ui: &Ui, DeletedKey { key, deleted, last_value }: &DeletedKey) -> Html {
-    let (view, own, revision) = (ui.view.clone(), key.clone(), last_value.unwrap_or(*deleted));
+/// Renders a key. It opens at its tombstone, which can be restored, or in a file at its last value, to be downloaded.
+fn row(ui: &Ui, DeletedKey { key, deleted, last_value }: &DeletedKey, is_in_file: bool) -> Html {
+    let (view, own, revision) =
+        (ui.view.clone(), key.clone(), last_value.filter(|_| is_in_file).unwrap_or(*deleted));
     let onclick = move |_| {
         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(own.as_slice().into()))));
         view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
     };
     html! {
         <li>
-            <button class="link mono" lang="en" {onclick}>{ key_text(key) }</button>
+            <button class="link mono cut" lang="en" title={key_text(key)} {onclick}>
+                <bdi>{ key_text(key) }</bdi>
+            </button>
             <span class="label">{ say!(ui.t, msg::SNAPSHOT_DELETED_AT, revision = *deleted) }</span>
         </li>
     }

@@ -5,10 +5,10 @@ use protocol::explanation::changes::{Detail, Reason, Write};
 use protocol::lesson::Part;
 use yew::prelude::*;
 
-use super::figure::sign;
 use crate::actions::changes;
 use crate::components::diff::comparison;
 use crate::components::size::use_size;
+use crate::components::writer::sign;
 use crate::evidence::Item;
 use crate::highlight::other_object;
 use crate::state::view::{KeysAction, ViewAction};

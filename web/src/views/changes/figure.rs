@@ -7,10 +7,11 @@ use yew::prelude::*;
 
 use crate::actions::changes;
 use crate::components::size::Size;
+use crate::components::writer::sign;
 use crate::query::use_query;
+use crate::state::views::changes::ChangesAction;
 use crate::state::views::changes::arrow::{Curve, Point};
 use crate::state::views::changes::grid::{Form, Grid, HEAD, MARGIN};
-use crate::state::views::changes::{ChangesAction, writer};
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
@@ -168,17 +169,6 @@ fn write(ui: &Ui, mark: &Mark, selected: Option<usize>) -> Html {
                 <span class={classes!("writer", "plain", shape, count.is_some().then_some("several"))} />
             }
         </button>
-    }
-}
-
-/// Renders the icon of a writer in its colour, with the class of a shape and a count.
-pub fn sign(writer: &str, shape: Option<&'static str>, count: Option<Html>) -> Html {
-    let (picture, hue) = writer::look(writer);
-    html! {
-        <span class={classes!("writer", shape)} style={format!("--writer:{}", hue.css())}>
-            { icon(picture) }
-            { count }
-        </span>
     }
 }
 

@@ -52,13 +52,21 @@ pub fn handle(ui: &Ui, versions: &Versions) -> Html {
             </button>
         }
     };
+    // The button disappears.
+    let to_latest =
+        move_to(ui, versions, versions.latest).reform(|_| _ = crate::dom::focus("[data-do=cursor-left]"));
     html! {
-        <span class="cursor-handle">
+        <div class={classes!("cursor-handle", next.map(|_| "past"))}>
             { button("left", Icon::ChevronLeft, msg::VERSIONS_PREVIOUS, previous) }
             <span id="revision-label">{ t.s(msg::VERSIONS_CURSOR) }</span>
             <RevisionField {t} {cursor} latest={versions.latest} {go} />
             { button("right", Icon::ChevronRight, msg::VERSIONS_NEXT, next) }
-        </span>
+            if next.is_some() {
+                <button class="link" data-do="latest" onclick={to_latest}>
+                    { t.s(msg::VERSIONS_LATEST) }
+                </button>
+            }
+        </div>
     }
 }
 

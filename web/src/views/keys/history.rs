@@ -81,15 +81,12 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
     let (t, view, revision) = (ui.t, ui.view.clone(), row.mod_revision);
     let (on, tombstone) = (at == Some(revision), row.version == 0);
     let select = move |_| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
-    let only_here = |e: MouseEvent| {
-        e.stop_propagation();
-        e
-    };
-    let writer = write.and_then(|write| write.writer.as_ref());
+    let only_here = |e: MouseEvent| e.stop_propagation();
+    let writer = write.and_then(|write| write.recorded.as_ref());
     let fields = write.map_or("", |write| &write.fields);
     html! {
         <tr
-            class={classes!(on.then_some("selected-row"), tombstone.then_some("tombstone-row"))}
+            class={classes!(on.then_some("selected-row"))}
             data-part={on.then(|| Item::Revision.name())}
             onclick={select}
         >
@@ -98,15 +95,15 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
             </td>
             <td class="numeric">{ row.version }</td>
             <td class="wrap">
-                if let Some((name, id)) = writer {
+                if let Some(write) = writer {
                     <button
                         class="link"
                         lang="en"
                         data-do="open-changes"
                         title={t.s(msg::CHANGES_OPEN)}
-                        onclick={changes::open(ui, ChangesAction::Reveal(*id)).reform(only_here)}
+                        onclick={changes::open(ui, ChangesAction::Reveal(write.id)).reform(only_here)}
                     >
-                        { name }
+                        { &write.writer }
                     </button>
                 }
                 if tombstone {
@@ -116,9 +113,7 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
                 } else if !fields.is_empty() {
                     <p class="label" lang="en">{ fields }</p>
                 }
-                if !row.is_object && !row.prefix.is_empty() {
-                    <p class="value-start"><code lang="en">{ &row.prefix }</code></p>
-                }
+                if !row.is_object && !row.prefix.is_empty() { <p><code lang="en">{ &row.prefix }</code></p> }
             </td>
             <td class="numeric">{ num(row.size) }</td>
         </tr>

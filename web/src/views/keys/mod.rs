@@ -1,35 +1,46 @@
-//! Keys: the tree of keys, the versions of a folder's keys over revisions, and the selected version.
+//! Keys: the history of one key with the selected version's difference, or the versions of a folder's keys. The tree of
+//! keys chooses between them, and is the figure while nothing is selected.
 
 mod cursor;
+mod detail;
 mod diagram;
+mod difference;
 mod history;
+mod old_object;
 mod tree;
-mod version;
 
-use i18n::{headline, key_text, msg, say};
-use protocol::query::{Cluster, DataSource, KeyQuery, Keys, Value, VersionsQuery};
+use i18n::headline::{self, Headline};
+use i18n::{key_text, msg, say};
+use protocol::ViewKind;
+use protocol::query::{Cluster, DataSource, Key, KeyQuery, Keys, Value, VersionsQuery};
 use yew::prelude::*;
 
+use self::diagram::Marks;
+use self::difference::Difference;
 use self::history::History;
 use self::tree::KeyGrid;
-use self::version::VersionPanel;
-use crate::actions::{command, step};
-use crate::components::headline_bar::headline_bar;
+use crate::actions::{changes, command, step};
 use crate::components::size::Size;
 use crate::components::snapshot::SearchResults;
 use crate::components::text_field::TextField;
+use crate::components::view_layout::{MenuItem, ViewLayout};
 use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::components::snapshot::Snapshot;
-use crate::state::view::{KeysAction, ViewAction};
-use crate::state::views::keys::KeySelection;
+use crate::state::shell::quoted;
+use crate::state::view::{KeysAction, Subject, ViewAction};
+use crate::state::views::bytes::BytesAction;
+use crate::state::views::changes::ChangesAction;
 use crate::state::views::keys::list::KeyListAction;
-use crate::ui::{TableToggle, Ui, typed};
+use crate::state::views::keys::{Figure, KeySelection};
+use crate::state::views::parts::Tool;
+use crate::ui::{Ui, typed};
+use protocol::query::versions::Versions;
 
 /// etcd's error for a read before the last compaction.
 const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted";
-/// Below this width in px, the table replaces the diagram.
-const MIN_DIAGRAM_WIDTH: i32 = 720;
+/// Below this width in px, a folder is only listed.
+const MIN_FOLDER_WIDTH: i32 = 600;
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
@@ -51,14 +62,14 @@ impl Props {
         self.file.is_none().then_some(&self.cluster.source)
     }
 
-    /// Returns an etcdctl command for the member that is shown, if its copy is current.
-    fn etcdctl(&self, arguments: &str) -> Option<String> {
+    /// Returns a callback that runs etcdctl on the member that is shown, if its copy is current.
+    fn etcdctl(&self, arguments: &str) -> Option<Callback<()>> {
         let DataSource::Current(copy) = self.source()? else { return None };
-        let members = &self.cluster.members;
         // etcdctl's default endpoint is the first member.
-        let other = members.iter().skip(1).find(|member| member.name == copy.member);
+        let other = self.cluster.members.iter().skip(1).find(|member| member.name == copy.member);
         let endpoint = other.map(|member| format!(" --endpoints={}", member.client_url));
-        Some(format!("etcdctl {arguments}{}", endpoint.unwrap_or_default()))
+        let (line, paused) = (format!("etcdctl {arguments}{}", endpoint.unwrap_or_default()), self.paused);
+        Some(Callback::from(move |()| command::run(&line, paused)))
     }
 }
 
@@ -68,143 +79,184 @@ fn select(ui: &Ui, action: KeysAction) {
 
 #[component(KeysView)]
 pub fn keys_view(props: &Props) -> Html {
-    let Props { ui, selection, size, .. } = props;
+    let Props { ui, selection, size, table, .. } = props;
     let (t, source, is_search) = (ui.t, props.source(), !selection.list.search.is_empty());
-    let table = props.table || size.width < MIN_DIAGRAM_WIDTH;
-    let (rows, columns) = diagram::capacity(*size, selection.key.is_some(), is_search);
+    let shown = selection.figure(*table || size.width < MIN_FOLDER_WIDTH);
+    let has_tree = shown == Figure::List || ui.parts.offers(Tool::Chooser);
+    let (rows, columns) = diagram::capacity(*size, has_tree, shown);
     let keys = use_query(Some(query::key_list(selection, tree::COUNT))).found();
-    let versions = use_query(Some(VersionsQuery {
-        folder: selection.shown_folder(),
-        at: selection.at,
-        around: selection.revision,
-        first: selection.first_row,
-        rows: if table && selection.key.is_some() { 1 } else { rows },
-        columns,
-    }));
-    let history = use_query(selection.key.as_ref().map(|key| KeyQuery {
-        key: key.to_vec(),
-        around: selection.revision,
-        with_fields: table,
-    }));
-    let history = history.found().filter(|key| selection.key.as_deref() == Some(&key.key));
-    let points_at_compact = use_state_eq(|| false);
-    let Some((keys, versions)) = keys.zip(versions.found()) else {
-        return headline_bar(ui, &props.cluster, source.and_then(|source| headline::doubt(t, source)));
+    let (folder, around) = (selection.shown_folder(), selection.revision);
+    let query = VersionsQuery { folder, at: selection.at, around, first: selection.first_row, rows, columns };
+    let versions = use_query(Some(query)).found();
+    let query = |key: &std::rc::Rc<[u8]>| KeyQuery { key: key.to_vec(), around, with_fields: *table };
+    let history = use_query(selection.key.as_ref().map(query)).found();
+    let history = history.filter(|key| selection.key.as_deref() == Some(&key.key));
+    let Some((keys, versions)) = keys.zip(versions) else {
+        let is_loading = props.cluster.members.is_empty() && props.cluster.processes.is_empty();
+        let headline = source.filter(|_| !is_loading).and_then(|source| headline::doubt(t, source));
+        let figure = |_| Html::default();
+        return html! { <ViewLayout ui={ui.clone()} cluster={props.cluster.clone()} {headline} {figure} /> };
     };
-    let (cursor, paused) = (versions.cursor, props.paused);
-    let compact = props.etcdctl(&format!("compaction {cursor}")).filter(|_| cursor > versions.compacted);
-    let can_compact = compact.is_some();
-    let previews = *points_at_compact && can_compact;
-    let run_compaction = move |_| compact.iter().for_each(|line| command::run(line, paused));
-    let line =
-        match !previews && (is_search || table || versions.prefix.is_empty() && !versions.has_subfolders) {
-            true => headline::keys(t, source, &keys, is_search),
-            false => headline::folder(t, source, &versions, previews),
-        };
-    let point = |on| {
-        let setter = points_at_compact.setter();
-        Callback::from(move |()| setter.set(on))
+    let compact = props
+        .etcdctl(&format!("compaction {}", versions.cursor))
+        .filter(|_| versions.cursor > versions.compacted && shown != Figure::List && !ui.in_lesson());
+    let previews = selection.previews_compaction && compact.is_some();
+    let headline: Option<Headline> = match shown {
+        Figure::List => Some(headline::keys(t, source, &keys, is_search)),
+        Figure::History if !previews => history.as_ref().map(|key| selection.headline(t, source, key)),
+        Figure::History | Figure::Folder => Some(headline::folder(t, source, &versions, previews)),
     };
-    let title = key_text(selection.key.as_deref().filter(|_| table).unwrap_or(&versions.prefix));
-    let entry =
-        history.as_ref().filter(|key| !selection.is_compacted(key)).and_then(|key| selection.entry(key));
-    let selected = entry.map(|(row, _)| row.mod_revision);
-    let (searcher, rewinder) = (ui.clone(), ui.clone());
-    // These buttons disappear.
-    let rewind = move |_| {
-        crate::dom::focus("#region-main");
-        step::to_revision(&rewinder, cursor);
+    let menu = menu(props, &versions, history.as_deref(), compact.is_some());
+    let ends_preview = ui.clone();
+    let compact = compact.filter(|_| previews).map(|run| {
+        let onclick = run.reform(move |_| select(&ends_preview, KeysAction::PreviewCompaction(false)));
+        let label = say!(t, msg::VERSIONS_COMPACT, revision = versions.cursor);
+        (
+            Tool::Operations,
+            html! { <button class="button small" data-do="compact" {onclick}>{ label }</button> },
+        )
+    });
+    let detail = history.as_ref().and_then(|key| detail::detail(props, key));
+    let figure = {
+        let (props, versions) = (props.clone(), versions.clone());
+        move |_| match shown {
+            Figure::List => Html::default(),
+            Figure::Folder | Figure::History => figure(&props, &versions, history.as_ref(), previews, rows),
+        }
     };
-    let to_latest = cursor::move_to(ui, &versions, versions.latest)
-        .reform(|_| crate::dom::focus("[data-do=cursor-left]"));
-    let marks = diagram::Marks { key: selection.key.as_deref(), selected, previews };
-    // The first few of a whole cluster's keys say nothing.
-    let has_diagram =
-        !table && (selection.key.is_some() || !versions.prefix.is_empty() || versions.hidden_rows == [0; 2]);
-    let all_keys = if versions.has_subfolders { msg::VERSIONS_TOP_LEVEL } else { msg::VERSIONS_ALL };
-    let is_list = (table || is_search && props.file.is_some()) && selection.key.is_none();
     // Exercises ask for a key by its last write.
-    let list_columns =
-        is_list.then_some("only-list").or((table || is_search || ui.in_lesson()).then_some("with-mod"));
+    let list_columns = (shown == Figure::List)
+        .then_some("only-list")
+        .or((*table || is_search || ui.in_lesson()).then_some("with-mod"));
     html! {
-        <div class={classes!("keys-view", is_search.then_some("searching"), list_columns)}>
-            <div class="panel-head">
-                <TextField>
-                    <input
-                        class="prefix mono"
-                        lang="en"
-                        aria-label={t.s(msg::KEYS_SEARCH)}
-                        placeholder={t.s(msg::KEYS_SEARCH)}
-                        value={selection.list.search.clone()}
-                        oninput={move |e| select(&searcher, KeysAction::List(KeyListAction::Search(typed(&e))))}
-                    />
-                </TextField>
-                if title.is_empty() || is_list {
-                    <span class="spacer folder">if has_diagram { { t.s(all_keys) } }</span>
-                } else {
-                    <code class="spacer folder cut" lang="en" title={title.clone()}>
-                        <bdi>{ title }</bdi>
-                    </code>
-                }
-                if !has_diagram { { cursor::handle(ui, &versions) } }
-                if selection.at.is_some() {
-                    <button class="button quiet" data-do="latest" onclick={to_latest}>
-                        { t.s(msg::VERSIONS_LATEST) }
-                    </button>
-                    if props.file.is_none() {
-                        <button
-                            class="button quiet"
-                            data-do="rewind"
-                            title={t.s(msg::VERSIONS_REWIND_ABOUT)}
-                            onclick={rewind}
-                        >
-                            { t.s(msg::VERSIONS_REWIND) }
-                        </button>
-                    }
-                }
-                if props.file.is_none() && has_diagram && !ui.in_lesson() {
-                    <button
-                        class="button small"
-                        data-do="compact"
-                        aria-disabled={(!can_compact).to_string()}
-                        onmouseenter={point(true).reform(drop)}
-                        onmouseleave={point(false).reform(drop)}
-                        onfocus={point(true).reform(drop)}
-                        onblur={point(false).reform(drop)}
-                        onclick={point(false).reform(run_compaction)}
-                    >
-                        { say!(t, msg::VERSIONS_COMPACT, revision = cursor) }
-                    </button>
-                }
-                if size.width >= MIN_DIAGRAM_WIDTH { <TableToggle ui={ui.clone()} {table} /> }
-            </div>
-            { headline_bar(ui, &props.cluster, line) }
-            <div class="key-tree" style={format!("--digits:{}", keys.revision.to_string().len())}>
-                { key_list(props, &keys) }
-                <div class="key-column key-detail">
-                    if has_diagram {
-                        { diagram::diagram(ui, &versions, marks, rows) }
-                    } else if let Some(history) = history.clone() {
-                        <History ui={ui.clone()} {history} {selected} />
-                    }
-                    if let Some(history) = history {
-                        <VersionPanel view={props.clone()} {history} />
-                    } else if selection.key.is_none() {
-                        <p class="pad ink2">{ t.s(msg::KEYS_CHOOSE) }</p>
-                    }
-                </div>
-            </div>
+        <div class={classes!("keys-view", list_columns)}>
+            if has_tree { { key_tree(props, &keys, &versions) } }
+            <ViewLayout
+                ui={ui.clone()}
+                cluster={props.cluster.clone()}
+                {headline}
+                tools={Vec::from_iter(compact)}
+                {menu}
+                {figure}
+                {detail}
+            />
         </div>
     }
 }
 
-fn key_list(Props { ui, selection, size, file, .. }: &Props, keys: &Ptr<Keys>) -> Html {
-    let (t, list) = (ui.t, &selection.list);
+fn figure(props: &Props, versions: &Versions, history: Option<&Ptr<Key>>, previews: bool, rows: u16) -> Html {
+    let Props { ui, selection, .. } = props;
+    let row = history.and_then(|key| selection.shown_entry(key)).map(|(row, _)| row.clone());
+    let selected = row.as_ref().map(|row| row.mod_revision);
+    let folder = selection.shown_folder();
+    let has_cursor = selection.key.is_none() || selection.at.is_some() || previews;
+    let marks = Marks { history: history.map(|key| &**key), selected, has_cursor, previews };
+    html! {
+        <>
+            if !props.table && versions.prefix == folder.prefix() && !versions.rows.is_empty() {
+                { diagram::diagram(ui, versions, selection.key.is_some(), marks, rows) }
+            } else {
+                <p class="key-caption">{ diagram::key_name(folder.prefix()) }</p>
+            }
+            if let Some(history) = history.cloned().filter(|_| props.table) {
+                <History ui={ui.clone()} {history} {selected} />
+            }
+            if let Some((history, row)) = history.cloned().zip(row) {
+                <Difference view={props.clone()} {history} {row} />
+            } else if history.is_some_and(|key| selection.is_compacted(key)) {
+                <p class="err"><code lang="en">{ COMPACTED }</code></p>
+            }
+        </>
+    }
+}
+
+fn menu(props: &Props, versions: &Versions, history: Option<&Key>, can_compact: bool) -> Vec<MenuItem> {
+    let Props { ui, selection, .. } = props;
+    let on = |action: Box<dyn Fn(&Ui)>| {
+        let ui = ui.clone();
+        Callback::from(move |()| action(&ui))
+    };
+    let mut items = vec![MenuItem::table(ui, props.table)];
+    let mut add =
+        |tool, name, label, is_on, choose| items.push(MenuItem { tool, name, label, is_on, choose });
+    if let Some((row, write)) = history.and_then(|key| selection.shown_entry(key)) {
+        let tombstone = (row.version == 0).then_some(row.mod_revision);
+        add(
+            Tool::Suggestions,
+            "open-bytes",
+            msg::VERSIONS_BYTES,
+            None,
+            on(Box::new(move |ui| open_in_bytes(ui, tombstone))),
+        );
+        if let Some(write) = write {
+            let open = changes::open(ui, ChangesAction::Reveal(write.id));
+            add(Tool::Suggestions, "open-changes", msg::CHANGES_OPEN, None, open);
+        }
+    }
+    // In a lesson, writing the command can be the task.
+    if let Some(read) = history.filter(|_| !ui.in_lesson()).and_then(|key| read_command(props, key)) {
+        add(Tool::Suggestions, "read-version", msg::VERSIONS_READ_COMMAND, None, read);
+    }
+    if can_compact {
+        let is_on = selection.previews_compaction;
+        let toggle = on(Box::new(move |ui| select(ui, KeysAction::PreviewCompaction(!is_on))));
+        add(Tool::Operations, "preview-compaction", msg::VERSIONS_PREVIEW, Some(is_on), toggle);
+    }
+    if selection.at.is_some() && props.file.is_none() {
+        let cursor = versions.cursor;
+        add(
+            Tool::Operations,
+            "rewind",
+            msg::VERSIONS_REWIND,
+            None,
+            on(Box::new(move |ui| step::to_revision(ui, cursor))),
+        );
+    }
+    items
+}
+
+fn open_in_bytes(ui: &Ui, tombstone: Option<i64>) {
+    crate::dom::focus("#region-main");
+    if tombstone.is_some() {
+        select(ui, KeysAction::Revision(tombstone));
+    }
+    ui.view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
+    ui.view.dispatch(ViewAction::Show(ViewKind::Bytes));
+}
+
+/// Returns a callback that makes the selected read in a terminal, if the key can be typed there.
+fn read_command(props: &Props, key: &Key) -> Option<Callback<()>> {
+    let name =
+        Some(key_text(&key.key)).filter(|name| name.as_bytes() == key.key && !name.starts_with('-'))?;
+    // A row that the compaction has kept is read at the compaction's revision.
+    let is_kept = props.selection.shown_entry(key).is_some();
+    let at =
+        props.selection.revision.map(|at| if is_kept { at.max(key.compacted).min(key.revision) } else { at });
+    props.etcdctl(&format!(
+        "get {}{}",
+        quoted(&name),
+        at.map(|at| format!(" --rev={at}")).unwrap_or_default()
+    ))
+}
+
+/// Renders the search, the tree or its matches, and the revision at which they are read.
+fn key_tree(Props { ui, selection, size, file, .. }: &Props, keys: &Ptr<Keys>, versions: &Versions) -> Html {
+    let (t, list, searcher) = (ui.t, &selection.list, ui.clone());
     html! {
         <section
-            class={classes!("key-column", "key-list", (keys.total == 0).then_some("empty"))}
+            class={classes!("key-tree", (keys.total == 0).then_some("empty"))}
+            style={format!("--digits:{};--keys:{}", keys.revision.to_string().len(), keys.keys)}
             aria-label={t.s(msg::KEYS_LABEL)}
         >
+            <TextField>
+                <input
+                    data-do="search-keys"
+                    aria-label={t.s(msg::KEYS_SEARCH)}
+                    placeholder={t.s(msg::KEYS_SEARCH)}
+                    value={list.search.clone()}
+                    oninput={move |e| select(&searcher, KeysAction::List(KeyListAction::Search(typed(&e))))}
+                />
+            </TextField>
             <div class="key-row head" aria-hidden="true">
                 <span>{ t.s(msg::KEYS_KEY) }</span>
                 <span class="numeric" lang="en">{ "create" }</span>
@@ -214,8 +266,6 @@ fn key_list(Props { ui, selection, size, file, .. }: &Props, keys: &Ptr<Keys>) -
             </div>
             if keys.is_compacted() {
                 <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
-            } else if keys.total == 0 && !list.search.is_empty() && file.is_none() {
-                <p class="pad ink2" role="status">{ t.s(msg::KEYS_UNMATCHED) }</p>
             }
             <KeyGrid
                 search={list.search.clone()}
@@ -225,14 +275,17 @@ fn key_list(Props { ui, selection, size, file, .. }: &Props, keys: &Ptr<Keys>) -
                 groups={list.groups()}
                 rows={(size.height / tree::ROW).max(8) as u32}
             />
-            if let Some(state) = file.clone().filter(|_| !list.search.is_empty()) {
+            if !list.search.is_empty() && !keys.is_compacted() {
                 <SearchResults
                     ui={ui.clone()}
-                    {state}
+                    file={file.clone()}
                     search={list.search.clone()}
                     at={selection.at}
                     live={u64::from(keys.keys)}
                 />
+            }
+            if ui.parts.offers(Tool::Chooser) {
+                { cursor::handle(ui, versions) }
             }
         </section>
     }

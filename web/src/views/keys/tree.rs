@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::versions::last_segment;
 use i18n::{key_text, msg, num};
 use protocol::query::{KeyRow, Keys};
 use yew::prelude::*;
@@ -9,7 +10,7 @@ use yew::prelude::*;
 use crate::evidence::Item;
 use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
-use crate::state::views::keys::list::{KeyListAction, last_segment};
+use crate::state::views::keys::list::KeyListAction;
 use crate::ui::Ui;
 
 /// Height of a row, px.
@@ -220,6 +221,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
         <div
             class={classes!("key-row", "group", here.then_some("at"))}
             role="row"
+            style={format!("--below:{}", row.below)}
             aria-expanded={open.to_string()}
             aria-level={(row.depth + 1).to_string()}
             aria-rowindex={(at + 1).to_string()}

@@ -147,7 +147,7 @@ impl Instead {
             ViewKind::Bytes if view.bytes.subject != Subject::Stored => None,
             ViewKind::Keys | ViewKind::Bytes => match selected.keys.key.as_deref()? {
                 key if !is_written(key) => Some(Instead::Key),
-                key => other(selected.keys.entry(history.filter(|of| of.key == key)?)?.0.mod_revision),
+                key => other(selected.keys.entry(history.filter(|of| of.key == key)?)?.mod_revision),
             },
             ViewKind::Encryption if selected.encryption.tab == EncryptionTab::Values => {
                 let keys: Vec<_> =

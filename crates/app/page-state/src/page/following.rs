@@ -128,7 +128,7 @@ impl Page {
                     KeysAction::FollowWrites,
                 ]
             }
-            Some(Written { key, .. }) => vec![KeysAction::List(KeyListAction::Written(key))],
+            Some(written) => vec![KeysAction::List(KeyListAction::Written(written))],
             None => Vec::new(),
         };
         actions.into_iter().for_each(|action| self.change_view(ViewAction::Keys(action)));

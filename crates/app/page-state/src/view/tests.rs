@@ -101,7 +101,7 @@ fn a_new_cluster_clears_the_selections_but_not_the_users_work() {
 
 #[test]
 fn keys_can_follow_writes_until_a_key_is_selected() {
-    let write = |key: &[u8]| ViewAction::Keys(KeysAction::List(KeyListAction::Written(key.to_vec())));
+    let write = |key: &[u8]| ViewAction::Keys(KeysAction::List(KeyListAction::Written(written(key))));
     let start = Rc::new(View { view_kind: ViewKind::Keys, ..View::new("~/a.yaml", "") });
     let view =
         start.reduce(ViewAction::Keys(KeysAction::FollowWrites)).reduce(write(b"/a")).reduce(write(b"/b"));
@@ -112,7 +112,7 @@ fn keys_can_follow_writes_until_a_key_is_selected() {
 
 #[test]
 fn bytes_leaves_a_key_for_a_later_write_unless_the_user_chose_it() {
-    let write = |key: &[u8]| ViewAction::Keys(KeysAction::List(KeyListAction::Written(key.to_vec())));
+    let write = |key: &[u8]| ViewAction::Keys(KeysAction::List(KeyListAction::Written(written(key))));
     let seen = start().reduce(write(b"/a")).reduce(ViewAction::Show(ViewKind::Keys));
     let chosen = seen.clone().reduce(ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into()))));
     for (view, expected) in [(seen, b"/b"), (chosen, b"/a")] {
@@ -127,8 +127,19 @@ fn bytes_leaves_a_key_for_a_later_write_unless_the_user_chose_it() {
 #[test]
 fn the_stored_key_is_at_first_that_of_the_last_write() {
     let view = start()
-        .reduce(ViewAction::Keys(KeysAction::List(KeyListAction::Written(b"/a".into()))))
+        .reduce(ViewAction::Keys(KeysAction::List(KeyListAction::Written(written(b"/a")))))
         .reduce(ViewAction::Show(ViewKind::Bytes))
         .reduce(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
     assert_eq!(view.cluster.keys.key.as_deref(), Some(&b"/a"[..]));
+}
+
+fn written(key: &[u8]) -> protocol::query::Written {
+    protocol::query::Written { key: key.to_vec(), revision: Some(7) }
+}
+
+#[test]
+fn keys_opens_on_the_version_that_the_command_wrote() {
+    let write = ViewAction::Keys(KeysAction::List(KeyListAction::Written(written(b"/a"))));
+    let view = Rc::new(View::new("~/a.yaml", "")).reduce(write).reduce(ViewAction::Show(ViewKind::Keys));
+    assert_eq!(view.cluster.keys.revision, Some(7));
 }

@@ -11,7 +11,9 @@
 
 use std::rc::Rc;
 
-use protocol::lesson::{ActionKind, Evidence, Mark, Part, RaftTab, Step, ViewSelection, ViewTab};
+use protocol::lesson::{
+    ActionKind, Evidence, Mark, Part, RaftTab, SelectionKind, Step, ViewSelection, ViewTab,
+};
 use protocol::worker::ClusterKind;
 use protocol::{Input, ViewKind};
 
@@ -137,6 +139,7 @@ impl ViewParts {
                 ActionKind::Control(inputs) => tools.extend(inputs.iter().filter_map(Tool::sending)),
                 ActionKind::Goal | ActionKind::Enter if !is_essential => return ViewParts::ALL,
                 ActionKind::Goal => tools.push(Tool::Faults),
+                ActionKind::Find(SelectionKind::Key) => tools.push(Tool::Chooser),
                 _ => {}
             }
         }

@@ -74,11 +74,21 @@ pub struct Key {
     pub writes: Vec<Write>,
 }
 
+impl Key {
+    /// Returns who did what at a revision of [`Key::history`], if that is known.
+    pub fn recorded_write(&self, revision: i64) -> Option<&crate::explanation::changes::Write> {
+        self.writes
+            .iter()
+            .filter_map(|write| write.recorded.as_ref())
+            .find(|write| write.revision == revision)
+    }
+}
+
 /// Who wrote a revision, and the fields that it changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Write {
-    /// The writer's name, and the ID of the write in the journal, if that has it.
-    pub writer: Option<(String, u64)>,
+    /// Who did what, if the journal still has it.
+    pub recorded: Option<crate::explanation::changes::Write>,
     /// The changed fields, down to the second level if they are few, without managedFields: `spec.nodeName,
     /// status.conditions`.
     pub fields: String,

@@ -15,25 +15,21 @@ use serde::{Deserialize, Serialize};
 pub enum Folder {
     /// All that start with this prefix.
     Prefix(Vec<u8>),
-    /// This key, and those that differ from it only after its last slash.
-    Of(Vec<u8>),
+    /// Only this one.
+    Key(Vec<u8>),
 }
 
 impl Folder {
     /// Returns what all of its keys start with.
     pub fn prefix(&self) -> &[u8] {
-        match self {
-            Folder::Prefix(prefix) => prefix,
-            Folder::Of(key) => {
-                &key[..key.iter().rposition(|byte| *byte == b'/').map_or(0, |slash| slash + 1)]
-            }
-        }
+        let (Folder::Prefix(prefix) | Folder::Key(prefix)) = self;
+        prefix
     }
 
     /// Reports whether it has a key.
     pub fn contains(&self, key: &[u8]) -> bool {
         key.strip_prefix(self.prefix())
-            .is_some_and(|rest| matches!(self, Folder::Prefix(_)) || !rest.contains(&b'/'))
+            .is_some_and(|rest| matches!(self, Folder::Prefix(_)) || rest.is_empty())
     }
 }
 
@@ -60,8 +56,6 @@ pub struct Versions {
     pub hidden_rows: [u32; 2],
     /// The number of the folder's keys at the cursor; `None` if that has been compacted.
     pub keys: Option<u32>,
-    /// Whether keys in subfolders are left out.
-    pub has_subfolders: bool,
     /// The number of the folder's versions and tombstones that a compaction to the cursor would drop.
     pub droppable: u32,
 }

@@ -99,9 +99,11 @@ impl QueryContext<'_> {
             | AnyQuery::Page(PageQuery { member, .. }) => {
                 Some(Fingerprint::Database(self.analysis(*member)?.version))
             }
-            AnyQuery::Keys(_) | AnyQuery::Key(_) | AnyQuery::Versions(_) => {
-                store::Version::of(world).map(Fingerprint::Store)
-            }
+            AnyQuery::Keys(_)
+            | AnyQuery::Key(_)
+            | AnyQuery::Versions(_)
+            | AnyQuery::DeletedKeys(_)
+            | AnyQuery::OldObject(_) => store::Version::of(world).map(Fingerprint::Store),
             AnyQuery::Value(ValueQuery { source: Source::Request { trace, .. }, .. })
             | AnyQuery::Stage(StageQuery { trace, .. }) => {
                 let id = trace.map(TraceId).or(self.requests.followed)?;
@@ -231,9 +233,11 @@ impl QueryContext<'_> {
                 Some(file) => q.found(file),
                 None => QueryResult::not_found("member/snap/db"),
             },
-            AnyQuery::Census(_) | AnyQuery::Differences(_) | AnyQuery::DeletedKeys(_) => {
-                QueryResult::not_found("")
-            }
+            AnyQuery::Census(_) | AnyQuery::Differences(_) => QueryResult::not_found(""),
+            AnyQuery::DeletedKeys(q) => q.found_if_available(world.with_store(|s| keys::deleted(s, q))),
+            AnyQuery::OldObject(q) => q.found_if_available(
+                world.with_store(|s| backup::old_object(s, &decrypt, &q.key, q.revision)),
+            ),
             AnyQuery::Guarantees(q) => q.found_if_some(self.workload.query(world)),
             AnyQuery::Scenario(q) => q.found_if_some((self.turn)(&q.position)),
             AnyQuery::Lesson(q) => q.found_if_some((self.lesson)(q.lang)),

@@ -44,6 +44,10 @@ impl OpenFile {
             }
             AnyQuery::Key(q) => q.found(self.key(q).await),
             AnyQuery::Compare(q) => q.found(self.compare(&q.key, q.from, q.to).await),
+            AnyQuery::OldObject(q) => match self.backup.state(None, &self.decrypter) {
+                Ok(state) => q.found(state.old_object(&q.key, q.revision).await),
+                Err(error) => QueryResult::not_found(error),
+            },
             AnyQuery::Versions(q) => q.found(versions::of_keys(
                 model.index().histories(q.folder.prefix()),
                 q,
@@ -92,7 +96,7 @@ impl OpenFile {
             let values =
                 if comparable { self.values([history.previous(row), Some(row)]).await.ok() } else { None };
             let fields = values.map(|values| values.summary()).unwrap_or_default();
-            result.writes.push(Write { writer: None, fields });
+            result.writes.push(Write { recorded: None, fields });
         }
         result.history = listed().map(|row| history.describe(row)).collect();
         result.omitted = [older as u32, newer as u32];

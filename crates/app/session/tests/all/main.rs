@@ -15,6 +15,7 @@ mod hosts;
 mod kms;
 mod leader_crash;
 mod metrics;
+mod old_object;
 mod operations;
 mod outage;
 mod picture;

@@ -362,8 +362,11 @@ fn revisions_list_changed_fields() {
         "kubectl label cm color example.com/tier=a b=c; etcdctl del /registry/configmaps/default/color",
     );
     let key = page.query(KeyQuery { key: color.into(), around: None, with_fields: true });
-    let reported: Vec<_> =
-        key.writes.iter().map(|w| (w.writer.as_ref().unwrap().0.as_str(), w.fields.as_str())).collect();
+    let reported: Vec<_> = key
+        .writes
+        .iter()
+        .map(|w| (w.recorded.as_ref().unwrap().writer.as_str(), w.fields.as_str()))
+        .collect();
     assert_eq!(
         reported,
         [("etcdctl", ""), ("kubectl", "metadata.labels"), ("kubectl", "data.color"), ("kubectl", "")]

@@ -4,12 +4,12 @@ use crate::common::Page;
 use protocol::query::versions::{Folder, ReadResult, Versions};
 use protocol::query::{KeyQuery, Source, StoredRow, ValueQuery, VersionsQuery};
 
-fn versions(page: &mut Page, key: &str, at: Option<i64>) -> Versions {
+fn versions(page: &mut Page, at: Option<i64>) -> Versions {
     page.query(VersionsQuery {
-        folder: Folder::Of(key.into()),
+        folder: Folder::Prefix("/f/".into()),
         at,
         around: None,
-        first: None,
+        first: 0,
         rows: 3,
         columns: 12,
     })
@@ -25,7 +25,7 @@ fn write(page: &mut Page) -> i64 {
 fn the_cursor_reads_the_past() {
     let page = &mut Page::bare(1, 1);
     let base = write(page);
-    let past = versions(page, "/f/a", Some(base + 4));
+    let past = versions(page, Some(base + 4));
     let reads: Vec<_> = past.rows.iter().map(|row| row.read).collect();
     assert_eq!(
         reads,
@@ -36,7 +36,7 @@ fn the_cursor_reads_the_past() {
     let bars: Vec<_> =
         past.rows[1].bars.iter().map(|bar| (bar.version, bar.columns.clone(), bar.is_recreation)).collect();
     assert_eq!(bars, [(1, 1..3, false), (0, 3..4, false), (1, 5..7, true)]);
-    assert_eq!((past.keys, past.has_subfolders), (Some(1), true));
+    assert_eq!((past.keys, past.hidden_rows), (Some(1), [0, 1]));
 
     let source = Source::Stored { key: "/f/b".into(), revision: Some(base + 4) };
     let tombstone = page.query(ValueQuery { source, len: 64, outline: true });
@@ -50,12 +50,12 @@ fn a_compaction_drops_exactly_the_marked_versions() {
     let base = write(page);
     for (at, dropped) in (base + 1..).zip([0, 0, 1, 1, 1, 0]) {
         let bars = |versions: Versions| versions.rows.into_iter().flat_map(|row| row.bars);
-        let before = versions(page, "/f/a", Some(at));
+        let before = versions(page, Some(at));
         assert_eq!(before.droppable, dropped);
         page.enter(1, &format!("etcdctl compaction --physical {at}"));
         let kept = bars(before).filter(|bar| !bar.is_droppable).map(|bar| bar.revision);
-        assert!(bars(versions(page, "/f/a", None)).map(|bar| bar.revision).eq(kept), "at {at}");
-        assert_eq!(versions(page, "/f/a", Some(at - 1)).rows[0].read, ReadResult::Compacted);
+        assert!(bars(versions(page, None)).map(|bar| bar.revision).eq(kept), "at {at}");
+        assert_eq!(versions(page, Some(at - 1)).rows[0].read, ReadResult::Compacted);
     }
 }
 
@@ -67,8 +67,18 @@ fn long_histories_and_large_folders_are_windowed_around_the_selection() {
     let created = newest.history[0].create_revision;
     let oldest = page.query(KeyQuery { key: "/f/20".into(), around: Some(created), with_fields: true });
     assert_eq!([newest.omitted, oldest.omitted], [[200, 0], [0, 300]]);
-    let window = versions(page, "/f/20", Some(created + 100));
-    assert_eq!((window.hidden_rows, window.columns.len()), ([9, 8], 12));
+    let query = |folder, first| VersionsQuery {
+        folder,
+        at: Some(created + 100),
+        around: None,
+        first,
+        rows: 3,
+        columns: 12,
+    };
+    assert_eq!(page.query(query(Folder::Prefix("/f/".into()), 9)).hidden_rows, [9, 8]);
+    assert_eq!(page.query(query(Folder::Key("/f/2".into()), 0)).rows, []);
+    let window = page.query(query(Folder::Key("/f/20".into()), 0));
+    assert_eq!((window.rows.len(), window.columns.len()), (1, 12));
     assert!(window.columns.contains(&window.cursor) && window.beyond.iter().all(Option::is_some));
 }
 
@@ -76,5 +86,5 @@ fn long_histories_and_large_folders_are_windowed_around_the_selection() {
 fn the_start_of_a_value_is_not_shown_as_all_of_it() {
     let page = &mut Page::bare(1, 1);
     page.enter(1, r"printf 'one\ntwo' | etcdctl put /f/a");
-    assert_eq!(versions(page, "/f/a", None).rows[0].read_preview, "one…");
+    assert_eq!(versions(page, None).rows[0].read_preview, "one…");
 }

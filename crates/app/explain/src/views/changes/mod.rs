@@ -8,7 +8,7 @@
 //! The journal has no values, so a diff reads them from the store. After a compaction the view can still say who wrote
 //! an old revision and why, but no longer what changed.
 
-mod describe;
+pub(crate) mod describe;
 mod detail;
 mod figure;
 mod marks;

@@ -4,10 +4,13 @@ pub mod versions;
 
 use crate::compare::Values;
 use crate::store;
+use crate::views::changes::describe::describe;
 use cluster::{ApiServerSupervisor, World};
 use inspect::decode::value_prefix;
 use mvcc::{Row, Store};
-use protocol::query::{Key, KeyQuery, KeyRow, Keys, Write};
+use protocol::query::storage::MAX_LISTED;
+use protocol::query::{DeletedKeysQuery, Key, KeyQuery, KeyRow, Keys, Write};
+use protocol::snapshot::{DeletedKey, DeletedKeys};
 
 /// Limits for computing changed fields: the number of revisions and the value size in bytes.
 pub const DIFF_LIMITS: (usize, u32) = (16, 16 * 1024);
@@ -114,6 +117,24 @@ pub fn keys(
     list(keys, live, search, count, find, open)
 }
 
+/// Finds the deleted keys that match a search, and still have their tombstone.
+pub fn deleted(s: &Store, DeletedKeysQuery { search, at }: &DeletedKeysQuery) -> DeletedKeys {
+    let (all, at) = (store::prefix_range(""), at.unwrap_or(i64::MAX));
+    let gone = s.key_indexes(&all).filter(|(key, index)| index.put_at(at).is_none() && contains(key, search));
+    let mut found = gone.filter_map(|(key, index)| {
+        let deleted =
+            index.generations().iter().flat_map(|life| &life.revs).rfind(|rev| rev.main <= at)?.main;
+        Some(DeletedKey {
+            key: key.to_vec(),
+            deleted,
+            last_value: index.put_at(deleted - 1).map(|put| put.main),
+        })
+    });
+    let keys: Vec<_> = found.by_ref().take(MAX_LISTED).collect();
+    let count = (keys.len() + found.count()) as u64;
+    DeletedKeys { count, keys, namespace: None, compacted: s.compact_revision().max(0) }
+}
+
 /// Reports whether a key matches the text of a search.
 pub fn contains(key: &[u8], search: &str) -> bool {
     search.is_empty() || key.windows(search.len()).any(|part| part == search.as_bytes())
@@ -130,7 +151,7 @@ pub fn list<'a>(
     open: Option<&[Vec<u8>]>,
 ) -> Keys {
     let mut groups = open.map(|open| Groups { open, path: Vec::new() });
-    for (key, describe) in live {
+    for (key, row) in live {
         if !contains(key, search) {
             continue;
         }
@@ -143,7 +164,7 @@ pub fn list<'a>(
         if find == Some(key) {
             keys.found = Some((key.to_vec(), keys.total));
         }
-        keys.add(count, || KeyRow { depth, ..describe() });
+        keys.add(count, || KeyRow { depth, ..row() });
     }
     keys
 }
@@ -185,12 +206,13 @@ pub fn key(
 
 fn write_of(world: &World, server: Option<&ApiServerSupervisor>, row: &KeyRow, with_fields: bool) -> Write {
     let journal = world.sim().journal().records();
-    let change = journal.at(row.mod_revision).find(|change| change.subject.key == row.key);
+    let change =
+        journal.at(row.mod_revision).find(|change| change.is_write() && change.subject.key == row.key);
     let decrypt = |key: &[u8], value: &_| store::decrypt(server, key, value);
     let is_compared = with_fields && row.version > 1 && row.size <= DIFF_LIMITS.1;
     let values = is_compared.then(|| Values::read(world, &decrypt, &row.key, None, row.mod_revision).ok());
     Write {
-        writer: change.map(|change| (change.writer.name.to_string(), change.id)),
+        recorded: change.map(describe),
         fields: values.flatten().map(|values| values.summary()).unwrap_or_default(),
     }
 }

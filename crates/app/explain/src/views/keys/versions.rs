@@ -1,7 +1,7 @@
 //! Lays out the versions of a folder's keys, for a member's store or a database file.
 
 use mvcc::{KeyIndex, Store};
-use protocol::query::versions::{Bar, Folder, KeyVersions, ReadResult, Versions};
+use protocol::query::versions::{Bar, KeyVersions, ReadResult, Versions};
 use protocol::query::{KeyRow, VersionsQuery};
 
 /// The rows that a store has of one key.
@@ -94,7 +94,7 @@ pub fn of_keys(
     compacted: i64,
 ) -> Versions {
     let cursor = query.at.unwrap_or(latest).min(latest).max(1);
-    let (keys, deeper): (Vec<_>, Vec<_>) = keys.partition(|history| query.folder.contains(history.key()));
+    let keys: Vec<_> = keys.filter(|history| query.folder.contains(history.key())).collect();
     let (mut live, mut droppable) = (0, 0);
     for row in keys.iter().flat_map(Lifetime::all) {
         live += u32::from(row.covers(cursor) && !row.is_tombstone);
@@ -103,12 +103,7 @@ pub fn of_keys(
 
     // Both windows move by whole pages, so that a click inside one does not move it.
     let (height, width) = (usize::from(query.rows.max(1)), usize::from(query.columns.max(1)));
-    let first = match (&query.folder, query.first) {
-        (_, Some(first)) => first as usize,
-        (Folder::Of(key), None) => keys.partition_point(|history| history.key() < &key[..]) / height * height,
-        (Folder::Prefix(_), None) => 0,
-    };
-    let first = first.min(keys.len().saturating_sub(1) / height * height);
+    let first = (query.first as usize).min(keys.len().saturating_sub(1) / height * height);
     let shown = &keys[first..keys.len().min(first + height)];
 
     let mut all: Vec<_> = shown.iter().flat_map(History::revisions).map(|(revision, _)| revision).collect();
@@ -138,7 +133,6 @@ pub fn of_keys(
             .collect(),
         hidden_rows: [first, keys.len() - first - shown.len()].map(|count| count as u32),
         keys: (cursor >= compacted).then_some(live),
-        has_subfolders: !deeper.is_empty(),
         droppable,
     }
 }

@@ -153,11 +153,12 @@ impl View {
         }
     }
 
-    /// Returns the names in the listed folder. The editor's unsaved text counts even if its file is missing.
+    /// Returns the names in the listed folder. Unsaved text counts even if its file is missing.
     pub fn taken_names(&self, entries: &[FileEntry]) -> Vec<Taken> {
-        let unsaved = self.editor.doc.edited && parent(&self.editor.doc.path) == self.listed_folder();
+        let unsaved = self.editor.unsaved();
+        let listed = unsaved.keys().filter(|path| parent(path) == self.listed_folder());
         (entries.iter().map(|entry| (&entry.path, entry.dir)))
-            .chain(unsaved.then_some((&self.editor.doc.path, false)))
+            .chain(listed.map(|path| (path, false)))
             .map(|(path, is_folder)| Taken { name: file_name(path).into(), is_folder })
             .collect()
     }

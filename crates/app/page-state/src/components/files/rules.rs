@@ -91,6 +91,13 @@ pub fn unused_name(taken: &[Taken]) -> String {
     names.find(|name| check_name(name, taken).is_ok()).expect("the candidates are endless")
 }
 
+/// Returns a valid name for the manifest of an object as it was at a revision, such as `web-42.yaml`.
+pub fn manifest_name(object: &str, revision: i64) -> String {
+    let name: String =
+        object.chars().take(63).map(|c| if c.is_ascii_alphanumeric() { c } else { '-' }).collect();
+    format!("{name}-{revision}.yaml").trim_start_matches('-').to_owned()
+}
+
 /// Abbreviates the home directory to `~`, so that each file has one path in the page.
 pub fn abbreviate(path: &str) -> String {
     match path.strip_prefix("/root") {

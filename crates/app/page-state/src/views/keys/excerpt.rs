@@ -1,54 +1,8 @@
-//! Chooses the few stored bytes and decoded lines that Keys shows of a value.
+//! Chooses the lines that Keys shows of a value that has nothing to be compared with.
 
-use std::ops::Range;
+use protocol::query::{Form, Value};
 
-use protocol::query::{Field, Form, Layer, Role, Value};
-
-use crate::highlight::related;
 use crate::views::bytes::layers;
-
-/// The number of bytes in a line.
-pub const LINE: usize = 8;
-/// The number of lines, counting one for a gap.
-const LINES: usize = 4;
-
-/// Some lines of a stored value.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Excerpt {
-    /// The offset of each line.
-    pub lines: Vec<usize>,
-    /// The bytes of the followed value.
-    pub marked: Range<usize>,
-}
-
-/// Returns the value's first line, and those of the `followed` field. If that cannot be read in it, the lines are those
-/// of the `changed` field, the data or the name, and nothing is marked.
-pub fn excerpt(layer: &Layer, fields: &[Field], followed: Option<&str>, changed: Option<&str>) -> Excerpt {
-    let find = |path: &str| {
-        let mark = layer.marks.iter().filter(|_| layer.form != Form::Stored).find(|mark| {
-            let field = &fields[mark.field as usize];
-            mark.role == Role::Value
-                && field.leaf
-                && (mark.start as usize) < layer.data.len()
-                && related(path, &field.path)
-        })?;
-        Some(mark.start as usize..mark.end as usize)
-    };
-    let marked = followed.and_then(find);
-    let mut others = changed.filter(|path| !path.is_empty()).into_iter().chain(["data", "metadata.name"]);
-    let shown = marked.clone().or_else(|| others.find_map(find)).unwrap_or_default();
-    // A short value stays on one line, after what precedes it.
-    let start = shown.start.min(shown.end.saturating_sub(LINE));
-    let lines: Vec<_> = match start <= LINE {
-        true => (0..layer.data.len()).step_by(LINE).take(LINES).collect(),
-        false => [0]
-            .into_iter()
-            .chain((start..shown.end.min(layer.data.len())).step_by(LINE))
-            .take(LINES - 1)
-            .collect(),
-    };
-    Excerpt { lines, marked: marked.unwrap_or_default() }
-}
 
 /// Returns the first `lines` of a value as YAML, or as it is if it is plain text.
 pub fn decoded_text(value: &Value, lines: usize) -> Option<String> {
@@ -64,7 +18,7 @@ pub fn decoded_text(value: &Value, lines: usize) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::query::Mark;
+    use protocol::query::Layer;
 
     #[test]
     fn only_text_is_shown_as_decoded_and_a_cut_is_marked() {
@@ -76,22 +30,5 @@ mod tests {
         assert_eq!(of(Form::Yaml, b"a\nb\nc", 5).unwrap(), "a\nb\n…");
         assert_eq!(of(Form::Message, &"한글".as_bytes()[..4], 6).unwrap(), "한…");
         assert_eq!([of(Form::Message, b"\xff", 1), of(Form::Stored, b"k8s:enc:", 8)], [None, None]);
-    }
-
-    #[test]
-    fn a_word_is_not_split_and_only_the_followed_value_is_marked() {
-        let fields = [Field { path: "data.color".into(), leaf: true, ..Field::default() }];
-        let of = |form, followed| {
-            let marks = vec![Mark { field: 0, start: 62, end: 66, role: Role::Value }];
-            excerpt(
-                &Layer { form, data: vec![0; 70], marks, ..Layer::default() },
-                &fields,
-                Some(followed),
-                None,
-            )
-        };
-        assert_eq!(of(Form::Protobuf, "data"), Excerpt { lines: vec![0, 58], marked: 62..66 });
-        assert_eq!(of(Form::Protobuf, "spec"), Excerpt { lines: vec![0, 58], marked: 0..0 });
-        assert_eq!(of(Form::Stored, "data"), Excerpt { lines: vec![0, 8, 16, 24], marked: 0..0 });
     }
 }

@@ -1,5 +1,7 @@
 //! The state of the key list: a tree of all keys, or the matches of a search.
 
+use protocol::query::Written;
+
 /// The prefix of the API server's keys.
 const REGISTRY: &str = "/registry/";
 /// The most groups that revealing a key expands. Each holds a copy of its prefix.
@@ -12,8 +14,8 @@ pub struct KeyList {
     pub search: String,
     /// The first row requested from the engine.
     pub first: u32,
-    /// The key of the user's latest write, until Keys has opened on it.
-    pub latest: Option<Vec<u8>>,
+    /// The user's latest write, until Keys has opened on it.
+    pub latest: Option<Written>,
     /// The prefixes of the expanded groups.
     expanded: Vec<Vec<u8>>,
 }
@@ -27,7 +29,7 @@ pub enum KeyListAction {
     /// Expands or collapses the group with this prefix.
     Toggle(Vec<u8>),
     /// The user has written this key.
-    Written(Vec<u8>),
+    Written(Written),
 }
 
 impl Default for KeyList {
@@ -46,7 +48,7 @@ impl KeyList {
                 Some(index) => drop(self.expanded.remove(index)),
                 None => self.expanded.push(group),
             },
-            KeyListAction::Written(key) => self.latest = Some(key),
+            KeyListAction::Written(written) => self.latest = Some(written),
         }
     }
 
@@ -69,23 +71,9 @@ impl KeyList {
     }
 }
 
-/// Returns the name of a key or a group in the tree. A slash that ends no group is part of it, so `/z` is not `z`.
-pub fn last_segment(mut key: &[u8]) -> &[u8] {
-    while let Some(slash) = (1..key.len().saturating_sub(1)).find(|at| key[*at] == b'/') {
-        key = &key[slash + 1..];
-    }
-    key
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn keys_of_one_group_have_different_names() {
-        let names = ["z", "/z", "/a/z", "/a//z", "/a/z/"].map(|key| last_segment(key.as_bytes()));
-        assert_eq!(names, ["z", "/z", "z", "/z", "z/"].map(str::as_bytes));
-    }
 
     #[test]
     fn revealing_a_key_expands_its_groups_and_keeps_a_matching_search() {

@@ -7,8 +7,11 @@ use std::rc::Rc;
 
 use crate::views::keys::list::{KeyList, KeyListAction};
 
+use i18n::headline::{self, Headline};
+use i18n::{T, versions};
+use protocol::explanation::changes::Write;
 use protocol::query::versions::Folder;
-use protocol::query::{Key, KeyRow, Write};
+use protocol::query::{DataSource, Key, KeyRow};
 
 /// The selection of Keys and Bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,8 +26,10 @@ pub struct KeySelection {
     pub at: Option<i64>,
     /// The prefix of the keys in the diagram while none is selected.
     pub folder: Vec<u8>,
-    /// The diagram's first row, once the user has scrolled it.
-    pub first_row: Option<u32>,
+    /// The first row of a folder's diagram.
+    pub first_row: u32,
+    /// Whether the diagram marks what a compaction would drop.
+    pub previews_compaction: bool,
     /// An incomplete key typed in Bytes.
     pub typing: Option<String>,
     /// Each of the user's writes selects its key, until another is selected.
@@ -47,6 +52,8 @@ pub enum KeysAction {
     Folder(Vec<u8>),
     /// Sets [`KeySelection::first_row`].
     FirstRow(u32),
+    /// Sets [`KeySelection::previews_compaction`].
+    PreviewCompaction(bool),
     /// Sets the incomplete key.
     Typing(String),
     /// Turns on [`KeySelection::follows_writes`].
@@ -55,17 +62,49 @@ pub enum KeysAction {
     List(KeyListAction),
 }
 
+/// What Keys draws.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Figure {
+    /// The tree of keys, or the matches of a search.
+    List,
+    /// The versions of a folder's keys.
+    Folder,
+    /// The versions of one key, and the selected one's difference.
+    History,
+}
+
 impl KeySelection {
-    /// Returns the keys that the diagram shows.
-    pub fn shown_folder(&self) -> Folder {
-        self.key.as_ref().map_or_else(|| Folder::Prefix(self.folder.clone()), |key| Folder::Of(key.to_vec()))
+    /// Returns what Keys draws. With `lists_folders`, a folder has no diagram.
+    pub fn figure(&self, lists_folders: bool) -> Figure {
+        match self.key {
+            Some(_) => Figure::History,
+            None if lists_folders || self.folder.is_empty() || !self.list.search.is_empty() => Figure::List,
+            None => Figure::Folder,
+        }
     }
 
-    /// Returns the row of a key's history that is selected, and what is known of its write.
-    pub fn entry<'a>(&self, key: &'a Key) -> Option<(&'a KeyRow, Option<&'a Write>)> {
-        let mut rows = key.history.iter().rev().enumerate();
-        let (age, row) = rows.find(|(_, row)| self.revision.is_none_or(|at| row.mod_revision <= at))?;
-        Some((row, key.writes.get(age)))
+    /// Returns the keys that the diagram shows.
+    pub fn shown_folder(&self) -> Folder {
+        self.key.as_ref().map_or_else(|| Folder::Prefix(self.folder.clone()), |key| Folder::Key(key.to_vec()))
+    }
+
+    /// Returns the row of a key's history that is selected.
+    pub fn entry<'a>(&self, key: &'a Key) -> Option<&'a KeyRow> {
+        key.history.iter().rfind(|row| self.revision.is_none_or(|at| row.mod_revision <= at))
+    }
+
+    /// Returns that row and what is known of its write, unless etcd refuses the read.
+    pub fn shown_entry<'a>(&self, key: &'a Key) -> Option<(&'a KeyRow, Option<&'a Write>)> {
+        let row = self.entry(key).filter(|_| !self.is_compacted(key))?;
+        Some((row, key.recorded_write(row.mod_revision)))
+    }
+
+    /// Says what happened to the key at the selected revision. A file has no `source`.
+    pub fn headline(&self, t: T, source: Option<&DataSource>, key: &Key) -> Headline {
+        let doubt = source.and_then(|source| headline::doubt(t, source));
+        doubt.unwrap_or_else(|| {
+            versions::headline(t, key, self.revision, self.shown_entry(key).map(|(row, _)| row))
+        })
     }
 
     /// Reports whether the selection is a read that etcd refuses. A row that the compaction kept can still be selected.
@@ -79,14 +118,16 @@ impl KeySelection {
         match action {
             KeysAction::Select(key) => {
                 key.iter().for_each(|key| self.list.reveal(key));
-                (self.list.latest, self.follows_writes, self.first_row) = (None, false, None);
+                (self.list.latest, self.follows_writes, self.first_row) = (None, false, 0);
+                self.previews_compaction = false;
                 (self.key, self.typing, self.revision, self.base) = (key, None, self.at, None);
             }
             KeysAction::Folder(prefix) => {
                 self.apply(KeysAction::Select(None));
                 self.folder = prefix;
             }
-            KeysAction::FirstRow(row) => self.first_row = Some(row),
+            KeysAction::FirstRow(row) => self.first_row = row,
+            KeysAction::PreviewCompaction(on) => self.previews_compaction = on,
             KeysAction::Revision(revision) => self.revision = revision,
             KeysAction::Base(base) => self.base = base,
             KeysAction::At(at) => (self.at, self.revision) = (at, at),
@@ -117,6 +158,16 @@ pub fn parse_revision(text: &str, latest: i64) -> Result<i64, RevisionError> {
         Ok(revision) if revision > latest => Err(RevisionError::Future),
         Ok(revision) => Ok(revision),
     }
+}
+
+/// Reports whether a row is an old version of an object, or the deletion of one whose last version remains.
+pub fn can_restore(key: &Key, row: &KeyRow) -> bool {
+    let is_newest = key.omitted[1] == 0 && key.history.last() == Some(row);
+    let put = match row.version {
+        0 => key.history.iter().rfind(|other| other.mod_revision < row.mod_revision),
+        _ => Some(row).filter(|_| !is_newest),
+    };
+    put.is_some_and(|put| put.is_object || trace::provider_and_key(&put.prefix).is_some())
 }
 
 /// Reports whether either side of a comparison is stored encrypted. `from` is by default the revision before `to`.

@@ -168,7 +168,8 @@ fn overview_and_keys_lead_to_the_same_writes() {
     assert_eq!(scheduler.unwrap().effect.as_ref(), Some(&binding.write));
 
     let key = page.query(KeyQuery { key: pod.key, around: None, with_fields: true });
-    let writers: Vec<_> = key.writes.into_iter().rev().map(|write| write.writer.unwrap()).collect();
+    let writers: Vec<_> =
+        key.writes.into_iter().rev().map(|write| write.recorded.map(|w| (w.writer, w.id)).unwrap()).collect();
     assert_eq!(writers[1], ("kube-scheduler".into(), binding.write.id));
     assert_eq!(writers.len(), 5);
     assert_eq!(page.changes(None, Some(binding.write.id)).totals.unwrap().scope, scope);
