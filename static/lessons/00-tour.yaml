@@ -198,7 +198,7 @@ steps:
     en: The shop needs a web server. A Deployment is an object that asks Kubernetes to run one.
     ko: 상점에는 웹 서버가 필요합니다. 디플로이먼트는 쿠버네티스에 프로그램 실행을 요청하는 오브젝트입니다.
     ja: ショップにはWebサーバーが必要です。Deploymentは、Kubernetesにプログラムの実行を依頼するオブジェクトです。
-  stage: {view: overview, tab: writes}
+  stage: {view: changes}
   predict:
     question:
       en: How many writes does etcd get, until the web server runs?
@@ -224,7 +224,7 @@ steps:
   advice: [*majority]
   claims:
   - size(changes.filter(c, c.key.contains("/default/") && !c.key.contains("configmaps"))) > 10
-  evidence: {part: picture}
+  evidence: {part: totals}
 also:
 - {step: 1, moves: *green}
 - {step: 1, moves: [*apply]}

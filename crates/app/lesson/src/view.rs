@@ -115,7 +115,11 @@ pub fn view(node: &Node) -> Option<ViewSelection> {
     if phase.is_some() && stage.is_some() {
         node.get("phase").report("a step opens either a phase or a stage");
     }
-    let tab = tab(&node.get("tab"), view);
+    let (view, tab) = match (view, node.get("tab").json.as_str()) {
+        // Version 0.3.0 had a small copy of Changes in Overview.
+        (Some(ViewKind::Overview), Some("writes")) => (Some(ViewKind::Changes), None),
+        _ => (view, tab(&node.get("tab"), view)),
+    };
     let draws_field = matches!(tab, Some(ViewTab::Overview(OverviewTab::Versions | OverviewTab::Copies)));
     if draws_field && ["key", "field"].iter().any(|name| node.get(name).is_missing()) {
         node.get("tab").report("requires `key` and `field`");

@@ -3,11 +3,10 @@
 //! `web/site/templates/first-screen.eta` shows the same boxes while the page is downloaded.
 
 use i18n::{T, msg, say, terms};
-use protocol::explanation::changes::Changes;
 use protocol::lesson::{OverviewTab, Part};
 use protocol::query::network::Network;
 use protocol::query::picture::{FieldValue, ListedKey, Listing, Picture};
-use protocol::query::{ChangesQuery, ListingQuery, Member, PictureQuery, ProcessState, RaftRole, Startup};
+use protocol::query::{ListingQuery, Member, PictureQuery, ProcessState, RaftRole, Startup};
 use yew::prelude::*;
 
 use crate::components::member::MemberRow;
@@ -49,9 +48,6 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
     let (move_to, newest) =
         (cursor.setter(), listing.as_ref().and_then(|listing| listing.stops.last().copied()));
     use_effect_with((*step, selection.clone(), newest), move |_| move_to.set(None));
-    let changes =
-        use_query((tab == OverviewTab::Writes).then(|| ChangesQuery { selection: Default::default() }))
-            .found();
     let (note, content) = match tab {
         OverviewTab::Phases => (state, members(ui, session, &|m| copy_note(t, network, m))),
         OverviewTab::Copies => (state, members(ui, session, &|m| copy(ui, m, selection, values.as_deref()))),
@@ -59,10 +55,6 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
             let content = values.map(|values| versions(t, selection, &values));
             (t.s(msg::PICTURE_DATABASE).into(), content.unwrap_or_default())
         }
-        OverviewTab::Writes => (
-            t.s(msg::PICTURE_LAST_COMMAND).into(),
-            changes.map(|changes| writes(t, &changes)).unwrap_or_default(),
-        ),
         OverviewTab::Keys | OverviewTab::History => (
             selection.key.clone(),
             match &listing {
@@ -92,13 +84,6 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
                     <b>{ t.s(msg::PICTURE_SERVER) }</b>
                     { label(t.s(down.map_or(msg::PICTURE_SERVER_TEXT, |s| terms::process_state(s.process.state)))) }
                     if !selection.cache.is_empty() && lists { { watch_cache(t, session, listing.as_deref()) } }
-                    if tab == OverviewTab::Writes {
-                        <div class="process picture-controllers part-client">
-                            <i class="picture-arrow" />
-                            <i class="picture-arrow" />
-                            <b>{ t.s(msg::PICTURE_CONTROLLERS) }</b>
-                        </div>
-                    }
                 </div>
             }
             <i
@@ -217,25 +202,16 @@ fn value(t: T, selection: &PictureSelection, value: &FieldValue, mark: Mark) -> 
     }
 }
 
-fn card(is_newest: bool, title: &str, content: Html, revision: String) -> Html {
-    html! {
-        <li class={classes!("picture-card", is_newest.then_some("newest"))}>
-            <span class="mono label cut" lang="en">{ title }</span>
-            { content }
-            { label(&revision) }
-        </li>
-    }
-}
-
 fn versions(t: T, selection: &PictureSelection, values: &Picture) -> Html {
     let Some(all) = &values.versions else { return html! { <li>{ label(t.s(msg::LINE_UNAVAILABLE)) }</li> } };
     let version = |(index, (revision, found)): (usize, &(i64, FieldValue))| {
-        card(
-            index == 0,
-            &selection.key,
-            value(t, selection, found, if index == 0 { Mark::Followed } else { Mark::Stale }),
-            say!(t, msg::PICTURE_REVISION, n = revision),
-        )
+        html! {
+            <li class={classes!("picture-card", (index == 0).then_some("newest"))}>
+                <span class="mono label cut" lang="en">{ &selection.key }</span>
+                { value(t, selection, found, if index == 0 { Mark::Followed } else { Mark::Stale }) }
+                { label(&say!(t, msg::PICTURE_REVISION, n = revision)) }
+            </li>
+        }
     };
     html! {
         <>
@@ -308,32 +284,5 @@ fn watch_cache(t: T, session: &Session, listing: Option<&Listing>) -> Html {
                 { label(t.s(msg::PICTURE_UNREADABLE)) }
             }
         </div>
-    }
-}
-
-/// Renders the writes of the last command that wrote, and those that followed from them.
-fn writes(t: T, changes: &Changes) -> Html {
-    let Some((totals, first)) = changes.totals.zip(changes.detail.as_ref()) else {
-        return html! { <li>{ label(t.s(msg::PICTURE_NOT_YET)) }</li> };
-    };
-    let mut kinds: Vec<&str> = Vec::new();
-    for listed in changes.listed.iter().filter(|listed| !listed.is_background) {
-        if !kinds.contains(&&*listed.write.target.kind) {
-            kinds.push(&listed.write.target.kind);
-        }
-    }
-    let bold = |text: String| html! { <b>{ text }</b> };
-    html! {
-        <>
-            { card(
-                true,
-                &String::from_utf8_lossy(&first.key),
-                bold(say!(t, msg::PICTURE_OWN, n = totals.own)),
-                say!(t, msg::PICTURE_REVISION, n = totals.first),
-            ) }
-            if totals.caused > 0 {
-                { card(false, &kinds.join(", "), bold(say!(t, msg::PICTURE_CAUSED, n = totals.caused)), String::new()) }
-            }
-        </>
     }
 }

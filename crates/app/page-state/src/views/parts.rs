@@ -119,7 +119,11 @@ impl ViewParts {
         let has_panel = session.slides.show.is_none() && !view.cluster.is_recording;
         let lesson = session.lesson.as_ref().filter(|_| has_panel && session.kind != ClusterKind::Replay)?;
         let step = lesson.steps.get(step::reading(lesson, view))?;
-        Some(ViewParts::of_step(step, lesson.about.is_essential, view.view_kind))
+        let is_essential = lesson.about.is_essential;
+        // The essentials have the detail once there is something to select.
+        let finds = step.actions.iter().any(|action| matches!(action.kind, ActionKind::Find(_)));
+        let detail = !is_essential || has_selection(view.view_kind, finds || view.cluster.picked.is_some());
+        Some(ViewParts { detail, ..ViewParts::of_step(step, is_essential, view.view_kind) })
             .filter(|parts| *parts != Self::ALL)
     }
 

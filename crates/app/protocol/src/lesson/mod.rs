@@ -351,8 +351,6 @@ pub enum OverviewTab {
     Versions,
     /// Each member's copy of one key, with a button to crash or restart the member.
     Copies,
-    /// The writes of the last command, and those of the controllers.
-    Writes,
     /// The keys below a prefix.
     Keys,
     /// The keys below a prefix, at a revision that the learner chooses.

@@ -13,7 +13,6 @@ pub fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
             ("phases", ViewTab::Overview(OverviewTab::Phases)),
             ("versions", ViewTab::Overview(OverviewTab::Versions)),
             ("copies", ViewTab::Overview(OverviewTab::Copies)),
-            ("writes", ViewTab::Overview(OverviewTab::Writes)),
             ("keys", ViewTab::Overview(OverviewTab::Keys)),
             ("history", ViewTab::Overview(OverviewTab::History)),
         ],
