@@ -72,9 +72,9 @@ steps:
       ko: 방금 한 목록 조회가 집계된 차트의 제목을 선택하세요
       ja: 今のリスト取得が集計されたグラフのタイトルを選択してください
     hints:
-    - en: Two charts count lists. Look at their right ends, and at their scales.
-      ko: 목록을 세는 차트는 2개입니다. 오른쪽 끝과 눈금을 보세요.
-      ja: リストを数えるグラフは2個あります。右端と目盛りを見てください。
+    - en: Two charts count lists. Compare their current values.
+      ko: 목록을 세는 차트는 2개입니다. 현재 값을 비교하세요.
+      ja: リストを数えるグラフは2個あります。現在の値を比べてください。
     wrong:
     - find: {metric: apiserver_storage_list_total}
       why:

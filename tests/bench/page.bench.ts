@@ -284,13 +284,15 @@ test("load", async ({ app, page }) => {
   row("key latency while 5,000 objects load, slowest of 10, ms", Math.max(...times), 50);
 });
 
-// Types into the Sizing view's form while a medium cluster is measured and its charts fill.
+// Types into the Sizing view's form while a medium cluster is measured.
 test("sizing", async ({ page }) => {
   await page.click("[data-view=sizing]");
-  await page.click('.sizing .segmented button:text("Medium")');
+  await page.click('[data-tier="medium"]');
+  await page.click('[data-do="sizing-parameters"]');
   await page.fill('.sizing-form [name="duration-minutes"]', "30");
   await page.click('[data-do="sizing-run"]');
-  await page.waitForSelector('[data-cell="db-size"]', { timeout: 300_000 });
+  await page.waitForSelector('.view-headline:has-text("measures")', { timeout: 300_000 });
+  await page.click('[data-do="sizing-parameters"]');
   await page.focus('.sizing-form [name="watchers"]');
   const times = [];
   for (let i = 0; i < 20; i++) {

@@ -297,10 +297,10 @@ test("restarting a completed step shows its own view, and not its evidence", asy
   const learner = new Learner(app, "sizing");
   for (const step of [1, 2]) await learner.solve(step);
   await app.do("before");
-  await app.expectVisible(".sizing-headline");
+  await app.expectText(".view-headline", "would reach its");
   await app.do("again");
   await app.expectVisible(".lesson .option:enabled");
-  await app.expectAbsent(".sizing-headline, .sizing progress, .evidence");
+  await app.expectAbsent(".sizing-charts, .evidence");
 });
 
 test("the evidence returns into view when a search is cleared", async ({ open }) => {

@@ -91,6 +91,7 @@ const EXAMPLES = Object.entries<(app: App) => Promise<void>>({
   },
   sizing: async (app) => {
     await app.showView("sizing");
+    await app.do("sizing-parameters");
     await app.fill('.sizing-form [name="compaction-minutes"]', "0");
     await app.do("sizing-run");
     await app.act(app.locator('[data-done="true"]').waitFor({ timeout: 0 }));
@@ -190,6 +191,7 @@ const STATES = Object.entries<(app: App) => Promise<void>>({
   metrics: (app) => app.showView("metrics"),
   sizing: async (app) => {
     await app.showView("sizing");
+    await app.do("sizing-parameters");
     await app.fill('.sizing-form [name="pods"]', "100");
     await app.fill('.sizing-form [name="nodes"]', "10");
     await app.do("sizing-run");

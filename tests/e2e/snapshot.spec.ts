@@ -107,7 +107,7 @@ test("two snapshots are compared, and the deleted objects are exported", async (
   await app.expectText(OUTCOME, "notes.txtCannot read this file");
   await app.do("snapshot-compare");
   await app.upload('[data-do="compare-file"]', "monday.db.gz", recording("monday.db.gz"));
-  await app.expectText(".headline-bar", /objects were deleted.*monday.db.gz, revision \d+ → tuesday.db.gz/s);
+  await app.expectText(".view-headline", /objects were deleted.*monday.db.gz, revision \d+ → tuesday.db.gz/s);
   await app.click(app.locator(".differences button", "data.password"));
   await app.expectText(".differences .fields", "*** (after)");
   await app.do("show-secrets");
@@ -123,7 +123,7 @@ test("two snapshots are compared, and the deleted objects are exported", async (
   await app.do("snapshot-compare");
   await app.fill("#compare-revision", "1");
   await app.do("compare-revision");
-  await app.expectText(".headline-bar", "0 objects were deleted, 0 changed");
+  await app.expectText(".view-headline", "0 objects were deleted, 0 changed");
   await app.do("end-comparison");
   await app.expectVisible(".storage");
 });

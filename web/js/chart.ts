@@ -133,14 +133,14 @@ export class Plot {
         {
           ...axis,
           size: em + 8,
-          space: 5.2 * em,
+          space: 6 * em,
           incrs: TIME_STEPS,
           values: (_, ticks) => ticks.map((t) => this.hooks.formatTime(t)),
         },
         {
           ...axis,
           size: 5 * em,
-          space: 1.6 * em,
+          space: 3 * em,
           incrs: decades(this.style.whole ? 0 : -7, 15),
           values: (_, ticks) => ticks.map((v) => this.hooks.formatValue(v)),
         },
@@ -149,7 +149,7 @@ export class Plot {
         {},
         ...lines.map((line) => ({
           stroke: color(line.color),
-          width: 1.5,
+          width: 2,
           dash: line.dash.map((px) => px * uPlot.pxRatio),
           points: { show: false, filter: isolated, size: 4, fill: color(line.color) },
         })),

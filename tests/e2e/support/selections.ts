@@ -47,7 +47,7 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
   } else if ("Page" in selection) {
     await selectPage(app, selection.Page.Id);
   } else {
-    await activate(`.metric[data-metric="${selection.Metric}"] figcaption button`);
+    await activate(`[data-metric="${selection.Metric}"]`);
   }
 }
 

@@ -22,7 +22,7 @@ use self::bytes::BytesView;
 use self::changes::ChangesView;
 use self::encryption::{ConfigurationInForce, EncryptionView};
 use self::keys::KeysView;
-use self::metrics::{Definition, MetricsView};
+use self::metrics::MetricsView;
 use self::overview::picture::SimplePicture;
 use self::overview::start::Start;
 use self::overview::{Overview, Scene};
@@ -186,7 +186,15 @@ pub fn main(
                 {size}
             />
         },
-        ViewKind::Metrics => html! { <MetricsView {ui} selection={view.cluster.metrics} {table} /> },
+        ViewKind::Metrics => html! {
+            <MetricsView
+                {ui}
+                cluster={session.cluster.clone()}
+                has_api_server={session.has_api_server()}
+                selection={view.cluster.metrics}
+                {table}
+            />
+        },
     }
 }
 
@@ -201,7 +209,12 @@ pub fn detail(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, inspected
     let empty = || message(t.s(msg::INSPECTOR_EMPTY));
     match view.view_kind {
         ViewKind::Encryption if source.is_none() => message(t.s(msg::SNAPSHOT_CONFIG_DETAIL)),
-        ViewKind::Overview | ViewKind::Changes | ViewKind::Cache | ViewKind::Raft => {
+        ViewKind::Overview
+        | ViewKind::Changes
+        | ViewKind::Cache
+        | ViewKind::Raft
+        | ViewKind::Metrics
+        | ViewKind::Sizing => {
             let followed = inspected.value.found().filter(|_| session.trace().is_some());
             let text = || inspector(inspected.text.clone(), None);
             inspector(followed, Some(Subject::Request)).or_else(text).unwrap_or_else(empty)
@@ -221,10 +234,6 @@ pub fn detail(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, inspected
             }
         }),
         ViewKind::Encryption => html! { <ConfigurationInForce {ui} /> },
-        ViewKind::Sizing => sizing::detail(t),
         ViewKind::Storage => storage::page_uses(t),
-        ViewKind::Metrics => {
-            html! { <Definition {ui} profile={session.cluster.profile} selection={view.cluster.metrics} /> }
-        }
     }
 }

@@ -42,7 +42,8 @@ pub enum Tone {
 }
 
 impl Headline {
-    pub(crate) fn new(tone: Tone, lead: impl Into<String>, rest: impl Into<String>) -> Headline {
+    /// Creates a headline without a source.
+    pub fn new(tone: Tone, lead: impl Into<String>, rest: impl Into<String>) -> Headline {
         Headline { tone, lead: lead.into(), rest: rest.into(), source: String::new() }
     }
 

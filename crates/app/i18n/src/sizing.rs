@@ -4,67 +4,77 @@ use protocol::sizing::{Projection, Sample};
 
 use crate::{T, duration, msg, num, say, size};
 
-/// A headline, and the sentences below it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Conclusion {
-    /// The main sentence.
-    pub headline: String,
-    /// What qualifies or explains it.
-    pub details: Vec<String>,
-}
-
-/// Says how long writes take, from the summary of a whole run.
-pub fn latency(t: T, summary: &Sample) -> Conclusion {
+/// Says how long writes take, from the summary of a whole run: a main sentence, and the rest.
+pub fn latency(t: T, summary: &Sample) -> [String; 2] {
     let Some(latency) = summary.commit_latency else {
-        return Conclusion { headline: t.s(msg::SIZING_CONCLUSION_NO_WRITES).into(), details: Vec::new() };
+        return [t.s(msg::SIZING_CONCLUSION_NO_WRITES).into(), String::new()];
     };
     let time = |ms: f64| duration((ms * 1e6) as u64);
-    Conclusion {
-        headline: say!(t, msg::SIZING_CONCLUSION_LATENCY, time = time(latency.p50_ms)),
-        details: vec![say!(t, msg::SIZING_CONCLUSION_LATENCY_TAIL, time = time(latency.p99_ms))],
-    }
+    [
+        say!(t, msg::SIZING_CONCLUSION_LATENCY, time = time(latency.p50_ms)),
+        say!(t, msg::SIZING_CONCLUSION_LATENCY_TAIL, time = time(latency.p99_ms)),
+    ]
 }
 
-/// Says how many watch events are sent, from the summary of a whole run.
-pub fn fan_out(t: T, summary: &Sample) -> Conclusion {
-    let rate = |events: f64| {
-        if events < 10.0 { format!("{events:.1}") } else { num(events.round() as u64) }
-    };
-    Conclusion {
-        headline: say!(t, msg::SIZING_CONCLUSION_FAN_OUT, n = rate(summary.watch_events)),
-        details: vec![say!(t, msg::SIZING_CONCLUSION_FAN_OUT_ETCD, n = rate(summary.etcd_watch_events))],
-    }
+/// Says how many watch events are sent.
+pub fn fan_out(t: T, summary: &Sample) -> [String; 2] {
+    [
+        say!(t, msg::SIZING_CONCLUSION_FAN_OUT, n = rate(summary.watch_events)),
+        say!(t, msg::SIZING_CONCLUSION_FAN_OUT_ETCD, n = rate(summary.etcd_watch_events)),
+    ]
 }
 
-/// Says how large the database gets, from the projection of a run that measured `measured_seconds`.
-pub fn growth(t: T, projection: &Projection, measured_seconds: u32) -> Conclusion {
-    let history = projection.history_seconds.unwrap_or_default();
+/// Says how many reads reach etcd.
+pub fn reads(t: T, summary: &Sample) -> [String; 2] {
+    [
+        say!(t, msg::SIZING_CONCLUSION_READS, n = rate(summary.etcd_reads)),
+        say!(t, msg::SIZING_CONCLUSION_READS_CLIENTS, n = rate(summary.reads)),
+    ]
+}
+
+/// Says how much is written.
+pub fn writes(t: T, summary: &Sample) -> [String; 2] {
+    [say!(t, msg::SIZING_CONCLUSION_WRITES, n = rate(summary.writes.iter().sum())), String::new()]
+}
+
+fn rate(per_second: f64) -> String {
+    if per_second < 10.0 { format!("{per_second:.1}") } else { num(per_second.round() as u64) }
+}
+
+/// Says how large the database would get.
+pub fn growth(t: T, projection: &Projection) -> String {
+    let history = period(t, projection.history_seconds.unwrap_or_default().into());
     let (quota, time) = (size(projection.quota_bytes), period(t, projection.seconds_to_quota));
-    let full = projection.seconds_to_quota == 0;
-    let headline = match (projection.steady_bytes, projection.reaches_quota) {
-        _ if full => say!(t, msg::SIZING_VERDICT_FULL, quota),
+    match (projection.steady_bytes, projection.reaches_quota) {
+        _ if projection.seconds_to_quota == 0 => say!(t, msg::SIZING_VERDICT_FULL, quota),
         (None, _) => say!(t, msg::SIZING_VERDICT_REACHES, quota, time),
         (Some(_), true) => say!(t, msg::SIZING_VERDICT_DESPITE, quota, time),
-        (Some(steady), false) => {
-            say!(t, msg::SIZING_VERDICT_STEADY, history = period(t, history.into()), size = size(steady))
-        }
-    };
-    let fastest = projection.terms.first().filter(|_| !full);
-    let mut details = Vec::new();
-    if !projection.reaches_quota {
-        if measured_seconds <= history {
-            details.push(t.s(msg::SIZING_VERDICT_STILL_GROWING).into());
-        }
-        details.push(say!(t, msg::SIZING_VERDICT_OTHERWISE, quota, time));
+        (Some(steady), false) => say!(t, msg::SIZING_VERDICT_STEADY, history, size = size(steady)),
     }
-    details.extend(fastest.map(|term| {
+}
+
+/// Says that a run of `measured_seconds` has ended before the size levels off, or nothing.
+pub fn still_growing(t: T, projection: &Projection, measured_seconds: u32) -> &'static str {
+    let ends_early = !projection.reaches_quota && Some(measured_seconds) <= projection.history_seconds;
+    if ends_early { t.s(msg::SIZING_VERDICT_STILL_GROWING) } else { "" }
+}
+
+/// Says what makes the database grow, and what compaction prevents.
+pub fn causes(t: T, projection: &Projection) -> String {
+    let (quota, time) = (size(projection.quota_bytes), period(t, projection.seconds_to_quota));
+    let fastest = projection.terms.first().filter(|_| projection.seconds_to_quota > 0);
+    let mut sentences = Vec::new();
+    if !projection.reaches_quota {
+        sentences.push(say!(t, msg::SIZING_VERDICT_REACHES, quota, time));
+    }
+    sentences.extend(fastest.map(|term| {
         let share = format!("{:.0}", 100.0 * term.growth_share);
         say!(t, msg::SIZING_VERDICT_GROWTH, resource = term.resource.name(), percent = share)
     }));
     if projection.reaches_quota && fastest.is_none_or(|term| term.resource != projection.largest) {
-        details.push(say!(t, msg::SIZING_VERDICT_LARGEST, resource = projection.largest.name()));
+        sentences.push(say!(t, msg::SIZING_VERDICT_LARGEST, resource = projection.largest.name()));
     }
-    Conclusion { headline, details }
+    t.join(&sentences.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 /// Formats a time in the largest unit of which it has at least two.
@@ -83,8 +93,8 @@ mod tests {
     use super::*;
     use protocol::sizing::{Latency, Resource};
 
-    fn text(conclusion: Conclusion) -> String {
-        format!("{} | {}", conclusion.headline, conclusion.details.join(" ")).replace('\u{a0}', " ")
+    fn text(sentences: [String; 2]) -> String {
+        sentences.join(" | ").replace('\u{a0}', " ")
     }
 
     #[test]
@@ -97,12 +107,13 @@ mod tests {
         };
         assert_eq!(
             text(latency(T::default(), &summary)),
-            "A typical write takes 52.5 ms | That is the median. 99% of the writes take at most 104.0 ms."
+            "A typical write takes 52.5 ms. | That is the median. 99% of the writes take at most 104.0 ms."
         );
-        assert_eq!(text(latency(T::default(), &Sample::default())), "No write was acknowledged | ");
+        assert_eq!(text(latency(T::default(), &Sample::default())), "No write was acknowledged. | ");
         assert_eq!(
             text(fan_out(T::default(), &summary)),
-            "Clients receive 1,250 watch events per second | etcd sends kube-apiserver 5.6 per second, for all resources."
+            "Clients receive 1,250 watch events per second. | \
+             etcd sends kube-apiserver 5.6 per second, for all resources."
         );
     }
 
@@ -124,13 +135,16 @@ mod tests {
             reaches_quota: false,
             largest: Resource::Pods,
         };
-        let headline = "With compaction, grows for 10 minutes and then stays at about 8.2 MB";
-        let otherwise = "Without compaction, the database would reach the 2.1 GB quota in about 3.5 days.";
+        let t = T::default();
         assert_eq!(
-            text(growth(T::default(), &projection, 600)),
-            format!("{headline} | This run ends by then, so its chart shows only the growth. {otherwise}")
+            text([growth(t, &projection), causes(t, &projection)]),
+            "With compaction, etcd would level off at about 8.2 MB after 10 minutes. | \
+             Without compaction, etcd would reach its 2.1 GB quota in about 3.5 days."
         );
-        assert_eq!(text(growth(T::default(), &projection, 1200)), format!("{headline} | {otherwise}"));
+        assert_eq!(
+            [600, 1200].map(|seconds| still_growing(t, &projection, seconds).is_empty()),
+            [false, true]
+        );
     }
 
     #[test]

@@ -10,6 +10,7 @@ use std::rc::Rc;
 use i18n::{T, msg, say};
 use yew::prelude::*;
 
+use super::size::Size;
 use crate::state::components::chart::{ChartData, MarkKind, Series, format_time};
 
 #[derive(Clone, Properties, PartialEq)]
@@ -19,12 +20,25 @@ pub struct Props {
     pub label: AttrValue,
     pub data: Rc<ChartData>,
     /// Charts of one group share the cursor.
+    #[prop_or_default]
     pub group: AttrValue,
     #[prop_or_default]
     pub table: bool,
 }
 
-/// A chart as wide as its parent. The CSS variable `--chart-height` sets the height of the plot.
+/// Returns the figure of a view whose charts take the space that there is, below a row of controls.
+pub fn frame(controls: Option<Html>, content: Html) -> Callback<Size, Html> {
+    Callback::from(move |size: Size| {
+        html! {
+            <div class="chart-frame" style={format!("--available:{}px", size.height)}>
+                { controls.clone().map(|controls| html! { <div class="chart-controls">{ controls }</div> }) }
+                { content.clone() }
+            </div>
+        }
+    })
+}
+
+/// A chart that fills its parent, which is a column.
 #[component(Chart)]
 pub fn chart(props: &Props) -> Html {
     if props.table {

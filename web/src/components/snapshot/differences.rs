@@ -1,5 +1,6 @@
 //! The objects that differ between an opened file and another state, from which some can be exported.
 
+use i18n::headline::{Headline, Tone};
 use i18n::{T, backup, msg, num, say};
 use protocol::backup::{Change, ChangeKind};
 use protocol::query::DifferencesQuery;
@@ -9,9 +10,12 @@ use yew::prelude::*;
 use super::export;
 use crate::actions::snapshot::dispatch;
 use crate::components::diff::DiffView;
+use crate::components::size::Size;
+use crate::components::view_layout::ViewLayout;
 use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::components::snapshot::{Comparison, Snapshot, SnapshotAction};
+use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 
 /// The number of a namespace's changes that are shown until the user asks for more.
@@ -56,13 +60,10 @@ pub fn differences_view(Props { ui, state, comparison }: &Props) -> Html {
     let [lead, rest] = backup::comparison(t, summary);
     let count = groups.iter().map(|group| marks.count(group)[1]).sum();
     let chosen = Chosen::Compared(baseline, (*marks).clone());
-    html! {
-        <div class="backup-view" data-cell="differences">
-            <div class="headline-bar">
-                <p><b>{ lead }</b>{ " " }{ rest }</p>
-                <span class="label">{ format!("{earlier} → {later}") }</span>
-                { end }
-            </div>
+    let headline = Headline::new(Tone::Plain, lead, format!("{earlier} → {later}"));
+    let content = html! {
+        <>
+            <p class="backup-body ink2">{ rest }</p>
             if summary.are_different_clusters {
                 <p class="notice warning" role="alert">{ t.s(msg::BACKUP_OTHER_CLUSTER) }</p>
             }
@@ -94,8 +95,16 @@ pub fn differences_view(Props { ui, state, comparison }: &Props) -> Html {
                     { export::option(ui, state) }
                 </div>
             }
-        </div>
-    }
+        </>
+    };
+    let figure = move |Size { height, .. }| {
+        html! {
+            <div class="backup-view" data-cell="differences" style={format!("height:{height}px")}>
+                { content.clone() }
+            </div>
+        }
+    };
+    html! { <ViewLayout ui={ui.clone()} {headline} tools={vec![(Tool::Chooser, end)]} {figure} /> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,20 +1,11 @@
-//! The Metrics view's *Details*: what the selected metric measures, and how to read it without the chart.
+//! The detail: what the selected metric measures, and how to read it without the chart.
 
-use i18n::{msg, say};
+use i18n::{T, msg, say};
 use protocol::Profile;
-use protocol::query::metrics::{Aggregation, METRICS, Metric, Program, STORAGE_SIZE};
+use protocol::query::metrics::{Aggregation, Metric, Program, STORAGE_SIZE};
 use yew::prelude::*;
 
-use crate::query::{self, use_query};
-use crate::state::views::metrics::MetricsSelection;
-use crate::ui::Ui;
-
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-    pub selection: MetricsSelection,
-    pub profile: Profile,
-}
+use crate::state::views::metrics::MetricChart;
 
 /// Returns the names that a metric had in earlier Kubernetes versions, the latest first.
 fn former_names(name: &str) -> &'static [&'static str] {
@@ -34,23 +25,17 @@ fn promql(metric: &Metric, window: u32, percentile: u8) -> String {
         Aggregation::Value | Aggregation::Size => format!("sum by (instance) ({name})"),
         Aggregation::ByResource => format!("max by (group, resource) ({name})"),
         Aggregation::Percentiles => {
-            let (by, percentile) = match metric.program {
-                Program::Etcd => ("instance, le", percentile),
-                Program::ApiServer => ("le", 99),
-            };
+            let by = if metric.program == Program::Etcd { "instance, le" } else { "le" };
             let q = f64::from(percentile) / 100.0;
             format!("histogram_quantile({q}, sum by ({by}) (rate({name}_bucket[{window}s])))")
         }
     }
 }
 
-#[component(Definition)]
-pub fn definition(Props { ui, selection, profile }: &Props) -> Html {
-    let metrics = use_query(Some(query::metrics(*selection))).found();
-    let Some(window) = metrics.as_ref().map(|metrics| &metrics.window) else { return Html::default() };
-    let (t, metric) = (ui.t, &METRICS[selection.metric]);
-    let name = metric.name;
-    let chart = match metric.aggregation {
+/// Renders the detail. `window` is the number of seconds that a rate or a percentile covers.
+pub fn panel(t: T, chart: &MetricChart, window: u32, profile: Profile) -> Html {
+    let metric = chart.metric();
+    let lines = match metric.aggregation {
         Aggregation::Rate | Aggregation::ByteRate => say!(t, msg::METRICS_CHART_RATE, n = window),
         Aggregation::Value | Aggregation::Size => t.s(msg::METRICS_CHART_VALUE).into(),
         Aggregation::ByResource => t.s(msg::METRICS_CHART_RESOURCES).into(),
@@ -64,24 +49,25 @@ pub fn definition(Props { ui, selection, profile }: &Props) -> Html {
     let code = |term: &'static str, text: String| {
         html! { <div><dt>{ term }</dt><dd><code lang="en">{ text }</code></dd></div> }
     };
-    let former = former_names(name);
+    let former = former_names(metric.name);
     html! {
-        <div
-            class="scroll pad metric-definition"
-            tabindex="0"
-            role="group"
-            aria-label={i18n::metrics::title(t, name)}
-        >
-            <h3>{ i18n::metrics::title(t, name) }</h3>
-            <p>{ i18n::metrics::about(t, name) }</p>
-            <dl class="facts">
-                { code(t.s(msg::METRICS_NAME), metric.selector()) }
-                if !former.is_empty() { { code(t.s(msg::METRICS_FORMER), former.join(", ")) } }
-                <div><dt>{ t.s(msg::START_PROCESS) }</dt><dd lang="en">{ process }</dd></div>
-                <div><dt>{ t.s(msg::METRICS_CHART) }</dt><dd>{ chart }</dd></div>
-                { code("PromQL", promql(metric, *window, selection.percentile)) }
-                { code(t.s(msg::METRICS_COMMAND), format!("{scrape} | grep ^{}", metric.family)) }
-            </dl>
-        </div>
+        <section class="detail-panel chart-detail metric-definition" aria-labelledby="metric-name">
+            <header>
+                <h2 id="metric-name" lang="en">
+                    <span class={classes!("detail-name", super::part(metric.program))}>{ process }</span>
+                    { " " }
+                    <code>{ metric.selector() }</code>
+                </h2>
+            </header>
+            <div class="scroll" tabindex="0" role="group" aria-labelledby="metric-name">
+                <p>{ i18n::metrics::about(t, metric.name) }</p>
+                <dl class="facts">
+                    { code("PromQL", promql(metric, window, chart.percentile)) }
+                    { code(t.s(msg::METRICS_COMMAND), format!("{scrape} | grep ^{}", metric.family)) }
+                    <div><dt>{ t.s(msg::METRICS_CHART) }</dt><dd>{ lines }</dd></div>
+                    if !former.is_empty() { { code(t.s(msg::METRICS_FORMER), former.join(", ")) } }
+                </dl>
+            </div>
+        </section>
     }
 }

@@ -3,43 +3,39 @@
 //! A kind is marked by its name, a sign and a line style: `=` and solid, `≈` and dashed, `“` and double.
 
 use crate::state::components::chart::Unit;
-use i18n::{T, msg, num, say};
+use i18n::{T, msg, num, say, size};
 use protocol::lesson::SizingTab;
-use protocol::sizing::Tier;
+use protocol::sizing::{Parameters, Tier};
 use yew::prelude::*;
 
 pub const KINDS: [SizingTab; 3] = [SizingTab::Measured, SizingTab::Projected, SizingTab::Quoted];
-
-/// Returns the CSS class that gives a box the line style of a kind.
-pub fn class(kind: SizingTab) -> &'static str {
-    ["sizing-measured", "sizing-projected", "sizing-quoted"][kind as usize]
-}
 
 /// Returns the translated name of a kind of figure.
 pub fn name(t: T, kind: SizingTab) -> &'static str {
     t.s([msg::SIZING_MEASURED, msg::SIZING_PROJECTED, msg::SIZING_QUOTED][kind as usize])
 }
 
-/// Renders what a kind of figure is.
-pub fn definition(t: T, kind: SizingTab) -> Html {
-    let text =
+/// Renders a table beside what it means, and what its kind of figure is.
+pub fn explained(t: T, kind: SizingTab, text: String, table: Html) -> Html {
+    let about =
         [msg::SIZING_MEASURED_ABOUT, msg::SIZING_PROJECTED_ABOUT, msg::SIZING_QUOTED_ABOUT][kind as usize];
-    html! { <p class="sizing-definition">{ tag(t, kind) }<span>{ t.s(text) }</span></p> }
+    html! {
+        <div class="sizing-columns">
+            <div><p>{ text }</p><p class="label">{ tag(t, kind) }{ " " }{ t.s(about) }</p></div>
+            { table }
+        </div>
+    }
 }
 
 /// Renders the label of a kind of figure.
 pub fn tag(t: T, kind: SizingTab) -> Html {
+    let line = [None, Some("sizing-projected"), Some("sizing-quoted")][kind as usize];
     html! {
-        <span class={classes!("sizing-tag", class(kind))}>
+        <span class={classes!("sizing-tag", line)}>
             <span aria-hidden="true">{ ["= ", "≈ ", "“ "][kind as usize] }</span>
             { name(t, kind) }
         </span>
     }
-}
-
-/// Renders the definitions of all three kinds.
-pub fn legend(t: T) -> Html {
-    html! { <div class="sizing-legend">{ for KINDS.map(|kind| definition(t, kind)) }</div> }
 }
 
 /// Returns the translated name of a tier.
@@ -55,6 +51,15 @@ pub fn run_name(t: T, number: u32) -> String {
 /// Describes a cluster's size.
 pub fn cluster(t: T, nodes: u32, pods: u32) -> String {
     say!(t, msg::SIZING_CLUSTER, nodes = num(nodes), pods = num(pods))
+}
+
+/// Describes a cluster's size, and the settings that limit its database.
+pub fn setup(t: T, parameters: Parameters) -> String {
+    let (cluster, quota) = (cluster(t, parameters.nodes, parameters.pods), size(parameters.quota_bytes()));
+    match parameters.compaction_minutes {
+        0 => say!(t, msg::SIZING_SETUP_UNCOMPACTED, cluster, quota),
+        n => say!(t, msg::SIZING_SETUP, cluster, n, quota),
+    }
 }
 
 /// Formats a number with three significant digits, or all of its whole part.

@@ -1,20 +1,14 @@
-//! The fields of the parameters.
+//! The form of the parameters.
 
 use i18n::{T, msg, num, say, size, terms};
-use protocol::sizing::{Limit, Parameter, Parameters};
+use protocol::sizing::{Limit, Parameter, Parameters, Tier};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::dispatch;
+use super::{dispatch, figures, run_button};
 use crate::components::text_field::TextField;
-use crate::state::views::sizing::{Form, SizingAction};
-use crate::ui::{Ui, typed};
-
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-    pub form: Form,
-}
+use crate::state::views::sizing::{Form, Sizing, SizingAction};
+use crate::ui::{Seg, Ui, typed};
 
 fn label(t: T, parameter: Parameter) -> String {
     t.s(terms::sizing_parameter(parameter)).into()
@@ -37,10 +31,22 @@ pub fn differences(t: T, a: Parameters, b: Parameters) -> Vec<Vec<String>> {
     numbers.into_iter().chain([cache]).filter(|row| row[1] != row[2]).collect()
 }
 
-#[component(Fields)]
-pub fn fields(Props { ui, form }: &Props) -> Html {
+/// Renders the tiers, each of which sets all fields.
+fn tiers(ui: &Ui, form: &Form) -> Html {
+    let (t, ui) = (ui.t, ui.clone());
+    let names = Tier::ALL.map(|tier| figures::tier_name(t, tier)).into_iter();
+    let options: Vec<AttrValue> = names.chain([t.s(msg::SIZING_TIER_CUSTOM)]).map(Into::into).collect();
+    let choose = move |index: usize| {
+        let preset = Tier::ALL.get(index).map(|tier| SizingAction::Set(Form::new(tier.parameters())));
+        dispatch(&ui, preset.unwrap_or(SizingAction::Customize));
+    };
+    let chosen = form.tier.map_or(Tier::ALL.len(), |tier| tier as usize);
+    html! { <Seg label={t.s(msg::SIZING_TIER)} {options} {chosen} {choose} /> }
+}
+
+pub fn render(ui: &Ui, sizing: &Sizing) -> Html {
     use Parameter::*;
-    let t = ui.t;
+    let (t, form) = (ui.t, &sizing.form);
     let fields =
         |list: &[Parameter]| list.iter().map(|parameter| field(ui, form, *parameter)).collect::<Html>();
     let onchange = {
@@ -61,9 +67,14 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
         DurationMinutes,
     ];
     html! {
-        <>
+        <form class="sizing-form" aria-label={t.s(msg::SIZING_PARAMETERS)} novalidate=true>
+            <div class="chart-controls">
+                { tiers(ui, form) }
+                <span class="spacer" />
+                { run_button(ui, sizing, "button") }
+            </div>
             if !form.ignored.is_empty() {
-                <p class="sizing-refusal" role="alert">
+                <p class="label bad" role="alert">
                     { say!(t, msg::SIZING_IGNORED, parameters = form.ignored.join(", ")) }
                 </p>
             }
@@ -74,7 +85,7 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
             <fieldset>
                 <legend>{ t.s(msg::SIZING_GROUP_CONTROL_PLANE) }</legend>
                 { fields(&[Members, DiskLatencyMs, CompactionMinutes, QuotaMib]) }
-                <label class="sizing-field">
+                <label>
                     <span>{ t.s(msg::VIEW_CACHE) }</span>
                     <input
                         type="checkbox"
@@ -84,7 +95,7 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
                     />
                 </label>
             </fieldset>
-        </>
+        </form>
     }
 }
 
@@ -99,7 +110,7 @@ fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
     };
     html! {
         <div>
-            <label class="sizing-field">
+            <label>
                 <span>{ label(t, parameter) }</span>
                 <TextField>
                     <input
@@ -114,9 +125,9 @@ fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
                 </TextField>
             </label>
             if refused {
-                <p class="sizing-refusal" {id} role="alert">{ limit }</p>
+                <p class="label bad" {id} role="alert">{ limit }</p>
             } else if let Some(size) = as_size(form.parameters, parameter) {
-                <p class="sizing-size label">{ "= " }{ size }</p>
+                <p class="label">{ "= " }{ size }</p>
             }
         </div>
     }

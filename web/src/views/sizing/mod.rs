@@ -1,23 +1,29 @@
-//! Sizing: runs a separate cluster of a chosen size under load, and shows measured, projected and quoted figures.
+//! The Sizing view: runs a separate cluster of a chosen size under load, and charts the answer to one question.
+//!
+//! Before a run, the figure offers sizes and questions to start from. The form of all parameters is a tool.
 
+mod detail;
 mod figures;
 mod form;
-mod measured;
+mod notes;
 mod projected;
 mod quoted;
 mod results;
-mod summary;
+mod start;
 
-use i18n::{T, msg, num, say, size};
-use protocol::sizing::{MEMORY_LIMIT, Parameters, Phase, Plan, Progress, Tier};
+use i18n::msg;
+use protocol::lesson::Part;
+use protocol::sizing::Plan;
 use yew::prelude::*;
 
-use self::form::Fields;
-use self::results::Results;
+use crate::components::chart::frame;
+use crate::components::view_layout::{MenuItem, OpenTool, ViewLayout};
 use crate::dom::focus;
+use crate::host;
 use crate::state::view::ViewAction;
-use crate::state::views::sizing::{Form, Interruption, Question, Sizing, SizingAction, Status};
-use crate::ui::{Seg, Ui};
+use crate::state::views::parts::Tool;
+use crate::state::views::sizing::{Interruption, Sizing, SizingAction, Status};
+use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -30,211 +36,108 @@ fn dispatch(ui: &Ui, action: SizingAction) {
     ui.view.dispatch(ViewAction::Sizing(action));
 }
 
-/// Starts a run. Where the results are below the form, moving the focus also scrolls to them.
-fn start(ui: &Ui, plan: Plan) {
-    dispatch(ui, SizingAction::Start(plan));
-    focus(".sizing-results");
+/// Returns a handler for a control that replaces the figure, and itself with it. The view takes the focus.
+fn switch<E>(ui: &Ui, action: impl Fn() -> SizingAction + 'static) -> Callback<E> {
+    let ui = ui.clone();
+    Callback::from(move |_| {
+        dispatch(&ui, action());
+        focus("#region-main");
+    })
 }
 
 #[component(SizingView)]
 pub fn sizing_view(Props { ui, sizing, table }: &Props) -> Html {
-    let (t, plan) = (ui.t, sizing.form.plan());
-    let onsubmit = {
-        let (ui, running) = (ui.clone(), sizing.running().is_some());
-        move |e: SubmitEvent| {
-            e.prevent_default();
-            match plan {
-                None => _ = focus(".sizing-form [aria-invalid=true]"),
-                Some(plan) if !running => start(&ui, plan),
-                Some(_) => {}
-            }
-        }
-    };
-    // The summary of a run that was scaled down says the same as the offer.
-    let offered = plan.filter(|plan| plan.divisor > 1 && sizing.shown().is_none_or(|run| run.plan != *plan));
-    html! {
-        <div class="sizing">
-            { header(ui, sizing, plan) }
-            <div class="sizing-body">
-                <form
-                    class="sizing-form"
-                    id="sizing-form"
-                    aria-label={t.s(msg::SIZING_PARAMETERS)}
-                    novalidate=true
-                    {onsubmit}
-                >
-                    <Fields ui={ui.clone()} form={sizing.form.clone()} />
-                </form>
-                <div class="sizing-results" tabindex="0" role="group" aria-label={t.s(msg::SIZING_RESULTS)}>
-                    <div class="sizing-offer" role="status">
-                        if let Some(plan) = offered { { offer(t, plan) } }
-                    </div>
-                    if let Some(shown) = sizing.shown() {
-                        <Results
-                            ui={ui.clone()}
-                            runs={sizing.runs.clone()}
-                            shown={shown.clone()}
-                            compared={sizing.compared().cloned()}
-                            tab={sizing.tab}
-                            table={*table}
-                        />
-                    } else {
-                        { introduction(ui) }
-                    }
-                </div>
-            </div>
-        </div>
-    }
-}
-
-fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
-    let t = ui.t;
-    let tiers = Tier::ALL.map(|tier| figures::tier_name(t, tier));
-    let options: Vec<AttrValue> =
-        tiers.into_iter().chain([t.s(msg::SIZING_TIER_CUSTOM)]).map(Into::into).collect();
-    let choose = {
-        let ui = ui.clone();
-        move |index: usize| {
-            let preset = Tier::ALL.get(index).map(|tier| SizingAction::Set(Form::new(tier.parameters())));
-            dispatch(&ui, preset.unwrap_or(SizingAction::Customize));
-        }
+    let (t, shown) = (ui.t, sizing.shown());
+    let shows_form = sizing.shows_form() && ui.parts.offers(Tool::Chooser);
+    let open_tool = shows_form.then(|| OpenTool {
+        name: msg::SIZING_PARAMETERS,
+        back: if shown.is_some() { msg::SIZING_RESULTS } else { msg::VIEW_SIZING },
+        close: switch(ui, || SizingAction::ShowForm(false)),
+    });
+    let (figure, detail) = match shown {
+        _ if shows_form => (frame(None, form::render(ui, sizing)), detail::load(t)),
+        None => (frame(None, start::render(ui, sizing)), detail::load(t)),
+        Some(_) => (
+            frame(results::controls(ui, sizing), results::charts(t, sizing, *table)),
+            detail::runs(ui, sizing),
+        ),
     };
     let announcement = sizing.runs.last().map(|run| match run.status {
         Status::Running(_) => t.s(msg::SIZING_STATUS_RUNNING),
         Status::Done { .. } => t.s(msg::SIZING_STATUS_DONE),
         Status::Interrupted(..) => t.s(msg::SIZING_STATUS_STOPPED),
     });
-    let (progress, button) = match sizing.running() {
-        Some((run, progress)) => {
-            let (ui, number) = (ui.clone(), run.number);
-            // The click must not go on to submit the form, when this has become the Run button.
-            let cancel = move |e: MouseEvent| {
-                e.prevent_default();
-                dispatch(&ui, SizingAction::Interrupt(number, Interruption::Cancelled));
-            };
-            (
-                progress_bar(t, progress),
-                html! {
-                    <button class="button small" type="button" data-do="sizing-cancel" onclick={cancel}>
-                        { t.s(msg::SIZING_CANCEL) }
-                    </button>
-                },
-            )
-        }
-        None => {
-            let projects = plan.is_some_and(|plan| plan.divisor > 1);
-            let label = if projects { t.s(msg::SIZING_PROJECT) } else { t.s(msg::SIZING_RUN) };
-            (
-                Html::default(),
-                html! {
-                    <button
-                        class="button small primary"
-                        type="submit"
-                        form="sizing-form"
-                        data-do="sizing-run"
-                    >
-                        { label }
-                    </button>
-                },
-            )
-        }
-    };
-    html! {
-        <div class="panel-head">
-            <h3>{ t.s(msg::SIZING_TITLE) }</h3>
-            <Seg
-                label={t.s(msg::SIZING_TIER)}
-                {options}
-                chosen={sizing.form.tier.map_or(Tier::ALL.len(), |tier| tier as usize)}
-                {choose}
-            />
-            { button }
-            { progress }
+    let notes = html! {
+        <div class="sizing-notes">
             <span class="visually-hidden" role="status">{ announcement.unwrap_or_default() }</span>
+            { notes::render(ui, sizing, shows_form) }
         </div>
-    }
-}
-
-fn progress_bar(t: T, progress: &Progress) -> Html {
-    let (done, total) = (num(progress.done), num(progress.total));
-    let text = match progress.phase {
-        _ if progress.total == 0 => t.s(msg::SIZING_PROGRESS_START).to_owned(),
-        Phase::Load => say!(t, msg::SIZING_PROGRESS_LOAD, done, total),
-        Phase::Measure => say!(t, msg::SIZING_PROGRESS_MEASURE, done, total),
     };
     html! {
-        <span class="sizing-progress">
-            <progress max="100" value={progress.percent.to_string()} aria-label={t.s(msg::SIZING_PROGRESS)} />
-            <span class="label">{ text }</span>
-        </span>
+        <ViewLayout
+            ui={ui.clone()}
+            headline={sizing.headline(t)}
+            headline_part={shown.and_then(|run| run.report()).map(|_| Part::Conclusion.name())}
+            {open_tool}
+            menu={if shows_form { Vec::new() } else { menu(ui, sizing, *table) }}
+            {notes}
+            {figure}
+            {detail}
+        />
     }
 }
 
-/// Explains that a run does not fit in memory, and what would be measured instead.
-fn offer(t: T, plan: Plan) -> Html {
-    let (memory, limit) = (size(plan.parameters.memory_estimate()), size(MEMORY_LIMIT));
-    let cluster = figures::cluster(t, plan.measured().nodes, plan.measured().pods);
-    html! {
-        <p class="sizing-warning" data-cell="offer">{ say!(t, msg::SIZING_OFFER, cluster, limit, memory) }</p>
+fn menu(ui: &Ui, sizing: &Sizing, table: bool) -> Vec<MenuItem> {
+    let item = |tool, name, label, choose| MenuItem { tool, name, label, is_on: None, choose };
+    let show = |number| switch(ui, move || SizingAction::Show(number));
+    let Some(run) = sizing.shown() else {
+        let last = sizing.runs.last().map(|last| show(Some(last.number)));
+        return Vec::from_iter(
+            last.map(|show| item(Tool::Chooser, "sizing-results", msg::SIZING_RESULTS, show)),
+        );
+    };
+    let mut items =
+        vec![item(Tool::Chooser, "sizing-start", msg::SIZING_START, show(None)), MenuItem::table(ui, table)];
+    if let Status::Done { csv, .. } = &run.status {
+        let (name, csv) = (format!("etcdscope-sizing-{}.csv", run.number), csv.clone());
+        let download = Callback::from(move |()| host::download(&name, csv.as_bytes()));
+        items.push(item(Tool::Table, "sizing-csv", msg::SIZING_EXPORT, download));
     }
+    items
 }
 
-/// Renders what is shown before the first run: questions that each set the parameters and start one.
-fn introduction(ui: &Ui) -> Html {
-    let t = ui.t;
-    let [small, medium, _] = Tier::ALL.map(Tier::parameters);
-    let examples = [
-        (
-            "quota",
-            Question::Size,
-            say!(t, msg::SIZING_EXAMPLE_QUOTA, quota = size(medium.quota_bytes())),
-            Parameters { compaction_minutes: 0, ..medium },
-        ),
-        (
-            "disk",
-            Question::Latency,
-            t.s(msg::SIZING_EXAMPLE_DISK).into(),
-            Parameters { disk_latency_ms: 50, ..small },
-        ),
-        (
-            "watchers",
-            Question::FanOut,
-            t.s(msg::SIZING_EXAMPLE_WATCHERS).into(),
-            Parameters { watchers: 100, ..small },
-        ),
-    ];
-    html! {
-        <div class="sizing-introduction">
-            <p>{ t.s(msg::SIZING_INTRODUCTION) }</p>
-            <h4>{ t.s(msg::SIZING_EXAMPLES) }</h4>
-            <ul>
-                { for examples.map(|(name, question, text, parameters)| {
-                let ui = ui.clone();
-                let onclick = move |_| {
-                    dispatch(&ui, SizingAction::Ask(question, parameters));
-                    start(&ui, Plan::new(parameters, MEMORY_LIMIT));
-                };
-                html! { <li><button class="button" data-example={name} {onclick}>{ text }</button></li> }
-            }) }
-            </ul>
-            { figures::legend(t) }
-        </div>
-    }
+/// Renders the button that opens the form.
+fn parameters_button(ui: &Ui, class: &'static str) -> Option<Html> {
+    let onclick = switch(ui, || SizingAction::ShowForm(true));
+    ui.parts.offers(Tool::Chooser).then(|| {
+        html! {
+            <button {class} data-do="sizing-parameters" {onclick}>{ ui.t.s(msg::SIZING_PARAMETERS) }</button>
+        }
+    })
 }
 
-/// Renders the *Details*, which describe the load.
-pub fn detail(t: T) -> Html {
-    let items = [
-        msg::SIZING_LOAD_NODES,
-        msg::SIZING_LOAD_PODS,
-        msg::SIZING_LOAD_UPDATES,
-        msg::SIZING_LOAD_REST,
-        msg::SIZING_LOAD_SEPARATE,
-    ];
-    html! {
-        <div class="sizing-detail scroll" tabindex="0" role="group" aria-label={t.s(msg::SIZING_LOAD_TITLE)}>
-            <h3>{ t.s(msg::SIZING_LOAD_TITLE) }</h3>
-            <ul>{ for items.map(|key| html! { <li>{ t.s(key) }</li> }) }</ul>
-        </div>
-    }
+/// Renders the button that runs what the form describes, or cancels the run in progress.
+fn run_button(ui: &Ui, sizing: &Sizing, class: &'static str) -> Option<Html> {
+    let run = |plan: Option<Plan>| match plan {
+        Some(plan) => switch(ui, move || SizingAction::Start(plan)),
+        None => Callback::from(|_| _ = focus(".sizing-form [aria-invalid=true]")),
+    };
+    let (running, plan) = (sizing.running().map(|(run, _)| run.number), sizing.form.plan());
+    let (name, label, onclick) = match (running, plan) {
+        (Some(number), _) => {
+            let cancel = switch(ui, move || SizingAction::Interrupt(number, Interruption::Cancelled));
+            ("sizing-cancel", msg::SIZING_CANCEL, cancel)
+        }
+        (None, Some(Plan { divisor: 2.., .. })) => ("sizing-run", msg::SIZING_PROJECT, run(plan)),
+        (None, _) => ("sizing-run", msg::SIZING_RUN, run(plan)),
+    };
+    // The form must not be submitted: Enter in a field clicks its submit button.
+    let onclick = onclick.reform(|e: MouseEvent| e.prevent_default());
+    let (class, kind) = match running {
+        Some(_) => (classes!(class), "button"),
+        None => (classes!(class, "primary"), "submit"),
+    };
+    ui.parts
+        .offers(Tool::Operations)
+        .then(|| html! { <button {class} type={kind} data-do={name} {onclick}>{ ui.t.s(label) }</button> })
 }

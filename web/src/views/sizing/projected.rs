@@ -1,35 +1,23 @@
 //! The projected figures: the growth of the database, its formulas with their numbers, and larger clusters.
 
-use std::rc::Rc;
-
 use i18n::{T, msg, num, size};
+use protocol::lesson::SizingTab;
 use protocol::sizing::{Projection, Report, Term};
 use yew::prelude::*;
 
 use super::figures::{self, bytes_per_second, decimal};
-use crate::components::chart::Chart;
-use crate::state::components::chart::{ChartData, Series, Stroke, Threshold, Unit};
-use i18n::sizing::period;
+use i18n::sizing::{self, period};
 
-/// The number of intervals on the chart's time axis.
-const STEPS: u32 = 50;
-
-/// Renders a run's projections. With `table`, a table replaces the chart.
-pub fn render(t: T, report: &Report, table: bool) -> Html {
+/// Renders a run's projections.
+pub fn render(t: T, report: &Report) -> Html {
     let projection = &report.projected.requested;
-    let label = t.s(msg::SIZING_CHART_GROWTH);
     html! {
         <>
-            <h4>{ t.s(msg::SIZING_TERMS) }</h4>
-            { terms(t, projection) }
-            <h4>{ t.s(msg::SIZING_FORMULA) }</h4>
+            { figures::explained(t, SizingTab::Projected, sizing::causes(t, projection), terms(t, projection)) }
+            <h3>{ t.s(msg::SIZING_FORMULA) }</h3>
             { formulas(t, projection) }
-            if projection.seconds_to_quota > 0 {
-                <h4>{ label }</h4>
-                <Chart {t} {label} data={Rc::new(growth(t, projection))} group="sizing-projection" {table} />
-            }
             if !report.projected.larger.is_empty() {
-                <h4>{ t.s(msg::SIZING_LARGER) }</h4>
+                <h3>{ t.s(msg::SIZING_LARGER) }</h3>
                 { larger(t, &report.projected.larger) }
             }
         </>
@@ -94,7 +82,7 @@ fn formulas(t: T, p: &Projection) -> Html {
         <>
             <dl class="sizing-formulas" data-cell="formulas">
                 { for lines.into_iter().map(|(words, numbers, result)| html! {
-                <div><dt>{ t.s(words) }</dt><dd>{ numbers }{ " " }<b>{ format!("≈\u{a0}{result}") }</b></dd></div>
+                <div><dt class="ink2">{ t.s(words) }</dt><dd>{ numbers }{ " " }<b>{ format!("≈\u{a0}{result}") }</b></dd></div>
             }) }
             </dl>
             <p class="label">{ t.s(msg::SIZING_FORMULA_OVERHEAD) }</p>
@@ -105,25 +93,6 @@ fn formulas(t: T, p: &Projection) -> Html {
 /// Formats the exact size of one object or change.
 fn bytes(value: f64) -> String {
     format!("{}\u{a0}B", num(value.round() as u64))
-}
-
-/// Returns the projected size until the quota is reached, with and without compaction.
-fn growth(t: T, p: &Projection) -> ChartData {
-    let times: Vec<f64> =
-        (0..=STEPS).map(|step| p.seconds_to_quota as f64 * f64::from(step) / f64::from(STEPS)).collect();
-    let line = |label: &str, ceiling: u64, color| {
-        let size =
-            |time: &f64| (p.initial_bytes as f64 + p.growth_bytes_per_second * time).min(ceiling as f64);
-        Series {
-            stroke: Stroke::Dashed,
-            ..Series::new(label.to_owned(), times.iter().map(size).collect(), color)
-        }
-    };
-    let mut series = vec![line(t.s(msg::SIZING_SERIES_UNCOMPACTED), p.quota_bytes, 0)];
-    series.extend(p.steady_bytes.map(|steady| line(t.s(msg::SIZING_SERIES_COMPACTED), steady, 2)));
-    let quota = p.quota_bytes as f64;
-    let threshold = Some(Threshold { label: t.s(msg::STORAGE_QUOTA).into(), value: quota });
-    ChartData { unit: Unit::Bytes, times, series, threshold, marks: Vec::new(), min_top: quota }
 }
 
 fn larger(t: T, projections: &[Projection]) -> Html {

@@ -1,6 +1,7 @@
 //! The quoted figures: published hardware recommendations.
 
 use i18n::{T, msg, num, say};
+use protocol::lesson::SizingTab;
 use protocol::sizing::{Quoted, Recommendation};
 use yew::prelude::*;
 
@@ -34,10 +35,6 @@ pub fn render(t: T, quoted: &Quoted) -> Html {
         None => t.s(msg::SIZING_QUOTED_BEYOND).into(),
     };
     let rows = quoted.rows.iter().map(row).collect();
-    html! {
-        <>
-            { figures::table(t.s(msg::SIZING_QUOTED), &head.map(|key| t.s(key)), rows, current) }
-            <p>{ fit }</p>
-        </>
-    }
+    let table = figures::table(t.s(msg::SIZING_QUOTED), &head.map(|key| t.s(key)), rows, current);
+    figures::explained(t, SizingTab::Quoted, fit, table)
 }

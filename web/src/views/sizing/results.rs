@@ -1,133 +1,83 @@
-//! The results of one run, or of two side by side.
+//! The chart of one run, or those of two side by side.
 
-use i18n::{T, msg};
+use std::rc::Rc;
+
+use i18n::{T, msg, num, say};
 use protocol::lesson::SizingTab;
-use protocol::sizing::Report;
-use web_sys::HtmlSelectElement;
+use protocol::sizing::{Phase, Progress};
 use yew::prelude::*;
 
-use super::figures::{self, KINDS, run_name};
-use super::{dispatch, form, measured, projected, quoted, summary};
-use crate::state::Ptr;
-use crate::state::views::sizing::{Run, SizingAction};
-use crate::ui::{Seg, TableToggle, Ui};
+use super::{dispatch, figures, parameters_button, run_button};
+use crate::components::chart::Chart;
+use crate::state::components::chart::ChartData;
+use crate::state::views::parts::Tool;
+use crate::state::views::sizing::{Question, Run, Sizing, SizingAction, Status, growth_chart};
+use crate::ui::{Seg, Ui};
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-    pub runs: Vec<Ptr<Run>>,
-    pub shown: Ptr<Run>,
-    pub compared: Option<Ptr<Run>>,
-    pub tab: SizingTab,
-    pub table: bool,
-}
-
-#[component(Results)]
-pub fn results(props: &Props) -> Html {
-    let Props { ui, shown, compared, tab, table, .. } = props;
-    let t = ui.t;
-    let runs: Vec<&Run> = compared.iter().chain([shown]).map(|run| &**run).collect();
-    let choose = {
-        let ui = ui.clone();
-        move |index: usize| dispatch(&ui, SizingAction::Tab(KINDS[index]))
-    };
-    let options = KINDS.map(|kind| AttrValue::from(figures::name(t, kind))).to_vec();
-    let per_report = |render: &dyn Fn(&Report) -> Html| -> Html {
-        let column = |run: &&Run| {
-            html! {
-                <div class={classes!("sizing-box", figures::class(*tab))}>
-                    if runs.len() > 1 { <h4>{ run_name(t, run.number) }</h4> }
-                    { run.report().map_or_else(|| summary::no_report(t, run), render) }
-                </div>
-            }
-        };
-        html! { <div class="sizing-columns">{ for runs.iter().map(column) }</div> }
-    };
-    html! {
-        <div class={classes!("sizing-runs", compared.is_some().then_some("sizing-pair"))}>
-            if props.runs.len() > 1 { { selectors(props) } }
-            if let [a, b] = runs[..] { { differences(t, a, b) } }
-            <div class="sizing-columns">
-                { for runs.iter().map(|run| summary::render(ui, run, shown.question)) }
-            </div>
-            <div class="sizing-tools">
-                <Seg label={t.s(msg::SIZING_KIND)} {options} chosen={*tab as usize} {choose} />
-                <span class="spacer" />
-                if *tab != SizingTab::Quoted { <TableToggle ui={ui.clone()} table={*table} /> }
-            </div>
-            { figures::definition(t, *tab) }
-            { match tab {
-                SizingTab::Measured => measured::render(t, &runs, shown.question, *table),
-                SizingTab::Projected => per_report(&|report| projected::render(t, report, *table)),
-                SizingTab::Quoted => per_report(&|report| quoted::render(t, &report.quoted)),
-            } }
-        </div>
-    }
-}
-
-/// Renders the choice of the run to show, and of the one to compare it with.
-fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
-    let t = ui.t;
-    // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
-    let option = |value: String, text: String, selected: bool| {
+/// Renders the choice of the question, and the buttons for the next run.
+pub fn controls(ui: &Ui, sizing: &Sizing) -> Option<Html> {
+    let names = [
+        msg::SIZING_QUESTION_SIZE,
+        msg::SIZING_QUESTION_WRITES,
+        msg::SIZING_QUESTION_FAN_OUT,
+        msg::SIZING_QUESTION_READS,
+        msg::SIZING_QUESTION_LATENCY,
+    ];
+    let (options, chooser) = (names.map(|key| AttrValue::from(ui.t.s(key))).to_vec(), ui.clone());
+    let choose = move |index: usize| dispatch(&chooser, SizingAction::Question(Question::ALL[index]));
+    ui.parts.offers(Tool::Tabs).then(|| {
         html! {
-            <option key={format!("{value}-{selected}")} value={value.clone()} {selected}>{ text }</option>
+            <>
+                <Seg label={ui.t.s(msg::METRICS_CHART)} {options} chosen={sizing.question as usize} {choose} />
+                <span class="spacer" />
+                { parameters_button(ui, "button small") }
+                { run_button(ui, sizing, "button small") }
+            </>
         }
-    };
-    let of_run = |run: &Ptr<Run>, selected| {
-        let cluster = figures::cluster(t, run.plan.parameters.nodes, run.plan.parameters.pods);
-        option(run.number.to_string(), format!("{}: {cluster}", run_name(t, run.number)), selected)
-    };
-    let onchange = |action: fn(Option<u32>) -> Option<SizingAction>| {
-        let ui = ui.clone();
-        move |e: Event| {
-            if let Some(action) = action(e.target_unchecked_into::<HtmlSelectElement>().value().parse().ok())
-            {
-                dispatch(&ui, action);
+    })
+}
+
+pub fn charts(t: T, sizing: &Sizing, table: bool) -> Html {
+    let runs = sizing.selected_runs();
+    let figure = |(run, measured): (&&Run, ChartData)| {
+        let projection = run.growth().filter(|_| sizing.shows_projection());
+        let (kind, title, data) = match projection {
+            Some(projection) => {
+                (SizingTab::Projected, t.s(msg::SIZING_CHART_GROWTH), growth_chart(t, projection))
             }
+            None => (SizingTab::Measured, sizing.question.title(t), measured),
+        };
+        let label = match runs.len() {
+            1 => title.to_owned(),
+            _ => format!("{} · {title}", figures::run_name(t, run.number)),
+        };
+        html! {
+            <figure data-run={run.number.to_string()} data-done={run.report().is_some().to_string()}>
+                <figcaption class="chart-controls">
+                    { figures::tag(t, kind) }
+                    <span class="spacer">{ &label }</span>
+                    if let Status::Running(progress) = &run.status { { progress_bar(t, progress) } }
+                </figcaption>
+                <Chart {t} {label} data={Rc::new(data)} group="sizing" {table} />
+            </figure>
         }
     };
-    let none = option(String::new(), t.s(msg::SIZING_COMPARE_NONE).into(), compared.is_none());
-    let others =
-        runs.iter().filter(|run| *run != shown).map(|run| of_run(run, Some(run) == compared.as_ref()));
     html! {
-        <div class="sizing-tools">
-            <label>
-                { t.s(msg::SIZING_SHOW) }
-                <select
-                    autocomplete="off"
-                    class="small"
-                    name="shown"
-                    onchange={onchange(|number| number.map(SizingAction::Show))}
-                >
-                    { for runs.iter().map(|run| of_run(run, run == shown)) }
-                </select>
-            </label>
-            <label>
-                { t.s(msg::SIZING_COMPARE) }
-                <select
-                    autocomplete="off"
-                    class="small"
-                    name="compared"
-                    onchange={onchange(|number| Some(SizingAction::Compare(number)))}
-                >
-                    { for std::iter::once(none).chain(others) }
-                </select>
-            </label>
-        </div>
+        <div class="sizing-charts">{ for runs.iter().zip(sizing.question.charts(t, &runs)).map(figure) }</div>
     }
 }
 
-fn differences(t: T, a: &Run, b: &Run) -> Html {
-    let rows = form::differences(t, a.plan.parameters, b.plan.parameters);
-    let title = t.s(msg::SIZING_DIFFERENCES);
+fn progress_bar(t: T, progress: &Progress) -> Html {
+    let (done, total) = (num(progress.done), num(progress.total));
+    let text = match progress.phase {
+        _ if progress.total == 0 => t.s(msg::SIZING_PROGRESS_START).to_owned(),
+        Phase::Load => say!(t, msg::SIZING_PROGRESS_LOAD, done, total),
+        Phase::Measure => say!(t, msg::SIZING_PROGRESS_MEASURE, done, total),
+    };
     html! {
-        <div class="sizing-differences" data-cell="differences">
-            if rows.is_empty() {
-                <p class="ink2">{ t.s(msg::SIZING_DIFFERENCES_NONE) }</p>
-            } else {
-                { figures::table(title, &[title, &run_name(t, a.number), &run_name(t, b.number)], rows, None) }
-            }
-        </div>
+        <>
+            <span class="label">{ text }</span>
+            <progress max="100" value={progress.percent.to_string()} aria-label={t.s(msg::SIZING_PROGRESS)} />
+        </>
     }
 }

@@ -1,6 +1,11 @@
 //! The state of the Metrics view.
 
-use protocol::query::metrics::{METRICS, MetricsTab, TimeRange};
+mod charts;
+mod reading;
+
+use protocol::query::metrics::{METRICS, MetricsTab, Program, TimeRange};
+
+pub use self::charts::MetricChart;
 
 /// What the Metrics view shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,8 +47,22 @@ impl MetricsSelection {
         }
     }
 
+    /// Returns the selection with a metric that the cluster has: without an API server, one of etcd's.
+    pub fn available(self, has_api_server: bool) -> MetricsSelection {
+        let in_tab = self.tab().metrics().map(|(index, _)| index);
+        let mut candidates = std::iter::once(self.metric).chain(in_tab).chain(0..METRICS.len());
+        let metric = candidates.find(|index| has_api_server || METRICS[*index].program == Program::Etcd);
+        MetricsSelection { metric: metric.unwrap_or(self.metric), ..self }
+    }
+
     /// Returns the tab of the selected metric.
     pub fn tab(self) -> MetricsTab {
         METRICS[self.metric].tab
     }
+}
+
+#[test]
+fn a_cluster_without_an_api_server_shows_a_metric_of_etcd() {
+    let tab = |metric| MetricsSelection { metric, ..MetricsSelection::default() }.available(false).tab();
+    assert_eq!([0, METRICS.len() - 1].map(tab), [MetricsTab::Disk, MetricsTab::Database]);
 }

@@ -1,23 +1,39 @@
 //! The Sizing view: the parameters being edited, and the runs. They outlast the user's cluster, but not the page.
 
-use protocol::lesson::SizingTab;
-use protocol::sizing::{MEMORY_LIMIT, Parameter, Parameters, Plan, Progress, Report, Sample, Tier, Update};
+mod charts;
+mod headline;
 
+use protocol::lesson::SizingTab;
+use protocol::sizing::{
+    MEMORY_LIMIT, Parameter, Parameters, Plan, Progress, Projection, Report, Sample, Tier, Update,
+};
+
+pub use self::charts::growth_chart;
 use crate::Ptr;
 
 /// The number of runs that are kept for comparison.
 const MAX_RUNS: usize = 8;
 
-/// What the user wants to know from a run. Its answer and its chart come first.
+/// What the user wants to know from a run. It decides the headline and the chart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Question {
     /// How large does the database get?
     #[default]
     Size,
-    /// How long do writes take?
-    Latency,
+    /// How much is written?
+    Writes,
     /// How many watch events are sent?
     FanOut,
+    /// How many reads reach etcd?
+    Reads,
+    /// How long do writes take?
+    Latency,
+}
+
+impl Question {
+    /// Every question, in the order shown.
+    pub const ALL: [Question; 5] =
+        [Question::Size, Question::Writes, Question::FanOut, Question::Reads, Question::Latency];
 }
 
 /// The parameters as the user typed them.
@@ -111,6 +127,10 @@ impl Form {
         }
     }
 
+    fn has_problem(&self) -> bool {
+        !self.ignored.is_empty() || Parameter::ALL.into_iter().any(|parameter| self.is_refused(parameter))
+    }
+
     fn typed(&self, parameter: Parameter) -> Option<&str> {
         self.typed.iter().find(|(other, _)| *other == parameter).map(|(_, text)| text.as_str())
     }
@@ -159,8 +179,6 @@ pub struct Run {
     pub number: u32,
     /// What it measures.
     pub plan: Plan,
-    /// What it is to answer.
-    pub question: Question,
     /// How far it has got.
     pub status: Status,
 }
@@ -172,6 +190,11 @@ impl Run {
             Status::Done { report, .. } => Some(report),
             _ => None,
         }
+    }
+
+    /// Returns the projection of a finished run, unless the objects alone exceed the quota and leave no growth to draw.
+    pub fn growth(&self) -> Option<&Projection> {
+        Some(&self.report()?.projected.requested).filter(|projection| projection.seconds_to_quota > 0)
     }
 
     /// Returns the samples taken so far.
@@ -193,23 +216,28 @@ impl Run {
 pub struct Sizing {
     /// The parameters of the next run.
     pub form: Form,
-    /// What the next run is to answer. It lasts while the parameters are edited.
+    /// It lasts while the parameters are edited.
     pub question: Question,
-    /// The tab of the results.
+    /// The tab of the detail.
     pub tab: SizingTab,
     /// Oldest first. All but the last have a report.
     pub runs: Vec<Ptr<Run>>,
     /// The numbers of the selected run, and of the one beside it.
-    shown: u32,
+    shown: Option<u32>,
     compared: Option<u32>,
+    is_form_open: bool,
 }
 
 /// A change to the [`Sizing`].
 pub enum SizingAction {
     /// Replaces the whole form.
     Set(Form),
-    /// Replaces the form with the parameters of a question.
+    /// Replaces the form with the parameters of a question, and starts their run.
     Ask(Question, Parameters),
+    /// Selects a question about the same runs.
+    Question(Question),
+    /// Opens the form, or closes it and discards what it has refused.
+    ShowForm(bool),
     /// Keeps the values, but no longer as a tier's.
     Customize,
     /// Sets the text of a field.
@@ -226,8 +254,8 @@ pub enum SizingAction {
     Update(u32, Update),
     /// Ends the run with this number without a report.
     Interrupt(u32, Interruption),
-    /// Selects a run.
-    Show(u32),
+    /// Selects a run, or none.
+    Show(Option<u32>),
     /// Selects the run to compare with, or none.
     Compare(Option<u32>),
 }
@@ -236,28 +264,51 @@ impl Sizing {
     /// Applies an action.
     pub fn apply(&mut self, action: SizingAction) {
         match action {
-            SizingAction::Set(form) => (self.form, self.question) = (form, Question::Size),
+            SizingAction::Set(form) => {
+                (self.is_form_open, self.form, self.question) = (self.shows_form(), form, Question::Size)
+            }
             SizingAction::Ask(question, parameters) => {
-                (self.form, self.question) = (Form::new(parameters), question)
+                self.apply(SizingAction::Start(Plan::new(parameters, MEMORY_LIMIT)));
+                // The question about the size asks when the quota is reached, which only the projection shows.
+                self.tab =
+                    if question == Question::Size { SizingTab::Projected } else { SizingTab::Measured };
+                (self.form, self.question) = (Form::new(parameters), question);
+            }
+            SizingAction::Question(question) => (self.question, self.tab) = (question, SizingTab::Measured),
+            SizingAction::ShowForm(is_open) => {
+                if self.form.has_problem() {
+                    self.form = Form::new(self.form.parameters);
+                }
+                self.is_form_open = is_open;
             }
             SizingAction::Customize => self.form.tier = None,
-            SizingAction::Edit(parameter, text) => self.form.edit(parameter, text),
+            SizingAction::Edit(parameter, text) => {
+                self.is_form_open = true;
+                self.form.edit(parameter, text);
+            }
             SizingAction::WatchCache(on) => (self.form.parameters.watch_cache, self.form.tier) = (on, None),
+            SizingAction::Tab(SizingTab::Projected) => {
+                (self.tab, self.question) = (SizingTab::Projected, Question::Size)
+            }
             SizingAction::Tab(tab) => self.tab = tab,
             SizingAction::EnsureRun => {
                 if let Some(plan) = self.form.plan() {
                     let done = self.runs.iter().find(|run| run.plan == plan && run.report().is_some());
-                    self.apply(done.map_or(SizingAction::Start(plan), |run| SizingAction::Show(run.number)));
+                    self.apply(
+                        done.map_or(SizingAction::Start(plan), |run| SizingAction::Show(Some(run.number))),
+                    );
                 }
             }
             SizingAction::Start(plan) => {
-                self.shown = self.runs.last().map_or(1, |last| last.number + 1);
+                let number = self.runs.last().map_or(1, |last| last.number + 1);
+                (self.shown, self.is_form_open) = (Some(number), false);
+                self.form.ignored.clear();
                 self.runs.retain(|run| run.report().is_some());
                 if self.runs.len() == MAX_RUNS {
                     self.runs.remove(usize::from(self.compared == Some(self.runs[0].number)));
                 }
                 let status = Status::Running(Progress::default());
-                self.runs.push(Ptr::new(Run { number: self.shown, plan, question: self.question, status }));
+                self.runs.push(Ptr::new(Run { number, plan, status }));
             }
             SizingAction::Update(number, update) => self.advance(number, |samples| match update {
                 Update::Running(progress) => {
@@ -269,10 +320,10 @@ impl Sizing {
                 self.advance(number, |samples| Status::Interrupted(reason, samples));
             }
             SizingAction::Show(number) => {
-                if self.compared == Some(number) {
-                    self.compared = Some(self.shown);
+                if number.is_some() && self.compared == number {
+                    self.compared = self.shown;
                 }
-                self.shown = number;
+                (self.shown, self.is_form_open) = (number, false);
             }
             SizingAction::Compare(number) => self.compared = number,
         }
@@ -281,8 +332,24 @@ impl Sizing {
     /// Deselects the run of the form's parameters, which would give away the prediction of a restarted step.
     pub(crate) fn hide_conclusion(&mut self) {
         if self.shown().map(|run| run.plan) == self.form.plan() {
-            self.shown = 0;
+            self.shown = None;
         }
+    }
+
+    /// Reports whether the form is open. A link with a value that is not valid opens it.
+    pub fn shows_form(&self) -> bool {
+        self.is_form_open || self.form.has_problem()
+    }
+
+    /// Reports whether the chart is the projected growth of the selected run.
+    pub fn shows_projection(&self) -> bool {
+        self.tab == SizingTab::Projected && self.shown().is_some_and(|run| run.growth().is_some())
+    }
+
+    /// Returns the selected run, after the one that it is compared with.
+    pub fn selected_runs(&self) -> Vec<&Run> {
+        let compared = self.shown().and(self.compared());
+        compared.into_iter().chain(self.shown()).map(|run| &**run).collect()
     }
 
     /// Returns the run that is in progress.
@@ -296,7 +363,7 @@ impl Sizing {
 
     /// Returns the selected run.
     pub fn shown(&self) -> Option<&Ptr<Run>> {
-        self.runs.iter().find(|run| run.number == self.shown)
+        self.runs.iter().find(|run| Some(run.number) == self.shown)
     }
 
     /// Returns the run that it is compared with.
@@ -306,8 +373,7 @@ impl Sizing {
 
     fn advance(&mut self, number: u32, status: impl FnOnce(Vec<Sample>) -> Status) {
         let Some((run, progress)) = self.running().filter(|(run, _)| run.number == number) else { return };
-        let run =
-            Run { number, plan: run.plan, question: run.question, status: status(progress.samples.clone()) };
+        let run = Run { number, plan: run.plan, status: status(progress.samples.clone()) };
         self.runs.pop();
         self.runs.push(Ptr::new(run));
     }
@@ -361,12 +427,24 @@ mod tests {
     }
 
     #[test]
+    fn the_form_of_an_invalid_link_stays_open_until_it_is_closed() {
+        let form = Form::from_params(|name| (name == "pods").then(|| "many".into()));
+        let mut sizing = Sizing { form, ..Sizing::default() };
+        assert!(sizing.shows_form());
+        sizing.apply(SizingAction::Edit(Parameter::Pods, "5".into()));
+        assert!(sizing.shows_form());
+        sizing.apply(SizingAction::Edit(Parameter::Pods, "5x".into()));
+        sizing.apply(SizingAction::ShowForm(false));
+        assert_eq!((sizing.shows_form(), sizing.form.text(Parameter::Pods)), (false, "5".into()));
+    }
+
+    #[test]
     fn a_question_lasts_until_the_form_is_replaced() {
         let mut sizing = Sizing::default();
         let mut question_after = |action| {
             sizing.apply(action);
             sizing.apply(SizingAction::Start(sizing.form.plan().unwrap()));
-            sizing.shown().unwrap().question
+            sizing.question
         };
         assert_eq!(
             question_after(SizingAction::Ask(Question::Latency, Tier::Small.parameters())),

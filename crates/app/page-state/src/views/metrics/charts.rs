@@ -1,20 +1,67 @@
 //! Chooses the unit, labels and line styles of a metric's chart.
 
+use std::rc::Rc;
+
 use i18n::{T, msg};
 use protocol::query::metrics::{self, Aggregation, Line, METRICS, Metric, Metrics, Program, Subject};
 
-use crate::state::components::chart::{ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
+use crate::components::chart::{ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
 
 /// Processes often have equal values, and these keep a line visible under the next.
 const STROKES: [Stroke; 3] = [Stroke::Solid, Stroke::Dashed, Stroke::Dotted];
 
-/// Reports whether the chart compares the members at the selected percentile, instead of showing all percentiles.
-pub fn shows_one_percentile(metric: &Metric) -> bool {
+/// A metric with its samples.
+pub struct MetricChart {
+    /// Its index in [`METRICS`].
+    pub index: usize,
+    /// The highest percentile that is drawn, if it is a histogram.
+    pub percentile: u8,
+    /// Its lines.
+    pub data: Rc<ChartData>,
+}
+
+impl MetricChart {
+    /// Returns the charts of a tab. `percentile` applies where members are compared.
+    pub fn all(t: T, metrics: &Metrics, percentile: u8) -> Vec<MetricChart> {
+        let chart = |series: &metrics::Series| {
+            let percentile = if shows_one_percentile(&METRICS[series.metric]) { percentile } else { 99 };
+            MetricChart {
+                index: series.metric,
+                percentile,
+                data: data(t, metrics, series, percentile).into(),
+            }
+        };
+        metrics.series.iter().map(chart).collect()
+    }
+
+    /// Returns the metric.
+    pub fn metric(&self) -> &'static Metric {
+        &METRICS[self.index]
+    }
+
+    /// Returns the metric's name in plain words.
+    pub fn title(&self, t: T) -> &'static str {
+        i18n::metrics::title(t, self.metric().name)
+    }
+
+    /// Reports whether it compares the members at the selected percentile, instead of showing all percentiles.
+    pub fn shows_one_percentile(&self) -> bool {
+        shows_one_percentile(self.metric())
+    }
+
+    /// Reports whether it has a line for each of several processes.
+    pub(super) fn compares_processes(&self) -> bool {
+        let is_summed =
+            matches!(self.metric().aggregation, Aggregation::ByResource | Aggregation::Percentiles);
+        self.data.series.len() > 1 && (!is_summed || self.shows_one_percentile())
+    }
+}
+
+fn shows_one_percentile(metric: &Metric) -> bool {
     metric.aggregation == Aggregation::Percentiles && metric.program == Program::Etcd
 }
 
-/// Converts a metric's samples to a chart. `percentile` applies where members are compared.
-pub fn chart(t: T, all: &Metrics, series: &metrics::Series, percentile: u8) -> ChartData {
+fn data(t: T, all: &Metrics, series: &metrics::Series, percentile: u8) -> ChartData {
     let metric = &METRICS[series.metric];
     let seconds = |nanos: u64| nanos as f64 / 1e9;
     let shown = |line: &&Line| !shows_one_percentile(metric) || line.percentile == Some(percentile);
