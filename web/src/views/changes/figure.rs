@@ -25,7 +25,7 @@ pub struct Props {
 
 #[component(WriteFigure)]
 pub fn write_figure(Props { ui, selection, is_shared, size }: &Props) -> Html {
-    let (t, grid) = (ui.t, Grid::new(size.width, size.height));
+    let (t, grid) = (ui.t, Grid::new(size.width, size.height, ui.parts.detail));
     let figure =
         use_query(Some(ChangesFigureQuery { selection: selection.clone(), space: grid.space })).found();
     use_effect_with(figure.as_ref().map(|figure| figure.selected), |_| {

@@ -16,6 +16,8 @@ const NOW: i32 = 124;
 const MIN_ROWS: i32 = 4;
 /// The least and the greatest height of a row.
 const ROW: (i32, i32) = (24, 32);
+/// The greatest height of a row while the figure has the view to itself.
+const ROW_ALONE: i32 = 60;
 /// Below this width, the names and the states do not both fit beside the marks.
 const NARROW: i32 = 600;
 /// The height of a line above the marks.
@@ -47,11 +49,13 @@ pub struct Grid {
     height: i32,
     /// The height of the line above a row's marks.
     above: i32,
+    /// The greatest height of a row's marks.
+    max_row: i32,
 }
 
 impl Grid {
     /// Fits the figure to a width and a height.
-    pub fn new(width: i32, height: i32) -> Grid {
+    pub fn new(width: i32, height: i32, has_detail: bool) -> Grid {
         let height = height - HEAD - if width < NARROW { 2 * LEGEND } else { LEGEND };
         let (form, names, now, above) = if width >= NARROW {
             (Form::Wide, (width * 3 / 10 - 20).clamp(204, 360), NOW, 0)
@@ -63,12 +67,12 @@ impl Grid {
         let roomy = (height - DETAIL.1) / (ROW.1 + above);
         let rows = (height / (ROW.0 + above)).min(DETAIL.0).max(roomy).max(MIN_ROWS);
         let space = Space { rows: rows as usize, width: (width - 2 * MARGIN - names - now).max(100) as u32 };
-        Grid { form, names, space, height, above }
+        Grid { form, names, space, height, above, max_row: if has_detail { ROW.1 } else { ROW_ALONE } }
     }
 
     /// Returns the height of each of this many rows.
     pub fn row(self, rows: usize) -> i32 {
-        (self.height / rows.max(1) as i32 - self.above).clamp(ROW.0, ROW.1) + self.above
+        (self.height / rows.max(1) as i32 - self.above).clamp(ROW.0, self.max_row) + self.above
     }
 
     /// Returns the centre of a mark among this many rows, from the start of the axis and the top of the first row.
@@ -81,7 +85,8 @@ impl Grid {
 #[test]
 fn a_low_view_has_low_rows_and_a_phone_gives_the_axis_its_whole_width() {
     let sizes =
-        [(752, 340), (940, 170), (390, 300), (390, 60)].map(|(width, height)| Grid::new(width, height));
+        [(752, 340), (940, 170), (390, 300), (390, 60)].map(|(width, height)| Grid::new(width, height, true));
     let fitted = sizes.map(|grid| (grid.space.rows, grid.row(grid.space.rows), grid.space.width));
     assert_eq!(fitted, [(7, 32, 391), (5, 24, 522), (5, 44, 358), (4, 24, 214)]);
+    assert_eq!([true, false].map(|has_detail| Grid::new(940, 400, has_detail).row(4)), [32, 60]);
 }
