@@ -208,7 +208,8 @@ mod tests {
         assert_eq!(view.listed_folder(), None);
         view.apply_files(FilesAction::Prompt(Some(Prompt::New)));
         assert_eq!(view.listed_folder(), Some("~"));
-        assert_eq!(view.taken_names(&[]), [Taken { name: "a.yaml".into(), is_folder: false }]);
+        let unsaved = ["a.yaml", "b.yaml"].map(|name| Taken { name: name.into(), is_folder: false });
+        assert_eq!(view.taken_names(&[]), unsaved);
         view.panel = Some(Panel::Files);
         assert_eq!(view.listed_folder(), Some("/etc"));
         assert_eq!(view.taken_names(&[]), []);

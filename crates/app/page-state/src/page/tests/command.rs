@@ -87,7 +87,7 @@ fn the_views_of_writes_stay_on_the_newest_write_unless_a_command_is_chosen() {
     page.render();
     assert_eq!(named(&mut page), runs([4, 4, 2, 2, 2, 2]));
     let selected = &page.view.cluster;
-    assert_eq!((selected.keys.key.as_deref(), selected.keys.revision), (Some(&b"/2"[..]), None));
+    assert_eq!((selected.keys.key.as_deref(), selected.keys.revision), (Some(&b"/2"[..]), Some(2)));
     assert_eq!((&selected.encryption.compared[0], selected.changes.selection.scope), (&None, None));
     page.render();
     let (session, view) = (page.session.clone(), page.view.clone());
@@ -118,9 +118,9 @@ fn the_line_says_if_another_key_or_revision_is_drawn() {
     let key =
         Key { history, key: b"/1".into(), compacted: 0, revision: 5, omitted: [0; 2], writes: Vec::new() };
     let instead = |page: &Page| Instead::of(&page.session, &page.view, Some(&key), &[]);
-    assert_eq!(instead(&page), Some(Instead::Revision(5)));
-    page.act(ViewAction::Keys(KeysAction::Revision(Some(1))));
     assert_eq!(instead(&page), None);
+    page.act(ViewAction::Keys(KeysAction::Revision(None)));
+    assert_eq!(instead(&page), Some(Instead::Revision(5)));
     page.act(ViewAction::Keys(KeysAction::Select(Some(b"/other"[..].into()))));
     assert_eq!(instead(&page), Some(Instead::Key));
 }
