@@ -189,7 +189,7 @@ test("large subjects", async ({ open }) => {
   row("Bytes opens on a 1 MB value, ms", await reopen(page, "bytes", '.byte-row[data-f="data.big"]'), 300);
   await app.run("for i in $(seq 1000); do kubectl get --raw '/api/v1/pods?watch=1' >/dev/null & done; sleep 5");
   row("Watch cache opens on 1,000 watchers, ms", await reopen(page, "cache", ".watcher"), 300);
-  await app.expectText(".cache-path", /1,0\d\d watches/);
+  await app.expectText('[data-cell="watches"]', /1,0\d\d watches/);
 });
 
 test("commands", async ({ app, page }) => {

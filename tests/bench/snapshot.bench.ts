@@ -38,7 +38,8 @@ async function tabs(browser: Browser) {
 }
 
 async function choose(app: App, name: string) {
-  const [chooser] = await Promise.all([app.page.waitForEvent("filechooser"), app.do("open-snapshot")]);
+  const item = await app.viewMenuItem("open-snapshot");
+  const [chooser] = await Promise.all([app.page.waitForEvent("filechooser"), app.click(item)]);
   await app.act(chooser.setFiles(path(name)));
 }
 

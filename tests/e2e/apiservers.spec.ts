@@ -46,12 +46,12 @@ test("a stopped server is not shown as writing plaintext", async ({ app }) => {
 test("a lagging watch cache is flagged", async ({ app }) => {
   await app.showView("cache");
   await selectServer(app, 2);
-  await app.expectText('[data-do="restart-server"]', "kube-apiserver-2");
+  await app.expectText(".flow-cache", "in kube-apiserver-2");
   await app.do("hold-reflector");
   await app.run("kubectl create secret generic a");
   await app.advanceTo('[data-cell="cache-lags"]');
   await app.select(".watch-cache .pick", "secrets");
-  await app.click(".cache-parts button");
+  await app.click('[data-cell="store"] button');
   await app.expectText(".cache-replicas", /kube-apiserver\s+1\s+\d+\s+kube-apiserver-2\s+0\s+behind/);
   await app.expectAccessible();
   await app.do("hold-reflector");

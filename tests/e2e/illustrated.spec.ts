@@ -145,7 +145,7 @@ test("the single file has it in Learn, and every section opens what it shows", a
   const phases = ["request", "admission", "key", "encode", "encrypt", "replicate", "store", "respond", "notify"];
   for (const id of [...phases, "read", "disk"]) {
     await app.click(link(id));
-    if (id === "disk") await app.expectText(".page-detail", page.match(/Page \d+/)![0]);
+    if (id === "disk") await app.expectText(".storage .detail-panel h2", page.match(/Page \d+/)![0]);
     else expect(await currentScreen(app)).toBe(id === "read" ? "decode" : id);
     if (id === "store") await app.expectText(".outcome-line", `revision ${revision}`);
     await app.click(".scenario-bar b a");

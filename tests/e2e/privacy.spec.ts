@@ -121,7 +121,7 @@ async function paste(app: App, box: string, text: string) {
 type Way = Record<"snapshot" | "snapshotConfig" | "value" | "key" | "config", (app: App) => Promise<void>>;
 
 const asText = (enter: typeof type): Way => ({
-  snapshot: (app) => app.upload('[data-do="open-snapshot"]', PRIVATE.fileName, SNAPSHOT),
+  snapshot: async (app) => app.upload(await app.viewMenuItem("open-snapshot"), PRIVATE.fileName, SNAPSHOT),
   snapshotConfig: (app) => enter(app, DECRYPT_BOX, CONFIGURATION),
   value: (app) => enter(app, VALUE_BOX, VALUE),
   key: (app) => enter(app, ".own .more input", PRIVATE.etcdKey),
@@ -192,7 +192,7 @@ test("a cluster on a snapshot leaves nothing in storage, links, files or request
   const expectNoTrace = async () => expect(found(await browserStorage(app))).toEqual(["typed"]);
   await write(app);
   await app.showView("storage");
-  await app.upload('[data-do="open-snapshot"]', PRIVATE.fileName, recording("monday.db.gz"));
+  await app.upload(await app.viewMenuItem("open-snapshot"), PRIVATE.fileName, recording("monday.db.gz"));
   await app.do("snapshot-decrypt");
   await paste(app, DECRYPT_BOX, recording("two-keys.yaml").toString());
   await app.do("snapshot-kubectl");
@@ -229,7 +229,7 @@ test("a cluster on a snapshot leaves nothing in storage, links, files or request
 
 test("undo does not bring back what was typed into the editor of a cluster on a snapshot", async ({ app }) => {
   await app.showView("storage");
-  await app.upload('[data-do="open-snapshot"]', PRIVATE.fileName, recording("monday.db.gz"));
+  await app.upload(await app.viewMenuItem("open-snapshot"), PRIVATE.fileName, recording("monday.db.gz"));
   await app.do("snapshot-kubectl");
   await app.showTab("editor");
   await app.click(".cm-content");
@@ -303,7 +303,7 @@ test("a browser's profile has nothing of a snapshot, whichever field it was type
     " ",
   );
   await app.showView("storage");
-  await app.upload('[data-do="open-snapshot"]', PRIVATE.fileName, recording("monday.db.gz"));
+  await app.upload(await app.viewMenuItem("open-snapshot"), PRIVATE.fileName, recording("monday.db.gz"));
   await app.do("snapshot-decrypt");
   await app.fill(DECRYPT_BOX, recording("two-keys.yaml").toString());
   await app.do("snapshot-kubectl");

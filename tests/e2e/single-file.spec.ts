@@ -25,7 +25,7 @@ test("the single file steps through a write, and keeps the cluster and the view"
   await app.act(app.page.goBack());
   await app.reload();
   expect(await app.run("kubectl get configmap kept -o name")).toBe("configmap/kept");
-  await app.click(".cache-parts button + button");
+  await app.click('[data-cell="ring"] .flow-name');
   await app.click(".watch-cache .term");
   await app.expectVisible(".words .on");
 });
@@ -50,7 +50,7 @@ test("the single file measures a cluster and opens a snapshot", async ({ open })
   await app.expectVisible(".sizing-charts canvas");
   await app.showView("storage");
   const snapshot = gunzipSync(readFileSync(new URL("../golden/snapshots/kubernetes.db.gz", import.meta.url)));
-  await app.upload('[data-do="open-snapshot"]', "backup.db", snapshot);
+  await app.upload(await app.viewMenuItem("open-snapshot"), "backup.db", snapshot);
   await app.expectText('[data-cell="keys"]', "400");
 });
 

@@ -9,11 +9,11 @@ import { JOURNEY, expect, test } from "./support/fixtures";
 const recording = (name: string) => readFileSync(new URL(`../golden/snapshots/${name}`, import.meta.url));
 const SNAPSHOT = gunzipSync(recording("kubernetes.db.gz"));
 const SECRET = "/registry/secrets/shop/encrypted";
-const OPEN = '[data-do="open-snapshot"]';
+const openItem = (app: App) => app.viewMenuItem("open-snapshot");
 
 test("a snapshot is shown read-only, and its values can be decrypted and exported", JOURNEY, async ({ open }) => {
   const app = await open({ view: "storage" });
-  await app.upload(OPEN, "backup.db", SNAPSHOT);
+  await app.upload(await openItem(app), "backup.db", SNAPSHOT);
   await app.expectText('[data-cell="keys"]', "400");
   await app.expectText(".snapshot-bar", "Read-only");
 
@@ -50,21 +50,22 @@ test("reading can be cancelled, and a damaged file names its page", async ({ ope
       }
     };
   });
-  const [chooser] = await Promise.all([app.page.waitForEvent("filechooser"), app.click(OPEN)]);
+  const item = await openItem(app);
+  const [chooser] = await Promise.all([app.page.waitForEvent("filechooser"), app.click(item)]);
   await chooser.setFiles(localFiles({ "backup.db": SNAPSHOT }));
   await app.click('.snapshot-bar[data-state="reading"] [data-do="snapshot-close"]');
   await app.expectAbsent(".snapshot-bar");
-  await app.upload(OPEN, "backup.db", SNAPSHOT.subarray(0, 50_000));
+  await app.upload(await openItem(app), "backup.db", SNAPSHOT.subarray(0, 50_000));
   await app.expectText('.snapshot-bar[data-state="failed"]', "page 12: the file is truncated");
 });
 
 test("gzip and k3s's zip open, and the terminal says what it queries", async ({ open }) => {
   const app = await open({ view: "storage" });
-  await app.upload(OPEN, "cut.gz", recording("kubernetes.db.gz").subarray(0, -1));
+  await app.upload(await openItem(app), "cut.gz", recording("kubernetes.db.gz").subarray(0, -1));
   await app.expectText(".snapshot-bar", "truncated or corrupt");
   await app.expectAbsent('.terminal [role="note"]');
   for (const type of ["gz", "zip"]) {
-    await app.drop(".listing", localFiles({ [`backup-${type}`]: recording(`kubernetes.db.${type}`) }));
+    await app.drop(".storage", localFiles({ [`backup-${type}`]: recording(`kubernetes.db.${type}`) }));
     await app.expectText('.snapshot-bar[data-state="shown"]', `backup-${type}`);
     await app.expectText('[data-cell="keys"]', "400");
   }
@@ -79,11 +80,12 @@ test("gzip and k3s's zip open, and the terminal says what it queries", async ({ 
 
 test("plaintext in free pages is reported for a snapshot, and is unknown for a simulated member", async ({ open }) => {
   const app = await open({ view: "storage" });
+  await app.click('.tabbed-detail .segmented :text("Space")');
   await app.select('[data-do="listing"]', "Unencrypted Secrets");
   await app.expectText(".unused-space", "The contents of free pages are not modelled here");
 
-  await app.upload(OPEN, "backup.db.gz", recording("plaintext-in-free-pages.db.gz"));
-  await app.click(app.locator(".findings button", "2 plaintext copies of Secrets in unused space"));
+  await app.upload(await openItem(app), "backup.db.gz", recording("plaintext-in-free-pages.db.gz"));
+  await app.click(app.locator(".finding", "2 plaintext copies of Secrets in unused space"));
   await app.expectText(".listing", "None in the stored revisions");
   await app.expectText(".unused-space", "Searched: 4 free pages");
   await expect(app.locator(".listing li", "secrets/default/s11")).toContainText("Page 5");
@@ -94,7 +96,7 @@ const OUTCOME = '[data-cell="snapshot-outcome"]';
 
 /** Opens Tuesday's snapshot, in which the namespace shop has been deleted, with its keys. */
 async function openTuesday(app: App) {
-  await app.upload(OPEN, "tuesday.db.gz", recording("tuesday.db.gz"));
+  await app.upload(await openItem(app), "tuesday.db.gz", recording("tuesday.db.gz"));
   await app.do("snapshot-decrypt");
   await app.fill('[data-do="snapshot-config"]', recording("two-keys.yaml").toString());
 }
@@ -147,7 +149,7 @@ test("a search finds deleted keys, and Encryption says which keys are in use", a
 
 /** Opens a snapshot with its keys in the Encryption view, and returns the row that has a text. */
 async function keyRow(app: App, file: string, config: string, text: string) {
-  await app.upload(OPEN, file, recording(file));
+  await app.upload(await openItem(app), file, recording(file));
   await app.do("snapshot-decrypt");
   await app.fill('[data-do="snapshot-config"]', recording(config).toString());
   await app.showView("encryption");

@@ -211,10 +211,15 @@ export class App {
     await this.click(`[data-menu="${item}"]`);
   }
 
-  /** Chooses an item of the view's menu. */
-  async tool(item: string) {
+  /** Opens the view's menu, and returns the selector of one of its items. */
+  async viewMenuItem(name: string) {
     await this.do("tools");
-    await this.click(`.tool-menu [data-menu="${item}"]`);
+    return `[data-menu="${name}"]`;
+  }
+
+  /** Chooses an item of the view's menu. */
+  async tool(name: string) {
+    await this.click(await this.viewMenuItem(name));
   }
 
   /** Opens a file of the cluster in the editor. */

@@ -33,6 +33,7 @@ pub mod size;
 pub mod size_bar;
 pub mod snapshot;
 pub mod splitter;
+pub mod tabbed_detail;
 pub mod tabs;
 pub mod terminal_pane;
 pub mod text;

@@ -39,6 +39,7 @@ use crate::state::inspected::Inspected;
 use crate::state::session::Session;
 use crate::state::view::{Subject, View};
 use crate::state::views::overview::picture::is_start_screen;
+use crate::state::views::watch_cache::user_write;
 use crate::store::Handle;
 use crate::ui::Ui;
 
@@ -158,6 +159,7 @@ pub fn main(
                 cluster={session.cluster.clone()}
                 now={session.progress.now}
                 selection={view.cluster.cache.clone()}
+                write={user_write(&session.path)}
                 {size}
                 {table}
                 {paused}
@@ -183,7 +185,6 @@ pub fn main(
                 selection={view.cluster.storage.clone()}
                 epoch={session.timeline.epoch}
                 {paused}
-                {size}
             />
         },
         ViewKind::Metrics => html! {

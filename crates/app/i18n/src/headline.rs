@@ -8,7 +8,7 @@ use protocol::query::network::{Network, Outlook};
 use protocol::query::raft::{Ahead, Refusal, Replication, Situation, UserWrite};
 use protocol::query::storage::{AlarmKind, Database};
 use protocol::query::versions::Versions;
-use protocol::query::watch_cache::Cache;
+use protocol::query::watch_cache::{Cache, CachedWrite};
 use protocol::query::{DataSource, Form, Keys, Member, Staleness, StoreCopy, StoredRow, Value};
 
 use crate::{T, msg, num, say, size};
@@ -329,7 +329,7 @@ fn raft_outlook(t: T, network: Network, outlook: Outlook, write: Option<&UserWri
 }
 
 /// Says what the watch cache in `server` holds, and whether etcd agrees.
-pub fn cache(t: T, source: &DataSource, cache: &Cache, server: &str) -> Headline {
+pub fn cache(t: T, source: &DataSource, cache: &Cache) -> Headline {
     let behind = cache.etcd.as_ref().map_or(0, |etcd| etcd.ahead);
     let lead = match cache.ready {
         true if cache.is_blocked() && behind > 0 => say!(t, msg::LINE_CACHE_BEHIND, n = num(behind)),
@@ -342,12 +342,30 @@ pub fn cache(t: T, source: &DataSource, cache: &Cache, server: &str) -> Headline
         _ if !cache.ready => (Tone::Warning, t.s(msg::LINE_CACHE_LISTING).into()),
         _ if cache.is_blocked() => (Tone::Warning, crate::cache::reflector(t, cache).1.into()),
         _ if cache.missed_restore => (Tone::Warning, t.s(msg::LINE_CACHE_RESTORED).into()),
+        (_, Some(0)) if let Some(CachedWrite { notified, watchers }) = cache.write => {
+            let rest = match watchers {
+                0 => t.s(msg::LINE_CACHE_UNWATCHED).into(),
+                all => say!(t, msg::LINE_CACHE_NOTIFIED, n = num(notified), all = num(all)),
+            };
+            return Headline::new(Tone::Plain, t.s(msg::LINE_CACHE_WRITE), rest);
+        }
         (Some(copy), Some(0)) => (Tone::Plain, say!(t, msg::LINE_CACHE_EQUAL, revision = num(copy.revision))),
         (Some(copy), Some(n)) => {
             (Tone::Warning, say!(t, msg::LINE_CACHE_DIFFERS, n = num(n), revision = num(copy.revision)))
         }
     };
-    Headline { tone, lead, rest, source: say!(t, msg::LINE_SOURCE_MEMORY, name = server) }
+    Headline::new(tone, lead, rest)
+}
+
+/// Says why a resource has no cache in `server`, which is `None` in a cluster without one.
+pub fn no_cache(t: T, server: Option<&str>, is_running: bool, resource: &str) -> Headline {
+    match server {
+        None => Headline::new(Tone::Plain, t.s(msg::LINE_NO_API_SERVER), ""),
+        Some(name) if is_running => {
+            Headline::new(Tone::Plain, say!(t, msg::CACHE_UNCACHED, name, resource), "")
+        }
+        Some(name) => Headline::new(Tone::Warning, say!(t, msg::CACHE_STOPPED, name), ""),
+    }
 }
 
 /// Says how many values are encrypted, and whether they can be read.
@@ -372,18 +390,25 @@ pub fn encryption(t: T, source: &DataSource, e: &Encryption) -> Headline {
     line.according_to(t, Some(source))
 }
 
-/// Says what a database file holds, and how small it could be. A snapshot file has no `source`.
+/// Says what wastes a tenth or more of a database file, or else what it holds, and how small it could be. A snapshot
+/// file has no `source`.
 pub fn storage(t: T, source: Option<&DataSource>, database: &Database) -> Headline {
     let (now, after) = (size(database.file.size), size(database.after_both.size));
     let rest = match database.after_both.size < database.file.size && after != now {
         true => say!(t, msg::LINE_STORAGE_SHRINKS, size = after),
         false => String::new(),
     };
+    let (old, free) = (database.total.old_bytes, database.file.free());
+    let lead = match old.max(free) {
+        bytes if bytes < database.file.size / 10 => {
+            say!(t, msg::LINE_STORAGE, n = num(database.keys), size = now)
+        }
+        bytes if bytes == old => say!(t, msg::LINE_STORAGE_OLD, part = size(bytes), size = now),
+        bytes => say!(t, msg::LINE_STORAGE_FREE, part = size(bytes), size = now),
+    };
     let line = match database.alarms.iter().any(|alarm| alarm.kind == AlarmKind::NoSpace) {
         true => Headline::new(Tone::Failure, t.s(msg::LINE_STORAGE_NO_SPACE), rest),
-        false => {
-            Headline::new(Tone::Plain, say!(t, msg::LINE_STORAGE, n = num(database.keys), size = now), rest)
-        }
+        false => Headline::new(Tone::Plain, lead, rest),
     };
     let mut source = source.cloned();
     // The file is behind the member's store until the next backend commit.

@@ -11,6 +11,7 @@ use super::sizes::segment;
 use crate::components::snapshot::StoredVersions;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::bytes::BytesAction;
+use crate::state::views::parts::Tool;
 use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::Ui;
 use i18n::{Msg, key_text, msg, num, say, size};
@@ -34,8 +35,8 @@ pub fn open_key(ui: &Ui, key: &[u8], revision: Option<i64>, view: ViewKind) {
     ui.view.dispatch(ViewAction::Show(view));
 }
 
-/// Renders the selected list, and the selector for the others.
-pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
+/// Returns the heading of the selected list, which chooses among the others, and the list.
+pub fn listing(ui: &Ui, database: &Database, listing: Listing) -> (Html, Html) {
     let t = ui.t;
     let onchange = {
         let ui = ui.clone();
@@ -69,46 +70,38 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
     let none = if is_secrets { msg::STORAGE_BY_NO_ROW } else { msg::STORAGE_BY_NONE };
     let (largest, shown) =
         (items.iter().map(Usage::bytes).max().unwrap_or(0), items.len() + undecodable.len());
-    html! {
-        <section class="listing">
-            <div class="section-head">
-                <select autocomplete="off" data-do="listing" aria-label={t.s(msg::STORAGE_BY)} {onchange}>
-                    for &(option, title) in &LISTINGS[..LISTINGS.len() - usize::from(database.owner.is_some())] {
-                        <option
-                            key={format!("{option:?}{}", option == listing)}
-                            selected={option == listing}
-                        >
-                            { t.s(title) }
-                        </option>
-                    }
-                </select>
-                if !items.is_empty() && listing != Listing::LargestKeys {
-                    <span class="label">{ t.s(msg::STORAGE_BY_NOTE) }</span>
+    let offered = &LISTINGS[..LISTINGS.len() - usize::from(database.owner.is_some())];
+    let heading = html! {
+        if ui.parts.offers(Tool::Chooser) {
+            <select autocomplete="off" data-do="listing" aria-label={t.s(msg::STORAGE_BY)} {onchange}>
+                for &(option, title) in offered {
+                    <option key={format!("{option:?}{}", option == listing)} selected={option == listing}>
+                        { t.s(title) }
+                    </option>
                 }
-            </div>
-            <ol
-                class="scroll"
-                data-part={Part::Listing.name()}
-                data-part-rows="2"
-                tabindex="0"
-                aria-label={t.s(msg::STORAGE_BY)}
-            >
-                { for items.iter().map(|item| usage(ui, item, largest, listing)) }
-                { for undecodable.iter().map(|row| undecodable_row(ui, row)) }
-                if listing == Listing::Versions {
-                    <li class="versions"><StoredVersions ui={ui.clone()} /></li>
-                } else if shown == 0 {
-                    <li class="ink2">{ t.s(none) }</li>
-                }
-                if count > shown as u64 {
-                    <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(count - shown as u64)) }</li>
-                }
-                if is_secrets {
-                    { unused_space(ui, database.unused_space.as_ref()) }
-                }
-            </ol>
-        </section>
-    }
+            </select>
+        } else {
+            { offered.iter().find(|(option, _)| *option == listing).map(|(_, title)| t.s(*title)) }
+        }
+    };
+    let list = html! {
+        <ol class="listing" data-part={Part::Listing.name()} data-part-rows="2">
+            { for items.iter().map(|item| usage(ui, item, largest, listing)) }
+            { for undecodable.iter().map(|row| undecodable_row(ui, row)) }
+            if listing == Listing::Versions {
+                <li class="stored-versions"><StoredVersions ui={ui.clone()} /></li>
+            } else if shown == 0 {
+                <li class="ink2">{ t.s(none) }</li>
+            }
+            if count > shown as u64 {
+                <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(count - shown as u64)) }</li>
+            }
+            if is_secrets {
+                { unused_space(ui, database.unused_space.as_ref()) }
+            }
+        </ol>
+    };
+    (heading, list)
 }
 
 fn key_link(ui: &Ui, key: &[u8], revision: Option<i64>) -> Html {
@@ -186,7 +179,7 @@ fn usage(ui: &Ui, item: &Usage, largest: u64, listing: Listing) -> Html {
             }
             <span class="label">{ count }</span>
             <span>{ size(item.bytes()) }</span>
-            <div class="usage-bar" role="img" aria-label={split.clone()} title={split}>
+            <div class="space-bar" role="img" aria-label={split.clone()} title={split}>
                 { segment("current", item.current_bytes, largest) }
                 { segment("old", item.old_bytes, largest) }
             </div>

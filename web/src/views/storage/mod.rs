@@ -1,41 +1,42 @@
-//! Storage: a database file's sizes and pages, what fills them, and what maintenance would free.
+//! The Storage view: what takes the space in a database file, page by page, and what would give it back.
 
 mod listing;
+mod notes;
 mod page_detail;
 mod page_map;
-mod previews;
 mod sizes;
 
 use std::cell::RefCell;
 
 use i18n::{Msg, headline, msg};
 use protocol::lesson::StorageTab;
-use protocol::query::storage::Owner;
+use protocol::query::storage::{Database, Owner, Page};
 use protocol::query::{Cluster, DatabaseQuery};
 use yew::prelude::*;
 
-use self::page_detail::PageDetail;
 use self::page_map::PageMapPanel;
 pub use self::page_map::page_uses;
 use crate::actions::upload;
-use crate::components::headline_bar::headline_bar;
 use crate::components::size::Size;
+use crate::components::tabbed_detail::tabbed_detail;
+use crate::components::view_layout::{MenuItem, ViewLayout};
 use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::files::{Download, FilesAction};
 use crate::state::view::ViewAction;
+use crate::state::views::parts::Tool;
 use crate::state::views::storage::page_scale::PeakSizes;
 use crate::state::views::storage::{StorageAction, StorageSelection};
 use crate::ui::{Seg, Ui};
 
-/// Below this height, in px, a wide view shows one section at a time.
-const MIN_FULL_HEIGHT: i32 = 480;
 const TABS: [(StorageTab, Msg); 3] = [
-    (StorageTab::Pages, msg::STORAGE_TAB_PAGES),
-    (StorageTab::Space, msg::STORAGE_TAB_SPACE),
     (StorageTab::Maintenance, msg::STORAGE_TAB_MAINTENANCE),
+    (StorageTab::Space, msg::STORAGE_TAB_SPACE),
+    (StorageTab::Pages, msg::STORAGE_TAB_PAGES),
 ];
+/// In a tall view, the figure leaves the detail enough for the previews. It takes this part, but at least 16 em.
+const FIGURE_SHARE: f64 = 0.72;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -47,7 +48,6 @@ pub struct Props {
     /// Changes with each rewind and new cluster, after which earlier file sizes no longer apply.
     pub epoch: u32,
     pub paused: bool,
-    pub size: Size,
 }
 
 fn select(ui: &Ui, action: StorageAction) {
@@ -61,119 +61,106 @@ fn etcdctl(owner: &Owner, arguments: &str) -> String {
 
 #[component(StorageView)]
 pub fn storage_view(props: &Props) -> Html {
-    let Props { ui, selection, size, .. } = props;
-    let t = ui.t;
+    let Props { ui, selection, cluster, .. } = props;
     let result = use_query(Some(DatabaseQuery { member: selection.member }));
     let database = result.found();
-    let page = use_query(query::page(selection)).found();
+    let page = use_query(query::page(selection));
     let zoomed =
-        page.as_ref().filter(|_| selection.zoomed).map(|page| query::page_map(selection.member, page.id));
+        page.found().filter(|_| selection.zoomed).map(|page| query::page_map(selection.member, page.id));
     let zoomed_map = use_query(zoomed).found();
     let peaks = use_memo(props.epoch, |_| RefCell::new(PeakSizes::default()));
     let extent = database.as_ref().and_then(|database| {
         Some(peaks.borrow_mut().record(&database.owner.as_ref()?.name, database.file.map.pages))
     });
-    // In a lesson, the other sections can give away an answer.
-    let tabbed = size.height < MIN_FULL_HEIGHT || ui.in_lesson();
-    let shows = |tab| !tabbed || selection.tab == tab;
-    // Its place is kept, or is the listing's, so that selecting a page does not move the map.
-    let shows_page = if tabbed { selection.tab == StorageTab::Pages } else { selection.page.is_some() };
-    let member = props.cluster.members.get(selection.member).filter(|_| !props.read_only);
-    let line = match &result {
+    let member = cluster.members.get(selection.member).filter(|_| !props.read_only);
+    let mut headline = match &result {
         QueryState::Found(database) => {
-            Some(headline::storage(t, member.map(|m| props.cluster.source_of(m)).as_ref(), database))
+            Some(headline::storage(ui.t, member.map(|m| cluster.source_of(m)).as_ref(), database))
         }
-        QueryState::Unavailable => Some(headline::storage_unavailable(t, &props.cluster.source)),
+        QueryState::Unavailable => {
+            cluster.members.first().map(|_| headline::storage_unavailable(ui.t, &cluster.source))
+        }
         QueryState::Loading | QueryState::NotFound(_) => None,
     };
-    html! {
-        <div class={classes!("storage", tabbed.then_some("tabbed"))}>
-            { page_map::patterns() }
-            { header(props, tabbed, database.is_some()) }
-            { headline_bar(ui, &props.cluster, line) }
-            if let Some(database) = &database {
-                <div
-                    class="storage-body scroll"
-                    tabindex="0"
-                    role="group"
-                    aria-label={t.s(msg::STORAGE_TITLE)}
-                >
-                    { sizes::file(ui, database) }
-                    { sizes::limits(ui, database, &props.cluster.members, props.paused) }
-                    if shows(StorageTab::Pages) {
+    let source = headline.as_mut().map(|line| std::mem::take(&mut line.source));
+    let figure = {
+        let (ui, database, page, chooser) =
+            (ui.clone(), database.clone(), page.found(), member_chooser(props));
+        move |size: Size| {
+            let (most, least) = (f64::from(size.height), f64::from(16 * size.font));
+            let height = if ui.parts.detail { (most * FIGURE_SHARE).max(least).min(most) } else { most };
+            html! {
+                <div class="storage-figure" style={format!("--height:{height:.0}px")}>
+                    <div class="storage-caption">
+                        { chooser.clone() }
+                        <span class="label">{ source.clone() }</span>
+                        { database.as_ref().map(|database| sizes::caption(ui.t, database)) }
+                    </div>
+                    if let Some(database) = database.clone() {
                         <PageMapPanel
                             ui={ui.clone()}
-                            database={database.clone()}
+                            {database}
                             extent={extent.unwrap_or_default()}
-                            {page}
-                            {zoomed_map}
+                            page={page.clone()}
+                            zoomed_map={zoomed_map.clone()}
                         />
                     }
-                    if shows_page {
-                        <PageDetail ui={ui.clone()} selection={selection.clone()} />
-                    } else if shows(StorageTab::Space) {
-                        { listing::panel(ui, database, selection.listing) }
-                    }
-                    if shows(StorageTab::Maintenance) { { previews::panels(ui, database, props.paused) } }
                 </div>
             }
+        }
+    };
+    html! {
+        <div class="storage">
+            <ViewLayout
+                ui={ui.clone()}
+                {headline}
+                cluster={cluster.clone()}
+                menu={menu(props, database.is_some())}
+                notes={database.as_ref().map(|database| notes::notes(props, database)).unwrap_or_default()}
+                {figure}
+                detail={database.as_ref().map(|database| detail(props, database, &page))}
+            />
         </div>
     }
 }
 
-fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
-    let Props { ui, selection, .. } = props;
-    let t = ui.t;
-    let members: Vec<AttrValue> =
-        props.cluster.members.iter().map(|member| member.name.clone().into()).collect();
-    let choose_member = {
+/// Renders the choice of the member whose file is shown, if there is one.
+fn member_chooser(Props { ui, cluster, selection, read_only, .. }: &Props) -> Html {
+    let options: Vec<AttrValue> = cluster.members.iter().map(|member| member.name.clone().into()).collect();
+    let choose = {
         let ui = ui.clone();
         move |index| select(&ui, StorageAction::Member(index))
     };
-    let choose_tab = {
-        let ui = ui.clone();
-        move |index: usize| select(&ui, StorageAction::Tab(TABS[index].0))
-    };
-    let (view, member) = (ui.view.clone(), selection.member);
-    let save =
-        move |_| view.dispatch(ViewAction::Files(FilesAction::Download(Some(Download::Snapshot(member)))));
     html! {
-        <div class="panel-head">
-            <h3>{ t.s(msg::STORAGE_TITLE) }</h3>
-            if !members.is_empty() && !props.read_only {
-                <Seg
-                    label={t.s(msg::STORAGE_MEMBER)}
-                    options={members}
-                    chosen={selection.member}
-                    choose={choose_member}
-                />
-            }
-            if !props.read_only {
-                <code class="path dim-text" lang="en">{ "member/snap/db" }</code>
-            }
-            if tabbed {
-                <Seg
-                    label={t.s(msg::VIEW_SECTION)}
-                    options={TABS.map(|(_, title)| AttrValue::from(t.s(title))).to_vec()}
-                    chosen={TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0)}
-                    choose={choose_tab}
-                />
-            }
-            <span
-                class="spacer"
-            />
-            if !props.read_only {
-                <button class="button small" data-do="save-snapshot" disabled={!loaded} onclick={save}>
-                    { t.s(msg::STORAGE_SAVE) }
-                </button>
-            }
-            <button
-                class="button small"
-                data-do="open-snapshot"
-                onclick={upload::on_click(ui, Target::Snapshot)}
-            >
-                { t.s(msg::SNAPSHOT_OPEN) }
-            </button>
-        </div>
+        if ui.parts.offers(Tool::Chooser) && !read_only && (options.len() > 1 || selection.member > 0) {
+            <Seg label={ui.t.s(msg::STORAGE_MEMBER)} {options} chosen={selection.member} {choose} />
+        }
     }
+}
+
+fn menu(Props { ui, selection, read_only, .. }: &Props, is_loaded: bool) -> Vec<MenuItem> {
+    let item = |name, label, choose| MenuItem { tool: Tool::Operations, name, label, is_on: None, choose };
+    let mut items = vec![item("open-snapshot", msg::SNAPSHOT_OPEN, upload::on_click(ui, Target::Snapshot))];
+    if is_loaded && !read_only {
+        let (view, member) = (ui.view.clone(), selection.member);
+        let save = move |()| {
+            view.dispatch(ViewAction::Files(FilesAction::Download(Some(Download::Snapshot(member)))))
+        };
+        items.push(item("save-snapshot", msg::STORAGE_SAVE, save.into()));
+    }
+    items
+}
+
+fn detail(props: &Props, database: &Database, page: &QueryState<Ptr<Page>>) -> Html {
+    let Props { ui, selection, .. } = props;
+    let content = match selection.tab {
+        StorageTab::Maintenance => sizes::previews(ui, database, props.paused),
+        StorageTab::Space => listing::listing(ui, database, selection.listing),
+        StorageTab::Pages => match &selection.page {
+            Some(selected) => page_detail::page(ui, selected, page),
+            None => sizes::file(ui.t, database),
+        },
+    };
+    let owner = ui.clone();
+    tabbed_detail(ui, TABS.into(), selection.tab, move |tab| select(&owner, StorageAction::Tab(tab)), content)
 }

@@ -30,9 +30,11 @@ const USES: [(PageUse, &str, &str); 9] = [
 ];
 /// The smallest pitch at which letters are drawn, in px.
 const LETTER_PITCH: usize = 14;
+/// The largest pitch, in em.
+const MAX_PITCH: usize = 6;
 
 /// Draws the cells of a map, inside an outline of its earlier size. Their patterns are in [`patterns`].
-pub fn draw(grid: Grid, map: &ScaledMap) -> Html {
+fn draw(grid: Grid, map: &ScaledMap) -> Html {
     let cells = &map.cells;
     let of = |usage| (0..cells.len()).filter(move |cell| cells[*cell] == usage);
     let letters = USES.into_iter().filter(|(.., letter)| !letter.is_empty() && grid.pitch >= LETTER_PITCH);
@@ -67,20 +69,18 @@ pub fn page_uses(t: T) -> Html {
 }
 
 /// Defines the hatching of pages with old revisions.
-pub fn patterns() -> Html {
+fn patterns() -> Html {
     html! {
-        <svg class="patterns" aria-hidden="true">
-            <pattern
-                id="old-pages"
-                width="4"
-                height="4"
-                patternUnits="userSpaceOnUse"
-                patternTransform="rotate(45)"
-            >
-                <rect width="4" height="4" />
-                <path d="M2 0v4" />
-            </pattern>
-        </svg>
+        <pattern
+            id="old-pages"
+            width="4"
+            height="4"
+            patternUnits="userSpaceOnUse"
+            patternTransform="rotate(45)"
+        >
+            <rect width="4" height="4" />
+            <path d="M2 0v4" />
+        </pattern>
     }
 }
 
@@ -102,7 +102,8 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
         Some(map) => ScaledMap::new(map, Extent::default(), MAX_CELLS),
         None => ScaledMap::new(&database.file.map, *extent, MAX_CELLS),
     };
-    let grid = Grid::fit(map.capacity, (size.width as usize, size.height as usize), size.font as usize * 2);
+    let grid =
+        Grid::fit(map.capacity, (size.width as usize, size.height as usize), size.font as usize * MAX_PITCH);
     let (step, count) = (map.pages_per_cell, map.cells.len());
     let onclick = {
         let (ui, node) = (ui.clone(), node.clone());
@@ -141,14 +142,8 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
             from = num(first),
             to = num((first + map.pages).saturating_sub(1))
         ),
-        None if step > 1 => say!(
-            t,
-            msg::STORAGE_MAP_GROUPED,
-            each = num(step),
-            n = num(pages),
-            size = num(database.page_size)
-        ),
-        None => say!(t, msg::STORAGE_MAP_PAGES, n = num(pages), size = num(database.page_size)),
+        None if step > 1 => say!(t, msg::STORAGE_MAP_GROUPED, n = num(step), size = num(database.page_size)),
+        None => say!(t, msg::STORAGE_MAP_PAGES, size = num(database.page_size)),
     };
     let earlier_size = i18n::size(extent.earlier * u64::from(database.page_size));
     let (zoomed, zoom_ui) = (zoomed_map.is_some(), ui.clone());
@@ -156,20 +151,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
         .as_ref()
         .map_or_else(|| t.s(msg::STORAGE_PAGE_NONE).into(), |page| super::page_detail::title(t, page));
     html! {
-        <section class="pages">
-            <div class="section-head">
-                <h4>{ t.s(msg::STORAGE_MAP) }</h4>
-                <span class="label">{ caption }</span>
-                if zoomed || step > 1 && page.is_some() {
-                    <button
-                        class="link"
-                        data-do="zoom"
-                        onclick={move |_| select(&zoom_ui, StorageAction::Zoom(!zoomed))}
-                    >
-                        { t.s(if zoomed { msg::STORAGE_ZOOM_OUT } else { msg::STORAGE_ZOOM_IN }) }
-                    </button>
-                }
-            </div>
+        <>
             <div
                 class="page-grid"
                 ref={node}
@@ -183,7 +165,8 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                 {onclick}
                 {onkeydown}
             >
-                <svg class="page-cells" aria-hidden="true">
+                <svg class="page-cells" aria-hidden="true" font-size={(grid.pitch / 3).max(12).to_string()}>
+                    { patterns() }
                     { draw(grid, &map) }
                     <path class="selected" data-part={Item::Page.name()} d={outline} />
                 </svg>
@@ -198,7 +181,19 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                         { say!(t, msg::STORAGE_MAP_EARLIER, size = earlier_size) }
                     </li>
                 }
+                <li>
+                    { caption }
+                    if zoomed || step > 1 && page.is_some() {
+                        <button
+                            class="link"
+                            data-do="zoom"
+                            onclick={move |_| select(&zoom_ui, StorageAction::Zoom(!zoomed))}
+                        >
+                            { t.s(if zoomed { msg::STORAGE_ZOOM_OUT } else { msg::STORAGE_ZOOM_IN }) }
+                        </button>
+                    }
+                </li>
             </ul>
-        </section>
+        </>
     }
 }

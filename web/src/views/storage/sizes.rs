@@ -1,17 +1,46 @@
-//! The size of the file against what is in use, and against the quota.
+//! The size of the file by what it holds: now, and as compaction and defragmentation would leave it.
 
+use i18n::{Msg, T, msg, num, percent, say, size, vars};
 use protocol::lesson::Part;
-use protocol::query::Member;
-use protocol::query::storage::{AlarmKind, Database};
+use protocol::query::storage::{Database, Layout};
 use yew::prelude::*;
 
-use super::{etcdctl, select};
+use super::etcdctl;
 use crate::actions::command;
-use crate::state::views::storage::{Listing, StorageAction};
+use crate::state::views::parts::Tool;
 use crate::ui::Ui;
-use i18n::{Msg, T, msg, num, percent, say, size, vars};
 
-/// Renders one segment of a meter.
+/// Renders the sizes that etcd reports, and a member's quota or a snapshot's number of keys.
+pub fn caption(t: T, database: &Database) -> Html {
+    let file = &database.file;
+    let bytes = |cell: &'static str, name, bytes: u64| {
+        html! {
+            <span>
+                { t.s(name) }
+                { " " }
+                <b data-cell={cell} data-bytes={bytes.to_string()}>{ size(bytes) }</b>
+            </span>
+        }
+    };
+    html! {
+        <p class="file-sizes" data-part={Part::Sizes.name()}>
+            { bytes("in-use", msg::STORAGE_IN_USE, file.size_in_use) }
+            { bytes("size", msg::STORAGE_SIZE, file.size) }
+            if let Some(owner) = &database.owner {
+                { owner.quota.map(|quota| bytes("quota", msg::STORAGE_QUOTA, quota)) }
+            } else {
+                <span>
+                    { t.s(msg::STORAGE_REVISION) }
+                    { " " }
+                    <b>{ num(database.revision.unsigned_abs()) }</b>
+                </span>
+                <span>{ t.s(msg::STORAGE_KEYS) }{ " " }<b data-cell="keys">{ num(database.keys) }</b></span>
+            }
+        </p>
+    }
+}
+
+/// Renders one segment of a bar.
 pub fn segment(class: &'static str, part: u64, whole: u64) -> Html {
     html! {
         if part > 0 {
@@ -20,148 +49,116 @@ pub fn segment(class: &'static str, part: u64, whole: u64) -> Html {
     }
 }
 
-/// Renders the file's size, divided into current values, old revisions, overhead and free pages.
-pub fn file(ui: &Ui, database: &Database) -> Html {
-    let (t, file, rows) = (ui.t, &database.file, &database.total);
-    let parts = [
-        ("current", msg::STORAGE_PART_CURRENT, rows.current_bytes),
-        ("old", msg::STORAGE_PART_OLD, rows.old_bytes),
-        ("overhead", msg::STORAGE_PART_OVERHEAD, file.size_in_use.saturating_sub(rows.bytes())),
-        ("free", msg::STORAGE_PART_FREE, file.size.saturating_sub(file.size_in_use)),
-    ];
-    html! {
-        <section class="file-size" data-part={Part::Sizes.name()}>
-            <p class="figures">
-                <span>{ t.s(msg::STORAGE_IN_USE) }</span>
-                <b data-cell="in-use" data-bytes={file.size_in_use.to_string()}>{ size(file.size_in_use) }</b>
-                <span class="dim-text share">
-                    { say!(t, msg::STORAGE_OF_FILE, percent = percent(file.size_in_use, file.size)) }
-                </span>
-                <span class="spacer" />
-                <span>{ t.s(msg::STORAGE_SIZE) }</span>
-                <b data-cell="size" data-bytes={file.size.to_string()}>{ size(file.size) }</b>
-            </p>
-            <div class="space-meter" aria-hidden="true">
-                { for parts.map(|(class, _, bytes)| segment(class, bytes, file.size)) }
-            </div>
-            <ul class="space-legend label">
-                for (class, text, bytes) in parts {
-                    <li title={(class == "overhead").then(|| t.s(msg::STORAGE_OVERHEAD))}>
-                        <i {class} />
-                        { say!(t, text, size = size(bytes)) }
-                    </li>
-                }
-            </ul>
-        </section>
-    }
+/// Divides a file that has `old` bytes of old revisions. Each part has its CSS class and its label.
+fn parts(database: &Database, file: &Layout, old: u64) -> [(&'static str, Msg<vars::Size>, u64); 4] {
+    let current = database.total.current_bytes;
+    [
+        ("current", msg::STORAGE_PART_CURRENT, current),
+        ("old", msg::STORAGE_PART_OLD, old),
+        ("overhead", msg::STORAGE_PART_OVERHEAD, file.size_in_use.saturating_sub(current + old)),
+        ("free", msg::STORAGE_PART_FREE, file.free()),
+    ]
 }
 
-/// Renders a member's quota and alarms, or what a snapshot file contains.
-pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) -> Html {
-    let (t, file_size) = (ui.t, database.file.size);
-    let Some(owner) = &database.owner else {
-        return html! {
-            <section class="limits" data-part={Part::Sizes.name()}>
-                <p class="figures">
-                    <span>{ t.s(msg::STORAGE_REVISION) }</span>
-                    <b data-cell="revision">{ num(database.revision.unsigned_abs()) }</b>
-                    <span>{ t.s(msg::STORAGE_KEYS) }</span>
-                    <b data-cell="keys">{ num(database.keys) }</b>
-                </p>
-                { alarms(t, database, &[], paused) }
-                { findings(ui, database) }
-            </section>
-        };
-    };
-    // Defragmentation is per member, and any full member raises the alarm.
-    let larger = members.iter().filter(|m| m.name != owner.name && m.db_size > 2 * file_size);
-    let larger: Vec<_> = larger.map(|m| format!("{} {}", m.name, size(m.db_size))).collect();
+/// Renders the parts of a file as a bar, whose full width is `largest` bytes.
+fn bar(database: &Database, file: &Layout, old: u64, largest: u64) -> Html {
     html! {
-        <section class="limits" data-part={Part::Sizes.name()}>
-            if let Some(quota) = owner.quota {
-                <p class="figures">
-                    <span>{ t.s(msg::STORAGE_QUOTA) }</span>
-                    <b>{ size(quota) }</b>
-                    <span class="dim-text share">
-                        { say!(t, msg::STORAGE_QUOTA_SHARE, percent = percent(file_size, quota)) }
-                    </span>
-                </p>
-                <div class="space-meter" aria-hidden="true">
-                    { segment(if file_size >= quota { "exceeded" } else { "taken" }, file_size, quota) }
-                </div>
-                if database.alarms.is_empty() && larger.is_empty() {
-                    <p class="label">{ t.s(msg::STORAGE_QUOTA_EFFECT) }</p>
-                }
-            } else {
-                <p class="figures"><span>{ t.s(msg::STORAGE_QUOTA_NONE) }</span></p>
-            }
-            if !ui.in_incident() { { alarms(t, database, members, paused) } }
-            if !larger.is_empty() {
-                <p class="label larger" data-cell="larger">
-                    { say!(t, msg::STORAGE_LARGER, members = larger.join(", ")) }
-                </p>
-            }
-        </section>
-    }
-}
-
-fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
-    let kinds =
-        [(AlarmKind::NoSpace, msg::STORAGE_ALARM_NOSPACE), (AlarmKind::Corrupt, msg::STORAGE_ALARM_CORRUPT)];
-    let active =
-        kinds.into_iter().filter(|(kind, _)| database.alarms.iter().any(|alarm| alarm.kind == *kind));
-    // A snapshot's members are known only by their IDs.
-    let name =
-        |id: u64| members.iter().find(|m| m.id == id).map_or_else(|| format!("{id:x}"), |m| m.name.clone());
-    let raised_by = |kind| {
-        let alarms = database.alarms.iter().filter(|alarm| alarm.kind == kind);
-        alarms.map(|alarm| name(alarm.member)).collect::<Vec<_>>().join(", ")
-    };
-    let disarm = database.owner.as_ref().map(|owner| etcdctl(owner, "alarm disarm"));
-    html! {
-        <div role="status">
-            if !database.alarms.is_empty() {
-                <p class="alarm" data-cell="alarm">
-                    <span>
-                        for (kind, text) in active { <b>{ say!(t, text, members = raised_by(kind)) }</b> }
-                    </span>
-                    if let Some(command) = disarm {
-                        <button
-                            class="link"
-                            data-do="disarm"
-                            title={command.clone()}
-                            onclick={move |_| command::run(&command, paused)}
-                        >
-                            { t.s(msg::STORAGE_DISARM) }
-                        </button>
-                    }
-                </p>
-            }
+        <div class="space-bar" aria-hidden="true">
+            { for parts(database, file, old).map(|(class, _, bytes)| segment(class, bytes, largest)) }
         </div>
     }
 }
 
-/// Renders links to the lists of unencrypted Secrets and undecodable values.
-fn findings(ui: &Ui, database: &Database) -> Html {
-    let t = ui.t;
-    let link = |listing, text: Msg<vars::N>, count: u64| {
-        let ui = ui.clone();
-        html! {
-            if count > 0 {
-                <li>
-                    <button class="link" onclick={move |_| select(&ui, StorageAction::Listing(listing))}>
-                        { say!(t, text, n = num(count)) }
-                    </button>
+fn legend(t: T, database: &Database) -> Html {
+    let parts = parts(database, &database.file, database.total.old_bytes);
+    html! {
+        <ul class="space-legend label">
+            for (class, text, bytes) in parts.into_iter().filter(|(.., bytes)| *bytes > 0) {
+                <li title={(class == "overhead").then(|| t.s(msg::STORAGE_OVERHEAD))}>
+                    <i {class} />
+                    { say!(t, text, size = size(bytes)) }
                 </li>
             }
-        }
-    };
-    let leftovers = database.unused_space.as_ref().map_or(0, |space| space.copies);
-    html! {
-        <ul class="findings">
-            { link(Listing::UnencryptedSecrets, msg::STORAGE_FOUND_SECRETS, database.unencrypted_secrets.count) }
-            { link(Listing::UnencryptedSecrets, msg::STORAGE_FOUND_LEFTOVERS, leftovers) }
-            { link(Listing::Undecodable, msg::STORAGE_FOUND_UNDECODABLE, database.undecodable.count) }
         </ul>
     }
+}
+
+/// Returns the heading and the body of the detail about the whole file.
+pub fn file(t: T, database: &Database) -> (Html, Html) {
+    let file = &database.file;
+    let quota = database.owner.as_ref().map(|owner| match owner.quota {
+        Some(quota) => say!(t, msg::STORAGE_QUOTA_SHARE, percent = percent(file.size, quota)),
+        None => t.s(msg::STORAGE_QUOTA_NONE).into(),
+    });
+    let body = html! {
+        <>
+            { bar(database, file, database.total.old_bytes, file.size) }
+            { legend(t, database) }
+            <p>{ quota }</p>
+            <p class="ink2">{ t.s(msg::STORAGE_PAGE_SELECT) }</p>
+        </>
+    };
+    let path =
+        database.owner.as_ref().map(|_| html! { <code class="label" lang="en">{ "member/snap/db" }</code> });
+    (html! { <>{ t.s(msg::STORAGE_TITLE) }{ " " }{ path }</> }, body)
+}
+
+/// Returns the heading and the body of the detail that previews compaction and defragmentation, and runs them.
+pub fn previews(ui: &Ui, database: &Database, paused: bool) -> (Html, Html) {
+    let Database { file, after_compaction, after_both, revision, .. } = database;
+    let (t, largest) = (ui.t, file.size.max(after_compaction.size));
+    let owner = database.owner.as_ref().filter(|_| ui.parts.offers(Tool::Operations) && !ui.in_challenge());
+    let button = |name: &'static str, label, arguments: &str, disabled: bool| {
+        let title = etcdctl(owner?, arguments);
+        let command = title.clone();
+        let onclick = move |_| command::run(&command, paused);
+        Some(html! {
+            <button class="button small" data-do={name} {disabled} {title} {onclick}>{ t.s(label) }</button>
+        })
+    };
+    let row = |name: Msg, file: &Layout, old, note: Html, button: Option<Html>| {
+        html! {
+            <tbody>
+                <tr>
+                    <th scope="row">{ t.s(name) }</th>
+                    <td>{ bar(database, file, old, largest) }</td>
+                    <td class="numeric">{ size(file.size_in_use) }</td>
+                    <td class="numeric"><b>{ size(file.size) }</b></td>
+                    if owner.is_some() { <td rowspan="2">{ button }</td> }
+                </tr>
+                <tr class="label"><td /><td colspan="3">{ note }</td></tr>
+            </tbody>
+        }
+    };
+    let compact = format!("compaction {revision} --physical");
+    let compact = button("compact", msg::STORAGE_COMPACT, &compact, database.compacted >= *revision);
+    let compaction = t.s(if after_compaction.size > file.size {
+        msg::STORAGE_COMPACT_GROWS
+    } else {
+        msg::STORAGE_COMPACT_EFFECT
+    });
+    let defragment = button("defragment", msg::STORAGE_DEFRAGMENT, "defrag", false);
+    // The order makes a noticeable difference only while there are old revisions to drop.
+    let defragmentation = match database.after_defragmentation.size {
+        alone if alone > after_both.size + after_both.size / 20 => {
+            say!(t, msg::STORAGE_DEFRAGMENT_ALONE, size = size(alone))
+        }
+        _ => t.s(msg::STORAGE_DEFRAGMENT_EFFECT).into(),
+    };
+    let body = html! {
+        <table class="size-previews" data-part={Part::Previews.name()}>
+            <thead>
+                <tr class="label">
+                    <td />
+                    <td />
+                    <th class="numeric">{ t.s(msg::STORAGE_IN_USE) }</th>
+                    <th class="numeric">{ t.s(msg::STORAGE_SIZE) }</th>
+                </tr>
+            </thead>
+            { row(msg::STORAGE_NOW, file, database.total.old_bytes, legend(t, database), None) }
+            { row(msg::STORAGE_COMPACTED, after_compaction, 0, compaction.into(), compact) }
+            { row(msg::STORAGE_DEFRAGMENTED, after_both, 0, defragmentation.into(), defragment) }
+        </table>
+    };
+    (t.s(msg::STORAGE_PREVIEWS).into(), body)
 }

@@ -1,33 +1,35 @@
-//! Watch cache: the path from etcd to the watchers, the recent events and who got them, and a panel.
+//! The Watch cache view: whether a write has reached the cache, and which watchers it was sent to.
 
-mod events;
-mod panel;
-mod path;
+mod detail;
+mod figure;
 mod reads;
 mod table;
 mod try_request;
 
 use i18n::{headline, msg, say};
-use protocol::query::watch_cache::Window;
+use protocol::query::watch_cache::{Cache, Reflector, Window};
 use protocol::query::{CacheQuery, Cluster, Held, Now};
 use trace::Stage;
 use yew::prelude::*;
 
 use crate::actions::{self, command};
-use crate::components::headline_bar::headline_bar;
 use crate::components::motion::use_motion;
 use crate::components::size::Size;
+use crate::components::view_layout::{MenuItem, ViewLayout};
 use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
+use crate::state::views::parts::Tool;
 use crate::state::views::watch_cache::{CacheAction, CachePanel, CacheSelection, motion};
-use crate::ui::{TableToggle, Ui};
+use crate::ui::Ui;
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub cluster: Ptr<Cluster>,
     pub selection: CacheSelection,
+    /// The revision of the user's write.
+    pub write: Option<u64>,
     /// Virtual time, ns.
     pub now: u64,
     pub table: bool,
@@ -43,7 +45,7 @@ impl Props {
         Callback::from(move |_| view.dispatch(ViewAction::Cache(action.clone())))
     }
 
-    /// Renders a button that shows something in the panel.
+    /// Renders a button that shows something in the detail.
     fn opener(&self, panel: CachePanel, class: Classes, content: Html) -> Html {
         let pressed = (self.selection.panel == panel).to_string();
         html! {
@@ -52,10 +54,13 @@ impl Props {
             </button>
         }
     }
+
+    fn restart<E>(&self) -> Callback<E> {
+        let (server, paused) = (self.ui.server.clone(), self.paused);
+        Callback::from(move |_| command::restart_server(&server, paused))
+    }
 }
 
-/// Below this width in px, the events are a table.
-const MIN_DIAGRAM_WIDTH: i32 = 720;
 /// The number of events in the table.
 const TABLE_ROWS: u16 = 20;
 
@@ -70,10 +75,9 @@ pub fn hold(now: &Now, server: &str) -> Option<Held> {
 
 #[component(CacheView)]
 pub fn cache_view(props: &Props) -> Html {
-    let t = props.ui.t;
-    let (selection, table) = (&props.selection, props.table || props.size.width < MIN_DIAGRAM_WIDTH);
-    let events = if table { TABLE_ROWS } else { events::capacity(props.size) };
-    let window = Window { events, end: selection.end, first_watcher: selection.first_watcher };
+    let Props { ui, selection, table, write, .. } = props;
+    let events = if *table { TABLE_ROWS } else { figure::capacity(props.size) };
+    let window = Window { events, end: selection.end, write: *write, first_watcher: selection.first_watcher };
     let cache = use_query(Some(CacheQuery { name: selection.resource.clone(), window }));
     let found = cache.found();
     let newest = found.as_ref().map(|c| (c.name.clone(), c.start + u64::from(c.count)));
@@ -84,116 +88,124 @@ pub fn cache_view(props: &Props) -> Html {
     let c = match &cache {
         QueryState::Found(c) => c,
         QueryState::Loading => return Html::default(),
-        QueryState::Unavailable => return server_down(props),
-        QueryState::NotFound(error) => return uncached(props, error),
+        QueryState::Unavailable => return without_cache(props, false, ""),
+        QueryState::NotFound(error) => return without_cache(props, true, error),
     };
-    let drawn = moving.as_ref().map_or(&**c, |moving| &moving.frame().1);
-    let token = moving.as_ref().map(|moving| moving.stage(path::token(props, c, moving.frame().0)));
-    let paused = props.paused;
-    let view = props.ui.view.clone();
-    let pick = Callback::from(move |e: Event| {
-        if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-            view.dispatch(ViewAction::Cache(CacheAction::Resource(select.value())));
+    let restart = MenuItem {
+        tool: Tool::Faults,
+        name: "restart-server",
+        label: msg::CACHE_RESTART_SERVER,
+        is_on: None,
+        choose: props.restart(),
+    };
+    let figure = {
+        let (props, c) = (props.clone(), c.clone());
+        move |size| match props.table {
+            true => table::table(&props, &c, size),
+            false => figure::figure(&props, &c, moving.as_ref(), size),
         }
-    });
-    let (held, server) = (props.held.clone(), props.ui.server.clone());
-    let process = server.several.then(|| server.name.to_string());
-    let hold = move |_| match &held {
+    };
+    html! {
+        <div class="watch-cache">
+            <ViewLayout
+                ui={ui.clone()}
+                headline={headline::cache(ui.t, &props.cluster.source, c)}
+                cluster={props.cluster.clone()}
+                tools={vec![(Tool::Faults, suspend_button(props))]}
+                menu={vec![restart, MenuItem::table(ui, *table)]}
+                notes={error_note(reflector_error(c))}
+                {figure}
+                detail={detail::detail(props, c)}
+            />
+        </div>
+    }
+}
+
+fn suspend_button(Props { ui, held, .. }: &Props) -> Html {
+    let label = ui.t.s(if held.is_some() { msg::CACHE_RELEASE } else { msg::CACHE_HOLD });
+    let (held, process) = (held.clone(), ui.server.several.then(|| ui.server.name.to_string()));
+    let onclick = move |_| match &held {
         Some(held) => actions::hold::release(held),
         None => actions::hold::all(REFLECTOR, process.clone()),
     };
-    let hold_label = t.s(if props.held.is_some() { msg::CACHE_RELEASE } else { msg::CACHE_HOLD });
-    let line = headline::cache(t, &props.cluster.source, c, &server.name);
-    let restart_label = say!(t, msg::CACHE_RESTART, name = server.name);
-    html! {
-        <div class="watch-cache">
-            <div class="panel-head">
-                <select
-                    autocomplete="off"
-                    class="pick mono subject"
-                    lang="en"
-                    aria-label={t.s(msg::CACHE_RESOURCE)}
-                    onchange={pick}
-                >
-                    for r in &c.all {
-                        // A browser ignores `selected` on an option that was picked, so the key replaces it.
-                        <option
-                            key={format!("{} {}", r.name, r.name == selection.resource)}
-                            value={r.name.clone()}
-                            selected={r.name == selection.resource}
-                        >
-                            { format!("{} ({})", r.name, r.objects) }
-                        </option>
-                    }
-                </select>
-                <span class="spacer" />
-                <button class="button small" data-do="hold-reflector" onclick={hold}>{ hold_label }</button>
-                <button
-                    class="button small"
-                    data-do="restart-server"
-                    onclick={move |_| command::restart_server(&server, paused)}
-                >
-                    { restart_label }
-                </button>
-                if props.size.width >= MIN_DIAGRAM_WIDTH { <TableToggle ui={props.ui.clone()} {table} /> }
-            </div>
-            { headline_bar(&props.ui, &props.cluster, line) }
-            <div class="cache-tokens">{ token }</div>
-            { path::path(props, drawn) }
-            <div class="cache-events scroll" tabindex="0" role="group" aria-label={t.s(msg::CACHE_DRAWING)}>
-                if let Some(error) = path::error(c) { <p class="err"><code lang="en">{ error }</code></p> }
-                if c.ready && table {
-                    { table::table(props, c) }
-                } else if c.ready {
-                    { events::events(props, drawn) }
-                }
-            </div>
-            { panel::panel(props, c) }
-        </div>
-    }
+    html! { <button class="button small" data-do="hold-reflector" {onclick}>{ label }</button> }
 }
 
-/// Says that the API server is down, and offers to start it.
-fn server_down(Props { ui, paused, .. }: &Props) -> Html {
-    let (server, paused) = (ui.server.clone(), *paused);
-    html! {
-        <div class="pad row wrap">
-            <b class="warn">{ say!(ui.t, msg::CACHE_STOPPED, name = ui.server.name) }</b>
-            <button class="button small" onclick={move |_| command::restart_server(&server, paused)}>
-                { say!(ui.t, msg::CACHE_RESTART, name = ui.server.name) }
-            </button>
-        </div>
+/// Renders the name of the resource, as a list of all that have a cache if they can be chosen.
+fn resource(Props { ui, selection, .. }: &Props, c: &Cache) -> Html {
+    if !ui.parts.offers(Tool::Chooser) {
+        return html! { <code class="cut" lang="en">{ &c.name }</code> };
     }
-}
-
-/// Says that the resource has no cache. With an `error`, it is not served at all.
-fn uncached(props: &Props, error: &str) -> Html {
-    let (t, name) = (props.ui.t, &props.selection.resource);
-    if props.cluster.apiservers.is_empty() {
-        return html! { <p class="pad"><b>{ t.s(msg::LINE_NO_API_SERVER) }</b></p> };
-    }
+    let view = ui.view.clone();
+    let onchange = move |e: Event| {
+        let name = e.target_unchecked_into::<web_sys::HtmlSelectElement>().value();
+        view.dispatch(ViewAction::Cache(CacheAction::Resource(name)));
+    };
     html! {
-        <div class="watch-cache">
-            <div class="headline-bar">
-                <p>
-                    <b>{ say!(t, msg::CACHE_UNCACHED, name = props.ui.server.name, resource = name) }</b>
-                    { " " }
-                    if error.is_empty() { { t.s(msg::CACHE_OFF_TEXT) } }
-                </p>
-                if name != "pods" {
-                    <button
-                        class="button small"
-                        onclick={props.on_click(CacheAction::Resource("pods".into()))}
-                    >
-                        { t.s(msg::CACHE_SHOW_PODS) }
-                    </button>
-                }
-            </div>
-            if error.is_empty() {
-                { path::without_cache(props) }
-            } else {
-                <p class="err"><code lang="en">{ error }</code></p>
+        <select
+            autocomplete="off"
+            class="pick cut"
+            lang="en"
+            aria-label={ui.t.s(msg::CACHE_RESOURCE)}
+            {onchange}
+        >
+            for r in &c.all {
+                // A browser ignores `selected` on an option that was picked, so the key replaces it.
+                <option
+                    key={format!("{} {}", r.name, r.name == selection.resource)}
+                    value={r.name.clone()}
+                    selected={r.name == selection.resource}
+                >
+                    { format!("{} ({})", r.name, r.objects) }
+                </option>
             }
+        </select>
+    }
+}
+
+/// Returns why the reflector makes no progress. It is empty if there is no error.
+fn reflector_error(cache: &Cache) -> &str {
+    match &cache.reflector {
+        Reflector::Stuck(error) => error,
+        _ if cache.ready => "",
+        _ => &cache.error,
+    }
+}
+
+fn error_note(error: &str) -> Html {
+    html! { if !error.is_empty() { <p class="err cache-error"><code lang="en">{ error }</code></p> } }
+}
+
+/// Renders the view for a resource that has no cache. With an `error`, it is not served at all.
+fn without_cache(props: &Props, is_running: bool, error: &str) -> Html {
+    let (ui, t, resource) = (&props.ui, props.ui.t, &props.selection.resource);
+    let server = (!props.cluster.apiservers.is_empty()).then_some(&*ui.server.name);
+    let button = |label: String, onclick| html! { <button class="button small" {onclick}>{ label }</button> };
+    let (state, tool) = match server {
+        None => (msg::LINE_NO_API_SERVER, None),
+        Some(name) if !is_running => (
+            msg::PROCESS_DOWN,
+            Some((Tool::Faults, button(say!(t, msg::CACHE_RESTART, name), props.restart()))),
+        ),
+        Some(_) => {
+            let pods = button(
+                t.s(msg::CACHE_SHOW_PODS).into(),
+                props.on_click(CacheAction::Resource("pods".into())),
+            );
+            let state = if error.is_empty() { msg::CACHE_OFF_TEXT } else { msg::TRY_UNSET };
+            (state, (resource != "pods").then_some((Tool::Chooser, pods)))
+        }
+    };
+    let figure = figure::without_cache(props, t.s(state));
+    html! {
+        <div class="watch-cache">
+            <ViewLayout
+                ui={ui.clone()}
+                headline={headline::no_cache(t, server, is_running, resource)}
+                tools={Vec::from_iter(tool)}
+                notes={error_note(error)}
+                figure={move |_| figure.clone()}
+            />
         </div>
     }
 }

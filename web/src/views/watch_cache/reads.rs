@@ -36,31 +36,18 @@ fn source(r: &Read) -> Msg {
     }
 }
 
-fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
+fn recent(ui: &Ui, read: &Read, is_selected: bool) -> Html {
+    let (view, trace) = (ui.view.clone(), read.trace);
+    let onclick = move |_| view.dispatch(ViewAction::Cache(CacheAction::Read(Some(trace))));
+    let source = read.source.map(|source| source.to_string()).unwrap_or_default();
     html! {
-        <div class="recent-reads">
-            <ul class="plain">
-                { for cache.reads.iter().map(|r| {
-                let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
-                let onclick = move |_| view.dispatch(ViewAction::Cache(CacheAction::Read(Some(trace))));
-                let source = r.source.map(|source| source.to_string()).unwrap_or_default();
-                let outcome = if r.code >= 400 { r.status() } else { source };
-                html! {
-                    <li>
-                        <button
-                            class={classes!("read-row", on.then_some("on"))}
-                            aria-pressed={on.to_string()}
-                            {onclick}
-                        >
-                            <code lang="en">{ format!("{} {}", r.verb, r.target) }</code>
-                            <span class="label cut" lang="en">{ r.client.name() }</span>
-                            <span class="label" lang="en">{ outcome }</span>
-                        </button>
-                    </li>
-                }
-            }) }
-            </ul>
-        </div>
+        <li>
+            <button class="read-row label" lang="en" aria-pressed={is_selected.to_string()} {onclick}>
+                <code>{ format!("{} {}", read.verb, read.target) }</code>
+                <span class="cut">{ read.client.name() }</span>
+                <span>{ if read.code >= 400 { read.status() } else { source } }</span>
+            </button>
+        </li>
     }
 }
 
@@ -75,7 +62,7 @@ pub fn reads(ui: &Ui, cache: &Cache, selected: Option<u64>) -> Html {
         <div class="read-detail">
             if let Some(read) = shown(cache, selected) {
                 { response(ui.t, cache, read) }
-                { recent(ui, cache, read.trace) }
+                <ul>{ for cache.reads.iter().map(|other| recent(ui, other, other.trace == read.trace)) }</ul>
             } else {
                 <p class="ink2">{ ui.t.s(msg::READS_NONE) }</p>
             }
@@ -96,7 +83,7 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
     let verb = if r.verb == "watch" { "WATCH" } else { "GET" };
     html! {
         <div aria-live="polite">
-            <h3 class="asked"><code lang="en">{ format!("{verb} {}", r.target) }</code></h3>
+            <h3><code lang="en">{ format!("{verb} {}", r.target) }</code></h3>
             <p class="label">
                 <span lang="en">{ r.client.name() }</span>
                 if r.code > 0 {

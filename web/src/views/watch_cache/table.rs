@@ -6,11 +6,12 @@ use protocol::query::watch_cache::{Cache, CacheEvent, Delivery, object_name};
 use yew::prelude::*;
 
 use super::Props;
-use super::events::{more_watchers, pagers, watcher};
+use super::figure::{more_watchers, pagers, watcher};
+use crate::components::size::Size;
 
 /// Renders both.
-pub fn table(props: &Props, c: &Cache) -> Html {
-    let (t, [older, newer]) = (props.ui.t, pagers(props, c));
+pub fn table(props: &Props, c: &Cache, size: Size) -> Html {
+    let t = props.ui.t;
     let row = |event: &CacheEvent, class: Option<&'static str>, fate: String| {
         html! {
             <tr {class}>
@@ -30,7 +31,18 @@ pub fn table(props: &Props, c: &Cache) -> Html {
     };
     let (pending, ahead) = c.etcd.as_ref().map_or((&[][..], 0), |etcd| (&etcd.pending, etcd.ahead));
     html! {
-        <>
+        <div
+            class="cache-events cache-table scroll"
+            style={format!("max-height:{}px", size.height)}
+            tabindex="0"
+            role="group"
+            aria-label={t.s(msg::TWIN_TABLE)}
+        >
+            <p class="row wrap">
+                { super::resource(props, c) }
+                { if c.ready { say!(t, msg::CACHE_WINDOW, from = c.oldest) } else { t.s(msg::CACHE_LOADING).into() } }
+                { pagers(props, c) }
+            </p>
             <div class="watcher-list" data-part={Part::Watchers.name()} data-part-rows="2">
                 { for c.watchers.iter().map(|w| watcher(props, w)) }
             </div>
@@ -50,16 +62,11 @@ pub fn table(props: &Props, c: &Cache) -> Html {
                 </thead>
                 <tbody>
                     for event in pending.iter().rev() {
-                        { row(event, Some("behind"), t.s(msg::CACHE_ZONE_ETCD).into()) }
+                        { row(event, Some("warn"), t.s(msg::CACHE_ZONE_ETCD).into()) }
                     }
                     { for c.events.iter().enumerate().rev().map(|(index, event)| row(event, None, receivers(index))) }
                 </tbody>
             </table>
-            <p class="legend">
-                { older }
-                { newer }
-                <span>{ say!(t, msg::CACHE_WINDOW, from = c.oldest) }</span>
-            </p>
-        </>
+        </div>
     }
 }

@@ -29,8 +29,8 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
     let (line, target) = (props.ui.server.address(&request.command(c)), request.target(c));
     let text = line.clone();
     html! {
-        <div class="try-request">
-            <div class="row wrap">
+        <>
+            <div class="row wrap try-request">
                 <Seg
                     label={t.s(msg::SOURCE_REQUEST)}
                     options={vec![AttrValue::from("List"), "Watch".into()]}
@@ -64,13 +64,13 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
                     { t.s(msg::READS_SEND) }
                 </button>
             </div>
-            <p class="prediction" aria-live="polite">
+            <p data-cell="prediction" aria-live="polite">
                 <b>{ lead }</b>
                 { " " }
                 { t.join(&[&rest, if is_at_risk { t.s(msg::TRY_FAULT) } else { "" }]) }
             </p>
-            <code class="ink2" lang="en">{ text }</code>
+            <p><code class="label" data-cell="command" lang="en">{ text }</code></p>
             if lacks_old { <p class="label">{ t.s(msg::TRY_NONE_TOO_OLD) }</p> }
-        </div>
+        </>
     }
 }

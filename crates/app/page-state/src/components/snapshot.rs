@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use protocol::ViewKind;
 use protocol::backup::ExportReport;
+use protocol::lesson::StorageTab;
 use protocol::snapshot::{Baseline, Checksum, FileInfo, Marks, Refusal};
 
 use crate::view::{Subject, View};
@@ -231,6 +232,7 @@ impl View {
         }
         if is_open && !was_open {
             self.bytes.subject = Subject::Stored;
+            self.cluster.storage.tab = StorageTab::Space;
             self.show(ViewKind::Storage);
         }
     }

@@ -135,11 +135,16 @@ impl Page {
     }
 
     /// Lets Watch cache open on the resource of the user's request. It stays as it is in a lesson, and while it is open
-    /// unless the command was chosen.
+    /// unless the command was chosen. A new request ends the scrolling through events.
     fn report_resource(&mut self, Session { path, lesson, following, .. }: &Session) {
         let resource = path.cached_resource.clone().filter(|_| path.request.client.is_user());
-        if self.seen.resource.set(&(path.request.trace, resource.clone()))
-            && let Some(resource) = resource.filter(|resource| *resource != self.view.cluster.cache.resource)
+        if !self.seen.resource.set(&(path.request.trace, resource.clone())) {
+            return;
+        }
+        if resource.is_some() && self.view.cluster.cache.end.is_some() {
+            self.change_view(ViewAction::Cache(CacheAction::End(None)));
+        }
+        if let Some(resource) = resource.filter(|resource| *resource != self.view.cluster.cache.resource)
             && (self.view.view_kind != ViewKind::Cache || following.is_chosen)
             && lesson.is_none()
         {

@@ -12,7 +12,8 @@
 use std::rc::Rc;
 
 use protocol::lesson::{
-    ActionKind, Evidence, Mark, Part, RaftTab, SelectionKind, Step, ViewSelection, ViewTab,
+    ActionKind, CacheTab, Evidence, Mark, Part, RaftTab, SelectionKind, Step, StorageTab, ViewSelection,
+    ViewTab,
 };
 use protocol::worker::ClusterKind;
 use protocol::{Input, ViewKind};
@@ -55,7 +56,7 @@ impl Tool {
     /// Returns the tool that sends an input.
     fn sending(input: &Input) -> Option<Tool> {
         match input {
-            Input::Fault(_) => Some(Tool::Faults),
+            Input::Fault(_) | Input::Hold { .. } | Input::Release { .. } => Some(Tool::Faults),
             Input::Safeguard { .. } | Input::Workload(_) => Some(Tool::Guarantees),
             _ => None,
         }
@@ -66,6 +67,9 @@ impl Tool {
         match selection.tab {
             Some(ViewTab::Raft(RaftTab::Sequence)) => Some(Tool::Sequence),
             Some(ViewTab::Raft(RaftTab::Guarantees)) => Some(Tool::Guarantees),
+            Some(ViewTab::Cache(CacheTab::Request | CacheTab::Reads)) => Some(Tool::Tabs),
+            Some(ViewTab::Storage(StorageTab::Space)) => Some(Tool::Chooser),
+            Some(ViewTab::Storage(StorageTab::Maintenance)) => Some(Tool::Operations),
             _ => selection.stage.map(|_| Tool::Stages),
         }
     }
@@ -153,8 +157,12 @@ impl ViewParts {
     /// A slide has no tools, and the detail if it is about a selection.
     fn of_slide(show: &Show, kind: ViewKind) -> ViewParts {
         let selects = |evidence: &Evidence| {
+            use Part::{Causes, Commit, Listing, Previews, Read, Window};
             !evidence.selections.is_empty()
-                || matches!(evidence.mark, Some(Mark::Part(Part::Causes | Part::Commit)))
+                || matches!(
+                    evidence.mark,
+                    Some(Mark::Part(Causes | Commit | Window | Read | Listing | Previews))
+                )
         };
         ViewParts {
             headline: true,

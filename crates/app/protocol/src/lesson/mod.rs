@@ -364,7 +364,7 @@ impl OverviewTab {
     }
 }
 
-/// A panel of the Watch cache view.
+/// What the Watch cache view's detail shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CacheTab {
     /// *Try a request*.
@@ -422,15 +422,15 @@ pub enum SizingTab {
     Quoted,
 }
 
-/// A section of the Storage view. They are tabs if there is no space for all of them.
+/// A tab of the Storage view's detail.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StorageTab {
-    /// The page map.
-    #[default]
+    /// The selected page, or else the file's size by what it holds.
     Pages,
     /// Space by resource, namespace or key.
     Space,
     /// The previews of compaction and defragmentation.
+    #[default]
     Maintenance,
 }
 

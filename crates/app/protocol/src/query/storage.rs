@@ -73,6 +73,13 @@ pub struct Layout {
     pub map: PageMap,
 }
 
+impl Layout {
+    /// Returns the size of the free pages.
+    pub fn free(&self) -> u64 {
+        self.size.saturating_sub(self.size_in_use)
+    }
+}
+
 /// A range of pages, in at most [`MAX_CELLS`] cells.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PageMap {

@@ -9,15 +9,18 @@ use crate::TraceId;
 pub struct Window {
     /// The maximum number of events.
     pub events: u16,
-    /// The index after the last event, as in [`Cache::start`]; `None` follows the newest.
+    /// The index after the last event, as in [`Cache::start`]; `None` follows the newest, for as long as that
+    /// keeps `write` in the window.
     pub end: Option<u64>,
+    /// The revision of the user's write.
+    pub write: Option<u64>,
     /// The position of the first watcher.
     pub first_watcher: u32,
 }
 
 impl Default for Window {
     fn default() -> Window {
-        Window { events: 50, end: None, first_watcher: 0 }
+        Window { events: 50, end: None, write: None, first_watcher: 0 }
     }
 }
 
@@ -77,6 +80,8 @@ pub struct Cache {
     pub hidden_watchers: [u32; 2],
     /// The number of open watchers.
     pub watching: u32,
+    /// What has become of [`Window::write`], if the ring has an event of it.
+    pub write: Option<CachedWrite>,
     /// Lists, gets and watches of the resource that this server received: the user's and then the components', each
     /// newest first.
     pub reads: Vec<Read>,
@@ -95,6 +100,15 @@ impl Cache {
     pub fn first_index(&self) -> u64 {
         self.start + u64::from(self.hidden_events[0])
     }
+}
+
+/// A write that has reached a cache.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CachedWrite {
+    /// The number of watchers that it was sent to.
+    pub notified: u32,
+    /// The number of open and recently closed watchers.
+    pub watchers: u32,
 }
 
 /// The cache of a resource in one API server.

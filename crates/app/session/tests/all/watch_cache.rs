@@ -4,7 +4,7 @@ use crate::common::Page;
 use protocol::Input;
 use protocol::query::CacheQuery;
 use protocol::query::cache_request::{CacheRequest, Prediction, Version};
-use protocol::query::watch_cache::{Cache, Change, Delivery, Reflector, Window};
+use protocol::query::watch_cache::{Cache, CachedWrite, Change, Delivery, Reflector, Window};
 use trace::Stage;
 
 fn secrets(page: &mut Page, window: Window) -> Cache {
@@ -22,8 +22,18 @@ fn ticks_are_the_events_that_a_selector_lets_through() {
     let expected =
         [Delivery::BeforeStart, Delivery::Filtered, added, modified, deleted, Delivery::NotWatching];
     assert_eq!(secrets(page, Window::default()).watchers[0].deliveries, expected);
-    let middle = secrets(page, Window { events: 2, end: Some(3), first_watcher: 0 });
+    let middle = secrets(page, Window { events: 2, end: Some(3), ..Window::default() });
     assert_eq!((&middle.watchers[0].deliveries[..], middle.hidden_events), (&expected[1..3], [1, 3]));
+
+    // The window stays on a write, and counts the watchers that it was sent to.
+    let events = secrets(page, Window::default()).events;
+    for (index, hidden, notified) in [(1, [1, 3], 0), (2, [2, 2], 1), (5, [4, 0], 0)] {
+        let cache =
+            secrets(page, Window { events: 2, write: Some(events[index].revision), ..Window::default() });
+        assert_eq!((cache.hidden_events, cache.write), (hidden, Some(CachedWrite { notified, watchers: 1 })));
+    }
+    let unrelated = secrets(page, Window { events: 2, write: Some(1), ..Window::default() });
+    assert_eq!((unrelated.hidden_events, unrelated.write), ([4, 0], None));
 }
 
 #[test]

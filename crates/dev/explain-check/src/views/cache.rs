@@ -78,5 +78,5 @@ pub fn check(evidence: &Evidence, screens: &Screens, cache: &Cache) -> Verdict {
             );
         }
     }
-    check_headline(Some(source), |t| Some(headline::cache(t, source, cache, "kube-apiserver")))
+    check_headline(Some(source), |t| Some(headline::cache(t, source, cache)))
 }

@@ -129,6 +129,11 @@ impl Cacher {
         events.take_while(|e| revisions.contains(&e.revision)).map(delivery).collect()
     }
 
+    /// Returns the number of buffered events after `revision`.
+    pub fn count_after(&self, revision: u64) -> u64 {
+        self.state.borrow().ring.after(revision).count() as u64
+    }
+
     /// Takes a snapshot with at most `events` recent events and the first `objects` objects.
     pub fn view(&self, events: usize, objects: usize) -> CacheView {
         let s = self.state.borrow();

@@ -6,7 +6,7 @@ mod reads;
 use apimachinery::errors::qualified;
 use cluster::{ApiServerSupervisor, World};
 use protocol::query::watch_cache::{
-    Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, Delivery, WATCHERS,
+    Cache, CacheEvent, CacheRow, CacheWatcher, CachedWrite, Change, Closed, Delivery, WATCHERS,
 };
 use protocol::query::{CacheQuery, DataSource, Staleness};
 use storage::EventType;
@@ -100,7 +100,12 @@ pub fn cache(
         (registry.storage.cacher.as_ref()?, &registry.storage.store, registry.served_version()?);
 
     let ring = all.iter().find(|c| (&*c.group, &*c.resource) == (group, resource))?;
-    let later = window.end.map_or(0, |end| (ring.start_index + ring.count).saturating_sub(end));
+    let count_from = |revision: u64| cacher.count_after(revision.saturating_sub(1));
+    let write = window.write.filter(|revision| count_from(*revision) > cacher.count_after(*revision));
+    let later = match window.end {
+        Some(end) => (ring.start_index + ring.count).saturating_sub(end),
+        None => write.map_or(0, count_from).saturating_sub(window.events.into()),
+    };
     let later = later.min(ring.count.saturating_sub(window.events.into())) as usize;
     let c = cacher.view(later + usize::from(window.events), usize::MAX);
     let (shown, later) = c.events.split_at(c.events.len() - later);
@@ -116,6 +121,12 @@ pub fn cache(
         )
     });
     let total = watchers.len() as u32;
+    let write = write.map(|revision| {
+        let is_sent = |delivery: &cacher::Delivery| matches!(delivery, cacher::Delivery::Sent(_));
+        let notified =
+            watchers.iter().filter(|w| cacher.deliveries(w.id, revision..=revision).iter().any(is_sent));
+        CachedWrite { notified: notified.count() as u32, watchers: total }
+    });
     let first = window.first_watcher.min(total.saturating_sub(1) / WATCHERS * WATCHERS);
     let watchers = watchers.iter().skip(first as usize).take(WATCHERS as usize);
 
@@ -168,6 +179,7 @@ pub fn cache(
             .collect(),
         hidden_watchers: [first, total.saturating_sub(first + WATCHERS)],
         watching: c.watchers.len() as u32,
+        write,
         reads: reads::recent(world, server, group, resource),
         replicas: crate::views::cluster::cache_replicas(world, group, resource),
     })

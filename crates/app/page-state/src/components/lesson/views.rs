@@ -1,7 +1,7 @@
 //! Connects a lesson to the views: what a step opens, and what the learner has selected.
 
 use protocol::ViewKind;
-use protocol::lesson::{KeysTab, Selection, SelectionKind, ViewSelection, ViewTab};
+use protocol::lesson::{KeysTab, Selection, SelectionKind, StorageTab, ViewSelection, ViewTab};
 use protocol::query::Path;
 use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
@@ -110,6 +110,8 @@ impl View {
             None if selection.view == Some(ViewKind::Cache) => {
                 self.cluster.cache.apply(CacheAction::Read(None))
             }
+            // So would the previews of compaction and defragmentation.
+            None if selection.view == Some(ViewKind::Storage) => self.cluster.storage.tab = StorageTab::Pages,
             None => {}
         }
         if let Some(values) = selection.sizing {

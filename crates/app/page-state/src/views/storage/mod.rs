@@ -34,9 +34,9 @@ pub enum Listing {
 pub struct StorageSelection {
     /// The index of the member.
     pub member: usize,
-    /// The section that is shown if there is no space for all of them.
+    /// What the detail shows.
     pub tab: StorageTab,
-    /// The list in the Space section.
+    /// The list in the Space tab.
     pub listing: Listing,
     /// The selected page.
     pub page: Option<PageRef>,
@@ -48,11 +48,11 @@ pub struct StorageSelection {
 pub enum StorageAction {
     /// Selects a member by index.
     Member(usize),
-    /// Selects a section.
+    /// Selects a tab.
     Tab(StorageTab),
-    /// Selects a list, and shows its section.
+    /// Selects a list, and shows its tab.
     Listing(Listing),
-    /// Selects a page, and shows its section.
+    /// Selects a page, and shows its tab.
     Page(Option<PageRef>),
     /// Zooms the page map in or out.
     Zoom(bool),

@@ -4,9 +4,18 @@ pub mod motion;
 pub mod short_names;
 
 use protocol::TraceId;
+use protocol::explanation::Outcome;
 use protocol::lesson::CacheTab;
+use protocol::query::Path;
 use protocol::query::cache_request::CacheRequest;
 use protocol::query::watch_cache::Cache;
+
+/// Returns the revision of a request of the user's, if etcd has its write.
+pub fn user_write(path: &Path) -> Option<u64> {
+    let outcome = Some(&path.explanation.outcome).filter(|_| path.request.client.is_user())?;
+    let is_kept = matches!(outcome, Outcome::Stored { .. } | Outcome::StoredDespiteFailure { .. });
+    outcome.stored_at().filter(|_| is_kept).map(i64::unsigned_abs)
+}
 
 /// What is selected in the Watch cache view.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,7 +24,7 @@ pub struct CacheSelection {
     pub resource: String,
     /// The selected read. `None` is the latest.
     pub read: Option<TraceId>,
-    /// What the panel shows.
+    /// What the detail shows.
     pub panel: CachePanel,
     /// The choice in *Try a request*.
     pub request: CacheRequest,
@@ -25,7 +34,7 @@ pub struct CacheSelection {
     pub first_watcher: u32,
 }
 
-/// The subject of the panel below the picture.
+/// The subject of the detail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CachePanel {
     /// One that every cache has.

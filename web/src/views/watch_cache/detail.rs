@@ -1,4 +1,4 @@
-//! The panel below the picture: *Try a request*, the selected part, event or watcher, or the recent reads.
+//! The detail: *Try a request*, the selected part, event or watcher, or the recent reads.
 
 use i18n::{cache as words, duration, msg, num, say};
 use protocol::lesson::{CacheTab, Part};
@@ -7,16 +7,16 @@ use yew::prelude::*;
 
 use super::{Props, reads, try_request};
 use crate::components::glossary::Prose;
+use crate::components::tabbed_detail::tabbed_detail;
 use crate::state::view::ViewAction;
 use crate::state::views::watch_cache::{CacheAction, CachePanel};
-use crate::ui::Seg;
 
 /// A panel's name, its headline and its body.
 type Content = (String, String, Html);
 
 /// Renders the selected panel, or *Try a request* if its subject is no longer shown.
-pub fn panel(props: &Props, c: &Cache) -> Html {
-    let (t, selected) = (props.ui.t, props.selection.panel);
+pub fn detail(props: &Props, c: &Cache) -> Html {
+    let (selected, view) = (props.selection.panel, props.ui.view.clone());
     let content = match selected {
         CachePanel::Tab(tab) => Some(of_tab(props, c, tab)),
         CachePanel::Event(index) => event(props, c, index),
@@ -30,30 +30,19 @@ pub fn panel(props: &Props, c: &Cache) -> Html {
         tabs.push((selected, msg::CACHE_SELECTION));
     }
     let (name, headline, body) = content.unwrap_or_else(|| of_tab(props, c, CacheTab::Request));
-    let options: Vec<AttrValue> = tabs.iter().map(|(_, title)| t.s(*title).into()).collect();
-    let (chosen, view) =
-        (tabs.iter().position(|(tab, _)| *tab == selected).unwrap_or(0), props.ui.view.clone());
-    let choose = move |i: usize| view.dispatch(ViewAction::Cache(CacheAction::Panel(tabs[i].0)));
-    html! {
-        <section class="detail-panel cache-panel" aria-labelledby="cache-title">
-            <header>
-                <h2 id="cache-title"><span class="detail-name">{ name }</span>{ " " }{ headline }</h2>
-                <span class="spacer" />
-                <Seg label={t.s(msg::VIEW_SECTION)} {options} {chosen} {choose} />
-            </header>
-            <div class="scroll" tabindex="0" role="group" aria-labelledby="cache-title">{ body }</div>
-        </section>
-    }
+    let heading = html! {
+        <>if !name.is_empty() { <span class="detail-name part-api">{ name }</span>{ " " } }{ headline }</>
+    };
+    let select = move |panel| view.dispatch(ViewAction::Cache(CacheAction::Panel(panel)));
+    tabbed_detail(&props.ui, tabs, selected, select, (heading, body))
 }
 
 fn of_tab(props: &Props, c: &Cache, tab: CacheTab) -> Content {
     let t = props.ui.t;
     let (name, headline, body) = match tab {
-        CacheTab::Request => {
-            (t.s(msg::TRY_TITLE), t.s(msg::TRY_QUESTION).into(), try_request::try_request(props, c))
-        }
+        CacheTab::Request => ("", t.s(msg::TRY_QUESTION).into(), try_request::try_request(props, c)),
         CacheTab::Reads => {
-            (t.s(msg::READS_TITLE), String::new(), reads::reads(&props.ui, c, props.selection.read))
+            ("", t.s(msg::READS_QUESTION).into(), reads::reads(&props.ui, c, props.selection.read))
         }
         CacheTab::Store if c.ready => (t.s(msg::CACHE_STORE), String::new(), store(props, c)),
         CacheTab::Ring if c.ready => {
@@ -93,7 +82,7 @@ fn store(props: &Props, c: &Cache) -> Html {
         <>
             <p><b>{ words::differences(t, c) }</b></p>
             if !c.replicas.is_empty() { { replicas(props, c) } }
-            <table class="table cached-objects">
+            <table class="table">
                 <thead>
                     <tr>
                         <th>{ t.s(msg::KEYS_KEY) }</th>
