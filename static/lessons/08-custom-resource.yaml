@@ -133,9 +133,9 @@ steps:
       ko: 키에는 버전이 없습니다. 버전이 기록된 바이트를 선택하세요.
       ja: キーにバージョンはありません。それを記録しているバイト列を選択してください。
     hints:
-    - en: Look for `v1` in the column Meaning.
-      ko: 의미 열에서 `v1` 부분을 찾으세요.
-      ja: 「意味」の列で`v1`を探してください。
+    - en: Look for `v1` in the text.
+      ko: 텍스트에서 `v1` 부분을 찾으세요.
+      ja: テキストから`v1`を探してください。
     wrong:
     - find: {field: metadata.managedFields}
       why:

@@ -69,9 +69,9 @@ steps:
   actions:
   - goal: <<writer>>.provider != "" && <<writer>>.key_name != was.old && !(<<writer>>.key_name in <<stale>>) && apiservers[0].ready
     text:
-      en: In the tab Configuration, press Edit. Add a new key before `{was.old}`, and press Apply
-      ko: ‘설정’ 탭에서 ‘편집’을 누르고, `{was.old}` 앞에 새 암호화 키를 추가한 뒤 ‘적용’을 누르세요
-      ja: 「設定」タブで「編集」を押し、`{was.old}`の前に新しい暗号鍵を追加して「適用」を押してください
+      en: Open Configuration, and press Edit. Add a new key before `{was.old}`, and press Apply
+      ko: ‘설정’을 열어 ‘편집’을 누르고, `{was.old}` 앞에 새 암호화 키를 추가한 뒤 ‘적용’을 누르세요
+      ja: 「設定」を開いて「編集」を押し、`{was.old}`の前に新しい暗号鍵を追加して「適用」を押してください
     unmet:
       en: '{string(apiservers[0].ready && <<writer>>.key_name != was.old && <<writer>>.key_name in <<stale>> ? "The first key has a new name, but the old secret. Give it a new secret." : "kube-apiserver is not running with a new first key yet.")}'
       ko: '{string(apiservers[0].ready && <<writer>>.key_name != was.old && <<writer>>.key_name in <<stale>> ? "첫 번째 암호화 키는 이름만 새것이고 secret 값은 그대로입니다. 새 값을 넣으세요." : "kube-apiserver가 아직 새 암호화 키를 첫 번째로 사용하고 있지 않습니다.")}'

@@ -86,7 +86,7 @@ const VIEWS = {
   keys: ".key-row[role=row]",
   raft: ".raft .log-entry",
   cache: ".event-card",
-  encryption: ".encryption table",
+  encryption: ".disk-lines code",
   metrics: ".metric canvas",
   overview: ".summary-body .value-parts",
 };
@@ -95,7 +95,7 @@ const VIEWS = {
 test("interaction", async ({ app, page }) => {
   await page.click("[data-view=encryption]");
   await page.click('[data-do="encryption-on"]');
-  await page.waitForSelector('.encryption .panel-head:has-text("aescbc")');
+  await page.waitForSelector('.view-headline:has-text("Encryption is on")');
   await run(app, "until kubectl get ns default; do sleep 1; done");
   await page.click("[data-view=overview]");
   await follow(app, "kubectl apply -f dnsutils.yaml");

@@ -38,7 +38,7 @@ test("a stopped server is not shown as writing plaintext", async ({ app }) => {
   await selectServer(app, 2);
   await app.expectText(".api-servers code", "127.0.0.2");
   await app.click('.api-servers [data-fault="crash"]');
-  await app.expectText(".encryption .summary", /^kube-apiserver-2 is not running$/);
+  await app.expectText('[data-cell="headline"]', /^The API server is not running/);
   await app.showView("cache");
   await app.expectText(".view", "kube-apiserver-2 is not running");
 });
@@ -62,7 +62,7 @@ test("a lagging watch cache is flagged", async ({ app }) => {
 test("a key that is promoted too early is flagged, and the assistant repairs it", async ({ app }) => {
   await app.showView("encryption");
   await app.enableEncryption();
-  await app.click('.encryption .segmented button:text("Key rotation")');
+  await app.tool("rotation");
   const rotate = async (step: string, server: number) => {
     const button = `[data-do="rotate.${step}"][data-server="${server - 1}"]:enabled`;
     await app.advanceTo(button);

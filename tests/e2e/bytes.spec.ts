@@ -1,7 +1,7 @@
 // The Bytes view: the last write, a stored key, and the decoder for pasted values.
 
 import type { App } from "./support/app";
-import { JOURNEY, expect, test } from "./support/fixtures";
+import { JOURNEY, LAPTOP, expect, test } from "./support/fixtures";
 import { highlighted } from "./support/stepping";
 
 // runtime.Unknown with a ConfigMap called a, whose data.color is teal: written by hand after the schema.
@@ -15,20 +15,20 @@ const VALUE = Buffer.concat([
   field(2, field(1, field(1, "a")), field(2, field(1, "color"), field(2, "teal"))),
 ]);
 const HEX = '.by .segmented button:text("Hex")';
+const HEADLINE = '[data-cell="headline"]';
 const PASTE = '[data-do="paste"]';
 
 async function showDecoder(app: App) {
   await app.showView("bytes");
-  await app.click("[data-source=own]");
+  await app.tool("own");
 }
 
 test("a pasted value is decoded stage by stage, up to the stage that fails", JOURNEY, async ({ app }) => {
   await showDecoder(app);
   await app.fill(PASTE, VALUE.toString("hex"));
-  await app.expectText(".headline-bar", /43 bytes of protobuf, not encrypted.*v1 ConfigMap/);
+  await app.expectText(HEADLINE, /color is at bytes 39–42.*43 bytes of protobuf, not encrypted.*Input: hex/);
   await app.expectText("#selected-node", /data.color.*teal/s);
   await app.click(HEX);
-  await app.expectText('[data-step="input"]', new RegExp(`hex\\s+${VALUE.length} bytes`));
   // The field's bytes light up in the grid when it is selected in Details.
   await app.showTab("detail");
   await app.click(app.locator('.inspector [data-f="data.color"]').last());
@@ -37,7 +37,7 @@ test("a pasted value is decoded stage by stage, up to the stage that fails", JOU
   await app.expectText(".inspector .foot", /^kind/);
 
   await app.fill(PASTE, VALUE.toString("base64"));
-  await app.expectText('[data-step="input"]', "base64");
+  await app.expectText(HEADLINE, "base64");
   // A truncated value shows its readable fields and upstream's error.
   await app.fill(PASTE, VALUE.subarray(0, -2).toString("hex"));
   await app.expectText('[data-step="decode"].bad', /v1 ConfigMap\s+unexpected EOF/);
@@ -60,10 +60,40 @@ test("the last write is explained row by row, linked to the editor, and at each 
   await app.advanceTo(".layer-bar", /Page\s+\d+/);
   await app.click(app.locator(".layer-bar button", "Row"));
   await app.expectText(".byte-row", /key.*\/registry\/secrets\/default\/db-password/s);
+  await app.tool("stages");
   await app.select('[data-do="stage"]', { label: "client txn" });
   await app.expectText(".byte-row", "request_put");
   await app.click(HEX);
-  await app.expectText(".icicle", "TxnRequest");
+  expect((await highlighted(app, ".blocks")).text).toBe("correct horse battery staple");
+});
+
+test("the marked value is in the middle of the figure, at the offset that the headline names", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.run("kubectl apply -f web.yaml");
+  await app.showView("bytes");
+  const [rows, row] = [await app.box(".byte-rows"), await app.box("#selected-node")];
+  expect(Math.abs(row.y + row.height / 2 - rows.y - rows.height / 2)).toBeLessThan(row.height);
+  await app.expectText("#selected-node .meaning .highlighted", "nginx:1.29");
+  const [, from, to] = /image is at bytes (\d+)–(\d+)/.exec((await app.text(HEADLINE)).replaceAll(",", ""))!;
+  const [revision] = /\d+/.exec(await app.text(".bytes-caption > .label"))!;
+  const get = `etcdctl get /registry/deployments/default/web --rev=${revision} -w json | jq -r '.kvs[0].value'`;
+  const stored = Buffer.from(await app.run(get, 2), "base64");
+  expect(stored.toString("latin1", Number(from), Number(to) + 1)).toBe("nginx:1.29");
+});
+
+test("JSON is shown as its text, and Hex has its bytes", async ({ app }) => {
+  const json = JSON.stringify({
+    apiVersion: "v1",
+    kind: "ConfigMap",
+    metadata: { name: "a" },
+    data: { color: "teal" },
+  });
+  await showDecoder(app);
+  await app.fill(PASTE, Buffer.from(json).toString("hex"));
+  expect((await app.locator(".byte-row code").allTextContents()).join("")).toBe(json);
+  await app.expectText(".byte-row .highlighted", "teal");
+  await app.click(HEX);
+  expect((await highlighted(app, ".blocks")).text).toContain("teal");
 });
 
 test("the page survives a 5 MB paste", async ({ app }) => {
@@ -75,17 +105,17 @@ test("the page survives a 5 MB paste", async ({ app }) => {
     field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
   });
   await app.settled();
-  await app.expectText(".headline-bar", /3,750,0\d\d bytes.*base64/s);
+  await app.expectText(HEADLINE, /3,750,0\d\d bytes.*base64/s);
   await expect(app.locator(PASTE)).toHaveValue("");
   await app.showView("overview");
   await app.showView("bytes");
-  await app.expectText(".headline-bar", "base64");
+  await app.expectText(HEADLINE, "base64");
 });
 
 test("the fields of a stored key and its bytes lead to each other", async ({ app }) => {
   await app.run("kubectl run dnsutils --image=agnhost");
   await app.showView("bytes");
-  await app.click("[data-source=stored]");
+  await app.tool("stored");
   await app.click(HEX);
   await app.fill(".by input.prefix", "/registry/pods/d");
   await expect(app.locator("#suggestions option")).toHaveJSProperty("value", "/registry/pods/default/dnsutils");

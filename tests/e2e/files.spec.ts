@@ -70,7 +70,7 @@ test("a dropped manifest opens as its own file, and the previous text is kept", 
 
 test("the decoder in Bytes gives the same messages, and keeps its input", async ({ open }) => {
   const app = await open({ view: "bytes" });
-  await app.click("[data-source=own]");
+  await app.tool("own");
   const paste = app.locator('[data-do="paste"]');
   await app.drop(paste, localFiles({ "value.hex": "6b387300" }));
   await expect(paste).toHaveValue("6b387300");

@@ -8,7 +8,7 @@ const SEED = '[data-cell="kms-seed"]';
 
 test.beforeEach(async ({ app }) => {
   await app.showView("encryption");
-  await app.click('.encryption .segmented button:text("KMS")');
+  await app.tool("kms");
   await app.do("kms-on");
   await app.advanceTo(SEED, /key-1/);
   await app.run("until kubectl create secret generic db --from-literal=password=piyo; do sleep 1; done");
@@ -55,13 +55,13 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
 test("a tampered value fails at Decrypt until it is restored", async ({ app }) => {
   const showStoredKey = async () => {
     await app.showView("bytes");
-    if (await app.has("[data-source=stored]")) await app.click("[data-source=stored]");
+    await app.tool("stored");
   };
   await showStoredKey();
   await app.fill(".by .prefix", "/registry/secrets/default/db");
   await app.press("Enter");
   await app.expectText(".byte-row", /keyID.*key-1/s);
-  await app.do("tamper");
+  await app.tool("tamper");
   await app.expectAccessible();
   const offset = await app.locator('[data-do="tamper-offset"]').inputValue();
   await app.do("tamper-flip");

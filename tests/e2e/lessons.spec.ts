@@ -192,6 +192,7 @@ test("a terminal that shrinks beside a second one stays at its prompt", async ({
 test("the bytes stay where the learner has scrolled after a wrong selection", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: pack(PANEL_EXERCISE) });
   await new Learner(app, "panel").solve(1);
+  await app.showAllControls();
   await app.click('.by .segmented button:text("Hex")');
   await select(app, { Bytes: { from: 8 } });
   const grid = app.element('.blocks [role="grid"]');

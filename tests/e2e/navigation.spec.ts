@@ -120,10 +120,10 @@ test("a choice does not carry over to another view, object or cluster", async ({
   await app.expectVisible(".cache-flow");
 
   await app.showView("encryption");
-  await app.click('.encryption .segmented button:text("KMS")');
-  await app.expectVisible(chosen("KMS"));
+  await app.tool("kms");
+  await app.expectText(".open-tool h2", "KMS");
   await new Learner(app, "one-server-fails").begin();
   await app.showView("encryption");
   await app.expectVisible(".stored-value");
-  await app.expectAbsent(chosen("KMS"));
+  await app.expectAbsent(".open-tool");
 });

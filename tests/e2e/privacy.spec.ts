@@ -141,14 +141,14 @@ const WAYS: Record<string, Way> = {
   "the file chooser": {
     ...asText(paste),
     snapshotConfig: (app) => app.upload(".snapshot-config button", "keys.yaml", CONFIGURATION),
-    value: (app) => app.upload(".own .input button", "value.hex", VALUE),
+    value: (app) => app.upload(".own button", "value.hex", VALUE),
   },
   dropping,
   "a drop that misses its control": {
     ...dropping,
     snapshot: (app) => drop(app, ".dock-terminals", PRIVATE.fileName, SNAPSHOT),
     snapshotConfig: (app) => drop(app, ".key-tree", "keys.yaml", CONFIGURATION),
-    value: (app) => drop(app, ".by .panel-head", "value.hex", VALUE),
+    value: (app) => drop(app, ".by .view-top", "value.hex", VALUE),
   },
 };
 
@@ -165,10 +165,9 @@ async function decrypt(app: App, way: Way) {
   await write(app);
 
   await app.showView("bytes");
-  await app.click("[data-source=own]");
+  await app.tool("own");
   for (const supply of [way.value, way.key, way.config]) await supply(app);
-  // A lesson has the decoding steps in place of the answer.
-  await app.expectText('.headline-bar, [data-step="decode"]', "v1 ConfigMap");
+  await app.expectText(".layer-bar", "Decrypted");
   await write(app);
 }
 
@@ -250,10 +249,10 @@ const PLACES: Record<string, (app: App) => Promise<void>> = {
     await app.fill('[data-do="search-keys"]', PRIVATE.objectName);
     await app.click(app.locator(".key-row", PRIVATE.objectName));
     await app.showView("bytes");
-    await app.do("tamper");
+    await app.tool("tamper");
   },
   decoder: async (app) => {
-    await app.click("[data-source=own]");
+    await app.tool("own");
     await app.fill(VALUE_BOX, VALUE);
   },
   keys: (app) => app.showView("keys"),
@@ -262,7 +261,7 @@ const PLACES: Record<string, (app: App) => Promise<void>> = {
     await app.do("choose-value");
   },
   configuration: async (app) => {
-    await app.click(".encryption .segmented button:nth-child(2)");
+    await app.do("configuration");
     await app.do("encryption-edit");
   },
   breakpoints: async (app) => {
@@ -342,7 +341,7 @@ test("a browser's profile has nothing of a snapshot, whichever field it was type
 
 test("the hint over a control says where a dragged file will go", async ({ open }) => {
   const app = await open({ view: "bytes" });
-  await app.click("[data-source=own]");
+  await app.tool("own");
   const dataTransfer = await app.page.evaluateHandle(() => {
     const transfer = new DataTransfer();
     transfer.items.add(new File([], "keys.yaml"));

@@ -200,7 +200,7 @@ const STATES = Object.entries<(app: App) => Promise<void>>({
   encryption: async (app) => {
     await app.showView("encryption");
     await app.do("encryption-on");
-    await app.expectText(".encryption .summary", "aescbc");
+    await app.expectText('[data-cell="headline"]', "Encryption is on");
   },
   decrypt: async (app) => {
     await app.showView("overview");

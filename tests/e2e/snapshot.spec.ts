@@ -28,7 +28,9 @@ test("a snapshot is shown read-only, and its values can be decrypted and exporte
 
   await app.showView("bytes");
   await expect(app.locator(".by")).toContainText("k8s:enc:aesgcm:v1:key1:");
-  await app.expectAbsent('[data-do="tamper"]');
+  await app.do("tools");
+  await expect(app.locator(".tool-menu [data-menu]")).toHaveText(["Stored key", "Request", "Your own bytes"]);
+  await app.press("Escape");
   await expect(app.page).toHaveURL(/#view=bytes$/);
 
   await app.showView("raft");

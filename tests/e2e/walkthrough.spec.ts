@@ -54,7 +54,7 @@ test("by mouse", JOURNEY, async ({ open }) => {
   // With encryption on, the next write is ciphertext, and the field is found in it as whole blocks of 16 bytes.
   await app.showView("encryption");
   await app.enableEncryption();
-  await app.expectText(".encryption .summary", "aescbc");
+  await app.expectText('[data-cell="headline"]', "Encryption is on");
   await app.showView("overview");
   await follow(app, "kubectl label pod dnsutils tier=debug", 2);
   await expectStage(app, "kubectl");
@@ -127,7 +127,7 @@ test("by keyboard", async ({ app }) => {
   await focus('[data-do="encryption-on"]');
   await app.press("Enter");
   await app.advance(RESTART_MS);
-  await app.expectText(".encryption .summary", "aescbc");
+  await app.expectText('[data-cell="headline"]', "Encryption is on");
   await app.press("1");
 
   // Follow a command typed while paused to the ciphertext.

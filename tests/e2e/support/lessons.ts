@@ -253,7 +253,7 @@ export class Learner {
   private async configureEncryption(configuration: string) {
     const edit = '[data-do="encryption-edit"][aria-pressed="false"]';
     await this.app.showView("encryption");
-    await this.activate(".encryption .segmented button:nth-child(2)");
+    if (!(await this.app.has(".configuration"))) await this.activate('[data-do="configuration"]');
     if (await this.app.has(edit)) await this.activate(edit);
     await this.app.fill('.configuration [data-do="config"]', configuration);
     await this.activate('[data-do="encryption-on"], [data-do="encryption-use"]');

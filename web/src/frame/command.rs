@@ -166,8 +166,7 @@ fn use_instead(props: &Props, has_line: bool) -> Option<String> {
         use_query(written.map(|(written, around)| KeyQuery { key: written.key, around, with_fields: false }));
     let draft = || EncryptionQuery { draft: selected.encryption.draft.as_deref().map(String::from) };
     let encryption = use_query((kind == Some(ViewKind::Encryption)).then(draft)).found();
-    let examples = encryption.as_ref().map_or(&[][..], |encryption| &encryption.examples);
-    Some(match Instead::of(session, view, history.found().as_deref(), examples)? {
+    Some(match Instead::of(session, view, history.found().as_deref(), encryption.as_deref())? {
         Instead::Key => t.s(msg::COMMAND_INSTEAD_KEY).into(),
         Instead::Revision(n) => say!(t, msg::COMMAND_INSTEAD_REVISION, n),
         Instead::Resource => t.s(msg::COMMAND_INSTEAD_RESOURCE).into(),

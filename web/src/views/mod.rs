@@ -35,6 +35,7 @@ use crate::components::size::Size;
 use crate::components::snapshot::{CensusView, DifferencesView};
 use crate::query::QueryState;
 use crate::state::Ptr;
+use crate::state::following::command::Followed;
 use crate::state::inspected::Inspected;
 use crate::state::session::Session;
 use crate::state::view::{Subject, View};
@@ -132,7 +133,6 @@ pub fn main(
                 read_only={file}
                 {paused}
                 stride={view.stepper.stride}
-                {size}
             />
         },
         ViewKind::Keys => html! {
@@ -171,8 +171,8 @@ pub fn main(
                     {ui}
                     cluster={session.cluster.clone()}
                     selection={view.cluster.encryption.clone()}
+                    written={Followed::of(session, view).written}
                     {paused}
-                    {size}
                 />
             }
         }

@@ -2,6 +2,8 @@
 //!
 //! Doubt about the data comes first. A view whose store is stale or unavailable says that instead.
 
+use std::ops::Range;
+
 use protocol::explanation::{Explanation, Outcome};
 use protocol::query::encryption::{Encryption, StoredState, count};
 use protocol::query::network::{Network, Outlook};
@@ -41,6 +43,17 @@ pub enum Tone {
     Unknown,
 }
 
+/// The bytes of a field's value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// In a value that is not encrypted.
+    Plain(Range<u32>),
+    /// In the ciphertext.
+    Encrypted(Range<u32>),
+    /// In the plaintext of an encrypted value.
+    Decrypted(Range<u32>),
+}
+
 impl Headline {
     /// Creates a headline without a source.
     pub fn new(tone: Tone, lead: impl Into<String>, rest: impl Into<String>) -> Headline {
@@ -50,6 +63,22 @@ impl Headline {
     /// Reports whether it says that the view's data is stale or unavailable.
     pub fn is_doubt(&self) -> bool {
         matches!(self.tone, Tone::Stale | Tone::Unknown)
+    }
+
+    /// Leads a line about a value's bytes with the place of a field, unless the line has a warning.
+    pub fn locating(self, t: T, name: &str, place: Place) -> Headline {
+        let (lead, bytes) = match place {
+            _ if self.tone != Tone::Plain => return self,
+            Place::Plain(bytes) => (msg::LINE_BYTES_FIELD, bytes),
+            Place::Encrypted(bytes) => (msg::LINE_BYTES_FIELD_ENCRYPTED, bytes),
+            Place::Decrypted(bytes) => (msg::LINE_BYTES_FIELD_DECRYPTED, bytes),
+        };
+        let place = match bytes.len() {
+            0 => return self,
+            1 => say!(t, msg::LINE_BYTES_BYTE, at = num(bytes.start)),
+            _ => say!(t, msg::LINE_BYTES_RANGE, from = num(bytes.start), to = num(bytes.end - 1)),
+        };
+        Headline { lead: say!(t, lead, name, place), rest: self.lead, ..self }
     }
 
     /// Names the member that a line is about, or replaces the line if its data is in doubt. A file has no `source`.
@@ -176,9 +205,15 @@ pub fn bytes(
     Some(line)
 }
 
-/// Says what pasted bytes are, if they decode to an object.
-pub fn pasted(t: T, value: &Value) -> Option<Headline> {
-    let ([input, transformer, _, object], None) = (&value.steps[..], &value.error) else { return None };
+/// Says what pasted bytes are, or that they cannot be decoded, or asks for some.
+pub fn pasted(t: T, value: Option<&Value>) -> Option<Headline> {
+    let Some(value) = value else {
+        return Some(Headline::new(Tone::Plain, t.s(msg::LINE_BYTES_OWN), t.s(msg::OWN_PRIVATE)));
+    };
+    if value.error.is_some() || value.steps.iter().any(|step| step.error.is_some()) {
+        return Some(Headline::new(Tone::Warning, t.s(msg::LINE_BYTES_UNDECODED), ""));
+    }
+    let [input, transformer, _, object] = &value.steps[..] else { return None };
     let n = num(input.after);
     let lead = match trace::provider_and_key(&transformer.found) {
         Some((provider, key)) => say!(t, msg::LINE_BYTES_ENCRYPTED, n, provider, key),
@@ -216,7 +251,7 @@ fn of_request(t: T, e: &Explanation) -> Headline {
         _ if e.outcome.is_failure() => Tone::Failure,
         _ => Tone::Plain,
     };
-    Headline::new(tone, crate::outcome::sentence(t, e), t.s(msg::LINE_BYTES_REQUEST))
+    Headline::new(tone, crate::outcome::sentence(t, e), "")
 }
 
 /// Says how the readable form of a stored value differs from its bytes. Returns `None` if it is not stored or decoded.
@@ -368,24 +403,30 @@ pub fn no_cache(t: T, server: Option<&str>, is_running: bool, resource: &str) ->
     }
 }
 
-/// Says how many values are encrypted, and whether they can be read.
+/// Says whether encryption is on and for what, and how many values are encrypted or cannot be read.
 pub fn encryption(t: T, source: &DataSource, e: &Encryption) -> Headline {
     let Some(groups) = &e.stored else {
-        let lead = if e.stopped { msg::LINE_ENCRYPTION_STOPPED } else { msg::LINE_NO_API_SERVER };
-        return Headline::new(Tone::Warning, t.s(lead), "").according_to(t, Some(source));
+        let [lead, rest] = match e.stopped {
+            true => [msg::LINE_ENCRYPTION_STOPPED, msg::LINE_ENCRYPTION_STOPPED_REST],
+            false => [msg::LINE_NO_API_SERVER, msg::LINE_ENCRYPTION_NO_SERVER],
+        };
+        return Headline::new(Tone::Warning, t.s(lead), t.s(rest)).according_to(t, Some(source));
     };
-    let encrypted = match count(groups, |group| group.is_encrypted()) {
-        0 => t.s(msg::LINE_ENCRYPTION_NONE).into(),
-        n => say!(t, msg::LINE_ENCRYPTION, n = num(n), all = num(count(groups, |_| true))),
+    let resources = e.encrypted_resources();
+    let state = match resources.is_empty() {
+        true => t.s(msg::LINE_ENCRYPTION_OFF).into(),
+        false => say!(t, msg::LINE_ENCRYPTION_ON, resources = t.list(&resources)),
     };
-    let line = match [StoredState::Unreadable, StoredState::Stale]
-        .map(|state| count(groups, |g| g.state == state))
-    {
-        [0, 0] => Headline::new(Tone::Plain, encrypted, ""),
-        [0, n] => Headline::new(Tone::Plain, encrypted, say!(t, msg::LINE_ENCRYPTION_STALE, n = num(n))),
-        [n, _] => {
-            Headline::new(Tone::Failure, say!(t, msg::LINE_ENCRYPTION_UNREADABLE, n = num(n)), encrypted)
-        }
+    let in_state = |state| count(groups, |group| group.state == state);
+    let (encrypted, all) = (count(groups, |group| group.is_encrypted()), num(count(groups, |_| true)));
+    let rest = match (encrypted, in_state(StoredState::Stale)) {
+        (0, _) if resources.is_empty() => t.s(msg::LINE_ENCRYPTION_NONE).into(),
+        (n, 0) => say!(t, msg::LINE_ENCRYPTION, n = num(n), all),
+        (n, stale) => say!(t, msg::LINE_ENCRYPTION_STALE, n = num(n), all, stale = num(stale)),
+    };
+    let line = match in_state(StoredState::Unreadable) {
+        0 => Headline::new(Tone::Plain, state, rest),
+        n => Headline::new(Tone::Failure, say!(t, msg::LINE_ENCRYPTION_UNREADABLE, n = num(n)), state),
     };
     line.according_to(t, Some(source))
 }

@@ -96,7 +96,7 @@ impl Fields {
                 out.push(*known);
                 continue;
             }
-            let last = s.path.rsplit('.').next().unwrap_or_default();
+            let last = crate::outline::last_name(&s.path);
             let value = match texts.get(&s.path).filter(|_| leaf && !s.path.is_empty()) {
                 Some(t) => t.clone(),
                 None if s.label == "magic" && data.starts_with(CBOR_PREFIX) => "55799".to_owned(),

@@ -1,5 +1,6 @@
 //! How the values of an opened file are stored: by encryption key, and by version.
 
+use i18n::headline::{Headline, Tone};
 use i18n::{T, backup, msg, num, say};
 use protocol::ViewKind;
 use protocol::backup::{Census, Failure, KeyUse, KeyVerdict, ResourceVersions};
@@ -7,6 +8,7 @@ use protocol::query::CensusQuery;
 use protocol::query::storage::MAX_LISTED;
 use yew::prelude::*;
 
+use crate::components::view_layout::ViewLayout;
 use crate::query::use_query;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::Ui;
@@ -24,48 +26,51 @@ fn checking(t: T) -> Html {
 pub fn census_view(Props { ui }: &Props) -> Html {
     let t = ui.t;
     let Some(census) = use_query(Some(CensusQuery {})).found() else { return checking(t) };
-    let (is_sound, [lead, rest]) = backup::census(t, &census);
-    let more = census.failures.len().saturating_sub(MAX_LISTED) as u64;
-    html! {
-        <div class="backup-view" data-cell="census">
-            <div class="headline-bar">
-                <p><b class={(!is_sound).then_some("warn")}>{ lead }</b>{ " " }{ rest }</p>
-            </div>
-            <div
-                class="backup-body scroll"
-                tabindex="0"
-                role="group"
-                aria-label={t.s(msg::ENCRYPTION_COUNTS)}
+    let figure = html! {
+        <div class="encryption-body">
+            if !census.encryption.is_empty() {
+                <table class="table stacked">
+                    <thead>
+                        <tr>
+                            <th>{ t.s(msg::CACHE_RESOURCE) }</th>
+                            <th>{ t.s(msg::SNAPSHOT_STORED_AS) }</th>
+                            <th class="numeric">{ t.s(msg::SNAPSHOT_CURRENT) }</th>
+                            <th class="numeric">{ t.s(msg::SNAPSHOT_OLD) }</th>
+                            <th class="numeric">{ t.s(msg::SNAPSHOT_FREE) }</th>
+                            <td />
+                        </tr>
+                    </thead>
+                    <tbody>{ for census.encryption.iter().map(|used| key_use(t, used)) }</tbody>
+                </table>
+            }
+            <p
+                class="ink2"
             >
-                if !census.encryption.is_empty() {
-                    <table class="table stacked">
-                        <thead>
-                            <tr>
-                                <th>{ t.s(msg::CACHE_RESOURCE) }</th>
-                                <th>{ t.s(msg::SNAPSHOT_STORED_AS) }</th>
-                                <th class="numeric">{ t.s(msg::SNAPSHOT_CURRENT) }</th>
-                                <th class="numeric">{ t.s(msg::SNAPSHOT_OLD) }</th>
-                                <th class="numeric">{ t.s(msg::SNAPSHOT_FREE) }</th>
-                                <td />
-                            </tr>
-                        </thead>
-                        <tbody>{ for census.encryption.iter().map(|used| key_use(t, used)) }</tbody>
-                    </table>
-                }
-                <p
-                    class="label"
-                >
-                    { say!(t, msg::SNAPSHOT_OTHER_VALUES, n = num(census.other_values)) }
-                </p>
-                for sentence in backup::caveats(t, &census) { <p class="label">{ sentence }</p> }
-                if !census.failures.is_empty() {
-                    <ul class="failures">
-                        { for census.failures.iter().take(MAX_LISTED).map(|failure| self::failure(ui, failure)) }
-                        if more > 0 { <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(more)) }</li> }
-                    </ul>
-                }
-                { versions(t, &census) }
-            </div>
+                { say!(t, msg::SNAPSHOT_OTHER_VALUES, n = num(census.other_values)) }
+            </p>
+            for sentence in backup::caveats(t, &census) { <p class="ink2">{ sentence }</p> }
+            if !census.failures.is_empty() {
+                <ul class="failures">
+                    { for census.failures.iter().take(MAX_LISTED).map(|failure| self::failure(ui, failure)) }
+                    if let Some(more @ 1..) = census.failures.len().checked_sub(MAX_LISTED) {
+                        <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(more as u64)) }</li>
+                    }
+                </ul>
+            }
+        </div>
+    };
+    let detail = html! {
+        <section class="detail-panel">
+            <header><h2>{ t.s(msg::SNAPSHOT_VERSIONS) }</h2></header>
+            <div class="encryption-body">{ versions(t, &census) }</div>
+        </section>
+    };
+    let (is_sound, [lead, rest]) = backup::census(t, &census);
+    let tone = if is_sound { Tone::Plain } else { Tone::Warning };
+    let headline = Headline { tone, lead, rest, source: String::new() };
+    html! {
+        <div class="encryption" data-cell="census">
+            <ViewLayout ui={ui.clone()} {headline} figure={move |_| figure.clone()} {detail} />
         </div>
     }
 }

@@ -8,12 +8,13 @@ use yew::prelude::*;
 
 use crate::components::cells::{Cells, StyledByte, byte_under_pointer, letters, styled_bytes};
 use crate::components::scroll_to_field::use_scroll_to_field;
+use crate::components::size::use_size;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::components::cells::{Link, field_at, first_byte};
 use crate::state::highlight::HighlightAction;
 use crate::state::view::ViewAction;
-use crate::state::views::bytes::icicle::inner;
+use crate::state::views::bytes::layers::ciphertext_start;
 use crate::ui::Ui;
 
 const ROW: i32 = 20;
@@ -59,7 +60,7 @@ pub fn blocks(props: &Props) -> Html {
             let rows = element.client_height() / ROW;
             let (row, first) = ((byte / row_bytes) as i32, element.scroll_top() / ROW);
             if row < first || row >= first + rows - 1 {
-                element.set_scroll_top((row - (rows / 3).min(2)).max(0) * ROW);
+                element.set_scroll_top((row - (rows - 1) / 2).max(0) * ROW);
             }
         }
     };
@@ -69,8 +70,11 @@ pub fn blocks(props: &Props) -> Html {
     let followed = v.layers.get(props.plain).zip(highlight.default.as_ref());
     let followed = followed.and_then(|(layer, path)| first_byte(layer, &v.fields, path));
     let (show_followed, is_followed) = (show.clone(), highlight.active() == highlight.default.as_ref());
-    use_effect_with(followed, move |byte| byte.filter(|_| is_followed).into_iter().for_each(show_followed));
-    let shift = props.encrypted.and_then(|i| v.layers.get(i)).map_or(0, |l| inner(l) as usize);
+    let size = use_size(&node);
+    use_effect_with((followed, size), move |(byte, _)| {
+        byte.filter(|_| is_followed).into_iter().for_each(show_followed)
+    });
+    let shift = props.encrypted.and_then(|i| v.layers.get(i)).map_or(0, |l| ciphertext_start(l) as usize);
     {
         let show = show.clone();
         use_effect_with(v.flipped.map(|offset| (offset as usize).saturating_sub(shift)), move |flipped| {

@@ -1,6 +1,6 @@
-//! The bar above the rows: from the file inwards to the decrypted value, or the main stages of a request.
+//! The bar in the figure's caption: from the file inwards to the decrypted value, or the main stages of a request.
 
-use i18n::{msg, num, say, terms};
+use i18n::{msg, say, terms};
 use protocol::SpanId;
 use protocol::query::{Cluster, Path, StoredRow, Value};
 use yew::prelude::*;
@@ -14,43 +14,44 @@ use crate::ui::{Ui, hex_text};
 fn crumb(name: &str, detail: String, pressed: Option<bool>, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <li>
-            <button class="button small" aria-pressed={pressed.map(|pressed| pressed.to_string())} {onclick}>
-                <b>{ name }</b>
-                <span class="label">{ detail }</span>
+            <button class="button quiet small" aria-pressed={pressed.map(|on| on.to_string())} {onclick}>
+                { name }
+                if !detail.is_empty() { <span class="label">{ detail }</span> }
             </button>
         </li>
     }
 }
 
-/// Renders the layers of a stored or pasted value, and what the rows of the `shown` one do not say.
+/// Renders the layers of a stored or pasted value.
 pub fn of_value(ui: &Ui, cluster: &Cluster, value: &Value, shown: Level) -> Html {
     let (t, at) = (ui.t, value.placement.as_ref());
-    let level = |(level, index): (Level, usize)| {
+    let level = |(level, _): (Level, usize)| {
         let (name, detail) = match level {
             Level::Page => (msg::DETAIL_PAGE, at.map(|at| at.row.page.to_string())),
-            Level::Row => (msg::BYTES_ROW, value.revision.map(|n| say!(t, msg::LABEL_REVISION, n))),
-            Level::Value => {
-                (msg::INSPECTOR_VALUE, Some(say!(t, msg::BYTES, n = num(value.layers[index].total))))
-            }
-            Level::Decrypted => (msg::BYTES_PLAIN, Some(t.s(msg::BYTES_PLAIN_WHERE).into())),
+            Level::Row => (msg::BYTES_ROW, None),
+            Level::Value => (msg::INSPECTOR_VALUE, None),
+            Level::Decrypted => (msg::BYTES_PLAIN, None),
         };
         let view = ui.view.clone();
         let select = Callback::from(move |_| view.dispatch(ViewAction::Bytes(BytesAction::Level(level))));
         crumb(t.s(name), detail.unwrap_or_default(), Some(level == shown), select)
     };
-    let file = at.map(|at| {
-        let path = if at.member.is_some() { "member/snap/db" } else { "" };
-        crumb(
-            t.s(msg::BYTES_FILE),
-            path.into(),
-            None,
-            open_in_storage(ui, cluster, at.member.as_deref(), &at.row),
-        )
-    });
-    let note = match (shown, at) {
+    let file = at.map(|at| open_in_storage(ui, cluster, at.member.as_deref(), &at.row));
+    html! {
+        <ol class="layer-bar" aria-label={t.s(msg::BYTES_LAYERS)}>
+            { file.map(|open| crumb(t.s(msg::BYTES_FILE), String::new(), None, open)) }
+            { for levels(value).into_iter().map(level) }
+        </ol>
+    }
+}
+
+/// Says what the rows of a layer do not.
+pub fn note(ui: &Ui, cluster: &Cluster, value: &Value, shown: Level) -> Html {
+    let t = ui.t;
+    match (shown, &value.placement) {
         (Level::Page, Some(at)) => placement(ui, cluster, at.member.as_deref(), &at.row),
         (Level::Row, Some(at)) => html! {
-            <p class="layer-note">
+            <p>
                 { say!(t, msg::BYTES_ROW_KEY, revision = at.row.revision) }
                 { " " }
                 <code>{ hex_text(&at.row_key) }</code>
@@ -60,17 +61,8 @@ pub fn of_value(ui: &Ui, cluster: &Cluster, value: &Value, shown: Level) -> Html
                 }
             </p>
         },
-        (Level::Decrypted, _) => html! { <p class="layer-note warn">{ t.s(msg::BYTES_PLAIN_NOTE) }</p> },
+        (Level::Decrypted, _) => html! { <p class="warn">{ t.s(msg::BYTES_PLAIN_NOTE) }</p> },
         _ => Html::default(),
-    };
-    html! {
-        <>
-            <ol class="layer-bar" aria-label={t.s(msg::BYTES_LAYERS)}>
-                { file }
-                { for levels(value).into_iter().map(level) }
-            </ol>
-            { note }
-        </>
     }
 }
 

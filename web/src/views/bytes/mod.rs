@@ -1,8 +1,7 @@
-//! Bytes: a stored value, a request's payload or pasted bytes, explained field by field or as a dump.
+//! Bytes: where the marked value is in a stored value, a request's payload or pasted bytes.
 
 mod blocks;
 mod explained;
-pub mod icicle;
 mod layer_bar;
 mod node_panel;
 mod paste;
@@ -11,35 +10,32 @@ mod tamper;
 
 use std::rc::Rc;
 
+use i18n::headline::{self, Headline};
+use i18n::{T, key_text, msg, num, say};
 use protocol::lesson::BytesTab;
-use protocol::query::{
-    Cluster, DecodeStage, DecryptHint, Form, Key, KeyQuery, Path, Step, StoredRow, Stride, Value,
-};
+use protocol::query::{Cluster, DecodeStage, DecryptHint, Form, Key, KeyQuery, Path, Step, Stride, Value};
 use protocol::{SpanId, ViewKind};
 use yew::prelude::*;
 
 use self::blocks::Blocks;
-use self::explained::Explained;
-use self::icicle::Icicle;
+use self::explained::{Explained, Outline, use_outline};
+use self::node_panel::node_panel;
 use self::paste::DecoderForm;
 use self::tamper::TamperPanel;
-use crate::actions::changes;
-use crate::components::headline_bar::headline_bar;
 use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer, unknown_fields};
 use crate::components::size::Size;
+use crate::components::view_layout::{MIN_DETAIL_HEIGHT, MenuItem, ViewLayout};
+use crate::highlight::use_highlight;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
+use crate::state::components::cells::first_byte;
+use crate::state::highlight::Highlight;
 use crate::state::view::{DecoderInput, KeysAction, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::state::views::bytes::layers::{self, Level};
+use crate::state::views::parts::Tool;
 use crate::ui::{Seg, Ui};
-use i18n::{headline, key_text, msg, num, say};
-
-/// Below this height in px, the layers and the hex do not fit together.
-const SHORT: i32 = 440;
-/// The same under a lesson, whose steps are about the hex.
-const SHORT_IN_LESSON: i32 = 700;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -65,146 +61,248 @@ pub struct Props {
     pub read_only: bool,
     pub paused: bool,
     pub stride: Stride,
-    pub size: Size,
+}
+
+impl Props {
+    /// Reports whether the bytes are those of a request's stage, and not a row of the store.
+    fn is_stage(&self, value: &Value) -> bool {
+        self.subject == Subject::Request && value.row.is_none()
+    }
+
+    /// Returns the level that *Explained* shows, and the index of its layer.
+    fn explained(&self) -> Option<(Level, usize)> {
+        let value = self.value.as_ref().filter(|_| !self.hex)?;
+        layers::shown(value, if self.is_stage(value) { Level::Value } else { self.level })
+    }
+
+    /// Returns the key and its value if that is the current one, which alone can be tampered with.
+    fn current(&self) -> Option<(Rc<[u8]>, Ptr<Value>)> {
+        let is_current = self.subject == Subject::Stored && self.revision.is_none() && !self.read_only;
+        self.key_name.clone().zip(self.value.clone()).filter(|_| is_current)
+    }
 }
 
 #[component(BytesView)]
 pub fn bytes_view(props: &Props) -> Html {
-    let t = props.ui.t;
-    let view = props.ui.view.clone();
-    let choose = move |i: usize| {
-        view.dispatch(ViewAction::Bytes(BytesAction::Tab([BytesTab::Explained, BytesTab::Hex][i])))
-    };
-    let options: Vec<AttrValue> = vec![t.s(msg::BYTES_EXPLAINED).into(), t.s(msg::BYTES_HEX).into()];
-    let other_source = |subject: Subject| {
-        let view = props.ui.view.clone();
-        let onclick = move |_| view.dispatch(ViewAction::Bytes(BytesAction::Subject(subject)));
-        html! {
-            <button class="button quiet" data-source={subject.name()} {onclick}>
-                { t.s(subject.key()) }
-            </button>
-        }
-    };
+    let (ui, t, highlight) = (&props.ui, props.ui.t, use_highlight());
     let key = props.key_name.as_deref().filter(|_| props.subject == Subject::Stored);
     let history =
         use_query(key.map(|key| KeyQuery { key: key.to_vec(), around: props.revision, with_fields: false }))
             .found();
     let suggestions =
         use_query(props.typing.as_deref().map(|search| query::key_suggestions(search, props.at)));
-    // A short main area shows either the hex or the layers.
-    let short = props.size.height < if props.ui.in_lesson() { SHORT_IN_LESSON } else { SHORT };
-    let show_layers = use_state(|| false);
-    let failed =
-        props.value.as_ref().is_some_and(|value| value.steps.iter().any(|step| step.error.is_some()));
-    let sections: Vec<AttrValue> = vec![t.s(msg::TREE_BYTES).into(), t.s(msg::BYTES_LAYERS).into()];
-    let choose_section = {
-        let show_layers = show_layers.setter();
-        Callback::from(move |i| show_layers.set(i == 1))
-    };
-    // Only the current value of a key can be tampered with.
-    let current = props
-        .key_name
-        .clone()
-        .zip(props.value.clone())
-        .filter(|_| props.subject == Subject::Stored && props.revision.is_none() && !props.read_only);
-    let tamper_open = use_state(|| false);
-    let tampered = current.as_ref().is_some_and(|(_, value)| value.tampered.is_some());
-    let source = (!props.read_only).then_some(&props.cluster.source);
-    let line = match (props.subject, &props.value) {
-        (Subject::Stored, Some(value)) => headline::bytes(t, source, value, None),
-        (Subject::Stored, None) => source.and_then(|source| headline::doubt(t, source)),
-        (Subject::Request, Some(value)) if props.path.request.trace > 0 => {
-            headline::bytes(t, Some(&props.cluster.source), value, Some(&props.path.explanation))
+    let (has_stages, is_tampering) = (use_state(|| false), use_state(|| false));
+    let (level, index) = props.explained().unzip();
+    let index = index.or_else(|| Some(layers::dumped(props.value.as_ref().filter(|_| props.hex)?)?.0));
+    let flipped =
+        props.value.as_ref().and_then(|value| value.flipped).filter(|_| level == Some(Level::Value));
+    let outline = use_outline(ui, props.value.clone().zip(index), flipped);
+
+    let selectors = match (props.subject, ui.parts.offers(Tool::Chooser)) {
+        (Subject::Stored, true) => {
+            selectors::stored(props, history.as_deref(), suggestions.found().as_deref())
         }
-        (Subject::Pasted, Some(value)) if !props.hex && !props.ui.in_lesson() => headline::pasted(t, value),
-        (Subject::Request | Subject::Pasted, _) => None,
+        (Subject::Request, true) if *has_stages || props.span.is_some() => selectors::request(props),
+        _ => selectors::fixed(props),
     };
-    let needs_steps = props.subject == Subject::Pasted && line.is_none();
-    let is_unavailable =
-        props.subject == Subject::Stored && source.is_some_and(|source| source.copy().is_none());
-    let selectors = match props.subject {
-        Subject::Stored => selectors::stored(props, history.as_deref(), suggestions.found().as_deref()),
-        Subject::Request => selectors::request(props),
-        Subject::Pasted => html! { <span class="label cut">{ t.s(msg::OWN_PRIVATE) }</span> },
+    let tamper = props.current().map(|(key_name, value)| {
+        let (key, open) = (key_text(&key_name), is_tampering.setter());
+        let (ui, close) = (ui.clone(), move |()| open.set(false));
+        let Props { hex, paused, stride, .. } = *props;
+        html! { <TamperPanel {key} {ui} {key_name} {value} {hex} {paused} {stride} {close} /> }
+    });
+    let (effect, form) = match props.value.as_ref().and_then(|value| value.tampered) {
+        Some(_) => (tamper.filter(|_| ui.parts.headline), None),
+        None => (None, tamper.filter(|_| *is_tampering && ui.parts.offers(Tool::Operations))),
     };
-    let toggle_tamper = tamper_open.clone();
+    let explains =
+        |outline: &&Outline| outline.selected().is_some() || !props.hex && outline.layer().total > 0;
+    let detail = outline.as_ref().filter(explains).map(|outline| node_panel(ui, outline, &highlight));
+    let view = ui.view.clone();
+    let choose = move |i: usize| {
+        view.dispatch(ViewAction::Bytes(BytesAction::Tab([BytesTab::Explained, BytesTab::Hex][i])))
+    };
+    let options: Vec<AttrValue> = vec![t.s(msg::BYTES_EXPLAINED).into(), t.s(msg::BYTES_HEX).into()];
+    let tabs = html! {
+        <Seg label={t.s(msg::INSPECTOR_FORMAT)} {options} chosen={usize::from(props.hex)} {choose} />
+    };
     html! {
         <div class="by">
-            <div class="panel-head">
+            <ViewLayout
+                ui={ui.clone()}
+                headline={headline(props, outline.as_ref(), &highlight)}
+                cluster={props.cluster.clone()}
+                tools={vec![(Tool::Tabs, tabs)]}
+                menu={menu(props, &has_stages, &is_tampering)}
+                notes={effect.unwrap_or_default()}
+                figure={figure(props, selectors, outline, history.as_deref())}
+                detail={form.or(detail)}
+            />
+        </div>
+    }
+}
+
+/// Says what the bytes are, and where among them the marked value is.
+fn headline(props: &Props, outline: Option<&Outline>, highlight: &Highlight) -> Option<Headline> {
+    let (t, cluster) = (props.ui.t, &props.cluster);
+    let source = (!props.read_only).then_some(&cluster.source);
+    let request = Some(&props.path.explanation).filter(|_| props.subject == Subject::Request);
+    let line = match (props.subject, &props.value) {
+        (Subject::Pasted, value) => headline::pasted(t, value.as_deref()),
+        (Subject::Stored, Some(value)) => headline::bytes(t, source, value, None),
+        (Subject::Stored, None) if !cluster.is_loading() => headline::doubt(t, source?),
+        (Subject::Request, Some(value)) if props.path.request.trace > 0 => {
+            headline::bytes(t, Some(&cluster.source), value, request)
+        }
+        (Subject::Stored | Subject::Request, _) => None,
+    }?;
+    // It does not follow the pointer, which would move the rows beneath it.
+    let followed = highlight.default.as_deref().filter(|_| highlight.bytes.is_none());
+    let has_failed = request.is_some_and(|e| e.outcome.is_failure());
+    if let Some(outline) = outline.filter(|outline| outline.selected().is_some())
+        && !(has_failed || props.is_stage(&outline.value))
+        && let Some(path) = highlight.pinned.as_deref().or(followed)
+        && let Some((name, place)) = layers::place(&outline.value, outline.layer(), path)
+    {
+        return Some(line.locating(t, name, place));
+    }
+    Some(line)
+}
+
+fn menu(
+    props: &Props,
+    has_stages: &UseStateHandle<bool>,
+    is_tampering: &UseStateHandle<bool>,
+) -> Vec<MenuItem> {
+    let source = |subject: Subject| {
+        let view = props.ui.view.clone();
+        let choose =
+            Callback::from(move |()| view.dispatch(ViewAction::Bytes(BytesAction::Subject(subject))));
+        let is_on = Some(subject == props.subject);
+        MenuItem { tool: Tool::Chooser, name: subject.name(), label: subject.key(), is_on, choose }
+    };
+    let toggle = |tool, name, label, state: &UseStateHandle<bool>| {
+        let (is_on, state) = (**state, state.setter());
+        MenuItem {
+            tool,
+            name,
+            label,
+            is_on: Some(is_on),
+            choose: Callback::from(move |()| state.set(!is_on)),
+        }
+    };
+    let mut items = Vec::from(Subject::ALL.map(source));
+    if props.subject == Subject::Request && props.span.is_none() {
+        items.push(toggle(Tool::Chooser, "stages", msg::BYTES_STAGES, has_stages));
+    }
+    if let Some((key, _)) = props.value.as_ref().and_then(|value| value.newer.clone()) {
+        let (view, stored) = (props.ui.view.clone(), source(Subject::Stored));
+        let choose = stored.choose.reform(move |()| {
+            view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
+        });
+        items.push(MenuItem { name: "newer", label: msg::BYTES_NEWER, is_on: None, choose, ..stored });
+    }
+    if props.current().is_some_and(|(_, value)| value.tampered.is_none()) {
+        items.push(toggle(Tool::Operations, "tamper", msg::TAMPER_OPEN, is_tampering));
+    }
+    items
+}
+
+fn figure(
+    props: &Props,
+    selectors: Html,
+    outline: Option<Outline>,
+    history: Option<&Key>,
+) -> Callback<Size, Html> {
+    let (ui, value, level) = (&props.ui, props.value.as_ref(), props.explained().map(|(level, _)| level));
+    let layers = value.zip(level).map(|(value, level)| layers(props, value, level));
+    let above = html! {
+        <>
+            if props.subject == Subject::Pasted && ui.parts.offers(Tool::Chooser) {
+                <DecoderForm ui={ui.clone()} own={props.own.clone()} small={value.is_some()} />
+            }
+            <div
+                class="bytes-caption"
+            >
                 { selectors }
-                <span class="spacer" />
-                if current.is_some() && !tampered {
-                    <button
-                        class="button quiet"
-                        data-do="tamper"
-                        aria-expanded={tamper_open.to_string()}
-                        onclick={move |_| toggle_tamper.set(!*toggle_tamper)}
-                    >
-                        { t.s(msg::TAMPER_OPEN) }
-                    </button>
-                }
-                <span
-                    class="row other-sources"
-                    role="group"
-                    aria-label={t.s(msg::BYTES_SOURCE)}
-                >
-                    { for Subject::ALL.into_iter().filter(|subject| *subject != props.subject).map(other_source) }
-                </span>
-                <Seg label={t.s(msg::INSPECTOR_FORMAT)} {options} chosen={usize::from(props.hex)} {choose} />
-                if props.hex && short && props.value.is_some() {
-                    <Seg
-                        label={t.s(msg::VIEW_SECTION)}
-                        options={sections}
-                        chosen={usize::from(*show_layers)}
-                        choose={choose_section}
-                    />
+                { layers }
+            </div>
+            <div class="bytes-notes">
+                if let Some(value) = value {
+                    { level.map(|level| layer_bar::note(ui, &props.cluster, value, level)) }
+                    { unknown_fields(ui.t, value) }
+                    if props.subject == Subject::Pasted && value.steps.iter().any(|step| step.error.is_some()) {
+                        { steps(ui.t, value) }
+                    } else if let Some(error) = &value.error {
+                        <p class="err"><code lang="en">{ error }</code></p>
+                    }
+                    if outline.as_ref().is_some_and(|outline| outline.layer().total == 0) {
+                        <p class="ink2">{ ui.t.s(msg::BYTES_EMPTY) }</p>
+                    }
+                } else {
+                    { nothing(props, history) }
                 }
             </div>
-            { headline_bar(&props.ui, &props.cluster, line) }
-            if let Some((key_name, value)) = current.filter(|_| *tamper_open || tampered) {
-                <TamperPanel
-                    key={key_text(&key_name)}
-                    ui={props.ui.clone()}
-                    key_name={key_name.clone()}
-                    {value}
-                    hex={props.hex}
-                    paused={props.paused}
-                    stride={props.stride}
-                />
-            }
-            if props.subject == Subject::Pasted {
-                <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} />
-            }
-            if let Some(warning) = props.value.as_ref().and_then(|value| unknown_fields(props.ui.t, value)) {
-                <div class="pad-sides">{ warning }</div>
-            }
-            if let Some(value) = props.value.as_ref().filter(|_| !props.hex) {
-                if needs_steps {
-                    { steps(props, value) }
-                } else if let Some(error) = &value.error {
-                    <p class="err"><code lang="en">{ error }</code></p>
-                }
-                { explained(props, value) }
-            } else if let Some(value) = &props.value {
-                if props.size.height >= SHORT || *show_layers || failed { { steps(props, value) } }
-                if (!short || *show_layers) && !matches!(value.row, Some(StoredRow::Tombstone { .. })) {
-                    <Icicle ui={props.ui.clone()} value={value.clone()} size={props.size} />
-                }
-                if !short || !*show_layers {
-                    { hex(props, value) }
-                }
-            } else if let Some(why) = props.not_found.as_ref().filter(|why| !why.is_empty()) {
-                <p class="err"><code lang="en">{ why }</code></p>
-            } else if props.not_found.is_some() && props.subject == Subject::Stored {
-                <p class="pad ink2">
-                    { absent(t, source, props.revision) }
+        </>
+    };
+    let (ui, subject, is_hex) = (ui.clone(), props.subject, props.hex);
+    Callback::from(move |size: Size| {
+        // Ciphertext is a single row, so its blocks show where the marked value is.
+        let has_blocks = |outline: &&Outline| {
+            let is_decrypted = outline.layer().form == Form::Stored && outline.value.error.is_none();
+            is_hex || is_decrypted && blocks::columns(8, true) <= size.columns()
+        };
+        let outline = outline.as_ref().filter(|outline| outline.layer().total > 0);
+        let dump = outline.filter(has_blocks).map(|outline| hex(&ui, subject, &outline.value, size));
+        let rows = outline
+            .filter(|_| !is_hex)
+            .cloned()
+            .map(|outline| html! { <Explained ui={ui.clone()} {outline} /> });
+        html! { <>{ above.clone() }{ rows }{ dump }</> }
+    })
+}
+
+/// Renders the layers to choose from. Those of an encrypted value are no tool, since they say which bytes are shown.
+fn layers(props: &Props, value: &Value, shown: Level) -> Html {
+    let (ui, levels) = (&props.ui, layers::levels(value));
+    let is_encrypted = levels.iter().any(|(level, _)| *level == Level::Decrypted);
+    if props.is_stage(value) {
+        layer_bar::of_request(ui, &props.path, props.span.or(layers::default_span(&props.path)))
+    } else if is_encrypted || levels.len() > 1 && ui.parts.offers(Tool::Tabs) {
+        layer_bar::of_value(ui, &props.cluster, value, shown)
+    } else {
+        Html::default()
+    }
+}
+
+/// Says why there are no bytes, unless the headline does.
+fn nothing(props: &Props, history: Option<&Key>) -> Html {
+    let (t, source) = (props.ui.t, (!props.read_only).then_some(&props.cluster.source));
+    match (props.subject, &props.not_found) {
+        (_, Some(why)) if !why.is_empty() => html! { <p class="err"><code lang="en">{ why }</code></p> },
+        (Subject::Pasted, _) => Html::default(),
+        (Subject::Request, _) => html! { <p class="ink2">{ t.s(msg::BYTES_FOLLOW) }</p> },
+        (Subject::Stored, Some(_)) => html! {
+            <p class="ink2">
+                { absent(t, source, props.revision) }
+                { " " }
+                { history.and_then(|key| tombstone_link(props, key)) }
+            </p>
+        },
+        _ if props.key_name.is_some() || source.is_some_and(|source| source.copy().is_none()) => {
+            Html::default()
+        }
+        (Subject::Stored, None) => {
+            let view = props.ui.view.clone();
+            let onclick = move |_| view.dispatch(ViewAction::Show(ViewKind::Keys));
+            html! {
+                <p class="ink2">
+                    { t.s(msg::BYTES_CHOOSE) }
                     { " " }
-                    { history.and_then(|key| tombstone_link(props, &key)) }
+                    <button class="link" {onclick}>{ t.s(msg::VIEW_KEYS) }</button>
                 </p>
-            } else if props.subject != Subject::Pasted && !is_unavailable {
-                { empty_state(props) }
             }
-        </div>
+        }
     }
 }
 
@@ -218,82 +316,8 @@ fn tombstone_link(props: &Props, key: &Key) -> Option<Html> {
     })
 }
 
-/// Renders the layers, and the rows of the selected one.
-fn explained(props: &Props, value: &Ptr<Value>) -> Html {
-    let ui = &props.ui;
-    let by_stage = props.subject == Subject::Request && value.row.is_none();
-    let Some((level, layer)) = layers::shown(value, if by_stage { Level::Value } else { props.level }) else {
-        return Html::default();
-    };
-    let action = value.trace.filter(|_| !ui.in_lesson()).map(|trace| {
-        let (ui, label) = (ui.clone(), ui.t.s(msg::CHANGES_STEP));
-        html! {
-            <button
-                class="button small"
-                data-do="step-write"
-                onclick={move |_| changes::step_through(&ui, trace)}
-            >
-                { label }
-            </button>
-        }
-    });
-    html! {
-        <>
-            if by_stage {
-                { layer_bar::of_request(ui, &props.path, props.span.or(layers::default_span(&props.path))) }
-            } else if layers::levels(value).len() > 1 {
-                { layer_bar::of_value(ui, &props.cluster, value, level) }
-            }
-            <Explained
-                key={format!("{} {layer}", value.title)}
-                ui={ui.clone()}
-                value={value.clone()}
-                {layer}
-                flipped={value.flipped.filter(|_| level == Level::Value)}
-                action={action.unwrap_or_default()}
-            />
-        </>
-    }
-}
-
-/// Explains how to select a value, with shortcuts.
-fn empty_state(props: &Props) -> Html {
-    let t = props.ui.t;
-    if props.subject == Subject::Request {
-        return html! { <p class="pad ink2">{ t.s(msg::BYTES_FOLLOW) }</p> };
-    }
-    let written = props
-        .path
-        .spans
-        .iter()
-        .find_map(|s| s.attributes.key())
-        .filter(|key| key.starts_with('/') && !props.read_only);
-    let view = props.ui.view.clone();
-    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Keys)));
-    html! {
-        <div class="pad ink2">
-            <p>{ t.s(msg::BYTES_CHOOSE) }</p>
-            <div class="row gap wrap">
-                { for written.map(|key| {
-                    let (view, chosen) = (props.ui.view.clone(), Rc::<[u8]>::from(key.as_bytes()));
-                    let choose = Callback::from(move |_: MouseEvent| {
-                        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(chosen.clone()))))
-                    });
-                    html! {
-                        <button class="button small mono" lang="en" data-do="written" onclick={choose}>
-                            { key.to_string() }
-                        </button>
-                    }
-                }) }
-                <button class="button small" onclick={open}>{ t.s(msg::VIEW_KEYS) }</button>
-            </div>
-        </div>
-    }
-}
-
 /// Renders the result of each decoding stage, and the error of the one that failed.
-fn steps(props: &Props, value: &Value) -> Html {
-    let t = props.ui.t;
+fn steps(t: T, value: &Value) -> Html {
     let one = |s: &Step| {
         let (id, name) = match s.stage {
             DecodeStage::Input => ("input", t.s(msg::STEP_INPUT)),
@@ -316,72 +340,65 @@ fn steps(props: &Props, value: &Value) -> Html {
     };
     let failed = value.steps.iter().find(|s| s.error.is_some());
     let hint = failed.and_then(|s| match s.stage {
-        _ if value.tampered.is_some() => None,
         _ if s.is_compressed => Some(t.s(msg::HINT_COMPRESSED).into()),
         _ if s.missing > 0 => Some(say!(t, msg::HINT_CUT, n = num(s.missing))),
-        DecodeStage::Transformer => match (s.hint, props.subject == Subject::Pasted) {
-            (DecryptHint::Malformed, is_pasted) => is_pasted.then(|| t.s(msg::HINT_MALFORMED).into()),
-            (DecryptHint::BothKeys, true) => Some(t.s(msg::HINT_BOTH_KEYS).into()),
-            _ => Some(t.s(msg::HINT_TRANSFORMER).into()),
-        },
+        DecodeStage::Transformer => Some(
+            t.s(match s.hint {
+                DecryptHint::Malformed => msg::HINT_MALFORMED,
+                DecryptHint::BothKeys => msg::HINT_BOTH_KEYS,
+                DecryptHint::EncryptionKey => msg::HINT_TRANSFORMER,
+            })
+            .into(),
+        ),
         DecodeStage::Codec => Some(say!(t, msg::HINT_CODEC, kubernetes = protocol::KUBERNETES.series())),
         DecodeStage::Input => Some(t.s(msg::HINT_INPUT).into()),
         DecodeStage::Decode => None,
     });
     html! {
         <>
-            <ol class="plain crumbs" aria-label={t.s(msg::BYTES_STEPS)} aria-live="polite">
+            <ol class="decode-steps" aria-label={t.s(msg::BYTES_STEPS)} aria-live="polite">
                 { for value.steps.iter().map(one) }
             </ol>
-            if let Some(hint) = hint { <p class="pad-sides ink2">{ hint }</p> }
+            if let Some(hint) = hint { <p class="ink2">{ hint }</p> }
         </>
     }
 }
 
-fn hex(props: &Props, value: &Ptr<Value>) -> Html {
-    let t = props.ui.t;
-    let at = |form: Form| value.layers.iter().position(|l| l.form == form);
-    let encrypted = at(Form::Stored);
-    let plain = [Form::Protobuf, Form::Cbor, Form::Json, Form::Http, Form::Text].into_iter().find_map(at);
-    // If the value cannot be decrypted, only the stored bytes are shown.
-    let (plain, encrypted) = match (plain, encrypted) {
-        (Some(plain), encrypted) => (plain, encrypted),
-        (None, Some(encrypted)) => (encrypted, None),
-        (None, None) => match value.layers.len() {
-            0 => return Html::default(),
-            n => (n - 1, None),
-        },
-    };
-    let [cipher_heading, plain_heading] = match props.subject {
+fn hex(ui: &Ui, subject: Subject, value: &Ptr<Value>, size: Size) -> Html {
+    let t = ui.t;
+    let Some((plain, encrypted)) = layers::dumped(value) else { return Html::default() };
+    let [cipher_heading, plain_heading] = match subject {
         _ if value.row.is_some() && value.layers[plain].form == Form::Message => [msg::BYTES_STORED_ROW; 2],
         _ if value.row.is_some() => [msg::BYTES_ENCRYPTED, msg::BYTES_STORED],
         Subject::Request => [msg::BYTES_REQUEST_ENCRYPTED, msg::BYTES_REQUEST],
         Subject::Stored | Subject::Pasted => [msg::ENCRYPTION_VALUE_ENCRYPTED, msg::INSPECTOR_BYTES],
     };
-    let single_layer = |index, head| {
+    let followed = value.written.as_deref().or(value.followed.as_deref()).filter(|_| !ui.in_lesson());
+    let single_layer = |index: usize, head| {
         html! {
             <div class="pad-sides">
                 <p class="label">{ t.s(head) }</p>
                 <Hex<Value>
-                    ui={props.ui.clone()}
+                    ui={ui.clone()}
                     at={LayerRef { result: value.clone(), fields, layer, index }}
                     label={t.s(head)}
                     rows={if encrypted.is_some() { 5 } else { 10 }}
                     wide=8
+                    open_at={followed.and_then(|path| first_byte(&value.layers[index], &value.fields, path))}
                 />
             </div>
         }
     };
-    let columns = props.size.columns();
+    let columns = size.columns();
     match [16, 8].into_iter().find(|&n| blocks::columns(n, encrypted.is_some()) <= columns) {
         Some(row_bytes) => html! {
             <Blocks
-                ui={props.ui.clone()}
+                ui={ui.clone()}
                 value={value.clone()}
                 {plain}
                 {encrypted}
                 headings={[cipher_heading, plain_heading]}
-                rows={(props.size.height / 20) as usize}
+                rows={((size.height + MIN_DETAIL_HEIGHT) / 20) as usize}
                 {row_bytes}
             />
         },

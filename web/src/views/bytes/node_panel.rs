@@ -1,12 +1,16 @@
-//! The panel for the selected row: its bytes, split into tag, length and content.
+//! The detail of the selected row: its bytes, split into tag, length and content.
 
 use i18n::{msg, outline as words};
 use protocol::query::Origin;
-use protocol::query::outline::{Node, NodeKind, Segment, SegmentKind};
+use protocol::query::outline::{NodeKind, Segment, SegmentKind};
 use yew::prelude::*;
 
+use super::explained::Outline;
+use crate::actions::changes;
 use crate::components::origin::origin_key;
+use crate::state::highlight::Highlight;
 use crate::state::view::ViewAction;
+use crate::state::views::parts::Tool;
 use crate::ui::{Ui, hex_text};
 
 /// Formats the first bytes of a segment that are before `end`, with an ellipsis if it has more.
@@ -15,9 +19,19 @@ pub fn segment_hex(segment: &Segment, end: u32) -> String {
     segment.head.get(..count).map_or_else(|| hex_text(&segment.head) + " …", hex_text)
 }
 
-/// Renders the panel. If `has_offsets`, the layer is the one whose bytes a lesson can ask for.
-pub fn node_panel(ui: &Ui, node: &Node, is_marked: bool, has_offsets: bool, action: Html) -> Html {
+/// Renders the detail, or a hint while no row is selected.
+pub fn node_panel(ui: &Ui, outline: &Outline, highlight: &Highlight) -> Html {
     let t = ui.t;
+    let Some(node) = outline.selected() else {
+        return html! {
+            <div class="detail-panel"><header class="ink2">{ t.s(msg::BYTES_SELECT) }</header></div>
+        };
+    };
+    let is_marked = outline.is_marked(highlight, node);
+    let step = outline.value.trace.filter(|_| ui.parts.offers(Tool::Suggestions)).map(|trace| {
+        let ui = ui.clone();
+        move |_| changes::step_through(&ui, trace)
+    });
     let segment = |segment: &Segment| {
         let ((name, detail), view, offset) =
             (words::segment(t, node, segment), ui.view.clone(), segment.range.start);
@@ -29,7 +43,7 @@ pub fn node_panel(ui: &Ui, node: &Node, is_marked: bool, has_offsets: bool, acti
         let bytes = segment_hex(segment, end) + if end < segment.range.end { " …" } else { "" };
         html! {
             <li {class}>
-                if has_offsets && ui.in_lesson() {
+                if outline.is_innermost && ui.in_lesson() {
                     <button
                         class={classes!("mono", "digits", mark)}
                         data-offset={offset.to_string()}
@@ -68,7 +82,11 @@ pub fn node_panel(ui: &Ui, node: &Node, is_marked: bool, has_offsets: bool, acti
                         { t.s(origin_key(node.origin)) }
                     </span>
                 }
-                { action }
+                if let Some(onclick) = step {
+                    <button class="button small" data-do="step-write" {onclick}>
+                        { t.s(msg::CHANGES_STEP) }
+                    </button>
+                }
             </header>
             <ol class="segments">{ for node.segments.iter().map(segment) }</ol>
             <p class="ink2">{ words::note(t, node) }</p>

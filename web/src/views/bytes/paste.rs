@@ -57,55 +57,51 @@ pub fn decoder_form(props: &Props) -> Html {
     };
     html! {
         <div class={classes!("own", props.small.then_some("small"))}>
-            <div class="input">
-                <label>
-                    <span class="label">{ t.s(msg::OWN_BYTES) }{ file_note }</span>
-                    <TextField>
-                        <textarea
-                            class="mono area"
-                            data-do="paste"
-                            lang="en"
-                            value={text}
-                            oninput={write}
-                            onpaste={paste}
-                            placeholder="00000000  6b 38 73 00 …  |k8s.…|"
-                        />
-                    </TextField>
-                </label>
-                <button class="button small" onclick={upload::on_click(ui, Target::DecoderValue)}>
-                    { t.s(msg::OWN_OPEN) }
-                </button>
-            </div>
-            <div class="more">
-                <label>
-                    <span class="label">{ t.s(msg::OWN_KEY) }</span>
-                    <TextField>
-                        <input
-                            class="mono"
-                            lang="en"
-                            value={props.own.key.clone()}
-                            oninput={key}
-                            placeholder="/registry/secrets/default/…"
-                        />
-                    </TextField>
-                </label>
-                <label
-                    data-drop={upload::hint(ui, &Target::DecoderConfig)}
-                    ondrop={upload::on_drop(ui, Target::DecoderConfig)}
-                >
-                    <span class="label">{ t.s(msg::OWN_CONFIG) }</span>
-                    <TextField>
-                        <textarea
-                            class="mono area"
-                            data-do="config"
-                            lang="en"
-                            value={props.own.config.clone()}
-                            oninput={config}
-                            placeholder="kind: EncryptionConfiguration"
-                        />
-                    </TextField>
-                </label>
-            </div>
+            <label class="input">
+                <span class="label">{ t.s(msg::OWN_BYTES) }{ file_note }</span>
+                <TextField>
+                    <textarea
+                        class="mono area"
+                        data-do="paste"
+                        lang="en"
+                        value={text}
+                        oninput={write}
+                        onpaste={paste}
+                        placeholder="00000000  6b 38 73 00 …  |k8s.…|"
+                    />
+                </TextField>
+            </label>
+            <button class="button small" onclick={upload::on_click(ui, Target::DecoderValue)}>
+                { t.s(msg::OWN_OPEN) }
+            </button>
+            <label class="more">
+                <span class="label">{ t.s(msg::OWN_KEY) }</span>
+                <TextField>
+                    <input
+                        class="mono"
+                        lang="en"
+                        value={props.own.key.clone()}
+                        oninput={key}
+                        placeholder="/registry/secrets/default/…"
+                    />
+                </TextField>
+            </label>
+            <label
+                data-drop={upload::hint(ui, &Target::DecoderConfig)}
+                ondrop={upload::on_drop(ui, Target::DecoderConfig)}
+            >
+                <span class="label">{ t.s(msg::OWN_CONFIG) }</span>
+                <TextField>
+                    <textarea
+                        class="mono area"
+                        data-do="config"
+                        lang="en"
+                        value={props.own.config.clone()}
+                        oninput={config}
+                        placeholder="kind: EncryptionConfiguration"
+                    />
+                </TextField>
+            </label>
         </div>
     }
 }

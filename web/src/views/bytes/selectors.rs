@@ -52,34 +52,37 @@ pub fn request(props: &Props) -> Html {
         let span = e.target_unchecked_into::<web_sys::HtmlSelectElement>().value().parse().ok();
         view.dispatch(ViewAction::Bytes(BytesAction::Span(span)));
     };
-    let newer = props.value.as_ref().and_then(|v| v.newer.clone()).map(|(key, revision)| {
-        let view = props.ui.view.clone();
-        let open = Callback::from(move |_: MouseEvent| {
-            view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
-            view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
-        });
-        html! {
-            <button class="button small" data-do="newer" onclick={open}>
-                { say!(t, msg::BYTES_NEWER, n = revision) }
-            </button>
-        }
-    });
     html! {
-        <>
-            <label class="label">
-                { t.s(msg::BYTES_STAGE) }
-                { " " }
-                <select autocomplete="off" class="pick mono subject" data-do="stage" onchange={at}>
-                    <option value="" selected={props.span.is_none()}>{ t.s(msg::BYTES_STAGE_LAST) }</option>
-                    for (name, s) in stages(&props.path) {
-                        <option lang="en" value={s.span.to_string()} selected={props.span == Some(s.span)}>
-                            { name }
-                        </option>
-                    }
-                </select>
-            </label>
-            { for newer }
-        </>
+        <label class="label">
+            { t.s(msg::BYTES_STAGE) }
+            { " " }
+            <select autocomplete="off" class="pick mono" data-do="stage" onchange={at}>
+                <option value="" selected={props.span.is_none()}>{ t.s(msg::BYTES_STAGE_LAST) }</option>
+                for (name, s) in stages(&props.path) {
+                    <option lang="en" value={s.span.to_string()} selected={props.span == Some(s.span)}>
+                        { name }
+                    </option>
+                }
+            </select>
+        </label>
+    }
+}
+
+/// Says where the bytes are from, if that is not to be chosen.
+pub fn fixed(props: &Props) -> Html {
+    let (t, value) = (props.ui.t, props.value.as_ref());
+    let key = match props.subject {
+        Subject::Stored => props.key_name.as_deref().map(key_text),
+        _ => value.filter(|value| value.row.is_some()).map(|value| value.title.clone()),
+    };
+    let revision = value.and_then(|value| value.revision).map(|n| say!(t, msg::LABEL_REVISION, n));
+    html! {
+        if let Some(key) = key {
+            <code lang="en" data-part={Item::Key.name()}>{ key }</code>
+            <span class="label">{ revision }</span>
+        } else if value.is_some_and(|value| props.is_stage(value)) {
+            <span class="label">{ t.s(msg::BYTES_AT_STAGE) }</span>
+        }
     }
 }
 
@@ -111,7 +114,7 @@ pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) 
         <>
             <TextField>
                 <input
-                    class="prefix mono subject"
+                    class="prefix mono"
                     data-part={Item::Key.name()}
                     lang="en"
                     aria-label={t.s(msg::KEYS_KEY)}

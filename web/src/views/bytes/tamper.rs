@@ -8,9 +8,11 @@ use yew::prelude::*;
 
 use crate::actions::{apply, encrypt};
 use crate::components::text_field::TextField;
+use crate::dom;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::bytes::rows::node_at;
+use crate::state::views::parts::Tool;
 use crate::ui::{Ui, typed};
 use i18n::{Msg, T, key_text, msg, say};
 
@@ -23,6 +25,7 @@ pub struct Props {
     pub hex: bool,
     pub paused: bool,
     pub stride: Stride,
+    pub close: Callback<()>,
 }
 
 /// Returns the offset of the first byte of the object's data, or else the middle of the value.
@@ -71,6 +74,7 @@ fn explanation(effect: TamperEffect) -> Msg {
     }
 }
 
+/// Renders the form as a detail, or else what has been done to the value as a note.
 #[component(TamperPanel)]
 pub fn tamper_panel(props: &Props) -> Html {
     let (t, value, paused) = (props.ui.t, &props.value, props.paused);
@@ -80,7 +84,7 @@ pub fn tamper_panel(props: &Props) -> Html {
     let send = |tamper: Option<Tamper>| {
         move |_| {
             // The button is about to disappear.
-            crate::dom::focus("#region-main");
+            dom::focus("#region-main");
             tamper.clone().into_iter().for_each(|tamper| encrypt::tamper(tamper, paused));
         }
     };
@@ -96,9 +100,9 @@ pub fn tamper_panel(props: &Props) -> Html {
             .flipped
             .map_or_else(|| t.s(msg::TAMPER_DONE).into(), |offset| location(t, layer, offset, props.hex));
         return html! {
-            <div class="tamper" role="status">
+            <div class="tampered" role="status">
                 <p data-cell="tamper-effect"><b>{ done }</b>{ " " }{ t.s(explanation(effect)) }</p>
-                <div class="row wrap">
+                if props.ui.parts.offers(Tool::Operations) {
                     if let Some(onclick) = step_read {
                         <button class="button small" data-do="tamper-read" {onclick}>
                             { t.s(msg::TAMPER_READ) }
@@ -111,7 +115,7 @@ pub fn tamper_panel(props: &Props) -> Html {
                     >
                         { t.s(msg::TAMPER_RESTORE) }
                     </button>
-                </div>
+                }
             </div>
         };
     }
@@ -126,7 +130,17 @@ pub fn tamper_panel(props: &Props) -> Html {
         (!other.is_empty()).then(|| Tamper::Swap { key: key.clone(), other: other.clone().into_bytes() });
     let flip = offset.map(|offset| Tamper::Flip { key: key.clone(), offset });
     html! {
-        <div class="tamper">
+        <section class="detail-panel tamper">
+            <header>
+                <h2>{ t.s(msg::TAMPER_OPEN) }</h2>
+                <span class="spacer" />
+                <button
+                    class="button quiet small"
+                    onclick={props.close.reform(|_| _ = dom::focus(".tool-menu > button"))}
+                >
+                    { t.s(msg::PANEL_CLOSE) }
+                </button>
+            </header>
             <p class="ink2">{ t.s(msg::TAMPER_INTRO) }</p>
             <div class="row wrap">
                 <label class="row">
@@ -160,11 +174,11 @@ pub fn tamper_panel(props: &Props) -> Html {
                 }
             </div>
             <div class="row wrap">
-                <label class="row other">
+                <label class="row fill">
                     { t.s(msg::TAMPER_OTHER) }
                     <TextField>
                         <input
-                            class="mono"
+                            class="mono fill"
                             lang="en"
                             data-do="tamper-other"
                             list="siblings"
@@ -185,6 +199,6 @@ pub fn tamper_panel(props: &Props) -> Html {
                     { t.s(msg::TAMPER_SWAP) }
                 </button>
             </div>
-        </div>
+        </section>
     }
 }

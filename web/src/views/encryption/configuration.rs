@@ -13,6 +13,7 @@ use crate::query::use_query;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::EncryptionAction;
 use crate::state::views::encryption::configuration::prefixes;
+use crate::state::views::parts::Tool;
 use crate::ui::{Ui, typed};
 use i18n::{T, msg, num, say};
 
@@ -21,7 +22,7 @@ pub struct Props {
     pub ui: Ui,
 }
 
-/// Shows the file beside the view's other tabs, in *Details*.
+/// Shows the file in *Details*.
 #[component(ConfigurationInForce)]
 pub fn configuration_in_force(Props { ui }: &Props) -> Html {
     match use_query(Some(EncryptionQuery { draft: None })).found() {
@@ -46,10 +47,10 @@ pub fn editor(ui: &Ui, e: &Encryption, draft: &Option<Rc<str>>, paused: bool) ->
     let (server, target) = (&ui.server, ui.server.encryption_target());
     html! {
         <div class="configuration">
-            <div class="toolbar">
+            <div class="row wrap">
                 if !enabled {
-                    <span class="label">{ t.s(msg::ENCRYPTION_PROPOSED) }{ " " }{ restart_note(ui) }</span>
-                } else {
+                    <b class="warn">{ t.s(msg::ENCRYPTION_PROPOSED) }</b>
+                } else if ui.parts.offers(Tool::Operations) {
                     if draft.is_some() {
                         <button
                             class="button small"
@@ -82,9 +83,8 @@ pub fn editor(ui: &Ui, e: &Encryption, draft: &Option<Rc<str>>, paused: bool) ->
                             { t.s(msg::ENCRYPTION_OFF) }
                         </button>
                     } else {
-                        <code class="cut label" lang="en" title={e.path.clone()}>{ &e.path }</code>
+                        <code class="cut label fill" lang="en" title={e.path.clone()}>{ &e.path }</code>
                     }
-                    <span class="spacer" />
                     <button
                         class="button small"
                         data-do="encryption-edit"
@@ -98,7 +98,9 @@ pub fn editor(ui: &Ui, e: &Encryption, draft: &Option<Rc<str>>, paused: bool) ->
             if let Some(text) = draft {
                 <TextField>
                     <textarea
-                        class="mono"
+                        class="mono area"
+                        rows={text.lines().count().clamp(6, 30).to_string()}
+                        readonly={!ui.parts.offers(Tool::Operations)}
                         data-do="config"
                         lang="en"
                         aria-label={t.s(msg::ENCRYPTION_CONFIG)}
@@ -126,7 +128,7 @@ pub fn editor(ui: &Ui, e: &Encryption, draft: &Option<Rc<str>>, paused: bool) ->
 fn listing(t: T, e: &Encryption) -> Html {
     let note = |(prefix, writes): (String, bool)| {
         html! {
-            <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>
+            <span class={classes!("key-role", writes.then_some("strong"))} lang={t.0.tag()}>
                 { if writes { t.s(msg::ENCRYPTION_DOES_WRITE) } else { t.s(msg::ENCRYPTION_DOES_READ) } }
                 { " " }
                 <code lang="en">{ if prefix.is_empty() { "k8s\\0".to_string() } else { prefix } }</code>
@@ -134,13 +136,7 @@ fn listing(t: T, e: &Encryption) -> Html {
         }
     };
     let line = |(n, (text, prefixes)): (usize, (&str, Vec<_>))| {
-        html! {
-            <div class="configuration-line" key={n}>
-                <span class="line-number" aria-hidden="true">{ n + 1 }</span>
-                <span class="line-text">{ text }</span>
-                { for prefixes.into_iter().map(note) }
-            </div>
-        }
+        html! { <div key={n}>{ text }{ for prefixes.into_iter().map(note) }</div> }
     };
     html! {
         <div

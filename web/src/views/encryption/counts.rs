@@ -1,53 +1,50 @@
-//! The number of stored values for each resource and prefix.
+//! The detail: the number of stored values for each resource and prefix.
 
 use protocol::ViewKind;
 use protocol::lesson::Part;
 use protocol::query::encryption::{Encryption, StoredState, StoredValues};
 use yew::prelude::*;
 
+use super::providers::prefix_text;
 use crate::state::view::{KeysAction, ViewAction};
+use crate::state::views::parts::Tool;
 use crate::ui::Ui;
-use i18n::{Msg, key_text, msg, num, say};
+use i18n::{key_text, msg, num, say};
 
-/// Returns the locale key of a state's description.
-pub fn state_key(state: StoredState) -> Msg {
-    match state {
-        StoredState::Current => msg::ENCRYPTION_CURRENT,
-        StoredState::Stale => msg::ENCRYPTION_STALE,
-        StoredState::Unreadable => msg::ENCRYPTION_UNREADABLE,
-        StoredState::Unserved => msg::ENCRYPTION_UNSERVED,
-    }
+/// Renders one row for each resource and prefix, if the values can be counted.
+pub fn detail(ui: &Ui, e: &Encryption) -> Option<Html> {
+    let (t, stored) = (ui.t, e.stored.as_ref()?);
+    let rest = t.s(if stored.len() == 1 { msg::ENCRYPTION_EVERYTHING } else { msg::ENCRYPTION_REST });
+    Some(html! {
+        <section class="detail-panel">
+            <header><h2 data-part={Part::Counts.name()}>{ t.s(msg::ENCRYPTION_COUNTS) }</h2></header>
+            <div class="encryption-body">
+                <table class="table stored" data-part={Part::Counts.name()}>
+                    <thead>
+                        <tr>
+                            <th>{ t.s(msg::CACHE_RESOURCE) }</th>
+                            <th>{ t.s(msg::ENCRYPTION_PREFIX) }</th>
+                            <th class="numeric">{ t.s(msg::ENCRYPTION_VALUES) }</th>
+                            <th>{ t.s(msg::START_STATE) }</th>
+                        </tr>
+                    </thead>
+                    <tbody>{ for stored.iter().map(|s| row(ui, s, rest)) }</tbody>
+                </table>
+                <p class="label">{ t.s(msg::ENCRYPTION_KEYS) }</p>
+            </div>
+        </section>
+    })
 }
 
-/// Renders one row for each resource and prefix.
-pub fn table(ui: &Ui, e: &Encryption) -> Html {
+/// Renders a group. `rest` names the resources that no rule matches.
+fn row(ui: &Ui, s: &StoredValues, rest: &str) -> Html {
     let t = ui.t;
-    let Some(stored) = &e.stored else { return Html::default() };
-    html! {
-        <div class="section">
-            <h3 data-part={Part::Counts.name()}>{ t.s(msg::ENCRYPTION_COUNTS) }</h3>
-            <table class="table stored" data-part={Part::Counts.name()}>
-                <thead>
-                    <tr>
-                        <th>{ t.s(msg::CACHE_RESOURCE) }</th>
-                        <th>{ t.s(msg::ENCRYPTION_PREFIX) }</th>
-                        <th class="numeric">{ t.s(msg::ENCRYPTION_VALUES) }</th>
-                        <th>{ t.s(msg::START_STATE) }</th>
-                    </tr>
-                </thead>
-                <tbody>{ for stored.iter().map(|s| row(ui, s)) }</tbody>
-            </table>
-            <p class="label">{ t.s(msg::ENCRYPTION_KEYS) }</p>
-        </div>
-    }
-}
-
-fn row(ui: &Ui, s: &StoredValues) -> Html {
-    let t = ui.t;
-    let (class, mark) = match s.state {
-        StoredState::Current => ("", "✓ "),
-        StoredState::Stale | StoredState::Unserved => ("warn", "○ "),
-        StoredState::Unreadable => ("bad", "✕ "),
+    let (class, mark, state) = match s.state {
+        StoredState::Current if s.is_encrypted() => ("good", "✓ ", msg::ENCRYPTION_CURRENT),
+        StoredState::Current => ("", "", msg::ENCRYPTION_EXPOSED),
+        StoredState::Stale => ("warn", "○ ", msg::ENCRYPTION_STALE),
+        StoredState::Unserved => ("warn", "○ ", msg::ENCRYPTION_UNSERVED),
+        StoredState::Unreadable => ("bad", "✕ ", msg::ENCRYPTION_UNREADABLE),
     };
     let (view, key) = (ui.view.clone(), s.key.clone());
     let open = Callback::from(move |_: MouseEvent| {
@@ -58,24 +55,17 @@ fn row(ui: &Ui, s: &StoredValues) -> Html {
         <tr>
             <td lang="en">
                 if s.resource.is_empty() {
-                    <span lang={t.0.tag()}>{ t.s(msg::ENCRYPTION_REST) }</span>
+                    <span lang={t.0.tag()}>{ rest }</span>
                 } else {
                     <b>{ &s.resource }</b>
                 }
             </td>
             <td>
-                if s.prefix.is_empty() {
-                    { t.s(msg::ENCRYPTION_PLAIN) }
-                } else {
-                    <code lang="en">{ &s.prefix }</code>
-                }
-                if !s.key_id.is_empty() {
-                    <br />
-                    <span class="label" lang="en">{ "keyID " }{ &s.key_id }</span>
-                }
+                { prefix_text(t, &s.prefix) }
+                if !s.key_id.is_empty() { <span class="label" lang="en">{ " keyID " }{ &s.key_id }</span> }
             </td>
             <td class="numeric">
-                if s.key.is_empty() {
+                if s.key.is_empty() || !ui.parts.offers(Tool::Suggestions) {
                     { num(s.count) }
                 } else {
                     <button
@@ -89,7 +79,7 @@ fn row(ui: &Ui, s: &StoredValues) -> Html {
                 }
             </td>
             <td class="wrap">
-                <span class={class}>{ mark }{ t.s(state_key(s.state)) }</span>
+                <span class={class}>{ mark }{ t.s(state) }</span>
                 if !s.error.is_empty() { <br /><code class="bad" lang="en">{ &s.error }</code> }
             </td>
         </tr>

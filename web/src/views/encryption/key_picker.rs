@@ -18,7 +18,7 @@ use crate::ui::{Icon, Ui, icon, typed};
 pub struct Props {
     pub ui: Ui,
     pub side: usize,
-    pub key_name: Option<Rc<[u8]>>,
+    pub key_name: Rc<[u8]>,
     /// The user chose the key. Submitting an empty field returns to the automatic choice.
     pub pinned: bool,
     pub suggestions: Option<Ptr<Keys>>,
@@ -42,7 +42,7 @@ pub fn key_picker(props: &Props) -> Html {
     let select = Callback::from(move |action| view.dispatch(ViewAction::Encryption(action)));
 
     if !*searching {
-        let name = props.key_name.as_deref().map(key_text).unwrap_or_default();
+        let name = key_text(&props.key_name);
         let (folder, name) = name.split_at(name.rfind('/').map_or(0, |slash| slash + 1));
         // The first suggestions are the key's neighbours.
         let neighbours = folder.to_owned();
@@ -59,12 +59,8 @@ pub fn key_picker(props: &Props) -> Html {
                 data-do="choose-value"
                 {onclick}
             >
-                if props.key_name.is_some() {
-                    <span class="visually-hidden">{ t.s(msg::ENCRYPTION_VALUE_CHOOSE) }{ ": " }</span>
-                    <code lang="en">{ folder }<b>{ name }</b></code>
-                } else {
-                    { t.s(msg::ENCRYPTION_VALUE_CHOOSE) }
-                }
+                <span class="visually-hidden">{ t.s(msg::ENCRYPTION_VALUE_CHOOSE) }{ ": " }</span>
+                <code class="cut" lang="en"><bdi>{ folder }<b>{ name }</b></bdi></code>
                 { icon(Icon::ChevronDown) }
             </button>
         };
@@ -121,6 +117,7 @@ pub fn key_picker(props: &Props) -> Html {
         <span class="key-picker" data-part={Part::Values.name()}>
             <TextField>
                 <input
+                    class="fill"
                     ref={field}
                     list={list.clone()}
                     aria-label={t.s(msg::ENCRYPTION_VALUE_CHOOSE)}

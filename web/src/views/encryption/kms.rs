@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::servers::restart_note;
 use crate::actions::{apply, command, encrypt};
 use crate::state::views::encryption::rewrite_command;
+use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 use i18n::{T, duration, msg, num, say};
 
@@ -30,8 +31,9 @@ fn command(name: &'static str, label: String, command: String, paused: bool) -> 
 /// Renders the plugin's state and controls, or a note if there is no plugin.
 pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     let (t, server, target) = (ui.t, ui.server.clone(), ui.server.encryption_target());
-    let Some(kms) = &e.kms else { return html! { <p class="section ink2">{ t.s(msg::KMS_NONE) }</p> } };
+    let Some(kms) = &e.kms else { return html! { <p class="pad ink2">{ t.s(msg::KMS_NONE) }</p> } };
     let (toggle, verb) = if kms.running { (msg::KMS_STOP, "stop") } else { (msg::KMS_START, "start") };
+    let can_act = ui.parts.offers(Tool::Operations);
     let can_write =
         kms.providers.iter().all(|provider| provider.v1 || matches!(provider.seed, Some((_, 1..))));
     let rewrite = rewrite_command(&ui.server, e).filter(|_| can_write && !ui.in_challenge());
@@ -51,11 +53,11 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
         }
     };
     html! {
-        <div class="kms">
-            <section class="section">
+        <div class="encryption-panes">
+            <section>
                 <h3 lang="en">{ &*ui.server.name }</h3>
                 { for kms.providers.iter().map(|provider| self::provider(t, kms, provider)) }
-                if let Some(config) = kms.enable.clone() {
+                if let Some(config) = kms.enable.clone().filter(|_| can_act) {
                     <p>{ t.s(msg::KMS_INTRO) }</p>
                     <div class="row wrap">
                         <button
@@ -67,7 +69,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                         </button>
                         <span class="label">{ restart_note(ui) }</span>
                     </div>
-                } else {
+                } else if can_act {
                     <div class="row wrap">
                         <button class="button small" data-do="kms-wait" onclick={wait}>
                             { t.s(msg::KMS_WAIT) }
@@ -85,11 +87,11 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                     </div>
                 }
             </section>
-            <section class="section">
+            <section>
                 <h3>
                     <span lang="en">{ "kms-plugin" }</span>
                     { " " }
-                    <span class={if kms.running { "label" } else { "label bad" }} data-cell="kms-state">
+                    <span class={if kms.running { "label" } else { "bad" }} data-cell="kms-state">
                         { t.s(if kms.running { msg::PROCESS_READY } else { msg::PROCESS_DOWN }) }
                     </span>
                 </h3>
@@ -101,22 +103,24 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                             <th>{ t.s(msg::START_STATE) }</th>
                         </tr>
                     </thead>
-                    <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, paused)) }</tbody>
+                    <tbody>{ for kms.keys.iter().map(|key| kek(ui, kms, key, paused)) }</tbody>
                 </table>
                 if e.lost.is_none() { <p class="label warn">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p> }
-                <div class="row wrap">
-                    { command("kms-rotate", t.s(msg::KMS_ROTATE).into(), "kms-plugin rotate".into(), paused) }
-                    { command("kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}"), paused) }
-                </div>
-                <div class="row wrap">
-                    <span>{ t.s(msg::KMS_DELAY) }</span>
-                    <div class="segmented" role="group" aria-label={t.s(msg::KMS_DELAY)}>
-                        { for DELAYS.map(delay) }
+                if can_act {
+                    <div class="row wrap">
+                        { command("kms-rotate", t.s(msg::KMS_ROTATE).into(), "kms-plugin rotate".into(), paused) }
+                        { command("kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}"), paused) }
                     </div>
-                    if !DELAYS.map(|seconds| seconds * 1_000_000_000).contains(&kms.delay) {
-                        <span>{ duration(kms.delay) }</span>
-                    }
-                </div>
+                    <div class="row wrap">
+                        <span>{ t.s(msg::KMS_DELAY) }</span>
+                        <div class="segmented" role="group" aria-label={t.s(msg::KMS_DELAY)}>
+                            { for DELAYS.map(delay) }
+                        </div>
+                        if !DELAYS.map(|seconds| seconds * 1_000_000_000).contains(&kms.delay) {
+                            <span>{ duration(kms.delay) }</span>
+                        }
+                    </div>
+                }
             </section>
         </div>
     }
@@ -134,14 +138,14 @@ fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
     };
     let behind = provider.seed.as_ref().zip(current).filter(|((id, _), current)| id != *current);
     html! {
-        <div class="kms-provider">
+        <div>
             <code lang="en">{ &provider.name }</code>
             <p class={failing.then_some("bad")} data-cell="kms-seed">{ text }</p>
             if let Some((_, current)) = behind {
                 <p class="warn">{ say!(t, msg::KMS_BEHIND, key = current) }</p>
             }
             if !healthy {
-                <p class="label bad">
+                <p class="bad">
                     { t.s(msg::KMS_CHECK_FAILED) }
                     { " " }
                     <code lang="en">{ &provider.error }</code>
@@ -151,7 +155,8 @@ fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
     }
 }
 
-fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
+fn kek(ui: &Ui, kms: &Kms, key: &Kek, paused: bool) -> Html {
+    let t = ui.t;
     let in_use =
         kms.providers.iter().any(|provider| provider.seed.as_ref().is_some_and(|(id, _)| *id == key.id));
     let warning = match key.state {
@@ -176,11 +181,11 @@ fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
             <td>
                 <div class="row wrap">
                     { t.s(state) }
-                    if key.state == KekState::Old {
+                    if key.state == KekState::Old && ui.parts.offers(Tool::Operations) {
                         { command("kms-destroy", t.s(msg::KMS_DESTROY).into(), destroy, paused) }
                     }
                 </div>
-                if let Some(warning) = warning { <p class="label bad">{ warning }</p> }
+                if let Some(warning) = warning { <p class="bad">{ warning }</p> }
             </td>
         </tr>
     }

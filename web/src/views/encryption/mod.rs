@@ -1,4 +1,4 @@
-//! Encryption at rest: stored values side by side, the configuration and its providers, and a guided key rotation.
+//! Encryption: whether it is on, and what someone with the disk can read. Its tools configure it and rotate keys.
 
 mod configuration;
 mod counts;
@@ -9,44 +9,52 @@ mod rotation;
 mod servers;
 mod value;
 
+use i18n::{Msg, T, headline, msg};
 use protocol::lesson::EncryptionTab;
 use protocol::query::encryption::{Encryption, Outdated};
-use protocol::query::{Cluster, EncryptionQuery};
+use protocol::query::{Cluster, EncryptionQuery, Written};
 use yew::prelude::*;
 
 pub use self::configuration::ConfigurationInForce;
 use self::value::StoredValue;
 use crate::actions::encrypt;
-use crate::components::headline_bar::headline_bar;
 use crate::components::size::Size;
+use crate::components::view_layout::{MenuItem, OpenTool, ViewLayout};
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::{EncryptionAction, EncryptionSelection};
-use crate::ui::{Seg, Ui};
-use i18n::{Msg, T, headline, msg, say};
+use crate::state::views::parts::Tool;
+use crate::ui::Ui;
 
-/// The tabs and the locale keys of their titles.
-const TABS: [(EncryptionTab, Msg); 4] = [
-    (EncryptionTab::Values, msg::ENCRYPTION_STORED),
-    (EncryptionTab::Configuration, msg::ENCRYPTION_TAB_CONFIGURATION),
-    (EncryptionTab::Rotation, msg::ENCRYPTION_ROTATION),
-    (EncryptionTab::Kms, msg::ENCRYPTION_KMS),
-];
+/// The least width of a value beside another, in px.
+const MIN_VALUE_WIDTH: i32 = 300;
+/// The height of a row of counts, in px.
+const ROW_HEIGHT: i32 = 29;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, PartialEq, Clone)]
 pub struct Props {
     pub ui: Ui,
     pub cluster: Ptr<Cluster>,
     pub selection: EncryptionSelection,
+    /// What the followed command has written.
+    pub written: Option<Written>,
     pub paused: bool,
-    pub size: Size,
+}
+
+fn title(tab: EncryptionTab) -> Msg {
+    match tab {
+        EncryptionTab::Values => msg::ENCRYPTION_STORED,
+        EncryptionTab::Configuration => msg::ENCRYPTION_TAB_CONFIGURATION,
+        EncryptionTab::Rotation => msg::ENCRYPTION_ROTATION,
+        EncryptionTab::Kms => msg::ENCRYPTION_KMS,
+    }
 }
 
 #[component(EncryptionView)]
 pub fn encryption_view(props: &Props) -> Html {
-    let Props { ui, selection, .. } = props;
-    let (t, paused, target) = (ui.t, props.paused, ui.server.encryption_target());
+    let Props { ui, cluster, selection, .. } = props;
+    let (t, tab, paused, target) = (ui.t, selection.tab, props.paused, ui.server.encryption_target());
     let encryption =
         use_query(Some(EncryptionQuery { draft: selection.draft.as_deref().map(String::from) })).found();
     // A new configuration ends the edit. Without any, the draft starts as an example.
@@ -58,88 +66,87 @@ pub fn encryption_view(props: &Props) -> Html {
             )));
         }
     });
-    let Some(e) = &encryption else { return Html::default() };
-    let options: Vec<AttrValue> = TABS.iter().map(|(_, title)| t.s(*title).into()).collect();
-    let chosen = TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0);
-    let view = ui.view.clone();
-    let choose = move |i: usize| view.dispatch(ViewAction::Encryption(EncryptionAction::Tab(TABS[i].0)));
-    let warning = |text| html! { <div class="section"><p class="warn" role="status">{ t.s(text) }</p></div> };
-    let content = match selection.tab {
-        EncryptionTab::Values if props.cluster.source.copy().is_none() => Html::default(),
-        EncryptionTab::Values => {
-            html! { <>{ values(props, e) }{ counts::table(ui, e) }</> }
+    let Some(e) = encryption.filter(|_| !cluster.is_loading()) else { return Html::default() };
+    let open = |tab| {
+        let view = ui.view.clone();
+        Callback::from(move |()| view.dispatch(ViewAction::Encryption(EncryptionAction::Tab(tab))))
+    };
+    let item =
+        |name, tab| MenuItem { tool: Tool::Tabs, name, label: title(tab), is_on: None, choose: open(tab) };
+    let turn_on = selection.draft.clone().filter(|_| e.text.is_empty()).map(|draft| {
+        let onclick = move |_| encrypt::configure(Some(draft.to_string()), target, paused);
+        html! {
+            <button class="button small" data-do="encryption-on" title={servers::restart_note(ui)} {onclick}>
+                { t.s(msg::ENCRYPTION_ON) }
+            </button>
         }
-        EncryptionTab::Rotation if e.stopped => {
-            html! { <>{ warning(msg::ENCRYPTION_UNCOUNTED) }{ servers::table(ui, e) }</> }
-        }
-        EncryptionTab::Configuration => {
-            html! {
-                <div class="configuration-panes">
-                    { configuration::editor(ui, e, &selection.draft, paused) }
-                    <div>
-                        <div class="section">{ providers::tables(t, e, selection.draft.as_deref()) }</div>
-                        { servers::table(ui, e) }
-                    </div>
-                </div>
-            }
-        }
-        // A KMS provider's key is rotated in the plugin, not in the file.
-        EncryptionTab::Rotation
-            if e.rotation.is_empty() && e.kms.as_ref().is_some_and(|kms| !kms.providers.is_empty()) =>
-        {
-            kms::panel(ui, e, props.paused)
-        }
-        EncryptionTab::Kms => kms::panel(ui, e, props.paused),
-        EncryptionTab::Rotation => {
-            html! {
-                <>
-                    <div class="section">{ rotation::steps(ui, e, props.paused) }</div>
-                    { servers::table(ui, e) }
-                    { counts::table(ui, e) }
-                </>
-            }
+    });
+    // The button disappears, so the menu beside it takes the focus.
+    let is_configuring = tab == EncryptionTab::Configuration;
+    let onclick = open(EncryptionTab::Configuration).reform(|_| _ = crate::dom::focus(".tool-menu > button"));
+    let configure = html! {
+        if !is_configuring {
+            <button class="button small" data-do="configuration" {onclick}>
+                { t.s(title(EncryptionTab::Configuration)) }
+            </button>
         }
     };
-    html! {
-        <div class={classes!("encryption", e.text.is_empty().then_some("off"))}>
-            <div class="panel-head">
-                <span class="summary">{ summary(ui, e) }</span>
-                if let Some(draft) = selection.draft.clone().filter(|_| e.text.is_empty()) {
-                    <button
-                        class="button small"
-                        data-do="encryption-on"
-                        title={servers::restart_note(ui)}
-                        onclick={move |_| encrypt::configure(Some(draft.to_string()), target, paused)}
-                    >
-                        { t.s(msg::ENCRYPTION_ON) }
-                    </button>
-                }
-                <Seg
-                    label={t.s(msg::VIEW_SECTION)}
-                    {options}
-                    {chosen}
-                    {choose}
-                />
-            </div>
-            { headline_bar(ui, &props.cluster, headline::encryption(t, &props.cluster.source, e)) }
+    let open_tool = (tab != EncryptionTab::Values && ui.parts.offers(Tool::Tabs)).then(|| OpenTool {
+        name: title(tab),
+        back: title(EncryptionTab::Values),
+        close: open(EncryptionTab::Values),
+    });
+    let notes = html! {
+        <div class="encryption-notes">
             if !e.error.is_empty() {
                 <p class="err">
                     <b>{ t.s(msg::ENCRYPTION_DOWN) }</b>
-                    <br />
+                    { " " }
                     <code lang="en">{ &e.error }</code>
                 </p>
             }
-            { for e.outdated.iter().filter(|_| !ui.in_incident()).map(|reason| outdated(t, reason)) }
-            { servers::alerts(ui, e) }
-            <div
-                class="encryption-sections scroll"
-                tabindex="0"
-                role="group"
-                aria-label={t.s(TABS[chosen].1)}
-            >
-                { content }
-            </div>
+            if ui.parts.headline {
+                { for e.outdated.iter().map(|reason| outdated(t, reason)) }
+                { servers::alerts(t, &e) }
+            }
         </div>
+    };
+    let (own, shown) = (props.clone(), e.clone());
+    html! {
+        <div class="encryption">
+            <ViewLayout
+                ui={ui.clone()}
+                headline={headline::encryption(t, &cluster.source, &e)}
+                cluster={cluster.clone()}
+                {open_tool}
+                tools={vec![(Tool::Operations, turn_on.unwrap_or_default()), (Tool::Tabs, configure)]}
+                menu={vec![item("rotation", EncryptionTab::Rotation), item("kms", EncryptionTab::Kms)]}
+                {notes}
+                figure={move |size| figure(&own, &shown, size)}
+                detail={counts::detail(ui, &e).filter(|_| !is_configuring)}
+            />
+        </div>
+    }
+}
+
+fn figure(props: &Props, e: &Ptr<Encryption>, size: Size) -> Html {
+    let Props { ui, selection, paused, .. } = props;
+    let has_kms = e.kms.as_ref().is_some_and(|kms| !kms.providers.is_empty());
+    match selection.tab {
+        EncryptionTab::Values => values(props, e, size),
+        EncryptionTab::Configuration => html! {
+            <div class="encryption-panes">
+                { configuration::editor(ui, e, &selection.draft, *paused) }
+                <div>{ providers::tables(ui.t, e, selection.draft.as_deref()) }{ servers::table(ui, e) }</div>
+            </div>
+        },
+        // A KMS provider's key is rotated in the plugin, not in the file.
+        EncryptionTab::Rotation if e.stopped || !e.rotation.is_empty() || !has_kms => html! {
+            <div class="encryption-panes">
+                <div>{ rotation::steps(ui, e, *paused) }{ servers::table(ui, e) }</div>
+            </div>
+        },
+        EncryptionTab::Rotation | EncryptionTab::Kms => kms::panel(ui, e, *paused),
     }
 }
 
@@ -147,10 +154,10 @@ pub fn encryption_view(props: &Props) -> Html {
 fn outdated(t: T, reason: &Outdated) -> Html {
     match reason {
         Outdated::NeedsRestart => {
-            html! { <p class="outdated warn" role="status">{ t.s(msg::ENCRYPTION_OUTDATED_RESTART) }</p> }
+            html! { <p class="warn" role="status">{ t.s(msg::ENCRYPTION_OUTDATED_RESTART) }</p> }
         }
         Outdated::ReloadPending => {
-            html! { <p class="outdated warn" role="status">{ t.s(msg::ENCRYPTION_OUTDATED_PENDING) }</p> }
+            html! { <p class="warn" role="status">{ t.s(msg::ENCRYPTION_OUTDATED_PENDING) }</p> }
         }
         Outdated::ReloadFailed(error) => {
             html! {
@@ -164,44 +171,36 @@ fn outdated(t: T, reason: &Outdated) -> Html {
     }
 }
 
-/// Names the resources whose new writes are encrypted, and their provider and key if they share them.
-fn summary(ui: &Ui, e: &Encryption) -> String {
-    let t = ui.t;
-    if e.stopped {
-        return say!(t, msg::SERVERS_STOPPED, name = ui.server.name);
+/// Renders one or two stored values, side by side if they fit.
+fn values(props: &Props, e: &Ptr<Encryption>, size: Size) -> Html {
+    let (ui, selection) = (&props.ui, &props.selection);
+    let keys = selection.compared_keys(e, props.written.as_ref());
+    let count = keys.iter().flatten().count() as i32;
+    if props.cluster.source.copy().is_none() {
+        return Html::default();
+    } else if count == 0 {
+        return html! { <p class="pad ink2">{ ui.t.s(msg::ENCRYPTION_VALUE_NONE) }</p> };
     }
-    let rules =
-        e.rules.iter().filter_map(|rule| Some((rule.resource.as_str(), rule.prefixes.first()?.as_str())));
-    let (resources, mut prefixes): (Vec<&str>, Vec<&str>) =
-        rules.filter(|(_, prefix)| !prefix.is_empty()).unzip();
-    prefixes.dedup();
-    let resources = resources.join(", ");
-    let shared = prefixes.first().filter(|_| prefixes.len() == 1);
-    match shared.and_then(|prefix| trace::provider_and_key(prefix)) {
-        Some((provider, key)) => {
-            say!(t, msg::ENCRYPTION_SUMMARY_KEY, key, provider, resources)
-        }
-        None if prefixes.is_empty() => t.s(msg::ENCRYPTION_SUMMARY_OFF).into(),
-        None => say!(t, msg::ENCRYPTION_SUMMARY_ON, resources),
-    }
-}
-
-fn values(props: &Props, e: &Ptr<Encryption>) -> Html {
-    let rows = if props.size.height < 520 { 3 } else { 5 };
-    let value = |(side, key_name): (usize, _)| {
-        html! {
-            <StoredValue
-                ui={props.ui.clone()}
-                {side}
-                {key_name}
-                pinned={props.selection.compared[side].is_some()}
-                encryption={e.clone()}
-                search={props.selection.compare_search.clone()}
-                {rows}
-            />
-        }
+    // The layout leaves room for one row of counts, and a fifth of the figure makes way for more.
+    let rows = e.stored.iter().flatten().skip(1).filter(|_| ui.parts.detail).count() as i32;
+    let size = Size { height: size.height - (rows * ROW_HEIGHT).min(size.height / 5), ..size };
+    let size = match size.width >= count * MIN_VALUE_WIDTH {
+        true => Size { width: size.width / count, ..size },
+        false => Size { height: size.height / count, ..size },
     };
-    let keys = props.selection.compared_keys(&e.examples);
-    let count = if keys.iter().any(Option::is_some) { 2 } else { 1 };
-    html! { <div class="stored-values">{ for keys.into_iter().enumerate().take(count).map(value) }</div> }
+    html! {
+        <div class="stored-values">
+            for (side, key_name) in keys.into_iter().enumerate().filter_map(|(side, key)| Some((side, key?))) {
+                <StoredValue
+                    ui={ui.clone()}
+                    {side}
+                    {key_name}
+                    pinned={selection.compared[side].is_some()}
+                    encryption={e.clone()}
+                    search={selection.compare_search.clone()}
+                    {size}
+                />
+            }
+        </div>
+    }
 }

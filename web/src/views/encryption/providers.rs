@@ -9,10 +9,12 @@ use i18n::{T, msg};
 pub fn tables(t: T, e: &Encryption, draft: Option<&str>) -> Html {
     html! {
         <>
-            if !e.stopped { { rules(t, &e.rules) } }
+            if !e.stopped { <h3>{ t.s(msg::ENCRYPTION_IN_FORCE) }</h3>{ rules(t, &e.rules) } }
             if let Some(draft) = e.draft.as_ref().filter(|_| draft != Some(&e.text)) {
-                <div class="preview" data-do="encryption-draft" aria-live="polite">
-                    <h4>{ t.s(msg::ENCRYPTION_DRAFT) }</h4>
+                <div class="draft-rules" data-do="encryption-draft" aria-live="polite">
+                    <h3>
+                        { t.s(if e.text.is_empty() { msg::ENCRYPTION_PROPOSAL } else { msg::ENCRYPTION_DRAFT }) }
+                    </h3>
                     { match draft {
                         Ok(list) => rules(t, list),
                         Err(why) => html! { <p class="err"><code lang="en">{ why }</code></p> },
@@ -32,42 +34,35 @@ pub fn prefix_text(t: T, prefix: &str) -> Html {
     }
 }
 
+/// Lists the prefixes of each run of rules that have the same, and of the resources that no rule matches.
 fn rules(t: T, list: &[EncryptionRule]) -> Html {
     let rest = t.s(if list.is_empty() { msg::ENCRYPTION_EVERYTHING } else { msg::ENCRYPTION_REST });
+    let row = |resources: Html, prefixes: &[String]| {
+        let role = |i| t.s(if i == 0 { msg::ENCRYPTION_DOES_WRITE } else { msg::ENCRYPTION_DOES_READ });
+        html! {
+            <tr>
+                <td>{ resources }</td>
+                <td class="wrap">
+                    for (i, prefix) in prefixes.iter().enumerate() {
+                        <div>{ prefix_text(t, prefix) }{ " " }<small class="label">{ role(i) }</small></div>
+                    }
+                </td>
+            </tr>
+        }
+    };
+    let group = |rules: &[EncryptionRule]| {
+        let names: Vec<&str> = rules.iter().map(|rule| rule.resource.as_str()).collect();
+        row(html! { <b lang="en">{ names.join(", ") }</b> }, &rules[0].prefixes)
+    };
     html! {
-        <table class="table">
+        <table class="table provider-rules">
             <thead>
-                <tr>
-                    <th>{ t.s(msg::CACHE_RESOURCE) }</th>
-                    <th>{ t.s(msg::ENCRYPTION_WRITES) }</th>
-                    <th>{ t.s(msg::ENCRYPTION_READS) }</th>
-                </tr>
+                <tr><th>{ t.s(msg::CACHE_RESOURCE) }</th><th>{ t.s(msg::ENCRYPTION_PREFIX) }</th></tr>
             </thead>
             <tbody>
-                { for list.iter().map(|r| rule(t, r)) }
-                if list.iter().all(|r| r.resource != "*.*") {
-                    <tr>
-                        <td>{ rest }</td>
-                        <td>{ t.s(msg::ENCRYPTION_PLAIN) }</td>
-                        <td>{ t.s(msg::ENCRYPTION_PLAIN) }</td>
-                    </tr>
-                }
+                { for list.chunk_by(|a, b| a.prefixes == b.prefixes).map(group) }
+                if list.iter().all(|rule| rule.resource != "*.*") { { row(rest.into(), &[String::new()]) } }
             </tbody>
         </table>
-    }
-}
-
-fn rule(t: T, r: &EncryptionRule) -> Html {
-    html! {
-        <tr>
-            <td lang="en"><b>{ &r.resource }</b></td>
-            <td>{ prefix_text(t, r.prefixes.first().map_or("", String::as_str)) }</td>
-            <td class="wrap">
-                for (i, p) in r.prefixes.iter().enumerate() {
-                    { if i > 0 { ", " } else { "" } }
-                    { prefix_text(t, p) }
-                }
-            </td>
-        </tr>
     }
 }

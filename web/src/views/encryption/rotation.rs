@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::actions::{command, encrypt};
 use crate::state::views::encryption::{migration_command, rewrite_command};
+use crate::state::views::parts::Tool;
 use crate::ui::{Icon, Ui, icon};
 use i18n::{msg, num, say};
 
@@ -15,6 +16,9 @@ use i18n::{msg, num, say};
 pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     if ui.in_challenge() {
         return html! { <p class="ink2">{ ui.t.s(msg::ENCRYPTION_ROTATION_CHALLENGE) }</p> };
+    }
+    if e.stopped {
+        return html! { <p class="warn" role="status">{ ui.t.s(msg::ENCRYPTION_UNCOUNTED) }</p> };
     }
     if e.rotation.is_empty() {
         let reason = if ui.server.encryption_differs {
@@ -33,7 +37,7 @@ pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
         <>
             if has_unreadable { <p class="warn">{ ui.t.s(msg::ROTATE_UNREADABLE) }</p> }
             if ui.server.several { <p class="label">{ order }</p> }
-            <ol class="plain rotation" data-part={Part::Rotation.name()}>
+            <ol class="rotation" data-part={Part::Rotation.name()}>
                 { for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }
             </ol>
         </>
@@ -90,7 +94,8 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
     };
     let possible = s.actions.iter().any(is_possible);
     let command = rewrite_command(&ui.server, e).filter(|_| s.kind == Rotation::Rewrite && possible);
-    let migration = command.as_ref().and_then(|_| migration_command(&ui.server, e));
+    let can_act = ui.parts.offers(Tool::Operations);
+    let migration = command.as_ref().filter(|_| can_act).and_then(|_| migration_command(&ui.server, e));
     let recommended = s.actions.iter().find(|action| s.next && action.state != ActionState::Done);
     let button = |action: &RotationAction| {
         let (RotationAction { server, config, state }, command) = (action.clone(), command.clone());
@@ -124,10 +129,11 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
     };
     html! {
         <li
-            class={classes!(s.next.then_some("next"), (!possible).then_some("off"))}
+            class={(!possible).then_some("ink2")}
+            data-status={s.next.then_some("current")}
             aria-current={s.next.then_some("step")}
         >
-            <span class="num">{ n }</span>
+            <span class="task-mark">{ n }</span>
             <span class="what">
                 <b>{ say!(t, what, key = s.key) }</b>
                 <span class={classes!("label", tone)}>{ after }</span>
@@ -153,11 +159,11 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
                         <span class="label">{ t.s(msg::ROTATE_MIGRATE_AFTER) }</span>
                     </span>
                 }
-                if s.actions.len() > 1 {
+                if s.actions.len() > 1 && can_act {
                     <span class="row wrap">{ for s.actions.iter().map(button) }</span>
                 }
             </span>
-            if let [action] = s.actions.as_slice() { { button(action) } }
+            if let ([action], true) = (s.actions.as_slice(), can_act) { { button(action) } }
         </li>
     }
 }

@@ -5,21 +5,20 @@ use yew::prelude::*;
 
 use super::providers::prefix_text;
 use crate::ui::Ui;
-use i18n::{msg, num, say};
+use i18n::{T, msg, num, say};
 
-/// Names the servers that cannot read some of the stored values. In an incident, that is the learner's task.
-pub fn alerts(ui: &Ui, e: &Encryption) -> Html {
+/// Names the servers that cannot read some of the stored values.
+pub fn alerts(t: T, e: &Encryption) -> Html {
     let alert = |(s, n): (&ServerKeys, u32)| {
         html! {
-            <p class="outdated bad" role="status" data-cell="server-unreadable">
+            <p class="bad" role="status" data-cell="server-unreadable">
                 { "✕ " }
-                { say!(ui.t, msg::SERVERS_UNREADABLE, name = s.server, n = num(n)) }
+                { say!(t, msg::SERVERS_UNREADABLE, name = s.server, n = num(n)) }
             </p>
         }
     };
     e.servers
         .iter()
-        .filter(|_| !ui.in_incident())
         .filter_map(|server| Some((server, server.unreadable.filter(|n| *n > 0)?)))
         .map(alert)
         .collect()
@@ -56,18 +55,16 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
     };
     html! {
         if !e.servers.is_empty() {
-            <div class="section">
-                <table class="table server-keys">
-                    <thead>
-                        <tr>
-                            <th>{ t.s(msg::SERVERS_ONE) }</th>
-                            <th>{ t.s(msg::ENCRYPTION_WRITES) }</th>
-                            <th>{ t.s(msg::ENCRYPTION_READS) }</th>
-                        </tr>
-                    </thead>
-                    <tbody>{ for e.servers.iter().map(row) }</tbody>
-                </table>
-            </div>
+            <table class="table server-keys">
+                <thead>
+                    <tr>
+                        <th>{ t.s(msg::SERVERS_ONE) }</th>
+                        <th>{ t.s(msg::ENCRYPTION_WRITES) }</th>
+                        <th>{ t.s(msg::ENCRYPTION_READS) }</th>
+                    </tr>
+                </thead>
+                <tbody>{ for e.servers.iter().map(row) }</tbody>
+            </table>
         }
     }
 }

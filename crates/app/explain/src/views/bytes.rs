@@ -187,6 +187,9 @@ pub fn request_value(world: &World, trace: TraceId, span: Option<u64>, window: (
     {
         (value.revision, value.row, value.placement) = (row.as_ref().map(|_| revision), row, placement);
         value.trace = Some(trace.0);
+        if let Some(kv) = write.row().filter(|_| value.row.is_some()) {
+            value.title = String::from_utf8_lossy(&kv.key).into();
+        }
         known = payload::value_of(&t, applied).unwrap_or_default();
         (entry, shown) = (Some((bytes.clone(), "mvccpb.KeyValue")), None);
     }

@@ -11,6 +11,7 @@ mod object;
 mod tests;
 mod tree;
 
+pub(crate) use self::tree::last_name;
 use crate::layers::{find_head, object_form};
 use protocol::query::outline::{Node, NodeKind, SegmentKind};
 use protocol::query::{Form, Layer, Value};

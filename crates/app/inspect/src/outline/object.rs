@@ -94,7 +94,7 @@ pub(super) fn varint(bytes: &[u8]) -> u64 {
 impl Object<'_> {
     /// Returns the segments before a field's content.
     fn header(&self, span: &FieldSpan) -> [(SegmentKind, usize); 2] {
-        let key = || SegmentKind::Key(super::tree::last_name(&span.path).to_owned());
+        let key = || SegmentKind::Key(super::last_name(&span.path).to_owned());
         let (first, second) = match self.form {
             Form::Protobuf => (
                 // The decoder keeps only the low bits of a number that damage has made too large.

@@ -44,7 +44,7 @@ fn a_secret_is_base64_in_json_but_not_in_protobuf() {
         [
             (tag.clone(), vec![0x12]),
             (SegmentKind::Length(19), vec![19]),
-            (SegmentKind::Key("password".into()), b"\x0a\x08passwo".into()),
+            (SegmentKind::Key("password".into()), b"\x0a\x08password".into()),
             (tag, vec![0x12]),
             (SegmentKind::Length(7), vec![7]),
             (SegmentKind::Value, b"hunter2".into()),

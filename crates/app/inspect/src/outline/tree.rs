@@ -26,7 +26,7 @@ pub(super) fn build(drafts: Vec<Draft>, data: &[u8]) -> Vec<Node> {
 }
 
 /// Returns the last key of a path: `b` for `a.b`, and `b.c` for `a["b.c"]`.
-pub(super) fn last_name(path: &str) -> &str {
+pub(crate) fn last_name(path: &str) -> &str {
     let quoted = path.strip_suffix("\"]").and_then(|path| path.rsplit_once("[\""));
     quoted.or(path.rsplit_once('.')).map_or(path, |(_, name)| name)
 }

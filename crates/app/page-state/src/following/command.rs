@@ -9,6 +9,7 @@
 
 use protocol::explanation::changes::{Changes, ScopeLine};
 use protocol::lesson::{EncryptionTab, OverviewTab};
+use protocol::query::encryption::Encryption;
 use protocol::query::{Key, Written};
 use protocol::{RunId, TraceId, ViewKind};
 
@@ -132,12 +133,12 @@ pub enum Instead {
 
 impl Instead {
     /// Returns `None` if the view draws its command's data, or none of any command. `history` is that of the key that
-    /// the view draws, and `examples` are the keys that Encryption compares by default.
+    /// the view draws, and `encryption` has the keys that Encryption compares by default.
     pub fn of(
         session: &Session,
         view: &View,
         history: Option<&Key>,
-        examples: &[Vec<u8>],
+        encryption: Option<&Encryption>,
     ) -> Option<Instead> {
         let (Followed { trace, written, .. }, selected) = (Followed::of(session, view), &view.cluster);
         let is_written = |key: &[u8]| written.as_ref().is_some_and(|written| written.key == key);
@@ -150,8 +151,12 @@ impl Instead {
                 key => other(selected.keys.entry(history.filter(|of| of.key == key)?)?.mod_revision),
             },
             ViewKind::Encryption if selected.encryption.tab == EncryptionTab::Values => {
-                let keys: Vec<_> =
-                    selected.encryption.compared_keys(examples).into_iter().flatten().collect();
+                let keys: Vec<_> = selected
+                    .encryption
+                    .compared_keys(encryption?, written.as_ref())
+                    .into_iter()
+                    .flatten()
+                    .collect();
                 if keys.iter().any(|key| is_written(key)) {
                     other(history.filter(|of| is_written(&of.key))?.history.last()?.mod_revision)
                 } else {

@@ -157,11 +157,11 @@ impl ViewParts {
     /// A slide has no tools, and the detail if it is about a selection.
     fn of_slide(show: &Show, kind: ViewKind) -> ViewParts {
         let selects = |evidence: &Evidence| {
-            use Part::{Causes, Commit, Listing, Previews, Read, Window};
+            use Part::{Causes, Commit, Counts, Listing, Previews, Read, Window};
             !evidence.selections.is_empty()
                 || matches!(
                     evidence.mark,
-                    Some(Mark::Part(Causes | Commit | Window | Read | Listing | Previews))
+                    Some(Mark::Part(Causes | Commit | Counts | Window | Read | Listing | Previews))
                 )
         };
         ViewParts {

@@ -53,6 +53,11 @@ pub fn quorum(voters: usize) -> usize {
 }
 
 impl Cluster {
+    /// Reports whether the engine has not described the cluster yet.
+    pub fn is_loading(&self) -> bool {
+        self.members.is_empty() && self.processes.is_empty()
+    }
+
     /// Returns the voters, running or not.
     pub fn voters(&self) -> impl Iterator<Item = &Member> {
         self.members.iter().filter(|m| m.is_voter())

@@ -27,12 +27,23 @@ pub struct Encryption {
     pub stored: Option<Vec<StoredValues>>,
     /// The keys of up to two values that are worth comparing, in order of creation.
     pub examples: Vec<Vec<u8>>,
+    /// The key of a value to show if there is no example.
+    pub fallback: Option<Vec<u8>>,
     /// The next steps of a key rotation, in the order in which they are done.
     pub rotation: Vec<RotationStep>,
     /// The name of each resource that has stale values, and the state of its migration.
     pub migrations: Vec<(String, Migration)>,
     /// What each API server can read, if the cluster has several.
     pub servers: Vec<ServerKeys>,
+}
+
+impl Encryption {
+    /// Returns the resources, or patterns, whose new writes are encrypted.
+    pub fn encrypted_resources(&self) -> Vec<&str> {
+        let encrypts =
+            |rule: &&EncryptionRule| rule.prefixes.first().is_some_and(|prefix| !prefix.is_empty());
+        self.rules.iter().filter(encrypts).map(|rule| rule.resource.as_str()).collect()
+    }
 }
 
 /// Whether a StorageVersionMigration can rewrite the stale values of a resource.

@@ -104,7 +104,7 @@ pub struct Segment {
 }
 
 /// The number of bytes that are shown of a segment.
-pub const HEAD_BYTES: usize = 8;
+pub const HEAD_BYTES: usize = 12;
 
 /// The purpose of a [`Segment`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -322,6 +322,8 @@ fn encryption_examples_contrast_the_users_values() {
         let examples = page.query(EncryptionQuery { draft: None }).examples;
         examples.iter().map(|k| String::from_utf8_lossy(k).into_owned()).collect::<Vec<_>>()
     };
+    let fallback = page.query(EncryptionQuery { draft: None }).fallback;
+    assert!(examples(&mut page).is_empty() && fallback.is_some_and(|key| key.starts_with(b"/registry/")));
     page.enter(1, "kubectl create secret generic s");
     assert_eq!(examples(&mut page), ["/registry/secrets/default/s"]);
     page.enter(1, "kubectl delete secret s");

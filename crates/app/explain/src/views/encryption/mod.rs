@@ -41,7 +41,10 @@ pub fn encryption(
     supervisor: Option<&ApiServerSupervisor>,
     text: Option<&str>,
 ) -> Encryption {
-    let Some(supervisor) = supervisor else { return Encryption::default() };
+    let Some(supervisor) = supervisor else {
+        let (examples, fallback) = examples(world, DEFAULT_SECRETS, &[]);
+        return Encryption { examples, fallback, ..Encryption::default() };
+    };
     let draft = text.map(|text| draft(supervisor, text));
     let draft_rules = draft.as_ref().map(|d| d.as_ref().map(rules).map_err(String::clone));
     let mut out = Encryption { draft: draft_rules, ..Encryption::default() };
@@ -68,7 +71,7 @@ pub fn encryption(
         out.error = supervisor.pod().error().unwrap_or_default();
         out.path = supervisor.pod().host_path(&supervisor.encryption_config());
         out.text = read(world, &out.path);
-        out.examples = examples(world, DEFAULT_SECRETS, &[]);
+        (out.examples, out.fallback) = examples(world, DEFAULT_SECRETS, &[]);
         out.kms = self::kms::kms(world, supervisor, &out.text, None);
         return out;
     };
@@ -77,7 +80,7 @@ pub fn encryption(
     let secrets = secrets.map_or(DEFAULT_SECRETS, |(_, prefix, _)| prefix.as_bytes());
     let configured: Vec<_> =
         resources.iter().filter_map(|(_, prefix, has_rule)| has_rule.then_some(prefix.as_bytes())).collect();
-    out.examples = examples(world, secrets, &configured);
+    (out.examples, out.fallback) = examples(world, secrets, &configured);
     if !path.is_empty() {
         out.text = read(world, &path);
         out.path = path;

@@ -117,7 +117,7 @@ fn the_line_says_if_another_key_or_revision_is_drawn() {
     let history = [1, 5].map(|mod_revision| KeyRow { mod_revision, ..KeyRow::default() }).into();
     let key =
         Key { history, key: b"/1".into(), compacted: 0, revision: 5, omitted: [0; 2], writes: Vec::new() };
-    let instead = |page: &Page| Instead::of(&page.session, &page.view, Some(&key), &[]);
+    let instead = |page: &Page| Instead::of(&page.session, &page.view, Some(&key), None);
     assert_eq!(instead(&page), None);
     page.act(ViewAction::Keys(KeysAction::Revision(None)));
     assert_eq!(instead(&page), Some(Instead::Revision(5)));

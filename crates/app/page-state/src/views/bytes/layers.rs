@@ -1,8 +1,13 @@
 //! The layers that Bytes offers: those around a stored value, or the main stages of a request.
 
+use std::ops::Range;
+
+use i18n::headline::Place;
 use protocol::SpanId;
-use protocol::query::{Form, Layer, Path, Value};
+use protocol::query::{Field, Form, Layer, Path, Role, Value};
 use trace::{Phase, Stage};
+
+use crate::highlight::related;
 
 /// A layer of a stored or pasted value, from the outside in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -41,6 +46,40 @@ pub fn stored(value: &Value) -> Option<&Layer> {
     levels(value).iter().find(|(level, _)| *level == Level::Value).map(|(_, index)| &value.layers[*index])
 }
 
+/// Returns the layer that Hex shows, and the one with its ciphertext. A value that cannot be decrypted has only one.
+pub fn dumped(value: &Value) -> Option<(usize, Option<usize>)> {
+    let at = |form: Form| value.layers.iter().position(|layer| layer.form == form);
+    match [Form::Protobuf, Form::Cbor, Form::Json, Form::Http, Form::Text].into_iter().find_map(at) {
+        Some(plain) => Some((plain, at(Form::Stored))),
+        None => Some((at(Form::Stored).or(value.layers.len().checked_sub(1))?, None)),
+    }
+}
+
+/// Returns the offset of the ciphertext in an encrypted layer.
+pub fn ciphertext_start(layer: &Layer) -> u32 {
+    layer.parts.iter().find(|part| part.name == "ciphertext").map_or(0, |part| part.start)
+}
+
+/// Returns the first leaf at or in `path`, and the bytes or cipher blocks that hold its value.
+pub fn locate<'a>(layer: &Layer, fields: &'a [Field], path: &str) -> Option<(&'a Field, Range<u32>)> {
+    layer.marks.iter().filter(|mark| matches!(mark.role, Role::Value | Role::Covers)).find_map(|mark| {
+        let field =
+            fields.get(mark.field as usize).filter(|field| field.leaf && related(path, &field.path))?;
+        Some((field, mark.start..mark.end))
+    })
+}
+
+/// Returns the name of the leaf at `path`, and its place in a layer of the value.
+pub fn place<'a>(value: &'a Value, layer: &Layer, path: &str) -> Option<(&'a str, Place)> {
+    let (field, bytes) = locate(layer, &value.fields, path).filter(|(field, _)| field.path == path)?;
+    let place = match layer.form {
+        _ if value.layers.iter().all(|layer| layer.form != Form::Stored) => Place::Plain,
+        Form::Stored | Form::Message => Place::Encrypted,
+        _ => Place::Decrypted,
+    };
+    Some((&field.name, place(bytes)))
+}
+
 /// Returns the phases in which a request's bytes took a new form before any failure, each with the span that has them.
 pub fn main_stages(path: &Path) -> Vec<(Phase, SpanId)> {
     let steps = &path.steps;
@@ -68,4 +107,20 @@ pub fn main_stages(path: &Path) -> Vec<(Phase, SpanId)> {
 /// Returns the span to show unless the user has chosen one. A stored write has none, and is shown as its row.
 pub fn default_span(path: &Path) -> Option<SpanId> {
     main_stages(path).last().map(|(_, span)| *span).filter(|_| path.explanation.outcome.stored_at().is_none())
+}
+
+#[test]
+fn a_place_says_whether_its_bytes_are_ciphertext() {
+    let layer = |form, start, role| {
+        let marks = vec![protocol::query::Mark { field: 0, start, end: start + 4, role }];
+        Layer { form, marks, ..Layer::default() }
+    };
+    let (plain, stored) = (layer(Form::Protobuf, 9, Role::Value), layer(Form::Stored, 40, Role::Covers));
+    let field = Field { path: "data.a".into(), name: "a".into(), leaf: true, ..Field::default() };
+    let mut value = Value { fields: vec![field], layers: vec![plain.clone()], ..Value::default() };
+    assert_eq!(place(&value, &plain, "data.a"), Some(("a", Place::Plain(9..13))));
+    assert_eq!(place(&value, &plain, "data"), None);
+    value.layers.push(stored.clone());
+    assert_eq!(place(&value, &plain, "data.a"), Some(("a", Place::Decrypted(9..13))));
+    assert_eq!(place(&value, &stored, "data.a"), Some(("a", Place::Encrypted(40..44))));
 }

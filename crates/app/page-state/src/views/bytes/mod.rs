@@ -1,6 +1,5 @@
 //! The source of the Bytes view: a stored key, a request, or bytes supplied by the user.
 
-pub mod icicle;
 pub mod layers;
 pub mod rows;
 
@@ -79,7 +78,7 @@ pub enum Subject {
 }
 
 impl Subject {
-    /// Every source, in the order of its buttons.
+    /// Every source, in the order of the menu.
     pub const ALL: [Subject; 3] = [Subject::Stored, Subject::Request, Subject::Pasted];
 
     /// Returns the locale key of its title.

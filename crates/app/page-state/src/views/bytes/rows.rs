@@ -3,9 +3,13 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use protocol::query::outline::{Node, NodeKind};
+use protocol::query::Layer;
+use protocol::query::outline::{Node, NodeKind, Segment, SegmentKind};
 
 use crate::highlight::related;
+
+/// The most bytes of a segment that a row shows as text.
+const MAX_TEXT: usize = 160;
 
 /// What the user has opened, closed and selected. It refers to [`Node::id`], so it outlasts a write to the key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -41,7 +45,29 @@ pub fn node_of(nodes: &[Node], path: &str) -> Option<usize> {
     nodes.iter().position(|node| related(path, &node.path))
 }
 
+/// Returns the bytes of a row of a JSON layer as text, in segments. One that is shortened ends with an ellipsis.
+pub fn text<'a>(layer: &'a Layer, row: &Row) -> Vec<(&'a SegmentKind, String)> {
+    let piece = |segment: &'a Segment| {
+        let (start, len) = (segment.range.start, segment.range.end.min(row.bytes.end) - segment.range.start);
+        let wanted = start as usize..start as usize + MAX_TEXT.min(len as usize);
+        // Only the start of a large value is loaded.
+        let bytes =
+            layer.data.get(wanted.clone()).or(segment.head.get(..wanted.len())).unwrap_or(&segment.head);
+        let more = if bytes.len() < len as usize { "…" } else { "" };
+        (&segment.kind, format!("{}{more}", String::from_utf8_lossy(bytes)))
+    };
+    let segments = layer.outline[row.index].segments.iter();
+    segments.filter(|segment| segment.range.start < row.bytes.end).map(piece).collect()
+}
+
 impl Folding {
+    /// Returns the folding in which the `followed` field has a row.
+    pub fn showing(nodes: &[Node], followed: Option<&str>) -> Folding {
+        let mut folding = Folding::default();
+        followed.and_then(|path| node_of(nodes, path)).into_iter().for_each(|at| folding.select(nodes, at));
+        Folding { selected: None, ..folding }
+    }
+
     /// Returns the rows in byte order.
     pub fn rows(&self, nodes: &[Node]) -> Vec<Row> {
         let (mut rows, mut index) = (Vec::new(), 0);
@@ -118,5 +144,30 @@ mod tests {
         folding.select(&nodes, node_of(&nodes, "b.y").unwrap());
         assert_eq!(bytes(&folding), [0..4, 4..6, 6..9]);
         assert_eq!([node_at(&nodes, 7, 8), node_at(&nodes, 5, 7)], [folding.selected(&nodes), Some(2)]);
+        assert_eq!(bytes(&Folding::showing(&nodes, Some("a.x"))), [0..2, 2..4, 4..9]);
+    }
+
+    #[test]
+    fn the_rows_of_json_spell_its_text() {
+        let data = br#"{"a":12}"#;
+        let segment = |kind, range: Range<u32>| Segment {
+            kind,
+            head: data[range.start as usize..][..1].to_vec(),
+            range,
+        };
+        let (key, value) = (SegmentKind::Key("a".into()), SegmentKind::Value);
+        let object = vec![segment(value.clone(), 0..8)];
+        let member = vec![segment(key, 1..5), segment(value, 5..7), segment(SegmentKind::Punctuation, 7..8)];
+        let outline = vec![
+            Node { range: 0..8, open: Some(true), segments: object, ..Node::default() },
+            Node { range: 1..8, depth: 1, segments: member, ..Node::default() },
+        ];
+        let lines = |loaded: usize| {
+            let layer = Layer { data: data[..loaded].to_vec(), outline: outline.clone(), ..Layer::default() };
+            let line = |row| text(&layer, &row).into_iter().map(|(_, text)| text).collect::<String>();
+            Folding::default().rows(&outline).into_iter().map(line).collect::<Vec<_>>()
+        };
+        assert_eq!(lines(8), ["{", r#""a":12}"#]);
+        assert_eq!(lines(5), ["{", r#""a":1…}"#]);
     }
 }

@@ -5,8 +5,10 @@ pub mod excerpt;
 
 use std::rc::Rc;
 
+use i18n::{Msg, msg};
 use protocol::lesson::EncryptionTab;
 use protocol::query::encryption::{Encryption, Migration, StoredState};
+use protocol::query::{Form, Layer, Written};
 
 use crate::components::api_server::SelectedServer;
 
@@ -46,17 +48,48 @@ impl EncryptionSelection {
         }
     }
 
-    /// Returns the keys of the two compared values: the user's choices, or else the engine's `examples`.
-    pub fn compared_keys(&self, examples: &[Vec<u8>]) -> [Option<Rc<[u8]>>; 2] {
-        let example = |i: usize| examples.get(i).map(|key| Rc::from(key.as_slice()));
+    /// Returns the keys of the two compared values: the user's choices, or else what the followed command has
+    /// `written` and the engine's examples.
+    pub fn compared_keys(&self, e: &Encryption, written: Option<&Written>) -> [Option<Rc<[u8]>>; 2] {
+        let example = |i: usize| e.examples.get(i).map(|key| Rc::from(key.as_slice()));
         let other_than =
             |key: &Rc<[u8]>, order: [usize; 2]| order.into_iter().filter_map(example).find(|e| e != key);
-        match &self.compared {
-            [None, None] => [example(0), example(1)],
-            [Some(key), None] => [Some(key.clone()), other_than(key, [1, 0])],
-            [None, Some(key)] => [other_than(key, [0, 1]), Some(key.clone())],
-            both => both.clone(),
+        // A deleted key has no value, and an example keeps its place.
+        let written =
+            written.filter(|written| written.revision.is_some() && !e.examples.contains(&written.key));
+        let written = written.map(|written| Rc::from(written.key.as_slice()));
+        let [first, second] = self.compared.clone();
+        match [first.or(written.filter(|key| Some(key) != second.as_ref())), second] {
+            [None, None] => [example(0).or(e.fallback.as_deref().map(Rc::from)), example(1)],
+            [Some(key), None] => [Some(key.clone()), other_than(&key, [1, 0])],
+            [None, Some(key)] => [other_than(&key, [0, 1]), Some(key)],
+            both => both,
         }
+    }
+}
+
+/// Says why a stored value is as it is, if the configuration would suggest otherwise.
+pub fn remark(e: &Encryption, key: &[u8], layer: &Layer) -> Option<Msg> {
+    let groups = e.stored.as_ref()?.iter();
+    let groups = groups.filter(|group| !group.key_prefix.is_empty() && key.starts_with(&group.key_prefix));
+    let is_encrypted = layer.form == Form::Stored;
+    let key_id = layer.parts.iter().find(|part| part.name == "keyID");
+    let key_id = key_id.and_then(|part| layer.data.get(part.start as usize..part.end as usize));
+    let matching = groups.filter(|group| match is_encrypted {
+        true => {
+            layer.data.starts_with(group.prefix.as_bytes())
+                && key_id.is_none_or(|id| id == group.key_id.as_bytes())
+        }
+        false => !group.is_encrypted(),
+    });
+    // The name of one key can start with that of another, and only the layer's own name is then the whole prefix.
+    match (matching.min_by_key(|group| group.prefix != layer.name).map(|group| group.state), is_encrypted) {
+        (Some(StoredState::Stale), true) => Some(msg::ENCRYPTION_VALUE_STALE),
+        (Some(StoredState::Stale), false) => Some(msg::ENCRYPTION_VALUE_PENDING),
+        (None | Some(StoredState::Current), false) if !e.encrypted_resources().is_empty() => {
+            Some(msg::ENCRYPTION_VALUE_UNCOVERED)
+        }
+        _ => None,
     }
 }
 
@@ -98,4 +131,40 @@ pub fn rewrite_command(server: &SelectedServer, e: &Encryption) -> Option<String
         true => format!("{kubectl}annotate {list} --all --all-namespaces --overwrite rewritten=$(date +%s)"),
         false => format!("{kubectl}get {list} --all-namespaces -o json | {kubectl}replace -f -"),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::query::encryption::{EncryptionRule, StoredValues};
+
+    use super::*;
+
+    #[test]
+    fn the_followed_write_leads_unless_it_is_an_example() {
+        let keys = |examples: &[&str], key: &str, revision| {
+            let examples = examples.iter().map(|key| key.as_bytes().to_vec()).collect();
+            let e = Encryption { examples, fallback: Some(b"any".into()), ..Encryption::default() };
+            let keys = EncryptionSelection::default()
+                .compared_keys(&e, Some(&Written { key: key.into(), revision }));
+            keys.iter().flatten().map(|key| i18n::key_text(key)).collect::<Vec<_>>()
+        };
+        assert_eq!(keys(&[], "web", Some(7)), ["web"]);
+        assert_eq!(keys(&["old", "new"], "web", Some(7)), ["web", "new"]);
+        assert_eq!(keys(&["old", "new"], "new", Some(7)), ["old", "new"]);
+        assert_eq!(keys(&[], "web", None), ["any"]);
+    }
+
+    #[test]
+    fn plaintext_is_explained_only_while_encryption_is_on() {
+        let plain = Layer { form: Form::Protobuf, ..Layer::default() };
+        let mut e = Encryption { stored: Some(Vec::new()), ..Encryption::default() };
+        assert_eq!(remark(&e, b"/secrets/a", &plain), None);
+        let prefixes = vec!["k8s:enc:aescbc:v1:key1:".into()];
+        e.rules.push(EncryptionRule { resource: "secrets".into(), prefixes });
+        let stale =
+            StoredValues { key_prefix: b"/secrets/".into(), state: StoredState::Stale, ..Default::default() };
+        e.stored = Some(vec![stale]);
+        assert_eq!(remark(&e, b"/secrets/a", &plain), Some(msg::ENCRYPTION_VALUE_PENDING));
+        assert_eq!(remark(&e, b"/pods/a", &plain), Some(msg::ENCRYPTION_VALUE_UNCOVERED));
+    }
 }
