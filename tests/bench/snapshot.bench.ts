@@ -56,7 +56,7 @@ test("snapshot", async ({ browser, open }) => {
   row("1 GB snapshot: summary in Chromium, s", await seconds(() => choose(app, "large.db")), 30);
   await app.expectText('[data-cell="keys"]', keys.toLocaleString("en-US"));
   row("1 GB snapshot: Keys view in Chromium, s", await seconds(() => app.showView("keys")));
-  await app.expectText(".headline-bar", keys.toLocaleString("en-US"));
+  await app.expectText(".view-headline", keys.toLocaleString("en-US"));
   row("1 GB snapshot: peak memory of the whole tab, MB", tabPeak(), 500);
 });
 

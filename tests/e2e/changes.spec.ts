@@ -98,8 +98,7 @@ test("a manifest fits a laptop, and its folded writes can be selected", async ({
   await app.expectText('.lane-name[aria-expanded="true"] >> nth=0', "Deployment c");
   await app.expectAccessible();
 
-  await app.do("tools");
-  await app.click('[data-menu="table"]');
+  await app.tool("table");
   await app.click(app.locator(".writes > .link", "Earlier"));
   await app.click(app.locator(".writes tr", "kube-scheduler assigned").last());
   await app.expectText(TITLE, /to node-1$/);

@@ -38,8 +38,7 @@ test("the controller's write appears, and delaying its watches produces a 409", 
     await app.expectVisible('.changes [aria-label*="greeting-controller created ConfigMap hello"]');
 
     for (const tool of ["all-writes", "table"]) {
-      await app.do("tools");
-      await app.click(`[data-menu="${tool}"]`);
+      await app.tool(tool);
     }
     await app.click(app.locator(".delays label", "greeting-controller"));
     await setMessage("Hi");

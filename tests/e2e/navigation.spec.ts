@@ -101,7 +101,6 @@ test("an embedded figure shows one view and saves nothing", async ({ open }) => 
 });
 
 test("a choice does not carry over to another view, object or cluster", async ({ app }) => {
-  const chosen = (name: string) => `.main .segmented [aria-pressed="true"]:text-is("${name}")`;
   const pinned = ".foot .label.key-hint";
   await app.run("kubectl create secret generic s --from-literal=password=piyo");
   await stepTo(app, "codec");
@@ -115,7 +114,7 @@ test("a choice does not carry over to another view, object or cluster", async ({
 
   await app.showView("keys");
   await app.press("t");
-  await app.expectVisible(chosen("Table"));
+  await app.expectVisible(".key-history");
   await app.showView("cache");
   await app.expectVisible(".cache-flow");
 

@@ -26,8 +26,7 @@ test("a run is measured, projected, compared and exported", JOURNEY, async ({ op
   expect(keys).toEqual(["nodes 10", "leases 10", "pods 20", "configmaps 1"]);
   await app.expectVisible(".sizing-charts canvas");
 
-  await app.do("tools");
-  const { text } = await app.download('[data-menu="sizing-csv"]');
+  const { text } = await app.download(await app.viewMenuItem("sizing-csv"));
   const rows = text
     .trim()
     .split("\n")
@@ -81,8 +80,7 @@ test("a run that is too large, cancelled or out of memory leaves the user's clus
       return sizing(plan, 1e6, listener);
     };
   });
-  await app.do("tools");
-  await app.click('[data-menu="sizing-start"]');
+  await app.tool("sizing-start");
   await app.click('[data-tier="small"]');
   await expect(page).toHaveURL(/tier=small$/);
   await app.do("sizing-parameters");

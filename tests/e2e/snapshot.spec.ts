@@ -38,7 +38,7 @@ test("a snapshot is shown read-only, and its values can be decrypted and exporte
   await app.do("snapshot-close");
   await app.showView("keys");
   await app.fill('[data-do="search-keys"]', "/shop/");
-  await app.expectText(".headline-bar", /(?<!\d)0 keys match, at revision [1-9]/);
+  await app.expectText(".view-headline", /(?<!\d)0 keys match, at revision [1-9]/);
 });
 
 test("reading can be cancelled, and a damaged file names its page", async ({ open }) => {

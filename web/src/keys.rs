@@ -209,7 +209,7 @@ impl Keys {
             }
             "`" => self.terminal(None),
             "[" | "]" => self.group(key == "]"),
-            "g" | "G" => return focus("#region-main input.prefix"),
+            "g" | "G" => return focus("#region-main :is(input.prefix, [data-do=search-keys])"),
             "d" | "D" => return message("deliver"),
             "x" | "X" => return message("drop"),
             "u" | "U" => return message("duplicate"),

@@ -10,7 +10,7 @@ use crate::state::stepper::StepperAction;
 use crate::state::view::ViewAction;
 use crate::state::views::parts::ViewParts;
 use crate::store::{Dispatcher, HighlightDispatcher};
-use i18n::{T, msg};
+use i18n::T;
 
 /// The translations and the dispatchers. It changes only with the language, the API server and who uses the view.
 #[derive(Clone, PartialEq)]
@@ -116,22 +116,6 @@ pub fn seg(props: &SegProps) -> Html {
             }) }
         </span>
     }
-}
-
-/// Switches the current view between drawings and tables of the same data.
-#[derive(Properties, PartialEq)]
-pub struct TableToggleProps {
-    pub ui: Ui,
-    pub table: bool,
-}
-
-#[component(TableToggle)]
-pub fn table_toggle(props: &TableToggleProps) -> Html {
-    let t = props.ui.t;
-    let view = props.ui.view.clone();
-    let choose = Callback::from(move |i| view.dispatch(ViewAction::Table(i == 1)));
-    let options: Vec<AttrValue> = vec![t.s(msg::TWIN_DRAWING).into(), t.s(msg::TWIN_TABLE).into()];
-    html! { <Seg label={t.s(msg::TWIN_LABEL)} {options} chosen={usize::from(props.table)} {choose} /> }
 }
 
 /// Returns the value of the input or textarea that an event is from.

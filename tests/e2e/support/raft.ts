@@ -22,6 +22,5 @@ export async function openLink(app: App, from: string, to: string) {
 }
 
 export async function openTool(app: App, name: "sequence" | "guarantees" | "table") {
-  await app.do("tools");
-  await app.click(`[data-menu="${name}"]`);
+  await app.tool(name);
 }

@@ -13,7 +13,6 @@ pub mod fault_failure;
 pub mod field_footer;
 pub mod files;
 pub mod glossary;
-pub mod headline_bar;
 pub mod help;
 pub mod hex;
 pub mod inspector;

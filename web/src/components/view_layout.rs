@@ -4,14 +4,17 @@
 
 use i18n::headline::{Headline, Tone};
 use i18n::{Msg, T, msg};
+use protocol::ViewKind;
 use protocol::query::Cluster;
 use yew::prelude::*;
 
 use super::popover::{MenuHandle, use_menu};
 use super::size::{Size, use_size};
+use crate::actions::{cluster, scenario};
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::parts::Tool;
+use crate::state::views::raft::faults::restart_members;
 use crate::ui::{Icon, Ui, icon};
 
 /// The height that the figure leaves for the detail, in px.
@@ -84,7 +87,7 @@ pub fn view_layout(props: &Props) -> Html {
     let repair = headline
         .filter(|line| line.is_doubt() && !props.ui.in_lesson() && parts.offers(Tool::Faults))
         .zip(props.cluster.as_ref())
-        .map(|(line, cluster)| super::headline_bar::way_back(&props.ui, cluster, line.tone));
+        .map(|(line, cluster)| way_back(&props.ui, cluster, line.tone));
     let tools =
         props.tools.iter().filter(|(tool, _)| parts.offers(*tool)).map(|(_, control)| control.clone());
     let items: Vec<_> = props.menu.iter().filter(|item| parts.offers(item.tool)).cloned().collect();
@@ -109,6 +112,24 @@ pub fn view_layout(props: &Props) -> Html {
                 { detail }
             </div>
         </div>
+    }
+}
+
+/// Renders the button that restarts the stopped members, or else opens Raft.
+fn way_back(ui: &Ui, cluster: &Cluster, tone: Tone) -> Html {
+    let (t, ui, restarts) = (ui.t, ui.clone(), restart_members(cluster));
+    if tone == Tone::Stale || restarts.is_empty() {
+        let onclick = move |_| ui.view.dispatch(ViewAction::Open(ViewKind::Raft));
+        return html! {
+            <button class="button small" data-do="open-raft" {onclick}>{ t.s(msg::LINE_OPEN_RAFT) }</button>
+        };
+    }
+    let onclick = move |_| {
+        restarts.iter().cloned().for_each(cluster::inject);
+        scenario::exit(&ui);
+    };
+    html! {
+        <button class="button small" data-do="restart-members" {onclick}>{ t.s(msg::LINE_RESTART) }</button>
     }
 }
 
@@ -141,7 +162,7 @@ fn heading(line: &Headline, part: Option<&'static str>) -> Html {
         >
             <b {class}>{ lead }</b>
             { " " }
-            <span>{ rest }</span>
+            <span class="rest">{ rest }</span>
             if !source.is_empty() { { " " }<small class="label">{ source }</small> }
         </p>
     }

@@ -43,6 +43,7 @@ pub use steps::{Pipeline, RequestStep, Steps, Stride};
 
 use serde::{Deserialize, Serialize};
 
+use crate::backup;
 use crate::explanation::{Comparison, changes, command, merge};
 use crate::lesson::{Lang, Lesson};
 use crate::scenario::{Position, Turn};
@@ -173,13 +174,13 @@ queries! {
     /// The latest run of the workload. It is not found before the first.
     Guarantees(GuaranteesQuery {}) -> guarantees::WorkloadRun;
     /// How the values of the open file are stored. Only a file has this and the next.
-    Census(CensusQuery {}) -> crate::backup::Census;
+    Census(CensusQuery {}) -> backup::Census;
     /// The objects that differ between the open file and a baseline. It is not found if that cannot be read.
     Differences(DifferencesQuery { baseline: snapshot::Baseline, shows_secrets: bool }) -> snapshot::Differences;
     /// The keys that contain `search`, and were deleted by a revision, by default the latest.
     DeletedKeys(DeletedKeysQuery { search: String, at: Option<i64> }) -> snapshot::DeletedKeys;
     /// The object that a revision wrote or deleted, ready to be applied again.
-    OldObject(OldObjectQuery { key: Vec<u8>, revision: i64 }) -> Result<crate::backup::OldObject, crate::backup::ValueError>;
+    OldObject(OldObjectQuery { key: Vec<u8>, revision: i64 }) -> Result<backup::OldObject, backup::ValueError>;
 }
 
 /// Filters requests by client.

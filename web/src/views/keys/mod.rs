@@ -92,8 +92,8 @@ pub fn keys_view(props: &Props) -> Html {
     let history = use_query(selection.key.as_ref().map(query)).found();
     let history = history.filter(|key| selection.key.as_deref() == Some(&key.key));
     let Some((keys, versions)) = keys.zip(versions) else {
-        let is_loading = props.cluster.members.is_empty() && props.cluster.processes.is_empty();
-        let headline = source.filter(|_| !is_loading).and_then(|source| headline::doubt(t, source));
+        let headline =
+            source.filter(|_| !props.cluster.is_loading()).and_then(|source| headline::doubt(t, source));
         let figure = |_| Html::default();
         return html! { <ViewLayout ui={ui.clone()} cluster={props.cluster.clone()} {headline} {figure} /> };
     };
@@ -101,11 +101,13 @@ pub fn keys_view(props: &Props) -> Html {
         .etcdctl(&format!("compaction {}", versions.cursor))
         .filter(|_| versions.cursor > versions.compacted && shown != Figure::List && !ui.in_lesson());
     let previews = selection.previews_compaction && compact.is_some();
-    let headline: Option<Headline> = match shown {
+    let headline = match shown {
         Figure::List => Some(headline::keys(t, source, &keys, is_search)),
         Figure::History if !previews => history.as_ref().map(|key| selection.headline(t, source, key)),
         Figure::History | Figure::Folder => Some(headline::folder(t, source, &versions, previews)),
     };
+    // Each of these names its revision already.
+    let headline = headline.map(|line| Headline { source: String::new(), ..line });
     let menu = menu(props, &versions, history.as_deref(), compact.is_some());
     let ends_preview = ui.clone();
     let compact = compact.filter(|_| previews).map(|run| {

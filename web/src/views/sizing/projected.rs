@@ -82,7 +82,10 @@ fn formulas(t: T, p: &Projection) -> Html {
         <>
             <dl class="sizing-formulas" data-cell="formulas">
                 { for lines.into_iter().map(|(words, numbers, result)| html! {
-                <div><dt class="ink2">{ t.s(words) }</dt><dd>{ numbers }{ " " }<b>{ format!("≈\u{a0}{result}") }</b></dd></div>
+                <div>
+                    <dt class="ink2">{ t.s(words) }</dt>
+                    <dd>{ numbers }{ " " }<b>{ format!("≈\u{a0}{result}") }</b></dd>
+                </div>
             }) }
             </dl>
             <p class="label">{ t.s(msg::SIZING_FORMULA_OVERHEAD) }</p>

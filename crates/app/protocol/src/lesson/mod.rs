@@ -382,7 +382,7 @@ pub enum CacheTab {
 /// A tab of the Keys view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum KeysTab {
-    /// The versions of a folder's keys.
+    /// The versions of a key or a folder, as bars.
     Diagram,
     /// The history of one key, with writers and sizes.
     Table,
@@ -394,7 +394,7 @@ pub enum BytesTab {
     /// A row for each field.
     #[default]
     Explained,
-    /// The dump, with the size breakdown.
+    /// The hexadecimal dump.
     Hex,
 }
 
