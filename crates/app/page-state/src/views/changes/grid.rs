@@ -16,8 +16,8 @@ const NOW: i32 = 124;
 const MIN_ROWS: i32 = 4;
 /// The least and the greatest height of a row.
 const ROW: (i32, i32) = (24, 32);
-/// The greatest height of a row while the figure has the view to itself.
-const ROW_ALONE: i32 = 60;
+/// The greatest height of a row in a tall view, or while the figure has the view to itself.
+const TALL_ROW: i32 = 60;
 /// Below this width, the names and the states do not both fit beside the marks.
 const NARROW: i32 = 600;
 /// The height of a line above the marks.
@@ -67,7 +67,14 @@ impl Grid {
         let roomy = (height - DETAIL.1) / (ROW.1 + above);
         let rows = (height / (ROW.0 + above)).min(DETAIL.0).max(roomy).max(MIN_ROWS);
         let space = Space { rows: rows as usize, width: (width - 2 * MARGIN - names - now).max(100) as u32 };
-        Grid { form, names, space, height, above, max_row: if has_detail { ROW.1 } else { ROW_ALONE } }
+        Grid {
+            form,
+            names,
+            space,
+            height,
+            above,
+            max_row: if has_detail { (height / 12).clamp(ROW.1, TALL_ROW) } else { TALL_ROW },
+        }
     }
 
     /// Returns the height of each of this many rows.

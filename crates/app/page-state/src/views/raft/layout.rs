@@ -85,7 +85,7 @@ impl<'a> Layout<'a> {
         let fixed = HEADER + WALL * groups.len().saturating_sub(1) as f64 + 4.0;
         let (shape, least, most, name) = match count {
             _ if width < NARROW => (Shape::Stacked, 84.0, 96.0, 0.0),
-            ..4 => (Shape::Tall, 48.0, 76.0, 180.0),
+            ..4 => (Shape::Tall, 48.0, (height / 5.0).floor().clamp(76.0, 130.0), 180.0),
             _ => (Shape::Line, 29.0, 46.0, 262.0),
         };
         let pitch = ((height - fixed) / count.max(1) as f64).floor().clamp(least, most);
