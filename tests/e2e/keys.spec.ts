@@ -61,6 +61,15 @@ test("a deleted Deployment is found, and restored without replacing unapplied te
   expect(await app.run("sleep 5; kubectl get deployment shop -o jsonpath={.status.readyReplicas}; echo")).toBe("2");
 });
 
+test("Keys opens on the command's version, and moves to the latest once that is compacted", async ({ app }) => {
+  await app.run("kubectl create deployment shop --image=nginx");
+  await app.advance(5000);
+  await app.expectText(HEADLINE, /stored version 1 of shop\. \d+ later writes followed\./);
+  await app.run(`etcdctl compaction ${await app.state("revision")}`);
+  await app.advance(1000);
+  await app.expectText(HEADLINE, "It is the current one.");
+});
+
 test("every view shows the past, and an abandoned timeline can be reopened", JOURNEY, async ({ app }) => {
   const before = await app.state("revision");
   await app.run("kubectl create cm first; kubectl create cm second");

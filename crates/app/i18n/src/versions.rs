@@ -65,7 +65,7 @@ fn row_headline(t: T, key: &Key, row: &KeyRow) -> Headline {
     let earlier = key.history.partition_point(|other| other.mod_revision < row.mod_revision);
     let later = key.history.iter().filter(|other| other.mod_revision > row.mod_revision).count() as u32
         + key.omitted[1];
-    let newest = key.history.last().filter(|_| key.omitted[1] == 0);
+    let newest = key.newest();
     let is_marked = key.recorded_write(row.mod_revision).is_some_and(|write| write.verb == Verb::Marked);
     if is_marked && newest.is_some_and(|newest| newest.create_revision == row.create_revision) {
         return Headline::new(Tone::Plain, t.s(msg::LINE_KEY_MARKED), say!(t, msg::LINE_KEY_MARKED_REST, n));

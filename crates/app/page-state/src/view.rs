@@ -299,7 +299,9 @@ impl View {
         self.cluster.keys.list.latest.take_if(|_| self.frame.lesson.needs.finds_key);
         if let Some(written) = self.cluster.keys.list.latest.take_if(|_| shows_cluster) {
             self.cluster.keys.apply(KeysAction::Select(Some(written.key.into())));
-            self.cluster.keys.revision = self.cluster.keys.at.or(written.revision);
+            // Bytes shows the stored key as it is now.
+            let revision = written.revision.filter(|_| self.view_kind == ViewKind::Keys);
+            self.cluster.keys.revision = self.cluster.keys.at.or(revision);
             // The user did not choose this key, so the next write replaces it.
             self.cluster.keys.follows_writes = true;
         }

@@ -76,8 +76,10 @@ impl Props {
     }
 
     /// Returns the key and its value if that is the current one, which alone can be tampered with.
-    fn current(&self) -> Option<(Rc<[u8]>, Ptr<Value>)> {
-        let is_current = self.subject == Subject::Stored && self.revision.is_none() && !self.read_only;
+    fn current(&self, history: Option<&Key>) -> Option<(Rc<[u8]>, Ptr<Value>)> {
+        let newest = history.and_then(Key::newest).map(|row| row.mod_revision);
+        let is_newest = self.revision.is_none() || self.revision == newest;
+        let is_current = self.subject == Subject::Stored && is_newest && !self.read_only;
         self.key_name.clone().zip(self.value.clone()).filter(|_| is_current)
     }
 }
@@ -105,7 +107,9 @@ pub fn bytes_view(props: &Props) -> Html {
         (Subject::Request, true) if *has_stages || props.span.is_some() => selectors::request(props),
         _ => selectors::fixed(props),
     };
-    let tamper = props.current().map(|(key_name, value)| {
+    let current = props.current(history.as_deref());
+    let can_tamper = current.as_ref().is_some_and(|(_, value)| value.tampered.is_none());
+    let tamper = current.map(|(key_name, value)| {
         let (key, open) = (key_text(&key_name), is_tampering.setter());
         let (ui, close) = (ui.clone(), move |()| open.set(false));
         let Props { hex, paused, stride, .. } = *props;
@@ -133,7 +137,7 @@ pub fn bytes_view(props: &Props) -> Html {
                 headline={headline(props, outline.as_ref(), &highlight)}
                 cluster={props.cluster.clone()}
                 tools={vec![(Tool::Tabs, tabs)]}
-                menu={menu(props, &has_stages, &is_tampering)}
+                menu={menu(props, &has_stages, can_tamper.then_some(&is_tampering))}
                 notes={effect.unwrap_or_default()}
                 figure={figure(props, selectors, outline, history.as_deref())}
                 detail={form.or(detail)}
@@ -172,7 +176,7 @@ fn headline(props: &Props, outline: Option<&Outline>, highlight: &Highlight) -> 
 fn menu(
     props: &Props,
     has_stages: &UseStateHandle<bool>,
-    is_tampering: &UseStateHandle<bool>,
+    is_tampering: Option<&UseStateHandle<bool>>,
 ) -> Vec<MenuItem> {
     let source = |subject: Subject| {
         let view = props.ui.view.clone();
@@ -202,7 +206,7 @@ fn menu(
         });
         items.push(MenuItem { name: "newer", label: msg::BYTES_NEWER, is_on: None, choose, ..stored });
     }
-    if props.current().is_some_and(|(_, value)| value.tampered.is_none()) {
+    if let Some(is_tampering) = is_tampering {
         items.push(toggle(Tool::Operations, "tamper", msg::TAMPER_OPEN, is_tampering));
     }
     items

@@ -91,6 +91,12 @@ pub fn keys_view(props: &Props) -> Html {
     let query = |key: &std::rc::Rc<[u8]>| KeyQuery { key: key.to_vec(), around, with_fields: *table };
     let history = use_query(selection.key.as_ref().map(query)).found();
     let history = history.filter(|key| selection.key.as_deref() == Some(&key.key));
+    let follower = ui.clone();
+    use_effect_with(history.as_ref().is_some_and(|key| selection.has_lost_its_write(key)), move |is_lost| {
+        if *is_lost {
+            select(&follower, KeysAction::Revision(None));
+        }
+    });
     let Some((keys, versions)) = keys.zip(versions) else {
         let headline =
             source.filter(|_| !props.cluster.is_loading()).and_then(|source| headline::doubt(t, source));

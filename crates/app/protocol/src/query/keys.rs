@@ -75,6 +75,11 @@ pub struct Key {
 }
 
 impl Key {
+    /// Returns the key's newest row, if [`Key::history`] reaches that far.
+    pub fn newest(&self) -> Option<&KeyRow> {
+        self.history.last().filter(|_| self.omitted[1] == 0)
+    }
+
     /// Returns who did what at a revision of [`Key::history`], if that is known.
     pub fn recorded_write(&self, revision: i64) -> Option<&crate::explanation::changes::Write> {
         self.writes

@@ -113,6 +113,11 @@ impl KeySelection {
         self.revision.is_some_and(|at| at < key.compacted && !is_kept(at))
     }
 
+    /// Reports whether a compaction has dropped the followed write's version, so that the latest should replace it.
+    pub fn has_lost_its_write(&self, key: &Key) -> bool {
+        self.follows_writes && self.at.is_none() && self.is_compacted(key)
+    }
+
     /// Applies an action.
     pub fn apply(&mut self, action: KeysAction) {
         match action {
@@ -162,7 +167,7 @@ pub fn parse_revision(text: &str, latest: i64) -> Result<i64, RevisionError> {
 
 /// Reports whether a row is an old version of an object, or the deletion of one whose last version remains.
 pub fn can_restore(key: &Key, row: &KeyRow) -> bool {
-    let is_newest = key.omitted[1] == 0 && key.history.last() == Some(row);
+    let is_newest = key.newest() == Some(row);
     let put = match row.version {
         0 => key.history.iter().rfind(|other| other.mod_revision < row.mod_revision),
         _ => Some(row).filter(|_| !is_newest),
