@@ -58,6 +58,7 @@ test("a deleted Deployment is found, and restored without replacing unapplied te
   await app.expectText(".cm-content", "# mine");
   await app.do("apply");
   expect(await app.finish()).toBe("deployment.apps/shop created");
+  await app.expectText(HEADLINE, "stored version 1 of shop.");
   expect(await app.run("sleep 5; kubectl get deployment shop -o jsonpath={.status.readyReplicas}; echo")).toBe("2");
 });
 

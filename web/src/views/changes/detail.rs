@@ -1,7 +1,8 @@
 //! The selected write: what it changed, why, and what it led to.
 
 use protocol::ViewKind;
-use protocol::explanation::changes::{Detail, Reason, Write};
+use protocol::explanation::Comparison;
+use protocol::explanation::changes::{Detail, Reason, Verb, Write};
 use protocol::lesson::Part;
 use yew::prelude::*;
 
@@ -44,6 +45,9 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
         }
     });
     let (view, key, revision) = (ui.view.clone(), detail.key.clone(), detail.stored.map(|_| write.revision));
+    let has_old_object =
+        !write.target.kind.is_empty() && matches!(detail.comparison, Some(Comparison::Diff(_)));
+    let can_restore = write.verb == Verb::Deleted && has_old_object && !ui.in_lesson();
     let history = move |_| {
         crate::dom::focus_primary();
         view.dispatch(ViewAction::Show(ViewKind::Keys));
@@ -125,7 +129,7 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
                         { " " }
                         if suggests {
                             <button class="link" data-do="open-history" onclick={history}>
-                                { t.s(msg::CHANGES_HISTORY) }
+                                { t.s(if can_restore { msg::CHANGES_RESTORE } else { msg::CHANGES_HISTORY }) }
                             </button>
                         }
                     </p>

@@ -9,6 +9,7 @@ use crate::actions::files;
 use crate::host;
 use crate::query::use_query;
 use crate::state::components::files::{Prompt, rules};
+use crate::state::view::KeysAction;
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
@@ -90,6 +91,7 @@ fn deliver(ui: &Ui, old: &OldObject, destination: Destination, report: UseStateS
     match rules::text(old.yaml.as_bytes()) {
         Ok(text) => {
             files::prompt(ui, Prompt::Import { name, text: text.into() });
+            super::select(ui, KeysAction::FollowWrites);
             report.set(say(msg::VERSIONS_OLD_APPLY));
         }
         Err(error) => files::prompt(ui, Prompt::CannotOpen { name, error }),
