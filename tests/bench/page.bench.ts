@@ -164,6 +164,8 @@ test("large subjects", async ({ open }) => {
   const app = await open();
   const { page } = app;
   async function moveCursor() {
+    // A key's history marks the cursor only in the past.
+    await app.do("cursor-left");
     const times = [];
     for (let i = 0; i < 4; i++) {
       const previous = await app.attribute('.column:has(+ [aria-pressed="true"])', "title");
