@@ -1,7 +1,7 @@
 //! Properties of a request that are derived from its trace.
 
 use protocol::query::ResponseStatus;
-use sim::TraceRecord;
+use sim::{SpanRecord, TraceRecord};
 use trace::{Attribute, Client, Request, RequestInfo, Stage, StorageResult, find};
 use wire::Message;
 use wire::mvccpb::KeyValue;
@@ -76,9 +76,31 @@ pub fn written(t: &TraceRecord) -> Option<(&str, i64)> {
     attributes.key().zip(revision)
 }
 
-/// Returns the first backend row of the last revision that the request created.
+/// Reports whether a storage operation follows the write of a Service, to release its addresses or ports.
+pub(crate) fn releases_for_service(t: &TraceRecord, span: &SpanRecord) -> bool {
+    let Some(info) = info(t).filter(|info| info.resource == "services") else { return false };
+    let is_service =
+        |span: &SpanRecord| Some(span.attributes.key_parts()?.resource_prefix == "services/specs");
+    // A stage records its key only when it is passed.
+    let is_final = |earlier: &SpanRecord| {
+        let result = find!(earlier.attributes,
+            Attribute::StorageResult(StorageResult::Written { .. } | StorageResult::KeyExists) => ());
+        earlier.id < span.id && result.is_some() && is_service(earlier) == Some(true)
+    };
+    match is_service(span) {
+        Some(is_service) => !is_service,
+        None => info.verb != "deletecollection" && t.spans_of(Stage::Storage).any(is_final),
+    }
+}
+
+/// Returns the first backend row of the last revision that the request created, other than to release an address.
 pub fn written_row(t: &TraceRecord) -> Option<KeyValue> {
-    let row = t.spans_of(Stage::Mvcc).rev().find_map(|span| span.output())?;
+    let is_release = |span: &SpanRecord| {
+        let mut ancestors = std::iter::successors(Some(span), |span| t.span(span.parent?));
+        ancestors.any(|ancestor| ancestor.stage == Some(Stage::Storage) && releases_for_service(t, ancestor))
+    };
+    let row =
+        t.spans_of(Stage::Mvcc).rev().filter(|span| !is_release(span)).find_map(|span| span.output())?;
     KeyValue::decode(row.clone()).ok()
 }
 

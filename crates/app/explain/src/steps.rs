@@ -12,13 +12,13 @@
 //! A stage's span opens in the event in which the previous stage of its process passes, so the next step is usually an
 //! open span. It has to be predicted only while a request crosses the network. While a response does, it is unknown.
 
-use crate::request_trace::{info, server};
+use crate::request_trace::{releases_for_service, server};
 use crate::{ending, phases};
 use indexmap::IndexMap;
 use protocol::explanation::Failure;
 use protocol::query::{Pipeline, RequestStep, Steps};
 use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
-use trace::{Attribute, MvccResult, Phase, RouteReason, Stage, StorageResult, find};
+use trace::{Attribute, MvccResult, Phase, RouteReason, Stage, find};
 use wire::Message;
 use wire::etcdserverpb::{MemberListRequest, RangeRequest, TxnRequest};
 
@@ -168,23 +168,6 @@ fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
             Some(Stage::Propose) if !PROPOSAL.contains(&stage) => true,
             _ => is_side_call(ancestor),
         })
-}
-
-/// Reports whether a storage operation follows the write of a Service, to release its addresses or ports.
-fn releases_for_service(t: &TraceRecord, span: &SpanRecord) -> bool {
-    let Some(info) = info(t).filter(|info| info.resource == "services") else { return false };
-    let is_service =
-        |span: &SpanRecord| Some(span.attributes.key_parts()?.resource_prefix == "services/specs");
-    // A stage records its key only when it is passed.
-    let is_final = |earlier: &SpanRecord| {
-        let result = find!(earlier.attributes,
-            Attribute::StorageResult(StorageResult::Written { .. } | StorageResult::KeyExists) => ());
-        earlier.id < span.id && result.is_some() && is_service(earlier) == Some(true)
-    };
-    match is_service(span) {
-        Some(is_service) => !is_service,
-        None => info.verb != "deletecollection" && t.spans_of(Stage::Storage).any(is_final),
-    }
 }
 
 /// Reports whether an MVCC stage created a revision.
