@@ -35,7 +35,7 @@ test("a stale list and a 410 are predicted, and then happen", JOURNEY, async ({ 
   await app.expectText(".read-detail .facts", /state at revision \d+, which may be stale/);
 
   await app.do("hold-reflector");
-  await app.advanceTo(".view-headline", /The cache has 2 objects/);
+  await app.advanceTo(".view-headline", /The cache of secrets has 2 objects/);
   await expect(app.locator(".watcher-row", "kubectl, terminal 2").locator(".tick")).toHaveCount(2);
   await app.press("t", ".cache-events");
   await app.expectText(".cache-events tr", /ADDED late\s+kubectl, terminal 2/);

@@ -43,6 +43,16 @@ pub fn note(note: Note) -> Msg {
     }
 }
 
+/// Says how to store an old version of an object again, which is open in the editor.
+pub fn how_to_store(old: &OldObject) -> Msg {
+    match (old.exists, old.is_too_large_to_apply) {
+        (false, false) => msg::VERSIONS_OLD_APPLY,
+        (true, false) => msg::VERSIONS_OLD_MERGE,
+        (false, true) => msg::VERSIONS_OLD_CREATE,
+        (true, true) => msg::VERSIONS_OLD_REPLACE,
+    }
+}
+
 /// Says what to know before applying an old version of an object; can be empty.
 pub fn cautions(t: T, old: &OldObject) -> String {
     let omission = old.omission.and_then(|reason| match reason {
@@ -54,7 +64,10 @@ pub fn cautions(t: T, old: &OldObject) -> String {
         .notes
         .iter()
         .map(|kind| say!(t, msg::SENTENCE, text = format!("{} {}", t.s(note(*kind)), old.object)));
-    let all: Vec<String> = omission.map(|text| t.s(text).into()).into_iter().chain(notes).collect();
+    let namespace =
+        old.lacks_namespace.then(|| say!(t, msg::VERSIONS_OLD_NAMESPACE, name = old.object.namespace));
+    let all: Vec<String> =
+        namespace.into_iter().chain(omission.map(|text| t.s(text).into())).chain(notes).collect();
     t.join(&all.iter().map(String::as_str).collect::<Vec<_>>())
 }
 

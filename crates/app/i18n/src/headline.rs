@@ -368,7 +368,13 @@ pub fn cache(t: T, source: &DataSource, cache: &Cache) -> Headline {
     let behind = cache.etcd.as_ref().map_or(0, |etcd| etcd.ahead);
     let lead = match cache.ready {
         true if cache.is_blocked() && behind > 0 => say!(t, msg::LINE_CACHE_BEHIND, n = num(behind)),
-        true => say!(t, msg::LINE_CACHE, n = num(cache.objects), revision = num(cache.revision)),
+        true => say!(
+            t,
+            msg::LINE_CACHE,
+            n = num(cache.objects),
+            resource = cache.name,
+            revision = num(cache.revision)
+        ),
         false => t.s(msg::LINE_CACHE_NOT_READY).into(),
     };
     let (tone, rest) = match (source.copy(), cache.differing) {
@@ -422,7 +428,7 @@ pub fn encryption(t: T, source: &DataSource, e: &Encryption) -> Headline {
     let rest = match (encrypted, in_state(StoredState::Stale)) {
         (0, _) if resources.is_empty() => t.s(msg::LINE_ENCRYPTION_NONE).into(),
         (n, 0) => say!(t, msg::LINE_ENCRYPTION, n = num(n), all),
-        (n, stale) => say!(t, msg::LINE_ENCRYPTION_STALE, n = num(n), all, stale = num(stale)),
+        (_, stale) => say!(t, msg::LINE_ENCRYPTION_STALE, n = num(stale)),
     };
     let line = match in_state(StoredState::Unreadable) {
         0 => Headline::new(Tone::Plain, state, rest),

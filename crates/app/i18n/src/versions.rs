@@ -43,7 +43,7 @@ pub fn write(t: T, key: &[u8], row: &KeyRow, recorded: Option<&Write>) -> String
 pub fn headline(t: T, key: &Key, at: Option<i64>, row: Option<&KeyRow>) -> Headline {
     let number = |revision: i64| num(revision.unsigned_abs());
     let horizon =
-        (key.compacted > 0).then(|| say!(t, msg::LINE_KEYS_HISTORY, revision = number(key.compacted)));
+        (key.compacted > 0).then(|| say!(t, msg::LINE_KEY_HORIZON, revision = number(key.compacted)));
     let missing = |lead| Headline::new(Tone::Warning, lead, horizon.unwrap_or_default());
     match (at, row) {
         (Some(at), _) if at > key.revision => Headline::new(
@@ -70,6 +70,11 @@ fn row_headline(t: T, key: &Key, row: &KeyRow) -> Headline {
     if is_marked && newest.is_some_and(|newest| newest.create_revision == row.create_revision) {
         return Headline::new(Tone::Plain, t.s(msg::LINE_KEY_MARKED), say!(t, msg::LINE_KEY_MARKED_REST, n));
     }
+    if let Some(tombstone) = newest.filter(|newest| is_marked && newest.version == 0) {
+        let lead =
+            say!(t, msg::LINE_KEY_DELETED, name, revision = num(tombstone.mod_revision.unsigned_abs()));
+        return Headline::new(Tone::Plain, lead, say!(t, msg::LINE_KEY_MARKED_FIRST, n));
+    }
     let lead = match row.version {
         0 => say!(t, msg::LINE_KEY_DELETED, name, revision),
         _ => say!(t, msg::LINE_KEY_STORED, name, n, revision),
@@ -78,7 +83,7 @@ fn row_headline(t: T, key: &Key, row: &KeyRow) -> Headline {
         Some(tombstone) if later > 0 => {
             say!(t, msg::LINE_KEY_DELETED_LATER, revision = num(tombstone.mod_revision.unsigned_abs()))
         }
-        Some(_) if earlier > 0 => t.s(msg::LINE_KEY_KEPT).into(),
+        Some(_) if earlier > 0 && key.compacted < row.mod_revision => t.s(msg::LINE_KEY_KEPT).into(),
         Some(_) => t.s(msg::LINE_KEY_DROPPED).into(),
         None if later > 0 => say!(t, msg::LINE_KEY_LATER, n = num(later)),
         None => t.s(msg::LINE_KEY_CURRENT).into(),
@@ -127,6 +132,7 @@ mod tests {
             let line = headline(T::default(), &key, at, selected);
             format!("{} {}", line.lead, line.rest)
         };
+        let horizon = "A compaction has dropped the history before revision 7. Only a backup has that.";
         let life = [(2, 1), (4, 2), (6, 0)];
         assert_eq!(
             said(&life[..2], 0, Some(3)),
@@ -145,11 +151,11 @@ mod tests {
             said(&life[2..], 6, None),
             "Revision 6 deleted web. A compaction has dropped its versions."
         );
-        assert_eq!(said(&[], 7, None), "This key does not exist. The history goes back to revision 7.");
+        assert_eq!(said(&[], 7, None), format!("This key does not exist. {horizon}"));
+        assert_eq!(said(&[], 7, Some(4)), format!("Revision 4 has been compacted. {horizon}"));
         assert_eq!(
-            said(&[], 7, Some(4)),
-            "Revision 4 has been compacted. The history goes back to revision 7."
+            said(&life, 0, Some(12)),
+            "Revision 12 does not exist. The newest is 9; an undo or a restore takes revisions back."
         );
-        assert_eq!(said(&life, 0, Some(12)), "Revision 12 does not exist. The newest revision is 9.");
     }
 }

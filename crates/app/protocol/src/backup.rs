@@ -110,6 +110,12 @@ pub struct OldObject {
     pub revision: i64,
     /// Comments at its start name the fields that were removed.
     pub yaml: String,
+    /// Whether the object exists now. An apply then keeps the fields that others have added since.
+    pub exists: bool,
+    /// Whether it is too large for the annotation in which a client-side apply keeps a copy.
+    pub is_too_large_to_apply: bool,
+    /// Whether its namespace does not exist now.
+    pub lacks_namespace: bool,
     /// Why an export of many objects would leave it out.
     pub omission: Option<Omission>,
     pub notes: Vec<Note>,

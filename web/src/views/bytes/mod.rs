@@ -10,7 +10,7 @@ mod tamper;
 
 use std::rc::Rc;
 
-use i18n::headline::{self, Headline};
+use i18n::headline::{self, Headline, Tone};
 use i18n::{T, key_text, msg, num, say};
 use protocol::lesson::BytesTab;
 use protocol::query::{Cluster, DecodeStage, DecryptHint, Form, Key, KeyQuery, Path, Step, Stride, Value};
@@ -151,10 +151,15 @@ fn headline(props: &Props, outline: Option<&Outline>, highlight: &Highlight) -> 
     let (t, cluster) = (props.ui.t, &props.cluster);
     let source = (!props.read_only).then_some(&cluster.source);
     let request = Some(&props.path.explanation).filter(|_| props.subject == Subject::Request);
+    let no_bytes = || Headline::new(Tone::Plain, t.s(msg::LINE_BYTES_NONE), "");
     let line = match (props.subject, &props.value) {
         (Subject::Pasted, value) => headline::pasted(t, value.as_deref()),
         (Subject::Stored, Some(value)) => headline::bytes(t, source, value, None),
-        (Subject::Stored, None) if !cluster.is_loading() => headline::doubt(t, source?),
+        (Subject::Stored, None) if !cluster.is_loading() => {
+            let is_absent = props.key_name.is_none() || props.not_found.is_some();
+            source.and_then(|source| headline::doubt(t, source)).or_else(|| is_absent.then(no_bytes))
+        }
+        (Subject::Request, _) if props.path.request.trace == 0 && !cluster.is_loading() => Some(no_bytes()),
         (Subject::Request, Some(value)) if props.path.request.trace > 0 => {
             headline::bytes(t, Some(&cluster.source), value, request)
         }

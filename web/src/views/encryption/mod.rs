@@ -74,7 +74,11 @@ pub fn encryption_view(props: &Props) -> Html {
     let item =
         |name, tab| MenuItem { tool: Tool::Tabs, name, label: title(tab), is_on: None, choose: open(tab) };
     let turn_on = selection.draft.clone().filter(|_| e.text.is_empty()).map(|draft| {
-        let onclick = move |_| encrypt::configure(Some(draft.to_string()), target, paused);
+        let onclick = move |_| {
+            // The button is about to disappear.
+            crate::dom::focus("#region-main");
+            encrypt::configure(Some(draft.to_string()), target, paused);
+        };
         html! {
             <button class="button small" data-do="encryption-on" title={servers::restart_note(ui)} {onclick}>
                 { t.s(msg::ENCRYPTION_ON) }

@@ -99,10 +99,14 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
     let recommended = s.actions.iter().find(|action| s.next && action.state != ActionState::Done);
     let button = |action: &RotationAction| {
         let (RotationAction { server, config, state }, command) = (action.clone(), command.clone());
-        let onclick = move |_| match &command {
-            Some(command) => command::run(command, paused),
-            None => {
-                encrypt::configure(Some(config.replace(SECRET, &encrypt::secret())), Some(server), paused)
+        let onclick = move |_| {
+            // The button is about to be disabled.
+            crate::dom::focus("#region-main");
+            match &command {
+                Some(command) => command::run(command, paused),
+                None => {
+                    encrypt::configure(Some(config.replace(SECRET, &encrypt::secret())), Some(server), paused)
+                }
             }
         };
         let per_server = s.actions.len() > 1;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use i18n::{T, key_text, msg, num, say};
 use protocol::lesson::Part;
 use protocol::query::encryption::Encryption;
-use protocol::query::{Form, Layer, Source};
+use protocol::query::{Form, KeyQuery, Layer, Source};
 use yew::prelude::*;
 
 use super::key_picker::KeyPicker;
@@ -15,7 +15,7 @@ use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::views::bytes::layers;
 use crate::state::views::encryption::excerpt::{Line, excerpt, prefix_len};
-use crate::state::views::encryption::remark;
+use crate::state::views::encryption::{exposed_revision, remark};
 use crate::state::views::parts::Tool;
 use crate::ui::{Icon, Ui, icon};
 
@@ -43,6 +43,9 @@ pub fn stored_value(props: &Props) -> Html {
     let (t, source) = (ui.t, Source::Stored { key: key_name.to_vec(), revision: None });
     let result = use_query(Some(query::value(source, query::WHOLE)));
     let suggestions = use_query(props.search.as_deref().map(|search| query::key_suggestions(search, None)));
+    let history =
+        use_query(Some(KeyQuery { key: key_name.to_vec(), around: None, with_fields: false })).found();
+    let exposed = history.filter(|history| history.key == **key_name).and_then(|key| exposed_revision(&key));
     let value = result.found();
     let content =
         value.as_ref().and_then(|value| Some((value, layers::stored(value)?))).map(|(value, layer)| {
@@ -57,7 +60,8 @@ pub fn stored_value(props: &Props) -> Html {
                     ("warn", Icon::LockOpen, msg::ENCRYPTION_VALUE_PLAINTEXT, msg::ENCRYPTION_VALUE_READABLE)
                 }
             };
-            let prefix = (layer.form == Form::Stored).then_some(msg::ENCRYPTION_VALUE_PREFIX);
+            let prefix =
+                (layer.form == Form::Stored && exposed.is_none()).then_some(msg::ENCRYPTION_VALUE_PREFIX);
             html! {
                 <>
                     <div class="disk-text" role="group" aria-label={t.s(msg::ENCRYPTION_VALUE_DISK)}>
@@ -83,6 +87,10 @@ pub fn stored_value(props: &Props) -> Html {
                             <code class="bad" lang="en">{ error }</code>
                         } else {
                             { remark(encryption, key_name, layer).or(prefix).map(|remark| t.s(remark)) }
+                        }
+                        if let Some(revision) = exposed {
+                            { " " }
+                            <span class="warn">{ say!(t, msg::ENCRYPTION_VALUE_EXPOSED, revision) }</span>
                         }
                     </p>
                 </>

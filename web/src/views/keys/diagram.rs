@@ -175,6 +175,7 @@ fn row(ui: &Ui, v: &Versions, index: usize, row: &KeyVersions, is_one_key: bool,
             "version",
             (bar.version == 0).then_some("tombstone"),
             bar.is_current.then_some("current"),
+            (bar.version > 99 || !bar.preview.is_empty()).then_some("crowded"),
             (bar.revision < v.columns[0]).then_some("continued"),
             (marks.previews && bar.is_droppable).then_some("droppable")
         );

@@ -92,7 +92,7 @@ fn deliver(ui: &Ui, old: &OldObject, destination: Destination, report: UseStateS
         Ok(text) => {
             files::prompt(ui, Prompt::Import { name, text: text.into() });
             super::select(ui, KeysAction::FollowWrites);
-            report.set(say(msg::VERSIONS_OLD_APPLY));
+            report.set(say(backup::how_to_store(old)));
         }
         Err(error) => files::prompt(ui, Prompt::CannotOpen { name, error }),
     }

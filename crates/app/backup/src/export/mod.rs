@@ -29,6 +29,9 @@ use protocol::backup::{ExportReport, Failure, Identity, Note, OldObject, Omissio
 use std::collections::BTreeMap;
 use wire::mvccpb::KeyValue;
 
+/// The API server's limit for all annotations of an object, in bytes.
+const MAX_ANNOTATIONS: usize = 256 << 10;
+
 /// What an export is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
@@ -219,8 +222,19 @@ async fn object_at(past: &impl Past, key: &[u8], at: i64) -> Result<OldObject, V
     exporter.definitions.insert(identity.resource.clone(), past.definition(key).await);
     let object = exporter.decode(&kv)?;
     let omission = omit::by_key(&group).or_else(|| omit::by_content(&identity, &object));
-    let yaml = exporter.document(&identity, &kv, object);
-    Ok(OldObject { object: identity, revision, yaml, omission, notes: exporter.notes.into_keys().collect() })
+    let is_too_large_to_apply = object.to_text().len() > MAX_ANNOTATIONS;
+    let exists = |key: &[u8]| past.put_at(key, i64::MAX).is_some();
+    let namespace = [group.root.unwrap_or_default(), b"namespaces/", group.namespace].concat();
+    Ok(OldObject {
+        revision,
+        yaml: exporter.document(&identity, &kv, object),
+        exists: exists(key),
+        is_too_large_to_apply,
+        lacks_namespace: !group.namespace.is_empty() && !exists(&namespace),
+        omission,
+        notes: exporter.notes.into_keys().collect(),
+        object: identity,
+    })
 }
 
 impl<'a, P: Past> Exporter<'a, P> {

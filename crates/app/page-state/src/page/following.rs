@@ -19,7 +19,7 @@ use crate::views::changes::ChangesAction;
 use crate::views::encryption::EncryptionAction;
 use crate::views::keys::list::KeyListAction;
 use crate::views::raft::{RaftAction, Selected};
-use crate::views::watch_cache::CacheAction;
+use crate::views::watch_cache::{CacheAction, user_write};
 
 /// What has been acted on in this cluster. Acting on it again would undo what the user has selected since.
 #[derive(Default)]
@@ -33,7 +33,7 @@ pub(super) struct Seen {
     /// The request of the views of writes, and what the user has written with it.
     written: Latest<(Option<TraceId>, Option<Written>)>,
     /// The user's request on screen, and its resource.
-    resource: Latest<(TraceId, Option<String>)>,
+    resource: Latest<(TraceId, Option<String>, Option<u64>)>,
     /// The command on screen, and the file that it has read.
     file: Latest<(RunId, String)>,
     /// The last command on screen that has succeeded with a file.
@@ -135,17 +135,17 @@ impl Page {
     }
 
     /// Lets Watch cache open on the resource of the user's request. It stays as it is in a lesson, and while it is open
-    /// unless the command was chosen. A new request ends the scrolling through events.
+    /// unless the command was chosen or has written. A new request ends the scrolling through events.
     fn report_resource(&mut self, Session { path, lesson, following, .. }: &Session) {
         let resource = path.cached_resource.clone().filter(|_| path.request.client.is_user());
-        if !self.seen.resource.set(&(path.request.trace, resource.clone())) {
+        if !self.seen.resource.set(&(path.request.trace, resource.clone(), user_write(path))) {
             return;
         }
         if resource.is_some() && self.view.cluster.cache.end.is_some() {
             self.change_view(ViewAction::Cache(CacheAction::End(None)));
         }
         if let Some(resource) = resource.filter(|resource| *resource != self.view.cluster.cache.resource)
-            && (self.view.view_kind != ViewKind::Cache || following.is_chosen)
+            && (self.view.view_kind != ViewKind::Cache || following.is_chosen || user_write(path).is_some())
             && lesson.is_none()
         {
             self.change_view(ViewAction::Cache(CacheAction::Resource(resource)));

@@ -2,7 +2,7 @@
 
 use crate::common::Page;
 use protocol::backup::{Note, OldObject, Omission, ValueError};
-use protocol::query::{DeletedKeysQuery, OldObjectQuery};
+use protocol::query::{DeletedKeysQuery, NowQuery, OldObjectQuery};
 use protocol::{Config, Input};
 
 /// Finds the first deleted key that contains `search`, and returns its object.
@@ -43,4 +43,29 @@ fn a_compacted_value_and_a_key_outside_kubernetes_have_no_manifest() {
     let at = page.query(DeletedKeysQuery { search: "default/gone".into(), at: None }).keys[0].deleted;
     page.enter(1, &format!("etcdctl compaction --physical {at}"));
     assert_eq!(error(page, "default/gone"), "its last value has been compacted");
+}
+
+#[test]
+fn a_command_is_followed_to_the_object_that_it_changed() {
+    let page = &mut Page::bare(1, 1);
+    let mut written = |line| {
+        page.enter(1, line);
+        String::from_utf8(page.query(NowQuery {}).writer.unwrap().written.unwrap().key).unwrap()
+    };
+    let service = "kubectl create service nodeport shop --tcp=80; kubectl delete service shop";
+    assert_eq!(written(service), "/registry/services/specs/default/shop");
+    written("kubectl create cm a --from-literal=x=1; kubectl create cm b --from-literal=x=2");
+    let second = "kubectl get cm -o yaml | sed 's/x: \"2\"/x: \"3\"/' | kubectl replace -f -";
+    assert_eq!(written(second), "/registry/configmaps/default/b");
+}
+
+#[test]
+fn what_would_make_an_apply_fail_or_merge_is_reported() {
+    let page = &mut Page::new(Config::default(), 1);
+    let obstacles = |old: &OldObject| (old.exists, old.is_too_large_to_apply, old.lacks_namespace);
+    page.enter(1, "kubectl create ns shop; seq 60000 > n; kubectl -n shop create cm big --from-file=n");
+    let (key, revision) = ("/registry/configmaps/shop/big".into(), i64::MAX);
+    assert_eq!(obstacles(&page.query(OldObjectQuery { key, revision }).unwrap()), (true, true, false));
+    page.enter(1, "kubectl delete ns shop");
+    assert_eq!(obstacles(&deleted(page, "shop/big").unwrap()), (false, true, true));
 }

@@ -68,6 +68,12 @@ impl EncryptionSelection {
     }
 }
 
+/// Returns the newest revision of a key that is stored as plaintext, if its current value is encrypted.
+pub fn exposed_revision(key: &protocol::query::Key) -> Option<i64> {
+    trace::provider_and_key(&key.newest()?.prefix)?;
+    key.history.iter().rfind(|row| row.is_object).map(|row| row.mod_revision)
+}
+
 /// Says why a stored value is as it is, if the configuration would suggest otherwise.
 pub fn remark(e: &Encryption, key: &[u8], layer: &Layer) -> Option<Msg> {
     let groups = e.stored.as_ref()?.iter();

@@ -113,9 +113,12 @@ impl KeySelection {
         self.revision.is_some_and(|at| at < key.compacted && !is_kept(at))
     }
 
-    /// Reports whether a compaction has dropped the followed write's version, so that the latest should replace it.
+    /// Reports whether the followed write's version is gone, after a compaction or a restore. The latest replaces it.
     pub fn has_lost_its_write(&self, key: &Key) -> bool {
-        self.follows_writes && self.at.is_none() && self.is_compacted(key)
+        let is_gone = |at| at <= key.revision && key.omitted[0] == 0 && self.entry(key).is_none();
+        self.follows_writes
+            && self.at.is_none()
+            && (self.is_compacted(key) || self.revision.is_some_and(is_gone))
     }
 
     /// Applies an action.
