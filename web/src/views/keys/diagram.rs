@@ -46,7 +46,9 @@ pub fn capacity(size: Size, has_tree: bool, figure: Figure) -> (u16, u16) {
 /// Renders the key or the prefix that a figure is about.
 pub fn key_name(key: &[u8]) -> Html {
     html! {
-        <span class="key-name mono cut" lang="en" title={key_text(key)}><bdi>{ key_text(key) }</bdi></span>
+        <span class="key-name mono cut" lang="en" title={key_text(key)} data-part={Item::Key.name()}>
+            <bdi>{ key_text(key) }</bdi>
+        </span>
     }
 }
 

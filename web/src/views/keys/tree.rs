@@ -7,7 +7,6 @@ use i18n::{key_text, msg, num};
 use protocol::query::{KeyRow, Keys};
 use yew::prelude::*;
 
-use crate::evidence::Item;
 use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::keys::list::KeyListAction;
@@ -177,7 +176,6 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
     html! {
         <div
             class={classes!("key-row", on.then_some("on"))}
-            data-part={on.then(|| Item::Key.name())}
             role="row"
             id={on.then(|| format!("k{at}"))}
             aria-selected={on.to_string()}
