@@ -156,8 +156,11 @@ fn headline(props: &Props, outline: Option<&Outline>, highlight: &Highlight) -> 
         (Subject::Pasted, value) => headline::pasted(t, value.as_deref()),
         (Subject::Stored, Some(value)) => headline::bytes(t, source, value, None),
         (Subject::Stored, None) if !cluster.is_loading() => {
-            let is_absent = props.key_name.is_none() || props.not_found.is_some();
-            source.and_then(|source| headline::doubt(t, source)).or_else(|| is_absent.then(no_bytes))
+            let gone = |_| Headline::new(Tone::Warning, absent(t, source, props.revision), "");
+            let doubt = source.and_then(|source| headline::doubt(t, source));
+            doubt
+                .or_else(|| props.key_name.is_none().then(no_bytes))
+                .or_else(|| props.not_found.as_ref().filter(|why| why.is_empty()).map(gone))
         }
         (Subject::Request, _) if props.path.request.trace == 0 && !cluster.is_loading() => Some(no_bytes()),
         (Subject::Request, Some(value)) if props.path.request.trace > 0 => {
@@ -293,8 +296,7 @@ fn nothing(props: &Props, history: Option<&Key>) -> Html {
         (Subject::Request, _) => html! { <p class="ink2">{ t.s(msg::BYTES_FOLLOW) }</p> },
         (Subject::Stored, Some(_)) => html! {
             <p class="ink2">
-                { absent(t, source, props.revision) }
-                { " " }
+                if !props.ui.parts.headline { { absent(t, source, props.revision) }{ " " } }
                 { history.and_then(|key| tombstone_link(props, key)) }
             </p>
         },

@@ -31,7 +31,7 @@ pub fn detail(Props { ui, selection, file, .. }: &Props, key: &Key) -> Option<Ht
                     ui={ui.clone()}
                     etcd_key={key.key.clone()}
                     {revision}
-                    is_deletion={row.version == 0}
+                    is_deleted={key.newest().is_some_and(|newest| newest.version == 0)}
                     is_in_file={file.is_some()}
                 />
             }

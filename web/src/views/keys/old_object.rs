@@ -18,7 +18,8 @@ pub struct Props {
     pub etcd_key: Vec<u8>,
     /// The revision that wrote or deleted the object.
     pub revision: i64,
-    pub is_deletion: bool,
+    /// Whether the key is deleted now.
+    pub is_deleted: bool,
     /// A file's data must not reach the editor, whose text is saved with the user's cluster.
     pub is_in_file: bool,
 }
@@ -30,7 +31,7 @@ enum Destination {
 }
 
 #[component(OldObjectButtons)]
-pub fn old_object_buttons(Props { ui, etcd_key, revision, is_deletion, is_in_file }: &Props) -> Html {
+pub fn old_object_buttons(Props { ui, etcd_key, revision, is_deleted, is_in_file }: &Props) -> Html {
     // The manifest can have megabytes, so it is requested by a click.
     let (t, wanted, outcome) = (ui.t, use_state(|| None), use_state(String::new));
     let query = |_| OldObjectQuery { key: etcd_key.clone(), revision: *revision };
@@ -57,8 +58,8 @@ pub fn old_object_buttons(Props { ui, etcd_key, revision, is_deletion, is_in_fil
         <div class="old-object">
             if !is_in_file {
                 <button class="button small" data-do="open-old" onclick={request(Destination::Editor)}>
-                    { icon(if *is_deletion { Icon::Undo2 } else { Icon::Pencil }) }
-                    { t.s(if *is_deletion { msg::VERSIONS_OLD_RESTORE } else { msg::VERSIONS_OLD_OPEN }) }
+                    { icon(if *is_deleted { Icon::Undo2 } else { Icon::Pencil }) }
+                    { t.s(if *is_deleted { msg::VERSIONS_OLD_RESTORE } else { msg::VERSIONS_OLD_OPEN }) }
                 </button>
             }
             <button
