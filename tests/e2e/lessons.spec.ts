@@ -278,7 +278,7 @@ test("a lesson that replaces another closes the list and makes its own selection
   for (const [id, key] of Object.entries({ "registry-keys": "prices", deletion: "report", conflict: "shirt" })) {
     await new Learner(app, id).begin();
     await app.expectAbsent(".learn");
-    await app.expectText(".key-row.on", key);
+    await app.expectText(".key-name", key);
   }
 });
 

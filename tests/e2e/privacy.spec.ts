@@ -272,7 +272,10 @@ const PLACES: Record<string, (app: App) => Promise<void>> = {
     await app.menu("files");
     await app.click('.sheet [data-do="new-file"]');
   },
-  sizing: (app) => app.showView("sizing"),
+  sizing: async (app) => {
+    await app.showView("sizing");
+    await app.do("sizing-parameters");
+  },
   glossary: (app) => app.menu("glossary"),
   palette: (app) => app.menu("palette"),
   learn: (app) => app.do("learn"),

@@ -109,7 +109,8 @@ pub fn view_layout(props: &Props) -> Html {
                 <div class="view-figure">
                     { size.map(|size| props.figure.emit(Size { height: size.height - reserved, ..size })) }
                 </div>
-                { detail }
+                // Without a placeholder, a detail that appears would recreate the figure, which would lose the focus.
+                { detail.unwrap_or_default() }
             </div>
         </div>
     }

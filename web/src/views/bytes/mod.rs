@@ -270,7 +270,8 @@ fn figure(
             .filter(|_| !is_hex)
             .cloned()
             .map(|outline| html! { <Explained ui={ui.clone()} {outline} /> });
-        html! { <>{ above.clone() }{ rows }{ dump }</> }
+        // The form keeps its place among the children, and so its focus, when a value appears.
+        html! { <>{ above.clone() }{ rows.unwrap_or_default() }{ dump.unwrap_or_default() }</> }
     })
 }
 
