@@ -191,7 +191,6 @@ fn mark_of(e: &Explanation) -> Mark {
         | Outcome::StoredDespiteFailure { .. } => Mark::Unknown,
         Outcome::Discarded { .. } => Mark::Failure,
         outcome if outcome.is_failure() => Mark::Failure,
-        _ if e.other_errors() > 0 => Mark::Unknown,
         _ => Mark::Success,
     }
 }

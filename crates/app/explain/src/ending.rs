@@ -6,15 +6,14 @@ use sim::{SpanRecord, TraceRecord};
 use trace::{Attribute, Stage, find};
 use wire::rpc::errors::NO_SPACE;
 
-/// Returns the span in which kubectl, or etcdctl's last call, waits for the response. Other clients have none.
+/// Returns the span in which kubectl or etcdctl waits for the response. Other clients have none.
 fn client(t: &TraceRecord) -> Option<&SpanRecord> {
-    t.spans.iter().rfind(|span| matches!(span.stage, Some(Stage::Kubectl | Stage::Etcdctl)))
+    t.spans.first().filter(|span| matches!(span.stage, Some(Stage::Kubectl | Stage::Etcdctl)))
 }
 
 /// Returns the response stage, once it has passed.
 pub(crate) fn response(t: &TraceRecord) -> Option<&SpanRecord> {
-    let call = client(t).filter(|span| span.stage == Some(Stage::Etcdctl)).map(|span| span.id);
-    t.spans_of(Stage::Response).rfind(|span| span.passed && (call.is_none() || span.parent == call))
+    t.spans_of(Stage::Response).rfind(|span| span.passed)
 }
 
 /// Returns the status code with which the API server's handler returned.

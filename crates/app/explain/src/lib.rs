@@ -17,6 +17,7 @@
 
 #![warn(missing_docs)]
 
+pub mod call;
 pub mod command;
 pub mod compare;
 mod context;
@@ -85,6 +86,7 @@ fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
         client: client_name(t).to_owned(),
         subject: last.map_or_else(|| subject::of(walk), |last| last.subject.clone()),
         phases: walk.steps.pipeline.phases().iter().map(report).collect(),
+        call: call::of(walk),
         disk,
         followed: walk.followed().map(str::to_owned),
         ..Explanation::default()
@@ -118,7 +120,7 @@ fn brief(walk: &Walk) -> Explanation {
             Phase::Route | Phase::Range | Phase::Cache => true,
             Phase::Read => failing == Some(Phase::Read),
             Phase::Admission => t.request.verb() == "DELETE",
-            Phase::Request | Phase::Replicate | Phase::Store => t.request.is_direct(),
+            Phase::Replicate | Phase::Store => t.request.is_direct(),
             _ => false,
         };
         let failure =
@@ -130,6 +132,7 @@ fn brief(walk: &Walk) -> Explanation {
     let mut explanation = Explanation {
         client: client_name(t).to_owned(),
         subject: subject::of(walk),
+        call: call::of(walk),
         phases: walk.steps.pipeline.phases().iter().map(report).collect(),
         ..Explanation::default()
     };

@@ -67,6 +67,8 @@ fn may_be_applied(walk: &Walk, failure: &Failure) -> bool {
         Failure::Connection(_) | Failure::Cancelled | Failure::ServerLost => true,
     };
     match walk.steps.pipeline {
+        // Listing alarms or users takes a log entry, which changes nothing.
+        _ if !walk.t.modifies.is_write() => false,
         pipeline if pipeline.is_write() && walk.last(Phase::Replicate, Stage::Propose).is_some() => true,
         Pipeline::Write | Pipeline::Update if ending::response(walk.t).is_none() && is_open(walk.t) => true,
         Pipeline::Write | Pipeline::Update => {
@@ -151,10 +153,7 @@ fn collection_deleted(walk: &Walk) -> Change {
 
 /// Returns the gRPC method of etcdctl's request.
 fn method(e: &Explanation) -> &str {
-    match e.summary(Phase::Request) {
-        Some(Summary::Rpc(rpc)) => &rpc.method,
-        _ => "",
-    }
+    e.call.as_ref().map_or("", |call| &call.method)
 }
 
 /// Returns whether the comparisons of etcdctl's transaction held.
@@ -169,7 +168,7 @@ fn succeeded(walk: &Walk, e: &Explanation) -> Option<bool> {
 fn etcd_change(walk: &Walk, e: &Explanation) -> Change {
     let deleted = || DeleteRangeResponse::decode(ending::response(walk.t)?.output()?.clone()).ok();
     match method(e) {
-        "Put" if walk.t.request.verb() == "put" => Change::Put,
+        "Put" => Change::Put,
         "DeleteRange" if let Some(response) = deleted() => Change::KeysDeleted(response.deleted),
         "LeaseRevoke" => Change::LeaseRevoked,
         "Txn" if let Some(succeeded) = succeeded(walk, e) => Change::Txn(succeeded),

@@ -37,7 +37,7 @@ pub fn is_lease_renewal(client: &Client, request: &Request) -> bool {
     is_controller && matches!(request.verb(), "GET" | "PUT") && request.target().contains("/leases/")
 }
 
-/// Reports whether kubectl sent the request only to support its command.
+/// Reports whether kubectl or etcdctl sent the request only to support its command.
 pub fn is_auxiliary(t: &TraceRecord) -> bool {
     t.spans.first().is_some_and(|span| span.attributes.0.contains(&Attribute::Auxiliary))
 }

@@ -103,7 +103,7 @@ fn has_result(t: &TraceRecord, line: &[&SpanRecord]) -> bool {
     }
 }
 
-/// Returns the pipeline of a request. Of etcdctl's calls, it is that of the last.
+/// Returns the pipeline of a request.
 pub fn pipeline(t: &TraceRecord) -> Pipeline {
     if !t.request.is_direct() {
         let changes_pod =
@@ -114,9 +114,8 @@ pub fn pipeline(t: &TraceRecord) -> Pipeline {
             _ => Pipeline::Update,
         };
     }
-    let call = t.spans_of(Stage::Etcdctl).next_back();
-    match call.and_then(first_etcd_stage) {
-        _ if t.spans_of(Stage::Propose).any(|span| is_main(t, span)) => Pipeline::EtcdWrite,
+    match first_etcd_stage(t) {
+        _ if t.spans_of(Stage::Propose).next().is_some() => Pipeline::EtcdWrite,
         Some(Stage::Propose) => Pipeline::EtcdWrite,
         Some(Stage::EtcdWatch) => Pipeline::EtcdWatch,
         None if t.modifies.is_write() => Pipeline::EtcdWrite,
@@ -143,22 +142,15 @@ pub(crate) fn proposal_of(t: &TraceRecord, span: &SpanRecord) -> Option<SpanId> 
     ancestors.find(|span| span.stage == Some(Stage::Propose)).map(|span| span.id)
 }
 
-/// Reports whether a span is a stage on the way to the response. That excludes the later effects of a write, etcdctl's
-/// other calls, the grant of an Event's lease, and the reads and writes of other keys, such as allocating and releasing
-/// a Service's IP address.
+/// Reports whether a span is a stage on the way to the response. That excludes the later effects of a write, the grant
+/// of an Event's lease, and the reads and writes of other keys, such as allocating and releasing a Service's IP address.
 fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
     let Some(stage) = span.stage else { return false };
     let is_side_call = |span: &SpanRecord| match span.stage {
-        Some(Stage::Etcdctl) => t.spans_of(Stage::Etcdctl).next_back().is_some_and(|last| last.id != span.id),
         Some(Stage::Propose | Stage::TxnResponse) => {
             parent(t, span).is_some_and(|parent| parent.stage == Some(Stage::Storage))
         }
         Some(Stage::Route | Stage::Storage) => releases_for_service(t, span),
-        // A watcher is not a child of the call that creates it.
-        Some(Stage::EtcdWatch) if span.parent.is_none() => t
-            .spans_of(Stage::Etcdctl)
-            .next_back()
-            .is_none_or(|call| span.id < call.id || first_etcd_stage(call) != Some(Stage::EtcdWatch)),
         _ => false,
     };
     let mut ancestors = std::iter::successors(parent(t, span), |span| parent(t, span));
@@ -286,7 +278,7 @@ fn next_on_main_line(t: &TraceRecord, last: Option<&SpanRecord>, open: bool, now
     let waiting = last.end.is_none();
     match stage_of(last) {
         Stage::Kubectl if waiting => Some(Stage::Http),
-        Stage::Etcdctl if waiting => first_etcd_stage(last),
+        Stage::Etcdctl if waiting => first_etcd_stage(t),
         Stage::Route if waiting => Some(Stage::ReadIndex),
         // The transaction is on its way, even if the server has given up since.
         Stage::ClientTxn if is_recent(last, now) => Some(Stage::Propose),
@@ -306,8 +298,8 @@ fn is_recent(span: &SpanRecord, now: Time) -> bool {
 }
 
 /// Returns the first stage that etcd runs for etcdctl's request.
-fn first_etcd_stage(etcdctl: &SpanRecord) -> Option<Stage> {
-    let method = find!(etcdctl.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??;
+fn first_etcd_stage(t: &TraceRecord) -> Option<Stage> {
+    let (etcdctl, method) = crate::call::sent(t)?;
     let request = etcdctl.output().cloned().unwrap_or_default();
     let read = |serializable| if serializable { Stage::Range } else { Stage::ReadIndex };
     Some(match method {
@@ -320,6 +312,7 @@ fn first_etcd_stage(etcdctl: &SpanRecord) -> Option<Stage> {
         "MemberAdd" | "MemberRemove" | "MemberUpdate" | "MemberPromote" => Stage::Propose,
         "MemberList" if MemberListRequest::decode(request).ok()?.linearizable => Stage::ReadIndex,
         "Watch" => Stage::EtcdWatch,
+        _ if etcdctl.attributes.0.contains(&Attribute::Instant) => Stage::Response,
         _ => Stage::TxnResponse,
     })
 }

@@ -1,11 +1,12 @@
 //! What a request asks for, in the terms of its user.
 
+use crate::call;
 use crate::request_trace::info;
 use crate::walk::Walk;
 use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::Json;
 use protocol::explanation::{Action, Object, Subject};
-use trace::{Attribute, Phase, Request, RequestInfo, Stage, find};
+use trace::{Phase, RequestInfo, Stage};
 use wire::Message;
 use wire::etcdserverpb::{DeleteRangeRequest, PutRequest, RangeRequest, WatchCreateRequest};
 
@@ -14,45 +15,30 @@ const MAX_KEY: usize = 80;
 
 pub(crate) fn of(walk: &Walk) -> Subject {
     let request = &walk.t.request;
-    if let Request::Etcdctl { command, operands } = request {
-        let first = operands.split(' ').next().unwrap_or_default();
-        return match command.as_str() {
-            "put" | "get" | "del" | "watch" => {
-                let key = sent_key(walk).unwrap_or_else(|| first.to_owned());
-                Subject::Etcd { command: command.clone(), key: crate::diff::shorten(&key, MAX_KEY) }
-            }
-            _ => {
-                let command = format!("{command} {}", crate::diff::shorten(first, MAX_KEY));
-                Subject::Etcd { command: command.trim_end().to_owned(), key: String::new() }
-            }
+    if request.is_direct() {
+        let (message, method) =
+            call::sent(walk.t).map_or((None, request.verb()), |(span, name)| (span.output(), name));
+        let command = match method {
+            "Put" => "put",
+            "Range" | "RangeStream" => "get",
+            "DeleteRange" => "del",
+            "Watch" => "watch",
+            other => other,
         };
-    }
-    if let Request::Grpc { method, .. } = request {
-        let commands = [
-            ("Put", "put"),
-            ("Range", "get"),
-            ("RangeStream", "get"),
-            ("DeleteRange", "del"),
-            ("Watch", "watch"),
-        ];
-        return match commands.iter().find(|(name, _)| name == method).zip(sent_key(walk)) {
-            Some(((_, command), key)) => {
-                Subject::Etcd { command: (*command).to_owned(), key: crate::diff::shorten(&key, MAX_KEY) }
+        let key = match message {
+            Some(message) => request_key(method, message.clone()).unwrap_or_default(),
+            // The message has been evicted. The operands do not show where a key with a space ends.
+            None if command != method && [command, method].contains(&request.verb()) => {
+                request.target().split(' ').next().unwrap_or_default().to_owned()
             }
-            None => Subject::Etcd { command: method.clone(), key: String::new() },
+            None => String::new(),
         };
+        return Subject::Etcd { command: command.to_owned(), key: crate::diff::shorten(&key, MAX_KEY) };
     }
     match info(walk.t).and_then(|info| Some((info, action(info)?))) {
         Some((info, action)) => Subject::Object(action, object(walk, info, action)),
         None => Subject::Url(format!("{} {}", request.verb(), request.path())),
     }
-}
-
-/// Returns the key in etcdctl's request message. The operands do not show where a key with a space ends.
-fn sent_key(walk: &Walk) -> Option<String> {
-    let call = walk.last(Phase::Request, Stage::Etcdctl)?;
-    let method = find!(call.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??;
-    request_key(method, call.output()?.clone())
 }
 
 /// Returns the key in the request `message` of an etcd method such as `Put`, if it names one. For `Watch`, the message

@@ -1,17 +1,15 @@
 //! Words a command: its headline, the conclusion of its phase, and the result of each object.
 
+use protocol::explanation::call::{EtcdCall, Reply};
 use protocol::explanation::command::{
     Approach, Awaited, CommandExplanation, CommandResult, Mark, ObjectRow, RowKind, RowResult,
 };
-use protocol::explanation::{Change, Explanation, Outcome, Subject};
-use trace::{DryRun, InputFault, Negative, ObjectResult};
+use protocol::explanation::{Change, Explanation, Outcome};
+use trace::{DryRun, Finding, InputFault, Negative, ObjectResult};
 
 use crate::conclusion::Conclusion;
-use crate::outcome::{self, shorten, source};
-use crate::{Msg, T, msg, num, say, vars};
-
-/// The number of characters of an error that a headline includes.
-const MAX_ERROR: usize = 160;
+use crate::outcome::{self, first_line, shorten, source};
+use crate::{Msg, T, call, msg, num, say, vars};
 
 fn count(n: usize) -> String {
     num(n as u64)
@@ -34,6 +32,7 @@ pub fn headline(t: T, e: &CommandExplanation) -> String {
     let program = &e.program;
     let result = match &e.result {
         CommandResult::NoRequest if e.mark == Mark::Running => return say!(t, msg::COMMAND_RUNNING, program),
+        CommandResult::NoRequest if e.is_direct() => t.s(msg::COMMAND_NO_CALL).into(),
         CommandResult::NoRequest => say!(t, msg::COMMAND_NO_REQUEST, program),
         CommandResult::HttpStatus(code) => say!(t, msg::COMMAND_HTTP, code),
         CommandResult::NoMatch => t.s(msg::COMMAND_NO_MATCH).into(),
@@ -48,6 +47,8 @@ pub fn headline(t: T, e: &CommandExplanation) -> String {
         }
         CommandResult::Waiting(Awaited::Removal) => say!(t, msg::COMMAND_AWAITS_REMOVAL, program),
         CommandResult::One(row) => one(t, e, row),
+        CommandResult::Endpoints => call::sentences(t, &e.calls),
+        CommandResult::Finding(finding) => call::finding(t, finding, &e.calls),
         CommandResult::Several => several(t, e),
     };
     let writes = RowKind::Created..=RowKind::Marked;
@@ -70,14 +71,6 @@ pub fn headline(t: T, e: &CommandExplanation) -> String {
     }
 }
 
-fn first_line(error: &str) -> String {
-    let line = error.lines().next().unwrap_or_default();
-    let line = line.strip_prefix("error: ").unwrap_or(line);
-    line.char_indices()
-        .nth(MAX_ERROR)
-        .map_or_else(|| line.to_owned(), |(end, _)| format!("{}…", &line[..end]))
-}
-
 fn one(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
     let (object, program) = (shorten(&row.title), &e.program);
     match &row.result {
@@ -91,8 +84,6 @@ fn one(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
             t.join(&[&result, &recreation(t, row), &others])
         }
         RowResult::Invalid(..) => say!(t, msg::COMMAND_STOPPED, program),
-        RowResult::Untraced if e.mark == Mark::Running => say!(t, msg::COMMAND_RUNNING, program),
-        RowResult::Untraced => t.s(msg::COMMAND_UNTRACED).into(),
         RowResult::NotSent if e.mark == Mark::Running => say!(t, msg::COMMAND_RUNNING, program),
         _ => say!(t, msg::COMMAND_OBJECT, object, result = result(t, e, row)),
     }
@@ -192,8 +183,6 @@ pub fn result(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
         RowResult::Absent => msg::ROW_ABSENT,
         RowResult::NotSent if e.mark == Mark::Running => msg::ROW_PENDING,
         RowResult::NotSent => msg::ROW_NOT_SENT,
-        RowResult::Untraced if e.mark == Mark::Running => msg::ROW_UNTRACED_YET,
-        RowResult::Untraced => msg::ROW_UNTRACED,
         RowResult::Evicted => msg::ROW_EVICTED,
     };
     t.s(key).into()
@@ -209,8 +198,7 @@ fn of_request(t: T, e: &Explanation) -> String {
         }
         Outcome::Stored { change: Change::Deleted, revision, .. } => at(msg::ROW_DELETED, revision),
         Outcome::Stored { change: Change::Terminating { .. }, revision, .. } => at(msg::ROW_MARKED, revision),
-        // etcd counts the keys that it does not return, too.
-        Outcome::Read { .. } if matches!(e.subject, Subject::Etcd { .. }) => outcome::sentence(t, e),
+        _ if e.call.is_some() => outcome::sentence(t, e),
         Outcome::Read { count: Some(n), source: from, .. } => {
             say!(t, msg::ROW_LISTED, n = count(*n), source = source(t, from))
         }
@@ -227,7 +215,31 @@ pub fn conclusion(t: T, e: &CommandExplanation) -> Conclusion {
     let independent = if several { t.s(msg::CLIENT_INDEPENDENT) } else { "" };
     let sent = || say!(t, msg::CLIENT_SENT, program, n = count(e.requests));
     let both = |lead, rest| Conclusion::new(t.s(lead), t.s(rest));
+    let is_health = matches!(e.calls.first(), Some(EtcdCall { reply: Some(Reply::Health(_)), .. }));
     match &e.approach {
+        _ if is_health => both(msg::CLIENT_HEALTH, msg::CLIENT_HEALTH_REST),
+        _ if let CommandResult::Finding(Finding::Queued { .. }) = e.result => {
+            both(msg::CLIENT_QUEUE, msg::CLIENT_QUEUE_REST)
+        }
+        _ if let CommandResult::Finding(Finding::Restored { .. }) = e.result => {
+            both(msg::CLIENT_RESTORE, msg::CLIENT_RESTORE_REST)
+        }
+        Approach::EachEndpoint => both(msg::CLIENT_ENDPOINTS, msg::CLIENT_ENDPOINTS_REST),
+        Approach::Direct if let [call] = &e.calls[..] => {
+            let has_entry = call.members.iter().any(|member| member.entry.is_some());
+            let rest = match call.reply {
+                Some(Reply::Members(_)) => t.s(msg::CLIENT_MEMBERS),
+                Some(
+                    Reply::Status { .. }
+                    | Reply::Hash { .. }
+                    | Reply::Defragmented { .. }
+                    | Reply::Snapshot(_),
+                ) => t.s(msg::CLIENT_ENDPOINTS_REST),
+                _ if has_entry => t.s(msg::CLIENT_ENTRY),
+                _ => "",
+            };
+            Conclusion::new(say!(t, msg::CONCLUSION_RPC, method = call.method), rest)
+        }
         Approach::NothingYet => Conclusion::new(t.s(msg::CLIENT_NOTHING_YET), ""),
         Approach::Nothing => Conclusion::new(t.s(msg::CLIENT_NOTHING), ""),
         Approach::Discovery => both(msg::CLIENT_DISCOVERY, msg::CLIENT_NO_CHANGE),

@@ -236,6 +236,11 @@ impl Sentences<'_> {
             | A::WatchFailed { .. }
             | A::ThreeWayMerge(_)
             | A::FieldManager { .. }
+            | A::Endpoints(_)
+            | A::SentTo(_)
+            | A::Instant
+            | A::Defragmented { .. }
+            | A::SnapshotAt(_)
             | A::Auxiliary => return None,
             A::Decoded { .. }
             | A::Admission { .. }

@@ -16,6 +16,7 @@ pub mod availability;
 pub mod backup;
 pub mod breakpoints;
 pub mod cache;
+pub mod call;
 pub mod changes;
 pub mod cluster_events;
 pub mod command;

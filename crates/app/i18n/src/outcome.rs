@@ -1,5 +1,6 @@
 //! Words the outcome of a request as one line.
 
+use protocol::explanation::call::EtcdCall;
 use protocol::explanation::{
     Action, Change, Explanation, Failure, NoWrite, Outcome, Source, Subject, Summary,
 };
@@ -20,6 +21,15 @@ pub fn subject(subject: &Subject) -> String {
 /// Cuts a name or a key to the length that a sentence has space for.
 pub(crate) fn shorten(name: &str) -> String {
     name.char_indices().nth(MAX_NAME).map_or_else(|| name.to_owned(), |(end, _)| format!("{}…", &name[..end]))
+}
+
+/// Returns the start of an error.
+pub(crate) fn first_line(error: &str) -> String {
+    let line = error.lines().next().unwrap_or_default();
+    let line = line.strip_prefix("error: ").unwrap_or(line);
+    line.char_indices()
+        .nth(MAX_MESSAGE)
+        .map_or_else(|| line.to_owned(), |(end, _)| format!("{}…", &line[..end]))
 }
 
 fn full_subject(subject: &Subject) -> String {
@@ -113,15 +123,11 @@ fn unreadable(e: &Explanation) -> Option<Msg<vars::Status>> {
 
 /// Returns what came of a request, or what it is doing.
 pub fn sentence(t: T, e: &Explanation) -> String {
-    match e.other_errors() {
-        0 => of_last_call(t, e),
-        n => t.join(&[&of_last_call(t, e), &say!(t, msg::OUTCOME_OTHER_ERRORS, n)]),
-    }
-}
-
-fn of_last_call(t: T, e: &Explanation) -> String {
     let object = subject(&e.subject);
     match &e.outcome {
+        _ if let Some(call) = e.call.as_ref().filter(|call| is_told_by_members(call, &e.outcome)) => {
+            crate::call::sentences(t, std::slice::from_ref(call))
+        }
         Outcome::InProgress => say!(t, progress(&e.subject), client = e.client, object),
         Outcome::Stored { change: Change::Updated(Some(0)), revision, .. }
             if let Some(Summary::Admission(admission)) = e.summary(Phase::Admission)
@@ -149,7 +155,7 @@ fn of_last_call(t: T, e: &Explanation) -> String {
             NoWrite::NoMatch => t.s(msg::OUTCOME_NO_MATCH).into(),
             NoWrite::Txn(succeeded) => t.join(&[branch(t, *succeeded), t.s(msg::OUTCOME_NO_CHANGE)]),
             NoWrite::Compacted(revision) => say!(t, msg::OUTCOME_COMPACTED, revision),
-            NoWrite::NoKeys(index) => say!(t, msg::OUTCOME_NO_KEYS, object, index),
+            NoWrite::NoKeys(_) => t.s(msg::OUTCOME_NO_CHANGE).into(),
         },
         Outcome::Unknown { holders } => match holders.len() {
             0 => t.s(msg::OUTCOME_UNKNOWN).into(),
@@ -175,13 +181,6 @@ fn of_last_call(t: T, e: &Explanation) -> String {
         {
             t.s(msg::OUTCOME_ALARM).into()
         }
-        Outcome::Failed(Failure::Connection(_)) if matches!(e.subject, Subject::Etcd { .. }) => {
-            let has_others = match e.summary(Phase::Request) {
-                Some(Summary::Rpc(rpc)) => rpc.calls > rpc.other_errors + 1,
-                _ => false,
-            };
-            t.s(if has_others { msg::OUTCOME_UNSENT_ONE } else { msg::OUTCOME_UNSENT }).into()
-        }
         // The message names the key and the code, and only then the cause.
         Outcome::Failed(Failure::Status { code: 500, reason, .. }) if let Some(cause) = unreadable(e) => {
             say!(t, cause, status = status(500, reason))
@@ -205,12 +204,23 @@ fn of_last_call(t: T, e: &Explanation) -> String {
         Outcome::WatchOpened => say!(t, msg::OUTCOME_WATCH, object),
         Outcome::WatchFailed(0) => t.s(msg::OUTCOME_WATCH_COMPACTED).into(),
         Outcome::WatchFailed(code) => say!(t, msg::OUTCOME_WATCH_FAILED, code),
-        Outcome::Responded(0) => say!(t, msg::OUTCOME_RESPONDED, object, status = "OK"),
         // The response is all that a review or a token request creates.
         Outcome::Responded(201) => {
             t.join(&[&say!(t, msg::OUTCOME_RESPONDED, object, status = 201), t.s(msg::OUTCOME_ONLY_RESPONSE)])
         }
         Outcome::Responded(code) => say!(t, msg::OUTCOME_RESPONDED, object, status = code),
+    }
+}
+
+/// Reports whether what the members have replied says more than the outcome of a call.
+fn is_told_by_members(call: &EtcdCall, outcome: &Outcome) -> bool {
+    match outcome {
+        _ if call.reply.is_some() => outcome.stored_at().is_none(),
+        Outcome::Failed(Failure::Connection(_)) => true,
+        Outcome::Failed(Failure::Status { .. }) | Outcome::Responded(_) | Outcome::NotWritten(_) => {
+            !call.is_about_keys
+        }
+        _ => false,
     }
 }
 

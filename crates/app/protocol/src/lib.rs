@@ -48,7 +48,7 @@ pub const VERSION: u32 = 1;
 /// Identifies the behaviour of the simulation. Inputs replay exactly only under the version that recorded them.
 ///
 /// Raise it whenever the same inputs can give other events, bytes or grades, or an [`Input`] is encoded differently.
-pub const REPLAY_VERSION: u32 = 15;
+pub const REPLAY_VERSION: u32 = 16;
 
 /// A message from the page to the engine.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -25,12 +25,25 @@ pub enum Attribute {
     /// Any stage: it did its work without this safeguard.
     SafeguardDisabled(crate::Safeguard),
 
-    /// The kubectl stage: the request only supports the command, like discovery or the get before an apply.
+    /// The client's stage: the request only supports the command, like discovery or the get before an apply.
     Auxiliary,
     /// `method` is the gRPC method's path.
     Etcdctl {
         method: Name,
     },
+    /// The etcdctl stage: the addresses that the call can be sent to.
+    Endpoints(Vec<String>),
+    /// The etcdctl stage: an attempt was sent to this process.
+    SentTo(String),
+    /// The etcdctl stage of a login or a stream: its stages take no time, and cannot be held.
+    Instant,
+    /// The etcdctl stage: the member has defragmented its database file. The sizes are in bytes.
+    Defragmented {
+        before: u64,
+        after: u64,
+    },
+    /// The etcdctl stage: the member sends its database as it is at this revision.
+    SnapshotAt(i64),
     Http(Box<RequestInfo>),
     /// The HTTP stage: the handler returned this status code. Endpoints without objects have no response stage.
     Handled(u16),

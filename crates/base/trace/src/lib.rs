@@ -35,7 +35,7 @@ pub use database::{BackendCommit, PageSet, RowLocation};
 pub use envelope::EnvelopeKeys;
 pub use key::KeyParts;
 pub use modifies::Modifies;
-pub use note::{DryRun, FileLine, InputFault, Negative, Note, ObjectRef, ObjectResult};
+pub use note::{DryRun, FileLine, Finding, InputFault, Negative, Note, ObjectRef, ObjectResult, Turn};
 pub use origin::Origin;
 pub use phase::Phase;
 pub use read::{

@@ -1,6 +1,6 @@
 //! What a request can change.
 
-/// The most that a request can change, whether or not it succeeds. Of several calls, the greatest counts.
+/// The most that a request can change, whether or not it succeeds.
 ///
 /// For etcd's methods, `wire::grpc::METHODS` has the values.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -23,6 +23,12 @@ pub enum Note {
     Concerns { trace: u64, object: ObjectRef },
     /// That request only prepares or waits, like the get before an apply.
     Auxiliary { trace: u64 },
+    /// etcdctl sent that call for the sake of this endpoint, as it does with `--cluster`.
+    ForEndpoint { trace: u64, endpoint: String },
+    /// etcdctl found that an endpoint is healthy, or else reported this `error`.
+    Health { endpoint: String, error: Option<String> },
+    /// etcdctl or etcdutl has got this far. It replaces an earlier finding.
+    Finding(Finding),
     /// It read an object from the document that starts at this line.
     Manifest(ObjectRef, FileLine),
     /// It could not use a document, and reported `message`. `name` is the kind and the name, if the document has them.
@@ -43,6 +49,38 @@ pub enum Note {
     HttpStatus(u16),
     /// It reported this error as it exited.
     Error(String),
+}
+
+/// A result of etcdctl or etcdutl that none of its calls has. Files are named as typed, and sizes are in bytes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "each variant documents its fields")]
+pub enum Finding {
+    /// Its `key` is in the queue for the lock, or else the election, with this `name`.
+    Queued { is_lock: bool, name: String, key: String, turn: Turn },
+    /// It has stopped renewing a lease, which is gone or got no response in time.
+    LeaseLost,
+    /// It copies keys to this endpoint.
+    Mirrors(String),
+    /// It has saved a snapshot.
+    Saved { file: String, bytes: u64 },
+    /// It has made a data `directory` from a snapshot at `revision`. The new cluster has this number of `members`,
+    /// and starts at `start`, which is later after a bump.
+    Restored { file: String, revision: i64, directory: String, cluster_id: u64, members: usize, start: i64 },
+    /// It has read a database file as of this revision.
+    Inspected { file: String, revision: i64 },
+    /// It has defragmented a database file.
+    Defragmented { file: String, before: u64, after: u64 },
+}
+
+/// The state of a key in the queue of a lock or an election.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Turn {
+    /// It waits for the deletion of this older key.
+    Behind(String),
+    /// It was the oldest when the client last looked.
+    Held,
+    /// It has been the oldest, and the client has deleted it.
+    Released,
 }
 
 /// An object, or a collection, as a client names it.

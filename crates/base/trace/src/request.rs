@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 pub enum Request {
     /// A request to the API server. `target` is the path, with or without the query.
     Http { method: String, target: String },
-    /// An etcdctl command. `operands` are separated by spaces and include the subcommand, if any.
+    /// One of the calls of an etcdctl command. `operands` are separated by spaces and include the subcommand, if any.
     Etcdctl { command: String, operands: String },
     /// An external program's call to etcd. `method` is a name such as `Put`, and `key` is empty if it has none.
     Grpc { method: String, key: String },

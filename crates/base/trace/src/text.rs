@@ -86,6 +86,11 @@ impl Rows {
             A::ThreeWayMerge(kind) => self.attribute(&A::Patch(*kind)),
             A::FieldManager { name, force } => self.add("manager", name).add("force", force),
             A::Etcdctl { method } => self.add("method", method),
+            A::Endpoints(addresses) => self.add("endpoints", &addresses.join(",")),
+            A::SentTo(member) => self.add("member", member),
+            A::Instant => self,
+            A::Defragmented { before, after } => self.add("size before", before).add("size after", after),
+            A::SnapshotAt(revision) => self.add("revision", revision),
             A::Http(info) => self
                 .add("verb", &info.verb)
                 .non_empty("query", &info.query)

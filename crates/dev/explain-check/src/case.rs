@@ -45,11 +45,8 @@ impl<'a> Case<'a> {
                     .iter()
                     .any(|name| key.contains(name) && !t.request.path().contains(name.trim_end_matches('/')))
         };
-        // Of etcdctl's calls, the last is explained.
-        let call = t.spans_of(Stage::Etcdctl).next_back().map(|call| call.id);
         let is_own = |write: &&Write| {
-            write.cause.is_some_and(|cause| cause.trace == t.id && Some(cause.span) > call)
-                && !write.rows.iter().all(is_allocation)
+            write.cause.is_some_and(|cause| cause.trace == t.id) && !write.rows.iter().all(is_allocation)
         };
         let is_member = |span: &SpanRecord| {
             (0..context.etcd.len()).any(|slot| *context.etcd.process(slot).name() == *span.process)
@@ -76,12 +73,9 @@ impl<'a> Case<'a> {
         self.writes.iter().copied().rev().max_by_key(|write| write.revision)
     }
 
-    /// Returns the span that holds the last response. etcdctl has one for each call.
+    /// Returns the span that holds the response.
     pub fn response(&self) -> Option<&'a SpanRecord> {
-        let call = self.t.spans_of(Stage::Etcdctl).next_back();
-        self.t
-            .spans_of(Stage::Response)
-            .rfind(|span| span.passed && call.is_none_or(|call| span.parent == Some(call.id)))
+        self.t.spans_of(Stage::Response).rfind(|span| span.passed)
     }
 
     /// Reports whether the explanation lets the client receive a response.

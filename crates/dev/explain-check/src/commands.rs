@@ -103,9 +103,19 @@ fn mark(run: &ProgramRun, e: &CommandExplanation) -> Verdict {
         // curl exits with 0 after any response. The others report some errors of the server, and exit with 0 too.
         (RunStatus::Exited(0), Mark::Failure) => {
             let has_error = |note: &Note| matches!(note, Note::HttpStatus(400..));
-            let reports = ["cordon", "uncordon", "watch", "-w", "--watch", "--watch-only", "--raw", "proxy"]
-                .map(has_word)
-                .contains(&true);
+            let reports = [
+                "cordon",
+                "uncordon",
+                "watch",
+                "-w",
+                "--watch",
+                "--watch-only",
+                "--raw",
+                "proxy",
+                "keep-alive",
+            ]
+            .map(has_word)
+            .contains(&true);
             run.notes().iter().any(has_error)
                 || reports && any(Outcome::is_failure)
                 || any(|outcome| matches!(outcome, Outcome::WatchFailed(_) | Outcome::Discarded { .. }))
@@ -134,6 +144,9 @@ fn requests(world: &World, run: &Rc<ProgramRun>, e: &CommandExplanation) -> Verd
         traced.iter().all(|trace| noted.contains(trace)),
         "it has noted {noted:?} of its requests {traced:?}"
     );
+    let is_unsent = |trace: &u64| world.sim().trace().inspect(TraceId(*trace), |t| t.spans.is_empty());
+    let noted: Vec<_> =
+        noted.iter().filter(|trace| !e.is_direct() || is_unsent(trace) != Some(true)).collect();
     let listed = e.rows.iter().map(|row| row.requests.len() + row.omitted).sum::<usize>();
     let is_complete = listed + e.discovery_count == noted.len();
     ensure!(is_complete && e.requests == noted.len(), "its rows have {listed} of {} requests", noted.len());

@@ -30,7 +30,7 @@ pub fn check(case: &Case) -> Verdict {
                 caller != Some(Stage::Storage) && span.attributes.error().is_none()
             };
             ensure!(
-                proposal.filter(is_own).is_none_or(ran),
+                proposal.filter(is_own).is_none_or(ran) || !case.t.modifies.is_write(),
                 "said to have failed, with a proposal under way"
             );
             Ok(())

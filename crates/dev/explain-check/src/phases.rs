@@ -122,15 +122,11 @@ fn state(case: &Case, report: &PhaseReport) -> Verdict {
     };
     ensure!(!needed || *state != PhaseState::Unused, "{phase:?} is unused, but it ran");
     if (*phase, *state) == (Phase::Request, PhaseState::Failed) {
-        let call = case.t.spans_of(Stage::Etcdctl).next_back().map(|call| call.id);
         let later = [Stage::Strategy, Stage::Route, Stage::Propose, Stage::ReadIndex, Stage::Range];
         // A member that was paused reads the request after its client has given up.
         let in_time = |span: &&sim::SpanRecord| case.response().is_none_or(|response| span.id < response.id);
         let mut spans = later.iter().flat_map(|stage| case.t.spans_of(*stage)).filter(in_time);
-        ensure!(
-            !spans.any(|span| call.is_none() || span.parent == call),
-            "Request failed, but a later phase began"
-        );
+        ensure!(spans.next().is_none(), "Request failed, but a later phase began");
     }
     let precedes_the_write = !matches!(phase, Phase::Respond | Phase::Notify);
     ensure!(!(stored && precedes_the_write && *state == PhaseState::Failed), "stored, but {phase:?} failed");

@@ -10,13 +10,17 @@ use wire::etcdserverpb::InternalRaftRequest;
 
 pub fn check(case: &Case) -> Verdict {
     let [en, ko, ja] = Lang::ALL.map(|lang| texts(T(lang), case));
-    for ((en, ko), ja) in en.iter().zip(&ko).zip(&ja) {
+    for (index, ((en, ko), ja)) in en.iter().zip(&ko).zip(&ja).enumerate() {
         for text in [en, ko, ja] {
             ensure!(!text.is_empty() && is_filled(case, text), "incomplete: {text:?}");
         }
         let expected = facts(en);
         for text in [ko, ja] {
             ensure!(facts(text) == expected, "{text:?} has other numbers or names than {en:?}");
+        }
+        // The numbers of a reply are binary in the response.
+        if index == 0 && case.e.call.as_ref().is_some_and(|call| !call.is_about_keys) {
+            continue;
         }
         let words: Vec<_> = words(en).collect();
         for (i, word) in words.iter().enumerate() {
@@ -70,6 +74,7 @@ fn is_quoted(case: &Case, text: &str) -> bool {
     case.t.request.target().contains(text)
         || case.t.client.name().contains(text)
         || case.t.spans.iter().any(|span| span.process.contains(text))
+        || case.e.call.iter().flat_map(|call| call.deliveries()).any(|(member, _)| member == text)
         || case.t.spans.iter().any(|span| span.attributes.key().is_some_and(|key| key.contains(text)))
         || case.t.spans.iter().any(|span| format!("{:?}", span.attributes).contains(text))
         || payloads.any(has_text)
@@ -112,9 +117,6 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
     };
     match (before.to_lowercase().as_str(), after) {
         ("attempt", _) => spans().any(|span| u64::from(span.attributes.attempt()) == n),
-        (_, "other") if case.t.request.is_direct() => {
-            n < case.t.spans_of(trace::Stage::Etcdctl).count() as u64
-        }
         ("revision" | "mod_revision" | "resourceversion", _) => {
             has(revisions) || is_stored(case, n) || in_message() || is_compaction_to(case, word)
         }

@@ -65,8 +65,15 @@ impl Client {
     /// Replaces the token of this client and its clones, if it has a password. Upstream: `getToken`.
     pub(crate) async fn refresh_token(&self, timeout: Option<Duration>) -> Result<(), Status> {
         let Credentials::Password { login, token } = &*self.credentials else { return Ok(()) };
-        let client = Client { timeout, ..self.clone() };
-        let new = match client.authenticate(None, login.clone()).await {
+        // The trace has neither the password nor the token.
+        let traced = self.auxiliary().trace_instantly("/etcdserverpb.Auth/Authenticate", &Vec::new);
+        let client =
+            Client { timeout, ..traced.as_ref().map_or(self, |traced| &traced.client).without_stages() };
+        let response = client.authenticate(None, login.clone()).await;
+        if let Some(traced) = traced {
+            traced.finish_instantly(response.as_ref().map(|_| &[][..]));
+        }
+        let new = match response {
             Ok(response) => Some(response.token),
             Err(status) if status.is(errors::AUTH_NOT_ENABLED) => None,
             Err(status) => return Err(status),

@@ -150,7 +150,7 @@ impl Endpoints {
     pub(crate) fn connections(&self) -> Vec<Connection> {
         let describe = |endpoint: &Endpoint| match &endpoint.state {
             State::Connecting => Connection::Pending(self.sim.now()),
-            State::Ready(channel) => Connection::Open(channel.conn.peer().to_owned()),
+            State::Ready(channel) => Connection::Open(channel.peer().to_owned()),
             State::Failed(_, retry) => Connection::Pending(*retry),
         };
         self.list.borrow().iter().map(describe).collect()
@@ -286,6 +286,11 @@ impl Channel {
 
     pub(crate) fn authority(&self) -> &str {
         &self.addr
+    }
+
+    /// Returns the process at the other end.
+    pub(crate) fn peer(&self) -> &str {
+        self.conn.peer()
     }
 
     /// Starts a call by sending its headers and, for a unary call, its `message`. Returns `None`, having sent

@@ -4,6 +4,7 @@ use crate::connection::connection_lost;
 use crate::retry::is_transport_failure;
 use crate::{Client, Failure, Stream};
 use core::time::Duration;
+use prost::Message;
 use sim::{Ctx, Time};
 use wire::etcdserverpb::{LeaseKeepAliveRequest, LeaseKeepAliveResponse};
 use wire::rpc::{Status, errors};
@@ -31,8 +32,12 @@ pub(crate) async fn keep_alive_once(
     }
 }
 
+async fn open(client: &Client, ctx: Option<Ctx>, id: i64) -> Result<LeaseStream, Status> {
+    Stream::open(client, ctx, PATH, &|| LeaseKeepAliveRequest { id }.encode_to_vec()).await
+}
+
 async fn call_once(client: &Client, ctx: Option<Ctx>, id: i64) -> Result<LeaseKeepAliveResponse, Status> {
-    let stream: LeaseStream = Stream::open(client, ctx, PATH).await?;
+    let stream: LeaseStream = open(client, ctx, id).await?;
     stream.send(&LeaseKeepAliveRequest { id })?;
     stream.close_send();
     stream.recv().await?.ok_or_else(connection_lost)
@@ -104,7 +109,7 @@ impl KeepAlive {
 
     async fn renew(&mut self) -> Result<LeaseKeepAliveResponse, Status> {
         if self.stream.is_none() {
-            let opened = Stream::open(&self.client, self.ctx, PATH).await;
+            let opened = open(&self.client, self.ctx, self.id).await;
             let report = |status: &Status| self.client.report(Failure::KeepAliveStream(status.clone()));
             self.stream = Some(opened.inspect_err(report)?);
         }

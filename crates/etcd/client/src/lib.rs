@@ -28,7 +28,7 @@ pub use connection::Connection;
 pub use lease::KeepAlive;
 pub use retry::{FailedAttempt, Failure, RetryPolicy};
 pub use stream::Stream;
-pub use traced_call::TracedCall;
+pub use traced_call::{BeginTrace, TracedCall};
 pub use urls::{UrlError, parse_urls};
 pub use watch::{Watch, WatchOptions, Watcher};
 
@@ -82,7 +82,7 @@ pub struct Client {
     metadata: Rc<[(String, String)]>,
     credentials: Rc<Credentials>,
     on_failure: Option<Rc<dyn Fn(Failure)>>,
-    client_stages: bool,
+    tracing: traced_call::Tracing,
 }
 
 impl Client {
@@ -100,7 +100,7 @@ impl Client {
             metadata: Rc::new([]),
             credentials: Rc::new(Credentials::None),
             on_failure: None,
-            client_stages: false,
+            tracing: Default::default(),
         }
     }
 
@@ -197,7 +197,8 @@ impl Client {
         Box::pin(async move {
             let traced = self.trace_call(ctx, path, &message[wire::grpc::PREFIX_LEN..]).await;
             let (ctx, attempt) = (traced.as_ref().map(TracedCall::ctx).or(ctx), retry::Attempt::new(path));
-            let result = self.call_with_timeout(ctx, &attempt, policy, &message).await;
+            let client = traced.as_ref().map_or(self, |traced| &traced.client);
+            let result = client.call_with_timeout(ctx, &attempt, policy, &message).await;
             if let Some(traced) = traced {
                 if let Some(error) = self.endpoints.error().filter(|_| attempt.never_connected()) {
                     traced.record_unsent(error);
@@ -229,7 +230,7 @@ impl Client {
 
     /// Opens a raw Watch stream. Most callers should use [`Client::watcher`].
     pub async fn watch(&self, ctx: Option<Ctx>) -> Result<Watch, Status> {
-        Watch::open(self, ctx).await
+        Watch::open(self, ctx, &Vec::new).await
     }
 
     /// Watches a key or range and resumes automatically after a lost connection (clientv3 `Watch`).
@@ -259,7 +260,7 @@ impl Client {
         &self,
         ctx: Option<Ctx>,
     ) -> Result<Stream<SnapshotRequest, SnapshotResponse>, Status> {
-        let s = Stream::open(self, ctx, "/etcdserverpb.Maintenance/Snapshot").await?;
+        let s = Stream::open(self, ctx, stream::SNAPSHOT, &Vec::new).await?;
         s.send(&SnapshotRequest {})?;
         s.close_send();
         Ok(s)

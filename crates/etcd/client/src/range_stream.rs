@@ -15,7 +15,8 @@ impl Client {
     /// Those of [`Client::range`], and `Unimplemented` for a request that sorts or filters.
     pub async fn range_stream(&self, ctx: Option<Ctx>, req: RangeRequest) -> Result<RangeResponse, Status> {
         let traced = self.trace_call(ctx, PATH, &req.encode_to_vec()).await;
-        let read = self.read_chunks(traced.as_ref().map(TracedCall::ctx).or(ctx), &req);
+        let client = traced.as_ref().map_or(self, |traced| &traced.client);
+        let read = client.read_chunks(traced.as_ref().map(TracedCall::ctx).or(ctx), &req);
         let result = match self.timeout {
             Some(timeout) => {
                 self.sim().timeout(timeout, read).await.unwrap_or_else(|_| Err(deadline_exceeded()))
@@ -35,7 +36,7 @@ impl Client {
     }
 
     async fn read_chunks(&self, ctx: Option<Ctx>, req: &RangeRequest) -> Result<RangeResponse, Status> {
-        let stream = Stream::<_, RangeStreamResponse>::open(self, ctx, PATH).await?;
+        let stream = Stream::<_, RangeStreamResponse>::open(self, ctx, PATH, &Vec::new).await?;
         stream.send(req)?;
         stream.close_send();
         let mut merged = RangeResponse::default();

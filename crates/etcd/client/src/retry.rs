@@ -151,6 +151,7 @@ async fn call_once(
         let remaining = deadline.map(|d| d.since(client.sim().now()));
         let headers = request_headers(attempt.method, channel.authority(), remaining, &client.metadata());
         if let Some(call) = channel.open(headers, Some(message.clone()), ctx) {
+            client.record_sent(&channel);
             break call;
         }
     };

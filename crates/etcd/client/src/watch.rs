@@ -20,8 +20,12 @@ pub struct Watch {
 }
 
 impl Watch {
-    pub(crate) async fn open(client: &Client, ctx: Option<Ctx>) -> Result<Watch, Status> {
-        Ok(Watch { stream: Stream::open(client, ctx, "/etcdserverpb.Watch/Watch").await? })
+    pub(crate) async fn open(
+        client: &Client,
+        ctx: Option<Ctx>,
+        create: &dyn Fn() -> Vec<u8>,
+    ) -> Result<Watch, Status> {
+        Ok(Watch { stream: Stream::open(client, ctx, "/etcdserverpb.Watch/Watch", create).await? })
     }
 
     /// Sends a request.
@@ -122,7 +126,7 @@ impl Watcher {
     }
 
     /// Returns the request that creates or resumes the watch.
-    pub fn create_request(&self) -> WatchCreateRequest {
+    fn create_request(&self) -> WatchCreateRequest {
         let mut filters = Vec::new();
         if self.options.no_put {
             filters.push(FilterType::NoPut as i32);
@@ -140,6 +144,14 @@ impl Watcher {
             watch_id: 0,
             fragment: self.options.fragment,
         }
+    }
+
+    /// Records the etcdctl stage of the watch's creation. The caller finishes it with the first response.
+    pub async fn trace(&mut self) -> Option<crate::TracedCall> {
+        let request = prost::Message::encode_to_vec(&self.create_request());
+        let traced = self.client.trace_call(self.ctx, "/etcdserverpb.Watch/Watch", &request).await?;
+        self.ctx = Some(traced.ctx());
+        Some(traced)
     }
 
     /// Requests a progress notification, which arrives as a response without events.
@@ -165,7 +177,8 @@ impl Watcher {
     pub async fn recv(&mut self) -> Option<Result<WatchResponse, Status>> {
         while !self.ended {
             if self.stream.is_none() {
-                match Watch::open(&self.client, self.ctx).await {
+                let create = || prost::Message::encode_to_vec(&self.create_request());
+                match Watch::open(&self.client, self.ctx, &create).await {
                     Ok(s) => {
                         self.fragments.clear();
                         let created = s.create(self.create_request());

@@ -220,6 +220,13 @@ impl Cluster {
         (0..self.len()).map(|index| url(index).unwrap_or_default()).collect()
     }
 
+    /// Reports whether a member listens for clients at `address` (`host:port`), or did when it last ran.
+    pub fn has_client_address(&self, index: usize, address: &str) -> bool {
+        let net = self.process(index).sim().net();
+        let is_same = |url: &String| crate::transport::address(&net, url) == net.resolve_host(address);
+        self.config(index).is_some_and(|config| config.listen_client_urls.iter().any(is_same))
+    }
+
     /// Creates a client in `process` that connects to all members, with the [`tls::fixtures`] if they use TLS.
     pub fn client(&self, process: &Process) -> Client {
         self.connect(process, self.client_urls().into_iter().filter(|url| !url.is_empty()).collect())

@@ -18,7 +18,6 @@ use futures::future::LocalBoxFuture;
 use log::Log;
 use printer::Format;
 use shell::{Cmd, CommandResult, Commands};
-use sim::Ctx;
 use std::rc::Rc;
 use upstream::ETCD;
 use usage::Found;
@@ -44,7 +43,6 @@ pub(crate) struct Call {
     pub(crate) flags: Flags,
     pub(crate) client: etcd_client::Client,
     connector: Connector,
-    pub(crate) ctx: Option<Ctx>,
     log: Rc<Log>,
 }
 
@@ -89,6 +87,10 @@ impl Call {
     pub(crate) async fn eprint(&self, text: String) -> Result<(), ExitError> {
         self.log.flush().await?;
         Ok(self.cmd.err(text).await?)
+    }
+
+    pub(crate) fn note(&self, finding: trace::Finding) {
+        self.cmd.sim().note(trace::Note::Finding(finding));
     }
 
     pub(crate) fn args(&self) -> &[String] {
@@ -214,8 +216,9 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
         "" => cmd::auth::credentials(&cmd, flags.get("user"), flags.get("password"), "Password: ").await?,
         _ => None,
     };
-    let connector = Connector::new(&cmd, &flags, user)?;
-    let group = name.split(' ').next().unwrap_or_default();
+    let line = format!("{name} {}", flags.parsed.args.join(" "));
+    let (group, operands) = line.split_once(' ').unwrap_or_default();
+    let connector = Connector::new(&cmd, &flags, user, trace::Request::etcdctl(group, operands.trim_end()))?;
     let mut client = connector.dial(&cmd, &log, log::LIBRARY, endpoints);
     // These commands log in at each endpoint.
     if !matches!(group, "endpoint" | "defrag" | "snapshot") {
@@ -227,11 +230,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     {
         client = client.with_timeout(flags.duration("command-timeout"));
     }
-    let line = format!("{name} {}", flags.parsed.args.join(" "));
-    let (command, operands) = line.split_once(' ').unwrap_or_default();
-    let request = trace::Request::etcdctl(command, operands.trim_end());
-    let ctx = Some(cmd.sim().trace().begin(request, trace::Client::Etcdctl));
-    let call = Call { cmd, flags, client: client.with_client_stages(), connector, ctx, log };
+    let call = Call { cmd, flags, client, connector, log };
     match name {
         "put" => cmd::put::put(&call).await,
         "get" => cmd::get::get(&call).await,

@@ -117,7 +117,7 @@ fn requests(ui: &Ui, e: &CommandExplanation, selected: TraceId, show_more: Callb
                         { say!(t, msg::CLIENT_DISCOVERY_FOLD, n = num(e.discovery_count as u64)) }
                     </summary>
                     <span class="requests">
-                        for request in &e.discovery { { chip(ui, request, true, selected) } }
+                        for request in &e.discovery { { chip(ui, e, request, true, selected) } }
                     </span>
                 </details>
             }
@@ -134,13 +134,12 @@ fn objects(ui: &Ui, e: &CommandExplanation, selected: TraceId) -> Html {
     }
     if let [row] = &e.rows[..]
         && !row.requests.is_empty()
-        && row.result != RowResult::Untraced
         && e.row_count() == 1
     {
         return html! {
             <>
                 <ol class="exchanges" data-cell="objects">
-                    for request in &row.requests { <li>{ chip(ui, request, true, selected) }</li> }
+                    for request in &row.requests { <li>{ chip(ui, e, request, true, selected) }</li> }
                     { omitted(row).map(|text| html! { <li>{ text }</li> }) }
                 </ol>
                 // The headline has the result.
@@ -150,10 +149,11 @@ fn objects(ui: &Ui, e: &CommandExplanation, selected: TraceId) -> Html {
     }
     let folds = e.count(RowKind::Empty) > 1 && e.count(RowKind::Empty) < e.row_count();
     let (empty, rows): (Vec<_>, Vec<_>) = e.rows.iter().partition(|row| folds && row.kind == RowKind::Empty);
+    let subject = if e.is_direct() { msg::CLIENT_SUBJECT } else { msg::CLIENT_OBJECT };
     let table = |rows: &[&ObjectRow]| {
         html! {
             <table class="summary-table objects" data-cell="objects">
-                { head(t, &[msg::CLIENT_OBJECT, msg::CLIENT_TAB_REQUESTS, msg::UPDATE_RESULT]) }
+                { head(t, &[subject, msg::CLIENT_TAB_REQUESTS, msg::UPDATE_RESULT]) }
                 <tbody>{ for rows.iter().map(|own| row(ui, e, own, selected)) }</tbody>
             </table>
         }
@@ -180,9 +180,7 @@ fn row(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, selected: TraceId) -> H
             </th>
             <td>
                 <span class="requests">
-                    for request in row.requests.iter().filter(|_| row.result != RowResult::Untraced) {
-                        { chip(ui, request, false, selected) }
-                    }
+                    for request in &row.requests { { chip(ui, e, request, false, selected) } }
                     { omitted(row) }
                 </span>
             </td>
@@ -241,8 +239,10 @@ fn reason_link(ui: &Ui, row: &ObjectRow) -> Option<Html> {
 }
 
 /// Renders a request as a button that draws it.
-fn chip(ui: &Ui, request: &SentRequest, has_target: bool, selected: TraceId) -> Html {
+fn chip(ui: &Ui, e: &CommandExplanation, request: &SentRequest, has_target: bool, selected: TraceId) -> Html {
     let (ui, trace, role) = (ui.clone(), request.trace, request.is_auxiliary.then_some("auxiliary"));
+    // Here, the figure has all of the command's calls.
+    let phase = if e.calls.is_empty() { Phase::Client } else { Phase::Request };
     html! {
         <button
             class={classes!("request", role, request.is_failure.then_some("bad"))}
@@ -250,7 +250,7 @@ fn chip(ui: &Ui, request: &SentRequest, has_target: bool, selected: TraceId) -> 
             title={format!("{} {}", request.verb, request.target)}
             aria-pressed={(trace == selected).to_string()}
             disabled={!request.has_steps}
-            onclick={move |_| step::select_request(&ui, trace, Phase::Client)}
+            onclick={move |_| step::select_request(&ui, trace, phase)}
         >
             <b>{ &request.verb }</b>
             { " " }

@@ -4,6 +4,7 @@
 
 use i18n::{msg, say, terms};
 use protocol::explanation::Endpoint;
+use protocol::explanation::command::Approach;
 use protocol::query::ProcessState;
 use trace::Phase;
 use yew::prelude::*;
@@ -39,7 +40,7 @@ pub fn diagram_view(Props { scene, diagram, scale, spare, tokens }: &Props) -> H
     html! {
         <div
             class="diagram"
-            style={format!("zoom:{scale:.3};width:{WIDTH}px;height:{height}px")}
+            style={layout.style(*scale)}
             role="group"
             aria-label={t.s(msg::OVERVIEW_DIAGRAM)}
         >
@@ -163,7 +164,7 @@ fn wire(diagram: &Diagram, layout: Layout, wire: Wire, travelled: bool) -> Html 
 }
 
 /// Renders the client. It is the first phase of a command, and only a box for a component's request.
-fn client(scene: &Scene, diagram: &Diagram, style: Option<String>) -> Html {
+pub fn client(scene: &Scene, diagram: &Diagram, style: Option<String>) -> Html {
     let name = match (&scene.command, scene.path.explanation.client.as_str()) {
         (Some(command), _) => &command.program,
         (None, "") if diagram.pipeline.is_direct() => "etcdctl",
@@ -190,7 +191,7 @@ fn client(scene: &Scene, diagram: &Diagram, style: Option<String>) -> Html {
             onclick={scene.go(Position::Phase(Phase::Client))}
         >
             { content }
-            if command.is_traced() {
+            if command.approach != Approach::Untraced && command.program != "etcdutl" {
                 <span class="result">
                     { say!(scene.ui.t, msg::CLIENT_REQUESTS, n = i18n::num(command.requests as u64)) }
                 </span>
@@ -226,7 +227,7 @@ fn api_server_title(scene: &Scene, diagram: &Diagram) -> Html {
     }
 }
 
-fn etcd_note(scene: &Scene, diagram: &Diagram) -> Html {
+pub fn etcd_note(scene: &Scene, diagram: &Diagram) -> Html {
     html! {
         if diagram.is_elsewhere {
             <span class="warn cut">{ scene.ui.t.s(msg::OVERVIEW_ELSEWHERE) }</span>

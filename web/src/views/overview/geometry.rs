@@ -76,6 +76,11 @@ impl Layout {
         height(self.members) + self.spare
     }
 
+    /// Sizes the diagram's element.
+    pub fn style(self, scale: f64) -> String {
+        format!("zoom:{scale:.3};width:{WIDTH}px;height:{}px", self.height())
+    }
+
     /// Returns the height of the response's line, and of the watch event's.
     fn lines(self) -> (f64, f64) {
         let spare = self.height() - height(0);

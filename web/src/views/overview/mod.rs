@@ -10,6 +10,7 @@ mod geometry;
 mod members;
 mod panel;
 pub mod picture;
+mod reach;
 mod stages;
 pub mod start;
 mod stop;
@@ -33,6 +34,7 @@ use crate::components::view_layout::{MIN_DETAIL_HEIGHT, ViewLayout};
 use crate::state::Ptr;
 use crate::state::stepper::{Cursor, Position, Screen, Stepper, StepperAction};
 use crate::state::views::overview::diagram::Diagram;
+use crate::state::views::overview::reach::Reach;
 use crate::state::views::overview::{motion, token::is_travelling};
 use crate::ui::{Seg, Ui};
 
@@ -159,16 +161,14 @@ pub fn overview(props: &Props) -> Html {
         _ => html! { <Panel scene={scene.clone()} size={Size { height, ..size }} {vertical} {scale} /> },
     });
     let holds = props.holds.iter().map(|held| hold_bar(&scene.ui, held));
+    let drawing =
+        match Reach::of(t, scene.command.as_deref(), &scene.path.explanation, cursor.screen, &diagram) {
+            Some(reach) => reach::figure(scene, &diagram, &reach, (!vertical).then(|| layout.style(scale))),
+            None if vertical => html! { <StopList scene={scene.clone()} {diagram} {tokens} /> },
+            None => html! { <DiagramView scene={scene.clone()} {diagram} {scale} {spare} {tokens} /> },
+        };
     let figure = html! {
-        if vertical {
-            { for holds }
-            <StopList scene={scene.clone()} {diagram} {tokens} />
-        } else {
-            if !compact || !*show_panel {
-                <DiagramView scene={scene.clone()} {diagram} {scale} {spare} {tokens} />
-            }
-            { for holds }
-        }
+        if vertical { { for holds }{ drawing } } else { if !compact || !*show_panel { { drawing } }{ for holds } }
     };
     let step =
         cursor.step.filter(|_| cursor.screen != Screen::Client).map(|step| scene.path.steps.passed[step]);

@@ -26,6 +26,7 @@ pub(super) fn of(
         ([], _) if e.requests > 0 => Approach::Discovery,
         ([], _) => Approach::Nothing,
         (_, Some(dry_run)) if e.mark != Mark::Failure || has_write => Approach::DryRun(dry_run),
+        ([first, _, ..], _) if first.endpoint().is_some() => Approach::EachEndpoint,
         _ if e.is_direct() => Approach::Direct,
         _ if all(RowKind::Marked) => Approach::Marks {
             waits: rows.iter().any(|row| row.requests().last().is_some_and(|last| last.is_auxiliary)),

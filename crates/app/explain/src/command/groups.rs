@@ -3,6 +3,7 @@
 use super::brief::{Brief, BriefCache};
 use cluster::World;
 use indexmap::IndexMap;
+use protocol::explanation::call::EtcdCall;
 use protocol::explanation::command::SentRequest;
 use protocol::explanation::{Action, Failure, Object, Outcome, Subject};
 use sim::{ProgramRun, RunStatus};
@@ -19,6 +20,8 @@ pub(super) struct Sent {
     pub brief: Option<Rc<Brief>>,
     /// The object that the client says it is for.
     concerns: Option<ObjectRef>,
+    /// The endpoint that etcdctl says it is for.
+    pub endpoint: Option<String>,
 }
 
 /// What a run has noted about one object or collection.
@@ -28,6 +31,8 @@ pub(super) struct Group {
     pub object: Option<ObjectRef>,
     pub requests: Vec<Sent>,
     pub document: Option<FileLine>,
+    /// For an endpoint whose health has been checked: the error, unless it is healthy.
+    pub health: Option<Option<String>>,
     pub reported: Option<ObjectResult>,
     /// The fault, the message and the name of a document that the client could not use.
     pub invalid: Option<(InputFault, String, String)>,
@@ -40,6 +45,10 @@ impl Sent {
 
     pub fn outcome(&self) -> Option<&Outcome> {
         Some(&self.brief.as_ref().filter(|brief| brief.has_steps)?.explanation.outcome)
+    }
+
+    pub fn call(&self) -> Option<&EtcdCall> {
+        self.brief.as_ref()?.explanation.call.as_ref()
     }
 
     pub fn has_failed(&self) -> bool {
@@ -60,10 +69,14 @@ impl Sent {
 
     pub fn describe(&self, is_failure: bool) -> SentRequest {
         let watches = matches!(self.subject(), Some(Subject::Object(Action::Watch, _)));
+        let (verb, target) = match self.call() {
+            Some(call) => (&*call.method, if call.title == call.method { "" } else { &call.title }),
+            None => (if watches { "WATCH" } else { self.request.verb() }, self.request.target()),
+        };
         SentRequest {
             trace: self.trace,
-            verb: if watches { "WATCH" } else { self.request.verb() }.to_owned(),
-            target: crate::diff::shorten(self.request.target(), 200),
+            verb: verb.to_owned(),
+            target: crate::diff::shorten(target, 200),
             status: self.brief.as_ref().map(|brief| brief.status.clone()).unwrap_or_default(),
             is_auxiliary: self.is_auxiliary,
             is_absent: self.is_absent(),
@@ -87,6 +100,8 @@ impl Sent {
 struct Groups {
     all: Vec<Group>,
     index: IndexMap<[String; 4], usize>,
+    /// The group of each endpoint, key or lease.
+    of_etcd: IndexMap<String, usize>,
 }
 
 impl Groups {
@@ -105,6 +120,11 @@ impl Groups {
             Some(index) => &mut self.all[*index],
             None => self.add(Group { object: Some(object.clone()), ..Group::default() }),
         }
+    }
+
+    fn of_etcd(&mut self, title: &str) -> &mut Group {
+        let index = *self.of_etcd.entry(title.to_owned()).or_insert(self.all.len());
+        if index == self.all.len() { self.add(Group::default()) } else { &mut self.all[index] }
     }
 
     /// Returns the first group of the object's resource that awaits a generated name and satisfies `is_free`.
@@ -150,12 +170,24 @@ pub(super) fn of(world: &World, run: &ProgramRun, cache: &BriefCache) -> (Vec<Gr
         match note {
             Note::Request { trace, request } => {
                 let brief = read(*trace);
+                // etcdctl begins the trace of its first call before it makes that.
+                if request.is_direct() && brief.as_ref().is_some_and(|brief| !brief.has_steps) {
+                    continue;
+                }
                 let is_write =
                     brief.as_ref().map_or(Modifies::of_http(request.verb()).is_write(), |b| b.is_write);
                 let (trace, request) = (*trace, request.clone());
                 requests.insert(
                     trace,
-                    Some(Sent { trace, request, is_auxiliary: false, is_write, brief, concerns: None }),
+                    Some(Sent {
+                        trace,
+                        request,
+                        is_auxiliary: false,
+                        is_write,
+                        brief,
+                        concerns: None,
+                        endpoint: None,
+                    }),
                 );
             }
             Note::Concerns { trace, object } if let Some(Some(sent)) = requests.get_mut(trace) => {
@@ -163,6 +195,9 @@ pub(super) fn of(world: &World, run: &ProgramRun, cache: &BriefCache) -> (Vec<Gr
                 sent.is_auxiliary |= !sent.is_absent()
                     && sent.named_object().is_some_and(|named| named.resource != object.resource);
                 sent.concerns = Some(object.clone());
+            }
+            Note::ForEndpoint { trace, endpoint } if let Some(Some(sent)) = requests.get_mut(trace) => {
+                sent.endpoint = Some(endpoint.clone())
             }
             Note::Auxiliary { trace } if let Some(Some(sent)) = requests.get_mut(trace) => {
                 sent.is_auxiliary = true
@@ -182,6 +217,11 @@ pub(super) fn of(world: &World, run: &ProgramRun, cache: &BriefCache) -> (Vec<Gr
                     None if (sent.is_auxiliary || is_external) && is_discovery(&sent.request) => {
                         discovery.push(sent)
                     }
+                    None if let Some(title) =
+                        sent.endpoint.as_ref().or(sent.call().map(|call| &call.title)) =>
+                    {
+                        groups.of_etcd(title).requests.push(sent)
+                    }
                     None => groups.add(Group::default()).requests.push(sent),
                 }
             }
@@ -194,6 +234,7 @@ pub(super) fn of(world: &World, run: &ProgramRun, cache: &BriefCache) -> (Vec<Gr
                 let invalid = Some((*fault, message.clone(), name.clone()));
                 groups.add(Group { invalid, document: Some(at.clone()), ..Group::default() });
             }
+            Note::Health { endpoint, error } => groups.of_etcd(endpoint).health = Some(error.clone()),
             Note::Result(object, result) => groups.add_result(object, *result),
             _ => {}
         }

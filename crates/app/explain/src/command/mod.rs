@@ -17,6 +17,7 @@ pub use brief::BriefCache;
 
 use cluster::World;
 use protocol::explanation::Outcome;
+use protocol::explanation::call::EtcdCall;
 use protocol::explanation::command::{
     Approach, Awaited, CommandExplanation, CommandLine, CommandResult, Mark, RowKind, RowResult,
 };
@@ -92,11 +93,11 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
     let (mut answer, mut http_status, mut category) = (None, None, None);
     for note in notes.iter() {
         match note {
-            Note::Request { .. } => e.requests += 1,
             Note::DryRun(dry_run) => e.dry_run = e.dry_run.or(Some(*dry_run)),
             Note::Category(word) => category = Some(word),
             Note::Allowed => answer = Some(CommandResult::Allowed),
             Note::Negative(negative) => answer = Some(CommandResult::Negative(*negative)),
+            Note::Finding(finding) => answer = Some(CommandResult::Finding(finding.clone())),
             Note::Warning(text) if e.warnings.len() < MAX_WARNINGS => e.warnings.push(text.clone()),
             Note::HttpStatus(code) => http_status = Some(*code),
             Note::Error(message) => e.error = Some(message.clone()),
@@ -106,14 +107,17 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
     let (groups, discovery) = groups::of(world, run, cache);
     e.discovery_count = discovery.len();
     e.discovery = discovery.iter().take(MAX_DISCOVERY).map(|sent| sent.describe(false)).collect();
-    let mut rows: Vec<_> = groups.into_iter().map(|group| Row::of(group, run, e.dry_run)).collect();
+    let sent = || groups.iter().flat_map(|group| &group.requests);
+    e.requests = sent().count() + discovery.len();
+    let newest = sent().map(|sent| sent.trace).max();
+    let mut rows: Vec<_> = groups.into_iter().map(|group| Row::of(group, run, e.dry_run, newest)).collect();
     // A command such as `kubectl rollout history` sends nothing but reads that would otherwise support a write.
     let only_prepares = rows.iter().all(|row| row.kind == RowKind::Supporting);
     if only_prepares {
         rows.iter_mut().for_each(Row::promote);
     }
     e.objects_read = rows.iter().filter(|row| row.kind == RowKind::Read).map(Row::objects_read).sum();
-    e.selection = selection(&rows);
+    e.selection = selection(&subjects(&rows));
     let failures = rows.iter().filter(|row| row.kind == RowKind::Failed);
     e.file = failures.chain(&rows).find_map(Row::file).map(line::abbreviate);
     e.mark = mark(run, &rows, matches!(answer, Some(CommandResult::Negative(_))));
@@ -122,13 +126,20 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
         Some(_) if rows.is_empty() => Approach::Untraced,
         _ => approach::of(&e, &subjects(&rows), category, only_prepares),
     };
-    let awaited = awaited(&rows).filter(|_| e.mark == Mark::Running);
+    let awaited = awaited(&rows).filter(|_| e.mark == Mark::Running && answer.is_none());
+    e.calls = drawn_calls(&subjects(&rows), e.selection);
 
     since::add(world, &mut rows);
     let mut counts = BTreeMap::new();
     rows.iter().for_each(|row| *counts.entry(row.kind).or_default() += 1);
     e.counts = counts.into_iter().collect();
+    let failed = rows.iter().find(|row| row.kind <= RowKind::Unknown);
     e.result = match (&subjects(&rows)[..], awaited.map(CommandResult::Waiting).or(answer), http_status) {
+        _ if e.approach == Approach::EachEndpoint => CommandResult::Endpoints,
+        // etcdctl's calls build on each other, so one that fails is the result.
+        _ if let Some(row) = failed.filter(|_| e.is_direct()) => {
+            CommandResult::One(row.describe(world).into())
+        }
         (_, Some(result), _) => result,
         ([], _, Some(code)) => CommandResult::HttpStatus(code),
         ([], ..) => CommandResult::NoRequest,
@@ -136,6 +147,9 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
             CommandResult::NoMatch
         }
         ([one], ..) => CommandResult::One(one.describe(world).into()),
+        ([.., last], ..) if e.is_direct() && !e.is_external => {
+            CommandResult::One(last.describe(world).into())
+        }
         _ => CommandResult::Several,
     };
     let mut listed: Vec<_> = rows.iter().collect();
@@ -154,14 +168,24 @@ fn subjects(rows: &[Row]) -> Vec<&Row> {
     rows.iter().filter(|row| row.kind != RowKind::Supporting).collect()
 }
 
-fn selection(rows: &[Row]) -> Option<TraceId> {
-    let first =
-        |accepts: &dyn Fn(&Row) -> bool| rows.iter().filter(|row| accepts(row)).filter_map(Row::drawn).min();
+/// Returns [`CommandExplanation::calls`].
+fn drawn_calls(rows: &[&Row], selection: Option<TraceId>) -> Vec<EtcdCall> {
+    let is_drawn = |row: &&&Row| {
+        row.endpoint().is_some()
+            || row.drawn() == selection && row.call().is_some_and(|call| !call.is_about_keys)
+    };
+    rows.iter().filter(is_drawn).filter_map(|row| row.call()).collect()
+}
+
+fn selection(rows: &[&Row]) -> Option<TraceId> {
+    let first = |accepts: &dyn Fn(&Row) -> bool| {
+        rows.iter().filter(|row| accepts(row)).filter_map(|row| row.drawn()).min()
+    };
     first(&|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown))
         .or_else(|| first(&|row| row.outcome().is_some_and(|outcome| outcome.stored_at().is_some())))
         .or_else(|| first(&|row| row.main().is_some_and(|main| main.is_write)))
         .or_else(|| first(&|row| row.kind == RowKind::Read))
-        .or_else(|| first(&|row| row.kind != RowKind::Supporting))
+        .or_else(|| first(&|_| true))
 }
 
 fn mark(run: &ProgramRun, rows: &[Row], is_negative: bool) -> Mark {
@@ -197,8 +221,9 @@ fn awaited(rows: &[Row]) -> Option<Awaited> {
     }
 }
 
-/// Reports whether a command is about one object, whose request `trace` has made it fail.
-pub fn fails_only_by(e: &CommandExplanation, trace: TraceId) -> bool {
-    matches!(&e.result, CommandResult::One(row)
+/// Reports whether a command is about one object, whose request `trace` has made it fail and is drawn with its phases.
+pub fn opens_at_failure(e: &CommandExplanation, trace: TraceId) -> bool {
+    e.calls.is_empty()
+        && matches!(&e.result, CommandResult::One(row)
         if row.main == Some(trace) && matches!(row.result, RowResult::Request(_)) && row.kind <= RowKind::Unknown)
 }

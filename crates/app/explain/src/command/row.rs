@@ -2,8 +2,9 @@
 
 use super::groups::{Group, Sent};
 use cluster::World;
+use protocol::explanation::call::{EtcdCall, Reply};
 use protocol::explanation::command::{ObjectRow, RowKind, RowResult, Since};
-use protocol::explanation::{Action, Change, Failure, NoWrite, Object, Outcome, Subject};
+use protocol::explanation::{Action, Change, Explanation, Failure, NoWrite, Object, Outcome, Subject};
 use sim::{ProgramRun, RunStatus};
 use trace::{DryRun, InputFault, ObjectResult, Phase};
 
@@ -36,7 +37,8 @@ impl Row {
         self.group.document.as_ref()?.path.as_deref()
     }
 
-    pub fn of(mut group: Group, run: &ProgramRun, dry_run: Option<DryRun>) -> Row {
+    /// `newest` is the run's last request.
+    pub fn of(mut group: Group, run: &ProgramRun, dry_run: Option<DryRun>, newest: Option<u64>) -> Row {
         let status = run.status.get();
         // Another client does not say which requests only prepare its write.
         if status == RunStatus::External && group.requests.iter().any(|sent| sent.is_write) {
@@ -50,7 +52,10 @@ impl Row {
             _ if group.reported.is_some() => None,
             Some(last) => Some(last).filter(|last| all[*last].has_failed()),
             // A read that fails is expected, unless the command ends with it.
-            None => all.iter().rposition(Sent::has_failed).filter(|_| matches!(status, RunStatus::Exited(_))),
+            None => all.iter().rposition(Sent::has_failed).filter(|last| {
+                let ends_etcdctl = run.has_failed() && Some(all[*last].trace) == newest;
+                matches!(status, RunStatus::Exited(_)) && (ends_etcdctl || !all[*last].request.is_direct())
+            }),
         };
         let (main, basis) = match (failure, main_write(all)) {
             (Some(failure), _) if accepts_absence(&all[failure]) => (Some(failure), Basis::Absence),
@@ -61,8 +66,9 @@ impl Row {
             }
             (None, write) => {
                 let read = all.iter().position(|sent| !sent.is_auxiliary);
-                let read =
-                    read.or_else(|| all.iter().position(|sent| !sent.has_failed()).filter(|i| *i == 0));
+                let read = read.or_else(|| {
+                    all.first().filter(|sent| !sent.has_failed() || sent.call().is_some()).map(|_| 0)
+                });
                 match (group.reported, write.or(read)) {
                     (Some(_), main) => (main, Basis::Report),
                     (None, main) if last_own.is_some() || group.document.is_none() => (main, Basis::Request),
@@ -71,7 +77,11 @@ impl Row {
             }
         };
         let mut row = Row { group, kind: RowKind::Supporting, main, basis, since: Since::default() };
-        if failure.is_some() || last_own.is_some() || row.basis != Basis::Request {
+        if failure.is_some()
+            || last_own.is_some()
+            || row.basis != Basis::Request
+            || row.group.health.is_some()
+        {
             row.promote();
         }
         row
@@ -81,6 +91,13 @@ impl Row {
     pub fn promote(&mut self) {
         self.kind = match (self.basis, self.group.reported, self.outcome()) {
             _ if self.group.invalid.is_some() => RowKind::Failed,
+            _ if let Some(error) = &self.group.health => {
+                if error.is_some() {
+                    RowKind::Failed
+                } else {
+                    RowKind::Other
+                }
+            }
             (Basis::Absence, ..) => RowKind::Unchanged,
             (Basis::Replacement(..), ..) => RowKind::Replaced,
             (Basis::Request, _, Some(outcome)) => self.kind_of(outcome),
@@ -139,6 +156,25 @@ impl Row {
         self.main()?.outcome()
     }
 
+    pub fn endpoint(&self) -> Option<&String> {
+        self.group.requests.first()?.endpoint.as_ref()
+    }
+
+    /// Returns the main call to etcd, with a reply that also covers the row's other calls.
+    pub fn call(&self) -> Option<EtcdCall> {
+        let mut call = self.main().or(self.group.requests.last())?.call()?.clone();
+        if let Some(error) = &self.group.health {
+            call.reply = Some(Reply::Health(error.clone()));
+        } else if let Some(Reply::Disarmed(all)) = &mut call.reply {
+            let disarmed = self.group.requests.iter().filter_map(|sent| match &sent.call()?.reply {
+                Some(Reply::Disarmed(alarms)) => Some(alarms.clone()),
+                _ => None,
+            });
+            *all = disarmed.flatten().collect();
+        }
+        Some(call)
+    }
+
     /// Reports whether its result names a revision.
     pub fn names(&self, revision: i64) -> bool {
         matches!(self.basis, Basis::Replacement(_, created) if created == revision)
@@ -182,7 +218,9 @@ impl Row {
                     (object.kind.clone(), object.namespace.clone(), object.name.clone());
                 Object { kind, namespace, name, ..Object::default() }.title()
             }
-            (.., Some(Subject::Etcd { command, key })) => if key.is_empty() { command } else { key }.clone(),
+            _ if let Some(title) = self.endpoint().or(first.and_then(|sent| Some(&sent.call()?.title))) => {
+                title.clone()
+            }
             _ => first.map(|sent| crate::diff::shorten(sent.request.path(), 90)).unwrap_or_default(),
         }
     }
@@ -198,13 +236,14 @@ impl Row {
             (Basis::Report, _, Some(result)) => RowResult::Reported(result),
             (Basis::Request, Some(None), _) => RowResult::Evicted,
             (Basis::Request, Some(Some(brief)), _) => match &brief.explanation.outcome {
-                _ if !brief.has_steps && self.main().is_some_and(|main| main.request.is_direct()) => {
-                    RowResult::Untraced
-                }
-                Outcome::Read { source, .. } if self.pages().count() > 1 => {
+                Outcome::Read { source, .. }
+                    if self.pages().count() > 1 && brief.explanation.call.is_none() =>
+                {
                     RowResult::Listed(self.objects_read(), source.clone())
                 }
-                _ => RowResult::Request(brief.explanation.clone().into()),
+                _ => {
+                    RowResult::Request(Explanation { call: self.call(), ..brief.explanation.clone() }.into())
+                }
             },
             _ => RowResult::NotSent,
         }
@@ -232,8 +271,9 @@ impl Row {
             *i < SHOWN_AT_EACH_END || *i + SHOWN_AT_EACH_END >= all.len() || Some(*i) == self.main
         };
         let has_failed = self.kind == RowKind::Failed;
-        let shown =
-            (0..all.len()).filter(is_shown).map(|i| all[i].describe(has_failed && Some(i) == self.main));
+        let shown = (0..all.len())
+            .filter(is_shown)
+            .map(|i| all[i].describe(has_failed && Some(i) == self.main && all[i].has_failed()));
         let requests: Vec<_> = shown.collect();
         let blames_document = match self.outcome() {
             Some(Outcome::Failed(failure)) => failure.is_rejection(),

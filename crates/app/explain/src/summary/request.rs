@@ -73,15 +73,8 @@ fn body(bytes: &[u8]) -> Body {
 }
 
 pub(super) fn rpc(walk: &Walk) -> Option<RpcSummary> {
-    let span = walk.last(Phase::Request, Stage::Etcdctl)?;
-    let method = find!(span.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??;
-    let calls = walk.t.spans_of(Stage::Etcdctl).count();
-    let is_other_error = |response: &&SpanRecord| {
-        response.parent != Some(span.id)
-            && find!(response.attributes, Attribute::EtcdResponse { code, .. } => code != "OK") == Some(true)
-    };
-    let other_errors = walk.t.spans_of(Stage::Response).filter(is_other_error).count();
-    Some(RpcSummary { method: method.to_owned(), fields: message_fields(span), calls, other_errors })
+    let (span, method) = crate::call::sent(walk.t)?;
+    Some(RpcSummary { method: method.to_owned(), fields: message_fields(span) })
 }
 
 /// Returns the first fields of the gRPC message that a span sent or received.

@@ -89,14 +89,10 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
         }
         (None, _) | (_, Some(_)) => None,
         (Some(Summary::Request(request)), None) => Some(server::request(t, e, request)),
-        (Some(Summary::Rpc(rpc)), None) => {
-            let rest = if rpc.calls > 1 {
-                say!(t, msg::CONCLUSION_RPC_LAST, n = rpc.calls)
-            } else {
-                t.s(msg::CONCLUSION_RPC_REST).into()
-            };
-            Some(Conclusion::new(say!(t, msg::CONCLUSION_RPC, method = rpc.method), rest))
-        }
+        (Some(Summary::Rpc(rpc)), None) => Some(Conclusion::new(
+            say!(t, msg::CONCLUSION_RPC, method = rpc.method),
+            t.s(msg::CONCLUSION_RPC_REST),
+        )),
         (Some(Summary::Key(key)), None) => Some(server::key(t, key)),
         (Some(Summary::Encode(codec)), None) => Some(server::encode(t, codec)),
         (Some(Summary::Encrypt(cipher)), None) => Some(server::encrypt(t, cipher)),

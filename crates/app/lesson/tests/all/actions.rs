@@ -409,3 +409,17 @@ fn an_essential_lesson_is_mostly_the_learners_own_work() {
         ["steps: an essential lesson changes files in the editor, and not with sed"]
     );
 }
+
+#[test]
+fn an_etcdctl_command_is_one_request_of_a_goal_or_a_recording() {
+    // As version 0.3.0 records it. The digest is that of the three reads of the key `health`.
+    let health = "{verb: endpoint, target: health, body: 'sha256:5bae92eb1d41', status: OK}";
+    let mut player = start(&format!(
+        "actions: [{{run: etcdctl endpoint health --cluster, requests: [{health}]}}, \
+         {{run: etcdctl lock l true, cel: 'etcd_requests.map(r, r.verb + r.status) == [\"endpointOK\", \"lockOK\"]'}}]"
+    ));
+    run(&mut player, "etcdctl --command-timeout 2s endpoint health --cluster");
+    assert_eq!(current(&player), Some((1, None)));
+    run(&mut player, "etcdctl lock l true");
+    assert_eq!(current(&player), None);
+}

@@ -1,6 +1,6 @@
-//! What the page says about a *command*: one run of kubectl, etcdctl or curl, or of a connected client.
+//! What the page says about a *command*: one run of kubectl, etcdctl, etcdutl or curl, or of a connected client.
 //!
-//! A command sends no request, one or many. They are grouped by the object that they are for:
+//! A command sends no request, one or many. They are grouped by the object, key, lease or endpoint that they are for:
 //!
 //! ```text
 //!   ✕ kubectl apply -f shop.yaml                                         Mark::Failure
@@ -10,8 +10,9 @@
 //! ```
 
 use serde::{Deserialize, Serialize};
-use trace::{DryRun, FileLine, InputFault, Negative, ObjectResult, Phase};
+use trace::{DryRun, FileLine, Finding, InputFault, Negative, ObjectResult, Phase};
 
+use super::call::EtcdCall;
 use super::{Explanation, Source};
 use crate::{RunId, TermId, TraceId};
 
@@ -32,6 +33,9 @@ pub struct CommandExplanation {
     pub mark: Mark,
     /// What the headline says.
     pub result: CommandResult,
+    /// What Overview draws instead of phases: the main call to each endpoint, or else the selection, unless that is
+    /// about keys.
+    pub calls: Vec<EtcdCall>,
     /// How it went about its work.
     pub approach: Approach,
     /// The first warnings of the server.
@@ -61,9 +65,9 @@ pub struct CommandExplanation {
 }
 
 impl CommandExplanation {
-    /// Reports whether its program calls etcd itself, instead of an API server.
+    /// Reports whether its program works on etcd itself, instead of an API server.
     pub fn is_direct(&self) -> bool {
-        self.program == "etcdctl"
+        matches!(self.program.as_str(), "etcdctl" | "etcdutl")
     }
 
     /// Returns the number of rows of one kind.
@@ -79,11 +83,6 @@ impl CommandExplanation {
     /// Returns the number of objects and collections that the command is about.
     pub fn subject_count(&self) -> usize {
         self.row_count() - self.count(RowKind::Supporting)
-    }
-
-    /// Reports whether [`CommandExplanation::requests`] is known. It is not for calls that have no stages.
-    pub fn is_traced(&self) -> bool {
-        self.approach != Approach::Untraced && self.rows.iter().all(|row| row.result != RowResult::Untraced)
     }
 
     /// Returns the row of a request.
@@ -136,6 +135,10 @@ pub enum CommandResult {
     One(Box<ObjectRow>),
     /// The counts say it.
     Several,
+    /// It has called several endpoints, whose replies [`CommandExplanation::calls`] has.
+    Endpoints,
+    /// etcdctl or etcdutl has a result beyond those of its calls.
+    Finding(Finding),
     /// It looked for objects to work on, and found none.
     NoMatch,
     /// Its answer is that the action is allowed.
@@ -166,6 +169,8 @@ pub enum Approach {
     DryRun(DryRun),
     /// It calls etcd, and not an API server.
     Direct,
+    /// It calls each endpoint by itself.
+    EachEndpoint,
     /// Each of its deletions only marked the object.
     Marks {
         /// Whether it then waited for their removal.
@@ -203,7 +208,7 @@ pub enum Awaited {
 /// One object or collection of a command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ObjectRow {
-    /// Such as `ConfigMap shop/settings`, `Pods` or a key.
+    /// Such as `ConfigMap shop/settings`, `Pods`, a key or an endpoint.
     pub title: String,
     /// What it counts as.
     pub kind: RowKind,
@@ -290,8 +295,6 @@ pub enum RowResult {
     Absent,
     /// The client has sent no request for it, apart from those that prepare one.
     NotSent,
-    /// Its calls have no stages, as with `etcdctl snapshot save`.
-    Untraced,
     /// The trace of its main request has been evicted to save memory.
     Evicted,
 }
@@ -301,9 +304,9 @@ pub enum RowResult {
 pub struct SentRequest {
     /// Its trace.
     pub trace: TraceId,
-    /// The HTTP method, `WATCH`, or etcdctl's command.
+    /// The HTTP method, `WATCH`, or the gRPC method.
     pub verb: String,
-    /// The path, or etcdctl's operands.
+    /// The path, or what a call to etcd concerns.
     pub target: String,
     /// The HTTP status code or the name of the gRPC code; empty without a response.
     pub status: String,

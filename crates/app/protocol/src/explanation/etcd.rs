@@ -12,10 +12,6 @@ pub struct RpcSummary {
     pub method: String,
     /// The first fields of the request message, with their values as text.
     pub fields: Vec<(String, String)>,
-    /// The number of calls that the command has made. The explanation is of the last.
-    pub calls: usize,
-    /// The number of the other calls that ended with an error.
-    pub other_errors: usize,
 }
 
 /// An exchange of Raft messages, as a sequence diagram.

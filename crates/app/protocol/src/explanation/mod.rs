@@ -3,6 +3,7 @@
 //!
 //! Sizes are in bytes and durations in virtual nanoseconds. A `step` is an index into [`crate::query::Steps::passed`].
 
+pub mod call;
 pub mod changes;
 pub mod command;
 mod diff;
@@ -43,6 +44,8 @@ pub struct Explanation {
     pub subject: Subject,
     /// What came of it.
     pub outcome: Outcome,
+    /// The call, if its client talks to etcd itself and has made it.
+    pub call: Option<call::EtcdCall>,
     /// The ID of the [`changes::Write`] that it made, while the journal has that.
     pub change: Option<u64>,
     /// One for each of [`crate::query::Pipeline::phases`].
@@ -66,11 +69,6 @@ impl Explanation {
     /// Returns the report of a phase, if the request's pipeline has it.
     pub fn phase(&self, phase: Phase) -> Option<&PhaseReport> {
         self.phases.iter().find(|report| report.phase == phase)
-    }
-
-    /// Returns the number of the command's other calls that failed. The outcome is that of its last call.
-    pub fn other_errors(&self) -> usize {
-        if let Some(Summary::Rpc(rpc)) = self.summary(Phase::Request) { rpc.other_errors } else { 0 }
     }
 
     /// Returns the summary of a phase that has started.

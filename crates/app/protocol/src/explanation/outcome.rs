@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 pub enum Subject {
     /// An action on a Kubernetes object or collection.
     Object(Action, Object),
-    /// An etcdctl command, with its first operand if that is a key.
+    /// A call to etcd.
     Etcd {
-        /// Such as `put` or `member list`.
+        /// `put`, `get`, `del` or `watch` if it has a key, and otherwise the gRPC method, such as `MemberList`.
         command: String,
         /// The key, or the start of a range; empty if there is none.
         key: String,

@@ -6,11 +6,12 @@ use explain::request_trace::{full_target, info, is_auxiliary, outcome, server};
 use prost::Message;
 use protocol::query::Pipeline;
 use sim::{RunStatus, TraceRecord};
-use std::collections::BTreeSet;
-use trace::{Attribute, Client, Modifies, ReadSource, Stage, find};
+use std::collections::{BTreeMap, BTreeSet};
+use trace::{Attribute, Client, Modifies, Note, ReadSource, Stage, find};
 use wire::etcdserverpb::{RangeRequest, RangeResponse};
 
-/// A request and its progress.
+/// A request and its progress. All calls of an etcdctl command count as one, which has the ID of the first and the
+/// response of the last. Its logins and streams, other than that of `etcdctl watch`, add nothing.
 #[derive(Clone, Debug)]
 pub struct RequestSummary {
     /// The trace ID; later requests have higher ones.
@@ -61,8 +62,7 @@ pub struct RangeSummary {
 }
 
 fn range(t: &TraceRecord) -> Option<RangeSummary> {
-    let call = t.spans_of(Stage::Etcdctl).next_back()?;
-    find!(call.attributes, Attribute::Etcdctl { method } => method.ends_with("/Range")).filter(|is| *is)?;
+    let (call, _) = explain::call::sent(t).filter(|(_, method)| *method == "Range")?;
     let response = t.spans_of(Stage::Response).next_back().and_then(|span| span.output());
     Some(RangeSummary {
         request: RangeRequest::decode(call.output()?.clone()).ok()?,
@@ -73,11 +73,10 @@ fn range(t: &TraceRecord) -> Option<RangeSummary> {
 fn summarize(t: &TraceRecord) -> RequestSummary {
     let (info, outcome) = (info(t), outcome(t).unwrap_or_default());
     let mut routes = t.spans_of(Stage::Route).rev();
-    // All calls of etcdctl share one trace, which has no open span before the first, or between two.
     let may_call =
         t.request.is_direct() && t.run.as_ref().is_some_and(|run| run.status.get() == RunStatus::Running);
     RequestSummary {
-        trace: t.id.0,
+        trace: first_trace(t),
         client: t.client.clone(),
         server: server(t).unwrap_or_default().to_owned(),
         verb: t.request.verb().to_owned(),
@@ -98,26 +97,55 @@ fn summarize(t: &TraceRecord) -> RequestSummary {
     }
 }
 
-/// Returns the body of an HTTP request, or the messages of etcdctl's calls.
+/// Returns [`RequestSummary::trace`].
+fn first_trace(t: &TraceRecord) -> u64 {
+    let of_request = |note: &Note| if let Note::Request { trace, .. } = note { Some(*trace) } else { None };
+    let run = t.run.as_ref().filter(|_| t.client == Client::Etcdctl);
+    run.and_then(|run| run.notes().iter().find_map(of_request)).unwrap_or(t.id.0)
+}
+
+fn is_instant(t: &TraceRecord) -> bool {
+    t.spans.first().is_some_and(|span| span.attributes.0.contains(&Attribute::Instant))
+}
+
+/// Adds a trace to `all`, as a request of its own or as a later call of an etcdctl command.
+fn add(all: &mut BTreeMap<u64, RequestSummary>, t: &TraceRecord) {
+    let mut request = summarize(t);
+    if is_instant(t) {
+        (request.reason, request.message, request.stages) = Default::default();
+    }
+    if let Some(mut earlier) = all.remove(&request.trace) {
+        earlier.stages.append(&mut request.stages);
+        let (stages, modifies) =
+            (std::mem::take(&mut earlier.stages), earlier.modifies.max(request.modifies));
+        let ended = earlier.ended && request.ended;
+        request = RequestSummary { stages, modifies, ended, ..if is_instant(t) { earlier } else { request } };
+    }
+    all.insert(request.trace, request);
+}
+
+/// Returns the body of an HTTP request, or the message of a call to etcd.
 fn payload(t: &TraceRecord) -> Vec<u8> {
     let http = t.spans_of(Stage::Http).next().and_then(|span| span.input());
     let body = http.and_then(|all| Some(&all[all.windows(4).position(|end| end == b"\r\n\r\n")? + 4..]));
-    let calls = t.spans_of(Stage::Etcdctl).filter_map(|call| call.output()).map(|message| &message[..]);
-    body.into_iter().chain(calls).collect::<Vec<_>>().concat()
+    let call = explain::call::sent(t).filter(|_| !is_instant(t)).and_then(|(call, _)| call.output());
+    body.or(call.map(|message| &message[..])).unwrap_or_default().to_vec()
 }
 
 impl Probe<'_> {
     /// Lists the first `limit` requests of the command with this ID, each with its payload. Those with which kubectl
     /// only prepares its command are left out.
     pub fn requests_of(&self, command: u64, limit: usize) -> Vec<(RequestSummary, Vec<u8>)> {
-        let mut out = Vec::new();
+        let (mut all, mut payloads) = (BTreeMap::new(), BTreeMap::<_, Vec<u8>>::new());
         self.world.sim().trace().for_each(|t| {
             let is_own = t.client.is_user() && t.command.as_ref().is_some_and(|own| own.id == command);
-            if is_own && out.len() < limit && !is_auxiliary(t) {
-                out.push((summarize(t), payload(t)));
+            let counts = t.client == Client::Etcdctl || !is_auxiliary(t);
+            if is_own && counts && (all.len() < limit || all.contains_key(&first_trace(t))) {
+                add(&mut all, t);
+                payloads.entry(first_trace(t)).or_default().extend(payload(t));
             }
         });
-        out
+        all.into_values().zip(payloads.into_values()).collect()
     }
 
     /// Explains the user's latest write, if there is one.
@@ -139,12 +167,13 @@ impl Probe<'_> {
         open: &BTreeSet<u64>,
         wanted: fn(&Client) -> bool,
     ) -> Vec<RequestSummary> {
-        let mut out = Vec::new();
+        let mut all = BTreeMap::new();
         self.world.sim().trace().for_each(|t| {
-            if (t.id.0 > after || open.contains(&t.id.0)) && wanted(&t.client) {
-                out.push(summarize(t));
+            let first = first_trace(t);
+            if (first > after || open.contains(&first)) && wanted(&t.client) {
+                add(&mut all, t);
             }
         });
-        out
+        all.into_values().collect()
     }
 }

@@ -87,7 +87,7 @@ pub struct TraceRecord {
     pub id: TraceId,
     /// The request.
     pub request: Request,
-    /// What it can change. For a client of etcd, that follows from the calls that it has made so far.
+    /// What it can change. For a client of etcd, that is known once it has made its call.
     pub modifies: Modifies,
     /// The request's sender.
     pub client: Client,

@@ -8,6 +8,7 @@ use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, Member};
 use sha2::{Digest, Sha256};
 use std::rc::Rc;
+use trace::Attribute;
 use upstream::ETCD;
 use wire::etcdserverpb::downgrade_request::DowngradeAction;
 use wire::etcdserverpb::*;
@@ -93,10 +94,16 @@ pub(super) async fn hash(m: &Rc<Member>, caller: &AuthInfo, _: HashRequest) -> R
 pub(super) async fn defragment(
     m: &Rc<Member>,
     caller: &AuthInfo,
+    ctx: Option<sim::Ctx>,
     _: DefragmentRequest,
 ) -> Result<DefragmentResponse, Status> {
     m.auth.borrow().check_admin(caller)?;
+    let size = || m.backend.borrow().rows().size();
+    let before = size();
     m.defragment().await;
+    if let Some(ctx) = ctx {
+        m.sim.trace().record(ctx, Attribute::Defragmented { before, after: size() });
+    }
     Ok(DefragmentResponse::default())
 }
 
@@ -162,8 +169,11 @@ const CHUNK: usize = 32 * 1024;
 pub(super) async fn snapshot(call: &mut Call, caller: &AuthInfo) -> Result<(), Status> {
     let m = call.m.clone();
     m.auth.borrow().check_admin(caller)?;
-    call.next::<SnapshotRequest>().await?;
-    let mut file = m.read_snapshot().await;
+    let ctx = call.next::<SnapshotRequest>().await?.and_then(|(_, ctx)| ctx);
+    let (mut file, revision) = m.read_snapshot().await;
+    if let Some(ctx) = ctx {
+        m.sim.trace().record(ctx, Attribute::SnapshotAt(revision));
+    }
     let sum = file.split_off(file.len() - Sha256::output_size());
     let chunks = (0..file.len()).step_by(CHUNK).map(|at| file.slice(at..file.len().min(at + CHUNK)));
     let version = m.storage_version().unwrap_or_default();

@@ -317,7 +317,7 @@ async fn dispatch_as(call: &mut Call, credentials: &Credentials, caller: &AuthIn
         "/etcdserverpb.Maintenance/HashKV" => call.unary(|_, r| maintenance::hash_kv(&m, caller, r)).await,
         "/etcdserverpb.Maintenance/Hash" => call.unary(|_, r| maintenance::hash(&m, caller, r)).await,
         "/etcdserverpb.Maintenance/Defragment" => {
-            call.unary(|_, r| maintenance::defragment(&m, caller, r)).await
+            call.unary(|ctx, r| maintenance::defragment(&m, caller, ctx, r)).await
         }
         "/etcdserverpb.Maintenance/MoveLeader" => {
             call.unary(|_, r| maintenance::move_leader(&m, caller, r)).await

@@ -81,17 +81,18 @@ impl Member {
         self.raft.apply.notify();
     }
 
-    /// Commits the pending batch and reads the database. Returns it followed by its SHA-256.
-    pub(crate) async fn read_snapshot(&self) -> Bytes {
+    /// Commits the pending batch and reads the database. Returns it followed by its SHA-256, and its revision.
+    pub(crate) async fn read_snapshot(&self) -> (Bytes, i64) {
         self.backend_available().await;
         self.commit();
         let (start, backend) = (self.sim.now(), self.backend.borrow().snapshot().clone());
+        let revision = self.store.borrow().revision();
         self.sim.disk(self.name()).transfer(backend.size()).await;
         self.registry.observe_duration(metrics::BACKEND_SNAPSHOT, vec![], self.sim.now() - start);
-        snapshot_parts(&backend).concat().into()
+        (snapshot_parts(&backend).concat().into(), revision)
     }
 
-    /// Returns what [`Member::read_snapshot`] would, by committing to a clone of the backend.
+    /// Returns the file that [`Member::read_snapshot`] would, by committing to a clone of the backend.
     pub(crate) fn snapshot_file(&self) -> Bytes {
         let mut writes = self.store.borrow_mut().batch_tx().writes().to_vec();
         self.add_consistent_index(&mut writes);

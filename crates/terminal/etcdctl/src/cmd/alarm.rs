@@ -18,7 +18,7 @@ pub(crate) async fn alarm(call: &Call, disarm: bool) -> RunResult {
         return Err(ExitError(BAD_ARGS, format!("alarm {name} command accepts no arguments")));
     }
     let list = AlarmRequest { action: alarm_request::AlarmAction::Get as i32, member_id: 0, alarm: 0 };
-    let mut r = call.client.alarm(call.ctx, list).await?;
+    let mut r = call.client.alarm(None, list).await?;
     if disarm {
         for a in core::mem::take(&mut r).alarms {
             let off = AlarmRequest {
@@ -26,7 +26,7 @@ pub(crate) async fn alarm(call: &Call, disarm: bool) -> RunResult {
                 member_id: a.member_id,
                 alarm: a.alarm,
             };
-            r.alarms.extend(call.client.alarm(call.ctx, off).await?.alarms);
+            r.alarms.extend(call.client.alarm(None, off).await?.alarms);
         }
     }
     super::get::no_table(call)?;

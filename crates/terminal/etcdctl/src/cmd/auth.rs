@@ -64,7 +64,7 @@ pub(crate) async fn auth(call: &Call, what: &str) -> RunResult {
     let c = &call.client;
     match what {
         "status" => {
-            let r = c.auth_status(call.ctx, AuthStatusRequest {}).await?;
+            let r = c.auth_status(None, AuthStatusRequest {}).await?;
             let json = |o: &mut Obj| {
                 o.bool("enabled", r.enabled).uint("authRevision", r.auth_revision);
             };
@@ -72,19 +72,19 @@ pub(crate) async fn auth(call: &Call, what: &str) -> RunResult {
             show(call, &r, r.header.as_ref(), json, None, text).await
         }
         "enable" => {
-            while let Err(e) = c.auth_enable(call.ctx, AuthEnableRequest {}).await {
+            while let Err(e) = c.auth_enable(None, AuthEnableRequest {}).await {
                 if !e.is(errors::ROOT_ROLE_NOT_EXIST) {
                     return Err(e.into());
                 }
-                c.role_add(call.ctx, AuthRoleAddRequest { name: "root".into() }).await?;
+                c.auxiliary().role_add(None, AuthRoleAddRequest { name: "root".into() }).await?;
                 let grant = AuthUserGrantRoleRequest { user: "root".into(), role: "root".into() };
-                c.user_grant_role(call.ctx, grant).await?;
+                c.auxiliary().user_grant_role(None, grant).await?;
             }
             call.print("Authentication Enabled\n").await?;
             Ok(0)
         }
         _ => {
-            c.auth_disable(call.ctx, AuthDisableRequest {}).await?;
+            c.auth_disable(None, AuthDisableRequest {}).await?;
             call.print("Authentication Disabled\n").await?;
             Ok(0)
         }
@@ -110,7 +110,7 @@ async fn password(call: &Call, name: &str) -> Result<String, ExitError> {
 }
 
 pub(crate) async fn user(call: &Call, what: &str) -> RunResult {
-    let (c, ctx) = (&call.client, call.ctx);
+    let c = &call.client;
     match what {
         "add" => {
             let [arg] = arguments(call, "user add command requires user name as its argument")?;
@@ -125,18 +125,18 @@ pub(crate) async fn user(call: &Call, what: &str) -> RunResult {
             };
             let options = Some(UserAddOptions { no_password });
             let req = AuthUserAddRequest { name: name.to_owned(), password, options, ..Default::default() };
-            let r = c.user_add(ctx, req).await?;
+            let r = c.user_add(None, req).await?;
             shown!(call, r, "User {name} created\n")
         }
         "delete" => {
             let [name] = arguments(call, "user delete command requires user name as its argument")?;
-            let r = c.user_delete(ctx, AuthUserDeleteRequest { name: name.clone() }).await?;
+            let r = c.user_delete(None, AuthUserDeleteRequest { name: name.clone() }).await?;
             shown!(call, r, "User {name} deleted\n")
         }
         "get" => user_get(call).await,
         "list" => {
             arguments::<0>(call, "user list command requires no arguments")?;
-            let r = c.user_list(ctx, AuthUserListRequest {}).await?;
+            let r = c.user_list(None, AuthUserListRequest {}).await?;
             let json = |o: &mut Obj| {
                 o.list("users", &texts(&r.users));
             };
@@ -147,21 +147,21 @@ pub(crate) async fn user(call: &Call, what: &str) -> RunResult {
             let [name] = arguments(call, "user passwd command requires user name as its argument")?;
             let password = password(call, name).await?;
             let req = AuthUserChangePasswordRequest { name: name.clone(), password, ..Default::default() };
-            let r = c.user_change_password(ctx, req).await?;
+            let r = c.user_change_password(None, req).await?;
             shown!(call, r, "Password updated\n")
         }
         "grant-role" => {
             let text = "user grant command requires user name and role name as its argument";
             let [user, role] = arguments(call, text)?;
             let req = AuthUserGrantRoleRequest { user: user.clone(), role: role.clone() };
-            let r = c.user_grant_role(ctx, req).await?;
+            let r = c.user_grant_role(None, req).await?;
             shown!(call, r, "Role {role} is granted to user {user}\n")
         }
         _ => {
             let text = "user revoke-role requires user name and role name as its argument";
             let [name, role] = arguments(call, text)?;
             let req = AuthUserRevokeRoleRequest { name: name.clone(), role: role.clone() };
-            let r = c.user_revoke_role(ctx, req).await?;
+            let r = c.user_revoke_role(None, req).await?;
             shown!(call, r, "Role {role} is revoked from user {name}\n")
         }
     }
@@ -169,7 +169,7 @@ pub(crate) async fn user(call: &Call, what: &str) -> RunResult {
 
 async fn user_get(call: &Call) -> RunResult {
     let [name] = arguments(call, "user get command requires user name as its argument")?;
-    let r = call.client.user_get(call.ctx, AuthUserGetRequest { name: name.clone() }).await?;
+    let r = call.client.user_get(None, AuthUserGetRequest { name: name.clone() }).await?;
     if !call.flags.on("detail") {
         let json = |o: &mut Obj| {
             o.list("roles", &texts(&r.roles));
@@ -180,31 +180,31 @@ async fn user_get(call: &Call) -> RunResult {
     call.print(format!("User: {name}\n")).await?;
     for role in &r.roles {
         call.print("\n").await?;
-        role_get(call, role).await?;
+        role_get(call, &call.client.auxiliary(), role).await?;
     }
     Ok(0)
 }
 
 pub(crate) async fn role(call: &Call, what: &str) -> RunResult {
-    let (c, ctx) = (&call.client, call.ctx);
+    let c = &call.client;
     match what {
         "add" => {
             let [name] = arguments(call, "role add command requires role name as its argument")?;
-            let r = c.role_add(ctx, AuthRoleAddRequest { name: name.clone() }).await?;
+            let r = c.role_add(None, AuthRoleAddRequest { name: name.clone() }).await?;
             shown!(call, r, "Role {name} created\n")
         }
         "delete" => {
             let [role] = arguments(call, "role delete command requires role name as its argument")?;
-            let r = c.role_delete(ctx, AuthRoleDeleteRequest { role: role.clone() }).await?;
+            let r = c.role_delete(None, AuthRoleDeleteRequest { role: role.clone() }).await?;
             shown!(call, r, "Role {role} deleted\n")
         }
         "get" => {
             let [role] = arguments(call, "role get command requires role name as its argument")?;
-            role_get(call, role).await
+            role_get(call, c, role).await
         }
         "list" => {
             arguments::<0>(call, "role list command requires no arguments")?;
-            let r = c.role_list(ctx, AuthRoleListRequest {}).await?;
+            let r = c.role_list(None, AuthRoleListRequest {}).await?;
             let json = |o: &mut Obj| {
                 o.list("roles", &texts(&r.roles));
             };
@@ -224,7 +224,7 @@ pub(crate) async fn role(call: &Call, what: &str) -> RunResult {
             let (key, range_end) = permission_range(call, range)?;
             let perm = Some(Permission { perm_type: perm_type as i32, key, range_end });
             let req = AuthRoleGrantPermissionRequest { name: name.clone(), perm };
-            let r = c.role_grant_permission(ctx, req).await?;
+            let r = c.role_grant_permission(None, req).await?;
             shown!(call, r, "Role {name} updated\n")
         }
         _ => {
@@ -234,7 +234,7 @@ pub(crate) async fn role(call: &Call, what: &str) -> RunResult {
             }
             let (key, end) = permission_range(call, range)?;
             let req = AuthRoleRevokePermissionRequest { role: role.clone(), key, range_end: end.clone() };
-            let r = c.role_revoke_permission(ctx, req).await?;
+            let r = c.role_revoke_permission(None, req).await?;
             let (key, to) = (&range[0], String::from_utf8_lossy(&end));
             let what = match &end[..] {
                 [] => format!("key {key}"),
@@ -269,8 +269,8 @@ fn permission_range(call: &Call, args: &[String]) -> Result<(Bytes, Bytes), Exit
     }
 }
 
-async fn role_get(call: &Call, role: &str) -> RunResult {
-    let r = call.client.role_get(call.ctx, AuthRoleGetRequest { role: role.to_owned() }).await?;
+async fn role_get(call: &Call, client: &etcd_client::Client, role: &str) -> RunResult {
+    let r = client.role_get(None, AuthRoleGetRequest { role: role.to_owned() }).await?;
     let item = |p: &Permission| {
         let mut o = Obj::default();
         o.int("permType", i64::from(p.perm_type)).bytes("key", &p.key).bytes("range_end", &p.range_end);

@@ -9,7 +9,7 @@ pub(crate) async fn compaction(call: &Call) -> RunResult {
     };
     let revision = gocompat::strconv::parse_int(a, 10).map_err(|e| ExitError(GENERIC, e))?;
     let physical = call.flags.on("physical");
-    call.client.compact(call.ctx, CompactionRequest { revision, physical }).await?;
+    call.client.compact(None, CompactionRequest { revision, physical }).await?;
     call.print(format!("compacted revision {revision}\n")).await?;
     Ok(0)
 }

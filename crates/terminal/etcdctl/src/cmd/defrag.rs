@@ -10,7 +10,7 @@ pub(crate) async fn defrag(call: &Call) -> RunResult {
     for (name, client) in endpoints(call, LIBRARY).await? {
         let client = call.connector.login(&client).await?;
         let start = call.cmd.sim().now();
-        let r = client.defragment(call.ctx, DefragmentRequest {}).await;
+        let r = client.defragment(None, DefragmentRequest {}).await;
         let took = gocompat::time::format_std_duration(call.cmd.sim().now() - start);
         match r {
             Ok(_) => call.print(format!("Finished defragmenting etcd member[{name}]. took {took}\n")).await?,

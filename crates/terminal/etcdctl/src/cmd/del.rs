@@ -24,7 +24,7 @@ pub(crate) async fn del(call: &Call) -> RunResult {
         call.eprint(text).await?;
         call.cmd.sim().sleep(sim::Duration::from_secs(2)).await;
     }
-    let r = call.client.delete_range(call.ctx, req).await?;
+    let r = call.client.delete_range(None, req).await?;
     call.print(del_text(call, &r)?).await?;
     Ok(0)
 }

@@ -7,7 +7,7 @@ pub(crate) async fn downgrade(call: &Call, name: &str) -> RunResult {
     let bad = |text: &str| Err(ExitError(BAD_ARGS, text.to_owned()));
     if name == "downgrade cancel" {
         let action = downgrade_request::DowngradeAction::Cancel as i32;
-        let r = call.client.downgrade(call.ctx, DowngradeRequest { action, version: String::new() }).await?;
+        let r = call.client.downgrade(None, DowngradeRequest { action, version: String::new() }).await?;
         call.print(format!("Downgrade cancel success, cluster version {}\n", r.version)).await?;
         return Ok(0);
     }
@@ -22,7 +22,7 @@ pub(crate) async fn downgrade(call: &Call, name: &str) -> RunResult {
         _ => (downgrade_request::DowngradeAction::Validate, "validate"),
     };
     let request = DowngradeRequest { action: action as i32, version };
-    let r = call.client.downgrade(call.ctx, request).await?;
+    let r = call.client.downgrade(None, request).await?;
     call.print(format!("Downgrade {done} success, cluster version {}\n", r.version)).await?;
     Ok(0)
 }

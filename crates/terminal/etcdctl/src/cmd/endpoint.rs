@@ -13,7 +13,7 @@ pub(super) async fn endpoints(
 ) -> Result<Vec<(String, etcd_client::Client)>, ExitError> {
     let names: Vec<String> = if call.flags.on("cluster") {
         let client = call.connector.try_login(&call.client).await?;
-        let r = client.member_list(call.ctx, MemberListRequest { linearizable: false }).await;
+        let r = client.auxiliary().member_list(None, MemberListRequest { linearizable: false }).await;
         let r = r.map_err(|e| {
             ExitError(
                 GENERIC,
@@ -27,8 +27,8 @@ pub(super) async fn endpoints(
     let timeout = call.flags.duration("command-timeout");
     let mut out = Vec::new();
     for name in names {
-        let client = call.connector.dial(&call.cmd, &call.log, logger, vec![name.clone()]);
-        let client = client.with_client_stages();
+        let connector = call.connector.for_endpoint(&call.cmd, &name);
+        let client = connector.dial(&call.cmd, &call.log, logger, vec![name.clone()]);
         out.push((name, client.with_timeout(timeout)));
     }
     Ok(out)
@@ -63,7 +63,7 @@ pub(crate) async fn status(call: &Call) -> RunResult {
     let mut failed = None;
     for (name, client) in endpoints(call, LIBRARY).await? {
         let client = call.connector.login(&client).await?;
-        match client.status(call.ctx, StatusRequest {}).await {
+        match client.status(None, StatusRequest {}).await {
             Ok(s) => items.push((name, s)),
             Err(e) => {
                 call.eprint(format!("Failed to get the status of endpoint {name} ({})\n", error_text(&e)))
@@ -177,12 +177,12 @@ pub(crate) async fn health(call: &Call) -> RunResult {
         let start = call.cmd.sim().now();
         let mut error = String::new();
         // A linearizable read requires a leader and quorum, even if the key does not exist.
-        match client.range(call.ctx, RangeRequest { key: "health".into(), ..RangeRequest::default() }).await {
+        match client.range(None, RangeRequest { key: "health".into(), ..RangeRequest::default() }).await {
             Err(e) if error_text(&e) != "etcdserver: permission denied" => error = error_text(&e),
             _ => {
                 let list =
                     AlarmRequest { action: alarm_request::AlarmAction::Get as i32, member_id: 0, alarm: 0 };
-                match client.alarm(call.ctx, list).await {
+                match client.alarm(None, list).await {
                     Ok(r) if r.alarms.is_empty() => {}
                     Ok(r) => {
                         error = "Active Alarm(s): ".to_owned();
@@ -200,6 +200,10 @@ pub(crate) async fn health(call: &Call) -> RunResult {
     let mut all = futures::future::join_all(probes).await;
     all.sort_by_key(|h| h.0); // in the order of arrival
     let items: Vec<(String, Health)> = all.into_iter().map(|(_, n, h)| (n, h)).collect();
+    for (endpoint, health) in &items {
+        let error = Some(health.error.clone()).filter(|_| !health.ok);
+        call.cmd.sim().note(trace::Note::Health { endpoint: endpoint.clone(), error });
+    }
     if call.format() == Format::Simple {
         for (name, h) in &items {
             if h.ok {
@@ -239,7 +243,7 @@ pub(crate) async fn hashkv(call: &Call) -> RunResult {
     let mut failed = None;
     for (name, client) in endpoints(call, LIBRARY).await? {
         let client = call.connector.login(&client).await?;
-        match client.hash_kv(call.ctx, HashKVRequest { revision: call.flags.int("rev") }).await {
+        match client.hash_kv(None, HashKVRequest { revision: call.flags.int("rev") }).await {
             Ok(h) => items.push((name, h)),
             Err(e) => {
                 call.eprint(format!("Failed to get the hash of endpoint {name} ({})\n", error_text(&e)))

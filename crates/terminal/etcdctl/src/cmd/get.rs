@@ -123,8 +123,8 @@ pub(crate) async fn get(call: &Call) -> RunResult {
         return Err(ExitError(BAD_ARGS, "print-value-only is only for `--write-out=simple`".to_owned()));
     }
     let r = match call.flags.on("stream") {
-        true => call.client.range_stream(call.ctx, req).await?,
-        false => call.client.range(call.ctx, req).await?,
+        true => call.client.range_stream(None, req).await?,
+        false => call.client.range(None, req).await?,
     };
     call.print(get_text(call, &r, value_only)?).await?;
     Ok(0)

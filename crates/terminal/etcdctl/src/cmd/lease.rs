@@ -26,7 +26,7 @@ pub(crate) async fn grant(call: &Call) -> RunResult {
     };
     let ttl = parse_int(a, 10).map_err(|e| ExitError(BAD_ARGS, format!("bad TTL ({e})")))?;
     let req = LeaseGrantRequest { ttl, id: 0 };
-    let r = call.client.lease_grant(call.ctx, req).await;
+    let r = call.client.lease_grant(None, req).await;
     let r = r.map_err(|e| ExitError(GENERIC, format!("failed to grant lease ({})", error_text(&e))))?;
     let h = r.header.as_ref();
     if let Some(bytes) = only_header(call, h)? {
@@ -51,7 +51,7 @@ pub(crate) async fn grant(call: &Call) -> RunResult {
 
 pub(crate) async fn revoke(call: &Call) -> RunResult {
     let id = lease_id(call, "lease revoke command needs 1 argument", "lease ID arg")?;
-    let r = call.client.lease_revoke(call.ctx, LeaseRevokeRequest { id }).await;
+    let r = call.client.lease_revoke(None, LeaseRevokeRequest { id }).await;
     let r = r.map_err(|e| ExitError(GENERIC, format!("failed to revoke lease ({})", error_text(&e))))?;
     no_table(call)?;
     let text = match call.format() {
@@ -74,7 +74,7 @@ pub(crate) async fn revoke(call: &Call) -> RunResult {
 pub(crate) async fn time_to_live(call: &Call) -> RunResult {
     let id = lease_id(call, "lease timetolive command needs lease ID as argument", "lease ID arg")?;
     let keys = call.flags.on("keys");
-    let r = call.client.lease_time_to_live(call.ctx, LeaseTimeToLiveRequest { id, keys }).await;
+    let r = call.client.lease_time_to_live(None, LeaseTimeToLiveRequest { id, keys }).await;
     let r = r.map_err(|e| ExitError(CONNECTION, error_text(&e)))?;
     let h = r.header.as_ref();
     if let Some(bytes) = only_header(call, h)? {
@@ -116,7 +116,7 @@ pub(crate) async fn time_to_live(call: &Call) -> RunResult {
 }
 
 pub(crate) async fn list(call: &Call) -> RunResult {
-    let r = call.client.lease_leases(call.ctx, LeaseLeasesRequest {}).await;
+    let r = call.client.lease_leases(None, LeaseLeasesRequest {}).await;
     let r = r.map_err(|e| ExitError(CONNECTION, error_text(&e)))?;
     if let Some(bytes) = only_header(call, r.header.as_ref())? {
         call.print(bytes).await?;
@@ -170,15 +170,16 @@ fn kept(call: &Call, r: &LeaseKeepAliveResponse) -> Result<Bytes, ExitError> {
 pub(crate) async fn keep_alive(call: &Call) -> RunResult {
     let id = lease_id(call, "lease keep-alive command needs lease ID as argument", "lease ID arg")?;
     if call.flags.on("once") {
-        let r = call.client.lease_keep_alive_once(call.ctx, id).await;
+        let r = call.client.lease_keep_alive_once(None, id).await;
         let r = r.map_err(|e| ExitError(CONNECTION, error_text(&e)))?;
         call.print(kept(call, &r)?).await?;
         return Ok(0);
     }
-    let mut beats = call.client.lease_keep_alive(call.ctx, id);
+    let mut beats = call.client.lease_keep_alive(None, id);
     while let Some(r) = beats.recv().await {
         call.print(kept(call, &r)?).await?;
     }
+    call.note(trace::Finding::LeaseLost);
     if call.format() == Format::Simple {
         call.print(format!("lease {id:016x} expired or revoked.\n")).await?;
     }

@@ -11,6 +11,7 @@ use gocompat::strconv::quote_bytes;
 use shell::Signals;
 use std::pin::pin;
 use std::rc::Rc;
+use trace::{Finding, Turn};
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
 use wire::etcdserverpb::*;
@@ -27,6 +28,7 @@ const DELETE: i32 = 1;
 struct QueuedKey<'a> {
     call: &'a Call,
     key: Bytes,
+    is_lock: bool,
     /// The key's create revision. The lowest is first in the queue.
     created: i64,
 }
@@ -82,18 +84,24 @@ impl<'a> QueuedKey<'a> {
             success: branch(RequestPut(put)),
             failure: branch(RequestRange(get)),
         };
-        let r = call.client.txn(call.ctx, txn).await?;
+        let r = call.client.txn(None, txn).await?;
         let first_key = |i: usize| match r.responses.get(i)?.response.as_ref()? {
             response_op::Response::ResponseRange(range) => range.kvs.first().cloned(),
             _ => None,
         };
         let created = first_key(0).map_or(r.header.map_or(0, |h| h.revision), |own| own.create_revision);
-        Ok((QueuedKey { call, key, created }, first_key(1)))
+        Ok((QueuedKey { call, key, is_lock: read.is_some(), created }, first_key(1)))
+    }
+
+    fn note(&self, turn: Turn) {
+        let (name, key) = (self.call.args()[0].clone(), String::from_utf8_lossy(&self.key).into());
+        self.call.note(Finding::Queued { is_lock: self.is_lock, name, key, turn });
     }
 
     /// Waits until all older keys are deleted (`waitDeletes`). This key may be gone too by then.
     async fn wait_for_turn(&self, prefix: &Bytes) -> Result<(), ExitError> {
         while let Some((last, revision)) = self.before(prefix).await? {
+            self.note(Turn::Behind(String::from_utf8_lossy(&last).into()));
             self.wait_for_deletion(last, revision).await?;
         }
         Ok(())
@@ -102,14 +110,14 @@ impl<'a> QueuedKey<'a> {
     /// Returns the preceding key in the queue and the revision of the read.
     async fn before(&self, prefix: &Bytes) -> Result<Option<(Bytes, i64)>, Status> {
         let newest = by_age(prefix, SortOrder::Descend, self.created - 1);
-        let r = self.call.client.range(self.call.ctx, newest).await?;
+        let r = self.call.client.auxiliary().range(None, newest).await?;
         let revision = r.header.map_or(0, |h| h.revision);
         Ok(r.kvs.first().map(|kv| (kv.key.clone(), revision)))
     }
 
     async fn wait_for_deletion(&self, key: Bytes, revision: i64) -> Result<(), ExitError> {
         let options = WatchOptions { key, start_revision: revision, ..WatchOptions::default() };
-        let mut watcher = self.call.client.watcher(self.call.ctx, options);
+        let mut watcher = self.call.client.auxiliary().watcher(None, options);
         while let Some(r) = watcher.recv().await.transpose()? {
             if r.compact_revision != 0 {
                 return Err(failure(wire::rpc::errors::COMPACTED.text));
@@ -124,21 +132,22 @@ impl<'a> QueuedKey<'a> {
     async fn get(&self) -> Result<RangeResponse, Status> {
         self.call
             .client
-            .range(self.call.ctx, RangeRequest { key: self.key.clone(), ..RangeRequest::default() })
+            .auxiliary()
+            .range(None, RangeRequest { key: self.key.clone(), ..RangeRequest::default() })
             .await
     }
 
-    async fn unlock(self) -> Result<(), Status> {
-        let delete = DeleteRangeRequest { key: self.key, ..Default::default() };
-        self.call.client.delete_range(self.call.ctx, delete).await.map(drop)
+    async fn unlock(&self) -> Result<(), Status> {
+        let delete = DeleteRangeRequest { key: self.key.clone(), ..Default::default() };
+        self.call.client.delete_range(None, delete).await.map(drop)
     }
 
     /// Deletes the key, unless someone has created it again.
-    async fn resign(self) -> Result<(), Status> {
+    async fn resign(&self) -> Result<(), Status> {
         let compare = vec![created_at(&self.key, self.created)];
-        let delete = DeleteRangeRequest { key: self.key, ..Default::default() };
+        let delete = DeleteRangeRequest { key: self.key.clone(), ..Default::default() };
         let success = vec![op(request_op::Request::RequestDeleteRange(delete))];
-        self.call.client.txn(self.call.ctx, TxnRequest { compare, success, failure: vec![] }).await.map(drop)
+        self.call.client.txn(None, TxnRequest { compare, success, failure: vec![] }).await.map(drop)
     }
 }
 
@@ -151,9 +160,9 @@ struct Session {
 
 /// Runs `work` in a new session whose lease lasts `ttl` seconds.
 async fn in_session(call: &Call, ttl: i64, work: impl AsyncFnOnce(Session) -> RunResult) -> RunResult {
-    let lease = call.client.lease_grant(call.ctx, LeaseGrantRequest { ttl, id: 0 }).await?.id;
+    let lease = call.client.auxiliary().lease_grant(None, LeaseGrantRequest { ttl, id: 0 }).await?.id;
     let (alive, expired) = oneshot::channel();
-    let mut responses = call.client.lease_keep_alive(call.ctx, lease);
+    let mut responses = call.client.auxiliary().lease_keep_alive(None, lease);
     let keep_alive = async {
         while responses.recv().await.is_some() {}
         drop(alive);
@@ -202,11 +211,12 @@ pub(crate) async fn lock(call: &Call) -> RunResult {
     let ttl = Some(call.flags.int("ttl")).filter(|ttl| *ttl > 0).unwrap_or(DEFAULT_TTL);
     let work = async |session: Session| {
         let (held, revision) = acquire(call, &session, &prefix(name)).await?;
+        held.note(Turn::Held);
         if let Some((program, args)) = command.split_first() {
             call.cmd.shell.export("ETCD_LOCK_KEY", &String::from_utf8_lossy(&held.key));
             call.cmd.shell.export("ETCD_LOCK_REV", &revision.to_string());
             let ran = run(call, &session.signals, program, args).await;
-            let unlocked = held.unlock().await;
+            let unlocked = held.unlock().await.map(|()| held.note(Turn::Released));
             ran?;
             unlocked?;
             return Ok(0);
@@ -220,6 +230,7 @@ pub(crate) async fn lock(call: &Call) -> RunResult {
             return Err(failure("session expired"));
         }
         held.unlock().await?;
+        held.note(Turn::Released);
         Ok(0)
     };
     in_session(call, ttl, work).await
@@ -269,11 +280,13 @@ async fn campaign(call: &Call, session: Session, prefix: &Bytes, proposal: &str)
         let _ = queued.resign().await; // The cancellation is reported.
         return Err(failure(CANCELED));
     }
+    queued.note(Turn::Held);
     call.print(get::get_text(call, &queued.get().await?, false)?).await?;
     if session.signals.or(session.expired).await.is_some() {
         return Err(failure("elect: session expired"));
     }
     queued.resign().await?;
+    queued.note(Turn::Released);
     Ok(0)
 }
 
@@ -281,8 +294,12 @@ async fn campaign(call: &Call, session: Session, prefix: &Bytes, proposal: &str)
 async fn observe(call: &Call, prefix: &Bytes) -> RunResult {
     let lost = || failure("elect: observer lost");
     loop {
-        let oldest =
-            call.client.range(call.ctx, by_age(prefix, SortOrder::Ascend, 0)).await.map_err(|_| lost())?;
+        let oldest = call
+            .client
+            .auxiliary()
+            .range(None, by_age(prefix, SortOrder::Ascend, 0))
+            .await
+            .map_err(|_| lost())?;
         let mut header = oldest.header.unwrap_or_default();
         let leader = match oldest.kvs.first() {
             Some(kv) => kv.clone(),
@@ -301,7 +318,7 @@ async fn observe(call: &Call, prefix: &Bytes) -> RunResult {
         };
         let elected = RangeResponse { header: Some(header), kvs: vec![leader], ..RangeResponse::default() };
         call.print(get::get_text(call, &elected, false)?).await?;
-        let mut watcher = call.client.watcher(call.ctx, options);
+        let mut watcher = call.client.watcher(None, options);
         'leads: loop {
             let r = watcher.recv().await.and_then(Result::ok).ok_or_else(lost)?;
             for e in r.events {
@@ -322,7 +339,7 @@ async fn observe(call: &Call, prefix: &Bytes) -> RunResult {
 /// Waits for the first put in the range, starting at `revision`.
 async fn first_put(call: &Call, key: Bytes, range_end: Bytes, revision: i64) -> Option<KeyValue> {
     let options = WatchOptions { key, range_end, start_revision: revision, ..WatchOptions::default() };
-    let mut watcher = call.client.watcher(call.ctx, options);
+    let mut watcher = call.client.watcher(None, options);
     while let Some(Ok(r)) = watcher.recv().await {
         if let Some(e) = r.events.into_iter().find(|e| e.r#type != DELETE) {
             return e.kv;

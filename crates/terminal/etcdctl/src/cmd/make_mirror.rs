@@ -1,7 +1,6 @@
 //! `etcdctl make-mirror`: copies a prefix to another cluster, then replicates its changes (clientv3
 //! `mirror`).
 
-use crate::connect::Connector;
 use crate::log::LIBRARY;
 use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult};
 use bytes::Bytes;
@@ -36,16 +35,17 @@ pub(crate) async fn make(call: &Call) -> RunResult {
     }
     let (user, password) = (call.flags.get("dest-user"), call.flags.get("dest-password"));
     let user = super::auth::credentials(&call.cmd, user, password, "Destination Password: ").await?;
-    let connector = Connector::with_prefix(&call.cmd, &call.flags, "dest-", user)?;
+    let connector = call.connector.with_prefix(&call.cmd, &call.flags, "dest-", user)?;
     let start = call.flags.int("rev") - 1;
     let to = connector.dial(&call.cmd, &call.log, LIBRARY, vec![destination.clone()]);
     let mirror = Mirror {
         call,
-        to: connector.login(&to).await?.with_client_stages(),
+        to: connector.login(&to).await?,
         prefix,
         dest_prefix: if start <= 0 && !nowhere && dest_prefix.is_empty() { prefix } else { dest_prefix },
         total: Cell::new(0),
     };
+    call.note(trace::Finding::Mirrors(destination.clone()));
     let reporting = mirror.report_progress();
     let copying = async {
         let from = if start > 0 { start } else { mirror.base().await? };
@@ -78,7 +78,7 @@ impl Mirror<'_> {
         let client = &self.call.client;
         let look = if self.prefix.is_empty() { "foo" } else { self.prefix };
         let look = RangeRequest { key: look.to_owned().into(), ..RangeRequest::default() };
-        let revision = client.range(self.call.ctx, look).await?.header.map_or(0, |h| h.revision);
+        let revision = client.range(None, look).await?.header.map_or(0, |h| h.revision);
         let mut key =
             Bytes::from(if self.prefix.is_empty() { "\0".to_owned() } else { self.prefix.to_owned() });
         loop {
@@ -91,9 +91,9 @@ impl Mirror<'_> {
                 sort_target: SortTarget::Key as i32,
                 ..RangeRequest::default()
             };
-            let page = client.range(self.call.ctx, request).await?;
+            let page = client.range(None, request).await?;
             for kv in &page.kvs {
-                self.to.put(self.call.ctx, self.put(kv)).await?;
+                self.to.put(None, self.put(kv)).await?;
                 self.total.set(self.total.get() + 1);
             }
             match page.kvs.last() {
@@ -107,7 +107,7 @@ impl Mirror<'_> {
     async fn updates(&self, after: i64) -> RunResult {
         let key = if self.prefix.is_empty() { "\0" } else { self.prefix };
         let mut watcher = self.call.client.watcher(
-            self.call.ctx,
+            None,
             WatchOptions {
                 key: key.to_owned().into(),
                 range_end: wire::prefix_end(self.prefix.as_bytes()),
@@ -139,7 +139,7 @@ impl Mirror<'_> {
                         RequestOp { request: Some(request) }
                     };
                     let txn = TxnRequest { success: part.iter().map(op).collect(), ..TxnRequest::default() };
-                    self.to.txn(self.call.ctx, txn).await?;
+                    self.to.txn(None, txn).await?;
                     self.total.set(self.total.get() + part.len() as u64);
                 }
             }

@@ -77,7 +77,7 @@ pub(crate) async fn add(call: &Call) -> RunResult {
         }
     };
     let req = MemberAddRequest { peer_urls: peer_urls(call)?, is_learner: call.flags.on("learner") };
-    let r = call.client.member_add(call.ctx, req).await?;
+    let r = call.client.member_add(None, req).await?;
     let new = r.member.clone().unwrap_or_default();
     let of = |m: &Member| {
         let n = if m.id == new.id { name } else { &m.name };
@@ -98,7 +98,7 @@ pub(crate) async fn add(call: &Call) -> RunResult {
 
 pub(crate) async fn remove(call: &Call) -> RunResult {
     let id = member_id(call)?;
-    let r = call.client.member_remove(call.ctx, MemberRemoveRequest { id }).await?;
+    let r = call.client.member_remove(None, MemberRemoveRequest { id }).await?;
     let text = format!("Member {id:16x} removed from cluster {:16x}\n", cluster(r.header.as_ref()));
     changed(call, &r, (r.header.as_ref(), None, &r.members), text).await
 }
@@ -106,14 +106,14 @@ pub(crate) async fn remove(call: &Call) -> RunResult {
 pub(crate) async fn update(call: &Call) -> RunResult {
     let id = member_id(call)?;
     let req = MemberUpdateRequest { id, peer_urls: peer_urls(call)? };
-    let r = call.client.member_update(call.ctx, req).await?;
+    let r = call.client.member_update(None, req).await?;
     let text = format!("Member {id:16x} updated in cluster {:16x}\n", cluster(r.header.as_ref()));
     changed(call, &r, (r.header.as_ref(), None, &r.members), text).await
 }
 
 pub(crate) async fn promote(call: &Call) -> RunResult {
     let id = member_id(call)?;
-    let r = call.client.member_promote(call.ctx, MemberPromoteRequest { id }).await?;
+    let r = call.client.member_promote(None, MemberPromoteRequest { id }).await?;
     let text = format!("Member {id:16x} promoted in cluster {:16x}\n", cluster(r.header.as_ref()));
     changed(call, &r, (r.header.as_ref(), None, &r.members), text).await
 }
@@ -125,7 +125,7 @@ pub(crate) async fn list(call: &Call) -> RunResult {
         // Upstream's message shows the default of `get --consistency` instead of the invalid value.
         _ => return Err(ExitError(UNSUPPORTED, "unknown consistency flag \"l\"".to_owned())),
     };
-    let r = call.client.member_list(call.ctx, MemberListRequest { linearizable }).await?;
+    let r = call.client.member_list(None, MemberListRequest { linearizable }).await?;
     if call.format() == Format::Protobuf {
         call.print(prost::Message::encode_to_vec(&r)).await?;
         return Ok(0);

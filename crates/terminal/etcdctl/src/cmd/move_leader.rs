@@ -15,12 +15,12 @@ pub(crate) async fn move_leader(call: &Call) -> RunResult {
     let names: Vec<String> = all.iter().map(|e| e.0.clone()).collect();
     for (_, client) in all {
         let client = call.connector.login(&client).await?;
-        let s = client.status(call.ctx, StatusRequest {}).await?;
+        let s = client.auxiliary().status(None, StatusRequest {}).await?;
         let me = s.header.as_ref().map_or(0, |h| h.member_id);
         if s.leader != me {
             continue;
         }
-        client.move_leader(call.ctx, MoveLeaderRequest { target_id: target }).await?;
+        client.move_leader(None, MoveLeaderRequest { target_id: target }).await?;
         let text = match call.format() {
             Format::Json => "{}\n".to_owned(),
             _ => format!("Leadership transferred from {me:x} to {target:x}\n"),

@@ -45,7 +45,7 @@ pub(super) async fn put_request(call: &Call) -> Result<PutRequest, ExitError> {
 
 pub(crate) async fn put(call: &Call) -> RunResult {
     let req = put_request(call).await?;
-    let r = call.client.put(call.ctx, req).await?;
+    let r = call.client.put(None, req).await?;
     call.print(put_text(call, &r)?).await?;
     Ok(0)
 }

@@ -44,7 +44,7 @@ async fn download(call: &Call, client: &Client, endpoint: &str, file: &str) -> R
     };
     let part = Json::from(format!("{file}.part"));
     log_info("", "snapshot/v3_snapshot.go:83", "created temporary db file", &[("path", part)]);
-    let stream = client.snapshot(call.ctx).await.map_err(failed)?;
+    let stream = client.snapshot(None).await.map_err(failed)?;
     log_info(COMMAND, &format!("v3@v{ETCD}/maintenance.go:236"), "opened snapshot stream; downloading", &[]);
     let interrupted = |context: &str, status: Status| {
         let (caller, error) = (format!("v3@v{ETCD}/maintenance.go:304"), Json::from(status.to_string()));
@@ -78,6 +78,7 @@ async fn download(call: &Call, client: &Client, endpoint: &str, file: &str) -> R
     })?;
     let _ = call.cmd.fs().set_mode(&path, 0o600); // it was written just now
     log_info("", "snapshot/v3_snapshot.go:121", "saved", &[("path", Json::from(file))]);
+    call.note(trace::Finding::Saved { file: file.to_owned(), bytes: all.len() as u64 });
     call.print(format!("Snapshot saved at {file}\nServer version {version}\n")).await?;
     Ok(0)
 }

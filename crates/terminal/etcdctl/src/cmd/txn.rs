@@ -38,7 +38,7 @@ pub(crate) async fn txn(call: &Call) -> RunResult {
     }
     let requests = |ops: &[Op]| ops.iter().map(|o| o.request.clone()).collect();
     let req = TxnRequest { compare, success: requests(&lists[0]), failure: requests(&lists[1]) };
-    let r = call.client.txn(call.ctx, req).await?;
+    let r = call.client.txn(None, req).await?;
     let ran = &lists[usize::from(!r.succeeded)];
     call.print(response(call, &r, ran)?).await?;
     Ok(0)
@@ -193,7 +193,6 @@ async fn parse_op(call: &Call, line: &str) -> Result<Op, ExitError> {
         flags,
         client: call.client.clone(),
         connector: call.connector.clone(),
-        ctx: call.ctx,
         log: call.log.clone(),
     };
     let request = match name {

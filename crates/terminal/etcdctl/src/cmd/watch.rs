@@ -148,11 +148,8 @@ async fn follow(
     mut progress: mpsc::UnboundedReceiver<()>,
 ) -> Result<(), ExitError> {
     let mut watcher =
-        call.client.require_leader().watcher(call.ctx, WatchOptions { created_notify: true, ..options });
-    let mut traced = call
-        .client
-        .trace_call(call.ctx, "/etcdserverpb.Watch/Watch", &watcher.create_request().encode_to_vec())
-        .await;
+        call.client.require_leader().watcher(None, WatchOptions { created_notify: true, ..options });
+    let mut traced = watcher.trace().await;
     loop {
         let next = {
             let mut next = core::pin::pin!(watcher.recv().fuse());

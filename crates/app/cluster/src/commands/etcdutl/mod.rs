@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use shell::{Cmd, CommandResult, Exit, FsError};
 use sim::Duration;
 use table::Invocation;
+use trace::{Finding, Note};
 use upstream::ETCD;
 
 /// The exit status of a Go program that panics.
@@ -47,7 +48,12 @@ fn os_error(call: &str, path: &str, cause: FsError) -> String {
 pub(super) async fn etcdutl(cmd: Cmd) -> CommandResult {
     let mut args = cmd.args.clone();
     let path = table::find_command(&mut args);
-    let (status, text) = match run(&cmd, path, args).await {
+    cmd.sim().begin_client();
+    let result = run(&cmd, path, args).await;
+    if let Err(Failure::Error(_, message) | Failure::Usage(message)) = &result {
+        cmd.sim().note(Note::Error(message.clone()));
+    }
+    let (status, text) = match result {
         Ok(()) => return Ok(0),
         Err(Failure::Exit(exit)) => return Err(exit),
         Err(Failure::Error(status, message)) => (status, format!("Error: {message}\n")),
@@ -130,11 +136,16 @@ async fn defragment(cmd: &Cmd, call: &Invocation) -> Result<(), Failure> {
     let work = async {
         let mut db = mvcc::Backend::open(&open_database(cmd, &file, call.timeout(), USE_ETCDCTL).await?)
             .map_err(error)?;
-        let before = sizes(&db);
+        let (before, size) = (sizes(&db), db.size());
         db.defragment();
         cmd.fs()
             .write(&cmd.path(&file), &db.to_bytes())
             .map_err(|cause| error(os_error("open", &file, cause)))?;
+        cmd.sim().note(Note::Finding(Finding::Defragmented {
+            file: file.clone(),
+            before: size,
+            after: db.size(),
+        }));
         log(cmd, "backend/backend.go:537", "defragmenting", &before).await?;
         Ok(log(cmd, "backend/backend.go:612", "finished defragmenting directory", &sizes(&db)).await?)
     };
@@ -156,6 +167,7 @@ async fn hash_kv(cmd: &Cmd, call: &Invocation) -> Result<(), Failure> {
         call.flags.int("rev").unwrap_or(0),
     )
     .map_err(error)?;
+    cmd.sim().note(Note::Finding(Finding::Inspected { file: file.clone(), revision: h.revision }));
     let row = [h.hash.to_string(), h.revision.to_string(), h.compact_revision.to_string()];
     let [hash, rev, compact] = &row;
     let json = format!("{{\"hash\":{hash},\"hashRevision\":{rev},\"compactRevision\":{compact}}}\n");
@@ -170,6 +182,7 @@ async fn status(cmd: &Cmd, call: &Invocation) -> Result<(), Failure> {
     };
     let SnapshotStatus { hash, revision, total_keys, total_size, version } =
         SnapshotStatus::read(&open_database(cmd, file, None, USE_A_COPY).await?).map_err(error)?;
+    cmd.sim().note(Note::Finding(Finding::Inspected { file: file.clone(), revision }));
     let json = format!(
         "{{\"hash\":{hash},\"revision\":{revision},\"totalKey\":{total_keys},\"totalSize\":{total_size},\"version\":{}}}\n",
         json!(version)

@@ -69,6 +69,14 @@ pub(super) async fn restore(cmd: &Cmd, call: &Invocation) -> Result<(), Failure>
         let (dir, name) = file.rsplit_once('/').unwrap_or_default();
         write(if dir == WAL_DIR { &wal_dir } else { &snap_dir }, name, &parts.concat())?;
     }
+    cmd.sim().note(trace::Note::Finding(trace::Finding::Restored {
+        file: file.clone(),
+        revision: latest,
+        directory: data_dir,
+        cluster_id: target.cluster_id(),
+        members: target.members().count(),
+        start: latest.saturating_add_unsigned(bump),
+    }));
     log_changes(cmd, &target, latest, bump).await?;
     Ok(log(cmd, "snapshot/v3_snapshot.go:334", "restored snapshot", &fields).await?)
 }

@@ -133,7 +133,7 @@ impl RequestQueries<'_> {
         let explanation = self.explanation(&t, &steps);
         let opening = t.run.as_ref().map(|run| {
             let failing = explanation.phases.iter().find(|report| report.failure.is_some());
-            let is_cause = |_: &_| command::fails_only_by(&self.cache.headline(self.world, run), t.id.0);
+            let is_cause = |_: &_| command::opens_at_failure(&self.cache.headline(self.world, run), t.id.0);
             failing.filter(is_cause).map_or(Phase::Client, |report| report.phase)
         });
         Some(Path {

@@ -8,7 +8,7 @@ use protocol::explanation::{
     Endpoint, Explanation, Found, MemberReport, MessageKind, PhaseReport, PhaseState, ReadFrom, Summary,
 };
 use protocol::query::network::Network;
-use protocol::query::{Cluster, Member, Path, Pipeline, RaftRole, Standing, Steps};
+use protocol::query::{Cluster, Member, Path, Pipeline, RaftRole, Standing};
 use trace::{Phase, Stage};
 
 use crate::components::member::{MemberLook, MemberState};
@@ -118,11 +118,8 @@ impl Diagram {
 
     /// Returns the diagram of a command that has ended, and has no request to draw.
     pub fn without_request(command: &CommandExplanation, cluster: &Cluster, kms: bool) -> Diagram {
-        let pipeline = if command.is_direct() { Pipeline::EtcdWrite } else { Pipeline::Write };
-        let path = Path { steps: Steps { pipeline, ..Steps::default() }, ..Path::default() };
-        let mut diagram = Diagram::of(&path, cluster, Cursor::default(), kms);
-        let is_unknown =
-            command.rows.iter().any(|row| matches!(row.result, RowResult::Evicted | RowResult::Untraced));
+        let mut diagram = Diagram::of(&Path::default(), cluster, Cursor::default(), kms);
+        let is_unknown = command.rows.iter().any(|row| row.result == RowResult::Evicted);
         let state = if is_unknown { PhaseState::Undecided } else { PhaseState::Unused };
         diagram.stops.iter_mut().for_each(|phase| (phase.state, phase.report.state) = (state, state));
         diagram

@@ -5,5 +5,6 @@ pub mod example;
 pub mod following;
 pub mod motion;
 pub mod picture;
+pub mod reach;
 pub mod stages;
 pub mod token;

@@ -41,7 +41,7 @@ impl Scene {
     }
 
     /// Runs each line, checks its commands, and prints the one that the page shows.
-    fn commands(&mut self, lines: &[&str]) -> String {
+    pub(super) fn commands(&mut self, lines: &[&str]) -> String {
         let mut out = String::new();
         for line in lines {
             let output = self.page.enter(1, line);
@@ -52,7 +52,7 @@ impl Scene {
         out
     }
 
-    fn describe_command(&mut self) -> String {
+    pub(super) fn describe_command(&mut self) -> String {
         let (e, t) = (self.shown(30), T(Lang::En));
         let opening =
             e.selection.and_then(|trace| self.page.path(Some(trace)).opening).unwrap_or(Phase::Client);
@@ -69,6 +69,10 @@ impl Scene {
                 row.line.as_ref().map(|at| format!(" [{}:{}]", at.path.as_deref().unwrap_or("-"), at.line));
             writeln!(out, "    {:<26} {requests:<24} {result}{}", row.title, line.unwrap_or_default())
                 .unwrap();
+        }
+        for (call, member) in e.calls.iter().flat_map(|call| call.members.iter().map(move |m| (call, m))) {
+            let arrow = if member.delivery.is_some() { "->" } else { "  " };
+            writeln!(out, "  {arrow} {}: {}", member.name, i18n::call::label(t, call, member)).unwrap();
         }
         out + "\n"
     }

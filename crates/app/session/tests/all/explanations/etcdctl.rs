@@ -97,10 +97,3 @@ fn etcdctl_without_a_connection() {
 fn etcdctl_put_of_a_value_that_the_api_server_cannot_read() {
     assert_explains!(scene().show("etcdctl put /registry/configmaps/default/z junk"));
 }
-
-#[test]
-fn etcdctl_endpoint_health_with_a_stopped_member() {
-    let mut scene = scene();
-    scene.crash("m3");
-    assert_explains!(scene.show("etcdctl endpoint health --cluster"));
-}
