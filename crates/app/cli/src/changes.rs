@@ -28,7 +28,7 @@ pub fn lines(world: &World) -> String {
     let journal = world.sim().journal().records();
     let mut out = String::new();
     for change in journal.replaced().iter().chain(journal.changes()) {
-        let Some(r#type) = effect_name(change.effect) else { continue };
+        let Some(r#type) = effect_name(&change.effect) else { continue };
         let line = Line {
             revision: change.revision,
             key: String::from_utf8_lossy(&change.subject.key),

@@ -1,5 +1,6 @@
 //! The words of "What works now".
 
+use crate::changes::title;
 use crate::{Msg, T, msg, say};
 use protocol::query::Process;
 use protocol::query::availability::{
@@ -22,6 +23,9 @@ pub fn works(verdict: &Verdict) -> Msg {
     match verdict.works {
         Works::No if verdict.reason == Reason::NoSpace => msg::WORKS_DELETIONS,
         Works::Yes => msg::WORKS_YES,
+        _ if matches!(verdict.reason, Reason::PodsRefused { .. } | Reason::PodsAwaitRetry(_)) => {
+            msg::WORKS_PARTLY
+        }
         Works::Uncertain => msg::WORKS_UNCERTAIN,
         Works::No => msg::WORKS_NO,
     }
@@ -79,6 +83,13 @@ pub fn reason(t: T, reason: &Reason) -> String {
         Reason::Starting(process) => say!(t, msg::WORKS_WHY_STARTING, process),
         Reason::NotWatching(process) => say!(t, msg::WORKS_WHY_NOT_WATCHING, process),
         Reason::NoNodes => t.s(msg::WORKS_WHY_NO_NODES).into(),
+        Reason::PodsRefused { owner, message } => {
+            say!(t, msg::WORKS_WHY_PODS_REFUSED, object = title(owner, &owner.name), message)
+        }
+        Reason::PodsAwaitRetry(owner) => {
+            let refused = say!(t, msg::WORKS_WHY_PODS_WERE_REFUSED, object = title(owner, &owner.name));
+            t.join(&[&refused, t.s(msg::CHANGES_STORED_AWAITS_RETRY)])
+        }
     }
 }
 

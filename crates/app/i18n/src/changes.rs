@@ -2,9 +2,9 @@
 
 use protocol::explanation::Comparison;
 use protocol::explanation::changes::{
-    Changes, Detail, Gap, Health, Mark, Outcome, Row, Scope, State, Target, Totals, Verb, Write,
+    Changes, Detail, Gap, Health, Mark, Outcome, Row, Scope, Shape, State, Target, Totals, Verb, Write,
 };
-use trace::Origin;
+use trace::{Obstacle, Origin};
 
 use crate::headline::{Headline, Tone};
 use crate::outcome::shorten;
@@ -14,7 +14,7 @@ fn count(t: T, key: Msg<vars::N>, n: usize) -> String {
     say!(t, key, n = num(n as u64))
 }
 
-fn title(target: &Target, name: &str) -> String {
+pub(crate) fn title(target: &Target, name: &str) -> String {
     format!("{} {}", target.kind, shorten(name)).trim_start().to_owned()
 }
 
@@ -29,7 +29,12 @@ pub fn brief(t: T, write: &Write) -> String {
 }
 
 fn sentence(t: T, write: &Write, name: &str) -> String {
+    let (writer, object) = (&write.writer, title(&write.target, name));
     let key = match write.verb {
+        Verb::Refused if let Some(kind) = &write.child => {
+            return say!(t, msg::CHANGES_VERB_REFUSED_CHILD, writer, kind, object);
+        }
+        Verb::Refused => msg::CHANGES_VERB_REFUSED,
         Verb::Created => msg::CHANGES_VERB_CREATED,
         Verb::Updated => msg::CHANGES_VERB_UPDATED,
         Verb::UpdatedStatus => msg::CHANGES_VERB_STATUS,
@@ -40,7 +45,7 @@ fn sentence(t: T, write: &Write, name: &str) -> String {
         Verb::Expired => msg::CHANGES_VERB_EXPIRED,
         Verb::Rejected | Verb::Retried => msg::CHANGES_VERB_CONFLICT,
     };
-    say!(t, key, writer = write.writer, object = title(&write.target, name))
+    say!(t, key, writer, object)
 }
 
 /// Like [`write()`], with what the difference adds: the node, or the changed fields.
@@ -50,6 +55,7 @@ pub fn headline(t: T, detail: &Detail) -> String {
         (_, Verb::Updated | Verb::Scaled, fields @ ([_] | [_, _])) => {
             (msg::CHANGES_VERB_CHANGED, t.list(fields))
         }
+        (_, Verb::Refused, _) => return brief(t, &detail.write),
         _ => return write(t, &detail.write),
     };
     say!(
@@ -63,7 +69,11 @@ pub fn headline(t: T, detail: &Detail) -> String {
 
 /// Names a write by its revision. An attempt has none.
 pub fn label(t: T, write: &Write) -> String {
-    if write.verb.is_conflict() { t.s(msg::CHANGES_ATTEMPT).into() } else { revision(t, write.revision) }
+    match write.verb {
+        Verb::Refused => t.s(msg::CHANGES_REFUSED).into(),
+        verb if verb.is_attempt() => t.s(msg::CHANGES_ATTEMPT).into(),
+        _ => revision(t, write.revision),
+    }
 }
 
 /// Names a revision.
@@ -74,6 +84,10 @@ pub fn revision(t: T, revision: i64) -> String {
 /// Says what a write stored, or why it stored nothing.
 pub fn stored(t: T, detail: &Detail) -> String {
     match (detail.stored, detail.write.verb) {
+        _ if let Some(refusal) = &detail.refusal => {
+            let retry = if refusal.awaits_retry { t.s(msg::CHANGES_STORED_AWAITS_RETRY) } else { "" };
+            t.join(&[&count(t, msg::CHANGES_STORED_REFUSED, refusal.attempts), retry])
+        }
         (Some((1, size)), _) => say!(t, msg::CHANGES_STORED_FIRST, n = num(size)),
         (Some((version, size)), _) => {
             say!(t, msg::CHANGES_STORED_AGAIN, version, n = num(size))
@@ -151,6 +165,17 @@ pub fn summary(t: T, changes: &Changes) -> Option<Headline> {
                 state = state(t, now)
             )
         }
+        Some(Outcome::Refused(_, Some(kind))) => {
+            say!(
+                t,
+                msg::CHANGES_OUTCOME_REFUSED_CHILD,
+                kind = if t.0 == Lang::En { plural(kind) } else { kind.clone() }
+            )
+        }
+        Some(Outcome::Refused(target, None)) => {
+            say!(t, msg::CHANGES_OUTCOME_REFUSED, object = title(target, &target.short_name))
+        }
+        Some(Outcome::Unschedulable(n)) => count(t, msg::CHANGES_OUTCOME_UNSCHEDULABLE, *n),
         None if totals.own > 0 && totals.caused == 0 => t.s(msg::CHANGES_OUTCOME_NOTHING).into(),
         None => String::new(),
     };
@@ -180,6 +205,14 @@ fn state(t: T, state: &State) -> String {
         State::Unobserved => msg::CHANGES_STATE_UNOBSERVED,
         State::Endpoints(true) => msg::CHANGES_STATE_ENDPOINTS,
         State::Endpoints(false) => msg::CHANGES_STATE_NO_ENDPOINTS,
+        State::Refused(Obstacle::Quota) => msg::CHANGES_STATE_REFUSED_QUOTA,
+        State::Refused(Obstacle::Webhook) => msg::CHANGES_STATE_REFUSED_WEBHOOK,
+        State::Refused(Obstacle::LimitRange | Obstacle::PodSecurity | Obstacle::Policy) => {
+            msg::CHANGES_STATE_REFUSED_POLICY
+        }
+        State::Refused(Obstacle::NoSpace) => return "NOSPACE".into(),
+        State::Refused(Obstacle::ServiceAccount | Obstacle::Other) => msg::CHANGES_SHAPE_REFUSED,
+        State::AwaitsRetry => msg::CHANGES_STATE_AWAITS_RETRY,
     };
     t.s(key).into()
 }
@@ -220,7 +253,8 @@ fn plural(kind: &str) -> String {
 /// Says what a mark holds.
 pub fn mark(t: T, mark: &Mark) -> String {
     let first = format!("{}: {}", label(t, &mark.write), write(t, &mark.write));
-    if mark.count > 1 { say!(t, msg::CHANGES_MERGED, n = num(mark.count as u64), first) } else { first }
+    let key = if mark.shape == Shape::Refused { msg::CHANGES_MERGED_REFUSED } else { msg::CHANGES_MERGED };
+    if mark.count > 1 { say!(t, key, n = num(mark.count as u64), first) } else { first }
 }
 
 /// Says where the records begin, and why.

@@ -35,13 +35,13 @@ impl Changes {
     }
 }
 
-/// Returns an element of the list; `None` for an attempt that lost a conflict.
+/// Returns an element of the list; `None` for an attempt that wrote nothing.
 pub fn value(change: &Change) -> Option<Value> {
     let causes = change.cause.triggers().iter().map(|trigger| Value::Int(trigger.revision));
     Some(Value::map([
         ("revision", Value::Int(change.revision)),
         ("key", String::from_utf8_lossy(&change.subject.key).as_ref().into()),
-        ("type", explain::views::changes::effect_name(change.effect)?.into()),
+        ("type", explain::views::changes::effect_name(&change.effect)?.into()),
         ("writer", (*change.writer.name).into()),
         ("origin", change.cause.origin().name().into()),
         ("causes", Value::list(causes)),

@@ -84,7 +84,7 @@ fn span(
     write!(out, "]}}")
 }
 
-/// Returns the traced causes of each request that wrote, or lost a conflict.
+/// Returns the traced causes of each request that wrote, lost a conflict, or was the first to be refused.
 fn causes(sim: &Sim) -> IndexMap<TraceId, Vec<(Trigger, Ctx)>> {
     let journal = sim.journal().records();
     let (mut revisions, mut causes) = (IndexMap::<i64, _>::new(), IndexMap::new());

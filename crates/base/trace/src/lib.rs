@@ -18,6 +18,7 @@ mod envelope;
 mod key;
 mod modifies;
 mod note;
+mod obstacle;
 mod origin;
 mod phase;
 mod read;
@@ -36,6 +37,7 @@ pub use envelope::EnvelopeKeys;
 pub use key::KeyParts;
 pub use modifies::Modifies;
 pub use note::{DryRun, FileLine, Finding, InputFault, Negative, Note, ObjectRef, ObjectResult, Turn};
+pub use obstacle::Obstacle;
 pub use origin::Origin;
 pub use phase::Phase;
 pub use read::{

@@ -6,6 +6,7 @@ use crate::outcome::is_marked;
 use explain::Context;
 use i18n::headline::Headline;
 use i18n::{Lang, T, changes as words};
+use protocol::explanation::Outcome;
 use protocol::explanation::changes::{Changes, Focus, Scope, Selection, Space, Verb};
 use sim::Origin;
 use sim::journal::{Change, Effect, Records};
@@ -27,7 +28,8 @@ pub fn check(context: Context, history: &History) -> Checked {
     let journal = &*context.sim.journal().records();
     for change in journal.changes() {
         let verdict = causes(context, history, journal, change, &mut checked.deliveries)
-            .and_then(|()| deletion_mark(history, change));
+            .and_then(|()| deletion_mark(history, change))
+            .and_then(|()| refusal(context, change));
         let write = || words::write(T::default(), &explain::views::changes::describe(change));
         checked.violations.extend(verdict.err().map(|e| format!("{e} | {}: {}", change.revision, write())));
     }
@@ -69,6 +71,16 @@ fn deletion_mark(history: &History, change: &Change) -> Verdict {
         .filter_map(|row| inspect::decode::object_json(&row.kv.value).ok().flatten())
         .collect();
     ensure!(objects.is_empty() || objects.iter().any(is_marked), "it was stored without a deletionTimestamp");
+    Ok(())
+}
+
+/// Checks that the explanation of a refusal's latest request agrees that it failed and stored nothing.
+fn refusal(context: Context, change: &Change) -> Verdict {
+    let trace =
+        change.refusal().and_then(|refusal| context.sim.trace().get(refusal.response.borrow().ctx.trace));
+    let Some((t, world)) = trace.zip(context.world()) else { return Ok(()) };
+    let outcome = explain::request(world, &t).outcome;
+    ensure!(matches!(outcome, Outcome::Failed(_) | Outcome::Invalid(_)), "its request is {outcome:?}");
     Ok(())
 }
 

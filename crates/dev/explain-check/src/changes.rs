@@ -2,7 +2,7 @@
 
 use crate::Verdict;
 use cluster::World;
-use protocol::explanation::changes::{Changes, Figure, Objects, Row, Scope, Space, State};
+use protocol::explanation::changes::{Changes, Figure, Objects, Row, Scope, Shape, Space, State};
 use sim::journal::{Change, Records};
 use std::collections::BTreeSet;
 
@@ -37,11 +37,14 @@ pub fn check(world: &World, changes: &Changes, figure: &Figure, space: Space) ->
     let mut ends = vec![0; figure.rows.len()];
     for (index, mark) in figure.marks.iter().enumerate() {
         let (write, row) = (&mark.write, &figure.rows[mark.row]);
-        ensure!(mark.count == count_revisions(held(index)), "the mark of {write:?} has another count");
+        let is_refused = mark.shape == Shape::Refused;
         ensure!(
-            !mark.has_icon || held(index).all(|c| *c.writer.name == write.writer),
-            "{write:?}: another's icon"
+            held(index).all(|c| c.refusal().is_some() == is_refused),
+            "{write:?}: a refusal among writes"
         );
+        ensure!(is_refused || mark.count == count_revisions(held(index)), "{write:?} has another count");
+        let is_writers = held(index).all(|c| *c.writer.name == write.writer);
+        ensure!(is_refused || !mark.has_icon || is_writers, "{write:?}: another's icon");
         ensure!(mark.x >= ends[mark.row] + mark.width / 2, "the mark of {write:?} overlaps another");
         ends[mark.row] = mark.x + mark.width / 2;
         ensure!(ends[mark.row] <= space.width, "the mark of {write:?} is clipped");
@@ -73,7 +76,7 @@ fn state(world: &World, key: &[u8], Row { state, objects, .. }: &Row) -> Verdict
     let count =
         |paths: &[&'static str]| paths.iter().find_map(|path| field(*path)?.as_int()).unwrap_or(0) as u64;
     let agrees = match (state, &value) {
-        (State::Unknown, _) => true,
+        (State::Unknown | State::Refused(_) | State::AwaitsRetry, _) => true,
         (State::Deleted, value) => *value == Some(None),
         (_, None | Some(None)) => false,
         (State::Stored | State::Endpoints(_), _) => true,

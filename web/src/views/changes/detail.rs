@@ -33,7 +33,7 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
     let suggests = ui.parts.offers(Tool::Suggestions);
     let step = detail.trace.filter(|_| suggests).map(|trace| {
         let ui = ui.clone();
-        let key = if write.verb.is_conflict() { msg::CHANGES_STEP_ATTEMPT } else { msg::CHANGES_STEP };
+        let key = if write.verb.is_attempt() { msg::CHANGES_STEP_ATTEMPT } else { msg::CHANGES_STEP };
         html! {
             <button
                 class="button small"
@@ -62,8 +62,9 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
     let rows = use_size(&body).filter(|size| size.width >= 600).map_or(0, |size| size.height / DIFF_LINE - 3);
     let rows = rows.clamp(5, 14) as usize;
     let effects = detail.effects.iter().map(|effect| link(ui, effect));
+    let class = classes!("detail-panel", "write-panel", detail.refusal.is_some().then_some("failed"));
     html! {
-        <section class="detail-panel write-panel" aria-labelledby="write-title">
+        <section {class} aria-labelledby="write-title">
             <header>
                 { sign(&write.writer, None, None) }
                 <h2 id="write-title" data-part={Item::Write(write.id).name()} aria-live="polite">
@@ -75,6 +76,7 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
                 { step }
             </header>
             <div class="write-body" ref={body} tabindex="0" role="group" aria-labelledby="write-title">
+                { problem(t, detail) }
                 <dl key={format!("facts-{}", write.id)} data-part={Part::Causes.name()} data-part-rows="2">
                     <dt>{ t.s(msg::CHANGES_BECAUSE) }</dt>
                     <dd>
@@ -86,7 +88,7 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
                         if let Some(line) = &detail.command { { " " }<code lang="en">{ line }</code> }
                         { first_few(t, causes.collect(), detail.more_causes) }
                     </dd>
-                    if !write.verb.is_conflict() {
+                    if !write.verb.is_attempt() {
                         <dt>{ t.s(msg::CHANGES_LED) }</dt>
                         <dd>
                             if !detail.unread_by.is_empty() {
@@ -127,7 +129,7 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
                     <p class={detail.comparison.is_some().then_some("label")}>
                         { words::stored(t, detail) }
                         { " " }
-                        if suggests {
+                        if suggests && detail.refusal.is_none() {
                             <button class="link" data-do="open-history" onclick={history}>
                                 { t.s(if can_restore { msg::CHANGES_RESTORE } else { msg::CHANGES_HISTORY }) }
                             </button>
@@ -137,6 +139,18 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
             </div>
         </section>
     }
+}
+
+/// Renders the API server's message for a refusal, or else the scheduler's for a Pod that it cannot place.
+fn problem(t: T, detail: &Detail) -> Option<Html> {
+    let response = detail.refusal.as_ref().map(|refusal| &refusal.response);
+    let message = response.or(detail.unschedulable.as_ref())?;
+    Some(html! {
+        <p class="err">
+            if response.is_none() { { t.s(msg::CHANGES_UNSCHEDULABLE) }{ " " } }
+            <code lang="en">{ message }</code>
+        </p>
+    })
 }
 
 /// Renders the first three entries, and folds the others. `unnamed` more exist.

@@ -55,7 +55,7 @@ pub fn write_figure(Props { ui, selection, is_shared, size }: &Props) -> Html {
                 <span>{ t.s(msg::CHANGES_NOW) }</span>
             </div>
             for index in 0..rows { { lane(ui, &figure, index) } }
-            <svg aria-hidden="true">{ for figure.arrows.iter().map(|a| arrow(&centres, a)) }</svg>
+            <svg aria-hidden="true">{ for figure.arrows.iter().map(|a| arrow(&figure, &centres, a)) }</svg>
             { legend(&figure) }
         </div>
     }
@@ -67,6 +67,7 @@ fn shape(shape: Shape) -> Option<(&'static str, i18n::Msg)> {
         Shape::Created => Some(("created", msg::CHANGES_SHAPE_CREATED)),
         Shape::Deleted => Some(("deleted", msg::CHANGES_SHAPE_DELETED)),
         Shape::Lost => Some(("lost", msg::CHANGES_SHAPE_LOST)),
+        Shape::Refused => Some(("refused", msg::CHANGES_SHAPE_REFUSED)),
         Shape::Updated => None,
     }
 }
@@ -74,7 +75,8 @@ fn shape(shape: Shape) -> Option<(&'static str, i18n::Msg)> {
 /// The first and the last revision, and between them what the shapes mean.
 fn axis(t: T, Figure { marks, revisions: (first, last), .. }: &Figure) -> Html {
     let is_drawn = |wanted: &Shape| marks.iter().any(|mark| mark.has_icon && mark.shape == *wanted);
-    let shapes = [Shape::Created, Shape::Deleted, Shape::Lost].into_iter().filter(is_drawn).filter_map(shape);
+    let shapes = [Shape::Created, Shape::Deleted, Shape::Lost, Shape::Refused];
+    let shapes = shapes.into_iter().filter(is_drawn).filter_map(shape);
     let end = marks.last().map_or(0, |mark| mark.x + mark.width / 2);
     html! {
         <span class="lane-axis" style={format!("--end:{end}px")}>
@@ -163,7 +165,9 @@ fn write(ui: &Ui, mark: &Mark, selected: Option<usize>) -> Html {
             tabindex={if selected.is_some() { "0" } else { "-1" }}
             onclick={changes::on_click(ui, ChangesAction::Select(next))}
         >
-            if mark.has_icon {
+            if mark.shape == Shape::Refused {
+                <span class="writer refused">{ icon(Icon::X) }{ count }</span>
+            } else if mark.has_icon {
                 { sign(&mark.write.writer, shape, count) }
             } else {
                 <span class={classes!("writer", "plain", shape, count.is_some().then_some("several"))} />
@@ -172,8 +176,10 @@ fn write(ui: &Ui, mark: &Mark, selected: Option<usize>) -> Html {
     }
 }
 
-fn arrow(centres: &[Point], arrow: &Arrow) -> Html {
-    let curve = Curve::between(centres[arrow.from], centres[arrow.to], centres, 0.0);
+fn arrow(figure: &Figure, centres: &[Point], arrow: &Arrow) -> Html {
+    // A mark with a count is wider, and would cover the arrowhead.
+    let ((x, y), excess) = (centres[arrow.to], figure.marks[arrow.to].width - Mark::WIDTH);
+    let curve = Curve::between(centres[arrow.from], (x - f64::from(excess) / 2.0, y), centres, 0.0);
     let (Curve { start: (sx, sy), control: (cx, cy), end: (ex, ey) }, angle) = (curve, curve.heading());
     html! {
         <g class={if arrow.is_effect { "effect" } else { "cause" }}>
@@ -189,7 +195,7 @@ fn arrow(centres: &[Point], arrow: &Arrow) -> Html {
 /// Names the writers whose icons are drawn, in the order of their first writes.
 fn legend(figure: &Figure) -> Html {
     let mut writers: Vec<&str> = Vec::new();
-    for mark in figure.marks.iter().filter(|mark| mark.has_icon) {
+    for mark in figure.marks.iter().filter(|mark| mark.has_icon && mark.shape != Shape::Refused) {
         if !writers.contains(&&*mark.write.writer) {
             writers.push(&mark.write.writer);
         }

@@ -41,7 +41,7 @@ pub fn table(Props { ui, changes, height }: &Props) -> Html {
                         aria-label={i18n::changes::label(t, write)}
                         aria-pressed={on.to_string()}
                     >
-                        if write.verb.is_conflict() { { "–" } } else { { write.revision } }
+                        if write.verb.is_attempt() { { "–" } } else { { write.revision } }
                     </button>
                 </td>
                 <td class="what">{ i18n::changes::brief(t, write) }</td>

@@ -22,7 +22,7 @@ pub(super) fn add(world: &World, rows: &mut [Row]) {
     let (mut origins, mut leaving) = (IndexMap::new(), IndexMap::<_, usize>::new());
     let (mut main_writes, mut others) = (vec![None; rows.len()], vec![0; rows.len()]);
     for change in later.filter(|change| change.is_write()) {
-        match (change.effect, leaving.get(&change.subject.key).copied()) {
+        match (&change.effect, leaving.get(&change.subject.key).copied()) {
             (Effect::Delete, Some(row)) if rows[row].kind == RowKind::Marked => {
                 (rows[row].kind, rows[row].since.removed_at) = (RowKind::Deleted, Some(change.revision));
             }

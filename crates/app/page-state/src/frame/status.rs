@@ -65,6 +65,7 @@ pub fn status(t: T, s: &Session) -> (Health, String) {
 /// Names what matters most: failing writes, then a process that is down, then anything else.
 fn problem(t: T, cluster: &Cluster) -> Option<(Health, String)> {
     let writes = cluster.availability.of(Capability::Writes)?;
+    let first_failure = cluster.availability.failures().next().map(|verdict| &verdict.reason);
     let down: Vec<_> = cluster.processes.iter().filter(|p| !p.alive || p.paused).collect();
     let (health, text) = match (writes.works, &writes.reason, down.as_slice()) {
         (_, Reason::NoQuorum { .. }, _) => (Health::Failure, msg::STATUS_NO_QUORUM),
@@ -78,6 +79,12 @@ fn problem(t: T, cluster: &Cluster) -> Option<(Health, String)> {
             return Some((Health::Failure, say!(t, msg::STATUS_SEVERAL_DOWN, n = down.len())));
         }
         (Works::Uncertain, ..) => (Health::Attention, msg::STATUS_WRITES_MAY_FAIL),
+        _ if let Some(Reason::PodsRefused { .. }) = first_failure => {
+            (Health::Attention, msg::STATUS_PODS_REFUSED)
+        }
+        _ if let Some(Reason::PodsAwaitRetry(_)) = first_failure => {
+            (Health::Attention, msg::STATUS_PODS_AWAIT_RETRY)
+        }
         _ if cluster.availability.is_degraded() => (Health::Attention, msg::WORKS_DEGRADED),
         _ if cluster.links.iter().any(|link| link.cut) => (Health::Attention, msg::STATUS_LINK_CUT),
         _ if cluster
@@ -155,8 +162,13 @@ mod tests {
         let mut cluster = (*s.cluster).clone();
         let stale = Verdict { works: Works::Yes, reason: Reason::StaleCache, wait: None };
         cluster.availability.rows.push((Capability::CachedReads, stale));
-        s.cluster = Ptr::new(cluster);
+        s.cluster = Ptr::new(cluster.clone());
         assert_eq!(status(T::default(), &s), (Health::Attention, "Cache may be stale".into()));
+        let reason = Reason::PodsRefused { owner: Default::default(), message: String::new() };
+        let refused = Verdict { works: Works::Uncertain, reason, wait: None };
+        cluster.availability.rows.push((Capability::Controllers, refused));
+        s.cluster = Ptr::new(cluster);
+        assert_eq!(status(T::default(), &s), (Health::Attention, "Pods cannot be created".into()));
         s.cluster = Ptr::default();
         assert_eq!(status(T::default(), &s), (Health::Unknown, "Running".into()));
         s.notices.unresponsive = Some(Unresponsive { kind: s.kind, has_unstored_work: false });

@@ -1,5 +1,6 @@
 //! What works now, and why: the model behind the first section of the Cluster panel.
 
+use crate::explanation::changes::Target;
 use serde::{Deserialize, Serialize};
 
 /// What a user can expect of the cluster, if nothing changes.
@@ -172,6 +173,13 @@ pub enum Reason {
     NotWatching(String),
     /// Every node is tainted or cordoned, or there is none.
     NoNodes,
+    /// The API server refuses the Pods of this `owner`, with this `message`.
+    PodsRefused {
+        owner: Target,
+        message: String,
+    },
+    /// It has refused the Pods of this owner, whose controller has not tried since the obstacle changed.
+    PodsAwaitRetry(Target),
 }
 
 /// A timer that is running.

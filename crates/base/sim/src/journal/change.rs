@@ -1,8 +1,9 @@
 //! One entry of the journal.
 
+use super::Refusal;
 use crate::{Cause, Ctx, Time, Writer};
 use bytes::Bytes;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use trace::Request;
 
@@ -20,16 +21,19 @@ pub struct ObjectName {
 }
 
 /// An etcd key. All changes of the key share it.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Subject {
     /// The key.
     pub key: Bytes,
     /// `None` unless an API server has written the key.
     pub object: RefCell<Option<ObjectName>>,
+    /// The IDs of its latest put and of its latest deletion; 0 for none.
+    pub(super) written: Cell<u64>,
+    pub(super) deleted: Cell<u64>,
 }
 
 /// What happened to a key.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
     /// A value was stored.
     Put {
@@ -45,6 +49,8 @@ pub enum Effect {
         /// Whether the API server tried again. If not, it responded with 409.
         retried: bool,
     },
+    /// Nothing was written, because the API server refused a component's request.
+    Refused(Rc<Refusal>),
 }
 
 /// The request during which a change was made.
@@ -60,12 +66,12 @@ pub struct TracedRequest {
     pub is_update: bool,
 }
 
-/// A change of one key, or an attempt that lost a conflict.
+/// A change of one key, or an attempt that wrote nothing.
 #[derive(Clone, Debug)]
 pub struct Change {
     /// Increases from 1.
     pub id: u64,
-    /// The revision that holds it. For a conflict, the newest revision at that time.
+    /// The revision that holds it. For an attempt, the newest revision at that time.
     pub revision: i64,
     /// When the first member applied it.
     pub time: Time,
@@ -86,7 +92,12 @@ pub struct Change {
 impl Change {
     /// Reports whether it changed the key.
     pub fn is_write(&self) -> bool {
-        !matches!(self.effect, Effect::Conflict { .. })
+        matches!(self.effect, Effect::Put { .. } | Effect::Delete)
+    }
+
+    /// Returns the attempts that it stands for, if the API server refused them.
+    pub fn refusal(&self) -> Option<&Rc<Refusal>> {
+        if let Effect::Refused(refusal) = &self.effect { Some(refusal) } else { None }
     }
 
     /// Returns a span of the request's trace, which may have been evicted.

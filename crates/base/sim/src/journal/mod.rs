@@ -8,10 +8,12 @@
 //! Memory is bounded: of periodic writes only the latest are kept, so an idle cluster does not grow.
 
 mod change;
+mod refusal;
 #[cfg(test)]
 mod tests;
 
 pub use change::{Change, Effect, ObjectName, Subject, TracedRequest};
+pub use refusal::{ErrorResponse, Refusal};
 
 use crate::history::{Histories, Position};
 use crate::{Attribution, Cause, Command, Ctx, Detail, Sim, Trigger};
@@ -62,6 +64,10 @@ pub struct Records {
     changes: VecDeque<Change>,
     /// Those of earlier histories, if memory is unbounded.
     replaced: Vec<Change>,
+    /// Copies of the `changes` that were refused.
+    refusals: Vec<Change>,
+    /// The number of refused requests.
+    refused: usize,
     subjects: IndexMap<Bytes, Rc<Subject>>,
     /// By request ID, each with its sequence number.
     proposals: IndexMap<u64, (u64, Attribution)>,
@@ -128,7 +134,7 @@ impl Records {
     /// Returns a value that differs whenever the contents do.
     pub fn version(&self) -> (u64, usize, Option<u64>) {
         let attempts = self.commands.iter().filter(|command| command.tried_to_write.get()).count();
-        (self.last_id, attempts, self.commands.back().map(|command| command.id))
+        (self.last_id, attempts + self.refused, self.commands.back().map(|command| command.id))
     }
 
     fn subject(&mut self, key: &[u8]) -> Rc<Subject> {
@@ -136,7 +142,7 @@ impl Records {
             return subject.clone();
         }
         // A slice of the entry would keep its value alive.
-        let subject = Rc::new(Subject { key: Bytes::copy_from_slice(key), object: None.into() });
+        let subject = Rc::new(Subject { key: Bytes::copy_from_slice(key), ..Subject::default() });
         self.subjects.insert(subject.key.clone(), subject.clone());
         subject
     }
@@ -177,6 +183,7 @@ impl Records {
             let replaced = core::mem::take(&mut self.changes);
             self.replaced.extend(replaced.into_iter().filter(|_| self.unbounded));
             self.commands.clear();
+            self.refusals.clear();
             (self.epoch, self.periodic, self.gap) = (self.epoch + 1, 0, Some((Gap::Restore, before + 1)));
         }
     }
@@ -200,6 +207,7 @@ impl Records {
             return;
         }
         self.periodic = self.changes.iter().filter(|change| is_periodic(change)).count();
+        self.refusals.retain(|refused| self.changes.binary_search_by_key(&refused.id, |c| c.id).is_ok());
         self.subjects.retain(|_, subject| Rc::strong_count(subject) > 1);
     }
 }
@@ -279,6 +287,14 @@ impl<'a> Journal<'a> {
         self.update(|records| self.record(records, self.0.attribution(), ctx, vec![row]));
     }
 
+    /// Asks the recorder to keep the trace of a request that follows from these commands.
+    fn keep_trace(self, records: &Records, ctx: Option<Ctx>, commands: &[u64]) {
+        if let (Some(ctx), Some(command), Some(oldest)) = (ctx, commands.last(), records.writing.iter().min())
+        {
+            self.0.trace().keep(ctx.trace, *command, *oldest);
+        }
+    }
+
     fn record(self, records: &mut Records, attribution: Attribution, ctx: Option<Ctx>, rows: Vec<Row>) {
         let Attribution { writer: Some(writer), cause, .. } = attribution else { return };
         let (recorder, epoch, revision) = (self.0.trace(), records.epoch, records.position.revision);
@@ -301,34 +317,29 @@ impl<'a> Journal<'a> {
             records.list(command);
         }
         for Row { key, effect, previous } in rows {
-            let cause = match (cause.origin(), effect) {
+            let cause = match (cause.origin(), &effect) {
                 (Origin::Lease, _) => {
                     Cause::from_trigger(epoch, Trigger { revision: previous, origin: Origin::Lease })
                 }
-                (_, Effect::Conflict { .. }) => cause.clone().before(epoch, revision + 1),
+                (_, Effect::Conflict { .. } | Effect::Refused(_)) => {
+                    cause.clone().before(epoch, revision + 1)
+                }
                 _ => cause.clone().before(epoch, revision),
             };
             let commands = records.commands_of(&cause);
-            if let (Some(ctx), Some(command), Some(oldest)) =
-                (ctx, commands.last(), records.writing.iter().min())
-            {
-                recorder.keep(ctx.trace, *command, *oldest);
-            }
+            self.keep_trace(records, ctx, &commands);
             records.last_id += 1;
             records.periodic += usize::from(cause.origin() == Origin::Periodic);
             let (id, time, subject) = (records.last_id, self.0.now(), records.subject(&key));
             let (writer, request) = (writer.clone(), request.clone());
-            records.changes.push_back(Change {
-                id,
-                revision,
-                time,
-                subject,
-                effect,
-                writer,
-                cause,
-                commands,
-                request,
-            });
+            let change = Change { id, revision, time, subject, effect, writer, cause, commands, request };
+            match change.effect {
+                Effect::Put { .. } => change.subject.written.set(id),
+                Effect::Delete => change.subject.deleted.set(id),
+                Effect::Conflict { .. } => {}
+                Effect::Refused(_) => records.refusals.push(change.clone()),
+            }
+            records.changes.push_back(change);
         }
         records.enforce_limits();
     }

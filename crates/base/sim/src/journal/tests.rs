@@ -14,7 +14,7 @@ fn put_traced(sim: &Sim, revision: i64, key: &'static str, cause: Cause, ctx: Op
     // The second call is that of another member.
     for _ in 0..2 {
         sim.journal().apply(id, Position { revision, ..Position::default() }, || {
-            vec![Row { key: key.into(), effect, previous: 0 }]
+            vec![Row { key: key.into(), effect: effect.clone(), previous: 0 }]
         });
     }
 }

@@ -1,7 +1,7 @@
 //! The filters that every request passes through, outermost first (`DefaultBuildHandlerChain`).
 
 use super::impersonation::impersonate;
-use super::{ApiServer, nonresource, routes};
+use super::{ApiServer, nonresource, refusal, routes};
 use crate::authentication::User;
 use crate::authorization::{self, Action};
 use crate::endpoints::{Call, Reply, discovery, handlers, negotiation, response};
@@ -121,6 +121,9 @@ pub(super) async fn handle(
     let mut reply = match reply {
         Ok(reply) => reply,
         Err(e) => {
+            if mutating {
+                refusal::record(&call, &e);
+            }
             let output = negotiation::output(&call.req, &call.query, negotiation::Content::Error, "get").ok();
             let span = env.stage(Some(ctx), Stage::Response).await;
             span.record(|| response::error_attribute(&e));

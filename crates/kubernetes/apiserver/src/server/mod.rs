@@ -6,6 +6,7 @@ mod handler_chain;
 mod impersonation;
 mod metrics;
 mod nonresource;
+mod refusal;
 mod routes;
 mod shutdown;
 

@@ -31,6 +31,7 @@ pub fn describe(change: &Change) -> Write {
     let verb = match change.effect {
         Effect::Conflict { retried: true } => Verb::Retried,
         Effect::Conflict { retried: false } => Verb::Rejected,
+        Effect::Refused(_) => Verb::Refused,
         Effect::Delete if change.cause.origin() == Origin::Lease => Verb::Expired,
         Effect::Delete => Verb::Deleted,
         Effect::Put { version: 1, .. } => Verb::Created,
@@ -39,7 +40,8 @@ pub fn describe(change: &Change) -> Write {
             None => Verb::Updated,
         },
     };
-    Write { id: change.id, revision: change.revision, writer: change.writer.name.to_string(), verb, target }
+    let (writer, child) = (change.writer.name.to_string(), change.refusal().and_then(|r| r.child.clone()));
+    Write { id: change.id, revision: change.revision, writer, verb, target, child }
 }
 
 /// Returns what a request that stored another version of the object `name` asked for.
@@ -57,12 +59,12 @@ fn update(traced: &TracedRequest, name: &str) -> Verb {
     }
 }
 
-/// Returns `create`, `update` or `delete`, for `etcdscope run --changes` and lesson goals; `None` for a conflict.
-pub fn effect_name(effect: Effect) -> Option<&'static str> {
+/// Returns `create`, `update` or `delete`, for `etcdscope run --changes` and lesson goals; `None` for an attempt.
+pub fn effect_name(effect: &Effect) -> Option<&'static str> {
     match effect {
         Effect::Put { version: 1, .. } => Some("create"),
         Effect::Put { .. } => Some("update"),
         Effect::Delete => Some("delete"),
-        Effect::Conflict { .. } => None,
+        Effect::Conflict { .. } | Effect::Refused(_) => None,
     }
 }

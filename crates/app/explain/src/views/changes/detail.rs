@@ -1,11 +1,12 @@
 //! The selected write: its difference, its request, its causes and its effects.
 
+use super::state::States;
 use super::{by_directness, cause, describe, effects, is_event, unread_by};
 use crate::compare::{Decrypt, Values};
 use crate::diff::shorten;
 use cluster::World;
-use protocol::explanation::changes::{Detail, Reason, Verb, Waiting};
-use sim::journal::{Change, Effect, Records};
+use protocol::explanation::changes::{Detail, Reason, Refusal, State, Verb, Waiting};
+use sim::journal::{Change, Effect, ErrorResponse, Records};
 use trace::Request;
 
 /// The number of causes and of effects that are named.
@@ -14,11 +15,14 @@ const NAMED: usize = 30;
 const NAMED_EVENTS: usize = 3;
 /// The number of characters of a request that are shown.
 const MAX_REQUEST: usize = 200;
+/// The number of characters of an error message that are shown.
+const MAX_MESSAGE: usize = 1000;
 
 pub(super) fn of(
     world: &World,
     decrypt: Decrypt,
     journal: &Records,
+    states: &States,
     change: &Change,
     waiting: &[Waiting],
 ) -> Detail {
@@ -45,7 +49,18 @@ pub(super) fn of(
         Request::Http { method, .. } => format!("{method} {}", traced.request.path()),
         direct => direct.to_string(),
     });
+    let refusal = change.refusal().map(|refusal| {
+        let ErrorResponse { code, message, .. } = &*refusal.response.borrow();
+        Refusal {
+            response: format!("{code} {}: {}", wire::http::reason(*code), shorten(message, MAX_MESSAGE)),
+            attempts: refusal.attempts.get(),
+            awaits_retry: states.of_refusal(change) == Some(State::AwaitsRetry),
+        }
+    });
+    let ctx = change.refusal().map(|refusal| refusal.response.borrow().ctx).or(change.ctx());
     Detail {
+        refusal,
+        unschedulable: states.unschedulable(change).map(|message| shorten(&message, MAX_MESSAGE)),
         key: change.subject.key.to_vec(),
         stored: if let Effect::Put { version, size } = change.effect { Some((version, size)) } else { None },
         fields,
@@ -63,6 +78,6 @@ pub(super) fn of(
         event_reasons,
         unread_by: unread_by(waiting, change).map(|waiting| waiting.process.clone()).collect(),
         request: request.map(|request| shorten(request.trim_end(), MAX_REQUEST)),
-        trace: traced.and_then(|traced| world.sim().trace().inspect(traced.ctx.trace, |t| t.id.0)),
+        trace: ctx.and_then(|ctx| world.sim().trace().inspect(ctx.trace, |t| t.id.0)),
     }
 }

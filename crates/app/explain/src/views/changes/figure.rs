@@ -23,7 +23,8 @@ const MAX_KEY: usize = 400;
 
 /// Returns the figure of a selection. It is empty if that has no writes.
 pub fn figure(world: &World, decrypt: Decrypt, selection: &Selection, space: Space) -> Figure {
-    let (journal, states) = (&*world.sim().journal().records(), States::new(world, decrypt));
+    let journal = &*world.sim().journal().records();
+    let states = States::new(world, decrypt, journal);
     let Some(shown) =
         scope_of(journal, selection).and_then(|scope| Shown::new(journal, &states, scope, selection))
     else {

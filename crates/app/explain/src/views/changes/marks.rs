@@ -2,15 +2,15 @@
 //!
 //! The axis gives the order of writes, not their distance: a mark follows the one before it by a step, and its
 //! neighbour in the same row by its width. If that is too long, writes of a row that are close merge. Those of folded
-//! rows merge first, then those that look alike, and last any.
+//! rows merge first, then those that look alike, and last any. The refusals of a row are always one mark.
 
 use super::{describe, is_requested};
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use protocol::explanation::changes::{Mark, Shape};
 use sim::journal::{Change, Effect};
+use std::rc::Rc;
 
-/// The width of a mark, and what each digit of its count adds, in px.
-const MARK: u32 = 24;
+/// What each digit of its count adds to the width of a mark, in px.
 const DIGIT: u32 = 8;
 /// The least and the greatest step, in px. A dot takes a third of it.
 const STEPS: (u32, u32) = (3, 96);
@@ -40,6 +40,7 @@ fn shape(change: &Change) -> Shape {
         Effect::Put { .. } => Shape::Updated,
         Effect::Delete => Shape::Deleted,
         Effect::Conflict { .. } => Shape::Lost,
+        Effect::Refused(_) => Shape::Refused,
     }
 }
 
@@ -53,10 +54,16 @@ struct Cluster {
 }
 
 impl Cluster {
+    /// Adds an empty one, and returns its index.
+    fn add_to(clusters: &mut Vec<Cluster>) -> usize {
+        clusters.push(Cluster { writes: Vec::new(), count: 0, has_icon: true, revision: 0 });
+        clusters.len() - 1
+    }
+
     fn width(&self) -> u32 {
         match (self.count, self.has_icon) {
-            (0 | 1, _) | (_, false) => MARK,
-            (count, true) => MARK + DIGIT / 2 + DIGIT * (count.ilog10() + 1),
+            (0 | 1, _) | (_, false) => Mark::WIDTH,
+            (count, true) => Mark::WIDTH + DIGIT / 2 + DIGIT * (count.ilog10() + 1),
         }
     }
 }
@@ -112,7 +119,16 @@ fn merge(writes: &[Placed], rows: usize, reach: f64) -> Vec<Cluster> {
     let further = |(factor, share): (f64, f64)| (reach * factor).min(writes.len() as f64 * share).max(reach);
     // Different writes merge only once those that look alike can merge no further.
     let mixed_reach = (reach - writes.len() as f64 * ALIKE.1 / ALIKE.0).max(0.0);
+    let (mut refused, mut counted) = (vec![None::<usize>; rows], IndexSet::new());
     for (index, write) in writes.iter().enumerate() {
+        if let Some(refusal) = write.change.refusal() {
+            let at = *refused[write.row].get_or_insert_with(|| Cluster::add_to(&mut clusters));
+            clusters[at].writes.push(index);
+            if counted.insert(Rc::as_ptr(refusal)) {
+                clusters[at].count += refusal.attempts.get();
+            }
+            continue;
+        }
         let joins = |cluster: usize, reach: f64| {
             let Cluster { writes: held, revision, .. } = &clusters[cluster];
             (index - held[0]) as f64 <= reach || write.change.is_write() && *revision == write.change.revision
@@ -124,8 +140,7 @@ fn merge(writes: &[Placed], rows: usize, reach: f64) -> Vec<Cluster> {
             alike.or(newest[write.row].filter(|cluster| joins(*cluster, mixed_reach))).unwrap_or_else(|| {
                 newest[write.row] = Some(clusters.len());
                 newest_alike.insert(look, clusters.len());
-                clusters.push(Cluster { writes: Vec::new(), count: 0, has_icon: true, revision: 0 });
-                clusters.len() - 1
+                Cluster::add_to(&mut clusters)
             });
         let cluster = &mut clusters[at];
         cluster.writes.push(index);

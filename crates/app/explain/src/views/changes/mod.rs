@@ -12,6 +12,7 @@ pub(crate) mod describe;
 mod detail;
 mod figure;
 mod marks;
+pub(crate) mod refusals;
 mod rows;
 mod state;
 mod tree;
@@ -122,6 +123,9 @@ struct Shown<'a> {
     selected: &'a Change,
     /// The object that is unfolded by default.
     open: usize,
+    /// The change that shows what holds up the command.
+    setback: Option<&'a Change>,
+    /// What has come of a command without a setback.
     outcome: Option<Outcome>,
 }
 
@@ -131,9 +135,12 @@ impl<'a> Shown<'a> {
         let all: Vec<_> = journal.changes().iter().filter(|change| is_in(scope, change)).collect();
         let tree = Tree::new(journal, &all, selection.subject.as_deref());
         let changes = tree.changes(&tree.roots);
+        let setback = if scope == Scope::Everything { None } else { states.setback(&tree, &changes) };
         let (open, outcome, default) = if scope == Scope::Everything {
             let newest = *changes.iter().rfind(|change| !is_background(change)).or(changes.last())?;
             (tree.node_of(newest)?, None, newest)
+        } else if let Some(change) = setback {
+            (tree.node_of(change)?, None, change)
         } else {
             let (open, outcome) = states.outcome(&tree)?;
             (
@@ -143,7 +150,7 @@ impl<'a> Shown<'a> {
             )
         };
         let selected = selection.write.and_then(|id| journal.get(id)).unwrap_or(default);
-        Some(Shown { tree, changes, selected, open, outcome })
+        Some(Shown { tree, changes, selected, open, setback, outcome })
     }
 
     /// Returns the neighbours of the selected write. Periodic writes are passed over, unless it is one.
@@ -177,7 +184,7 @@ pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
         world.controllers().iter().flat_map(|all| all.names()).take(MAX_COMPONENTS).collect();
     let is_kubelet = |name: &&String| world.controllers().is_some_and(|all| all.is_kubelet(name));
     changes.kubelets = changes.components.iter().filter(is_kubelet).cloned().collect();
-    let states = States::new(world, decrypt);
+    let states = States::new(world, decrypt, journal);
     let Some(shown) = scope.and_then(|scope| Shown::new(journal, &states, scope, selection)) else {
         return changes;
     };
@@ -190,8 +197,8 @@ pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
     changes.listed = all[start..].iter().take(PAGE).map(|change| listed(change, &changes.waiting)).collect();
     (changes.earlier, changes.later) = (id(start.checked_sub(1)), id(Some(start + PAGE)));
     changes.cursor = shown.cursor();
-    changes.detail = Some(detail::of(world, decrypt, journal, shown.selected, &changes.waiting));
-    changes.outcome = shown.outcome;
+    changes.detail = Some(detail::of(world, decrypt, journal, &states, shown.selected, &changes.waiting));
+    changes.outcome = shown.setback.map(|change| states.outcome_of(&shown.tree, change)).or(shown.outcome);
     changes
 }
 

@@ -1,17 +1,20 @@
 //! What is stored now at the keys that a scope wrote.
 
-use super::describe::target;
+use super::describe::{describe, target};
+use super::refusals;
 use super::tree::{Node, Role, Tree};
 use crate::compare::Decrypt;
 use apimachinery::json::Json;
 use apimachinery::types::appsv1::{DaemonSet, Deployment};
 use apimachinery::types::batchv1::Job;
-use apimachinery::types::corev1::{Endpoints, PersistentVolumeClaim, Pod, Service};
+use apimachinery::types::corev1::{Endpoints, PersistentVolumeClaim, Pod, PodCondition, Service};
 use apimachinery::types::metav1::PartialObjectMetadata;
 use apimachinery::types::{Marker, Typed};
 use bytes::Bytes;
 use cluster::World;
+use controllers::Daemon;
 use protocol::explanation::changes::{Health, Outcome, State};
+use sim::journal::{Change, Records, Subject};
 
 /// Of more objects than this in one row, only the existence is looked up, unless they are Pods.
 const MAX_DECODED: usize = 30;
@@ -21,11 +24,55 @@ pub(super) struct States<'a> {
     /// `None` if the members form separate clusters, because the writes can be of another.
     world: Option<&'a World>,
     decrypt: Decrypt<'a>,
+    journal: &'a Records,
 }
 
 impl<'a> States<'a> {
-    pub fn new(world: &'a World, decrypt: Decrypt<'a>) -> States<'a> {
-        States { world: crate::source::separate_clusters(world).is_empty().then_some(world), decrypt }
+    pub fn new(world: &'a World, decrypt: Decrypt<'a>, journal: &'a Records) -> States<'a> {
+        let world = crate::source::separate_clusters(world).is_empty().then_some(world);
+        States { world, decrypt, journal }
+    }
+
+    /// Returns the state that a change gives its object, if it is a refusal that still matters.
+    pub fn of_refusal(&self, change: &Change) -> Option<State> {
+        let refusal = change.refusal().filter(|refusal| refusal.is_open(&change.subject))?;
+        refusals::state(self.world?, self.journal, change, refusal)
+    }
+
+    /// Returns the state of an object whose write is refused, whichever command that follows from.
+    fn refused(&self, subject: &Subject) -> Option<State> {
+        let own = self.journal.open_refusals().filter(|(change, _)| core::ptr::eq(&*change.subject, subject));
+        own.filter_map(|(change, _)| self.of_refusal(change)).max_by_key(State::health)
+    }
+
+    /// Returns the scheduler's message, if the object of a change is a Pod for which it has found no node.
+    pub fn unschedulable(&self, change: &Change) -> Option<String> {
+        let pod = self.pod(&change.subject, change.revision).filter(|pod| !pod.is_terminating())?;
+        Some(unscheduled(&pod).filter(|c| c.reason() == "Unschedulable")?.message().to_owned())
+    }
+
+    /// Returns the scheduler's latest write of each Pod that it still cannot place.
+    fn unschedulable_pods<'c>(&self, tree: &Tree<'c>) -> impl Iterator<Item = &'c Change> {
+        let nodes = tree.below(&tree.roots).into_iter();
+        nodes.filter_map(|node| tree.nodes[node].changes.last().copied()).filter(|change| {
+            *change.writer.process == *Daemon::Scheduler.name() && self.unschedulable(change).is_some()
+        })
+    }
+
+    /// Returns the change that shows what holds up a command: a refused creation, another refusal, or else the
+    /// scheduler's report on a Pod.
+    pub fn setback<'c>(&self, tree: &Tree<'c>, changes: &[&'c Change]) -> Option<&'c Change> {
+        let refused = changes.iter().copied().filter(|change| self.of_refusal(change).is_some());
+        let first = refused.min_by_key(|change| describe(change).child.is_none());
+        first.or_else(|| self.unschedulable_pods(tree).next())
+    }
+
+    /// Returns what has come of a command that has a [setback](States::setback).
+    pub fn outcome_of(&self, tree: &Tree, setback: &Change) -> Outcome {
+        match setback.refusal() {
+            Some(refusal) => Outcome::Refused(target(&setback.subject), refusal.child.clone()),
+            None => Outcome::Unschedulable(self.unschedulable_pods(tree).count()),
+        }
     }
 
     /// Returns the value of a key, unless it lacks one or the store has not reached `revision`.
@@ -48,13 +95,16 @@ impl<'a> States<'a> {
         inspect::decode::object_json(&plain).ok().flatten().ok_or(State::Unknown)
     }
 
-    /// Returns the state of a Pod that is stored as protobuf. A row can have thousands, so this avoids JSON.
+    /// Returns a Pod that is stored as protobuf. A row can have thousands, so this avoids JSON.
+    fn pod(&self, subject: &Subject, revision: i64) -> Option<Pod> {
+        subject.object.borrow().as_ref().filter(|object| object.kind == "Pod")?;
+        let plain = (self.decrypt)(&subject.key, &self.value(&subject.key, revision).ok()?).ok()?;
+        apimachinery::codec::proto::decode(&plain).ok()?.1.downcast().cloned()
+    }
+
     fn of_pod(&self, node: &Node) -> Option<State> {
-        let key = Some(&node.subject.key).filter(|_| node.object.kind == "Pod")?;
-        let plain = (self.decrypt)(key, &self.value(key, last_revision(node)).ok()?).ok()?;
-        let (_, object) = apimachinery::codec::proto::decode(&plain).ok()?;
-        let stored: &Pod = object.downcast()?;
-        Some(if stored.metadata().deletion_timestamp().is_some() { State::Terminating } else { pod(stored) })
+        let stored = self.pod(node.subject, last_revision(node))?;
+        Some(if stored.is_terminating() { State::Terminating } else { pod(&stored) })
     }
 
     fn existence(&self, node: &Node) -> State {
@@ -142,7 +192,7 @@ impl<'a> States<'a> {
             nodes.iter().map(|i| &tree.nodes[*i]).partition(is_background);
         let has_state = others.first().is_some_and(|first| self.of(first) != State::Stored);
         let states = others.iter().map(|node| match self.existence(node) {
-            _ if let Some(state) = self.of_pod(node) => state,
+            _ if let Some(state) = self.refused(node.subject).or_else(|| self.of_pod(node)) => state,
             _ if others.len() <= MAX_DECODED => self.of(node),
             State::Stored if has_state => State::Unknown,
             state => state,
@@ -211,7 +261,15 @@ fn job(job: &Job) -> State {
     conditions.find(|name| matches!(*name, "Complete" | "Failed")).map_or(State::Stored, phase)
 }
 
+/// Returns the condition that says why a Pod has no node.
+fn unscheduled(pod: &Pod) -> Option<&PodCondition> {
+    pod.status().conditions().iter().find(|c| c.r#type() == "PodScheduled" && c.status() == "False")
+}
+
 fn pod(pod: &Pod) -> State {
+    if let Some(condition) = unscheduled(pod) {
+        return phase(condition.reason());
+    }
     let waiting = pod.status().container_statuses().iter().find_map(|status| status.state().waiting());
     let is_ready = pod.status().conditions().iter().any(|c| c.r#type() == "Ready" && c.status() == "True");
     match waiting.map_or(pod.status().phase(), |waiting| waiting.reason()) {
@@ -224,7 +282,9 @@ fn phase(word: &str) -> State {
     let health = match word {
         "" => return State::Stored,
         "Running" | "Succeeded" | "Complete" | "Bound" => Health::Good,
-        "Pending" | "ContainerCreating" | "PodInitializing" | "NotReady" | "Unknown" => Health::Pending,
+        "Pending" | "ContainerCreating" | "PodInitializing" | "NotReady" | "SchedulingGated" | "Unknown" => {
+            Health::Pending
+        }
         _ => Health::Failed,
     };
     State::Phase(crate::diff::shorten(word, 40), health)

@@ -103,7 +103,7 @@ impl<'a> Tree<'a> {
     }
 
     /// Returns what each object belongs to: its owner, or else the object in whose request the API server wrote it, or
-    /// else the one in response to which it was created or deleted. The result has no cycle and no long chain.
+    /// else the one in response to which it was created, deleted or refused. The result has no cycle and no long chain.
     fn parents(&self, journal: &Records, changes: &[&Change]) -> Vec<Option<usize>> {
         let names = self.nodes.iter().map(|Node { object: o, .. }| (&*o.name, &*o.kind, &*o.namespace));
         let names: IndexMap<_, _> = names.zip(0..).collect();
@@ -125,7 +125,8 @@ impl<'a> Tree<'a> {
                     beside(first).filter(|_| changes.iter().all(|c| beside(c) == beside(first)))
                 }
                 Role::Affected
-                    if matches!(describe(first).verb, Verb::Created | Verb::Marked | Verb::Deleted) =>
+                    if matches!(describe(first).verb, Verb::Created | Verb::Marked | Verb::Deleted)
+                        || first.refusal().is_some_and(|refusal| refusal.child.is_none()) =>
                 {
                     self.node_of(cause(journal, first, by_directness(first).first()?)?)
                 }

@@ -2,6 +2,7 @@
 
 use super::{Target, Write};
 use serde::{Deserialize, Serialize};
+use trace::Obstacle;
 
 /// What a figure must fit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -85,6 +86,10 @@ pub enum State {
     Phase(String, Health),
     /// A Service with a selector, and whether it has a ready endpoint.
     Endpoints(bool),
+    /// The API server refuses a controller's write of it, or of an object that it is to own.
+    Refused(Obstacle),
+    /// It did, but the obstacle has changed since the latest attempt.
+    AwaitsRetry,
 }
 
 /// How a [`State`] is to be judged, from the least to the most urgent.
@@ -108,6 +113,7 @@ impl State {
             State::Ready(ready, wanted) if ready == wanted => Health::Good,
             State::Endpoints(true) => Health::Good,
             State::Phase(_, health) => *health,
+            State::Refused(_) => Health::Failed,
             _ => Health::Pending,
         }
     }
@@ -120,7 +126,7 @@ pub struct Mark {
     pub write: Write,
     /// The IDs of all, in ascending order.
     pub ids: Vec<u64>,
-    /// The number of their revisions. An attempt that lost a conflict has none.
+    /// The number of their revisions, or of the attempts that were refused. One that lost a conflict does not count.
     pub count: usize,
     /// An index into [`Figure::rows`].
     pub row: usize,
@@ -128,12 +134,17 @@ pub struct Mark {
     pub x: u32,
     /// The width that it takes, in px.
     pub width: u32,
-    /// Whether it has the icon of its writer. Writes of several writers have not, nor have those of a folded row.
+    /// Whether it has its writer's icon, or that of a refusal. Writes of several writers or of a folded row have none.
     pub has_icon: bool,
     /// What all of them did.
     pub shape: Shape,
     /// Whether a paused process has yet to receive one of them.
     pub is_waiting: bool,
+}
+
+impl Mark {
+    /// The width of one without a count, in px.
+    pub const WIDTH: u32 = 24;
 }
 
 /// What the writes of a mark did to their keys.
@@ -147,6 +158,8 @@ pub enum Shape {
     Deleted,
     /// Nothing, because they lost a conflict.
     Lost,
+    /// Nothing, because the API server refused them.
+    Refused,
 }
 
 /// A cause and its effect, as indexes into [`Figure::marks`].

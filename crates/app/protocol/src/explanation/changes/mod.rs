@@ -23,7 +23,7 @@ pub enum Scope {
 pub struct Selection {
     /// By default, the newest command of `write`, or else the newest that wrote or tried to.
     pub scope: Option<Scope>,
-    /// The ID of the selected write. By default, the command's own in the open row, or the newest of all.
+    /// The ID of the selected write. By default, a setback, the command's own in the open row, or the newest of all.
     pub write: Option<u64>,
     /// The object that is unfolded. By default, the first with a problem, or else the first workload.
     pub focus: Option<Focus>,
@@ -69,6 +69,10 @@ pub enum Outcome {
     Deleted(usize),
     /// The state of its first object with a problem, or else of its first.
     Object(Target, State),
+    /// The API server refuses a write of this object, or new objects of a kind that it is to own.
+    Refused(Target, Option<String>),
+    /// The scheduler has found no node for this many of its Pods.
+    Unschedulable(usize),
 }
 
 /// The line whose writes are shown.
@@ -168,11 +172,13 @@ pub enum Verb {
     Rejected,
     /// Another write came first, and the API server tried again.
     Retried,
+    /// The API server refused a component's request, for a reason other than a conflict.
+    Refused,
 }
 
 impl Verb {
     /// Every verb, with its name in lesson files.
-    pub const NAMES: [(Verb, &str); 10] = [
+    pub const NAMES: [(Verb, &str); 11] = [
         (Verb::Created, "created"),
         (Verb::Updated, "updated"),
         (Verb::UpdatedStatus, "updated-status"),
@@ -183,15 +189,16 @@ impl Verb {
         (Verb::Expired, "expired"),
         (Verb::Rejected, "rejected"),
         (Verb::Retried, "retried"),
+        (Verb::Refused, "refused"),
     ];
 
     /// Reports whether nothing was written.
-    pub fn is_conflict(self) -> bool {
-        matches!(self, Verb::Rejected | Verb::Retried)
+    pub fn is_attempt(self) -> bool {
+        matches!(self, Verb::Rejected | Verb::Retried | Verb::Refused)
     }
 }
 
-/// A change of one key, or an attempt that lost a conflict.
+/// A change of one key, or an attempt that wrote nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Write {
     /// Its ID in the journal.
@@ -204,6 +211,19 @@ pub struct Write {
     pub verb: Verb,
     /// To what.
     pub target: Target,
+    /// The kind of the object that it was refused to create, if `target` is the owner of that.
+    pub child: Option<String>,
+}
+
+/// The attempts at a write that the API server has refused.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Refusal {
+    /// The latest response: its status, such as `403 Forbidden`, and its message.
+    pub response: String,
+    /// How many there have been.
+    pub attempts: usize,
+    /// Whether the obstacle has changed since the latest, so that the next may succeed.
+    pub awaits_retry: bool,
 }
 
 /// A write in the table.
@@ -236,6 +256,10 @@ pub struct Detail {
     pub comparison: Option<Comparison>,
     /// The changed fields down to the second level, such as `spec.replicas`.
     pub fields: Vec<String>,
+    /// Why it was refused, if it was.
+    pub refusal: Option<Refusal>,
+    /// The scheduler's message, if the object is a Pod that cannot be scheduled now.
+    pub unschedulable: Option<String>,
     /// The node of a Pod that was bound.
     pub node: Option<String>,
     /// What started it.

@@ -118,7 +118,7 @@ fn a_large_rollout_keeps_its_writers_apart_and_counts_the_pods_that_wait() {
     page.cause("kubectl create deployment big --image=nginx --replicas=130");
     page.pass(40);
     let figure = page.figure(Selection::default(), 7);
-    // A node has room for 110 Pods.
-    assert_eq!(rows(&figure)[5].trim(), "127 Pods: 20 Pending");
+    // A node has room for 110 Pods. One of the other 20 has a row of its own.
+    assert_eq!(rows(&figure)[5].trim(), "127 Pods: 19 Unschedulable");
     assert!(figure.marks.iter().filter(|mark| mark.row <= 5).all(|mark| mark.has_icon));
 }

@@ -94,7 +94,7 @@ fn many_siblings_are_folded_and_many_writes_are_paged() {
     let rows = rows(&figure);
     assert_eq!(
         (rows.len(), &*rows[0], &*rows[5]),
-        (7, "Deployment web: 0 of 150 ready", "    147 Pods: Pending")
+        (7, "Deployment web: 0 of 150 ready", "    147 Pods: Unschedulable")
     );
     assert_eq!((first.listed.len(), first.earlier), (100, None));
     assert_eq!(page.changes(Some(scope), first.later).earlier, Some(first.listed[99].write.id));

@@ -6,6 +6,7 @@ mod chains;
 mod figure;
 mod limits;
 mod migration;
+mod refusals;
 
 use crate::common::Page;
 use i18n::{T, changes as words};
@@ -65,11 +66,8 @@ impl Page {
         let figure = self.figure(Selection { scope: Some(scope), ..Selection::default() }, 10);
         rows(&figure).iter().for_each(|row| writeln!(out, "{row}").unwrap());
         for listed in changes.listed.iter().filter(|listed| !listed.is_background) {
-            let revision = if listed.write.verb.is_conflict() {
-                "  -".into()
-            } else {
-                listed.write.revision.to_string()
-            };
+            let revision =
+                if listed.write.verb.is_attempt() { "  -".into() } else { listed.write.revision.to_string() };
             let (write, origin) = (words::write(t, &listed.write), words::origin(t, listed.origin));
             write!(out, "\n{revision} {write}  <- {origin} {:?}", listed.causes).unwrap();
         }

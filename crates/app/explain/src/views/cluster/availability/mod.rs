@@ -10,6 +10,7 @@
 
 mod daemons;
 mod nodes;
+mod pods;
 mod requests;
 
 use cluster::{ApiServerSupervisor, World};
@@ -41,10 +42,12 @@ pub(super) fn of(world: &World, cluster: &Cluster, selected: Option<&ApiServerSu
         // The components connect to the first server that listens.
         let writes =
             situation.writes(world.apiservers().iter().find(|server| server.process().alive()).or(selected));
+        let controllers = situation.daemon(Daemon::Manager, &writes);
+        let controllers = controllers.and_then(|reason| situation.require_admitted_pods().map(|()| reason));
         checks.extend([
             (Capability::CachedReads, situation.cached_reads(server)),
             (Capability::Scheduling, situation.daemon(Daemon::Scheduler, &writes)),
-            (Capability::Controllers, situation.daemon(Daemon::Manager, &writes)),
+            (Capability::Controllers, controllers),
         ]);
     }
     let verdict = |check: Check| {
