@@ -264,6 +264,8 @@ impl Sentences<'_> {
             | A::ResponseSize(_)
             | A::Handled(_)
             | A::Disconnected
+            | A::Unread(_)
+            | A::Unconnected
             | A::Leader { .. }
             | A::Acknowledged { .. } => return None,
         })

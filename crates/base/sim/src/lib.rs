@@ -18,6 +18,7 @@
 
 mod cause;
 mod command;
+mod condition;
 mod disk;
 mod executor;
 mod faults;
@@ -32,6 +33,7 @@ mod time;
 
 pub use cause::{Attribution, Cause, Trigger, Writer};
 pub use command::{Command, ProgramRun, RunStatus};
+pub use condition::{Condition, Moment, Role};
 pub use core::time::Duration;
 pub use disk::{Disk, DiskEvent, DiskObserver, FileImage};
 pub use executor::{Elapsed, Sim, Sleep, Yield};

@@ -1,6 +1,7 @@
 //! Simulated processes, which own tasks and connections and can be paused, crashed and restarted.
 
 use crate::Sim;
+use crate::condition::Conditions;
 use crate::executor::TaskId;
 use core::future::Future;
 use core::pin::Pin;
@@ -21,6 +22,7 @@ pub(crate) struct ProcState {
     pub(crate) paused: bool,
     crashed: bool,
     pub(crate) starts: u32,
+    pub(crate) conditions: Conditions,
     on_exit: Vec<Box<dyn FnOnce()>>,
 }
 
@@ -44,6 +46,7 @@ impl Process {
                 paused: false,
                 crashed: false,
                 starts: 1,
+                conditions: Conditions::new(sim),
                 on_exit: Vec::new(),
             });
             procs.len() - 1
@@ -99,6 +102,7 @@ impl Process {
             p.paused = false;
             core::mem::take(&mut p.on_exit)
         };
+        self.record_activity();
         self.sim.0.parked.borrow_mut().remove(&self.id);
         self.sim.trace().crashing(Some(&self.name));
         self.sim.abort_all(self.id);
@@ -136,18 +140,22 @@ impl Process {
             p.crashed = false;
             p.starts += 1;
         }
+        drop(procs);
+        self.record_activity();
     }
 
     /// Suspends the process like `SIGSTOP`: its tasks are not polled, and incoming messages queue up.
     pub fn pause(&self) {
         self.sim.record_change();
         self.sim.0.procs.borrow_mut()[self.id.0 as usize].paused = true;
+        self.record_activity();
     }
 
     /// Undoes [`Process::pause`].
     pub fn resume(&self) {
         self.sim.record_change();
         self.sim.0.procs.borrow_mut()[self.id.0 as usize].paused = false;
+        self.record_activity();
         let wakers = self.sim.0.parked.borrow_mut().remove(&self.id).unwrap_or_default();
         for w in wakers {
             w.wake();

@@ -24,6 +24,10 @@ pub enum Attribute {
     Failed(String),
     /// Any stage: it did its work without this safeguard.
     SafeguardDisabled(crate::Safeguard),
+    /// Any stage: its message has had to wait, because this receiver was suspended or the link to it was cut.
+    Unread(String),
+    /// Any stage: its call to etcd has had to wait, because no member was connected.
+    Unconnected,
 
     /// The client's stage: the request only supports the command, like discovery or the get before an apply.
     Auxiliary,

@@ -40,6 +40,20 @@ pub enum ClusterEventKind {
     Stopped,
 }
 
+/// Whether a process runs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Activity {
+    /// It does.
+    #[default]
+    Running,
+    /// It has been suspended, as by SIGSTOP.
+    Suspended,
+    /// It has exited, or has not been started.
+    Stopped,
+    /// A fault or a signal has killed it.
+    Crashed,
+}
+
 /// How far an etcd member has come in a graceful shutdown. Members are given by their IDs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Shutdown {

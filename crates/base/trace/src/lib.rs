@@ -31,7 +31,7 @@ pub use attribute::{
     AdmissionResult, Attribute, Attributes, AuthMethod, FieldValidation, MvccResult, PatchType, RequestInfo,
     StorageOp, StorageResult, StrategyStep, TxnKind,
 };
-pub use cluster_event::{ClusterEvent, ClusterEventKind, Shutdown};
+pub use cluster_event::{Activity, ClusterEvent, ClusterEventKind, Shutdown};
 pub use database::{BackendCommit, PageSet, RowLocation};
 pub use envelope::EnvelopeKeys;
 pub use key::KeyParts;

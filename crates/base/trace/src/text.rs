@@ -151,6 +151,8 @@ impl Rows {
                 .add("returned", returned),
             A::Handled(code) => self.export("handled", code),
             A::Disconnected => self.export("disconnected", &true),
+            A::Unread(receiver) => self.export("unreadBy", receiver),
+            A::Unconnected => self.export("unconnected", &true),
             A::ReadIndex { leader, quorum } => {
                 self.add("role", &if *leader { "leader" } else { "follower" }).add("quorum", quorum)
             }

@@ -164,8 +164,8 @@ impl Endpoints {
     }
 
     /// Returns the next ready connection, waiting for one if necessary (gRPC's wait-for-ready, which clientv3
-    /// enables).
-    pub(crate) async fn pick(&self) -> Rc<Channel> {
+    /// enables). The wait is recorded on the span of `ctx`, unless it is only for a first attempt to connect.
+    pub(crate) async fn pick(&self, ctx: Option<Ctx>) -> Rc<Channel> {
         core::future::poll_fn(|cx| {
             let list = self.list.borrow();
             for step in 0..list.len() {
@@ -176,6 +176,9 @@ impl Endpoints {
                     self.next.set((i + 1) % list.len());
                     return Poll::Ready(ch.clone());
                 }
+            }
+            if let Some(ctx) = ctx.filter(|_| list.iter().any(|e| matches!(e.state, State::Failed(..)))) {
+                self.sim.trace().record_once(ctx, trace::Attribute::Unconnected);
             }
             self.waiting.borrow_mut().push(cx.waker().clone());
             Poll::Pending

@@ -145,7 +145,7 @@ async fn call_once(
     deadline: Option<Time>,
 ) -> Result<Bytes, Status> {
     let mut call = loop {
-        let channel = client.endpoints.pick().await;
+        let channel = client.endpoints.pick(ctx).await;
         attempt.peer.replace(Some(channel.authority().to_owned()));
         client.check_size(message)?;
         let remaining = deadline.map(|d| d.since(client.sim().now()));

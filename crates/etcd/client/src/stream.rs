@@ -44,7 +44,7 @@ impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
         let traced = ctx.is_none().then(|| client.trace_instantly(path, request)).flatten();
         let ctx = traced.as_ref().map(TracedCall::ctx).or(ctx);
         loop {
-            let channel = client.endpoints.pick().await;
+            let channel = client.endpoints.pick(ctx).await;
             let headers = request_headers(path, channel.authority(), None, &client.metadata());
             let Some(call) = channel.open(headers, None, ctx) else { continue };
             traced.as_ref().map_or(client, |traced| &traced.client).record_sent(&channel);

@@ -77,6 +77,7 @@ impl Net {
             }
             healed
         };
+        self.0.record_link(from, to);
         if healed {
             self.release_streams(from, to);
         }

@@ -294,11 +294,12 @@ impl Net {
         let at = {
             let mut net = self.0.0.net.borrow_mut();
             let Some(c) = net.streams.conns.get_mut(&id) else { return };
-            let end = &mut c.ends[side];
             if cut && let Some(frame) = frame {
-                end.send_queue.push_back(frame);
+                record_unread(&self.0, &frame, &c.ends[1 - side].process);
+                c.ends[side].send_queue.push_back(frame);
                 return;
             }
+            let end = &mut c.ends[side];
             let at = (self.0.now() + latency).max(end.not_before);
             end.not_before = at;
             at
@@ -336,13 +337,25 @@ impl Net {
     }
 }
 
+/// Records on the sender's span that `receiver` cannot read its frame for now.
+fn record_unread(sim: &Sim, frame: &Frame, receiver: &Process) {
+    if let Some(ctx) = frame.ctx {
+        sim.trace().record_once(ctx, trace::Attribute::Unread(receiver.name().to_owned()));
+    }
+}
+
 fn arrive(sim: &Sim, id: u64, side: usize, frame: Option<Frame>) {
     let waker = {
         let mut net = sim.0.net.borrow_mut();
         let Some(c) = net.streams.conns.get_mut(&id) else { return };
         let end = &mut c.ends[side];
         match frame {
-            Some(f) if !end.closed => end.recv_queue.push_back(f),
+            Some(f) if !end.closed => {
+                if end.process.paused() {
+                    record_unread(sim, &f, &end.process);
+                }
+                end.recv_queue.push_back(f);
+            }
             Some(_) => return,
             None => end.eof = true,
         }

@@ -232,6 +232,15 @@ impl Trace {
         });
     }
 
+    /// Like [`Trace::record`], unless the span has that attribute already.
+    pub fn record_once(&self, ctx: Ctx, attribute: Attribute) {
+        let has_it =
+            |t: &TraceRecord| t.span(ctx.span).is_some_and(|span| span.attributes.0.contains(&attribute));
+        if self.inspect(ctx.trace, has_it) == Some(false) {
+            self.record(ctx, attribute);
+        }
+    }
+
     /// Records a cluster event at the current time.
     pub fn record_cluster_event(&self, process: &str, kind: ClusterEventKind, log_line: &str) {
         let event =

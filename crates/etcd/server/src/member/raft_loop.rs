@@ -402,9 +402,14 @@ pub(crate) fn request_id(mut b: &[u8]) -> Option<u64> {
     None
 }
 
-/// Returns an observer that records a member's elections as cluster events.
+/// Returns an observer that records a member's role, and its elections as cluster events.
 pub(super) fn record_elections(process: sim::Process) -> raft::RoleObserver {
     Box::new(move |role, term, log_line| {
+        process.record_role(match role {
+            StateRole::Follower => sim::Role::Follower,
+            StateRole::PreCandidate | StateRole::Candidate => sim::Role::Candidate,
+            StateRole::Leader => sim::Role::Leader(term),
+        });
         let kind = match role {
             StateRole::Candidate => ClusterEventKind::BecameCandidate(term),
             StateRole::Leader => ClusterEventKind::BecameLeader(term),
