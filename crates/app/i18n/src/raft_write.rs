@@ -13,12 +13,13 @@ pub fn state(t: T, cluster: &Cluster, write: &UserWrite) -> (Tone, String) {
     let fixed = |tone, key: Msg| (tone, t.s(key).into());
     match write.state {
         WriteState::NotProposed => fixed(Tone::Plain, msg::RAFT_OUTCOME_NOT_PROPOSED),
+        WriteState::Unneeded => fixed(Tone::Plain, msg::RAFT_OUTCOME_UNNEEDED),
         WriteState::NotAppended => fixed(Tone::Warning, msg::RAFT_OUTCOME_NOT_APPENDED),
         WriteState::Uncommitted => (Tone::Warning, say!(t, msg::RAFT_OUTCOME_UNCOMMITTED, all, n)),
-        WriteState::Committed if write.rejected => fixed(Tone::Warning, msg::RAFT_OUTCOME_REJECTED),
         WriteState::Committed if write.took_failure_branch => {
             fixed(Tone::Warning, msg::RAFT_OUTCOME_FAILURE_BRANCH)
         }
+        WriteState::Committed if write.changed_no_key => fixed(Tone::Warning, msg::RAFT_OUTCOME_REJECTED),
         WriteState::Committed => (Tone::Plain, say!(t, msg::RAFT_OUTCOME_COMMITTED, all, n)),
         WriteState::Superseded(_) => (Tone::Failure, say!(t, msg::RAFT_OUTCOME_SUPERSEDED, all, n)),
         WriteState::Overwritten(_) => fixed(Tone::Failure, msg::RAFT_OUTCOME_OVERWRITTEN),
@@ -46,7 +47,7 @@ pub fn survival(t: T, network: Network, write: &UserWrite) -> Option<(Msg, Strin
             };
             (msg::RAFT_SURVIVES_UNKNOWN, say!(t, key, index, leader, quorum))
         }
-        WriteState::Committed if write.rejected || write.took_failure_branch => return None,
+        WriteState::Committed if write.changed_no_key || write.took_failure_branch => return None,
         WriteState::Committed => (msg::RAFT_SURVIVES_YES, say!(t, msg::RAFT_OUTCOME_COMMITTED_TEXT, index)),
         WriteState::Superseded(term) => {
             let holders = write.holders.join(", ");
@@ -55,7 +56,9 @@ pub fn survival(t: T, network: Network, write: &UserWrite) -> Option<(Msg, Strin
         WriteState::Overwritten(term) => {
             (msg::RAFT_SURVIVES_NO, say!(t, msg::RAFT_OUTCOME_OVERWRITTEN_TEXT, index, leader, term))
         }
-        WriteState::NotProposed | WriteState::LogReplaced | WriteState::Discarded => return None,
+        WriteState::NotProposed | WriteState::Unneeded | WriteState::LogReplaced | WriteState::Discarded => {
+            return None;
+        }
     })
 }
 

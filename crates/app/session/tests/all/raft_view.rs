@@ -222,3 +222,20 @@ fn a_partition_is_a_wall_and_another_cut_an_arrow() {
     );
     assert!(layout.height <= 204.0);
 }
+
+#[test]
+fn a_request_that_stores_nothing_is_not_called_a_write() {
+    let page = &mut Page::new(Config { nodes: 0, controllers: false, ..Config::default() }, 1);
+    for (command, expected) in [
+        ("kubectl auth can-i get pods", "Your request needed no log entry."),
+        ("kubectl create configmap a --dry-run=server", "Your request needed no log entry."),
+        ("kubectl create configmap A_", "Your write has not reached Raft."),
+        ("etcdctl del /nope", "Your entry is committed, but it changed no key."),
+        ("etcdctl lease grant 60", "Your write is on 3 of 3 members, and committed."),
+    ] {
+        page.enter(1, command);
+        page.pass(1);
+        let headline = Screen::of(page).headline();
+        assert!(headline.ends_with(expected), "{command}: {headline}");
+    }
+}

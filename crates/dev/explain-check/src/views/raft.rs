@@ -223,7 +223,7 @@ fn pinned(evidence: &Evidence, screens: &Screens, write: &UserWrite) -> Verdict 
         Outcome::InProgress => true,
         Outcome::Discarded { .. } => *state == Discarded,
         Outcome::Stored { .. } | Outcome::StoredDespiteFailure { .. } => {
-            matches!(state, Committed | LogReplaced) && !write.rejected
+            matches!(state, Committed | LogReplaced) && !write.changed_no_key
         }
         Outcome::Overwritten(_) | Outcome::Superseded(_) => {
             matches!(state, Overwritten(_) | Superseded(_) | LogReplaced)
@@ -233,8 +233,10 @@ fn pinned(evidence: &Evidence, screens: &Screens, write: &UserWrite) -> Verdict 
                 && holders.iter().all(|name| named.contains(name))
         }
         // An entry can be committed and then fail, or change nothing.
-        Outcome::Failed(failure) if *state == Committed && failure.message().is_some() => write.rejected,
-        _ => matches!(state, NotProposed | Committed | LogReplaced),
+        Outcome::Failed(failure) if *state == Committed && failure.message().is_some() => {
+            write.changed_no_key
+        }
+        _ => matches!(state, NotProposed | Unneeded | Committed | LogReplaced),
     };
     ensure!(agrees, "Raft says {state:?} on {holders:?}, and Overview {outcome:?}");
     Ok(())

@@ -10,7 +10,7 @@ use protocol::query::Standing;
 use protocol::query::raft::{Replica, Replication, Timer, UserWrite, WriteState};
 use sim::history::{Position, Relation};
 use sim::{TraceId, TraceRecord};
-use trace::Stage;
+use trace::{Modifies, Stage};
 use wire::Message;
 use wire::etcdserverpb::InternalRaftRequest;
 use wire::raftpb::{ENTRY_CONF_CHANGE, ENTRY_NORMAL};
@@ -190,7 +190,11 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Vec<Position
     let Write { proposal, appended, fate, applied, positions } = write;
     let request =
         UserWrite { trace: t.id.0, client: t.client.clone(), outcome: outcome(t), ..UserWrite::default() };
-    let Some(proposal) = proposal else { return Some((request, Vec::new())) };
+    let Some(proposal) = proposal else {
+        let is_served = crate::ending::handled(t).is_some_and(|code| code < 400);
+        let state = if is_served { WriteState::Unneeded } else { WriteState::NotProposed };
+        return Some((UserWrite { state, ..request }, Vec::new()));
+    };
     let proposer = world.slots().iter().map(Slot::name).find(|name| **name == *proposal.process)?;
     let (term, index) = appended.map_or((0, 0), |(_, term, index)| (term, index));
     let data = proposal.output().cloned().unwrap_or_default();
@@ -211,12 +215,12 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Vec<Position
     let entry = state::entry(&EntryView::new(&wire::raftpb::Entry { term, index, r#type, data: Some(data) }));
     let leader = appended.map(|(leader, ..)| leader.to_owned());
     let has_run = t.spans_of(Stage::Mvcc).any(|span| span.passed && span.id > proposal.id);
-    let rejected =
-        has_run && applied.is_none() && request.outcome.as_ref().is_some_and(|status| status.failed);
+    let has_failed = request.outcome.as_ref().is_some_and(|status| status.failed);
+    let changed_no_key = has_run && applied.is_none() && (has_failed || t.modifies == Modifies::Keys);
     let took_failure_branch = t.request.is_direct()
         && crate::brief(&crate::walk::Walk::new(world.into(), t)).outcome.took_failure_branch();
     Some((
-        UserWrite { proposer, leader, rejected, took_failure_branch, entry, state, holders, ..request },
+        UserWrite { proposer, leader, changed_no_key, took_failure_branch, entry, state, holders, ..request },
         positions,
     ))
 }

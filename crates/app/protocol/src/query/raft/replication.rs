@@ -101,8 +101,8 @@ pub struct UserWrite {
     /// The entry. Its index and term are 0 until a leader appends it, and after the logs have been replaced.
     pub entry: Entry,
     pub state: WriteState,
-    /// Whether it was applied without changing a key, and the client got an error.
-    pub rejected: bool,
+    /// Whether it was applied without changing a key, although it was meant to or its client got an error.
+    pub changed_no_key: bool,
     /// Whether it is the user's own transaction, and its comparison failed.
     pub took_failure_branch: bool,
     /// Whether the user has proposed nothing since, so that all later entries are background activity.
@@ -119,6 +119,8 @@ pub enum WriteState {
     /// No member has proposed it. The request's outcome says why.
     #[default]
     NotProposed,
+    /// The API server has served it without a write to etcd, as it does a review or a dry run.
+    Unneeded,
     /// No leader has appended the entry.
     NotAppended,
     /// The entry may still be committed or overwritten.
