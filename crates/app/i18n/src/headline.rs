@@ -354,6 +354,9 @@ fn raft_outlook(t: T, network: Network, outlook: Outlook, write: Option<&UserWri
     let leads = say!(t, msg::LINE_RAFT_LEADS, leader);
     let (tone, rest) = match write.map(|write| crate::raft_write::state(t, cluster, write)) {
         Some((Tone::Failure, lost)) => return Headline::new(Tone::Failure, sentence(lost), leads),
+        _ if let Some((uses, effect)) = crate::raft::stranded(t, network, &[]) => {
+            return Headline::new(Tone::Warning, t.join(&[&leads, &uses]), effect);
+        }
         _ if let Some(text) = crate::raft::shutdown(t, network) => (Tone::Warning, text),
         _ if network.depends_on_degraded_links(&[]) => (Tone::Warning, t.s(msg::LINE_RAFT_DEGRADED).into()),
         Some((_, state)) => (Tone::Plain, sentence(state)),

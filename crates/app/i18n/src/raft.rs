@@ -1,5 +1,6 @@
 //! Words the membership and the leadership of the cluster.
 
+use protocol::Fault;
 use protocol::query::network::Network;
 use protocol::query::raft::Replica;
 use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing, Startup};
@@ -106,6 +107,14 @@ pub fn quorum(t: T, cluster: &Cluster) -> String {
         (0, n) => say!(t, msg::RAFT_TITLE, n, quorum = cluster.quorum()),
         (n, _) => say!(t, msg::RAFT_TITLE_SEPARATE, n),
     }
+}
+
+/// Says that an API server uses a member that cannot serve it after `faults`, if it does, and what follows.
+pub fn stranded(t: T, network: Network, faults: &[Fault]) -> Option<(String, &'static str)> {
+    let names = Some(network.stranded_after(faults)).filter(|names| !names.is_empty())?;
+    let effect =
+        if network.cluster.elects_leaders { msg::RAFT_STRANDED_LEASES } else { msg::RAFT_STRANDED_TIMEOUTS };
+    Some((say!(t, msg::RAFT_STRANDED, names = t.list(&names)), t.s(effect)))
 }
 
 /// Says what a member that is shutting down waits for.

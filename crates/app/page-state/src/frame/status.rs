@@ -71,6 +71,11 @@ fn problem(t: T, cluster: &Cluster) -> Option<(Health, String)> {
         (_, Reason::NoQuorum { .. }, _) => (Health::Failure, msg::STATUS_NO_QUORUM),
         (_, Reason::Election, _) => (Health::Failure, msg::STATUS_NO_LEADER),
         (Works::No, ..) => (Health::Failure, msg::STATUS_WRITES_FAIL),
+        // The controller manager and the scheduler may be down because of that.
+        (_, Reason::CutOff(process), _) => {
+            let health = if down.is_empty() { Health::Attention } else { Health::Failure };
+            return Some((health, say!(t, msg::STATUS_CUT_OFF, process)));
+        }
         (.., [one]) => {
             let text = if one.alive { msg::STATUS_SUSPENDED } else { msg::STATUS_DOWN };
             return Some((Health::Failure, say!(t, text, process = one.name)));
@@ -150,6 +155,7 @@ mod tests {
             (RUNNING, Uncertain, Reason::Election, &["m1"], Failure, "No leader"),
             (RUNNING, No, Reason::NoSpace, &[], Failure, "Writes fail"),
             (RUNNING, Uncertain, Reason::Slow, &[], Attention, "Writes may fail"),
+            (RUNNING, Uncertain, Reason::CutOff("m3".into()), &[], Attention, "Requests to m3 time out"),
             (RUNNING, Yes, QUORUM, &["m2", "m3"], Failure, "2 processes are down"),
         ] {
             assert_eq!(status(T::default(), &session(mode, works, reason, down)), (health, text.into()));

@@ -17,6 +17,8 @@ pub struct Cluster {
     pub processes: Vec<Process>,
     /// Empty if only etcd runs.
     pub apiservers: Vec<ApiServer>,
+    /// Whether the controller manager and the scheduler hold Leases, and exit if they cannot renew them.
+    pub elects_leaders: bool,
     /// Both directions between any two members.
     pub links: Vec<Link>,
     /// Each resource that the selected API server configures, with the provider that encrypts its writes, in
@@ -168,6 +170,8 @@ pub struct ApiServer {
     pub encryption_differs: bool,
     /// The resources, such as `pods`, whose cache lacks an event that another server's has.
     pub lagging_caches: Vec<String>,
+    /// The members that it is connected to. Each gets its share of the requests, whether or not it can serve them.
+    pub members: Vec<String>,
 }
 
 /// A command-line setting, written as `--flag=value`.

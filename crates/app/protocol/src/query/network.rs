@@ -246,6 +246,25 @@ impl<'a> Network<'a> {
         Network { cluster: &cluster, holds: self.holds }.outlook()
     }
 
+    /// Returns the members that an API server keeps sending requests to after `faults`, although they are suspended or
+    /// cut off from the leader that the others have or will elect. Its client only avoids a closed connection.
+    pub fn stranded_after(self, faults: &[Fault]) -> Vec<&'a str> {
+        let cluster = &self.after(faults);
+        let network = Network { cluster, holds: self.holds };
+        let leaders: Vec<_> = match self.outlook_after(faults) {
+            Outlook::Commits { leader, .. } => cluster.members.iter().filter(|m| m.name == leader).collect(),
+            Outlook::Election => cluster.members.iter().filter(|m| network.can_win(m)).collect(),
+            _ => return Vec::new(),
+        };
+        let is_stranded = |m: &Member| {
+            let is_used = self.cluster.apiservers.iter().any(|server| server.members.contains(&m.name));
+            let is_served = leaders.iter().any(|leader| leader.name == m.name || network.reaches(leader, m));
+            is_used && m.is_voter() && m.role != RaftRole::Stopped && !m.is_shutting_down() && !is_served
+        };
+        let both = self.cluster.members.iter().zip(&cluster.members);
+        both.filter(|(_, after)| is_stranded(after)).map(|(m, _)| m.name.as_str()).collect()
+    }
+
     /// Returns the members, processes and links immediately after `faults`.
     fn after(self, faults: &[Fault]) -> Cluster {
         // Every frame previews several faults, so copy only the last entry of each log.

@@ -2,8 +2,11 @@
 
 use crate::common::Page;
 use i18n::{T, headline, raft_messages};
+use page_state::views::raft::consequences::of_action;
+use page_state::views::raft::faults::Action;
 use page_state::views::raft::layout::Layout;
 use page_state::views::raft::logs::{Cell, cell, columns, label};
+use protocol::query::availability::{Capability, Reason};
 use protocol::query::network::Network;
 use protocol::query::raft::{Message, Replication};
 use protocol::query::{Cluster, ClusterQuery, RaftRole, ReplicationQuery};
@@ -237,5 +240,44 @@ fn a_request_that_stores_nothing_is_not_called_a_write() {
         page.pass(1);
         let headline = Screen::of(page).headline();
         assert!(headline.ends_with(expected), "{command}: {headline}");
+    }
+}
+
+#[test]
+fn a_member_that_keeps_its_connections_but_cannot_serve_affects_kubernetes() {
+    for (action, role, is_stranded) in [
+        (Action::Isolate, RaftRole::Follower, true),
+        (Action::Isolate, RaftRole::Leader, true),
+        (Action::Pause, RaftRole::Follower, true),
+        (Action::Crash, RaftRole::Follower, false),
+    ] {
+        let page = &mut Page::new(Config::page(), 1);
+        page.enter(1, "kubectl get namespace default");
+        let before = Screen::of(page);
+        let m = before.cluster.members.iter().rfind(|m| m.role == role).unwrap();
+        let warning = format!(
+            "The API server still uses {}. Some requests time out, so the controller manager and the scheduler \
+             can lose their Leases and exit.",
+            m.name
+        );
+        let (_, preview) = of_action(T::default(), before.network(), m, action);
+        action.faults(before.network(), m).into_iter().for_each(|fault| page.fault(fault));
+        page.pass(5);
+        let gets =
+            page.enter(1, "for n in $(seq 12); do kubectl get namespace default --request-timeout=2s; done");
+        page.pass(60);
+        let (after, logs) =
+            (Screen::of(page), page.enter(1, "grep -il 'leaderelection lost' /var/log/kube-*.log"));
+        let observed = [
+            preview.ends_with(&warning),
+            after.headline().ends_with(&warning),
+            after.cluster.availability.of(Capability::Writes).unwrap().reason
+                == Reason::CutOff(m.name.clone()),
+            gets.contains("Timeout"),
+            logs.contains("kube-controller-manager.log"),
+            logs.contains("kube-scheduler.log"),
+        ];
+        assert_eq!(observed, [is_stranded; 6], "{action:?} {role:?}: {gets} {logs}");
+        assert!(gets.contains("Active"), "{gets}");
     }
 }

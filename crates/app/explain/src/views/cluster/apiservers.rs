@@ -5,6 +5,7 @@ use crate::views::encryption::effective_config;
 use apimachinery::yaml;
 use apiserver::ApiServer;
 use cluster::{ApiServerSupervisor, World};
+use etcd_client::Connection;
 use protocol::query;
 use protocol::query::watch_cache::CacheReplica;
 
@@ -19,9 +20,11 @@ pub(super) fn apiservers(world: &World) -> Vec<query::ApiServer> {
             process: row(supervisor.process(), supervisor.with_server(ApiServer::ready) == Some(true)),
             url: format!("https://{}", address.unwrap_or_else(|| supervisor.instance().address())),
             encryption_differs,
-            lagging_caches: Vec::new(),
+            ..Default::default()
         };
         supervisor.with_server(|server| {
+            let peer = |connection| if let Connection::Open(peer) = connection { Some(peer) } else { None };
+            out.members = server.etcd_connections().into_iter().filter_map(peer).collect();
             if server.is_shutting_down() && !out.process.paused {
                 out.process.state = query::ProcessState::Stopping;
             }

@@ -121,6 +121,7 @@ pub fn cluster(world: &World, selected: Option<&ApiServerSupervisor>, stopped: &
         configuration_of: roster.according_to,
         source: crate::source::of(world),
         profile: world.config().profile,
+        elects_leaders: world.config().elects_leaders(),
         hosts: world.hosts(),
         safeguards: sim.safeguards(),
         ..Cluster::default()

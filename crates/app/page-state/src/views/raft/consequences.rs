@@ -7,10 +7,10 @@ use protocol::query::{Cluster, Host, Link, Member, OutageCause, RaftRole, Startu
 use crate::views::raft::faults::{Action, host_crashes};
 use i18n::{T, msg, say};
 
-/// Returns the second half of a sentence that starts with a condition.
+/// Returns the second half of a sentence that starts with a condition, and what follows for Kubernetes.
 fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
     let degraded = network.depends_on_degraded_links(faults);
-    match network.outlook_after(faults) {
+    let etcd = match network.outlook_after(faults) {
         Outlook::Split => t.s(msg::RAFT_THEN_SEPARATE).into(),
         Outlook::Commits { leader, reached } => {
             if degraded {
@@ -31,7 +31,9 @@ fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
         Outlook::Election => t.s(msg::RAFT_THEN_ELECTION).into(),
         Outlook::Starting => t.s(msg::RAFT_THEN_STARTING).into(),
         Outlook::NoQuorum => say!(t, msg::RAFT_THEN_NO_QUORUM, quorum = network.quorum()),
-    }
+    };
+    let (uses, effect) = i18n::raft::stranded(t, network, faults).unwrap_or_default();
+    t.join(&[&etcd, &uses, effect])
 }
 
 /// Returns a condition ("If you crash m1,") and its consequence.
