@@ -1,9 +1,10 @@
 //! How a request ended for its client.
 
+use crate::request_trace::is_auxiliary;
 use crate::steps;
 use protocol::explanation::Failure;
-use sim::{SpanRecord, TraceRecord};
-use trace::{Attribute, Stage, find};
+use sim::{RunStatus, SpanRecord, TraceRecord};
+use trace::{Attribute, Modifies, Note, ObjectRef, Stage, find};
 use wire::rpc::errors::NO_SPACE;
 
 /// Returns the span in which kubectl or etcdctl waits for the response. Other clients have none.
@@ -62,6 +63,35 @@ pub(crate) fn failure(t: &TraceRecord) -> Option<Failure> {
         }
         (None, None) if left.is_some() => Some(Failure::Cancelled),
         (None, None) => (!t.spans.is_empty() && !steps::is_open(t)).then_some(Failure::ServerLost),
+    }
+}
+
+/// Reports whether a request got a 404 that is no failure for its command: that has succeeded all the same, or the
+/// request only looked for an object, and the command went on with that.
+pub(crate) fn is_expected(t: &TraceRecord) -> bool {
+    let Some(run) = t.run.as_ref().filter(|_| matches!(failure(t), Some(Failure::Status { code: 404, .. })))
+    else {
+        return false;
+    };
+    let notes = run.notes();
+    let concerned = notes.iter().enumerate().find_map(|(index, note)| match note {
+        Note::Concerns { trace, object } if *trace == t.id.0 => Some((&notes[index + 1..], object)),
+        _ => None,
+    });
+    let goes_on = |(later, own): (&[Note], &ObjectRef)| {
+        later.iter().any(|note| match note {
+            Note::Concerns { object, .. } | Note::Result(object, _) => object == own,
+            _ => false,
+        })
+    };
+    let is_later_write = |note: &Note| match note {
+        Note::Request { trace, request } => *trace > t.id.0 && Modifies::of_http(request.verb()).is_write(),
+        _ => false,
+    };
+    match run.status.get() {
+        RunStatus::Exited(_) => !run.has_failed() || is_auxiliary(t) && concerned.is_some_and(goes_on),
+        RunStatus::Running | RunStatus::Killed => is_auxiliary(t),
+        RunStatus::External => !t.modifies.is_write() && notes.iter().any(is_later_write),
     }
 }
 

@@ -71,7 +71,7 @@ pub fn request<'a>(cluster: impl Into<Context<'a>>, t: &TraceRecord) -> Explanat
 /// Explains one attempt. An earlier one gets the subject and the outcome from the `last`.
 fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
     let t = walk.t;
-    let failing = walk.failing_phase().filter(|_| last.is_none());
+    let failing = walk.failing_phase().filter(|_| last.is_none() && !ending::is_expected(t));
     let report = |phase: &Phase| {
         let failure =
             ending::failure(t).or_else(|| ending::watch_failure(t)).filter(|_| failing == Some(*phase));
@@ -174,6 +174,8 @@ pub struct Progress {
     fate: fate::Fate,
     /// The number of changes that its last revision has caused.
     effects: usize,
+    /// Whether its command accepts its 404.
+    is_expected: bool,
 }
 
 impl Progress {
@@ -191,6 +193,6 @@ impl Progress {
         let revision = t.spans_of(Stage::Mvcc).rev().find_map(revision);
         let effects =
             revision.map_or(0, |revision| world.sim().journal().records().effects_of(revision).count());
-        Progress { steps: steps.clone(), recorded, fate, effects }
+        Progress { steps: steps.clone(), recorded, fate, effects, is_expected: ending::is_expected(t) }
     }
 }

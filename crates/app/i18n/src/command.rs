@@ -110,6 +110,7 @@ fn several(t: T, e: &CommandExplanation) -> String {
             RowKind::Deleted => msg::COMMAND_COUNT_DELETED,
             RowKind::Marked => msg::COMMAND_COUNT_MARKED,
             RowKind::Unchanged => msg::COMMAND_COUNT_UNCHANGED,
+            RowKind::Absent => msg::COMMAND_COUNT_ABSENT,
             RowKind::Read => msg::COMMAND_COUNT_READ,
             RowKind::Empty => msg::COMMAND_COUNT_EMPTY,
             RowKind::Unfinished if e.mark == Mark::Running => msg::COMMAND_COUNT_PENDING,

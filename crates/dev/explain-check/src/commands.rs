@@ -45,8 +45,12 @@ pub fn check(world: &World, after: u64, output: &str) -> Vec<String> {
     let cache = BriefCache::default();
     let explained: Vec<_> = runs.iter().map(|run| command::explain(world, run, usize::MAX, &cache)).collect();
     let describe = |(run, e): (&Rc<ProgramRun>, &CommandExplanation)| {
-        let violation =
-            mark(run, e).and(requests(world, run, e)).and(merges(world, e)).and(wording(e)).err()?;
+        let violation = mark(run, e)
+            .and(requests(world, run, e))
+            .and(absences(world, e))
+            .and(merges(world, e))
+            .and(wording(e))
+            .err()?;
         Some(format!(
             "{violation:.300} | {:.100} | {:.150}",
             e.line,
@@ -130,6 +134,20 @@ fn mark(run: &ProgramRun, e: &CommandExplanation) -> Verdict {
         "the selection is {:?}, and not the failure {first:?}",
         e.selection
     );
+    Ok(())
+}
+
+/// Checks that a 404 is drawn as a failure if its row has failed by it, and not if its row has succeeded.
+fn absences(world: &World, e: &CommandExplanation) -> Verdict {
+    for row in e.rows.iter().take(20) {
+        for request in row.requests.iter().filter(|request| request.is_absent) {
+            let Some(t) = world.sim().trace().get(TraceId(request.trace)) else { continue };
+            let is_expected = explain::request(world, &t).is_expected();
+            let agrees =
+                if request.is_failure { !is_expected } else { is_expected || e.mark != Mark::Success };
+            ensure!(agrees, "{request:?} of a row that is {:?} is expected: {is_expected}", row.kind);
+        }
+    }
     Ok(())
 }
 

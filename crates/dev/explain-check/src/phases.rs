@@ -31,7 +31,13 @@ pub fn check(case: &Case) -> Verdict {
     let in_state =
         |state| e.phases.iter().filter(move |report| report.state == state).map(|report| report.phase);
     let failed: Vec<_> = in_state(PhaseState::Failed).collect();
-    ensure!(failed.len() == usize::from(e.outcome.is_failure()), "the failing phases are {failed:?}");
+    // Whether a 404 is a failure is checked with its command.
+    let is_accepted =
+        failed.is_empty() && matches!(e.outcome, Outcome::Failed(Failure::Status { code: 404, .. }));
+    ensure!(
+        is_accepted || failed.len() == usize::from(e.outcome.is_failure()),
+        "the failing phases are {failed:?}"
+    );
     let pending: Vec<_> = in_state(PhaseState::Pending).chain(in_state(PhaseState::Undecided)).collect();
     let undecided = !steps.finished || matches!(e.outcome, Outcome::Unknown { .. });
     ensure!(undecided || pending.is_empty(), "finished, but {pending:?} is pending");

@@ -184,14 +184,16 @@ pub fn client(scene: &Scene, diagram: &Diagram, style: Option<String>) -> Html {
     };
     html! {
         <button
-            class="process client part-client"
+            class={classes!("process", "client", "part-client", command.fails_in_client().then_some("at-fault"))}
             data-phase={Phase::Client.id()}
             {style}
             aria-current={(scene.cursor().screen == Screen::Client).then_some("step")}
             onclick={scene.go(Position::Phase(Phase::Client))}
         >
             { content }
-            if command.approach != Approach::Untraced && command.program != "etcdutl" {
+            if command.fails_in_client() {
+                <span class="bad">{ "✕ " }{ scene.ui.t.s(msg::STATE_FAILED) }</span>
+            } else if command.approach != Approach::Untraced && command.program != "etcdutl" {
                 <span class="result">
                     { say!(scene.ui.t, msg::CLIENT_REQUESTS, n = i18n::num(command.requests as u64)) }
                 </span>

@@ -181,8 +181,11 @@ fn selection(rows: &[&Row]) -> Option<TraceId> {
     let first = |accepts: &dyn Fn(&Row) -> bool| {
         rows.iter().filter(|row| accepts(row)).filter_map(|row| row.drawn()).min()
     };
-    first(&|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown))
-        .or_else(|| first(&|row| row.outcome().is_some_and(|outcome| outcome.stored_at().is_some())))
+    let failure = first(&|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown));
+    if failure.is_some() || rows.iter().any(|row| row.input_fault().is_some()) {
+        return failure;
+    }
+    first(&|row| row.outcome().is_some_and(|outcome| outcome.stored_at().is_some()))
         .or_else(|| first(&|row| row.main().is_some_and(|main| main.is_write)))
         .or_else(|| first(&|row| row.kind == RowKind::Read))
         .or_else(|| first(&|_| true))

@@ -98,7 +98,7 @@ impl Row {
                     RowKind::Other
                 }
             }
-            (Basis::Absence, ..) => RowKind::Unchanged,
+            (Basis::Absence, ..) => RowKind::Absent,
             (Basis::Replacement(..), ..) => RowKind::Replaced,
             (Basis::Request, _, Some(outcome)) => self.kind_of(outcome),
             (_, Some(ObjectResult::Created), _) => RowKind::Created,

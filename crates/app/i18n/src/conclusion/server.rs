@@ -229,6 +229,9 @@ pub(super) fn respond(
         .all(|failure| outcome::error_name(failure).is_some());
     Some(match &respond.body {
         _ if !delivered => return None,
+        ResponseBody::Error(_) if e.is_expected() => {
+            Conclusion::new(say!(t, msg::SENTENCE, text = status), t.s(msg::CONCLUSION_RESPOND_EXPECTED))
+        }
         ResponseBody::Error(_) => {
             let rest = match &e.outcome {
                 Outcome::StoredDespiteFailure { revision, .. } => {

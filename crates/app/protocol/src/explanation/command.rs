@@ -59,6 +59,7 @@ pub struct CommandExplanation {
     /// The number of objects that its gets and lists have returned.
     pub objects_read: usize,
     /// The first request that made it fail, or else the first write, or else the first read that returned something.
+    /// `None` if it has failed only at documents that it did not send.
     pub selection: Option<TraceId>,
     /// Whether it has sent more requests than are kept, so that the rows and the counts are incomplete.
     pub is_truncated: bool,
@@ -83,6 +84,12 @@ impl CommandExplanation {
     /// Returns the number of objects and collections that the command is about.
     pub fn subject_count(&self) -> usize {
         self.row_count() - self.count(RowKind::Supporting)
+    }
+
+    /// Reports whether it has failed for a reason of its own, which no request shows.
+    pub fn fails_in_client(&self) -> bool {
+        let is_unusable = |row: &ObjectRow| matches!(row.result, RowResult::Invalid(..));
+        self.mark == Mark::Failure && (self.error.is_some() || self.rows.iter().any(is_unusable))
     }
 
     /// Returns the row of a request.
@@ -266,6 +273,8 @@ pub enum RowKind {
     Marked,
     /// Nothing had to be written.
     Unchanged,
+    /// It does not exist, which the command accepts.
+    Absent,
     /// It was read.
     Read,
     /// The list was empty.

@@ -71,6 +71,11 @@ impl Explanation {
         self.phases.iter().find(|report| report.phase == phase)
     }
 
+    /// Reports whether it got a 404 that its command expects or accepts. No phase has then failed.
+    pub fn is_expected(&self) -> bool {
+        self.outcome.is_failure() && self.phases.iter().all(|report| report.failure.is_none())
+    }
+
     /// Returns the summary of a phase that has started.
     pub fn summary(&self, phase: Phase) -> Option<&Summary> {
         self.phase(phase)?.summary.as_ref()

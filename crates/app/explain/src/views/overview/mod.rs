@@ -124,13 +124,14 @@ impl RequestQueries<'_> {
     pub fn path(&self, trace: Option<u64>) -> Option<Path> {
         let t = self.trace_or_followed(trace)?;
         let spans = t.spans.iter().filter_map(|span| self.stage_span(&t, span)).collect();
-        let steps = steps::of(&t, self.world.sim().now());
+        let mut steps = steps::of(&t, self.world.sim().now());
         let cluster_events = cluster_events::during(self.world, &t);
         let (acknowledged_writes, retained_writes) =
             if cluster_events.is_empty() { (0, 0) } else { cluster_events::count_writes(self.world) };
         let request = request_row(&t, &self.world.sim().trace().waiting());
         let written = written(&t);
         let explanation = self.explanation(&t, &steps);
+        steps.failure.take_if(|_| explanation.is_expected());
         let opening = t.run.as_ref().map(|run| {
             let failing = explanation.phases.iter().find(|report| report.failure.is_some());
             let is_cause = |_: &_| command::opens_at_failure(&self.cache.headline(self.world, run), t.id.0);

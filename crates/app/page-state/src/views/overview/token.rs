@@ -191,16 +191,18 @@ impl<'a> Tokens<'a> {
             _ => None,
         });
         match revision {
-            _ if self.explanation.outcome.is_failure() => {
-                Token { text: "✕".into(), kind: TokenKind::Error }
-            }
+            _ if self.has_failed() => Token { text: "✕".into(), kind: TokenKind::Error },
             Some(n) => message(format!("revision {n}")),
             None => self.response(),
         }
     }
 
+    fn has_failed(self) -> bool {
+        self.explanation.outcome.is_failure() && !self.explanation.is_expected()
+    }
+
     fn response(self) -> Token {
-        let kind = if self.explanation.outcome.is_failure() { TokenKind::Error } else { TokenKind::Message };
+        let kind = if self.has_failed() { TokenKind::Error } else { TokenKind::Message };
         match self.explanation.summary(Phase::Respond) {
             Some(Summary::Respond(response)) => {
                 Token { text: i18n::outcome::status(response.code, &response.reason), kind }
