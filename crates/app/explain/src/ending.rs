@@ -3,7 +3,7 @@
 use crate::request_trace::is_auxiliary;
 use crate::steps;
 use protocol::explanation::Failure;
-use sim::{RunStatus, SpanRecord, TraceRecord};
+use sim::{RunStatus, SpanRecord, Time, TraceRecord};
 use trace::{Attribute, Modifies, Note, ObjectRef, Stage, find};
 use wire::rpc::errors::NO_SPACE;
 
@@ -15,6 +15,14 @@ fn client(t: &TraceRecord) -> Option<&SpanRecord> {
 /// Returns the response stage, once it has passed.
 pub(crate) fn response(t: &TraceRecord) -> Option<&SpanRecord> {
     t.spans_of(Stage::Response).rfind(|span| span.passed)
+}
+
+/// Returns when the response began or the client gave up; `None` while it waits.
+pub(crate) fn end_of_wait(t: &TraceRecord) -> Option<Time> {
+    // Other clients' waits last as long as the server's work, including a crash that has ended that.
+    let after_work = || t.spans.iter().filter_map(|span| span.end).max().map(|end| Time(end.0 + 1));
+    let left = client(t).map_or_else(|| after_work().filter(|_| !steps::is_open(t)), |span| span.end);
+    response(t).map(|span| span.start).into_iter().chain(left).min()
 }
 
 /// Returns the status code with which the API server's handler returned.

@@ -20,6 +20,7 @@
 pub mod call;
 pub mod command;
 pub mod compare;
+mod conditions;
 mod context;
 pub mod diff;
 mod ending;
@@ -76,7 +77,8 @@ fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
         let failure =
             ending::failure(t).or_else(|| ending::watch_failure(t)).filter(|_| failing == Some(*phase));
         let summary = summary::of(walk, *phase);
-        PhaseReport { phase: *phase, state: PhaseState::Failed, summary, failure, is_earlier: false }
+        let stall = failure.as_ref().and_then(|_| conditions::stall(walk));
+        PhaseReport { summary, failure, stall, ..PhaseReport::new(*phase, PhaseState::Failed) }
     };
     let disk = walk.last(Phase::Store, Stage::DbPage).and_then(|span| {
         let row = find!(span.attributes, Attribute::DbRow(row) => trace::RowLocation::clone(row))?;
@@ -108,6 +110,7 @@ fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
     explanation.messages = messages::of(walk, &explanation);
     explanation.samples = summary::samples::of(walk, &explanation);
     explanation.members = messages::members(walk, &explanation);
+    explanation.processes = conditions::histories(walk, &explanation.members);
     explanation
 }
 
@@ -127,7 +130,7 @@ fn brief(walk: &Walk) -> Explanation {
             (failing == Some(*phase)).then(|| ending::failure(t).or_else(|| ending::watch_failure(t)));
         let summary = is_needed.then(|| summary::of(walk, *phase)).flatten();
         let state = if failure.is_some() { PhaseState::Failed } else { PhaseState::Pending };
-        PhaseReport { phase: *phase, state, summary, failure: failure.flatten(), is_earlier: false }
+        PhaseReport { summary, failure: failure.flatten(), ..PhaseReport::new(*phase, state) }
     };
     let mut explanation = Explanation {
         client: client_name(t).to_owned(),
@@ -176,6 +179,8 @@ pub struct Progress {
     effects: usize,
     /// Whether its command accepts its 404.
     is_expected: bool,
+    /// The present state of the processes.
+    conditions: Vec<protocol::explanation::Condition>,
 }
 
 impl Progress {
@@ -193,6 +198,7 @@ impl Progress {
         let revision = t.spans_of(Stage::Mvcc).rev().find_map(revision);
         let effects =
             revision.map_or(0, |revision| world.sim().journal().records().effects_of(revision).count());
-        Progress { steps: steps.clone(), recorded, fate, effects, is_expected: ending::is_expected(t) }
+        let (is_expected, conditions) = (ending::is_expected(t), conditions::present(world.into()));
+        Progress { steps: steps.clone(), recorded, fate, effects, is_expected, conditions }
     }
 }

@@ -126,15 +126,9 @@ pub(crate) fn members(walk: &Walk, e: &Explanation) -> Vec<MemberReport> {
             |name: &String| MemberReport { name: name.clone(), revision: read(name), ..Default::default() };
         return range.map(|range| report(&range.member)).into_iter().collect();
     };
-    let elected = sequence.nodes.iter().any(|node| matches!(node.kind, NodeKind::Elected(_)));
     let report = |(lane, name): (usize, &String)| {
         let orders =
             sequence.nodes.iter().any(|node| node.lane == lane && matches!(node.kind, NodeKind::Orders(_)));
-        let leads_from = match sequence.lanes[lane].leader {
-            _ if orders => Some(0),
-            true if elected => walk.last_step(phase),
-            leader => leader.then_some(0),
-        };
         let own = |span: &&SpanRecord| span.passed && *span.process == **name;
         let appended = walk.caused_then(Stage::Append).filter(own).find_map(crate::summary::entry_index);
         let first = walk.step(phase, Stage::Append).filter(|_| orders);
@@ -143,7 +137,6 @@ pub(crate) fn members(walk: &Walk, e: &Explanation) -> Vec<MemberReport> {
             created.and_then(|span| find!(span.attributes, Attribute::Mvcc { revision, .. } => *revision));
         MemberReport {
             name: name.clone(),
-            leads_from,
             appended: appended.and(first.or(walk.last_step(phase))),
             revision: walk.step(Phase::Store, Stage::Mvcc).zip(created).or_else(|| read(name)),
         }

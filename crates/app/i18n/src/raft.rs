@@ -1,6 +1,7 @@
 //! Words the membership and the leadership of the cluster.
 
 use protocol::Fault;
+use protocol::explanation::Condition;
 use protocol::query::network::Network;
 use protocol::query::raft::Replica;
 use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing, Startup};
@@ -16,6 +17,21 @@ pub fn role(role: RaftRole) -> Msg {
         RaftRole::Candidate | RaftRole::PreCandidate => msg::ROLE_CANDIDATE,
         RaftRole::Learner => msg::ROLE_LEARNER,
         RaftRole::Stopped => msg::ROLE_STOPPED,
+    }
+}
+
+/// Returns the word for a condition that a process is no longer in. The past tense is for those that stand out.
+pub fn past_condition(condition: Condition) -> Msg {
+    match condition {
+        Condition::Unknown => msg::STATE_UNDECIDED,
+        Condition::Crashed | Condition::Stopped => msg::ROLE_WAS_DOWN,
+        Condition::Suspended => msg::ROLE_WAS_SUSPENDED,
+        Condition::Running => msg::PROCESS_STARTING,
+        Condition::CutOff => msg::ROLE_WAS_CUT_OFF,
+        Condition::OldLeader => msg::ROLE_FORMER,
+        Condition::Leader => msg::ROLE_WAS_LEADER,
+        Condition::Candidate => msg::ROLE_CANDIDATE,
+        Condition::Follower => msg::ROLE_FOLLOWER,
     }
 }
 

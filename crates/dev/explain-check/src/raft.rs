@@ -2,7 +2,7 @@
 
 use crate::{Case, Verdict};
 use protocol::explanation::{
-    Endpoint, Message, MessageKind, NodeKind, Outcome, ReplicateSummary, Sequence, Summary,
+    Condition, Endpoint, Message, MessageKind, NodeKind, Outcome, ReplicateSummary, Sequence, Summary,
 };
 use sim::history::Relation;
 use trace::{ClusterEventKind, Stage};
@@ -36,13 +36,29 @@ pub fn check(case: &Case) -> Verdict {
     }
     for member in &case.e.members {
         let name = &member.name;
-        ensure!(member.leads_from.is_none() || elections.won(name, None), "{name} has never been the leader");
+        let history = case.e.processes.iter().find(|history| history.process == *name);
+        let has_led =
+            history.is_some_and(|history| history.then.iter().any(|(_, was)| *was == Condition::Leader));
+        ensure!(!has_led || elections.won(name, None), "{name} has never been the leader");
         if let Some((_, revision)) =
             member.revision.filter(|_| case.observed && case.steps.pipeline.is_write())
         {
             let holds = case.writes.iter().any(|write| write.member == *name && write.revision == revision);
             ensure!(holds, "{name} does not have the write at revision {revision}");
         }
+    }
+    // A member that appends an entry runs at that step. The last steps show how the client's wait ended.
+    let own = case.steps.failure.unwrap_or(case.steps.passed.len().saturating_sub(1));
+    for (index, step) in
+        case.steps.passed[..own].iter().enumerate().filter(|(_, step)| step.stage == Stage::Append)
+    {
+        let span = case.t.span(sim::SpanId(step.span)).filter(|_| !step.failed);
+        let history =
+            case.e.processes.iter().find(|history| span.is_some_and(|span| *span.process == history.process));
+        ensure!(
+            history.is_none_or(|history| !history.at(index).is_down()),
+            "{history:?} has passed step {index}"
+        );
     }
     case.summaries().try_for_each(|summary| match summary {
         Summary::Replicate(replicate) => {

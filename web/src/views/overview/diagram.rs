@@ -2,10 +2,9 @@
 //!
 //! A narrow view has the same stops as a list.
 
-use i18n::{msg, say, terms};
-use protocol::explanation::Endpoint;
+use i18n::{msg, say};
 use protocol::explanation::command::Approach;
-use protocol::query::ProcessState;
+use protocol::explanation::{KMS_PLUGIN, Stall};
 use trace::Phase;
 use yew::prelude::*;
 
@@ -51,7 +50,7 @@ pub fn diagram_view(Props { scene, diagram, scale, spare, tokens }: &Props) -> H
                 </div>
             }
             <div
-                class="process etcd part-etcd"
+                class={etcd_class(diagram)}
                 style={layout.etcd().style()}
             >
                 <p class="process-title"><b lang="en">{ "etcd" }</b>{ etcd_note(scene, diagram) }</p>
@@ -118,7 +117,7 @@ pub fn stop_list(Props { scene, diagram, tokens, .. }: &Props) -> Html {
                 if !diagram.pipeline.is_direct() { { api_server_title(scene, diagram) } }
                 { list(out) }
             </div>
-            <div class="process etcd part-etcd">
+            <div class={etcd_class(diagram)}>
                 { list(in_etcd) }
                 <div class="member-column">
                     <p class="process-title">{ etcd_note(scene, diagram) }<b lang="en">{ "etcd" }</b></p>
@@ -131,7 +130,11 @@ pub fn stop_list(Props { scene, diagram, tokens, .. }: &Props) -> Html {
 }
 
 fn wire(diagram: &Diagram, layout: Layout, wire: Wire, travelled: bool) -> Html {
+    let is_unanswered = matches!((wire, diagram.stall()), (Wire::ToEtcd(from, _), Some((phase, stall)))
+        if from == phase && stall.is_in_etcd() && !travelled);
+    let travelled = travelled || is_unanswered;
     let (class, has_head) = match wire {
+        _ if is_unanswered => (Some("unanswered"), false),
         Wire::Event | Wire::ToCache => (Some("watch"), false),
         Wire::ToWatchers => (Some("watch"), true),
         Wire::Fetching => (Some("unanswered"), true),
@@ -206,33 +209,44 @@ pub fn client(scene: &Scene, diagram: &Diagram, style: Option<String>) -> Html {
 fn api_server_title(scene: &Scene, diagram: &Diagram) -> Html {
     let (t, cluster, path) = (scene.ui.t, &scene.cluster, &scene.path);
     let name = path.request.server.as_deref().unwrap_or(&scene.ui.server.name);
-    // A finished request is shown as it was.
-    let has_responded = path.steps.finished
-        && path.explanation.messages.iter().any(|m| matches!(m.from, Endpoint::ApiServer(_)));
     let fault = |process: &str| {
-        let state = cluster.processes.iter().find(|p| p.name == process && !has_responded)?.state;
-        let is_up = matches!(state, ProcessState::Starting | ProcessState::Ready);
-        (!is_up).then(|| html! { <span class="bad">{ "✕ " }{ t.s(terms::process_state(state)) }</span> })
+        let (_, caption) = diagram.faults.iter().find(|(name, _)| name == process)?;
+        Some(html! { <span class="bad">{ "✕ " }{ t.s(*caption) }</span> })
     };
+    let is_at_fault = matches!(diagram.stall(), Some((_, Stall::KmsPlugin(_))));
     html! {
         <p class="process-title">
             <b>{ t.s(msg::PICTURE_SERVER) }</b>
             if cluster.apiservers.len() > 1 { <span class="label" lang="en">{ name }</span> }
             { fault(name) }
             if let Some(is_called) = diagram.kms {
-                <span class={classes!("kms-plugin", is_called.then_some("done"))}>
-                    <span lang="en">{ if is_called { "kms-plugin ✓" } else { "kms-plugin" } }</span>
-                    { fault("kms-plugin") }
+                <span
+                    class={classes!("kms-plugin", is_called.then_some("done"), is_at_fault.then_some("at-fault"))}
+                >
+                    <span lang="en">{ KMS_PLUGIN }{ (is_called && !is_at_fault).then_some(" ✓") }</span>
+                    { fault(KMS_PLUGIN) }
                 </span>
             }
         </p>
     }
 }
 
+fn etcd_is_at_fault(diagram: &Diagram) -> bool {
+    diagram.stall().is_some_and(|(_, stall)| stall.is_in_etcd())
+}
+
+fn etcd_class(diagram: &Diagram) -> Classes {
+    classes!("process", "etcd", "part-etcd", etcd_is_at_fault(diagram).then_some("at-fault"))
+}
+
 pub fn etcd_note(scene: &Scene, diagram: &Diagram) -> Html {
     html! {
         if diagram.is_elsewhere {
             <span class="warn cut">{ scene.ui.t.s(msg::OVERVIEW_ELSEWHERE) }</span>
+        } else if etcd_is_at_fault(diagram) {
+            <span class="bad cut">{ "✕ " }{ scene.ui.t.s(msg::ROLE_SILENT) }</span>
+        } else if diagram.rows.iter().any(|row| row.has_changed) {
+            <span class="warn cut">{ scene.ui.t.s(msg::OVERVIEW_PAST) }</span>
         } else if scene.cluster.size() > 0 {
             <span class="label cut">{ i18n::raft::quorum(scene.ui.t, &scene.cluster) }</span>
         }

@@ -1,7 +1,6 @@
 //! The members in the diagram, with what the request has left in their logs and databases.
 
 use i18n::{msg, say};
-use protocol::query::RaftRole;
 use trace::Phase;
 use yew::prelude::*;
 
@@ -74,7 +73,7 @@ pub fn members(Props { scene, diagram, layout }: &Props) -> Html {
                     holds={scene.hold_rules.clone()}
                     member={row.look.clone()}
                 >
-                    if row.role != RaftRole::Stopped || row.ack == Ack::Given { { cells(row) } }
+                    if !row.is_down || row.ack == Ack::Given { { cells(row) } }
                 </MemberRow>
             </div>
         }

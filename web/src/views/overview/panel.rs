@@ -43,7 +43,8 @@ pub fn panel(props: &Props) -> Html {
 
     let (id, part, failed) = match cursor.screen {
         Screen::Phase(phase) => {
-            let failed = path.explanation.phase(phase).is_some_and(|report| report.failure.is_some());
+            let report = path.explanation.phase(phase);
+            let failed = report.is_some_and(|report| report.failure.is_some() && !report.has_only_waited());
             (Some(phase.id()), part_of(path.steps.pipeline, phase), failed)
         }
         Screen::Disk => (Some("disk"), "part-etcd", false),

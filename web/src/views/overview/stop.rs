@@ -23,7 +23,11 @@ pub fn part_of(pipeline: Pipeline, phase: Phase) -> &'static str {
 
 pub fn button(scene: &Scene, diagram: &Diagram, stop: &Stop) -> Html {
     let (t, phase) = (scene.ui.t, stop.report.phase);
-    let state = if stop.state == PhaseState::Undecided { "undecided" } else { stop.state.id() };
+    let state = match stop.state {
+        PhaseState::Undecided => "undecided",
+        _ if stop.has_only_waited() => "waited",
+        state => state.id(),
+    };
     html! {
         <button
             class={classes!("phase", part_of(diagram.pipeline, phase), state, stop.current.then_some("current"))}
@@ -37,7 +41,7 @@ pub fn button(scene: &Scene, diagram: &Diagram, stop: &Stop) -> Html {
             if stop.state != PhaseState::Pending {
                 <span class="result">{ i18n::conclusion::label(t, &stop.report) }</span>
             }
-            if !matches!(stop.state, PhaseState::Unused | PhaseState::Undecided) {
+            if !matches!(stop.state, PhaseState::Unused | PhaseState::Undecided) && !stop.has_only_waited() {
                 <span class="visually-hidden">{ t.s(terms::phase_state(stop.state)) }</span>
             }
         </button>
@@ -46,6 +50,7 @@ pub fn button(scene: &Scene, diagram: &Diagram, stop: &Stop) -> Html {
 
 fn symbol(stop: &Stop) -> Icon {
     match (stop.report.phase, &stop.report.summary) {
+        _ if stop.has_only_waited() => Icon::Hourglass,
         _ if stop.state == PhaseState::Failed => Icon::X,
         (_, Some(Summary::Encrypt(value))) if value.provider.is_some() && stop.state == PhaseState::Done => {
             Icon::Lock

@@ -63,6 +63,8 @@ impl<'a> Builder<'a> {
             None if members.iter().any(|member| names.contains(member)) => names.extend(members),
             None => {}
         }
+        // Without a quorum, the leader is only the last that a member knew of.
+        let leader = leader.filter(|name| voters.is_some() || crate::conditions::leads_at_end(walk, name));
         let columns: BTreeSet<_> = self.nodes.iter().map(|(_, column, _)| *column).collect_tree();
         let node = |(member, column, kind): (&str, usize, NodeKind)| Node {
             lane: names.iter().take_while(|name| *name != member).count(),

@@ -1,8 +1,8 @@
 //! The few words at a phase's stop.
 
 use protocol::explanation::{
-    Effect, Failure, Found, PhaseReport, PhaseState, ReadIndexResult, ReadIndexSummary, Summary, Verdict,
-    WriteKind,
+    Effect, Failure, Found, PhaseReport, PhaseState, ReadIndexResult, ReadIndexSummary, Stall, Summary,
+    Verdict, WriteKind,
 };
 use trace::{CachePart, ReadSource};
 
@@ -15,9 +15,13 @@ pub fn label(t: T, report: &PhaseReport) -> String {
         (PhaseState::Unused, ..) => Some(t.s(msg::STATE_UNUSED).into()),
         (PhaseState::Undecided, ..) => Some(t.s(msg::STATE_UNDECIDED).into()),
         (_, Some(Failure::NoSpace(_)), _) => Some("NOSPACE".into()),
+        _ if report.has_only_waited() => Some(t.s(msg::LABEL_WAITED).into()),
         (_, Some(failure), _) if failure.is_interruption() => Some(t.s(msg::LABEL_INTERRUPTED).into()),
         (_, Some(_), Some(Summary::Replicate(replicate))) if replicate.index.is_some() => {
             Some(t.s(msg::LABEL_NO_QUORUM).into())
+        }
+        _ if report.stall.as_ref().is_some_and(|stall| *stall != Stall::Quorum) => {
+            Some(t.s(msg::ROLE_SILENT).into())
         }
         (_, Some(_), Some(Summary::ReadIndex(_))) => Some(t.s(msg::LABEL_NO_QUORUM).into()),
         // etcd has no error for a missing key. The 404 is kube-apiserver's.

@@ -9,7 +9,8 @@ pub mod update;
 pub use label::label;
 
 use protocol::explanation::{
-    Attempt, DiskSummary, Explanation, Failure, PhaseReport, PhaseState, Subject, Summary,
+    Attempt, Condition, DiskSummary, Explanation, Failure, Outcome, PhaseReport, PhaseState, Stall, Subject,
+    Summary,
 };
 use protocol::query::Form;
 use trace::{Phase, RouteReason};
@@ -68,6 +69,7 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
     let failure = report.failure.as_ref();
     // These phases can explain their own failure.
     let own = match (&report.summary, failure) {
+        _ if let Some(conclusion) = stalled(t, e, report) => Some(conclusion),
         (_, Some(failure)) if failure.is_interruption() => None,
         (Some(Summary::Read(read)), _) => update::read(t, e, read, failure),
         (Some(Summary::Admission(admission)), _) => server::admission(t, e, admission, failure.is_some()),
@@ -107,6 +109,29 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
         return conclusion;
     }
     Conclusion::new(conclusion.lead, t.s(msg::CONCLUSION_EARLIER))
+}
+
+/// Names the part that did not respond, unless the phase's summary says how far Raft got.
+fn stalled(t: T, e: &Explanation, report: &PhaseReport) -> Option<Conclusion> {
+    let lead = match (report.stall.as_ref()?, &report.summary) {
+        (_, Some(Summary::Replicate(replicate))) if replicate.index.is_some() => return None,
+        (Stall::Quorum, _) if !report.has_only_waited() || report.phase == Phase::Read => return None,
+        (Stall::Quorum, _) => t.s(msg::STALL_QUORUM).into(),
+        (Stall::Unconnected, _) => t.s(msg::STALL_UNCONNECTED).into(),
+        (Stall::ApiServer, _) => t.s(msg::STALL_API_SERVER).into(),
+        (Stall::KmsPlugin(Condition::Suspended), _) => t.s(msg::STALL_KMS_SUSPENDED).into(),
+        (Stall::KmsPlugin(_), _) => t.s(msg::STALL_KMS_DOWN).into(),
+        (Stall::Member(member, Condition::Suspended), _) => say!(t, msg::STALL_MEMBER_SUSPENDED, member),
+        (Stall::Member(member, Condition::CutOff), _) => say!(t, msg::STALL_MEMBER_CUT_OFF, member),
+        (Stall::Member(member, _), _) => say!(t, msg::STALL_MEMBER_DOWN, member),
+    };
+    let rest = match (&e.outcome, e.outcome.stored_at()) {
+        (_, Some(revision)) => say!(t, msg::CONCLUSION_RESPOND_STORED, revision),
+        (Outcome::Unknown { .. }, _) => t.s(msg::STALL_UNKNOWN).into(),
+        _ if report.phase == Phase::Read => t.s(msg::CONCLUSION_READ_UNSENT).into(),
+        _ => outcome::not_stored(t, e).into(),
+    };
+    Some(Conclusion::new(lead, rest))
 }
 
 /// Concludes a phase whose summary says nothing.

@@ -47,6 +47,7 @@ icons! {
     Globe
     GraduationCap
     Grid2x2
+    Hourglass
     Inbox
     KeyRound
     Layers

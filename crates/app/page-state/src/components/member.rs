@@ -1,6 +1,7 @@
 //! How a member is drawn, which is the same in every picture.
 
 use i18n::{Msg, msg};
+use protocol::explanation::{Condition, ProcessHistory};
 use protocol::query::network::Network;
 use protocol::query::{Member, RaftRole, Startup};
 
@@ -22,7 +23,7 @@ pub enum MemberState {
     Leader,
     /// It follows, which only a screen reader is told.
     Plain,
-    /// It is not running.
+    /// It is not running, or could not take part in a request.
     Down,
     /// Anything else, such as a learner or a suspended process.
     Other,
@@ -39,6 +40,24 @@ impl MemberLook {
             _ => MemberState::Other,
         };
         MemberLook { name: m.name.clone(), caption, state }
+    }
+
+    /// Turns the present look of a member into that at a step of a request.
+    pub fn at(self, history: &ProcessHistory, step: usize) -> MemberLook {
+        let then = history.at(step);
+        let caption = match then {
+            _ if then != history.now => i18n::raft::past_condition(then),
+            Condition::CutOff => msg::ROLE_CUT_OFF,
+            Condition::Suspended => self.caption,
+            _ => return self,
+        };
+        let state = match then {
+            Condition::Leader => MemberState::Leader,
+            Condition::Follower => MemberState::Plain,
+            _ if then.is_down() || then == Condition::CutOff => MemberState::Down,
+            _ => MemberState::Other,
+        };
+        MemberLook { caption, state, ..self }
     }
 }
 

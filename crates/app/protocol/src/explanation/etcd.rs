@@ -38,7 +38,9 @@ impl Sequence {
         let follows = took_part && self.lanes.iter().any(|other| other.leader);
         if self.lanes[lane].leader {
             Some(LaneRole::Leader)
-        } else if own.any(|node| matches!(node.kind, NodeKind::Orders(_) | NodeKind::Elected(_))) {
+        } else if own
+            .any(|node| matches!(node.kind, NodeKind::Orders(_) | NodeKind::Elected(_) | NodeKind::Unreached))
+        {
             Some(LaneRole::FormerLeader)
         } else if !took_part
             && self.nodes.iter().any(|node| matches!(node.kind, NodeKind::Commits(..) | NodeKind::NoQuorum))
@@ -55,7 +57,7 @@ impl Sequence {
 pub enum LaneRole {
     /// It leads at the end.
     Leader,
-    /// It led until an election.
+    /// It led until an election, or until it stopped or stepped down.
     FormerLeader,
     /// It never leads.
     Follower,

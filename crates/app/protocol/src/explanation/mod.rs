@@ -6,6 +6,7 @@
 pub mod call;
 pub mod changes;
 pub mod command;
+mod condition;
 mod diff;
 mod etcd;
 pub mod merge;
@@ -14,6 +15,7 @@ mod server;
 mod update;
 mod value;
 
+pub use condition::{Condition, KMS_PLUGIN, ProcessHistory, Stall};
 pub use diff::{Comparison, Diff, DiffLine, LineKind};
 pub use etcd::{
     CommitResult, Effect, Exchange, Lane, LaneRole, Node, NodeKind, RangeSummary, ReadIndexResult,
@@ -54,6 +56,8 @@ pub struct Explanation {
     pub disk: Option<DiskSummary>,
     /// The members that took part.
     pub members: Vec<MemberReport>,
+    /// The members, the API servers and the KMS plugin, as they were at each step.
+    pub processes: Vec<ProcessHistory>,
     /// The messages of the attempt that the phases describe, in the order of their steps.
     pub messages: Vec<Message>,
     /// The path of the field to mark until the user points at another. A deletion and an etcdctl command have none.
@@ -93,8 +97,27 @@ pub struct PhaseReport {
     pub summary: Option<Summary>,
     /// Why the request failed; set only in the failing phase.
     pub failure: Option<Failure>,
+    /// What the request was waiting for when it failed here.
+    pub stall: Option<Stall>,
     /// Whether it belongs to an earlier attempt of an update, whose last attempt has not needed it.
     pub is_earlier: bool,
+}
+
+impl PhaseReport {
+    /// Describes a phase that has recorded nothing.
+    pub fn new(phase: Phase, state: PhaseState) -> PhaseReport {
+        PhaseReport { phase, state, summary: None, failure: None, stall: None, is_earlier: false }
+    }
+
+    /// Reports whether the request ended here only because another part did not respond.
+    pub fn has_only_waited(&self) -> bool {
+        match self.stall {
+            None | Some(Stall::ApiServer) => false,
+            Some(_) => {
+                !matches!(self.phase, Phase::Replicate | Phase::Store | Phase::ReadIndex | Phase::Range)
+            }
+        }
+    }
 }
 
 /// How far a request got through a phase.
@@ -164,8 +187,6 @@ pub struct DiskSummary {
 pub struct MemberReport {
     /// Its name.
     pub name: String,
-    /// The step from which it is the leader, until a later step names another.
-    pub leads_from: Option<usize>,
     /// The step at which it has the entry in its WAL.
     pub appended: Option<usize>,
     /// The step at which it created a revision or read at one, and that revision.

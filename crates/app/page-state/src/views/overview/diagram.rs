@@ -1,14 +1,15 @@
 //! What Overview's diagram shows at one step of a request: its stops, its members and the lines between them.
 //!
-//! This selects from the request's [`Explanation`] by step. It adds nothing but the present state of the members.
+//! This selects from the request's [`Explanation`] by step. Without a request, it has the present state of the members.
 
-use i18n::msg;
+use i18n::{Msg, msg};
 use protocol::explanation::command::{CommandExplanation, RowResult};
 use protocol::explanation::{
-    Endpoint, Explanation, Found, MemberReport, MessageKind, PhaseReport, PhaseState, ReadFrom, Summary,
+    Condition, Endpoint, Explanation, Found, KMS_PLUGIN, MemberReport, MessageKind, PhaseReport, PhaseState,
+    ProcessHistory, ReadFrom, Stall, Summary,
 };
 use protocol::query::network::Network;
-use protocol::query::{Cluster, Member, Path, Pipeline, RaftRole, Standing};
+use protocol::query::{Cluster, Member, Path, Pipeline, ProcessState, RaftRole};
 use trace::{Phase, Stage};
 
 use crate::components::member::{MemberLook, MemberState};
@@ -31,6 +32,8 @@ pub struct Diagram {
     pub wires: Vec<(Wire, bool)>,
     /// Whether the request has called the KMS plugin, if the API server has one.
     pub kms: Option<bool>,
+    /// The API servers and the KMS plugin that are not running at this step, each with the word for that.
+    pub faults: Vec<(String, Msg)>,
 }
 
 /// A phase on the line.
@@ -44,13 +47,24 @@ pub struct Stop {
     pub current: bool,
 }
 
+impl Stop {
+    /// Reports whether the request has ended here because another part did not respond, which is then the red one.
+    pub fn has_only_waited(&self) -> bool {
+        self.state == PhaseState::Failed && self.report.has_only_waited()
+    }
+}
+
 /// The row of an etcd member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Its name and its role. If it has another role now than in the request, the caption says so.
+    /// Its name, and its role or state at this step.
     pub look: MemberLook,
-    /// Its role at the time of the request.
-    pub role: RaftRole,
+    /// Whether it leads at this step.
+    pub leads: bool,
+    /// Whether it is stopped or suspended at this step.
+    pub is_down: bool,
+    /// Whether it is in another condition now.
+    pub has_changed: bool,
     /// Its part in the quorum.
     pub ack: Ack,
     /// The revision that it created for the request, or read at.
@@ -139,14 +153,7 @@ impl Diagram {
             _ => path.steps.pipeline,
         };
         let stop = |phase: &Phase| {
-            let idle = PhaseReport {
-                phase: *phase,
-                state: PhaseState::Pending,
-                summary: None,
-                failure: None,
-                is_earlier: false,
-            };
-            let report = b.e.phase(*phase).cloned().unwrap_or(idle);
+            let report = b.e.phase(*phase).cloned().unwrap_or(PhaseReport::new(*phase, PhaseState::Pending));
             let ahead =
                 report.state == PhaseState::Done && !b.reached(*phase) && !b.is_of_earlier_attempt(*phase);
             let state = if ahead { PhaseState::Pending } else { report.state };
@@ -154,7 +161,7 @@ impl Diagram {
         };
         let other = b.other_cluster(cluster);
         let mut rows = b.rows(other.as_ref().unwrap_or(cluster), cursor.screen);
-        // The roles in another cluster are known only for some requests.
+        // The page has no roles for the members of another cluster.
         for row in rows.iter_mut().filter(|_| other.is_some()) {
             (row.look.caption, row.look.state) = (msg::ROLE_MEMBER, MemberState::Plain);
         }
@@ -166,12 +173,19 @@ impl Diagram {
             is_elsewhere: other.is_some(),
             wires: b.wires(pipeline),
             kms: b.kms(pipeline, kms),
+            faults: b.faults(cluster),
         }
     }
 
     /// Returns the row of the member that leads.
     pub fn leader(&self) -> Option<usize> {
-        self.rows.iter().position(|row| row.role == RaftRole::Leader)
+        self.rows.iter().position(|row| row.leads)
+    }
+
+    /// Returns the stop at which the request waited in vain for another part, and what it waited for.
+    pub fn stall(&self) -> Option<(Phase, &Stall)> {
+        let stop = self.stops.iter().find(|stop| stop.has_only_waited())?;
+        Some((stop.report.phase, stop.report.stall.as_ref()?))
     }
 }
 
@@ -211,53 +225,56 @@ impl Builder<'_> {
     /// Returns the members that took part, if `cluster` has none of them.
     fn other_cluster(&self, cluster: &Cluster) -> Option<Cluster> {
         let is_foreign = |report: &MemberReport| cluster.members.iter().all(|m| m.name != report.name);
-        let member = |report: &MemberReport| Member {
-            name: report.name.clone(),
-            role: if report.leads_from.is_some() { RaftRole::Leader } else { RaftRole::Follower },
-            ..Member::default()
-        };
+        let member = |report: &MemberReport| Member { name: report.name.clone(), ..Member::default() };
         (!cluster.members.is_empty() && !self.e.members.is_empty() && self.e.members.iter().all(is_foreign))
             .then(|| Cluster { members: self.e.members.iter().map(member).collect(), ..Cluster::default() })
     }
 
+    fn step(&self) -> usize {
+        self.count.saturating_sub(1)
+    }
+
+    fn history(&self, process: &str) -> Option<&ProcessHistory> {
+        self.e.processes.iter().find(|history| history.process == process)
+    }
+
     fn rows(&self, cluster: &Cluster, screen: Screen) -> Vec<Row> {
-        let shown = |step: &usize| *step < self.count;
-        let leads = self.e.members.iter().filter_map(|m| Some((m.leads_from.filter(shown)?, &m.name)));
-        // While a request runs, the cluster is at its time. Afterwards only the trace knows who led.
-        let leader = leads.max().map(|(_, name)| name).filter(|_| self.path.steps.finished);
         let row = |member: &Member| {
             let report = self.e.members.iter().find(|report| report.name == member.name);
-            let took_part = report.is_some_and(|r| r.appended.is_some() || r.revision.is_some())
-                || self.e.messages.iter().any(|message| is_member(&message.from, &member.name));
-            let role = match (leader, member.role) {
-                (Some(_), RaftRole::Stopped) if !took_part => RaftRole::Stopped,
-                (Some(leader), _) if *leader == member.name => RaftRole::Leader,
-                (Some(_), _) if member.standing != Standing::Learner && report.is_some() => {
-                    RaftRole::Follower
-                }
-                (_, role) => role,
-            };
-            let now = MemberLook::of(Network { cluster, holds: &[] }, member);
-            let (caption, state) = match (role, now.state) {
-                _ if role == member.role => (now.caption, now.state),
-                (_, MemberState::Down) => (msg::ROLE_DOWN_NOW, MemberState::Down),
-                (RaftRole::Leader, _) => (msg::ROLE_WAS_LEADER, MemberState::Leader),
-                (_, MemberState::Leader) => (msg::ROLE_LEADS_NOW, MemberState::Other),
-                _ => (now.caption, now.state),
-            };
+            let (now, history) =
+                (MemberLook::of(Network { cluster, holds: &[] }, member), self.history(&member.name));
+            let then = history.map(|history| history.at(self.step()));
             Row {
-                look: MemberLook { caption, state, ..now },
-                role,
+                look: history.map(|history| now.clone().at(history, self.step())).unwrap_or(now),
+                leads: then.map_or(member.role == RaftRole::Leader, |then| then == Condition::Leader),
+                is_down: then.map_or(member.role == RaftRole::Stopped, Condition::is_down),
+                has_changed: then != history.map(|history| history.now),
                 ack: self.ack(&member.name, report),
                 revision: report
                     .and_then(|report| report.revision)
-                    .filter(|(step, _)| shown(step))
+                    .filter(|(step, _)| *step < self.count)
                     .map(|(_, n)| n),
                 on_disk: screen == Screen::Disk
                     && self.e.disk.as_ref().is_some_and(|d| d.member == member.name),
             }
         };
         cluster.members.iter().map(row).collect()
+    }
+
+    /// Returns what was wrong with the API servers and the KMS plugin.
+    fn faults(&self, cluster: &Cluster) -> Vec<(String, Msg)> {
+        let fault = |process: &str| {
+            let now = cluster.processes.iter().find(|p| p.name == process).map(|p| p.state);
+            let caption = match self.history(process).map(|history| (history.at(self.step()), history.now)) {
+                Some((then, _)) if !then.is_down() => return None,
+                Some((then, now)) if then != now => i18n::raft::past_condition(then),
+                _ if matches!(now, Some(ProcessState::Starting | ProcessState::Ready)) => return None,
+                _ => now.map_or(msg::PROCESS_DOWN, i18n::terms::process_state),
+            };
+            Some((process.to_owned(), caption))
+        };
+        let servers = cluster.apiservers.iter().map(|server| server.process.name.as_str());
+        servers.chain([KMS_PLUGIN]).filter_map(fault).collect()
     }
 
     fn ack(&self, member: &str, report: Option<&MemberReport>) -> Ack {

@@ -2,6 +2,7 @@
 //!
 //! After an intended change, run with `INSTA_UPDATE=always` and read the difference in `snapshots`.
 
+mod blame;
 mod calls;
 mod commands;
 mod etcdctl;

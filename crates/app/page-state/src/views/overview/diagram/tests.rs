@@ -27,12 +27,7 @@ fn forwarded_write() -> Path {
         message(append, member("m1"), member("m2"), 3),
         message(append, member("m1"), member("m3"), 3),
     ];
-    let report = |name: &str| MemberReport {
-        name: name.into(),
-        leads_from: (name == "m1").then_some(0),
-        appended: Some(3),
-        revision: Some((4, 258)),
-    };
+    let report = |name: &str| MemberReport { name: name.into(), appended: Some(3), revision: Some((4, 258)) };
     path.explanation.members = ["m1", "m2", "m3"].map(report).into();
     path
 }
@@ -53,7 +48,6 @@ fn acks(diagram: &Diagram) -> Vec<Ack> {
 }
 
 const STEADY: [RaftRole; 3] = [RaftRole::Leader, RaftRole::Follower, RaftRole::Follower];
-const AFTER_ELECTION: [RaftRole; 3] = [RaftRole::Stopped, RaftRole::Follower, RaftRole::Leader];
 
 #[test]
 fn rows_show_only_what_has_happened_by_the_current_step() {
@@ -76,31 +70,10 @@ fn a_lost_entry_is_marked_from_replicate_on_unless_it_was_sent_again() {
 }
 
 #[test]
-fn a_finished_request_keeps_the_leader_of_its_time() {
-    let diagram = at(&forwarded_write(), &cluster(AFTER_ELECTION), Phase::Replicate);
-    assert_eq!(Vec::from_iter(diagram.rows.iter().map(|row| row.role)), STEADY);
-}
-
-#[test]
-fn in_a_running_request_the_label_moves() {
-    let mut path = forwarded_write();
-    path.steps.finished = false;
-    let diagram = at(&path, &cluster(AFTER_ELECTION), Phase::Replicate);
-    assert_eq!(Vec::from_iter(diagram.rows.iter().map(|row| row.role)), AFTER_ELECTION);
-}
-
-#[test]
 fn a_rejected_request_returns_without_reaching_etcd() {
     let mut path = path(&[WRITE[0], (Stage::Validate, Phase::Admission), WRITE[5]], None);
     path.steps.pipeline = Pipeline::Write;
-    let failed = PhaseReport {
-        phase: Phase::Admission,
-        state: PhaseState::Failed,
-        summary: None,
-        failure: None,
-        is_earlier: false,
-    };
-    path.explanation.phases = vec![failed];
+    path.explanation.phases = vec![PhaseReport::new(Phase::Admission, PhaseState::Failed)];
     assert_eq!(at(&path, &cluster(STEADY), Phase::Request).stops[1].state, PhaseState::Failed);
     let wires = at(&path, &cluster(STEADY), Phase::Respond).wires;
     let travelled: Vec<_> =
@@ -109,23 +82,6 @@ fn a_rejected_request_returns_without_reaching_etcd() {
         travelled,
         [Wire::Enter, Wire::Next(Phase::Request, Phase::Admission), Wire::Return(Phase::Admission)]
     );
-}
-
-#[test]
-fn a_role_that_has_changed_since_the_request_says_so() {
-    let rows = at(&forwarded_write(), &cluster(AFTER_ELECTION), Phase::Replicate).rows;
-    let captions: Vec<_> = rows.iter().map(|row| i18n::T::default().s(row.look.caption)).collect();
-    assert_eq!(captions, ["down now", "follower", "leads now"]);
-}
-
-#[test]
-fn a_leader_that_stopped_before_the_proposal_arrived_is_drawn_as_stopped() {
-    let mut path = forwarded_write();
-    path.explanation.messages.truncate(2);
-    path.explanation.members.iter_mut().for_each(|member| (member.appended, member.revision) = (None, None));
-    let diagram = at(&path, &cluster(AFTER_ELECTION), Phase::Replicate);
-    assert_eq!(diagram.rows[0].role, RaftRole::Stopped);
-    assert_eq!(acks(&diagram), [Ack::Pending; 3]);
 }
 
 #[test]
