@@ -49,6 +49,7 @@ impl Status {
             Mark::Failure => ("failed", Icon::CircleX),
             Mark::Negative | Mark::Interrupted => ("uncertain", Icon::TriangleAlert),
             Mark::Unknown => ("uncertain", Icon::CircleQuestionMark),
+            Mark::NotModelled => ("not-modelled", Icon::Signpost),
         };
         Status(class, icon, command::mark(mark).1)
     }

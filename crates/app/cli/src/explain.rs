@@ -23,7 +23,7 @@ struct Line {
 struct Run {
     /// From 1.
     id: u64,
-    /// `success`, `failure`, `negative`, `interrupted`, `unknown` or `running`.
+    /// `success`, `failure`, `negative`, `interrupted`, `unknown`, `not-modelled` or `running`.
     mark: &'static str,
     /// The headline.
     result: String,

@@ -5,7 +5,7 @@ use protocol::explanation::command::{
     Approach, Awaited, CommandExplanation, CommandResult, Mark, ObjectRow, RowKind, RowResult,
 };
 use protocol::explanation::{Change, Explanation, Outcome};
-use trace::{DryRun, Finding, InputFault, Negative, ObjectResult};
+use trace::{DryRun, Finding, Gap, InputFault, Negative, ObjectResult};
 
 use crate::conclusion::Conclusion;
 use crate::outcome::{self, first_line, shorten, source};
@@ -24,6 +24,7 @@ pub fn mark(mark: Mark) -> (&'static str, Msg) {
         Mark::Negative => ("−", msg::COMMAND_MARK_NEGATIVE),
         Mark::Interrupted => ("■", msg::COMMAND_MARK_INTERRUPTED),
         Mark::Unknown => ("?", msg::COMMAND_MARK_UNKNOWN),
+        Mark::NotModelled => ("○", msg::COMMAND_MARK_NOT_MODELLED),
     }
 }
 
@@ -55,6 +56,14 @@ pub fn headline(t: T, e: &CommandExplanation) -> String {
     let has_written = e.counts.iter().any(|(kind, _)| writes.contains(kind)) && e.dry_run.is_none();
     let is_explained = e.count(RowKind::Failed) > 0 || matches!(e.result, CommandResult::HttpStatus(400..));
     match e.mark {
+        _ if let Some(gap) = &e.gap => {
+            let gap = match gap {
+                Gap::Feature(feature) => say!(t, msg::COMMAND_GAP, feature = first_line(feature)),
+                Gap::Host(host) => say!(t, msg::COMMAND_GAP_HOST, host = shorten(host)),
+                Gap::Download => t.s(msg::COMMAND_GAP_DOWNLOAD).into(),
+            };
+            t.join(&[if has_written { &result } else { "" }, &gap])
+        }
         Mark::Interrupted => t.join(&[t.s(msg::COMMAND_INTERRUPTED), &result]),
         // Its requests succeeded, so their result alone would read as a success.
         Mark::Failure if !is_explained => {
@@ -126,7 +135,7 @@ fn several(t: T, e: &CommandExplanation) -> String {
         (false, Some(_)) => say!(t, msg::COMMAND_DRY_COUNTS, text),
         (false, None) => say!(t, msg::SENTENCE, text),
     };
-    let failures = if failed > 0 {
+    let failures = if failed > 0 && e.gap.is_none() {
         say!(t, msg::COMMAND_SOME_FAILED, n = count(failed), all = count(all))
     } else {
         String::new()
@@ -218,6 +227,7 @@ pub fn conclusion(t: T, e: &CommandExplanation) -> Conclusion {
     let both = |lead, rest| Conclusion::new(t.s(lead), t.s(rest));
     let is_health = matches!(e.calls.first(), Some(EtcdCall { reply: Some(Reply::Health(_)), .. }));
     match &e.approach {
+        _ if e.gap.is_some() => both(msg::CLIENT_GAP, msg::CLIENT_GAP_REST),
         _ if is_health => both(msg::CLIENT_HEALTH, msg::CLIENT_HEALTH_REST),
         _ if let CommandResult::Finding(Finding::Queued { .. }) = e.result => {
             both(msg::CLIENT_QUEUE, msg::CLIENT_QUEUE_REST)

@@ -61,7 +61,7 @@ impl FlagSet<'_> {
     }
 
     /// Parses `args`, which exclude the command name. Fails at the first unknown flag or bad value.
-    pub fn parse(&self, args: &[String]) -> Result<Flags, String> {
+    pub fn parse(&self, args: &[String]) -> Result<Flags, FlagError> {
         let mut flags = Flags { local: self.local.iter().map(|flag| flag.0).collect(), ..Flags::default() };
         let mut rest = args.iter();
         while let Some(arg) = rest.next() {
@@ -79,9 +79,9 @@ impl FlagSet<'_> {
         Ok(flags)
     }
 
-    fn parse_long(&self, long: &str, rest: &mut Iter<String>, flags: &mut Flags) -> Result<(), String> {
+    fn parse_long(&self, long: &str, rest: &mut Iter<String>, flags: &mut Flags) -> Result<(), FlagError> {
         if long.starts_with(['-', '=']) {
-            return Err(format!("bad flag syntax: --{long}"));
+            return Err(format!("bad flag syntax: --{long}").into());
         }
         let (name, value) = long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
         let name = if self.normalize { &name.replace('_', "-") } else { name };
@@ -95,7 +95,7 @@ impl FlagSet<'_> {
         group: &str,
         rest: &mut Iter<String>,
         flags: &mut Flags,
-    ) -> Result<(), String> {
+    ) -> Result<(), FlagError> {
         for (at, c) in group.char_indices() {
             let error = |message: &str| format!("{message}: '{c}' in -{}", &group[at..]);
             let flag = self.by_shorthand(c).ok_or_else(|| error("unknown shorthand flag"))?;
@@ -134,6 +134,30 @@ impl FlagSet<'_> {
     }
 }
 
+/// Why a command line cannot be used. It converts into its message.
+#[derive(Debug, PartialEq, Eq)]
+pub enum FlagError {
+    /// pflag rejects it, with this message.
+    Invalid(String),
+    /// The flag with this name is not modelled.
+    NotModelled(&'static str),
+}
+
+impl From<String> for FlagError {
+    fn from(message: String) -> FlagError {
+        FlagError::Invalid(message)
+    }
+}
+
+impl From<FlagError> for String {
+    fn from(error: FlagError) -> String {
+        match error {
+            FlagError::Invalid(message) => message,
+            FlagError::NotModelled(name) => format!("not modelled here: --{name}"),
+        }
+    }
+}
+
 /// A parsed command line.
 #[derive(Debug, Default)]
 pub struct Flags {
@@ -147,7 +171,7 @@ pub struct Flags {
 
 impl Flags {
     /// Checks `value` against the flag's type and records it.
-    pub fn set(&mut self, (name, shorthand, flag_type): Flag, value: &str) -> Result<(), String> {
+    pub fn set(&mut self, (name, shorthand, flag_type): Flag, value: &str) -> Result<(), FlagError> {
         let error = match flag_type {
             FlagType::Bool => parse_bool(value).err(),
             FlagType::Int => parse_int(value, 10).err(),
@@ -155,12 +179,13 @@ impl Flags {
             FlagType::String | FlagType::Optional(_) => None,
             FlagType::NotModelledBool if parse_bool(value) == Ok(false) => None,
             FlagType::NotModelled | FlagType::NotModelledBool => {
-                return Err(format!("not modelled here: --{name}"));
+                return Err(FlagError::NotModelled(name));
             }
         };
         if let Some(error) = error {
             let short = if shorthand == ' ' { String::new() } else { format!("-{shorthand}, ") };
-            return Err(format!("invalid argument {} for \"{short}--{name}\" flag: {error}", quote(value)));
+            let value = quote(value);
+            return Err(format!("invalid argument {value} for \"{short}--{name}\" flag: {error}").into());
         }
         self.values.push((name, value.to_owned()));
         Ok(())
@@ -251,7 +276,7 @@ mod tests {
             ),
             ("--tty", "not modelled here: --tty"),
         ] {
-            assert_eq!(SET.parse(&split(line)).unwrap_err(), error);
+            assert_eq!(String::from(SET.parse(&split(line)).unwrap_err()), error);
         }
     }
 

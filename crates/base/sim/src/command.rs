@@ -16,7 +16,7 @@ use crate::{Cause, Sim, Time};
 use std::cell::{Cell, OnceCell, Ref, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
-use trace::{Note, Origin};
+use trace::{Gap, Note, Origin};
 
 /// The number of characters of a command line that are kept.
 const MAX_LINE: usize = 200;
@@ -205,6 +205,15 @@ impl Sim {
         if !run.is_truncated() || matches!(note, Note::Error(_) | Note::Negative(_)) {
             run.notes.borrow_mut().push(note);
         }
+    }
+
+    /// Notes that the client whose work is in progress needs a feature that is not modelled, and returns the
+    /// message for the user.
+    pub fn not_modelled(&self, feature: impl Into<String>) -> String {
+        let feature = feature.into();
+        let message = format!("not modelled here: {feature}");
+        self.note(Note::NotModelled(Gap::Feature(feature)));
+        message
     }
 
     /// Returns the latest commands that have started a client, in the order in which they first did.

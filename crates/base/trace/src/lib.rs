@@ -36,7 +36,7 @@ pub use database::{BackendCommit, PageSet, RowLocation};
 pub use envelope::EnvelopeKeys;
 pub use key::KeyParts;
 pub use modifies::Modifies;
-pub use note::{DryRun, FileLine, Finding, InputFault, Negative, Note, ObjectRef, ObjectResult, Turn};
+pub use note::{DryRun, FileLine, Finding, Gap, InputFault, Negative, Note, ObjectRef, ObjectResult, Turn};
 pub use obstacle::Obstacle;
 pub use origin::Origin;
 pub use phase::Phase;

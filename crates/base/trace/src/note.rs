@@ -49,6 +49,19 @@ pub enum Note {
     HttpStatus(u16),
     /// It reported this error as it exited.
     Error(String),
+    /// It, or a server on its behalf, could not go on because of a limit of the simulation.
+    NotModelled(Gap),
+}
+
+/// What a command needs, and the simulation lacks.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Gap {
+    /// A feature of upstream, in the words of the program's own report.
+    Feature(String),
+    /// This host, which is outside the simulated network.
+    Host(String),
+    /// A manifest on such a host.
+    Download,
 }
 
 /// A result of etcdctl or etcdutl that none of its calls has. Files are named as typed, and sizes are in bytes.

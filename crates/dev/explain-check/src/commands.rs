@@ -92,6 +92,7 @@ fn mark(run: &ProgramRun, e: &CommandExplanation) -> Verdict {
         (RunStatus::Exited(0), Mark::Success) => true,
         (RunStatus::Exited(1..), Mark::Failure) => true,
         (RunStatus::Killed | RunStatus::Exited(141), Mark::Interrupted) => true,
+        (RunStatus::Exited(_), Mark::NotModelled) => run.has_failed(),
         // An answer is no failure.
         (RunStatus::Exited(1), Mark::Negative) => has_word("diff") || has_word("can-i"),
         (RunStatus::Exited(0), Mark::Negative) => any(|outcome| {

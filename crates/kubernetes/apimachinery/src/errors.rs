@@ -120,6 +120,8 @@ pub struct ApiError {
     pub details: Option<Box<StatusDetails>>,
     /// `metadata.continue`: lets a client resume an expired list at the cost of consistency.
     pub continue_token: Option<String>,
+    /// The feature that is not modelled, if that is the cause. It is not encoded.
+    pub gap: Option<String>,
 }
 
 impl std::error::Error for ApiError {}
@@ -204,7 +206,13 @@ pub fn aggregate(errors: impl IntoIterator<Item: ToString>) -> String {
 impl ApiError {
     /// Creates an error without details.
     pub fn new(code: u16, reason: StatusReason, message: impl Into<String>) -> ApiError {
-        ApiError { code, reason, message: message.into(), details: None, continue_token: None }
+        ApiError { code, reason, message: message.into(), details: None, continue_token: None, gap: None }
+    }
+
+    /// Returns 501 for a feature of upstream that is not modelled.
+    pub fn not_modelled(feature: &str) -> ApiError {
+        let error = ApiError::new(501, StatusReason::Unknown, format!("not modelled here: {feature}"));
+        ApiError { gap: Some(feature.to_owned()), ..error }
     }
 
     fn with_details(mut self, details: StatusDetails) -> ApiError {

@@ -27,7 +27,7 @@ async fn respond_once(daemon: Daemon, conn: Conn) {
             }
             Ok(Some(request)) => match (daemon, request.target.as_str()) {
                 (_, "/healthz") | (Daemon::Scheduler, "/livez") => (200, "ok".into()),
-                (_, target) => (501, format!("not modelled here: {}'s {target}\n", daemon.name())),
+                (_, target) => (501, conn.sim().not_modelled(format!("{}'s {target}", daemon.name())) + "\n"),
             },
             Err(error) => (400, format!("400 Bad Request: {error}")),
         };

@@ -120,7 +120,7 @@ impl Flags {
         let specs = local.iter().chain([&HELP]).chain(GLOBAL);
         let definitions: Vec<Flag> = specs.clone().map(Spec::definition).collect();
         let set = FlagSet { local: &definitions, ..FlagSet::default() };
-        let parsed = set.parse(args).map_err(|e| ExitError(GENERIC, e))?;
+        let parsed = set.parse(args).map_err(|e| ExitError(GENERIC, e.into()))?;
         Ok(Flags { defaults: specs.map(|s| (s.name, s.default.to_owned())).collect(), parsed })
     }
 

@@ -200,6 +200,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
         cmd.err(warnings).await?;
     }
     if !flags.get("discovery-srv").is_empty() {
+        cmd.sim().not_modelled("etcdctl --discovery-srv"); // one of the warnings has said so
         return Ok(GENERIC); // --endpoints could be another cluster than the intended one
     }
     let endpoints = flags.endpoints();
@@ -266,7 +267,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
             Some(("auth", what)) => cmd::auth::auth(&call, what).await,
             Some(("user", what)) => cmd::auth::user(&call, what).await,
             Some(("role", what)) => cmd::auth::role(&call, what).await,
-            _ => Err(ExitError(GENERIC, format!("not modelled here: etcdctl {name}"))),
+            _ => Err(ExitError(GENERIC, call.cmd.sim().not_modelled(format!("etcdctl {name}")))),
         },
     }
 }

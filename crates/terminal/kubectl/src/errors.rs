@@ -29,11 +29,6 @@ impl KubectlError {
         KubectlError::Text(t.into())
     }
 
-    /// Reports an upstream feature as not modelled.
-    pub(crate) fn missing(what: impl AsRef<str>) -> KubectlError {
-        KubectlError::Raw(format!("not modelled here: {}", what.as_ref()))
-    }
-
     /// Go's `err.Error()`
     pub(crate) fn message(&self) -> String {
         match self {

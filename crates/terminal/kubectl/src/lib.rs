@@ -20,7 +20,7 @@ mod tests;
 mod watch;
 
 use cmd::{Command, Run};
-use gocompat::pflag::Flags;
+use gocompat::pflag::{FlagError, Flags};
 use gocompat::strconv::quote;
 use http::Http;
 use shell::{Cmd, CommandResult, Commands, Exit, command};
@@ -49,11 +49,6 @@ impl ExitError {
     /// `error: …`, status 1.
     pub(crate) fn error(text: impl Into<String>) -> ExitError {
         ExitError(1, format!("error: {}", text.into()))
-    }
-
-    /// Reports an upstream feature as not modelled.
-    pub(crate) fn missing(what: impl AsRef<str>) -> ExitError {
-        ExitError(1, format!("not modelled here: {}", what.as_ref()))
     }
 }
 
@@ -112,7 +107,7 @@ async fn kubectl(cmd: Cmd) -> CommandResult {
 async fn run(mut cmd: Cmd) -> RunResult {
     let (command, args) = cmd::find(&cmd.args);
     if matches!(command.run, Run::Missing) {
-        return Err(ExitError::missing(command.path()));
+        return Err(ExitError(1, cmd.sim().not_modelled(command.path())));
     }
     if command.name.is_empty()
         && let Some(word) = cmd::unknown(&args)
@@ -128,9 +123,12 @@ async fn run(mut cmd: Cmd) -> RunResult {
         return Err(ExitError(1, text));
     }
     let flags = flags::flag_set(command.flags).parse(&args).map_err(|e| {
-        if e.starts_with("not modelled here") {
-            return ExitError(1, format!("{e} ({})", command.path()));
-        }
+        let e = match e {
+            FlagError::Invalid(message) => message,
+            FlagError::NotModelled(flag) => {
+                return ExitError(1, cmd.sim().not_modelled(format!("--{flag} ({})", command.path())));
+            }
+        };
         match usage(command, &e) {
             // For `diff`, status 1 means that there are differences.
             ExitError(_, text) if command.name == "diff" => ExitError(2, text),

@@ -30,6 +30,11 @@ impl Call {
         self.cmd.sim().note(note);
     }
 
+    /// Records that an upstream feature is not modelled, and returns the error.
+    pub(crate) fn not_modelled(&self, feature: impl Into<String>) -> KubectlError {
+        KubectlError::Raw(self.cmd.sim().not_modelled(feature))
+    }
+
     /// Records what has become of an object.
     pub(crate) fn note_result(&self, resource: &Resource, object: &Json, result: ObjectResult) {
         let namespace = Some(object.str_at("metadata.namespace")).filter(|own| !own.is_empty());

@@ -173,9 +173,10 @@ pub fn overview(props: &Props) -> Html {
     let step =
         cursor.step.filter(|_| cursor.screen != Screen::Client).map(|step| scene.path.steps.passed[step]);
     let switch = show_panel.setter();
+    let gap = scene.command.as_ref().filter(|e| e.mark == Mark::NotModelled).map(|_| "not-modelled");
     html! {
         <div
-            class={classes!("overview", vertical.then_some("vertical"), compact.then_some("compact"))}
+            class={classes!("overview", vertical.then_some("vertical"), compact.then_some("compact"), gap)}
             style={format!("--scale:{:.3}", scale.max(1.0))}
             data-step={step.map(|step| step.span.to_string())}
             data-stage={step.map(|step| step.stage.id())}

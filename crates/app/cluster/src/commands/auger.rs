@@ -27,7 +27,7 @@ pub(super) async fn auger(cmd: Cmd) -> CommandResult {
             let input = cmd.read_file(flags.get("file").unwrap_or("-")).await;
             input.and_then(|input| convert(&input, flags.get("output").unwrap_or("yaml")))
         }
-        Err(error) => Err(error),
+        Err(error) => Err(error.into()),
     };
     match result {
         Ok(output) => cmd.out(output).await.map(|()| 0),

@@ -26,7 +26,7 @@ use row::Row;
 use sim::{Command, ProgramRun, RunStatus};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use trace::Note;
+use trace::{Gap, Note};
 
 /// The number of lines in the list of commands, and of commands in each.
 const MAX_LINES: usize = 12;
@@ -91,6 +91,7 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
         ..CommandExplanation::default()
     };
     let (mut answer, mut http_status, mut category) = (None, None, None);
+    let mut gaps = Vec::new();
     for note in notes.iter() {
         match note {
             Note::DryRun(dry_run) => e.dry_run = e.dry_run.or(Some(*dry_run)),
@@ -101,6 +102,7 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
             Note::Warning(text) if e.warnings.len() < MAX_WARNINGS => e.warnings.push(text.clone()),
             Note::HttpStatus(code) => http_status = Some(*code),
             Note::Error(message) => e.error = Some(message.clone()),
+            Note::NotModelled(gap) => gaps.push(gap),
             _ => {}
         }
     }
@@ -121,6 +123,11 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
     let failures = rows.iter().filter(|row| row.kind == RowKind::Failed);
     e.file = failures.chain(&rows).find_map(Row::file).map(line::abbreviate);
     e.mark = mark(run, &rows, matches!(answer, Some(CommandResult::Negative(_))));
+    // A gap makes at most one row fail, so any further one has failed as it would upstream.
+    let failed = rows.iter().filter(|row| row.kind == RowKind::Failed).count();
+    if let Some(gap) = gaps.first().filter(|_| e.mark == Mark::Failure && failed <= gaps.len()) {
+        (e.mark, e.gap, e.error) = (Mark::NotModelled, Some(Gap::clone(gap)), None);
+    }
     e.error.take_if(|_| rows.iter().any(|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown)));
     e.approach = match http_status {
         Some(_) if rows.is_empty() => Approach::Untraced,
@@ -227,6 +234,7 @@ fn awaited(rows: &[Row]) -> Option<Awaited> {
 /// Reports whether a command is about one object, whose request `trace` has made it fail and is drawn with its phases.
 pub fn opens_at_failure(e: &CommandExplanation, trace: TraceId) -> bool {
     e.calls.is_empty()
+        && e.gap.is_none()
         && matches!(&e.result, CommandResult::One(row)
         if row.main == Some(trace) && matches!(row.result, RowResult::Request(_)) && row.kind <= RowKind::Unknown)
 }

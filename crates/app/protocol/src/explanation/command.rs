@@ -10,7 +10,7 @@
 //! ```
 
 use serde::{Deserialize, Serialize};
-use trace::{DryRun, FileLine, Finding, InputFault, Negative, ObjectResult, Phase};
+use trace::{DryRun, FileLine, Finding, Gap, InputFault, Negative, ObjectResult, Phase};
 
 use super::call::EtcdCall;
 use super::{Explanation, Source};
@@ -42,6 +42,8 @@ pub struct CommandExplanation {
     pub warnings: Vec<String>,
     /// The error that it reported, unless a row has the failure.
     pub error: Option<String>,
+    /// The limit of the simulation that it ran into, if its mark is [`Mark::NotModelled`].
+    pub gap: Option<Gap>,
     /// How far its writes go, if it is a dry run.
     pub dry_run: Option<DryRun>,
     /// The number of commands that its line has started after it.
@@ -114,6 +116,8 @@ pub enum Mark {
     Interrupted,
     /// It is not known whether its write is stored, or it is stored although the command failed.
     Unknown,
+    /// It could not go on, only because the simulation lacks something.
+    NotModelled,
 }
 
 impl Mark {
@@ -126,6 +130,7 @@ impl Mark {
             Mark::Negative => "negative",
             Mark::Interrupted => "interrupted",
             Mark::Unknown => "unknown",
+            Mark::NotModelled => "not-modelled",
         }
     }
 }

@@ -157,7 +157,7 @@ pub(super) async fn downgrade(
         return Err(errors::INVALID_DOWNGRADE_TARGET_VERSION.into());
     }
     if action == DowngradeAction::Enable {
-        return Err(Status::new(Code::Unimplemented, "not modelled here: downgrades"));
+        return Err(Status::new(Code::Unimplemented, m.sim.not_modelled("downgrades")));
     }
     Ok(DowngradeResponse { header: Some(m.header(0)), version: format!("{major}.{current}") })
 }

@@ -331,7 +331,7 @@ async fn dispatch_as(call: &mut Call, credentials: &Credentials, caller: &AuthIn
             if SERVICES_NOT_MODELLED.contains(&service) {
                 return Err(Status::new(
                     Code::Unimplemented,
-                    format!("not modelled here: the service {service}"),
+                    m.sim.not_modelled(format!("the service {service}")),
                 ));
             }
             let known = grpc::METHODS.iter().any(|m| m.path.trim_start_matches('/').starts_with(service));

@@ -68,13 +68,14 @@ impl Chain {
         for hook in hooks.iter().filter(|hook| request.matches_webhook(hook)) {
             let name = quote(hook.name());
             let ignored = hook.failure_policy() == Some("Ignore");
-            let cause = match self.call(ctx, hook).await {
+            let (cause, gap) = match self.call(ctx, hook).await {
                 CallError::Unreachable(_) if ignored => continue,
-                CallError::Unreachable(cause) => format!("failed to call webhook: {cause}"),
-                CallError::NotModelled(feature) => format!("not modelled here: {feature}"),
+                CallError::Unreachable(cause) => (format!("failed to call webhook: {cause}"), None),
+                CallError::NotModelled(gap) => (format!("not modelled here: {gap}"), Some(gap.to_owned())),
             };
             if !ignored {
-                return Err(ApiError::internal(&format!("failed calling webhook {name}: {cause}")));
+                let error = ApiError::internal(&format!("failed calling webhook {name}: {cause}"));
+                return Err(ApiError { gap, ..error });
             }
             warn(format!("skipped webhook {name}: {cause}"));
         }

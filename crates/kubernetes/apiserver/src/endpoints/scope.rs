@@ -4,7 +4,7 @@ use crate::apiextensions::Crd;
 use crate::registry::{Registries, Registry};
 use crate::request::RequestInfo;
 use apimachinery::catalog::{self, Gvk, StorageForm};
-use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::errors::ApiError;
 use std::rc::Rc;
 
 /// The resource that a request addresses.
@@ -64,8 +64,7 @@ pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, Api
             return Err(ApiError::method_not_allowed());
         }
         let Some(registry) = registries.get(&r.group, &r.resource) else {
-            let message = format!("not modelled here: {}", r.resource);
-            return Err(ApiError::new(501, StatusReason::Unknown, message));
+            return Err(ApiError::not_modelled(&r.resource));
         };
         let (subresource_gvk, verbs) = match info.subresource.as_str() {
             "" => (None, r.verbs.clone()),

@@ -127,6 +127,9 @@ pub(super) async fn handle(
             let output = negotiation::output(&call.req, &call.query, negotiation::Content::Error, "get").ok();
             let span = env.stage(Some(ctx), Stage::Response).await;
             span.record(|| response::error_attribute(&e));
+            if let Some(gap) = &e.gap {
+                env.sim.not_modelled(gap);
+            }
             let mut resp = response::error_response(output, &e);
             if call.denied.get() {
                 resp.headers.push(("X-Content-Type-Options".into(), "nosniff".into()));

@@ -4,7 +4,7 @@ use crate::apiextensions::Crd;
 use crate::endpoints::response::raw_response;
 use crate::endpoints::{Call, discovery};
 use crate::healthz::{Endpoint, Health};
-use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use std::rc::Rc;
 use upstream::{KUBERNETES, Release};
@@ -49,7 +49,7 @@ pub(super) async fn handle(health: &Health, call: &Call) -> Result<Option<Respon
             raw_response(200, "application/jwk-set+json", call.deps.authenticator.service_accounts.key_set())
         }
         p if p.starts_with("/debug/") || p.starts_with("/logs") || NOT_MODELLED.contains(&p) => {
-            return Err(ApiError::new(501, StatusReason::Unknown, format!("not modelled here: {p}")));
+            return Err(ApiError::not_modelled(p));
         }
         "/" => raw_response(200, "application/json", paths(health, &call.deps.registries.crds())),
         _ => return Ok(None),

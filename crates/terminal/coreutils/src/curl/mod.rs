@@ -369,6 +369,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
             return report_error(cmd, o, if error == ConnectError::Timeout { 28 } else { 7 }, &text).await;
         }
         Err(ClientError::Unknown(host)) => {
+            cmd.sim().note(trace::Note::NotModelled(trace::Gap::Host(host.clone())));
             return report_error(cmd, o, 6, &format!("Could not resolve host: {host}")).await;
         }
         Err(ClientError::Handshake(error)) => {

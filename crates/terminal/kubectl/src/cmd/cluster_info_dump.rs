@@ -77,7 +77,7 @@ impl Call {
 
 pub(crate) async fn dump(call: &Call) -> RunResult {
     if let Some(other) = call.flags.get("output").filter(|o| !matches!(*o, "" | "json")) {
-        return Err(ExitError::missing(format!("kubectl cluster-info dump -o {other}")));
+        return Err(call.not_modelled(format!("kubectl cluster-info dump -o {other}")).into());
     }
     let list = async |path: &str| -> Result<Vec<u8>, ExitError> {
         let body = call.http.raw(Request::new("GET", path).with_header("Accept", "application/json")).await?;

@@ -41,7 +41,7 @@ pub(crate) async fn explain(call: &Call) -> RunResult {
     let (mut r, path) = resource(call, word, version.is_empty()).await?;
     let output = call.flags.get("output").unwrap_or("plaintext");
     if output == "plaintext-openapiv2" {
-        return Err(ExitError::missing("-o plaintext-openapiv2"));
+        return Err(call.not_modelled("-o plaintext-openapiv2").into());
     }
     if !version.is_empty() {
         if version.matches('/').count() > 1 {

@@ -26,10 +26,12 @@ pub(super) async fn mirror_pods(call: &Call, name: Option<&String>) -> Result<Ve
             .is_none()
         {
             let command = call.command.path();
-            return Err(ExitError::missing(format!(
-                "{command} for {} (only the static Pods in kube-system run a program)",
-                info.name
-            )));
+            return Err(call
+                .not_modelled(format!(
+                    "{command} for {} (only the static Pods in kube-system run a program)",
+                    info.name
+                ))
+                .into());
         }
         paths.push(format!("/api/v1/namespaces/{}/pods/{}", info.namespace, info.name));
     }

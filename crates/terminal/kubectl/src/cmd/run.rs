@@ -68,9 +68,9 @@ pub(crate) async fn run(call: &Call) -> RunResult {
     let attach = flags.get("attach").map_or(flags.on("stdin"), |_| flags.on("attach"));
     check_usage(call, attach, dry)?;
     if attach {
-        return Err(ExitError::missing(
-            "kubectl run --attach and --stdin (no program runs in the container)",
-        ));
+        return Err(call
+            .not_modelled("kubectl run --attach and --stdin (no program runs in the container)")
+            .into());
     }
     let pod = create(call, overridden(call, pod(call)?)?, "kubectl-run", dry).await?;
     let service =

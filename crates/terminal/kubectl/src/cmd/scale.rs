@@ -41,7 +41,7 @@ pub(crate) async fn scale(call: &Call) -> RunResult {
         return Err(ExitError::error("The --current-replicas must specify an integer of -1 or greater"));
     }
     let dry = call.dry_run()?;
-    let form = ObjectPrinter::parse(call.flags.get("output").unwrap_or(""))?;
+    let form = ObjectPrinter::parse(call, call.flags.get("output").unwrap_or(""))?;
     let version = call.flags.get("resource-version").unwrap_or("");
     let (infos, errors) = call.infos(&call.flags.args, Select::default()).await?;
     if !version.is_empty() && infos.len() > 1 {

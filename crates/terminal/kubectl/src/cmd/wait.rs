@@ -150,7 +150,7 @@ impl WaitCondition {
 
 pub(crate) async fn wait(call: &Call) -> RunResult {
     let output = call.flags.get("output").unwrap_or("");
-    let form = super::get::ObjectPrinter::parse(output)?;
+    let form = super::get::ObjectPrinter::parse(call, output)?;
     let timeout = call.flags.duration("timeout").unwrap_or(30_000_000_000);
     let timeout = Duration::from_nanos(u64::try_from(if timeout < 0 { WEEK } else { timeout }).unwrap_or(0));
     let conditions: Vec<WaitCondition> =

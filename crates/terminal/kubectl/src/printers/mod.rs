@@ -56,8 +56,8 @@ const TEMPLATES: [&str; 7] = [
 
 impl ObjectPrinter {
     /// Parses an output format. Returns `None` for table output.
-    pub(crate) fn parse(output: &str) -> Result<Option<ObjectPrinter>, ExitError> {
-        Ok(ObjectPrinter::kind(output, ALL, false, &|f| Err(KubectlError::missing(format!("-o {f}"))))?
+    pub(crate) fn parse(call: &Call, output: &str) -> Result<Option<ObjectPrinter>, ExitError> {
+        Ok(ObjectPrinter::kind(output, ALL, false, &|f| Err(call.not_modelled(format!("-o {f}"))))?
             .map(|kind| ObjectPrinter { kind, managed: false, printed: Cell::new(false), typed: false }))
     }
 
@@ -151,7 +151,8 @@ impl ObjectPrinter {
                 })?;
                 Kind::Columns(Columns::parse_file(&text)?)
             }
-            "go-template" | "template" | "go-template-file" | "templatefile" => {
+            // The other allowed formats are Go templates.
+            _ => {
                 if rest.is_empty() {
                     return Err(KubectlError::text("template format specified but no template given"));
                 }
@@ -169,7 +170,6 @@ impl ObjectPrinter {
                         .map_err(|e| KubectlError::text(format!("error parsing template {text}, {e}")))?,
                 )
             }
-            other => return Err(KubectlError::missing(format!("-o {other}"))),
         }))
     }
 

@@ -4,7 +4,7 @@ use crate::Call;
 use crate::errors::KubectlError;
 use apimachinery::json::Json;
 use gocompat::strconv::quote;
-use kube_client::transport::HttpClient;
+use kube_client::transport::{ClientError, HttpClient};
 use kube_client::url::Url;
 use wire::http::Request;
 
@@ -132,7 +132,12 @@ impl Call {
                     }
                     error
                 }
-                Err(e) => KubectlError::Url { verb: "Get".into(), url: url.to_owned(), error: e.to_string() },
+                Err(e) => {
+                    if attempt == 3 && matches!(e, ClientError::Unknown(_)) {
+                        self.add_note(trace::Note::NotModelled(trace::Gap::Download));
+                    }
+                    KubectlError::Url { verb: "Get".into(), url: url.to_owned(), error: e.to_string() }
+                }
             };
             if attempt == 3 {
                 return Err(error);

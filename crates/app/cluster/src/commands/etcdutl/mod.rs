@@ -80,7 +80,7 @@ async fn run(cmd: &Cmd, path: &'static str, mut args: Vec<String>) -> Result<(),
         "snapshot restore" => restore::restore(cmd, &call).await,
         "hashkv" => hash_kv(cmd, &call).await,
         "defrag" => defragment(cmd, &call).await,
-        _ => Err(error(format!("not modelled here: etcdutl {path}"))),
+        _ => Err(error(cmd.sim().not_modelled(format!("etcdutl {path}")))),
     }
 }
 

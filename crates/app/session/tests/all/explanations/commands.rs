@@ -120,6 +120,36 @@ fn commands_that_write_nothing() {
 }
 
 #[test]
+fn a_limit_of_the_simulation_is_not_a_failure() {
+    let mut scene = Scene::new(bare()).with_file("kustomization.yaml", "helmCharts: []\n");
+    scene.commands(&["kubectl run web --image=nginx"]);
+    let curl = "curl -sk -H 'Authorization: Bearer etcdscope-admin'";
+    for (line, expected) in [
+        ("kubectl top pod", "kubectl top pod."),
+        ("kubectl get pods --profile=cpu", "--profile (kubectl get)."),
+        ("kubectl logs web", "kubectl logs for web (only the static Pods in kube-system run a program)."),
+        ("kubectl apply -k .", "helmCharts of a kustomization."),
+        (
+            "kubectl apply -f https://k8s.io/a.yaml",
+            "the internet. Download the file, and drop it on the editor.",
+        ),
+        ("kubectl get --raw /api/v1/namespaces/default/pods/web/proxy", "pods/proxy."),
+        (&format!("{curl} https://127.0.0.1:6443/statusz"), "/statusz."),
+        ("curl https://example.com", "other hosts, such as example.com."),
+        ("curl -d {} 127.0.0.1:2379/v3/lock/lock", "locks and elections by the gateway."),
+        ("etcdctl check perf", "etcdctl check perf."),
+        ("etcdctl downgrade enable 3.6", "downgrades."),
+    ] {
+        scene.commands(&[line]);
+        let e = scene.shown(0);
+        let expected = (Mark::NotModelled, format!("Not modelled here: {expected}"));
+        assert_eq!((e.mark, command::headline(T(Lang::En), &e)), expected, "{line}");
+    }
+    scene.commands(&["kubectl logs missing"]);
+    assert_eq!(scene.shown(0).mark, Mark::Failure);
+}
+
+#[test]
 fn a_failure_opens_at_the_phase_in_which_it_arose() {
     let mut scene =
         Scene::with_configmap().after(OUTDATED).after("etcdctl put /registry/configmaps/default/junk x");

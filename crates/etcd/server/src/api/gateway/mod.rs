@@ -218,7 +218,7 @@ fn parse_requests(request: &'static Message, body: &[u8], is_stream: bool) -> Re
 
 async fn call(m: &Rc<Member>, req: &Request, conn: &Conn, path: &str) -> Result<Option<Response>, Status> {
     let missing =
-        || Status::new(Code::Unimplemented, "not modelled here: locks and elections by the gateway");
+        || Status::new(Code::Unimplemented, m.sim.not_modelled("locks and elections by the gateway"));
     let method = grpc::method(path).ok_or_else(missing)?;
     let (Some(request), Some(response)) = (message(method.request), message(method.response)) else {
         return Err(missing());

@@ -25,7 +25,7 @@ use super::response::page_not_found;
 use super::scope::{self, Scope};
 use super::{Call, Reply};
 use apimachinery::catalog;
-use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::errors::ApiError;
 use sim::Conn;
 use wire::http::Response;
 
@@ -45,17 +45,17 @@ fn deprecated(call: &Call, scope: &Scope) {
 /// # Errors
 /// 501 if the body is CBOR or nothing else is accepted. If the client accepts another format, it gets a warning.
 fn report_cbor(call: &Call) -> Result<(), ApiError> {
-    const GAP: &str = "not modelled here: CBOR requests and responses";
+    let gap = || ApiError::not_modelled("CBOR requests and responses");
     if !call.deps.flags.feature_gates.cbor_storage {
         return Ok(());
     }
     let is_cbor = |media_type: &str| media_type.split(';').next().is_some_and(|name| name.contains("cbor"));
     let accepted = || call.req.header("accept").unwrap_or_default().split(',');
     if call.req.header("content-type").is_some_and(is_cbor) || accepted().all(is_cbor) {
-        return Err(ApiError::new(501, StatusReason::Unknown, GAP));
+        return Err(gap());
     }
     if accepted().any(is_cbor) {
-        call.warn(GAP);
+        call.warn(gap().message);
     }
     Ok(())
 }

@@ -6,7 +6,7 @@ use crate::authorization::{Action, forbidden};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, Reply};
 use crate::lister::Lister;
-use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::errors::ApiError;
 use apimachinery::types::OrZero;
 use apimachinery::types::corev1::{Node, Pod};
 use core::pin::pin;
@@ -62,8 +62,7 @@ async fn locate(call: &Call, scope: &Scope) -> Result<(String, String), ApiError
     let stored = scope.registry.get(call.ctx, namespace, name, "").await?;
     let pod = stored.downcast::<Pod>().or_zero();
     if pod.annotation("kubernetes.io/config.mirror").is_none() {
-        let message = format!("not modelled here: pods/{}", call.info.subresource);
-        return Err(ApiError::new(501, StatusReason::Unknown, message));
+        return Err(ApiError::not_modelled(&format!("pods/{}", call.info.subresource)));
     }
     let (container, node) = (pod.spec().containers().first().or_zero().name(), pod.spec().node_name());
     if let Some(other) = call.query.get("container").filter(|wanted| !["", container].contains(wanted)) {

@@ -7,7 +7,7 @@ use crate::endpoints::{Call, response};
 use crate::lister::Lister;
 use crate::registry::{DeleteOptions, DeleteParams, UpdateParams, UpdatedObjectInfo, match_namespace};
 use crate::request::WriteOptions;
-use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason, aggregate};
+use apimachinery::errors::{ApiError, StatusCause, StatusDetails, aggregate};
 use apimachinery::field::{FieldError, Path};
 use apimachinery::meta;
 use apimachinery::selector::labels::Selector;
@@ -28,10 +28,7 @@ pub async fn handle(call: &Call, scope: &Scope) -> Result<Option<Response>, ApiE
         "eviction" => evict(call, scope).await.map(Some),
         "token" => super::token::token(call, scope).await.map(Some),
         "status" | "finalize" | "ephemeralcontainers" | "resize" | "approval" => Ok(None),
-        other => {
-            let message = format!("not modelled here: {}/{other}", info.resource);
-            Err(ApiError::new(501, StatusReason::Unknown, message))
-        }
+        other => Err(ApiError::not_modelled(&format!("{}/{other}", info.resource))),
     }
 }
 

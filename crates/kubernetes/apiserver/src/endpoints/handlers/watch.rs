@@ -7,7 +7,7 @@ use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, Reply, response};
 use crate::registry::parse_watch_version;
 use crate::request::{IncludeObject, ListQuery};
-use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::errors::ApiError;
 use apimachinery::selector::fields::Requirement;
 use futures::{FutureExt, pin_mut, select_biased};
 use metrics::Labels;
@@ -19,7 +19,7 @@ use wire::http::{LAST_CHUNK, Response, chunk};
 
 pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, ApiError> {
     if call.req.header("upgrade").is_some_and(|protocol| protocol.eq_ignore_ascii_case("websocket")) {
-        return Err(ApiError::new(501, StatusReason::Unknown, "not modelled here: watches over WebSocket"));
+        return Err(ApiError::not_modelled("watches over WebSocket"));
     }
     let output = call.output(scope)?;
     let query = ListQuery::parse_watch(&call.query, call.deps.flags.feature_gates.watch_list)?;

@@ -11,7 +11,7 @@ use super::discovery;
 use super::response::raw_response;
 use crate::apiextensions::Crd;
 use crate::registry::Registries;
-use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use definitions::References;
@@ -252,7 +252,7 @@ impl OpenApi {
         if accepted(req).any(is_json) {
             Ok(self.respond(registries, req, document))
         } else if accepted(req).any(|name| name.contains("proto-openapi.spec.v3")) {
-            Err(ApiError::new(501, StatusReason::Unknown, "not modelled here: /openapi/v3 as protobuf"))
+            Err(ApiError::not_modelled("/openapi/v3 as protobuf"))
         } else {
             Ok(Response::new(406))
         }

@@ -82,7 +82,7 @@ impl Call {
 pub(crate) async fn finish(call: &Call, mut object: Json, failed: &str) -> RunResult {
     let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
     let Some(resource) = catalog::by_kind(&gvk).cloned() else {
-        return Err(KubectlError::missing(format!("create {}", gvk.kind)).into());
+        return Err(call.not_modelled(format!("create {}", gvk.kind)).into());
     };
     let (dry, validation) = (call.dry_run_mode().await?, call.validation()?);
     let mut form = ObjectPrinter::of_objects(call)?;

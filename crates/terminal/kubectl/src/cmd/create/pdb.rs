@@ -1,7 +1,6 @@
 //! `kubectl create pdb`.
 
 use super::generator::{finish, flags, object, value};
-use crate::errors::KubectlError;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
 use gocompat::pflag::Flag;
@@ -38,7 +37,7 @@ pub(crate) async fn pdb(call: &Call) -> RunResult {
     let mut labels = Map::new();
     for pair in selector.split(',') {
         let Some((k, v)) = pair.split_once("==").or_else(|| pair.split_once('=')) else {
-            return Err(KubectlError::missing("create pdb --selector with other than equalities").into());
+            return Err(call.not_modelled("create pdb --selector with other than equalities").into());
         };
         labels.insert(k.trim().to_owned(), v.trim().into());
     }

@@ -82,7 +82,7 @@ pub(crate) async fn token(call: &Call) -> RunResult {
             if token.is_empty() {
                 return Err(ExitError::error("failed to create token: no token in server response"));
             }
-            match ObjectPrinter::parse(call.flags.get("output").unwrap_or(""))? {
+            match ObjectPrinter::parse(call, call.flags.get("output").unwrap_or(""))? {
                 Some(form) => {
                     call.cmd.out(form.try_text(&response, &format!("tokenrequest/{name}"))?).await?
                 }

@@ -199,7 +199,7 @@ impl Kustomization<'_> {
         let fields = file.as_obj().filter(|m| !m.is_empty()).ok_or("kustomization.yaml is empty")?;
         for field in fields.keys() {
             if MISSING.contains(&field.as_str()) {
-                return Err(format!("not modelled here: {field} of a kustomization"));
+                return Err(self.call.not_modelled(format!("{field} of a kustomization")).message());
             }
             if !KNOWN.contains(&field.as_str()) {
                 return Err(format!("invalid Kustomization: json: unknown field {}", quote(field)));
@@ -232,7 +232,7 @@ impl Kustomization<'_> {
     /// Loads and transforms the resources. For a component, `all` holds the parent's resources.
     fn build(&self, mut all: Vec<Res>, depth: u32, notes: &mut Vec<String>) -> Result<Vec<Res>, BuildError> {
         if depth > DEPTH {
-            return Err("not modelled here: kustomizations nested so deeply".to_owned());
+            return Err(self.call.not_modelled("kustomizations nested so deeply").message());
         }
         let file = self.file(notes)?;
         let texts =
@@ -263,7 +263,7 @@ impl Kustomization<'_> {
     /// Loads the resources of a file or a nested kustomization.
     fn resource(&self, path: &str, depth: u32, notes: &mut Vec<String>) -> Result<Vec<Res>, BuildError> {
         if path.starts_with("http://") || path.starts_with("https://") || path.starts_with("github.com/") {
-            return Err(format!("not modelled here: the remote resource {path}"));
+            return Err(self.call.not_modelled(format!("the remote resource {path}")).message());
         }
         let full = self.full(path);
         if self.call.cmd.fs().is_dir(&full) {
@@ -307,7 +307,7 @@ impl Kustomization<'_> {
 /// Builds a kustomization directory as YAML.
 pub(crate) async fn text(call: &Call, folder: &str) -> Result<String, KubectlError> {
     if folder.contains("://") || folder.starts_with("github.com/") {
-        return Err(KubectlError::missing("kustomizations from a URL"));
+        return Err(call.not_modelled("kustomizations from a URL"));
     }
     let path = call.cmd.path(folder);
     if !call.cmd.fs().is_dir(&path) {

@@ -57,7 +57,7 @@ impl History {
             }
         };
         let Some(r) = catalog::by_gvr(&Gvr::new("apps", "v1", resource)) else {
-            return Err(KubectlError::missing(resource));
+            return Err(call.not_modelled(resource));
         };
         let selector = apimachinery::selector::labels::Selector::from_json(info.object.at("spec.selector"))
             .map_err(KubectlError::Text)?;
