@@ -31,11 +31,13 @@ mod outcome;
 mod phases;
 mod raft;
 mod report;
+mod sentences;
 mod summaries;
 mod views;
 mod wording;
 
 pub use report::Report;
+pub use sentences::Sentences;
 pub use views::Screens;
 
 use case::Case;
@@ -75,6 +77,7 @@ pub struct Checker {
     command_violations: Vec<String>,
     history: History,
     was_restored: bool,
+    sentences: Option<Sentences>,
 }
 
 impl Checker {
@@ -88,6 +91,7 @@ impl Checker {
             command_violations: Vec::new(),
             history: History::start(context),
             was_restored: false,
+            sentences: Sentences::file().map(|_| Sentences::default()),
         }
     }
 
@@ -120,6 +124,7 @@ impl Checker {
     /// violations, which [`Checker::finish`] reports too.
     pub fn check_commands(&mut self, world: &World, output: &str) -> Vec<String> {
         let violations = commands::check(world, self.last_run, output);
+        self.sentences.iter_mut().for_each(|sentences| sentences.add_commands(world, self.last_run));
         self.last_run = self.last_run.max(commands::newest(world));
         self.command_violations.extend(violations.clone());
         violations
@@ -166,7 +171,11 @@ impl Checker {
         let causes = causes::check(context, &self.history);
         violations.extend(causes.violations);
         violations.append(&mut self.command_violations);
+        if let Some((sentences, world)) = self.sentences.as_mut().zip(context.world()) {
+            sentences.add_changes(world);
+        }
         Report {
+            sentences: self.sentences.take().unwrap_or_default(),
             requests: traces.len(),
             revisions: causes.revisions,
             deliveries: causes.deliveries,

@@ -1,5 +1,6 @@
 //! The result of checking many requests.
 
+use crate::Sentences;
 use serde::{Deserialize, Serialize};
 use std::io::Write;
 
@@ -14,6 +15,8 @@ pub struct Report {
     pub deliveries: usize,
     /// One line for each violation, with its request.
     pub violations: Vec<String>,
+    /// Empty unless there is a [`Sentences::file`].
+    pub sentences: Sentences,
 }
 
 impl Report {
@@ -22,6 +25,7 @@ impl Report {
         self.requests += other.requests;
         self.revisions += other.revisions;
         self.deliveries += other.deliveries;
+        self.sentences.add(name, &other.sentences);
         self.violations.extend(other.violations.iter().map(|violation| format!("{violation} | {name}")));
     }
 

@@ -6,7 +6,7 @@
 //!
 //! `main` lists the tests; `#[test]` has no effect in this file.
 
-use explain_check::Report;
+use explain_check::{Report, Sentences};
 use golden::{Profile, expected, names, profiles, replay::Replay, run_all, scorecard::Scorecard};
 use libtest_mimic::{Arguments, Failed, Trial};
 use std::collections::BTreeMap;
@@ -72,11 +72,14 @@ impl Selection {
         run_all(&needed, Profile::Basic, |name, replay| {
             score.add(name, replay);
             // The script's own test reports its violations.
-            explanations.add(name, &Report { violations: Vec::new(), ..replay.explanations });
+            explanations.add(name, &Report { violations: Vec::new(), ..replay.explanations.clone() });
             if let Some(test) = self.basic.get(name) {
                 _ = test.send(check_script(replay, known.get(name)));
             }
         })?;
+        if let Some(file) = Sentences::file() {
+            std::fs::write(file, explanations.sentences.table()).map_err(|error| error.to_string())?;
+        }
         if let Some(test) = self.scorecard {
             explanations.conclude("the recorded scripts", MIN_REQUESTS);
             _ = test.send(check_documents(&score));
