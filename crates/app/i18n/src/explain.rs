@@ -444,7 +444,7 @@ mod tests {
         ];
         assert_eq!(
             say(Stage::Storage, &conflict),
-            "Attempt 2 failed: the key was modified after it was read"
+            "Attempt 2 failed: the copy that it started from was outdated"
         );
         assert_eq!(
             say(Stage::Range, &[A::Range(Box::default()), A::Failed("compacted".into())]),

@@ -185,6 +185,9 @@ pub fn sentence(t: T, e: &Explanation) -> String {
         Outcome::Failed(Failure::Status { code: 500, reason, .. }) if let Some(cause) = unreadable(e) => {
             say!(t, cause, status = status(500, reason))
         }
+        Outcome::Failed(Failure::Status { code: 404, message, .. }) if message.is_empty() => {
+            t.s(msg::OUTCOME_NO_PATH).into()
+        }
         Outcome::Failed(cause) => t.join(&[&failure(t, cause, true), not_stored(t, e)]),
         Outcome::Read { count, source, revision } => {
             let source = self::source(t, source);
@@ -199,25 +202,32 @@ pub fn sentence(t: T, e: &Explanation) -> String {
                 (_, Some(_)) => say!(t, msg::OUTCOME_FOUND, n, revision, source),
                 (_, None) => say!(t, msg::OUTCOME_READ, object, revision, source),
             };
-            t.join(&[&read, more_pages(t, e), &fewer_returned(t, e).unwrap_or_default()])
+            t.join(&[
+                &read,
+                missed_restore(t, e),
+                more_pages(t, e),
+                &fewer_returned(t, e).unwrap_or_default(),
+            ])
         }
         Outcome::WatchOpened => say!(t, msg::OUTCOME_WATCH, object),
         Outcome::WatchFailed(0) => t.s(msg::OUTCOME_WATCH_COMPACTED).into(),
         Outcome::WatchFailed(code) => say!(t, msg::OUTCOME_WATCH_FAILED, code),
-        // The response is all that a review or a token request creates.
-        Outcome::Responded(201) => {
-            t.join(&[&say!(t, msg::OUTCOME_RESPONDED, object, status = 201), t.s(msg::OUTCOME_ONLY_RESPONSE)])
-        }
-        Outcome::Responded(code) => say!(t, msg::OUTCOME_RESPONDED, object, status = code),
+        Outcome::Responded(_) => say!(t, msg::OUTCOME_GENERATED, object),
     }
+}
+
+/// Says that the cache which served a read cannot be trusted; empty if it can.
+fn missed_restore(t: T, e: &Explanation) -> &'static str {
+    let has_missed = matches!(e.summary(Phase::Cache), Some(Summary::Cache(cache)) if cache.missed_restore);
+    if has_missed { t.s(msg::OUTCOME_MISSED_RESTORE) } else { "" }
 }
 
 /// Reports whether what the members have replied says more than the outcome of a call.
 fn is_told_by_members(call: &EtcdCall, outcome: &Outcome) -> bool {
     match outcome {
         _ if call.reply.is_some() => outcome.stored_at().is_none(),
-        Outcome::Failed(Failure::Connection(_)) => true,
-        Outcome::Failed(Failure::Status { .. }) | Outcome::Responded(_) | Outcome::NotWritten(_) => {
+        Outcome::Failed(Failure::Connection(_)) | Outcome::Responded(_) => true,
+        Outcome::Failed(Failure::Status { .. }) | Outcome::NotWritten(_) => {
             !call.is_about_keys
         }
         _ => false,

@@ -66,7 +66,8 @@ fn consistent(case: &Case, summary: &Summary) -> Verdict {
             );
             let Some(body) = &case.body else { return Ok(()) };
             let agrees = match &respond.body {
-                ResponseBody::Object { .. } => !matches!(body.str_at("kind"), "Table" | "Status"),
+                ResponseBody::Object { .. } => !matches!(body.str_at("kind"), "Table" | "Status" | "Scale"),
+                ResponseBody::OtherKind(kind) => body.str_at("kind") == kind,
                 ResponseBody::List(n) => body.str_at("kind") != "Table" && body.items_at("items").len() == *n,
                 ResponseBody::Table(n) => body.items_at("rows").len() == *n,
                 ResponseBody::Error(message) => body.str_at("message") == message,

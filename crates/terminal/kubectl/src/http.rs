@@ -40,7 +40,7 @@ pub(crate) struct Http {
     /// Deadline of the current stream.
     until: Cell<Option<sim::Time>>,
     warned: Rc<RefCell<BTreeSet<String>>>,
-    purpose: Purpose,
+    pub(crate) purpose: Cell<Purpose>,
     /// The object that the next request is sent for.
     concern: RefCell<Option<ObjectRef>>,
     /// The kubectl stage of the last get of an object.
@@ -195,7 +195,7 @@ impl Http {
             timeout: timeout.map(sim::Duration::from_nanos),
             until: Cell::default(),
             warned: Rc::default(),
-            purpose,
+            purpose: purpose.into(),
             concern: RefCell::default(),
             last_get: Cell::default(),
         };
@@ -212,7 +212,7 @@ impl Http {
         }
         let ctx =
             self.sim.trace().begin(trace::Request::http(&req.method, req.path()), trace::Client::Kubectl);
-        let (trace, is_auxiliary) = (ctx.trace.0, !self.purpose.is_served_by(&req));
+        let (trace, is_auxiliary) = (ctx.trace.0, !self.purpose.get().is_served_by(&req));
         self.concern.take().into_iter().for_each(|object| self.sim.note(Note::Concerns { trace, object }));
         if is_auxiliary {
             self.sim.note(Note::Auxiliary { trace });

@@ -156,7 +156,9 @@ async fn run(mut cmd: Cmd) -> RunResult {
     let purpose = match command.word() {
         _ if flags.get("raw").is_some_and(|url| url.starts_with('/')) => http::Purpose::Any,
         "get" | "events" if flags.on("watch") || flags.on("watch-only") => http::Purpose::Watch,
-        "get" | "events" | "describe" | "history" | "view-last-applied" => http::Purpose::Read,
+        "get" | "events" | "describe" | "history" | "view-last-applied" | "cluster-info" => {
+            http::Purpose::Read
+        }
         _ => http::Purpose::Write,
     };
     let (http, context) = Http::open(&cmd, &flags, purpose);

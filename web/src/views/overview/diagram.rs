@@ -3,7 +3,6 @@
 //! A narrow view has the same stops as a list.
 
 use i18n::{msg, say};
-use protocol::explanation::command::Approach;
 use protocol::explanation::{KMS_PLUGIN, Stall};
 use trace::Phase;
 use yew::prelude::*;
@@ -196,7 +195,7 @@ pub fn client(scene: &Scene, diagram: &Diagram, style: Option<String>) -> Html {
             { content }
             if command.fails_in_client() {
                 <span class="bad">{ "✕ " }{ scene.ui.t.s(msg::STATE_FAILED) }</span>
-            } else if command.approach != Approach::Untraced && command.program != "etcdutl" {
+            } else if command.is_traced() {
                 <span class="result">
                     { say!(scene.ui.t, msg::CLIENT_REQUESTS, n = i18n::num(command.requests as u64)) }
                 </span>

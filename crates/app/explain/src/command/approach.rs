@@ -22,6 +22,8 @@ pub(super) fn of(
     match (rows, e.dry_run) {
         _ if e.is_external => Approach::External,
         ([row], _) if let Some(fault) = row.input_fault() => Approach::Unusable(fault),
+        // It can have called etcd, or another server that does not trace HTTP.
+        ([], _) if e.program == "curl" => Approach::Untraced,
         ([], _) if e.mark == Mark::Running => Approach::NothingYet,
         ([], _) if e.requests > 0 => Approach::Discovery,
         ([], _) => Approach::Nothing,

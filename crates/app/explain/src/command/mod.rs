@@ -129,10 +129,7 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
         (e.mark, e.gap, e.error) = (Mark::NotModelled, Some(Gap::clone(gap)), None);
     }
     e.error.take_if(|_| rows.iter().any(|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown)));
-    e.approach = match http_status {
-        Some(_) if rows.is_empty() => Approach::Untraced,
-        _ => approach::of(&e, &subjects(&rows), category, only_prepares),
-    };
+    e.approach = approach::of(&e, &subjects(&rows), category, only_prepares);
     let awaited = awaited(&rows).filter(|_| e.mark == Mark::Running && answer.is_none());
     e.calls = drawn_calls(&subjects(&rows), e.selection);
 

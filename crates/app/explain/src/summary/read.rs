@@ -1,5 +1,7 @@
 //! Route, Range and Cache: where a read goes, and what it finds there.
 
+use crate::request_trace::server;
+use crate::source::has_missed_restore;
 use crate::walk::Walk;
 use protocol::explanation::{CacheSummary, RangeSummary, RouteSummary};
 use trace::{Attribute, Phase, RangeRead, ReadSource, Stage, find};
@@ -57,5 +59,11 @@ pub(super) fn cache(walk: &Walk) -> Option<CacheSummary> {
             _ => {}
         }
     }
-    Some(cache).filter(|cache| *cache != CacheSummary::default())
+    let missed_restore = cache.read.is_some()
+        && walk.context.world().is_some_and(|world| {
+            let mut servers =
+                world.apiservers().iter().filter(|own| Some(own.process().name()) == server(walk.t));
+            servers.any(|server| has_missed_restore(world, server))
+        });
+    Some(CacheSummary { missed_restore, ..cache }).filter(|cache| *cache != CacheSummary::default())
 }

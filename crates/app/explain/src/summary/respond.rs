@@ -50,12 +50,16 @@ fn body(walk: &Walk, span: &SpanRecord, content_type: &str) -> ResponseBody {
     if let Some(items) = items {
         return ResponseBody::List(items);
     }
-    let Some((object, sent)) = span.input().and_then(|object| Json::parse(object).ok()).zip(span.output())
-    else {
+    let Some((sent, info)) = span.output().zip(info(walk.t).filter(|info| !info.resource.is_empty())) else {
         return ResponseBody::Other;
     };
     let sent_object = object_json(sent).ok().flatten().or_else(|| apimachinery::yaml::to_json(sent).ok());
-    let api_version = sent_object.unwrap_or_default().str_at("apiVersion").to_owned();
+    let [api_version, kind] = ["apiVersion", "kind"]
+        .map(|field| sent_object.as_ref().map_or("", |object| object.str_at(field)).to_owned());
+    let object = span.input().and_then(|object| Json::parse(object).ok());
+    let Some(object) = object.filter(|_| info.subresource != "scale") else {
+        return if kind.is_empty() { ResponseBody::Other } else { ResponseBody::OtherKind(kind) };
+    };
     ResponseBody::Object {
         metadata_only: api_version == "meta.k8s.io/v1",
         sent: Representation {

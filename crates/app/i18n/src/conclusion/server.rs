@@ -169,7 +169,12 @@ pub(super) fn decode(t: T, e: &Explanation, codec: &CodecSummary) -> Conclusion 
         None => t.s(msg::CONCLUSION_EVICTED).into(),
         Some(_) if codec.values > 1 => say!(t, msg::CONCLUSION_DECODE_MANY, n = count(codec.values)),
         Some(n) => {
-            say!(t, msg::CONCLUSION_DECODE, kind = codec.type_name, n = count(n), format)
+            // A value without a type is decoded as the kind of its resource.
+            let kind = match (&e.subject, codec.type_name.trim()) {
+                (Subject::Object(_, object), "") => &object.kind,
+                (_, kind) => kind,
+            };
+            say!(t, msg::CONCLUSION_DECODE, kind, n = count(n), format)
         }
     };
     Conclusion::new(lead, say!(t, msg::CONCLUSION_DECODE_REST, revision = codec.mod_revision.unwrap_or(0)))
@@ -270,6 +275,9 @@ pub(super) fn respond(
             Conclusion::new(say(msg::CONCLUSION_RESPOND_TABLE, *n), t.s(msg::CONCLUSION_RESPOND_TABLE_REST))
         }
         ResponseBody::Stream => Conclusion::new(say!(t, msg::CONCLUSION_RESPOND_STREAM, status), ""),
+        ResponseBody::OtherKind(kind) => {
+            Conclusion::new(say!(t, msg::CONCLUSION_RESPOND_KIND, status, kind), "")
+        }
         ResponseBody::Rpc(_) | ResponseBody::Other => {
             Conclusion::new(say!(t, msg::CONCLUSION_RESPOND, status), "")
         }
@@ -342,6 +350,7 @@ pub(super) fn cache(t: T, e: &Explanation, cache: &CacheSummary, failed: bool) -
             say(msg::CONCLUSION_CACHE, revision),
             t.join(&[
                 match cache.returned {
+                    _ if cache.missed_restore => t.s(msg::OUTCOME_MISSED_RESTORE),
                     0 => "",
                     1 => t.s(msg::CONCLUSION_CACHE_REST),
                     _ => t.s(msg::CONCLUSION_CACHE_REST_MANY),

@@ -108,7 +108,7 @@ pub(super) fn read(
                 t.s(rest),
             )
         }
-        (_, None, None) if read.key.as_ref().is_some_and(|key| key.name.is_none()) => {
+        (_, None, None) if matches!(e.subject, Subject::Object(Action::DeleteCollection, _)) => {
             Conclusion::new(t.s(msg::CONCLUSION_READ_LISTS), "")
         }
         (_, Some(Found::Unknown), None)

@@ -88,6 +88,11 @@ impl CommandExplanation {
         self.row_count() - self.count(RowKind::Supporting)
     }
 
+    /// Reports whether its requests are known. etcdutl has none, and curl's are only if they go to an API server.
+    pub fn is_traced(&self) -> bool {
+        self.program != "etcdutl" && !matches!(self.result, CommandResult::HttpStatus(_))
+    }
+
     /// Reports whether it has failed for a reason of its own, which no request shows.
     pub fn fails_in_client(&self) -> bool {
         let is_unusable = |row: &ObjectRow| matches!(row.result, RowResult::Invalid(..));
@@ -173,7 +178,7 @@ pub enum Approach {
     Discovery,
     /// It could not use its only document.
     Unusable(InputFault),
-    /// Its request went to a server that is not traced.
+    /// It is curl, and no API server has received a request from it.
     Untraced,
     /// It is a connected client.
     External,

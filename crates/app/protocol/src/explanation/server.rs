@@ -206,6 +206,8 @@ pub struct CacheSummary {
     pub examined: usize,
     /// The number that matched.
     pub returned: usize,
+    /// Whether the cache has watched across a restore of etcd, so that its revision says nothing about its objects.
+    pub missed_restore: bool,
 }
 
 /// The response, beside the stored value.
@@ -245,7 +247,9 @@ pub enum ResponseBody {
     Error(String),
     /// The first fields of a gRPC response, with their values as text.
     Rpc(Vec<(String, String)>),
-    /// Anything else, such as a success `Status`.
+    /// An object of this kind that is not the requested one as it is stored: a `Scale`, a review or a `Status`.
+    OtherKind(String),
+    /// Anything else, such as the server's version.
     #[default]
     Other,
 }

@@ -198,6 +198,14 @@ fn after_a_plain_restore_the_watch_cache_is_stale_until_a_restart() {
         run(&mut page, &restore(members).replace(BUMP, ""));
         assert_eq!(run(&mut page, "kubectl get deployment web -o name"), "deployment.apps/web\n");
         assert_eq!(cached(&mut page), "", "{members} members");
+        let warns = |page: &mut Page| {
+            run(page, "kubectl get deployments");
+            let world = page.session.world();
+            let e = explain::request(world, explain::user_requests(world).last().expect("the list"));
+            let outcome = i18n::outcome::sentence(i18n::T::default(), &e);
+            outcome.ends_with("The cache has missed a restore of etcd, so its objects may be wrong.")
+        };
+        assert!(warns(&mut page), "{members} members");
         run(&mut page, "sleep 60");
         assert_eq!(cached(&mut page), "", "{members} members, a minute later");
         let outages = cluster(&mut page).outages;
@@ -205,6 +213,7 @@ fn after_a_plain_restore_the_watch_cache_is_stale_until_a_restart() {
         run(&mut page, procedure("Restart kube-apiserver"));
         assert_eq!(cluster(&mut page).outages, []);
         assert_eq!(cached(&mut page), "web\n", "{members} members");
+        assert!(!warns(&mut page), "{members} members");
     }
 }
 

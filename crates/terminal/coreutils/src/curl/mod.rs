@@ -189,7 +189,7 @@ how to fix it, please visit the web page mentioned above.";
 
 /// Prints the error unless silenced, and returns `status`.
 async fn report_error(cmd: &Cmd, o: &Opts, status: i32, text: &str) -> Result<i32, Exit> {
-    cmd.sim().note(trace::Note::Error(format!("curl: ({status}) {text}")));
+    cmd.sim().note(trace::Note::Error(text.to_owned()));
     if !o.has('s') || o.has('S') {
         cmd.err(format!("curl: ({status}) {text}\n")).await?;
     }

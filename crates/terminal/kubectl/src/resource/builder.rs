@@ -300,7 +300,8 @@ impl Builder {
         } else {
             object.remove_at("metadata.namespace");
         }
-        let named = crate::notes::object_ref(&resource, &namespace, object.str_at("metadata.name"));
+        let effective = if namespace.is_empty() { &call.namespace } else { &namespace };
+        let named = crate::notes::object_ref(&resource, effective, object.str_at("metadata.name"));
         call.add_note(trace::Note::Manifest(named, d.at));
         Ok(Info {
             resource,

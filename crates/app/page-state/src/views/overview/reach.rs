@@ -9,7 +9,7 @@
 use i18n::{T, call, msg, say};
 use protocol::explanation::Explanation;
 use protocol::explanation::call::{Delivery, EtcdCall, Reply};
-use protocol::explanation::command::{Approach, CommandExplanation, CommandResult};
+use protocol::explanation::command::{CommandExplanation, CommandResult};
 use protocol::format_size;
 use trace::Finding;
 
@@ -24,7 +24,7 @@ pub struct Reach {
     pub file: Option<File>,
     /// The data directory that it has made from that.
     pub directory: Option<File>,
-    /// The members. There are none for etcdutl.
+    /// The members. There are none for etcdutl, or for a request of curl that is not traced.
     pub rows: Vec<Row>,
     /// Whether none of them is in the cluster, as with a mistyped endpoint or an etcd in a terminal.
     pub is_elsewhere: bool,
@@ -66,12 +66,8 @@ impl Reach {
         screen: Screen,
         diagram: &Diagram,
     ) -> Option<Reach> {
-        // Nothing is known of the way of curl's request to another server, such as etcd's HTTP gateway.
-        if command.is_some_and(|command| command.approach == Approach::Untraced) {
-            return Some(Reach::default());
-        }
         let has_figure =
-            |e: &&CommandExplanation| !e.calls.is_empty() || e.is_direct() && e.selection.is_none();
+            |e: &&CommandExplanation| !e.calls.is_empty() || !e.is_traced() || e.is_direct() && e.selection.is_none();
         let calls = match command.filter(|_| screen == Screen::Client).filter(has_figure) {
             Some(command) => &command.calls,
             None => std::slice::from_ref(request.call.as_ref().filter(|call| !call.is_about_keys)?),
@@ -80,7 +76,7 @@ impl Reach {
             Some(CommandResult::Finding(finding)) => Reach::of_files(t, finding),
             _ => Reach::default(),
         };
-        if command.is_none_or(|command| command.program != "etcdutl") {
+        if command.is_none_or(CommandExplanation::is_traced) {
             reach.add_members(t, calls, diagram);
         }
         Some(reach)

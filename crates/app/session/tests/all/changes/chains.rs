@@ -208,7 +208,7 @@ fn a_revision_with_several_keys_is_one_write() {
     let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
     page.cause("etcdctl put /a 1; etcdctl put /b 1; etcdctl put /c 1");
     let scope = page.cause("etcdctl del --prefix /");
-    let expected = "The command made 1 write. 3 keys are gone.";
+    let expected = "The command made 1 write. 3 keys are gone by now.";
     assert_eq!((page.describe(scope).lines().next(), page.writes_of(scope).len()), (Some(expected), 3));
 }
 

@@ -120,9 +120,35 @@ fn commands_that_write_nothing() {
 }
 
 #[test]
+fn a_headline_counts_only_the_objects_that_the_command_is_about() {
+    let two = &SHOP[SHOP.rfind("apiVersion").unwrap()..];
+    assert_explains!(Scene::new(bare()).with_file("two.yaml", two).commands(&[
+        "kubectl describe configmap missing",
+        "kubectl label --local -f two.yaml a=b",
+        "kubectl cluster-info",
+        "kubectl get --raw /nothing",
+        "curl -m 1 127.0.0.1:2379/v3/watch -d '{\"progress_request\":{}}'",
+    ]));
+}
+
+#[test]
+fn respond_names_a_kind_that_is_not_the_stored_one() {
+    let mut scene = Scene::new(bare()).after("kubectl create deployment web --image=nginx");
+    for (line, kind) in
+        [("kubectl scale deploy web --replicas=2", "Scale"), ("kubectl delete deploy web", "Status")]
+    {
+        scene.commands(&[line]);
+        let trace = scene.shown(0).selection;
+        let (e, t) = (scene.page.path(trace).explanation, T(Lang::En));
+        let respond = i18n::conclusion::phase(t, &e, e.phase(Phase::Respond).unwrap()).text(t);
+        assert_eq!(respond, format!("200 OK, with an object of kind {kind}."));
+    }
+}
+
+#[test]
 fn a_limit_of_the_simulation_is_not_a_failure() {
     let mut scene = Scene::new(bare()).with_file("kustomization.yaml", "helmCharts: []\n");
-    scene.commands(&["kubectl run web --image=nginx"]);
+    scene.commands(&["kubectl create serviceaccount default", "kubectl run web --image=nginx"]);
     let curl = "curl -sk -H 'Authorization: Bearer etcdscope-admin'";
     for (line, expected) in [
         ("kubectl top pod", "kubectl top pod."),

@@ -21,6 +21,7 @@ mod volumes;
 mod workloads;
 
 use crate::errors::{KubectlError, done};
+use crate::http::Purpose;
 use crate::resource::builder::{Builder, Info, with_query};
 use crate::resource::target;
 use crate::{Call, ExitError, RunResult};
@@ -222,12 +223,15 @@ async fn by_prefix(
     let mut builder = Builder { args: vec![word.to_owned()], ..Builder::default() };
     builder.allow_empty_selector = true;
     builder.single_type = true;
-    let found = match builder.find(call).await {
-        Ok(f) => f.infos,
+    // The list is only a search for names, so it is auxiliary.
+    let purpose = call.http.purpose.replace(Purpose::Write);
+    let listed = match builder.find(call).await {
+        Ok(found) => call.objects(found.infos, false).await,
         Err(errors) => return done(errors),
     };
+    call.http.purpose.set(purpose);
     let mut any = false;
-    for info in call.objects(found, false).await {
+    for info in listed {
         let info = info?;
         if info.name.starts_with(prefix) {
             any = true;
