@@ -227,9 +227,7 @@ fn is_told_by_members(call: &EtcdCall, outcome: &Outcome) -> bool {
     match outcome {
         _ if call.reply.is_some() => outcome.stored_at().is_none(),
         Outcome::Failed(Failure::Connection(_)) | Outcome::Responded(_) => true,
-        Outcome::Failed(Failure::Status { .. }) | Outcome::NotWritten(_) => {
-            !call.is_about_keys
-        }
+        Outcome::Failed(Failure::Status { .. }) | Outcome::NotWritten(_) => !call.is_about_keys,
         _ => false,
     }
 }

@@ -79,7 +79,11 @@ impl Row {
         let mut row = Row { group, kind: RowKind::Supporting, main, basis, since: Since::default() };
         // A document that a successful command did nothing with was only its input, as for `kubectl expose`.
         let is_input = basis == Basis::Nothing && status == RunStatus::Exited(0);
-        if failure.is_some() || last_own.is_some() || basis != Basis::Request && !is_input || row.group.health.is_some() {
+        if failure.is_some()
+            || last_own.is_some()
+            || basis != Basis::Request && !is_input
+            || row.group.health.is_some()
+        {
             row.promote();
         }
         row

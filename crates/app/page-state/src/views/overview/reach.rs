@@ -66,8 +66,9 @@ impl Reach {
         screen: Screen,
         diagram: &Diagram,
     ) -> Option<Reach> {
-        let has_figure =
-            |e: &&CommandExplanation| !e.calls.is_empty() || !e.is_traced() || e.is_direct() && e.selection.is_none();
+        let has_figure = |e: &&CommandExplanation| {
+            !e.calls.is_empty() || !e.is_traced() || e.is_direct() && e.selection.is_none()
+        };
         let calls = match command.filter(|_| screen == Screen::Client).filter(has_figure) {
             Some(command) => &command.calls,
             None => std::slice::from_ref(request.call.as_ref().filter(|call| !call.is_about_keys)?),
