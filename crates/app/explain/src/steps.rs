@@ -143,7 +143,7 @@ pub(crate) fn proposal_of(t: &TraceRecord, span: &SpanRecord) -> Option<SpanId> 
 }
 
 /// Reports whether a span is a stage on the way to the response. That excludes the later effects of a write, the grant
-/// of an Event's lease, and the reads and writes of other keys, such as allocating and releasing a Service's IP address.
+/// of an Event's lease, and the reads and writes of other keys, such as allocating and releasing a Service's address.
 fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
     let Some(stage) = span.stage else { return false };
     let is_side_call = |span: &SpanRecord| match span.stage {

@@ -183,7 +183,7 @@ mod tests {
 
     #[test]
     fn a_wrong_selection_is_named() {
-        let say = |selected| miss(T(Lang::En), &Miss::Selected(selected));
+        let say = |selected| miss(T(Lang::En), &Miss::Selected(Box::new(selected)));
         let revision = || Selected::from(Selection::Revision { key: "/a".into(), revision: 3 });
         assert_eq!(say(revision()), "Not that one. You selected revision 3 of /a.");
         assert_eq!(

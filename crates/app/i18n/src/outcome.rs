@@ -25,7 +25,10 @@ pub(crate) fn shorten(name: &str) -> String {
 
 /// Returns the start of an error.
 pub(crate) fn first_line(error: &str) -> String {
-    let line = error.lines().next().unwrap_or_default();
+    let first = error.lines().next().unwrap_or_default();
+    // kubectl apply describes the object on the lines between, and ends with the cause.
+    let is_lead_in = first.starts_with("error when ") && first.ends_with(':');
+    let line = error.lines().next_back().filter(|_| is_lead_in).unwrap_or(first);
     let line = line.strip_prefix("error: ").unwrap_or(line);
     line.char_indices()
         .nth(MAX_MESSAGE)
@@ -86,6 +89,9 @@ pub fn failure(t: T, failure: &Failure, with_message: bool) -> String {
     let text = match line.map(|line| (line, line.char_indices().nth(MAX_MESSAGE))) {
         Some((line, Some((end, _)))) => return format!("{name}: {}…", &line[..end]),
         Some((line, None)) => format!("{name}: {}", line.trim_end_matches('.')),
+        None if matches!(failure, Failure::Status { code: 0, .. }) => {
+            return say!(t, msg::OUTCOME_GRPC_CODE, name);
+        }
         None => name,
     };
     say!(t, msg::SENTENCE, text)
@@ -227,6 +233,7 @@ fn is_told_by_members(call: &EtcdCall, outcome: &Outcome) -> bool {
     match outcome {
         _ if call.reply.is_some() => outcome.stored_at().is_none(),
         Outcome::Failed(Failure::Connection(_)) | Outcome::Responded(_) => true,
+        Outcome::Failed(Failure::Status { reason, .. }) if reason == "DeadlineExceeded" => true,
         Outcome::Failed(Failure::Status { .. }) | Outcome::NotWritten(_) => !call.is_about_keys,
         _ => false,
     }

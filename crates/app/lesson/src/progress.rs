@@ -227,8 +227,8 @@ impl ActionState {
                         && scope.session.probe().last_failed_phase() == Some(trace::Phase::Read)
                 };
                 self.met = accepts(targets) || !action.mistakes.iter().any(is_mistake) && was_admission();
-                self.miss =
-                    (!self.met).then(|| Miss::Selected(target::describe(selection.clone(), scope.session)));
+                self.miss = (!self.met)
+                    .then(|| Miss::Selected(target::describe(selection.clone(), scope.session).into()));
                 self.mistake = action.mistakes.iter().position(is_mistake);
             }
             _ => {}

@@ -65,9 +65,10 @@ fn consistent(case: &Case, summary: &Summary) -> Verdict {
                 respond.code
             );
             let Some(body) = &case.body else { return Ok(()) };
+            let sent = body.str_at("kind");
             let agrees = match &respond.body {
-                ResponseBody::Object { .. } => !matches!(body.str_at("kind"), "Table" | "Status" | "Scale"),
-                ResponseBody::OtherKind(kind) => body.str_at("kind") == kind,
+                ResponseBody::Object { .. } => !matches!(sent, "Table" | "Status" | "Scale"),
+                ResponseBody::OtherKind(kind) => sent == kind,
                 ResponseBody::List(n) => body.str_at("kind") != "Table" && body.items_at("items").len() == *n,
                 ResponseBody::Table(n) => body.items_at("rows").len() == *n,
                 ResponseBody::Error(message) => body.str_at("message") == message,

@@ -90,7 +90,7 @@ impl CommandExplanation {
 
     /// Reports whether its requests are known. etcdutl has none, and curl's are only if they go to an API server.
     pub fn is_traced(&self) -> bool {
-        self.program != "etcdutl" && !matches!(self.result, CommandResult::HttpStatus(_))
+        self.program != "etcdutl" && self.approach != Approach::Untraced
     }
 
     /// Reports whether it has failed for a reason of its own, which no request shows.

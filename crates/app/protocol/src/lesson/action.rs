@@ -87,7 +87,7 @@ pub enum ActionStatus {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Miss {
     /// Something else of the right kind was selected.
-    Selected(Selected),
+    Selected(Box<Selected>),
     /// The last command was this other one.
     OtherCommand(String),
     /// The command was run before an earlier action was met.

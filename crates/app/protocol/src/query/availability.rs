@@ -175,11 +175,11 @@ pub enum Reason {
     NoNodes,
     /// The API server refuses the Pods of this `owner`, with this `message`.
     PodsRefused {
-        owner: Target,
+        owner: Box<Target>,
         message: String,
     },
     /// It has refused the Pods of this owner, whose controller has not tried since the obstacle changed.
-    PodsAwaitRetry(Target),
+    PodsAwaitRetry(Box<Target>),
 }
 
 /// A timer that is running.

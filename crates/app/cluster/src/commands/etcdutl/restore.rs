@@ -75,7 +75,7 @@ pub(super) async fn restore(cmd: &Cmd, call: &Invocation) -> Result<(), Failure>
         directory: data_dir,
         cluster_id: target.cluster_id(),
         members: target.members().count(),
-        start: latest.saturating_add_unsigned(bump),
+        start: latest.saturating_add_unsigned(bump).max(1),
     }));
     log_changes(cmd, &target, latest, bump).await?;
     Ok(log(cmd, "snapshot/v3_snapshot.go:334", "restored snapshot", &fields).await?)

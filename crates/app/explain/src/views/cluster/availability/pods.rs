@@ -17,7 +17,7 @@ impl Situation<'_> {
         let of_pods = journal.open_refusals().filter(|(_, refusal)| refusal.child.as_deref() == Some("Pod"));
         for (change, refusal) in of_pods.rev().take(MAX_OWNERS) {
             let Some(state) = refusals::state(self.world, journal, change, refusal) else { continue };
-            let owner = describe(change).target;
+            let owner = Box::new(describe(change).target);
             if state != State::AwaitsRetry {
                 let message = crate::diff::shorten(&refusal.response.borrow().message, MAX_MESSAGE);
                 return Err(uncertain(Reason::PodsRefused { owner, message }));
