@@ -136,8 +136,10 @@ fn is_on_the_way_in(span: &SpanRecord) -> bool {
     })
 }
 
-/// Reports whether a stage that encrypts or decrypts has not got its key from a KMS provider by `end`.
+/// Reports whether a stage that encrypts or decrypts has called the KMS plugin, and has not got its key by `end`.
+/// A KMS v2 write calls nothing: it fails at once if its seed has expired.
 fn lacks_data_key(span: &SpanRecord, end: Time) -> bool {
-    let has_key = find!(span.attributes, Attribute::Envelope(keys) => !keys.dek.is_empty());
-    has_key == Some(false) || end.since(span.start) >= PATIENCE
+    let in_vain =
+        find!(span.attributes, Attribute::Envelope(keys) => keys.plugin_calls > 0 && keys.dek.is_empty());
+    in_vain == Some(true) || end.since(span.start) >= PATIENCE
 }
