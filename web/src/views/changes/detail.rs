@@ -61,7 +61,8 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
     let body = use_node_ref();
     let rows = use_size(&body).filter(|size| size.width >= 600).map_or(0, |size| size.height / DIFF_LINE - 3);
     let rows = rows.clamp(5, 14) as usize;
-    let effects = detail.effects.iter().map(|effect| link(ui, effect));
+    let effects =
+        detail.effects.iter().map(|effect| link(ui, effect, detail.joint_effects.contains(&effect.id)));
     let class = classes!("detail-panel", "write-panel", detail.refusal.is_some().then_some("failed"));
     html! {
         <section {class} aria-labelledby="write-title">
@@ -176,7 +177,7 @@ fn joined(text: &str) -> String {
     text.replace('…', "…\u{2060}")
 }
 
-fn link(ui: &Ui, write: &Write) -> Html {
+fn link(ui: &Ui, write: &Write, has_other_causes: bool) -> Html {
     let (select, text) = (changes::on_click(ui, ChangesAction::Select(write.id)), words::brief(ui.t, write));
     // The link is about to be replaced.
     let onclick = select.reform(|e| {
@@ -184,13 +185,18 @@ fn link(ui: &Ui, write: &Write) -> Html {
         e
     });
     html! {
-        <p><button class="link" {onclick}>{ words::label(ui.t, write) }</button>{ ": " }{ joined(&text) }</p>
+        <p>
+            <button class="link" {onclick}>{ words::label(ui.t, write) }</button>
+            { ": " }
+            { joined(&text) }
+            if has_other_causes { { " " }<span class="label">{ ui.t.s(msg::CHANGES_JOINT) }</span> }
+        </p>
     }
 }
 
 fn cause(ui: &Ui, reason: &Reason) -> Html {
     match &reason.write {
-        Some(write) => link(ui, write),
+        Some(write) => link(ui, write, false),
         None => html! { <p>{ say!(ui.t, msg::CHANGES_UNRECORDED, revision = reason.revision) }</p> },
     }
 }

@@ -72,6 +72,9 @@ pub(super) fn of(
         is_external: *change.writer.process == protocol::external::process_name(&change.writer.name),
         causes: causes.collect(),
         more_causes: triggers.len().saturating_sub(NAMED),
+        joint_effects: (effects.iter().take(NAMED))
+            .filter_map(|effect| (effect.cause.triggers().len() > 1).then_some(effect.id))
+            .collect(),
         more_effects: effects.len().saturating_sub(NAMED),
         effects: effects.into_iter().take(NAMED).map(describe).collect(),
         events: events.len(),

@@ -256,6 +256,8 @@ pub struct Detail {
     pub comparison: Option<Comparison>,
     /// The changed fields down to the second level, such as `spec.replicas`.
     pub fields: Vec<String>,
+    /// The IDs of those of its effects that have other causes too.
+    pub joint_effects: Vec<u64>,
     /// Why it was refused, if it was.
     pub refusal: Option<Refusal>,
     /// The scheduler's message, if the object is a Pod that cannot be scheduled now.
