@@ -76,3 +76,17 @@ test("the views of writes and the editor stay on the last write, until Commands 
   await app.expectText(".write-panel h2", "Secret db-password");
   await app.expectAccessible(".main");
 });
+
+test("a call that is not about keys is drawn as its members, and a snapshot as its file", async ({ app }) => {
+  await app.run('pkill -STOP -f "name.m3"; etcdctl endpoint health --cluster');
+  await expect(app.locator(".reach .member-cell")).toHaveText(["Healthy", "Healthy", "No response"]);
+  await expect(app.locator(".reach-line.broken")).toHaveText("Range ✕");
+  await app.expectAbsent(".stop");
+  await app.expectAccessible(".overview");
+
+  await app.run("etcdctl snapshot save s.db");
+  await expect(app.locator(".reach .member-cell")).toHaveText([/^revision \d+$/]);
+  await app.expectText('[data-cell="file"]', "s.db");
+  await app.run("etcdutl snapshot restore s.db --data-dir new");
+  await expect(app.locator('[data-cell="file"]')).toHaveText([/^s\.db/, /^new.*New cluster of 1 member/]);
+});

@@ -113,13 +113,13 @@ pub fn label(t: T, call: &EtcdCall, member: &Reached) -> String {
         (Some(Reply::Health(_)), _, Some(Delivery::Responded | Delivery::Error(_))) => {
             t.s(msg::CALL_LABEL_UNHEALTHY).into()
         }
+        (.., Some(Delivery::Error(_))) => t.s(msg::CALL_LABEL_ERROR).into(),
         (_, Some(n), _) if !member.has_applied => say!(t, msg::CALL_LABEL_LOGGED, n),
         (reply, Some(n), _) => match reply {
             Some(Reply::Member { edit, name, .. }) => edited(t, *edit, name),
             Some(Reply::Account(Some(edit))) => edited(t, *edit, &call.title),
             Some(Reply::Granted(_)) => edited(t, Edit::Added, &call.title),
-            Some(Reply::Revoked) => edited(t, Edit::Removed, &call.title),
-            Some(Reply::Disarmed(all)) => edited(t, Edit::Removed, &all.join(", ")),
+            Some(Reply::Revoked | Reply::Disarmed(_)) => edited(t, Edit::Removed, &call.title),
             Some(Reply::Compacted(n)) => say!(t, msg::CALL_LABEL_COMPACTED, n),
             _ => say!(t, msg::LABEL_ENTRY, n),
         },
@@ -135,7 +135,6 @@ pub fn label(t: T, call: &EtcdCall, member: &Reached) -> String {
         (.., Some(Delivery::Waiting)) => "…".into(),
         (.., Some(Delivery::NoConnection)) => t.s(msg::CALL_LABEL_NO_CONNECTION).into(),
         (.., Some(Delivery::NoResponse)) => t.s(msg::OUTCOME_NO_RESPONSE).into(),
-        (.., Some(Delivery::Error(_))) => t.s(msg::STATE_FAILED).into(),
         _ => "OK".into(),
     }
 }

@@ -13,6 +13,8 @@ use crate::ui::{Icon, icon};
 
 /// `style` gives it the size of the diagram that it replaces.
 pub fn figure(scene: &Scene, diagram: &Diagram, reach: &Reach, style: Option<String>) -> Html {
+    // Each line says how its own call went, so etcd as a whole is not blamed.
+    let diagram = &Diagram { stops: Vec::new(), ..diagram.clone() };
     html! {
         <div class="reach" {style} role="group" aria-label={scene.ui.t.s(msg::OVERVIEW_DIAGRAM)}>
             if let Some(own) = &reach.file {

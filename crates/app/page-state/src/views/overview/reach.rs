@@ -91,8 +91,11 @@ impl Reach {
             Finding::Inspected { file, revision } => (new(file, vec![at(revision)], false), None),
             Finding::Defragmented { file, after, .. } => (new(file, vec![format_size(*after)], true), None),
             Finding::Restored { file, revision, directory, cluster_id, members, start } => {
-                let cluster = say!(t, msg::FINDING_NEW_CLUSTER, id = format!("{cluster_id:x}"), n = members);
-                (new(file, vec![at(revision)], false), new(directory, vec![at(start), cluster], true))
+                let cluster = say!(t, msg::FINDING_NEW_CLUSTER, n = members);
+                (
+                    new(file, vec![at(revision)], false),
+                    new(directory, vec![at(start), cluster, format!("ID {cluster_id:x}")], true),
+                )
             }
             Finding::Queued { .. } | Finding::LeaseLost | Finding::Mirrors(_) => (None, None),
         };
@@ -119,7 +122,7 @@ impl Reach {
             let line = own.and_then(|(call, member)| Some((call.method.clone(), member.delivery.clone()?)));
             Row {
                 result: own.map(|(call, member)| call::label(t, call, member)).unwrap_or_default(),
-                has_problem: own.is_some_and(|(call, _)| call::has_problem(call)),
+                has_problem: line.is_some() && own.is_some_and(|(call, _)| call::has_problem(call)),
                 is_download: own.is_some_and(|(call, _)| matches!(call.reply, Some(Reply::Snapshot(_)))),
                 line,
                 look,
