@@ -79,7 +79,7 @@ test("the views of writes and the editor stay on the last write, until Commands 
 
 test("a call that is not about keys is drawn as its members, and a snapshot as its file", async ({ app }) => {
   await app.run('pkill -STOP -f "name.m3"; etcdctl endpoint health --cluster');
-  await expect(app.locator(".reach .member-cell")).toHaveText(["Healthy", "Healthy", "No response"]);
+  await expect(app.locator(".reach .member-cell")).toHaveText(["Healthy", "Healthy", "Not completed"]);
   await expect(app.locator(".reach-line.broken")).toHaveText("Range ✕");
   await app.expectAbsent(".stop");
   await app.expectAccessible(".overview");

@@ -68,6 +68,7 @@ impl Call<'_> {
             "LeaseRevoke" | "LeaseKeepAlive" | "LeaseTimeToLive" => {
                 format!("lease {:016x}", self.request::<LeaseRevokeRequest>()?.id)
             }
+            "MoveLeader" => self.member_name(self.request::<MoveLeaderRequest>()?.target_id),
             "LeaseLeases" => "leases".into(),
             "UserList" => "users".into(),
             "RoleList" => "roles".into(),
@@ -95,9 +96,7 @@ impl Call<'_> {
                 let r: HashKVResponse = self.response()?;
                 Reply::Hash { hash: r.hash, revision: r.hash_revision }
             }
-            "MoveLeader" => {
-                Reply::LeaderMoved(self.member_name(self.request::<MoveLeaderRequest>()?.target_id))
-            }
+            "MoveLeader" => Reply::LeaderMoved(self.title()?),
             "Downgrade" => Reply::Version(self.response::<DowngradeResponse>()?.version),
             "Compact" => Reply::Compacted(self.request::<CompactionRequest>()?.revision),
             "Alarm" => self.alarms()?,

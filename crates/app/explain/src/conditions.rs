@@ -124,6 +124,8 @@ pub(crate) fn stall(walk: &Walk) -> Option<Stall> {
         (_, Some(member)) => faulty(member).or(Some(Stall::Member(member.to_owned(), Condition::CutOff))),
         // A client in a terminal may have been given the wrong endpoint.
         _ if t.request.is_direct() => None,
+        // So may an API server that cannot connect to a running member.
+        _ if !voters.iter().all(|member| at_end(member).is_down()) => None,
         _ => last.attributes.0.contains(&Attribute::Unconnected).then_some(Stall::Unconnected),
     }
 }

@@ -28,7 +28,7 @@ pub fn has_problem(call: &EtcdCall) -> bool {
     match &call.reply {
         Some(Reply::Status { errors, .. }) => !errors.is_empty(),
         Some(Reply::Health(error)) => error.is_some(),
-        Some(_) => false,
+        Some(reply) => *reply == Reply::LeaseGone,
         None => call
             .deliveries()
             .any(|(_, delivery)| !matches!(delivery, Delivery::Waiting | Delivery::Responded)),
@@ -131,10 +131,11 @@ pub fn label(t: T, call: &EtcdCall, member: &Reached) -> String {
         (Some(Reply::Defragmented { before, after }), ..) => {
             format!("{} → {}", format_size(*before), format_size(*after))
         }
+        (Some(Reply::LeaseGone), ..) => t.s(msg::CALL_LABEL_LEASE_GONE).into(),
         (Some(Reply::Snapshot(revision)), ..) => at(revision),
         (.., Some(Delivery::Waiting)) => "…".into(),
         (.., Some(Delivery::NoConnection)) => t.s(msg::CALL_LABEL_NO_CONNECTION).into(),
-        (.., Some(Delivery::NoResponse)) => t.s(msg::OUTCOME_NO_RESPONSE).into(),
+        (.., Some(Delivery::NoResponse)) => t.s(msg::CALL_LABEL_INCOMPLETE).into(),
         _ => "OK".into(),
     }
 }

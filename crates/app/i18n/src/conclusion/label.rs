@@ -87,7 +87,7 @@ fn result(t: T, summary: &Summary) -> Option<String> {
                 n => count(msg::LABEL_WATCHERS, n),
             }
         }
-        Summary::WatchCreated(watch) => number(msg::LABEL_REVISION, &watch.start_revision),
+        Summary::WatchCreated(watch) => number(msg::LABEL_FROM_REVISION, &watch.start_revision),
         Summary::Route(route) if route.reason.source() == ReadSource::Etcd => "etcd".into(),
         Summary::Route(_) => t.s(msg::LABEL_CACHE).into(),
         Summary::ReadIndex(read) => match **read {

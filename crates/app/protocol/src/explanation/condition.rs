@@ -64,7 +64,7 @@ pub enum Stall {
     KmsPlugin(Condition),
     /// The named member, which was down or cut off.
     Member(String, Condition),
-    /// A connection to any member.
+    /// A connection to any member, all of which were down.
     Unconnected,
     /// A member that was in order itself, and waited for the confirmation of a quorum.
     Quorum,
