@@ -61,7 +61,7 @@ fn sentence(t: T, call: &EtcdCall, names: &str) -> String {
         Reply::Hash { hash, revision } => say!(t, msg::CALL_HASH, hash, names, revision),
         Reply::Defragmented { before, after } => defragmented(t, names, *before, *after),
         Reply::Snapshot(revision) => say!(t, msg::CALL_SNAPSHOT, names, revision),
-        Reply::LeaderMoved(member) => say!(t, msg::CALL_LEADER_MOVED, member, names),
+        Reply::LeaderMoved(member) => say!(t, msg::CALL_LEADER_MOVED, member),
         Reply::Members(all) => say!(t, msg::CALL_MEMBERS, names = t.list(all)),
         Reply::Member { edit, name: member, is_learner, voters: n } => {
             let key = match edit {
