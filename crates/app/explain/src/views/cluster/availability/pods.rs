@@ -11,10 +11,12 @@ const MAX_OWNERS: usize = 30;
 const MAX_MESSAGE: usize = 240;
 
 impl Situation<'_> {
-    /// Fails if a controller still lacks a Pod that the API server has refused.
+    /// Fails if a controller still lacks a Pod, or the owner of some, that the API server has refused.
     pub(super) fn require_admitted_pods(&self) -> Result<(), Verdict> {
         let (journal, mut result) = (&*self.world.sim().journal().records(), Ok(()));
-        let of_pods = journal.open_refusals().filter(|(_, refusal)| refusal.child.as_deref() == Some("Pod"));
+        let of_pods = journal
+            .open_refusals()
+            .filter(|(_, refusal)| matches!(refusal.child.as_deref(), Some("Pod" | "ReplicaSet" | "Job")));
         for (change, refusal) in of_pods.rev().take(MAX_OWNERS) {
             let Some(state) = refusals::state(self.world, journal, change, refusal) else { continue };
             let owner = Box::new(describe(change).target);
