@@ -115,8 +115,10 @@ fn walk_map(rows: &mut Vec<MergeRow>, at: &FieldName, values: Values, schema: Me
         let field = member(at, key, own.file.is_some());
         let is_retained =
             directive("$retainKeys").is_none_or(|kept| kept.iter().any(|kept| kept.as_str() == Some(key)));
-        let is_map =
-            own.all().all(|value| value.as_obj().is_some()) && own.all().any(|value| *value != Json::obj());
+        // An empty map is a value, except for the one that kubectl adds to hold its annotation.
+        let has_members =
+            own.all().any(|value| *value != Json::obj()) || field.keyed == "metadata.annotations";
+        let is_map = has_members && own.all().all(|value| value.as_obj().is_some());
         let list = schema.merged_list(key).filter(|_| own.all().all(|value| value.as_arr().is_some()));
         match own.patch {
             _ if field.keyed == LAST_APPLIED => {}

@@ -93,6 +93,16 @@ fn a_new_order_and_a_scaled_field_are_prominent() {
 }
 
 #[test]
+fn the_annotations_that_kubectl_adds_are_not_listed_as_the_files() {
+    let file = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: b}\n";
+    let scene = Scene::new(bare()).with_file("a.yaml", file);
+    let mut scene = scene.after("kubectl create configmap a").after("kubectl apply -f a.yaml");
+    let trace = scene.shown(1).rows[0].merge.expect("a merge");
+    let rows = scene.page.query(MergeQuery { trace }).rows;
+    assert_eq!(rows.iter().map(|row| &row.field.keyed).collect::<Vec<_>>(), ["data.a"]);
+}
+
+#[test]
 fn the_editor_links_the_fields_of_the_document_that_has_the_object() {
     let text = "kind: A\nmetadata: {name: é}\n---\nkind: A\nmetadata: {name: b}\nk: v\n---\nkind: B\n";
     let mut scene = Scene::new(bare());
