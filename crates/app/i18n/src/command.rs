@@ -246,7 +246,7 @@ pub fn conclusion(t: T, e: &CommandExplanation) -> Conclusion {
                     | Reply::Defragmented { .. }
                     | Reply::Snapshot(_),
                 ) => t.s(msg::CLIENT_ENDPOINTS_REST),
-                _ if call.method == "MoveLeader" => &say!(t, msg::CLIENT_MOVE_LEADER, member = call.title),
+                _ if call.method == "MoveLeader" => t.s(msg::CLIENT_MOVE_LEADER),
                 _ if has_entry => t.s(msg::CLIENT_ENTRY),
                 _ => "",
             };
